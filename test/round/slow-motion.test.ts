@@ -166,6 +166,6 @@ test('the reads round and the shop have slow motions too', async () => {
   await shop.reveal();
   await shop.room.cue({ kind: 'slow-motion' });
   expect(sentencesOf(onWall(shop).shown.journey).join(' ')).toMatch(
-    /No quorum\..*n7 reaches only 3 of 7 nodes/,
+    /n7 reserves a lamp\..*No quorum\..*n7 reaches only 3 of 7 nodes/,
   );
 });

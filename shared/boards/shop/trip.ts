@@ -96,6 +96,12 @@ export function featureOfKey(key: string, trip: Trip): Feature | null {
   return FEATURES.find((feature) => key.startsWith(prefixes[feature])) ?? null;
 }
 
+/** The feature of a key from any trip; null for a key that is not the shop's. */
+export function featureIn(key: string): Feature | null {
+  const name = /^[ac]p\/trip\d+-([a-z]+)/.exec(key)?.[1];
+  return FEATURES.find((feature) => feature === name) ?? null;
+}
+
 /**
  * A key that nobody has written holds `OPENING_STOCK`, and an item or a coin is an equal share of that. So the shop
  * needs no opening writes, which an early partition could keep from one side.
@@ -107,6 +113,12 @@ function unitOf(trip: Trip, feature: 'stock' | 'card'): number {
 /** The items or coins that a stored value stands for. */
 export function countLeft(trip: Trip, feature: 'stock' | 'card', stored: unknown): number {
   return Math.floor((typeof stored === 'number' ? stored : OPENING_STOCK) / unitOf(trip, feature));
+}
+
+/** The same where the trip is not known, from the amount of one checkout. */
+export function countLeftBy(feature: 'stock' | 'card', checkout: number, stored: unknown): number {
+  const unit = feature === 'stock' ? checkout : checkout / PURCHASE_COINS;
+  return Math.floor((typeof stored === 'number' ? stored : OPENING_STOCK) / unit);
 }
 
 export function priceOf(stored: unknown): number {

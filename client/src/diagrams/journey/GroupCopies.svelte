@@ -7,11 +7,13 @@
   /** What a group's nodes hold under the journey's key. It fills its box. */
   type Props = {
     readonly versions: readonly HeldVersion[];
+    /** What a copy without a value means. */
+    readonly emptyText: string;
     readonly hints: number;
     /** Only some of the group's nodes are shown. */
     readonly isSample: boolean;
   };
-  const { versions, hints, isSample }: Props = $props();
+  const { versions, emptyText, hints, isSample }: Props = $props();
 
   const VERSIONS_MAX = 3;
 
@@ -30,7 +32,7 @@
       <div>
         <p class="values">
           {#each looks as look, j (j)}<ValueMark {look} isStacked={isSingle} />{:else}<b class="text-soft"
-              >{t('empty')}</b
+              >{emptyText}</b
             >{/each}
         </p>
         {#if timestamp !== undefined && looks.length > 0}<p class="note">

@@ -15,8 +15,10 @@
   import GroupCopies from './GroupCopies.svelte';
   import { hopPathsOf } from './hop-paths.ts';
   import Hops, { WAVE_MS } from './Hops.svelte';
+  import { t } from './messages.ts';
   import { requestStatesAt } from './request-states.ts';
   import RequestPills from './RequestPills.svelte';
+  import { shopValueText } from './shop-text.ts';
   import { looksOf, versionsHeld } from './versions.ts';
 
   /** One step of a journey, on the wall's cards and seats. Each node has the colour of its copy. It fills its box. */
@@ -106,6 +108,7 @@
               {#if !isCompact}
                 <GroupCopies
                   versions={versionsHeld(journey, looks, settled, nodes)}
+                  emptyText={shopValueText(journey.requests.own, null) ?? t('empty')}
                   hints={nodes.filter((node) => settled.nodes[node]?.hint !== undefined).length}
                   isSample={nodes.length < nodeCount}
                 />

@@ -18,6 +18,7 @@
     gap: 0.2em 0.3em;
     place-content: center;
     height: 100%;
+    container-type: inline-size;
   }
   b {
     padding: 0.2em 0.7em;
@@ -25,6 +26,7 @@
     border-radius: 1em;
     background: var(--ok);
     color: var(--surface);
+    font-size: clamp(0.65em, 10cqw, 1em);
     font-weight: 720;
     line-height: 1.25;
   }

@@ -43,6 +43,6 @@
     flex-direction: column;
   }
   .isStacked svg {
-    width: min(32cqh, 60cqw);
+    width: min(40cqh, 60cqw);
   }
 </style>

@@ -20,7 +20,7 @@ const STOP_SHARE = 0.55;
 export function hopPathsOf(
   { hops, isolated }: Pick<JourneyStep, 'hops' | 'isolated'>,
   seats: ReadonlyMap<NodeId, PlacedSeat>,
-  { cards, cables }: ClusterLayout,
+  { cards, cables, smallMap }: ClusterLayout,
 ): HopPath[] {
   const paths = new Map<string, HopPath>();
   for (const { from, to, ...hop } of hops) {
@@ -40,8 +40,13 @@ export function hopPathsOf(
       hop.isStopped && from === isolated
         ? [sender, between(sender, exit, STOP_SHARE)]
         : [sender, exit, ...onward];
-    const crossing: Segment | null = isInside || hop.isStopped ? null : [exit, entry];
-    const path = `M${points.map(({ x, y }) => `${x.toFixed(2)} ${y.toFixed(2)}`).join('L')}`;
+    const isCrossing = !isInside && !hop.isStopped;
+    const crossing: Segment | null = isCrossing && smallMap === null ? [exit, entry] : null;
+    // Where the cables are on the small map, a line between two ports would run over other cards.
+    const isJump = (point: Point): boolean => smallMap !== null && !isInside && point === entry;
+    const path = points
+      .map((point, i) => `${i === 0 || isJump(point) ? 'M' : 'L'}${point.x.toFixed(2)} ${point.y.toFixed(2)}`)
+      .join('');
     if (!paths.has(path)) paths.set(path, { ...hop, path, end: points.at(-1) ?? receiver, crossing });
   }
   return [...paths.values()];

@@ -3,6 +3,7 @@ import { defineMessages } from '../../text/define-messages.ts';
 export const t = defineMessages({
   by: 'by {node}',
   otherWrite: 'another write',
+  laterWrite: 'a later write',
   empty: 'empty',
   noCopy: 'No copy here',
   inCopies: 'In {count, number} of {of, plural, one {# copy} other {# copies}}',
@@ -17,4 +18,13 @@ export const t = defineMessages({
   'state.error': '{node}: error',
   'state.lost': '{node}: lost',
   'state.stale': '{node}: stale',
+  'shop.key': '{feature, select, price {The price} review {A review} stock {The stock} other {A gift card}}',
+  'shop.price': '{node} asks for the price.',
+  'shop.drop': '{node} lowers the price.',
+  'shop.review': '{node} posts a review.',
+  'shop.stock': '{node} reserves {product, select, lamp {a lamp} console {a console} other {headphones}}.',
+  'shop.card': '{node} pays by gift card.',
+  'shop.euros': '€{amount, number}',
+  'shop.items': '{count, number} in stock',
+  'shop.coins': '{count, plural, one {# coin} other {# coins}}',
 });

@@ -1,10 +1,11 @@
 import type { Journey, JourneyStep } from '#shared/analysis/journey/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valueText } from '#shared/describe/values.ts';
-import type { NodeId } from '#shared/sim/operation.ts';
+import type { NodeId, StoredValue } from '#shared/sim/operation.ts';
 import { groupStyle } from '../../ui/groups.ts';
 import { coloursOf } from '../stage/parts/value-colours.ts';
 import { t } from './messages.ts';
+import { shopValueText } from './shop-text.ts';
 
 /** One value as it is drawn. `group`: on the canvas, the group whose shape it has. `note`: who wrote it. */
 export type ValueLook = {
@@ -25,19 +26,28 @@ export type HeldVersion = {
 };
 
 /** For each of a journey's versions, the look of each of its values. A stroke is named after its painter's node. */
-export function looksOf({ versions, requests }: Journey): ValueLook[][] {
+export function looksOf({ versions, requests, steps }: Journey): ValueLook[][] {
   const isStroke = parseKey(requests.own.key) !== null;
-  const colours = coloursOf(versions.flatMap(({ values }) => values.map(valueText)));
-  return versions.map(({ values, authors, isFollowed }) =>
+  const textOf = (value: StoredValue): string => shopValueText(requests.own, value) ?? valueText(value);
+  const colours = coloursOf(versions.flatMap(({ values }) => values.map(textOf)));
+  const firstSteps = versions.map((_, version) =>
+    steps.findIndex(({ nodes }) => Object.values(nodes).some((node) => node?.copy === version)),
+  );
+  const followedBy = Math.max(
+    ...firstSteps.filter((_, version) => versions[version]?.isFollowed.includes(true)),
+  );
+  return versions.map(({ values, authors, isFollowed }, version) =>
     values.map((value, index): ValueLook => {
-      const [text, { group }] = [valueText(value), authorOf(value)];
+      const [text, { group }] = [textOf(value), authorOf(value)];
       const by = t('by', { node: authors[index] ?? group });
       if (isStroke) return { text: by, note: '', colour: `var(--group-${groupStyle(group).hue})`, group };
       if (isFollowed[index] === true) return { text, note: by, colour: colours.get(text) ?? '', group: null };
+      // Unless it is called a later one, it seems to undo a confirmed write.
+      const isLater = followedBy >= 0 && (firstSteps[version] ?? -1) > followedBy;
+      const other = t(isLater ? 'laterWrite' : 'otherWrite');
       // Students choose among a few values, so another's would often look like the followed one.
-      if (requests.own.kind === 'write')
-        return { text: t('otherWrite'), note: '', colour: OTHER_WRITES, group: null };
-      return { text, note: t('otherWrite'), colour: OTHER_WRITES, group: null };
+      if (requests.own.kind === 'write') return { text: other, note: '', colour: OTHER_WRITES, group: null };
+      return { text, note: other, colour: OTHER_WRITES, group: null };
     }),
   );
 }

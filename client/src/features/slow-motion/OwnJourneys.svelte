@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { OperationRecord } from '#shared/sim/operation.ts';
+  import { shopKeyText } from '../../diagrams/journey/shop-text.ts';
   import type { RequestResult } from '../../net/connection.ts';
   import { t as common } from '../../text/messages.ts';
   import { operationText } from '../../text/operations.ts';
@@ -41,7 +42,8 @@
 {/await}
 {#if requests.length > 1}
   <select aria-label={t('request')} bind:value={chosen} onchange={() => (answer = ask(chosen))}>
-    {#each requests as request (request.id)}<option value={request.id}>{operationText(request)}</option
+    {#each requests as request (request.id)}<option value={request.id}
+        >{shopKeyText(request) ?? operationText(request)}</option
       >{/each}
   </select>
 {/if}

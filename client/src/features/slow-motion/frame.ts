@@ -1,6 +1,7 @@
 import type { Simulation } from '#shared/engine/api.ts';
 import { systemFor } from '#shared/systems/system.ts';
 import type { ShownJourney } from '#shared/wire/slow-motion.ts';
+import { shopKeyText } from '../../diagrams/journey/shop-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
 import type { HeadlineText } from '../round/headline.ts';
@@ -13,7 +14,7 @@ export function frameOf(
   simulation: Simulation | null,
 ): { readonly where: readonly string[]; readonly headline: HeadlineText } {
   const { key } = journey.requests.own;
-  const name = keyName(key);
+  const name = shopKeyText(journey.requests.own) ?? keyName(key);
   const system = simulation === null ? '' : systemFor(simulation.plan.system, key).title;
   return {
     where: [t('title'), name === key ? key : capitalize(name), system],

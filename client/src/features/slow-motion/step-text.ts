@@ -3,6 +3,7 @@ import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import { answerOf } from '../../diagrams/journey/request-states.ts';
+import { shopRequestText, shopValueText } from '../../diagrams/journey/shop-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
 import { formatList } from '../../text/lists.ts';
 import { operationText, optionText } from '../../text/operations.ts';
@@ -135,8 +136,11 @@ function verbOf({ kind, key }: OperationRecord): 'paint' | 'write' | 'read' | 'o
   return kind === 'write' || kind === 'read' ? kind : 'other';
 }
 
-function valueIn({ key, result }: OperationRecord): string {
+function valueIn(request: OperationRecord): string {
+  const { key, result } = request;
   const values = valuesOf(result);
+  const inShop = shopValueText(request, values[0] ?? null);
+  if (inShop !== null) return inShop;
   // A stroke's value names a person, whom the class knows only by their group.
   return valuesText(parseKey(key) === null ? values : values.map((value) => value && authorOf(value).group));
 }
@@ -150,13 +154,15 @@ function requestText(
   const [verb, node] = [verbOf(request), nameOf(request.node)];
   const isSecond = (role: Role): boolean =>
     journey.steps.some(({ event, at }) => event.kind === 'request' && event.of !== role && at < step.at);
-  const sends = t(`sends.${verb}`, {
-    node,
-    isSame: isSecond(of),
-    value: valueText(request.value),
-    key: keyName(request.key),
-    request: operationText(request),
-  });
+  const sends =
+    shopRequestText(request, node) ??
+    t(`sends.${verb}`, {
+      node,
+      isSame: isSecond(of),
+      value: valueText(request.value),
+      key: keyName(request.key),
+      request: operationText(request),
+    });
   const answer = isAnswered ? answerOf(request) : 'waiting';
   const { term, detail } = reasonText(reason, node);
   const options = Object.entries(request.options ?? {}).map(

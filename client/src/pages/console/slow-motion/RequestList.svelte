@@ -1,6 +1,7 @@
 <script lang="ts">
   import { hasWaited, isServed } from '#shared/analysis/journey/choose.ts';
   import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
+  import { shopKeyText } from '../../../diagrams/journey/shop-text.ts';
   import { answerText, operationText } from '../../../text/operations.ts';
   import Button from '../../../ui/Button.svelte';
   import type { ModeProps } from '../modes/mode.ts';
@@ -48,7 +49,8 @@
   {#each listed as request (request.id)}
     <Button size="s" onclick={() => choose(request)}>
       <span class="truncate"
-        >{request.node}: {operationText(request)} <span class="text-soft">{answerText(request)}</span></span
+        >{request.node}: {shopKeyText(request) ?? operationText(request)}
+        <span class="text-soft">{answerText(request)}</span></span
       >
     </Button>
   {/each}

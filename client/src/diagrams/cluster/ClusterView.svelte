@@ -25,6 +25,7 @@
   import Hall from './Hall.svelte';
   import { arrangeCluster } from './layout.ts';
   import ActingName from './motion/ActingName.svelte';
+  import AfterBacklog from './motion/AfterBacklog.svelte';
   import Flashes from './motion/Flashes.svelte';
   import MessageKey from './motion/MessageKey.svelte';
   import Messages from './motion/Messages.svelte';
@@ -136,6 +137,7 @@
           groups.map(({ nodes }) => nodes),
         ),
   );
+  const arrivalsIn = (group: number) => () => sampler?.backlogArrivals(group) ?? [];
   const drawnKinds = new SvelteSet<HopKind>();
 
   const activity = $derived(events === null ? null : new NodeFlashes(world));
@@ -161,7 +163,7 @@
           mechanism={copyShape === 'none' ? null : (states[i]?.mechanism ?? null)}
           layout={card}
         >
-          {#snippet copy()}{@render copyOf?.(i, () => sampler?.backlogArrivals(i) ?? [])}{/snippet}
+          {#snippet copy()}{@render copyOf?.(i, arrivalsIn(i))}{/snippet}
           {#snippet counts()}{@render countsOf?.(i)}{/snippet}
         </GroupCard>
       {/if}
@@ -170,16 +172,18 @@
     <svg viewBox="0 0 {size.width} {size.height}" role="presentation">
       {#if tear !== null}<polyline points={svgPoints(zigzag(tear))} data-partition />{/if}
       {#each seated as group, i (group.name)}
-        <Hall
-          name={group.name}
-          hall={group.hall}
-          seating={group}
-          {nodes}
-          leaders={leaders.filter((leader) => group.seats.has(leader))}
-          {hubs}
-          {fills}
-          queued={states[i]?.queued ?? 0}
-        />
+        <AfterBacklog value={fills} arrivals={arrivalsIn(i)}
+          >{#snippet children(shownFills)}<Hall
+              name={group.name}
+              hall={group.hall}
+              seating={group}
+              {nodes}
+              leaders={leaders.filter((leader) => group.seats.has(leader))}
+              {hubs}
+              fills={shownFills}
+              queued={states[i]?.queued ?? 0}
+            />{/snippet}</AfterBacklog
+        >
       {/each}
     </svg>
     {#if flashes.size > 0 || activity !== null}

@@ -4,6 +4,7 @@
   import type { Scene } from '#shared/scene/model.ts';
   import ClusterView from '../../cluster/ClusterView.svelte';
   import Counts from '../../cluster/Counts.svelte';
+  import AfterBacklog from '../../cluster/motion/AfterBacklog.svelte';
   import { leastServiceOf } from '../../map/least-service.ts';
   import { swatchesOf, textsOf, type Swatches } from '../marks/crowd-values.ts';
   import { ownerColoursOf, provideOwnerColours } from '../parts/owner-colours.ts';
@@ -44,8 +45,11 @@
   leastService={leastServiceOf(simulation)}
   copyShape="wide"
 >
-  {#snippet copy(group)}
-    <ValueCopy nodes={account.groups[group]?.nodes.flatMap((id) => nodes.get(id) ?? []) ?? []} {swatches} />
+  {#snippet copy(group, arrivals)}
+    {@const own = account.groups[group]?.nodes.flatMap((id) => nodes.get(id) ?? []) ?? []}
+    <AfterBacklog value={{ nodes: own, swatches }} {arrivals}>
+      {#snippet children(shown)}<ValueCopy {...shown} />{/snippet}
+    </AfterBacklog>
   {/snippet}
   {#snippet counts(group)}
     {@const figures = (['answered', 'failed', 'waiting'] as const).map((kind) => {

@@ -5,6 +5,7 @@
   import type { Trip } from '#shared/boards/shop/trip.ts';
   import type { RoundView } from '#shared/wire/round.ts';
   import ClusterView from '../../../../diagrams/cluster/ClusterView.svelte';
+  import AfterBacklog from '../../../../diagrams/cluster/motion/AfterBacklog.svelte';
   import { shopServiceOf } from '../service.ts';
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
   import FeatureTitle from '../FeatureTitle.svelte';
@@ -42,35 +43,37 @@
     copyShape="full"
     {children}
   >
-    {#snippet copy(group)}
-      {@const side = sides[group]}
-      {#if side !== undefined}
-        <section aria-label={side.name} data-side={side.name} data-reviews={reviews[group]}>
-          <div>
-            {#each FEATURES as feature (feature)}
-              {@const isBlocked = design[feature] === 'cp' && !side.isServed}
-              {@const { decidedBy, cp, ap } = round.content.tally[feature]}
-              <SideCell {side} {feature} {isBlocked} {showsAnswers} reviewsMax={Math.max(...reviews)}>
-                {#snippet title()}
-                  <FeatureTitle {feature} choice={design[feature]} />
-                  <!-- These hold for all groups, so they are said once. -->
-                  {#if group === 0}
-                    <small class="text-soft truncate">
-                      {#if feature === 'stock' && shelves > 1}
-                        {t('warehouses', { count: shelves })}
-                      {:else if decidedBy === 'majority'}
-                        {t('votes', { count: Math.max(cp, ap), total: cp + ap })}
-                      {:else if decidedBy !== 'no-designs'}
-                        {shopText(`decided.${decidedBy}`)}
+    {#snippet copy(group, arrivals)}
+      <AfterBacklog value={sides[group]} {arrivals}
+        >{#snippet children(side)}
+          {#if side !== undefined}
+            <section aria-label={side.name} data-side={side.name} data-reviews={reviews[group]}>
+              <div>
+                {#each FEATURES as feature (feature)}
+                  {@const isBlocked = design[feature] === 'cp' && !side.isServed}
+                  {@const { decidedBy, cp, ap } = round.content.tally[feature]}
+                  <SideCell {side} {feature} {isBlocked} {showsAnswers} reviewsMax={Math.max(...reviews)}>
+                    {#snippet title()}
+                      <FeatureTitle {feature} choice={design[feature]} />
+                      <!-- These hold for all groups, so they are said once. -->
+                      {#if group === 0}
+                        <small class="text-soft truncate">
+                          {#if feature === 'stock' && shelves > 1}
+                            {t('warehouses', { count: shelves })}
+                          {:else if decidedBy === 'majority'}
+                            {t('votes', { count: Math.max(cp, ap), total: cp + ap })}
+                          {:else if decidedBy !== 'no-designs'}
+                            {shopText(`decided.${decidedBy}`)}
+                          {/if}
+                        </small>
                       {/if}
-                    </small>
-                  {/if}
-                {/snippet}
-              </SideCell>
-            {/each}
-          </div>
-        </section>
-      {/if}
+                    {/snippet}
+                  </SideCell>
+                {/each}
+              </div>
+            </section>
+          {/if}{/snippet}</AfterBacklog
+      >
     {/snippet}
   </ClusterView>
 {/if}

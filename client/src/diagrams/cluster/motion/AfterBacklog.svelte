@@ -1,0 +1,27 @@
+<script lang="ts" generics="T">
+  import { untrack, type Snippet } from 'svelte';
+
+  /** Shows a change only when the next of the slowed-down messages that cross after a heal has arrived. */
+  type Props = {
+    readonly value: T;
+    /** When they will arrive, the earliest first. Real milliseconds. */
+    readonly arrivals: () => readonly number[];
+    readonly children: Snippet<[T]>;
+  };
+  const { value, arrivals, children }: Props = $props();
+
+  let shown = $state.raw(untrack(() => value));
+
+  $effect.pre(() => {
+    const latest = value;
+    const waitMs = (untrack(arrivals)[0] ?? 0) - performance.now();
+    if (waitMs <= 0) {
+      shown = latest;
+      return;
+    }
+    const timer = setTimeout(() => (shown = latest), waitMs);
+    return () => clearTimeout(timer);
+  });
+</script>
+
+{@render children(shown)}

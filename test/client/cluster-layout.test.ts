@@ -5,9 +5,16 @@ import { placeName } from '#client/src/diagrams/cluster/motion/name-place.ts';
 import { isNumbered } from '#client/src/diagrams/cluster/node-art.ts';
 import { seatGroups } from '#client/src/diagrams/cluster/seats.ts';
 
-/** In em: a wall, a wall with a card beside the groups, a 4:3 projector, and a phone. */
+/** In em: a wall, a wall with a card beside the groups, a 4:3 projector, and two phones. */
 const WALL = { width: 50.6, height: 23 };
-const SIZES = [WALL, { width: 36, height: 23 }, { width: 50.6, height: 33 }, { width: 26, height: 32 }];
+const UPRIGHT = { width: 29.6, height: 46 };
+const SIZES = [
+  WALL,
+  { width: 36, height: 23 },
+  { width: 50.6, height: 33 },
+  { width: 26, height: 32 },
+  UPRIGHT,
+];
 const pairsOf = <T>(items: readonly T[]) =>
   items.flatMap((one, i) => items.slice(i + 1).map((other) => [one, other] as const));
 const nodesFrom = (first: number, count: number) => Array.from({ length: count }, (_, i) => `n${first + i}`);
@@ -65,6 +72,14 @@ test.each([
   expect(all.every(isNumbered)).toBe(hasNumbers);
   expect(pairsOf(all).filter(([one, other]) => distance(one, other) < 2 * one.radius)).toEqual([]);
 });
+
+test.each(['square', 'wide'] as const)(
+  'upright, the nodes under a %s copy take the card’s width',
+  (shape) => {
+    for (const { hall, frame } of arrangeCluster(2, UPRIGHT, shape).cards)
+      expect(hall.radius).toBeGreaterThan(0.7 * frame.width);
+  },
+);
 
 test('in a hall of 1,000, the hubs are nearest to the port, and keep their numbers', () => {
   const hubs = ['n0', 'n1', 'n1000', 'n1001', 'n1002'];

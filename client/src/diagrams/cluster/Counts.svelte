@@ -108,11 +108,15 @@
 
   @container (aspect-ratio > 6) {
     .counts {
-      font-size: clamp(0.6em, min(100cqw / (8.6 * var(--figures)), 46cqh), 1em);
+      font-size: clamp(0.6em, min(100cqw / (9.2 * var(--figures)), 46cqh), 1em);
     }
     p {
       display: flex;
       flex-wrap: nowrap;
+    }
+    /* A long label takes two lines before a short one is broken. */
+    span {
+      overflow-wrap: break-word;
     }
     b {
       font-size: var(--type-xl);

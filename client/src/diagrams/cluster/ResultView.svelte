@@ -15,7 +15,7 @@
 </script>
 
 <div class="room" data-stage>
-  <div class="result">
+  <div class={['result', { hasTwoCards: groups.length > 0 && aside !== undefined }]}>
     <div class="picture">{@render children()}</div>
     <div
       class={['cards', { alone: aside === undefined, full: groups.length === 0 }]}
@@ -79,8 +79,8 @@
   .group {
     --counts-level: center;
     display: grid;
-    grid-template: minmax(0, 1fr) / 6.6em minmax(0, 1fr);
-    gap: 0.9em;
+    grid-template: minmax(0, 1fr) / 7.3em minmax(0, 1fr);
+    gap: 0.4em;
     align-items: center;
   }
   .group + .group {
@@ -94,6 +94,12 @@
     .picture {
       justify-self: center;
       width: min(100cqw, 62cqh);
+    }
+    .hasTwoCards .picture {
+      width: min(100cqw, 46cqh);
+    }
+    .hasTwoCards .cards {
+      grid-template-rows: min(27cqh, calc(var(--groups) * 2.3em + 0.7em)) minmax(0, 1fr);
     }
     .alone {
       grid-template-rows: minmax(0, 1fr);

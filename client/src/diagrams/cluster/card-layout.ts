@@ -35,6 +35,8 @@ const FOOTER = 4.3;
 /** A lower card has its counts beside the copy. */
 const TALL_MIN = 15;
 const HALL_SHARE = 0.3;
+/** In an upright card: the most that a wide copy's height is of its width, and the lines around a hall of full width. */
+const UPRIGHT = { copyAspectMax: 1.2, counts: 3.8, mechanism: 3.2 };
 
 export function arrangeCard(frame: Box, facing: Facing, shape: CopyShape): CardLayout {
   const { width, height } = frame;
@@ -109,25 +111,34 @@ function low(width: number, height: number, shape: CopyShape): Parts {
   };
 }
 
-/** The copy above the nodes, which have the counts and the mechanism beside them. */
+/** The copy above the nodes. The counts and the mechanism are beside them, or in a long card above and below them. */
 function stacked(width: number, height: number, shape: CopyShape): Parts {
   const { header, scale, isNarrow } = headerOf(width, clamp(width / 17, 0.7, 1));
   const inner = width - 2 * PADDING;
   const body = height - header.height - PADDING;
-  const copy = Math.min(shape === 'square' ? inner : Infinity, 0.58 * body);
+  const aspectMax = shape === 'square' ? 1 : shape === 'wide' ? UPRIGHT.copyAspectMax : Infinity;
+  const copy = Math.min(aspectMax * inner, 0.58 * body);
   const [top, below] = [header.height + copy + GAP, body - copy - GAP];
   const radius = Math.min(below / 2 + 0.3, 0.42 * width);
+  const upper = { header, copy: boxAt(PADDING, header.height, inner, copy), scale, isNarrow };
+  const [counts, footer] = [shape === 'full' ? 0 : UPRIGHT.counts * scale, UPRIGHT.mechanism * scale];
+  const between = below - counts - footer;
+  if (between / 2 > radius)
+    return {
+      ...upper,
+      counts: boxAt(PADDING, top, inner, counts),
+      mechanism: boxAt(PADDING, top + below - footer, inner, footer),
+      port: { x: width, y: top + counts + between / 2 },
+      radius: Math.min(between / 2, width - PADDING),
+    };
   const column = width - PADDING - GAP - radius;
   const mechanism = Math.min(0.42 * below, 3.6 * scale);
   return {
-    header,
-    copy: boxAt(PADDING, header.height, inner, copy),
+    ...upper,
     counts: boxAt(PADDING, top, column, below - mechanism),
     mechanism: boxAt(PADDING, top + below - mechanism, column, mechanism),
     port: { x: width, y: top + below / 2 },
     radius,
-    scale,
-    isNarrow,
   };
 }
 

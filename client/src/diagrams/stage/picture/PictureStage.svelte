@@ -127,23 +127,29 @@
     >{@render copy(0, () => [])}{#if !isHidden}<CellPicker {picture} />{/if}</ResultView
   >
 {:else}
-  <div class={{ divided: aside !== undefined }}>
-    <ClusterView
-      {...view}
-      {account}
-      {network}
-      statusText={(service) => (isRevealed && service === 'yes' ? null : t(`status.${service}`))}
-      copyShape="square"
-      {copy}
-      {counts}
-      {findLanding}
-    />
-    {@render aside?.()}
+  <div class="room">
+    <div class={['cards', { divided: aside !== undefined }]}>
+      <ClusterView
+        {...view}
+        {account}
+        {network}
+        statusText={(service) => (isRevealed && service === 'yes' ? null : t(`status.${service}`))}
+        copyShape="square"
+        {copy}
+        {counts}
+        {findLanding}
+      />
+      {@render aside?.()}
+    </div>
   </div>
 {/if}
 
 <style>
-  div {
+  .room {
+    height: 100%;
+    container-type: size;
+  }
+  .cards {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.7em;
@@ -151,5 +157,12 @@
   }
   .divided {
     grid-template-columns: minmax(0, 1fr) 14em;
+  }
+
+  @container (orientation: portrait) {
+    .divided {
+      --overhang: 0em;
+      grid-template: minmax(0, 1fr) min(13em, 30%) / minmax(0, 1fr);
+    }
   }
 </style>

@@ -9,7 +9,7 @@
 
 <section>
   <h2>{t('duringCut')}</h2>
-  <div><SmallMap {map} isCaptioned /></div>
+  <div class={{ crowded: map.groups.length > 3 }}><SmallMap {map} isCaptioned /></div>
 </section>
 
 <style>
@@ -19,6 +19,7 @@
     gap: 1em;
     place-content: center;
     align-items: center;
+    container-type: size;
     text-align: center;
   }
 
@@ -28,6 +29,10 @@
   }
 
   div {
-    font-size: 0.74em;
+    font-size: min(0.74em, 7.4cqh);
+  }
+
+  .crowded {
+    font-size: min(0.74em, 5.6cqh);
   }
 </style>

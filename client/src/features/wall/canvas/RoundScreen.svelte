@@ -62,9 +62,10 @@
     return map !== null && map.groups.length > 2 ? map : null;
   });
 
+  /** From the round's start to its reveal, so that neither the cut nor the heal moves the groups' cards. */
   const showsClocks = $derived.by(() => {
     const { simulation } = wall.live;
-    if (simulation === null || canvas.phase !== 'paint' || isLookingBack) return false;
+    if (simulation === null || isRevealed(canvas.phase) || isLookingBack) return false;
     return canvasSetupOf(simulation.header)?.system === 'vector-clock';
   });
 

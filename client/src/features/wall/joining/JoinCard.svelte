@@ -61,4 +61,11 @@
     padding: 0.15em 0.6em;
     border-radius: var(--radius-pill);
   }
+
+  @media (orientation: portrait) {
+    .lobby {
+      grid-auto-flow: row;
+      grid-auto-rows: minmax(0, 1fr);
+    }
+  }
 </style>

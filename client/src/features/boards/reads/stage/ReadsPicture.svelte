@@ -26,59 +26,65 @@
   const isNow = $derived(live.pastView === null);
 </script>
 
-<div class="picture">
-  {#if summary !== null && isNow}
-    <div class="result">
-      {#if plot === null}<ResultTable {summary} />{:else}<ResultPlot {plot} {summary} />{/if}
-    </div>
-    {#if voters > 0}
-      <aside class="votes">
-        <h2>{readsText('predicted')}</h2>
-        <PredictionChart votes={summary.votes} right={rightPredictionOf(summary)} />
-      </aside>
-    {/if}
-  {:else if simulation !== null}
-    <div>
-      <LiveStage
-        {simulation}
-        trace={isNow ? live.trace : null}
-        revision={situation}
-        staging={{ outsideSender: bidderOf }}
-        {situation}
-        feed={isNow ? live.feed : null}
-        networkView={(live.pastView ?? live).networkView}
-        statusText={(service) => t(`status.${service}`)}
-        {names}
-        {children}
-      />
-    </div>
-    {#if round.phase === 'predict' && isNow}
-      <aside class="question">
-        <PredictionChart votes={null} />
-        <p class="text-soft">{t('voters', { voters })}</p>
-      </aside>
-    {:else if isNow}
-      <aside class="tabular">
-        <section class="tint-accent">
-          <h2>{t('currentPrice')}</h2>
-          <p class="price">{price === null ? '–' : priceText(price)}</p>
-        </section>
-        {#each CHOICES as choice (choice)}
-          {@const { answers, errors, medianMs } = progress[choice]}
-          <section>
-            <h2>{readsText(`choice.${choice}`)}</h2>
-            <p class="text-soft">{readsText('column.median')}</p>
-            <p class="wait">{answers === 0 ? '–' : waitText(medianMs)}</p>
-            <p>{t('answers', { answers })}</p>
-            <p class={errors > 0 ? 'text-fail text-strong' : 'text-soft'}>{t('errors', { errors })}</p>
+<div class="room">
+  <div class="picture">
+    {#if summary !== null && isNow}
+      <div class="result">
+        {#if plot === null}<ResultTable {summary} />{:else}<ResultPlot {plot} {summary} />{/if}
+      </div>
+      {#if voters > 0}
+        <aside class="votes">
+          <h2>{readsText('predicted')}</h2>
+          <PredictionChart votes={summary.votes} right={rightPredictionOf(summary)} />
+        </aside>
+      {/if}
+    {:else if simulation !== null}
+      <div>
+        <LiveStage
+          {simulation}
+          trace={isNow ? live.trace : null}
+          revision={situation}
+          staging={{ outsideSender: bidderOf }}
+          {situation}
+          feed={isNow ? live.feed : null}
+          networkView={(live.pastView ?? live).networkView}
+          statusText={(service) => t(`status.${service}`)}
+          {names}
+          {children}
+        />
+      </div>
+      {#if round.phase === 'predict' && isNow}
+        <aside class="question">
+          <PredictionChart votes={null} />
+          <p class="text-soft">{t('voters', { voters })}</p>
+        </aside>
+      {:else if isNow}
+        <aside class="tabular">
+          <section class="tint-accent">
+            <h2>{t('currentPrice')}</h2>
+            <p class="price">{price === null ? '–' : priceText(price)}</p>
           </section>
-        {/each}
-      </aside>
+          {#each CHOICES as choice (choice)}
+            {@const { answers, errors, medianMs } = progress[choice]}
+            <section>
+              <h2>{readsText(`choice.${choice}`)}</h2>
+              <p class="text-soft">{readsText('column.median')}</p>
+              <p class="wait">{answers === 0 ? '–' : waitText(medianMs)}</p>
+              <p>{t('answers', { answers })}</p>
+              <p class={errors > 0 ? 'text-fail text-strong' : 'text-soft'}>{t('errors', { errors })}</p>
+            </section>
+          {/each}
+        </aside>
+      {/if}
     {/if}
-  {/if}
+  </div>
 </div>
 
 <style>
+  .room {
+    height: 100%;
+    container-type: size;
+  }
   .picture {
     display: grid;
     grid-auto-flow: column;
@@ -120,5 +126,21 @@
   }
   .price {
     font-size: var(--type-4xl);
+  }
+
+  @container (orientation: portrait) {
+    .picture {
+      --overhang: 0em;
+      grid-auto-flow: row;
+    }
+    aside,
+    .votes,
+    .question {
+      width: auto;
+    }
+    .tabular {
+      grid-auto-columns: minmax(0, 1fr);
+      grid-auto-flow: column;
+    }
   }
 </style>

@@ -87,4 +87,10 @@
   .status p:only-child {
     grid-column: 1 / -1;
   }
+
+  @media (orientation: portrait) {
+    .hasRule {
+      grid-template: minmax(0, 1fr) minmax(0, 2fr) auto / minmax(0, 1fr);
+    }
+  }
 </style>

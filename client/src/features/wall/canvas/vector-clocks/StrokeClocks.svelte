@@ -42,11 +42,15 @@
 <style>
   section {
     display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(10em, 100%), 1fr));
     gap: 0.6em;
     align-content: start;
     padding: 0.7em;
     border-radius: 0.4em;
     line-height: 1.15;
+  }
+  section > :not(div) {
+    grid-column: 1 / -1;
   }
   h2 {
     font-size: var(--type-xl);

@@ -1,6 +1,7 @@
 import type { OwnStory } from '#shared/story/model.ts';
 import type { OwnClass } from '#shared/wire/class-list.ts';
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
+import { coverRound } from '../../classrooms/views/story/cover.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { noSuchClass, noSuchRoom } from '../errors.ts';
@@ -19,13 +20,33 @@ export const CLASS_STORY_ROUTE: ApiRoute = {
   doc: {
     request: 'Describes what a class has done so far: its rounds, lessons, free play and comparisons.',
     response:
-      "Returns `{id, opened, isOver, chapters}` in the form of `shared/story/model.ts`, without anybody's name or answers. While a chapter's `state` is `preparing`, ask again in a second.",
+      "Returns `{id, name, students, opened, isOver, chapters}` in the form of `shared/story/model.ts`, without any student's name or answers. `students` is a count, and `name` is missing unless the class has one. While a chapter's `state` is `preparing`, ask again in a second.",
     errors: '404 `not-found`, 503 `overloaded`',
   },
   async handle({ registry, stories }, { param }) {
     const stored = await classById(registry, param);
     if (stored === null) throw noSuchClass();
     return (await stories.of(stored)).response;
+  },
+};
+
+export const CLASS_COVER_ROUTE: ApiRoute = {
+  method: 'GET',
+  path: '/api/classes/:id/cover',
+  access: 'member',
+  isPaced: true,
+  doc: {
+    request: 'Returns a picture for a list of classes, without replaying anything.',
+    response:
+      "Returns `{round}`: the class's latest revealed round on the canvas, as its story has it, or `null`. Hidden pictures and deleted recordings are skipped.",
+    errors: '404 `not-found`, 503 `overloaded`',
+  },
+  async handle({ registry }, { param }) {
+    const stored = await classById(registry, param);
+    if (stored === null) throw noSuchClass();
+    const isStored = async (id: string): Promise<boolean> =>
+      (await registry.store.firstLine(id)) !== undefined;
+    return jsonResponse({ round: await coverRound(stored.history.all, isStored) });
   },
 };
 
@@ -36,7 +57,8 @@ export const LINKED_STORY_ROUTE: ApiRoute = {
   isPaced: true,
   doc: {
     request: "Opens the link to a student's story.",
-    response: 'Returns `{story, own}`, as the routes `story` and `own-story` do.',
+    response:
+      "Returns `{story, own}`, as the routes `story` and `own-story` do, but without the class's name.",
     errors: '403 `not-allowed`, 503 `overloaded`',
   },
   async handle(context, request) {

@@ -9,6 +9,7 @@
 
 <script lang="ts" generics="T extends Count">
   import type { Snippet } from 'svelte';
+  import { estimatedWidth } from './text-width.ts';
 
   /** What became of a group's requests. It fills its box, in a row or as a list. */
   type Props = {
@@ -18,10 +19,25 @@
     readonly symbol?: Snippet<[T]>;
   };
   const { group, counts, symbol }: Props = $props();
+
+  /** In em: a figure's symbol and gaps, and one of its digits. */
+  const FIGURE = { margins: 2.7, digit: 1 };
+
+  /** In em: what the figures need side by side, if each label takes two lines. */
+  const rowWidth = $derived(
+    counts.reduce((sum, { count, label }) => {
+      const line = Math.max(estimatedWidth(label) / 2, ...label.split(' ').map(estimatedWidth));
+      return sum + FIGURE.margins + FIGURE.digit * String(count).length + line;
+    }, 1),
+  );
 </script>
 
 <div class="room" data-totals={group}>
-  <div class={['counts', { many: counts.length > 2 }]} style:--figures={Math.max(1, counts.length)}>
+  <div
+    class={['counts', { many: counts.length > 2 }]}
+    style:--figures={Math.max(1, counts.length)}
+    style:--row-width={rowWidth}
+  >
     {#each counts as figure (figure.kind)}
       <p class={figure.isHarm ? 'text-fail' : ''} data-total={figure.kind}>
         <b class="tabular">{@render symbol?.(figure)}{figure.count}</b>
@@ -108,7 +124,7 @@
 
   @container (aspect-ratio > 6) {
     .counts {
-      font-size: clamp(0.6em, min(100cqw / (9.2 * var(--figures)), 46cqh), 1em);
+      font-size: clamp(0.6em, min(100cqw / var(--row-width), 46cqh), 1em);
     }
     p {
       display: flex;

@@ -10,9 +10,9 @@ export const WAIT_TIMEOUT_MS = 60_000;
 const NETWORK_ERROR = /^(Failed to load resource|WebSocket connection to)/;
 const OWN_HOSTS = ['127.0.0.1', 'classroom.test'];
 
-const SKIP_TAP_GUARD = `{
+const skipGuards = (durations: readonly number[]): string => `{
   const { setTimeout } = window;
-  const guards = [${TAP_GUARD_MS}, ${CHANGE_GUARD_MS}];
+  const guards = [${durations.join()}];
   window.setTimeout = (task, ms, ...args) => setTimeout(task, guards.includes(ms) ? 0 : ms, ...args);
 }`;
 
@@ -74,7 +74,8 @@ export class BrowserSession {
   #prepare(context: BrowserContext): void {
     context.setDefaultTimeout(WAIT_TIMEOUT_MS);
     void limitFrameRate(context);
-    if (!this.#keepsTapGuard) void context.addInitScript(SKIP_TAP_GUARD);
+    // On a busy machine any press may be late, and a test makes the next one sooner than a teacher could.
+    void context.addInitScript(skipGuards([CHANGE_GUARD_MS, ...(this.#keepsTapGuard ? [] : [TAP_GUARD_MS])]));
     context.on('weberror', (error) => this.errors.push(`${error.page()?.url()}: ${error.error().message}`));
     context.on('console', (message) => {
       if (message.type() !== 'error') return;

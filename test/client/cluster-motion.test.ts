@@ -1,10 +1,11 @@
-import { describe, expect, test } from 'vitest';
-import { distance } from '#client/src/diagrams/base/geometry.ts';
+import { describe, expect, test, vi } from 'vitest';
+import { contains, distance } from '#client/src/diagrams/base/geometry.ts';
 import { CellDelay } from '#client/src/diagrams/canvas/cell-delay.ts';
+import { liveCells } from '#client/src/diagrams/canvas/live-cells.ts';
 import { arrangeCluster } from '#client/src/diagrams/cluster/layout.ts';
 import { MessageSampler } from '#client/src/diagrams/cluster/motion/message-sampler.ts';
 import { NodeFlashes } from '#client/src/diagrams/cluster/motion/node-flashes.ts';
-import { routeOf, spritesAt } from '#client/src/diagrams/cluster/motion/sprites.ts';
+import { motionArea, routeOf, spritesAt } from '#client/src/diagrams/cluster/motion/sprites.ts';
 import { seatGroups } from '#client/src/diagrams/cluster/seats.ts';
 import { mapViewOf } from '#client/src/diagrams/map/map-view.ts';
 import { accountOf } from '#shared/analysis/network/account.ts';
@@ -128,6 +129,34 @@ test.each([
       expect(distance(route.at(-1), port)).toBeGreaterThan(2);
   }
   expect(Math.max(...frames.map(({ length }) => length))).toBeLessThan(150);
+});
+
+test.each([[[4, 5]], [[3, 3, 3]]])('everything that moves in groups of %j is on the canvas', (sizes) => {
+  const { places, frames, play } = watch('last-write-wins', sizes);
+  play([write('n1')], 2000);
+  play([cut('A', 'B'), write('n2', 'red')], 2000);
+  const sprites = frames.flat();
+  expect(new Set(sprites.map(({ is }) => is))).toEqual(new Set(['message', 'stop', 'landing', 'cover']));
+  const area = motionArea(places);
+  const points = sprites.flatMap((sprite) => sprite.trail ?? sprite.at ?? sprite.cell);
+  expect(points.filter((point) => !contains(area, point))).toEqual([]);
+});
+
+test('where nothing lands in a copy, the canvas leaves the copies out', () => {
+  const { places } = watch('etcd', [4, 5]);
+  expect(motionArea({ ...places, findLanding: undefined }).width).toBeLessThan(places.layout.size.width / 2);
+});
+
+test('a copy is read again only after the cluster has moved on', () => {
+  const { simulation, world, play } = watch('last-write-wins', [3, 3]);
+  const readCells = liveCells(simulation, { sample: ['n1'], cells: [] }, { number: 1, size: 2 });
+  const view = vi.spyOn(world, 'view');
+  expect(readCells()).toBe(readCells());
+  expect(view).toHaveBeenCalledTimes(1);
+  play([], FRAME_MS);
+  view.mockClear();
+  readCells();
+  expect(view).toHaveBeenCalledTimes(1);
 });
 
 describe('a write', () => {

@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { NamedGroup } from '#shared/analysis/sides.ts';
   import { everyFrame } from '../../../ui/frames.ts';
+  import { boxStyle } from '../../base/geometry.ts';
   import { SpritePainter } from './sprite-painter.ts';
-  import { spritesAt, type Places } from './sprites.ts';
+  import { motionArea, spritesAt, type Places } from './sprites.ts';
   import type { EventFeed, HopKind, MessageSampler } from './message-sampler.ts';
 
   /** A running cluster's messages, in motion above its cards. */
@@ -23,6 +24,9 @@
   let clientWidth = $state(0);
   let clientHeight = $state(0);
 
+  /** Each paint copies and blends the whole canvas, so it is no larger than it has to be. */
+  const area = $derived(motionArea(places));
+
   $effect(() => {
     const context = canvas?.getContext('2d');
     if (context === undefined || context === null) return;
@@ -39,7 +43,7 @@
       if (realNow < paintedAt + paintEveryMs) return;
       paintedAt = realNow;
       const sprites = spritesAt(sampler, places, realNow);
-      painter.paint(sprites, places.layout.size);
+      painter.paint(sprites, area);
       for (const sprite of sprites) if (sprite.is === 'message') ondraw(sprite.kind);
     });
     return () => {
@@ -49,7 +53,7 @@
   });
 </script>
 
-<div bind:clientWidth bind:clientHeight aria-hidden="true">
+<div style={boxStyle(area)} bind:clientWidth bind:clientHeight aria-hidden="true">
   <canvas
     bind:this={canvas}
     width={Math.round(clientWidth * devicePixelRatio)}
@@ -59,16 +63,17 @@
 </div>
 
 <style>
-  div,
-  canvas {
+  div {
     position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
+    top: 0;
+    left: 0;
     pointer-events: none;
   }
-  /* It has the screen's resolution, and smoothing it at a fractional position is slow without a graphics card. */
   canvas {
+    display: block;
+    width: 100%;
+    height: 100%;
+    /* It has the screen's resolution, and smoothing it at a fractional position is slow without a graphics card. */
     image-rendering: pixelated;
   }
 </style>

@@ -1,5 +1,5 @@
 import { groupStyle, shapePath } from '../../../ui/groups.ts';
-import type { Point, Size } from '../../base/geometry.ts';
+import type { Box, Point } from '../../base/geometry.ts';
 import { t } from '../messages.ts';
 import type { Sprite } from './sprites.ts';
 import { GROUP_COLOUR, isOfGroup, TOKENS } from './tokens.ts';
@@ -22,16 +22,18 @@ export class SpritePainter {
     context.clearRect(0, 0, context.canvas.width, context.canvas.height);
   }
 
-  /** `size`: of the canvas, in em. An idle picture costs no paint. */
-  paint(sprites: readonly Sprite[], size: Size): void {
+  /** `area`: what the canvas covers, in em. An idle picture costs no paint. */
+  paint(sprites: readonly Sprite[], area: Box): void {
     if (sprites.length === 0 && this.#isBlank) return;
     // The theme may have changed in the meantime.
     if (this.#isBlank) this.#colours.clear();
     this.#isBlank = sprites.length === 0;
     const context = this.#context;
-    const scale = this.#canvas.width / size.width;
-    context.setTransform(scale, 0, 0, scale, 0, 0);
-    context.clearRect(0, 0, size.width, size.height);
+    const { width, height } = this.#canvas;
+    const scale = width / area.width;
+    context.resetTransform();
+    context.clearRect(0, 0, width, height);
+    context.setTransform(scale, 0, 0, scale, width / 2 - scale * area.x, height / 2 - scale * area.y);
     context.lineCap = context.lineJoin = 'round';
     for (const sprite of sprites) if (sprite.is === 'cover') this.#cover(sprite);
     const messages = sprites.filter((sprite) => sprite.is === 'message');

@@ -1,5 +1,14 @@
 import type { NodeId, Operation } from '#shared/sim/operation.ts';
-import { between, heading, moved, pathUpTo, type Box, type Path, type Point } from '../../base/geometry.ts';
+import {
+  between,
+  boxAt,
+  heading,
+  moved,
+  pathUpTo,
+  type Box,
+  type Path,
+  type Point,
+} from '../../base/geometry.ts';
 import { linkBetween, type MapView } from '../../map/model.ts';
 import type { ClusterLayout } from '../layout.ts';
 import type { Seat } from '../seats.ts';
@@ -34,6 +43,25 @@ const ECHO_MS = 450;
 const COVERED_CELL_MIN = 0.9;
 /** How far before a cable's mark a message stops. */
 const STOP_DISTANCE = 0.75;
+/** What a token, its echo and its caption need beyond their route. */
+const MARGIN = { x: 2.5, y: 2.2 };
+
+/** The part of the picture in which anything can move: the nodes, their ports, and copies in which requests land. */
+export function motionArea({ layout: { cards, size }, seats, findLanding }: Places): Box {
+  const corners = cards.flatMap(({ copy: { x, y, width, height } }) =>
+    findLanding === undefined
+      ? []
+      : [-0.5, 0.5].map((side) => ({ x: x + side * width, y: y + side * height })),
+  );
+  const points = [...seats.values(), ...cards.map(({ hall }) => hall.port), ...corners];
+  const extent = (axis: 'x' | 'y', length: number): [start: number, length: number] => {
+    const values = points.map((point) => point[axis]);
+    const start = Math.max(0, Math.min(length, ...values) - MARGIN[axis]);
+    return [start, Math.min(length, Math.max(start, ...values) + MARGIN[axis]) - start];
+  };
+  const [[left, width], [top, height]] = [extent('x', size.width), extent('y', size.height)];
+  return boxAt(left, top, width, height);
+}
 
 export function spritesAt(sampler: MessageSampler, places: Places, now: number): Sprite[] {
   return [

@@ -70,7 +70,7 @@
       panel,
       ...sideMarksOf(pictures, panel, twice, counted),
       rival: panels[(i + 1) % panels.length]?.name ?? '',
-      readCells: feed === null ? undefined : liveCells(simulation.world, panel, picture),
+      readCells: feed === null ? undefined : liveCells(simulation, panel, picture),
     }));
   });
 

@@ -70,7 +70,7 @@
       panel,
       ...sideMarksOf(pictures, panel, twice, counted),
       rival: panels[(i + 1) % panels.length]?.name ?? '',
-      readCells: feed === null ? undefined : liveCells(simulation.world, panel, picture),
+      readCells: feed === null ? undefined : liveCells(simulation, panel, picture),
     }));
   });
 
@@ -128,23 +128,29 @@
     >{@render copy(0, () => [])}</ResultView
   >
 {:else}
-  <div class={{ divided: aside !== undefined }}>
-    <ClusterView
-      {...view}
-      {account}
-      {network}
-      statusText={(service) => (isRevealed && service === 'yes' ? null : t(`status.${service}`))}
-      copyShape="square"
-      {copy}
-      {counts}
-      {findLanding}
-    />
-    {@render aside?.()}
+  <div class="room">
+    <div class={['cards', { divided: aside !== undefined }]}>
+      <ClusterView
+        {...view}
+        {account}
+        {network}
+        statusText={(service) => (isRevealed && service === 'yes' ? null : t(`status.${service}`))}
+        copyShape="square"
+        {copy}
+        {counts}
+        {findLanding}
+      />
+      {@render aside?.()}
+    </div>
   </div>
 {/if}
 
 <style>
-  div {
+  .room {
+    height: 100%;
+    container-type: size;
+  }
+  .cards {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.7em;
@@ -152,5 +158,12 @@
   }
   .divided {
     grid-template-columns: minmax(0, 1fr) 14em;
+  }
+
+  @container (orientation: portrait) {
+    .divided {
+      --overhang: 0em;
+      grid-template: minmax(0, 1fr) min(13em, 30%) / minmax(0, 1fr);
+    }
   }
 </style>

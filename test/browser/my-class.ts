@@ -110,7 +110,7 @@ export async function replayAfterClass(
   atStep: (step: string) => Promise<void>,
 ): Promise<void> {
   await phone.goto(opened.origin);
-  await phone.getByRole('link', { name: 'Watch my class' }).click();
+  await phone.getByRole('link', { name: pseudo('Watch my class') }).click();
   const audited = new Set<string>();
   const own = await readStory(phone, async (step) => {
     await atStep(step);

@@ -25,13 +25,17 @@ const PAGES = {
   alone: [SOLO, /\/live-class\/LiveClass\.svelte$/],
   homework: [SOLO, /\/homework\/(Overview\.svelte|assignment\.ts)$/],
   phone: [PANE, /\/pages\/student\/modes\/(?!challenge)/],
+  footage: [
+    SHELL,
+    /\/pages\/replay\/(Replay\.svelte|run\/open\.ts|screens\/RunScreen\.svelte|tools\/parts\.ts)$/,
+  ],
   // These do without the simulator.
   story: [SHELL, /\/pages\/replay\/Replay\.svelte$/],
   light: [SHELL, /\/pages\/(check\/Check|revision\/Revision)\.svelte$/],
 } satisfies Parts;
 
-/** What one request less is worth, in characters of source. That is about 40 kB once minified and compressed. */
-const MAX_WASTE = 250_000;
+/** What one request less is worth, in characters of source. That is about 30 kB once minified and compressed. */
+const MAX_WASTE = 190_000;
 
 /** Entries start a page when they run, and the revision sheet's `@page` rule would change how every page prints. */
 const KEPT_APART = /\/entries\/(main|solo|pane)\.ts$|\/Revision\.svelte\b/;

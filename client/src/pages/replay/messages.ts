@@ -32,8 +32,8 @@ export const t = defineMessages({
   'moment.dropOut': 'Switch off',
 
   'hint.result': 'Tap a marked cell to see why.',
-  'hint.cluster': 'Tap a link or a node to change the past.',
-  'hint.outage': 'What if it had healed now? Tap the link, or a node.',
+  'hint.cluster': 'Change the past: cut the network now, or tap a node.',
+  'hint.outage': 'This is during the fault. What if it had ended now?',
   slowMotion: 'Slow motion',
   changePast: 'Change the past',
   'slowMotion.loading': 'Following the request…',

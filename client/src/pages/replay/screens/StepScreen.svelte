@@ -81,8 +81,11 @@
     --scene-height: min(48dvh, 105cqw);
     --scene-text: 1em;
     align-content: start;
+    padding-bottom: 1em;
     overflow-y: auto;
     font-size: 1rem;
+    /* Text that goes on below fades out instead of being sliced. */
+    mask-image: linear-gradient(to top, transparent, black 1em);
   }
   .wide {
     --picture-size: 18em;

@@ -122,16 +122,16 @@ export function examine(
   options: Pick<CheckOptions, 'findsEarliest'> = {},
 ): Examination {
   const judgeable = judgeableOf({ header: run.header, operations: dataOperations(run.operations) });
-  const counted = count(run, find(run, judgeable, targets), targets);
+  const counted = count(run, find(run, judgeable, targets, REPORTED_MAX), targets);
   const verdicts: Partial<Record<Consistency, ConsistencyVerdict>> = {};
   const bounded = { ...options, ...(targets.window === null ? {} : { bound: targets.window }) };
   return { counted, verdictOn: (model) => (verdicts[model] ??= verdictOf(run, judgeable, bounded, model)) };
 }
 
 /** Everything that can be found in a run without asking any model for a verdict. */
-export function findIn(run: AnalysedRun, targets: ServiceTargets): Findings {
+export function findIn(run: AnalysedRun, targets: ServiceTargets, maxPerKind = REPORTED_MAX): Findings {
   const operations = dataOperations(run.operations);
-  return find(run, judgeableOf({ header: run.header, operations }), targets);
+  return find(run, judgeableOf({ header: run.header, operations }), targets, maxPerKind);
 }
 
 /** Counts a run, with what was found in it. */
@@ -176,7 +176,12 @@ export function count(
   };
 }
 
-function find(run: AnalysedRun, judgeable: Judgeable, { window }: ServiceTargets): Findings {
+function find(
+  run: AnalysedRun,
+  judgeable: Judgeable,
+  { window }: ServiceTargets,
+  maxPerKind: number,
+): Findings {
   const { held, fates } = run;
   const operations = dataOperations(run.operations);
   const idOf = ({ at }: Operation): string => operations[at]?.id ?? '';
@@ -208,7 +213,7 @@ function find(run: AnalysedRun, judgeable: Judgeable, { window }: ServiceTargets
       .flatMap(({ kind, operations: shown }) => (kind === wanted ? shown : []))
       .flatMap((operation) => (operation.kind === 'read' ? idOf(operation) : []));
   return {
-    anomalies: firstOfEach(anomalies),
+    anomalies: firstOfEach(anomalies, maxPerKind),
     untested: judgeable.untested,
     stale: [...new Set(stale.flatMap((anomaly) => anomaly.operations.slice(-1).map(idOf)))],
     lost: idsWith(fates, 'lost'),
@@ -268,14 +273,14 @@ function concurrentValues(operations: readonly OperationRecord[]): RunAnomaly[] 
   });
 }
 
-function firstOfEach(anomalies: readonly RunAnomaly[]): RunAnomaly[] {
+function firstOfEach(anomalies: readonly RunAnomaly[], maxPerKind: number): RunAnomaly[] {
   const counts = new Map<string, number>();
   return [...anomalies]
     .sort((a, b) => a.at - b.at)
     .filter(({ kind }) => {
       const count = (counts.get(kind) ?? 0) + 1;
       counts.set(kind, count);
-      return count <= REPORTED_MAX;
+      return count <= maxPerKind;
     });
 }
 

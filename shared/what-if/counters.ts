@@ -1,5 +1,5 @@
 import { runOf } from '../analysis/analysed-run.ts';
-import { examine } from '../analysis/judge.ts';
+import { count as countRun, findIn, type RunAnomaly } from '../analysis/judge.ts';
 import { accountOf } from '../analysis/network/account.ts';
 import { unheardNodesOf } from '../analysis/network/cuts.ts';
 import { FaultLogger, wasCutOffUntilHeal } from '../analysis/network/fault-log.ts';
@@ -26,10 +26,12 @@ import type { RoundScope } from '../story/round-scope.ts';
 
 /** From the worst to the mildest. */
 const HARMS = [
+  'doubleSales',
   'lostStrokes',
   'lostWrites',
   'oversold',
   'overdrawn',
+  'anomalies',
   'disputedCells',
   'conflicts',
   'staleReads',
@@ -43,6 +45,19 @@ export type Harm = (typeof HARMS)[number];
 /** What a run is counted in: harms, and then correct answers. */
 export const FIGURES = [...HARMS, 'taken', 'freshReads', 'served'] as const;
 export type Figure = (typeof FIGURES)[number];
+
+/** The anomalies that no other figure of free play reflects. */
+const OTHER_ANOMALIES: readonly RunAnomaly['kind'][] = [
+  'lost update',
+  'dirty read',
+  'double spend',
+  'oversold stock',
+  'two lock holders',
+  'done twice',
+  'money made or lost',
+  'two leaders',
+  'overdraft',
+];
 
 export function isHarm(figure: Figure): figure is Harm {
   return HARMS.some((harm) => harm === figure);
@@ -191,7 +206,9 @@ function plainCounter(simulation: Simulation, since: number): Counter {
     count() {
       const run = runOf(simulation, observation.intervals);
       // No consistency model is checked: that can take far longer than the run.
-      const { counted } = examine(run, NOTHING_PROMISED);
+      const counted = countRun(run, findIn(run, NOTHING_PROMISED, Infinity), NOTHING_PROMISED);
+      const anomaliesOf = (...kinds: readonly RunAnomaly['kind'][]): number =>
+        counted.anomalies.filter(({ kind, at }) => at >= since && kinds.includes(kind)).length;
       const requests = dataOperations(run.operations).filter(({ invoked }) => invoked >= since);
       const among = (ids: Iterable<string>): number => {
         const wanted = new Set(ids);
@@ -199,6 +216,8 @@ function plainCounter(simulation: Simulation, since: number): Counter {
       };
       const unserved = unservedIn({ ...run, judgement: { ...counted, verdicts: [] } });
       const figures = {
+        ...(simulation.plan.workload.id === 'seats' && { doubleSales: anomaliesOf('double booking') }),
+        anomalies: anomaliesOf(...OTHER_ANOMALIES),
         lostWrites: among(counted.lost),
         conflicts: counted.scorecard.conflicts.opened - (run.intervals[0]?.conflicts ?? 0),
         staleReads: among(counted.stale),

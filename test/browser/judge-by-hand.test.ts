@@ -30,18 +30,18 @@ test('one press leads from a finding to what the node saw, and What if leaves th
   await page
     .locator('input[type=file]')
     .setInputFiles({ name: 'run.jsonl', mimeType: 'application/x-ndjson', buffer });
-  await page.getByRole('radio', { name: 'Judge' }).check();
+  await page.getByRole('button', { name: 'Inspect' }).click();
+  await page.getByRole('radio', { name: 'Verdicts' }).check();
   await page.getByText('2A was sold twice. n1 sold 2A after hearing from 1 of 3 nodes.').waitFor();
   await page.getByRole('button', { name: /^See what n1 saw/ }).click();
   await page.getByRole('heading', { name: 'Ada wants seat 2A.' }).waitFor();
   await page.getByText('n2 and n3 don’t answer.').waitFor();
   await expectAccessible(page);
 
-  await page.getByRole('radio', { name: 'What if…' }).check();
+  await page.getByRole('radio', { name: 'What if' }).check();
   await page.getByRole('checkbox', { name: /^Follow the rule in the 1 decision/ }).check();
-  await page.getByRole('button', { name: 'Run it again' }).click();
-  await page.getByText('With this change, no seat would have been sold twice, instead of 1.').waitFor();
-  await page.getByText('Figures and verdicts').click();
+  await page.getByRole('heading', { name: 'Following the rule sells 0 seats twice instead of 1.' }).waitFor();
+  await page.getByRole('button', { name: 'Figures and verdicts' }).click();
   const anomalies = page.getByRole('row', { name: /^Anomalies/ });
   await expect.poll(() => anomalies.innerText()).toMatch(/[1-9]\s+0$/);
 });

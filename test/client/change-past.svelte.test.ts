@@ -21,7 +21,8 @@ afterEach(() => {
 });
 
 const heal = (at: number) => ({ kind: 'heal', at, link: null });
-const press = (name: string | RegExp, detail = 1) => fireEvent.click(screen.getByRole('button', { name }), { detail });
+const press = (name: string | RegExp, detail = 1) =>
+  fireEvent.click(screen.getByRole('button', { name }), { detail });
 
 /** A run whose workers carry out their orders when they are told to. */
 function changedRun(script: object = SPLIT) {
@@ -245,7 +246,9 @@ describe('the settings', () => {
     screen.getByText(/a new cluster takes over/);
     expect(editsText(changed.edits)).toBe('end~7000~1,system~7000~etcd');
     await fireEvent.change(screen.getByLabelText('Or from a turning point'), { target: { value: '5000' } });
-    await fireEvent.change(screen.getByRole('spinbutton', { name: /^Heal.*seconds/ }), { target: { value: '8' } });
+    await fireEvent.change(screen.getByRole('spinbutton', { name: /^Heal.*seconds/ }), {
+      target: { value: '8' },
+    });
     expect(editsText(changed.edits)).toBe('system~5000~etcd,move~8000~6');
   });
 });

@@ -13,10 +13,10 @@ import { canvasClass, plainClass, readsClass, regionsClass, shopClass } from './
 
 vi.setConfig({ testTimeout: 120_000 });
 
-const once = (play: () => Promise<any[]>) => {
-  let played: Promise<any[]> | undefined;
+function once<Played>(play: () => Promise<Played>) {
+  let played: Promise<Played> | undefined;
   return () => (played ??= play());
-};
+}
 const CLASSES = {
   'losing the quorum': once(() => canvasClass('etcd', 6, 1)),
   'split brain': once(() => canvasClass('last-write-wins')),
@@ -47,7 +47,9 @@ describe.each(Object.entries(CLASSES))('%s', (_name, play) => {
       expect(original.painting?.colours).toEqual(colours);
       expect(changed).toEqual(original);
       expect(wasRepaired).toBe(false);
-      expect(recording.entries.slice(0, -1)).toEqual(source.recording.entries.filter(({ at }) => at <= span.until));
+      expect(recording.entries.slice(0, -1)).toEqual(
+        source.recording.entries.filter(({ at }) => at <= span.until),
+      );
     }
     expect(harmOf({ figures: chapters.at(-1).seen })).toBeGreaterThan(0);
   });
@@ -56,7 +58,9 @@ describe.each(Object.entries(CLASSES))('%s', (_name, play) => {
     const { source } = (await play()).at(-1);
     const before = recordingText(source.recording);
     const { from } = outcomeOf(source, []).original.cuts.at(-1);
-    const { original, changed, recording, scope } = outcomeOf(source, [{ kind: 'heal', at: from + 1000, link: null }]);
+    const { original, changed, recording, scope } = outcomeOf(source, [
+      { kind: 'heal', at: from + 1000, link: null },
+    ]);
     expect(harmOf(changed)).toBeLessThan(harmOf(original));
     expect(changed.cuts.at(-1)).toEqual({ from, until: from + 1000 });
     expect(recordingText(source.recording)).toBe(before);
@@ -66,7 +70,9 @@ describe.each(Object.entries(CLASSES))('%s', (_name, play) => {
     const replay = new Replay(saved.recording);
     replay.play(replay.end);
     expect(replay.disagreement).toBeNull();
-    expect(recording.entries.filter(({ at, command }) => at > from && command.kind === 'heal')).toHaveLength(1);
+    expect(recording.entries.filter(({ at, command }) => at > from && command.kind === 'heal')).toHaveLength(
+      1,
+    );
     expect(outcomeOf({ recording: saved.recording, scope }, []).original.figures).toEqual(changed.figures);
   });
 
@@ -124,4 +130,3 @@ test.each([RELEASED[0], RELEASED.at(-1)])('a recording of engine %i can be chang
   expect(outcome.recording.header.engine).toBe(recording.header.engine);
   expect(outcome.changed.cuts[0].from).toBe(1);
 });
-

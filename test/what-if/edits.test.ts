@@ -9,7 +9,8 @@ import { RunComparer } from '#shared/what-if/compare-runs.ts';
 import { editsText, parseEdits } from '#shared/what-if/edits-text.ts';
 import { link, ONE_LINK, sourceOf, SPLIT } from './small-run.ts';
 
-const compare = (script: object, text: string) => new RunComparer(sourceOf(script)).compare(parseEdits(text).edits);
+const compare = (script: object, text: string) =>
+  new RunComparer(sourceOf(script)).compare(parseEdits(text).edits);
 
 describe('the address', () => {
   test('every kind of edit comes back as it was', () => {
@@ -29,9 +30,25 @@ describe('the address', () => {
   });
 
   test.each([
-    ...['heal', 'heal~', 'heal~-1', 'heal~1.5', 'heal~1e3', 'heal~99999999999999999999', 'heal~1~A', 'heal~1,'],
+    ...[
+      'heal',
+      'heal~',
+      'heal~-1',
+      'heal~1.5',
+      'heal~1e3',
+      'heal~99999999999999999999',
+      'heal~1~A',
+      'heal~1,',
+    ],
     ...['cut~1', 'cut~1~A~B~C', 'cut~1~*~B', 'crash~1', 'crash~1~n1~n2', 'crash~1~<b>', 'omit~0', 'move~1'],
-    ...['system~0', 'system~0~etcd~w', 'system~0~etcd~w=x', 'system~0~etcd~__proto__=1', 'explode~1~n1', '{}'],
+    ...[
+      'system~0',
+      'system~0~etcd~w',
+      'system~0~etcd~w=x',
+      'system~0~etcd~__proto__=1',
+      'explode~1~n1',
+      '{}',
+    ],
   ])('%s is malformed', (text) => {
     expect(parseEdits(text)).toEqual({ problem: { kind: 'malformed' } });
   });
@@ -65,13 +82,39 @@ test.each([
 test('a recording with an entry that cannot be replayed is called damaged', () => {
   const source = sourceOf(SPLIT);
   source.recording.entries[1].command = { kind: 'restart', node: 'n1' };
-  expect(new RunComparer(source).compare(parseEdits('heal~9000').edits)).toEqual({ problem: { kind: 'damaged' } });
+  expect(new RunComparer(source).compare(parseEdits('heal~9000').edits)).toEqual({
+    problem: { kind: 'damaged' },
+  });
 });
 
 test('being told “taken” is no harm, so errors that vanish lead the headline', () => {
   const { outcome } = compare(ONE_LINK, 'system~0~last-write-wins');
   expect(outcome.changed.figures).toMatchObject({ errors: 0, taken: 1 });
   expect(headlineOf(outcome).text).toBe('Switching to “Last write wins” gives 0 errors instead of 4.');
+});
+
+test('every seat that was sold twice counts, and none is if the rule decides', () => {
+  const seats = Array.from({ length: 24 }, (_, i) => `${1 + (i % 6)}${'ABCD'[Math.floor(i / 6)]}`);
+  const sales = seats.flatMap((key, i) => [
+    { at: 1000 + 1000 * i, do: 'reserve', node: 'n1', key, value: 'Ada' },
+    { at: 1200 + 1000 * i, do: 'reserve', node: 'n2', key, value: 'Ben' },
+    { at: 0, do: 'decide', node: 'n1', option: 'sell' },
+  ]);
+  const steps = [{ at: 0, do: 'isolate', node: 'n1' }, ...sales, { at: 30_000, do: 'heal' }];
+  const script = { system: 'box-office', workload: 'seats', knobs: { byHand: true }, nodes: 3, steps };
+  const { outcome } = compare(script, 'rule~0');
+  expect(headlineOf(outcome).text).toBe('Following the rule sells 0 seats twice instead of 24.');
+});
+
+test('two holders of one lock are not called harmless', () => {
+  const steps = [
+    { at: 5000, do: 'cut', between: ['A', 'B'] },
+    { at: 6000, do: 'lock', node: 'n1', key: 'printer', value: 'Ada' },
+    { at: 7000, do: 'lock', node: 'n3', key: 'printer', value: 'Ben' },
+    { at: 20_000, do: 'heal' },
+  ];
+  const { outcome } = compare({ ...SPLIT, workload: 'lock', steps }, 'omit~1');
+  expect([outcome.original.figures.anomalies, outcome.changed.figures.anomalies]).toEqual([1, 0]);
 });
 
 test('healing earlier still replaces the first heal silently', () => {
@@ -129,7 +172,11 @@ test('a system that takes over later is counted from then on, and has no recordi
 
 test('the judge calls a stroke by what the class did', () => {
   const { recording } = sourceOf(SPLIT);
-  const { judgement, operations } = judgeScript({ ...recording, until: 45_000 }, NOTHING_PROMISED, () => undefined);
+  const { judgement, operations } = judgeScript(
+    { ...recording, until: 45_000 },
+    NOTHING_PROMISED,
+    () => undefined,
+  );
   const stories = judgement.anomalies.map(({ story }) => canvasNamer(operations, null)(story)).join(' ');
   expect(stories).toContain('“Paint row 2 column 1” was confirmed, then lost.');
   expect(stories).not.toMatch(/reserve/i);

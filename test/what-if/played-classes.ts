@@ -13,7 +13,8 @@ import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 
 /* Each of these plays a seeded class, and returns its chapters with the figures that the class was shown. */
 
-const count = (items: readonly unknown[], isCounted: (item: any) => boolean) => items.filter(isCounted).length;
+const count = <Item>(items: readonly Item[], isCounted: (item: Item) => boolean) =>
+  items.filter(isCounted).length;
 
 async function recordingOf(room: VirtualClass) {
   await room.pass(2000);
@@ -66,10 +67,13 @@ export async function readsClass() {
   const room = await VirtualClass.open({ form: { ...setupForm(READS_SETUP, 6), seed: 5 } }, 6);
   const round = () => room.wall.latest['round'].round;
   const move = async (name: string) => {
-    expect(await room.cue({ kind: 'round', act: 1, round: round().number, move: name })).toEqual({ ok: true });
+    expect(await room.cue({ kind: 'round', act: 1, round: round().number, move: name })).toEqual({
+      ok: true,
+    });
     await room.pass(500);
   };
-  const command = (given: object) => room.settle(room.teacher.send('command', { ref: newRef(), command: given }));
+  const command = (given: object) =>
+    room.settle(room.teacher.send('command', { ref: newRef(), command: given }));
   const chapters = [];
   for (const reads of [3, 2]) {
     await move('warm-up');
@@ -118,7 +122,9 @@ export async function shopClass() {
     lateReviews: review.anomalies,
     errors: stock.errors + card.errors + price.errors + review.errors,
   };
-  return [{ source: { recording: await recordingOf(shop.room), scope: { board: 'shop', trip, revealedAt } }, seen }];
+  return [
+    { source: { recording: await recordingOf(shop.room), scope: { board: 'shop', trip, revealedAt } }, seen },
+  ];
 }
 
 export async function plainClass(system: string) {

@@ -12,7 +12,7 @@ import { t } from './messages.ts';
 export type Setback = Problem | { readonly kind: 'stopped' | 'failed' };
 
 /** These are shown only if one of the runs has any. */
-const RARE_FIGURES: readonly Figure[] = ['disputedCells', 'conflicts', 'waited'];
+const RARE_FIGURES: readonly Figure[] = ['anomalies', 'disputedCells', 'conflicts', 'waited'];
 
 export function problemText(setback: Setback): string {
   if ('node' in setback) return t(`problem.${setback.kind}`, setback);

@@ -49,6 +49,10 @@ export const t = defineMessages({
 
   'effect.lostStrokes':
     '{change} loses {count, plural, one {# stroke} other {# strokes}} instead of {before}.',
+  'effect.doubleSales':
+    '{change} sells {count, plural, one {# seat} other {# seats}} twice instead of {before}.',
+  'effect.anomalies':
+    '{change} causes {count, plural, one {# anomaly} other {# anomalies}} instead of {before}.',
   'effect.lostWrites': '{change} loses {count, plural, one {# write} other {# writes}} instead of {before}.',
   'effect.oversold': '{change} oversells {count, plural, one {# item} other {# items}} instead of {before}.',
   'effect.overdrawn': '{change} overdraws {count, plural, one {# coin} other {# coins}} instead of {before}.',
@@ -70,6 +74,8 @@ export const t = defineMessages({
   tradeOff: 'In return: {count} {figure} instead of {before}.',
 
   'figure.lostStrokes': 'lost',
+  'figure.doubleSales': '{count, plural, one {seat sold twice} other {seats sold twice}}',
+  'figure.anomalies': '{count, plural, one {other anomaly} other {other anomalies}}',
   'figure.lostWrites': '{count, plural, one {lost write} other {lost writes}}',
   'figure.oversold': '{count, plural, one {oversold item} other {oversold items}}',
   'figure.overdrawn': '{count, plural, one {overdrawn coin} other {overdrawn coins}}',

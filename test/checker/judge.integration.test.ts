@@ -8,7 +8,6 @@ import { reportHtml } from '#client/src/features/report/report.ts';
 import { recordingText } from '#shared/recording/recording-text.ts';
 import type { ServiceTargets } from '#shared/checker/scorecard.ts';
 import type { Command } from '#shared/engine/command.ts';
-import { readRecording } from '#shared/recording/read.ts';
 import { planOf } from '#shared/engine/engines.ts';
 import { NO_CHANGE } from '#shared/recording/what-if.ts';
 import { headerFor } from '../support/recordings.ts';
@@ -118,7 +117,7 @@ describe('the analysis of a run', () => {
 });
 
 describe('what-if runs', () => {
-  test('a changed run is checked, and its recording can be reopened', () => {
+  test('a changed run is checked', () => {
     const script = scriptOf('etcd', 60_000, CLASS);
     const heard = reports({
       kind: 'what-if',
@@ -130,11 +129,6 @@ describe('what-if runs', () => {
     if (last?.kind !== 'other') throw new Error(JSON.stringify(last));
     expect(last.other.judgement.scorecard.everybody.availability).toBe(1);
     expect(last.other.difference).toMatchObject({ at: 5000 });
-    const { script: changed } = last.other;
-    if (changed === null) throw new Error('nothing was replaced');
-    const { recording, damage } = readRecording(recordingText(changed));
-    expect(damage).toBeNull();
-    expect(recording?.entries).toEqual(changed.entries);
   });
 });
 

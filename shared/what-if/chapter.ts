@@ -1,7 +1,7 @@
 import { parseKey, type Picture } from '../boards/canvas/picture.ts';
 import { equal } from '../base/json.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Recording } from '../recording/recording.ts';
+import { endOf, type Recording } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
 import { endOfRound, requestsIn, startOfRound } from '../story/list-round.ts';
 import type { RoundScope } from '../story/round-scope.ts';
@@ -21,11 +21,11 @@ export type Chapter = Span & {
 
 /** Throws ReplayError and HeaderError. */
 export function chapterOf({ recording, scope: given }: ChangeSource): Chapter {
-  const whole = new Replay(recording);
   const scope = given ?? wholeScopeOf(recording.entries);
   const isWhole = given === null || scope.board === 'plain';
   const sent = requestsIn(recording.entries, scope);
-  const until = Math.min(whole.end, scope.revealedAt ?? (isWhole ? Infinity : endOfRound(whole, sent)));
+  const end = scope.revealedAt ?? (isWhole ? Infinity : endOfRound(new Replay(recording), sent));
+  const until = Math.min(endOf(recording), end);
   const entries = recording.entries.filter(({ at }) => at <= until);
   const checkpoints = recording.checkpoints.filter(({ at, seq }) => at <= until && seq <= entries.length);
   const replay = new Replay({ header: recording.header, entries, checkpoints });

@@ -154,8 +154,10 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   await replay.waitForURL(/class=/);
   await replay.getByRole('heading', { level: 2 }).getByRole('link', { name: words.title }).first().click();
   const player = replay.locator('main[data-step]');
-  const shown: string[] = [];
-  for (let step = ''; step !== 'takeaway';) {
+  await player.getByText(words.slides.cluster.caption).waitFor();
+  const shown = [await player.innerText()];
+  let step = await player.getAttribute('data-step');
+  while (step !== 'takeaway') {
     await button(replay, 'Next moment').click();
     await expect.poll(() => player.getAttribute('data-step')).not.toBe(step);
     step = await player.getAttribute('data-step');

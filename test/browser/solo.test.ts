@@ -142,7 +142,8 @@ test('free play on the product’s server shows a split brain and its replay, an
   await wallFrame.getByText('Split brain').first().waitFor();
   const link = wallFrame.getByRole('button', { name: /^Links between/ });
   await expect.poll(() => link.count()).toBe(1);
-  await link.click();
+  // Playwright's check of what a click would hit ignores the frame's scale.
+  await link.click({ force: true });
   await controls.getByRole('button', { name: 'Reveal', exact: true }).waitFor();
 
   await controls.getByRole('button', { name: 'All controls' }).click();

@@ -1,6 +1,7 @@
 import type { Revision, Seen } from '#shared/wire/presses.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
+import { isSolo } from '../../../ui/site.ts';
 import { CHANGE_GUARD_MS } from '../../../ui/tap-guard.ts';
 
 const NOTICE_MS = 6000;
@@ -37,7 +38,8 @@ export class Presses {
 
   /** Call it when a press has taken effect. Under a new ID, the server counts that press as another console's. */
   reportAccepted(tookMs: number): void {
-    if (tookMs > PATIENCE_MS) this.#console = newRequestId();
+    // Played alone, one tap can send several presses in turn, and a slow one must not make the next stale.
+    if (tookMs > PATIENCE_MS && !isSolo) this.#console = newRequestId();
   }
 
   reportStale(): void {

@@ -65,7 +65,7 @@ test('the presenter view, the wall and a phone follow a lesson, and keep codes a
   await translate(presenter, 'replace');
   await translate(wall, 'rewrite');
   await presenter.getByRole('button', { name: /START THE LESSON/ }).waitFor();
-  await wall.getByText(/ROOM CODE/).waitFor();
+  await wall.getByText(/CLASS CODE/).waitFor();
 
   const teacher = await teach(stage, room);
   async function playUntil(kind: string): Promise<void> {

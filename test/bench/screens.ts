@@ -27,8 +27,8 @@ const SETTLE_MS = 4000;
 
 type BoardScript = {
   /** Leads the class to the moment before the cut. */
-  prepare(teacher: Starter, crowd: Crowd): Promise<void>;
-  play(teacher: Starter, crowd: Crowd): Promise<unknown>;
+  prepare(teacher: Teacher, crowd: Crowd): Promise<void>;
+  play(teacher: Teacher, crowd: Crowd): Promise<unknown>;
 };
 
 const SCRIPTS: Readonly<Record<string, BoardScript>> = {
@@ -136,7 +136,7 @@ function measureCase({ board, students, screen }: Case, number: number): Promise
   });
 }
 
-async function warmUp(teacher: Starter): Promise<void> {
+async function warmUp(teacher: Teacher): Promise<void> {
   await until('the round', () => teacher.round !== null && teacher.round.round.board !== 'plain');
   if (teacher.round?.round.phase === 'warm-up') return;
   await cue(teacher.socket, { kind: 'round', act: teacher.round?.act ?? 0, round: 1, move: 'warm-up' });
@@ -150,7 +150,7 @@ async function watch(page: Page, play: () => Promise<unknown>): Promise<{ frames
 }
 
 /** How far each picture was behind the server's clock when the next frame replaced it. */
-function lagText(frames: readonly Frame[], { ticks }: Starter): string {
+function lagText(frames: readonly Frame[], { ticks }: Teacher): string {
   const systemAhead = Date.now() - monotonicMs();
   const lags = frames.flatMap(({ shown }, i) => {
     const replacedAt = (frames[i + 1]?.at ?? NaN) - systemAhead;

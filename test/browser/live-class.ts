@@ -26,7 +26,7 @@ type Options = {
 export class LiveClass {
   stage: SteppedStage;
   opened: BrowserClass;
-  teacher: Starter;
+  teacher: Teacher;
   console: Page;
   wall: Page;
   phone: Page;

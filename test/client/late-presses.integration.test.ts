@@ -9,7 +9,7 @@ const CRASH = { kind: 'crash', node: 'n1', disk: 'kept' };
 const WRITE = { kind: 'operate', node: 'n1', operation: { kind: 'write', key: 'colour', value: 'red' } };
 
 type Teacher = Awaited<ReturnType<SlowRoom['openConsole']>>;
-const send = ({ connected }: Starter, ...commands) =>
+const send = ({ connected }: Teacher, ...commands) =>
   connected.clusterConsole.commands.send('test', ...commands);
 
 async function twoConsoles(opening: object = FREE_PLAY) {
@@ -43,7 +43,7 @@ test('a tap on a stalled tablet does not cut a network that the laptop has cut a
   expect(tablet.classroom.presses.wasStale).toBe(false);
 });
 
-const CONTROLS: Record<string, (teacher: Starter) => Promise<boolean>> = {
+const CONTROLS: Record<string, (teacher: Teacher) => Promise<boolean>> = {
   'a crash': (teacher) => send(teacher, CRASH),
   'a heal in every cluster': ({ connected }) => connected.clusterConsole.commands.healAll('test'),
   'a poll': ({ classroom }) => classroom.cues.ask(POLL),

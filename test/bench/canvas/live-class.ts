@@ -82,7 +82,7 @@ type Parts = {
   readonly browser: Browser;
   readonly screen: Screen;
   readonly phones: readonly Phone[];
-  readonly teacher: Starter;
+  readonly teacher: Teacher;
   /** The server's memory before anybody joined. */
   readonly emptyKb: number;
   readonly joinMs: number;
@@ -293,7 +293,7 @@ export class LiveClass {
 }
 
 /** In pairs, and then by the rule. */
-async function mergeCells(crowd: Crowd, teacher: Starter): Promise<void> {
+async function mergeCells(crowd: Crowd, teacher: Teacher): Promise<void> {
   markPhase('merge');
   await teacher.move('merge');
   await crowd.do('chooseVersions', CHOOSE_MS);

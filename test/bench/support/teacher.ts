@@ -13,7 +13,7 @@ export async function openLesson(
   server: Server,
   crowd: Crowd,
   lesson: string,
-): Promise<{ code: string; teacher: Starter }> {
+): Promise<{ code: string; teacher: Teacher }> {
   const room = await server.openClass({ lesson });
   const teacher = new Teacher();
   await server.openConsole(room, (instructor) => teacher.use(instructor));

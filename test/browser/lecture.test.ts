@@ -75,6 +75,7 @@ test('a lecture plays in several clusters, with one cut for all of them', async 
   await phone.getByRole('link', { name: /on etcd$/ }).click();
   await phone.waitForURL(`**/replay/${lesson.room.id}?step=1-1`);
   const list = await lesson.page(`/recordings?class=${lesson.room.id}`);
-  await list.getByText('Act 2: 4 clusters').waitFor();
+  await list.getByRole('link', { name: 'Downloads' }).click();
+  await list.getByText('Free play: 4 clusters').waitFor();
   await expectAccessible(list);
 });

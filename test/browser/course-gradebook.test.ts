@@ -47,8 +47,9 @@ test('a student’s ID takes their mark into the gradebook of a course site', as
 
   const page = await opened.page(consoleUrl, { viewport: { width: 1366, height: 768 } });
   await page.waitForURL((url) => url.hash === '');
-  await page.goto(`${opened.origin}/recordings`);
-  await page.getByRole('link', { name: 'Details' }).first().click();
+  await page.goto(`${opened.origin}/recordings?class=${opened.room.id}`);
+  await page.getByRole('link', { name: 'Marks' }).click();
+  await page.getByRole('row', { name: /^María 12345 / }).waitFor();
   await button(page, 'Fill a course gradebook').click();
   const choose = (name: string, buffer: Buffer) =>
     page.getByLabel('Exported gradebook').setInputFiles({ name, mimeType: 'text/csv', buffer });

@@ -31,8 +31,6 @@ test('the CSV files of a live class name the right students and keep their text'
   expect(first).toContain('"n1","","write रंग = first"');
   expect(second).toContain(`"n1","'007","write रंग = second"`);
 
-  const questions = consolePage.getByRole('button', { name: 'Questions (CSV)' });
-  await expect.poll(() => questions.count()).toBe(0);
   const teacher = await connectInstructor(origin, room.code, room.secret);
   const question = {
     text: 'How much of the cluster can write?',
@@ -40,9 +38,14 @@ test('the CSV files of a live class name the right students and keep their text'
   };
   await teacher.request('cue', { ref: newRef(), cue: { kind: 'ask', question } });
   await newcomer.line.request('answer', { question: 1, choice: 0 });
-  await questions.click();
-  await consolePage.getByText('Voting is still open').first().waitFor();
+  const [classPage] = await Promise.all([
+    consolePage.context().waitForEvent('page'),
+    consolePage.getByRole('link', { name: 'The class’s marks and downloads' }).click(),
+  ]);
+  await classPage.getByLabel('Include names').check();
+  await classPage.getByRole('button', { name: 'Questions (CSV)' }).click();
+  await classPage.getByText('A question is exported once its vote is closed.').first().waitFor();
   await teacher.request('cue', { ref: newRef(), cue: { kind: 'reveal' } });
-  const [, chosen] = await download(consolePage, 'Questions (CSV)');
+  const [, chosen] = await download(classPage, 'Questions (CSV)');
   expect(chosen).toMatch(/"'2\/3","1",.*"'007"/);
 });

@@ -85,8 +85,7 @@ test('students share a computer, the class ends early, and only a confirmation e
       { studentId: 'ben', marks: [{ final: false }] },
     ]);
 
-  await page.goto(`${opened.origin}/recordings`);
-  await page.getByRole('link', { name: 'Details' }).first().click();
+  await page.goto(`${opened.origin}/recordings?class=${opened.room.id}&tab=settings`);
   await button(page, 'Erase a student').click();
   await page.getByRole('dialog').getByRole('combobox').selectOption('Ada (ada), 1 answer, has left');
   await button(page, 'Erase').click();
@@ -110,8 +109,7 @@ test('a poll answered in a browser that blocks site data fills a course gradeboo
   await stage.clock.until('the seat to be freed', () => teacher.all('classroom').at(-1)?.students === 0);
 
   const page = await opened.console();
-  await page.goto(`${opened.origin}/recordings`);
-  await page.getByRole('link', { name: 'Details' }).first().click();
+  await page.goto(`${opened.origin}/recordings?class=${opened.room.id}&tab=marks`);
   await button(page, 'Fill a course gradebook').click();
   const buffer = Buffer.from('Last Name,First Name,Username,CAP [Total Pts: 5 Score] |2\nKing,Ada,ada,\n');
   await page

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { PHONE } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
+import { hostExportedSite } from '../support/static-host.ts';
 
 const DESKTOP = { viewport: { width: 1280, height: 800 } };
 
@@ -26,12 +27,14 @@ describe('the pages around a class', () => {
     const storageState = { cookies: [], origins: [{ origin: opened.origin, localStorage }] };
     const teacher = await opened.page(consoleUrl, { ...DESKTOP, storageState });
     await teacher.waitForURL((url) => url.hash === '');
-    await teacher.getByRole('link', { name: 'Results, export and deletion' }).click();
+    await teacher.getByRole('link', { name: 'Marks and downloads' }).click();
+    await teacher.getByRole('link', { name: 'Settings' }).click();
     await teacher.getByLabel('Class name').fill('CS 425');
     await teacher.getByLabel('Keep after its last use').selectOption('90 days');
     await teacher.getByRole('button', { name: 'Save' }).click();
     await teacher.getByRole('heading', { name: 'CS 425' }).waitFor();
     await expectAccessible(teacher);
+    await teacher.getByRole('link', { name: 'Downloads' }).click();
     const saved = teacher.waitForEvent('download');
     await teacher.getByRole('button', { name: 'Export everything (ZIP)' }).click();
     expect(Object.keys(unzipSync(readFileSync(await (await saved).path())))).toContain(
@@ -39,12 +42,15 @@ describe('the pages around a class', () => {
     );
 
     const stranger = await opened.page('/recordings', DESKTOP);
-    await stranger.getByRole('link', { name: 'Details: CS 425' }).click();
+    await stranger.getByRole('link', { name: 'CS 425', exact: true }).click();
+    await stranger.getByRole('link', { name: 'Settings' }).click();
     await stranger.getByText('Is this your class?').waitFor();
     await expectNow(stranger.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
     await stranger.goBack();
+    await stranger.goBack();
     await stranger.getByRole('heading', { name: 'Recordings', level: 1 }).waitFor();
 
+    await teacher.getByRole('link', { name: 'Settings' }).click();
     await teacher.getByRole('button', { name: 'Delete class' }).click();
     await teacher.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
     await teacher.getByRole('status').filter({ hasText: 'CS 425 was deleted' }).waitFor();
@@ -61,8 +67,37 @@ describe('the pages around a class', () => {
       return transfer;
     }, text);
     await page.locator('main').dispatchEvent('drop', { dataTransfer: files });
+    await page.getByRole('button', { name: 'Inspect' }).click();
     await page.getByText('All recorded digests match.').waitFor();
     expect(new URL(page.url()).pathname).toBe('/replay');
+  });
+
+  test.each(['a server', 'an exported site'])('%s offers the sample class on a small phone', async (kind) => {
+    const host = kind === 'a server' ? null : await hostExportedSite();
+    onTestFinished(() => host?.close());
+    const page = await stage.newPage({ viewport: { width: 320, height: 568 }, colorScheme: 'dark' });
+    await page.goto(host?.url.concat('#/recordings') ?? `http://127.0.0.1:${stage.server.port}/recordings`);
+    await page.getByRole('link', { name: 'Sample class', exact: true }).click();
+    await page.getByText('Played by 24 bots, not by people.').waitFor();
+    const round = page.getByRole('link', { name: 'Round 2: Split brain' });
+    await round.waitFor();
+    if (host === null) await expectAccessible(page);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+
+    await page.getByRole('link', { name: 'Downloads' }).click();
+    await page.reload();
+    const saved = page.waitForEvent('download');
+    await page.getByRole('group', { name: 'Round 2: Split brain' }).getByText('Download').click();
+    expect(readFileSync(await (await saved).path())).toEqual(
+      readFileSync('client/public/sample/sample-2-1.jsonl'),
+    );
+
+    await page.getByRole('link', { name: 'Rounds' }).click();
+    await round.click();
+    await page.getByRole('button', { name: 'Inspect' }).click();
+    await page.getByText('All recorded digests match.').waitFor();
+    await page.getByRole('banner').getByRole('heading', { name: 'Sample class' }).waitFor();
+    expect(host?.missing ?? []).toEqual([]);
   });
 
   // start-page.test.ts audits the start page.

@@ -17,20 +17,23 @@ describe('a server with a teacher password', () => {
   const stage = new SteppedStage({ INSTRUCTOR_PASSWORD: PASSWORD });
   const open = async () => stage.enter(await openSignedIn(`http://127.0.0.1:${stage.server.port}`));
 
-  test('the list asks for the password, says when it is wrong, and remembers a sign-in until signing out', async () => {
+  test('the list offers to sign in, says when the password is wrong, and remembers a sign-in until signing out', async () => {
     const opened = await open();
     const page = await opened.page('/recordings', DESKTOP);
+    const storedClass = page.getByRole('link', { name: /^Class of/ });
+    await page.getByRole('button', { name: 'Sign in' }).click();
     await signIn(page, 'not the password');
     await page.getByRole('alert').filter({ hasText: 'not the teacher password' }).waitFor();
     await expectAccessible(page);
     await signIn(page);
-    await page.getByRole('link', { name: /^Details/ }).waitFor();
+    await storedClass.waitFor();
     await page.reload();
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.goto(`${opened.origin}/recordings`);
+    await page.getByRole('button', { name: 'Sign in' }).click();
     await page.getByLabel('Teacher password').press('Escape');
-    await page.getByRole('button', { name: 'Try again' }).waitFor();
-    await expectNow(page.getByRole('link', { name: /^Details/ }).count()).toBe(0);
+    await page.getByRole('link', { name: 'Sample class', exact: true }).waitFor();
+    await expectNow(storedClass.count()).toBe(0);
   });
 
   test('signing out offers to forget the private links', async () => {
@@ -44,6 +47,7 @@ describe('a server with a teacher password', () => {
       ['Forget the private links', false],
     ] as const) {
       await page.goto(`${opened.origin}/recordings`);
+      await page.getByRole('button', { name: 'Sign in' }).click();
       await signIn(page);
       await page.getByRole('button', { name: 'Sign out' }).click();
       await page.getByRole('button', { name: choice }).click();
@@ -62,7 +66,8 @@ describe('a server with a teacher password', () => {
     const seat = { name: `quorum-call:seat:${code.replace('-', '')}`, value: token };
     const storageState = { cookies: [], origins: [{ origin: opened.origin, localStorage: [seat] }] };
     const student = await opened.page(`/recordings?class=${id}`, { ...DESKTOP, storageState });
-    await student.getByRole('link', { name: 'Replay' }).click();
+    await student.getByRole('link', { name: 'Watch the class' }).click();
+    await student.getByRole('button', { name: 'Inspect' }).click();
     await student.getByText('As seen by').waitFor();
     const stranger = await opened.page(`/replay/${id}`, DESKTOP);
     await stranger.getByLabel('Teacher password').press('Escape');

@@ -252,6 +252,7 @@ test('the replay plays recordings from a class export by version 0.3.2 and a dat
   for (const file of files) {
     await page.goto(`http://127.0.0.1:${stage.server.port}/recordings`);
     await page.locator('input[type=file]').setInputFiles(file);
+    await page.getByRole('button', { name: 'Inspect' }).click();
     await page.getByText('All recorded digests match.').waitFor();
   }
 });

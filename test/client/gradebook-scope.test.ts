@@ -1,7 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import GradebookButton from '#client/src/features/report/GradebookButton.svelte';
 import { daysOf, partChoices, weeksOf } from '#client/src/features/report/scope/scopes.ts';
+import Marks from '#client/src/pages/replay/list/Marks.svelte';
 import type { Gradebook } from '#shared/wire/gradebook.ts';
 
 const at = (...times: string[]) => times.map((time) => Date.parse(time));
@@ -52,13 +52,12 @@ test('a choice says what it covers, and nothing can be saved until its marks hav
   const monday = { ...WHOLE, parts: [{ ...WHOLE.parts[1], times: at('2027-03-15T14:00Z') }] };
   const fetch = vi.fn().mockResolvedValueOnce(Response.json(WHOLE));
   vi.stubGlobal('fetch', fetch.mockResolvedValueOnce(new Response('', { status: 500 })));
-  render(GradebookButton, { code: 'K7M2QX', secret: 'secret' });
-  await fireEvent.click(screen.getByRole('button', { name: 'Marks by day or lesson' }));
+  render(Marks, { code: 'K7M2QX', secret: 'secret' });
   await screen.findByText(/^Covers 3 days/);
   const day = screen.getByLabelText<HTMLSelectElement>('Day');
   await fireEvent.change(day, { target: { value: '2027-03-15' } });
   await screen.findByRole('alert');
-  const canSave = () => !screen.getByRole('button', { name: 'Save as CSV' }).closest('fieldset').disabled;
+  const canSave = () => !screen.getByRole('button', { name: 'Gradebook (CSV)' }).closest('fieldset').disabled;
   expect(canSave()).toBe(false);
 
   fetch.mockResolvedValueOnce(Response.json(monday));

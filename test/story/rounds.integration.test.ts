@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { sideMarksOf } from '#client/src/diagrams/canvas/side-marks.ts';
 import { verdictOn } from '#client/src/features/boards/canvas/own-result/result-text.ts';
 import { totalsOf } from '#client/src/features/story/round-pictures.ts';
+import { largestCost } from '#client/src/features/boards/canvas/comparison/comparison-text.ts';
 import { sectionsOf } from '#client/src/features/story/sections.ts';
 import { parseClassroomFile, serializeClassroomFile } from '#server/classrooms/state/file-format.ts';
 import { panelsOf } from '#shared/boards/canvas/panels.ts';
@@ -153,6 +154,23 @@ describe('a story', () => {
     expect([await statusFor(null), await statusFor(room.students[0].token)]).toEqual([401, 200]);
   });
 
+  test('gives the list its size, its rounds, and its latest picture that is still stored', async () => {
+    const { room } = await theClass();
+    const served = await ServedClass.of(room);
+    const { students, chapters } = await served.story();
+    expect(students).toBe(8);
+    expect(await (await served.get(`classes/${served.id}`)).json()).toMatchObject({
+      students: 8,
+      rounds: ['quorum-loss', 'split-brain', 'merge'],
+    });
+    const cover = await served.cover();
+    expect({ ...cover, merge: null }).toEqual({ ...chapters[2].round, merge: null });
+    expect(JSON.stringify(cover)).not.toMatch(/Student|\bp\d+\b/);
+
+    const withoutLast = await ServedClass.of(room, (files) => files.delete(`${served.id}-3-1.jsonl`));
+    expect(await withoutLast.cover()).toEqual(chapters[1].round);
+  });
+
   test('says which act is damaged or gone, and tells the others', async () => {
     const { room, shown } = await theClass();
     const { id } = room.classroom;
@@ -194,21 +212,27 @@ describe('a story', () => {
     const painting = await PaintingClass.inPartition('vector-clock');
     const [a] = await painting.paintOnBothSides(7, 8);
     await painting.heal();
-    const early = await (await ServedClass.of(painting.room)).read(a.token);
-    expect(early.story.chapters).toMatchObject([{ round: null, questions: [] }]);
+    const early = await ServedClass.of(painting.room);
+    expect((await early.story()).chapters).toMatchObject([{ round: null, questions: [] }]);
+    expect(await early.cover()).toBeNull();
 
     await painting.move('reveal');
     await painting.compare();
+    const [shown, compared] = (await (await ServedClass.of(painting.room)).story()).chapters;
     await painting.move('hide');
     await painting.move('clear');
-    const { story, sections } = await (await ServedClass.of(painting.room)).read(a.token);
+    const served = await ServedClass.of(painting.room);
+    const { story, sections } = await served.read(a.token);
     const [{ round }, { comparison }] = story.chapters;
     expect(story.hiddenPictures).toEqual([round.picture.number]);
     expect(round).toMatchObject({ isHidden: true, colours: [] });
     expect(round.strokes.map(([cell]) => cell)).toEqual([0, 0, 0, 0]);
-    expect(comparison.runs.flatMap((run) => [...run.colours, ...run.lostCells, ...run.errorCells])).toEqual(
-      [],
-    );
+    expect(comparison.runs.flatMap(({ colours }) => colours)).toEqual([]);
+    const harmed = comparison.runs.flatMap((run) => [...run.lostCells, ...run.errorCells]);
+    expect(new Set(harmed.map(({ cell }) => cell))).toEqual(new Set([0]));
+    expect(comparison.runs.map(largestCost)).toEqual(compared.comparison.runs.map(largestCost));
+    expect(totalsOf(round)).toEqual(totalsOf(shown.round));
+    expect(await served.cover()).toBeNull();
     expect(sections[0].steps[1].heading).toBe('You were promised 2 cells. Somebody else owns 2 too.');
   });
 

@@ -47,6 +47,10 @@ export class ServedClass {
     return story;
   }
 
+  async cover() {
+    return (await (await this.get(`classes/${this.id}/cover`)).json()).round;
+  }
+
   async read(token: string | null = null) {
     const story = await this.story();
     const own = token === null ? null : await this.ownStory(token);

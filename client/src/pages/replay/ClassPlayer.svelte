@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
+  import { isSample } from '#shared/classroom/recording-id.ts';
   import type { GestureLayout } from '../../diagrams/base/gesture-layout.ts';
   import { provideKeyPicker } from '../../diagrams/canvas/key-picker.ts';
   import { provideReader } from '../../features/analysis/reader.ts';
@@ -39,16 +40,22 @@
     readonly buttons?: Snippet | undefined;
     readonly extraFor?: (step: StoryStep) => Snippet | undefined;
   };
-  const { title, chapters, recordings, request, id, loaded, hiddenPictures, buttons, extraFor }: Props = $props();
+  const { title, chapters, recordings, request, id, loaded, hiddenPictures, buttons, extraFor }: Props =
+    $props();
 
   const loadToolPanel = () => retryLoad(() => import('./tools/ToolPanel.svelte'));
 
   // The page makes another player for another address.
   const { start, inspects, node, change } = untrack(() => request);
-  const original = new Playback(() => chapters, untrack(() => recordings), start);
+  const original = new Playback(
+    () => chapters,
+    untrack(() => recordings),
+    start,
+  );
   const tools = new PlayerTools(original, change);
   const inspection = new Inspection();
-  if (inspects && untrack(() => buttons) === undefined) inspection.openOn(node, node === null ? 'events' : 'verdicts');
+  if (inspects && untrack(() => buttons) === undefined)
+    inspection.openOn(node, node === null ? 'events' : 'verdicts');
 
   const { playback, parts, changed, slowMotion } = $derived(tools);
   const isStudent = $derived(loaded?.own != null);
@@ -116,7 +123,9 @@
     <PlayerBar
       {back}
       {title}
-      detail={students === undefined ? undefined : t('students', { count: students })}
+      detail={students === undefined
+        ? undefined
+        : t(isSample(id ?? '') ? 'sample.text' : 'students', { count: students })}
       {playback}
       inspection={buttons === undefined ? inspection : null}
     >
@@ -131,7 +140,12 @@
     {#if slowMotion !== null && tools.hasFailed}
       <LoadFailed />
     {:else if slowMotion !== null && parts !== null && playback.run !== null}
-      <parts.SlowMotionScreen {...slowMotion} run={playback.run} {isWide} onclose={() => tools.closeSlowMotion()} />
+      <parts.SlowMotionScreen
+        {...slowMotion}
+        run={playback.run}
+        {isWide}
+        onclose={() => tools.closeSlowMotion()}
+      />
     {:else}
       {#key playback}
         <Player

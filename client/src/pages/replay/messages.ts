@@ -4,6 +4,8 @@ export const t = defineMessages({
   recordings: 'Recordings',
   home: 'Start page',
   students: '{count, plural, one {# student} other {# students}}',
+  'sample.name': 'Sample class',
+  'sample.text': 'Played by {count, number} bots, not by people.',
   speed: 'Speed',
   copyLink: 'Copy link',
   copied: 'The link to this moment has been copied.',

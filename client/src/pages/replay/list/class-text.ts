@@ -4,12 +4,13 @@ import { currentEngine } from '#shared/engine/engines.ts';
 import type { ClassSummary } from '#shared/wire/class-list.ts';
 import { roundName } from '../../../features/round/round-title.ts';
 import { currentLanguage } from '../../../text/catalogue.ts';
+import { t as playerText } from '../messages.ts';
 import { t } from './messages.ts';
 
 const TITLES_MAX = 3;
 
 export function className({ id, name, opened }: ClassSummary): string {
-  if (isSample(id)) return t('sample.name');
+  if (isSample(id)) return playerText('sample.name');
   return name ?? (opened === null ? id : t('unnamed', { date: dateText(opened, true) }));
 }
 
@@ -24,7 +25,7 @@ export function subjectText({ rounds, lessons, system }: ClassSummary): string {
 
 /** When a class was last used, how large it is, and how long it is kept. */
 export function factsText({ id, live, touched, students, expires, keepDays }: ClassSummary): string {
-  if (isSample(id)) return t('sample.text', { count: students });
+  if (isSample(id)) return playerText('sample.text', { count: students });
   return [
     live ? t('live') : dateText(touched, false),
     t('students', { count: students }),

@@ -10,8 +10,6 @@ export const t = defineMessages({
   'file.drop': 'Drop the recording to watch it',
   'file.hint':
     'You can also drop a recording file on this page. It opens in this browser and is not uploaded.',
-  'sample.name': 'Sample class',
-  'sample.text': 'Played by {count, number} bots, not by people.',
   unnamed: 'Class of {date}',
   andMore: '{titles} and {count, number} more',
   students: '{count, plural, one {# student} other {# students}}',

@@ -1,11 +1,13 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isSample } from '#shared/classroom/recording-id.ts';
   import { t } from '../../../features/story/messages.ts';
   import SaveButton from '../../../features/story/saving/SaveButton.svelte';
   import type { StoryStep } from '../../../features/story/step.ts';
   import type { LoadedStory, StoryRequest } from '../../../features/story/story-loader.svelte.ts';
   import { pathOf } from '../../../ui/router.ts';
   import ClassPlayer from '../ClassPlayer.svelte';
+  import { t as playerText } from '../messages.ts';
   import type { PlayerRequest } from '../playback/address.ts';
   import type { PlayerChapter } from '../playback/chapters.ts';
   import { StoredRecordings } from '../playback/stored-recordings.svelte.ts';
@@ -44,7 +46,9 @@
 {/snippet}
 
 <ClassPlayer
-  title={story.name ?? t(own === null ? 'theClass' : 'myClass')}
+  title={isSample(story.id)
+    ? playerText('sample.name')
+    : (story.name ?? t(own === null ? 'theClass' : 'myClass'))}
   id={story.id}
   hiddenPictures={story.hiddenPictures}
   buttons={isLinked ? save : undefined}

@@ -1,0 +1,163 @@
+import { readFileSync } from 'node:fs';
+import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { afterEach, expect, test, vi } from 'vitest';
+import { InstructorKey } from '#client/src/net/instructor-key.ts';
+import Recordings from '#client/src/pages/replay/list/Recordings.svelte';
+import { router } from '#client/src/ui/router.svelte.ts';
+import { classPath, type ClassTab } from '#client/src/ui/router.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
+import { CLASS_ID, freePlay, storyOf } from './story-fixture.ts';
+
+const ROOM = { code: 'K7M2QX', secret: 's'.repeat(43) };
+const CLASS = `/api/classes/${CLASS_ID}`;
+const GRADEBOOK = `GET /api/classrooms/${ROOM.code}/gradebook`;
+
+const shipped = (path: string) => readFileSync(`client/public${path}`, 'utf8');
+const SUMMARY = {
+  ...JSON.parse(shipped('/sample/class.json')),
+  id: CLASS_ID,
+  name: 'Section 2',
+  recordings: 2,
+};
+const [LISTED] = JSON.parse(shipped('/sample/recordings.json')).recordings;
+const RECORDINGS = [
+  { ...LISTED, id: CLASS_ID },
+  { ...LISTED, id: `${CLASS_ID}-2-1`, act: 2 },
+];
+
+const MARKS: Gradebook = {
+  questions: [
+    { number: 1, lesson: 'Quorums', text: 'Who may write?', isSuperseded: true },
+    { number: 2, lesson: 'Quorums', text: 'Who may write?' },
+    { number: 3, lesson: 'Quorums', text: 'Who may read?' },
+  ],
+  parts: [{ id: 'a', kind: 'lesson', title: 'Quorums', times: [0] }],
+  students: [
+    { name: 'Ben', marks: [null, null, null] },
+    {
+      name: 'Ada',
+      studentId: 's17',
+      marks: [{ first: true, final: true }, { first: false, final: true }, null],
+      tookPart: ['a'],
+    },
+  ],
+};
+
+/** Answers for the sample's files and one stored class. `changes` replace answers. Returns the requests so far. */
+function serve(changes: Record<string, () => Response> = {}): string[] {
+  const routes = {
+    'GET /api/sign-in': () => Response.json({ required: false }),
+    'GET /api/classes': () => Response.json({ classes: [], next: null }),
+    [`GET ${CLASS}`]: () => Response.json(SUMMARY),
+    [`GET ${CLASS}/story`]: () => Response.json(storyOf([freePlay(1)])),
+    [`GET ${CLASS}/recordings`]: () => Response.json({ recordings: RECORDINGS, next: null }),
+    [`POST ${CLASS}/membership`]: () =>
+      Response.json({ membership: { role: 'instructor', code: ROOM.code, proof: ROOM.secret } }),
+    [GRADEBOOK]: () => Response.json(MARKS),
+    ...changes,
+  };
+  const requests: string[] = [];
+  vi.stubGlobal('fetch', async (path: string, { method = 'GET' }: RequestInit = {}) => {
+    requests.push(`${method} ${path}`);
+    if (path.startsWith('/sample/')) return new Response(shipped(path));
+    return routes[`${method} ${path}`]?.() ?? new Response(null, { status: 204 });
+  });
+  return requests;
+}
+
+function open(address: string): void {
+  router.go(address);
+  render(Recordings);
+}
+
+function openWithKey(tab: ClassTab): void {
+  new InstructorKey(ROOM.code).store(ROOM.secret);
+  open(classPath(CLASS_ID, tab));
+}
+
+const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
+const textsOf = (elements: Element[]) =>
+  elements.map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
+
+async function tabs(): Promise<string[]> {
+  const navigation = await screen.findByRole('navigation', { name: 'About this class' });
+  return textsOf(within(navigation).getAllByRole('link'));
+}
+
+afterEach(() => {
+  localStorage.clear();
+  vi.unstubAllGlobals();
+});
+
+test('a new server lists the sample class alone', async () => {
+  serve();
+  open('/recordings');
+  const watch = await screen.findByRole('link', { name: 'Watch: Sample class' });
+  expect(watch.getAttribute('href')).toBe('/replay/sample');
+  expect(watch.closest('ul').children).toHaveLength(1);
+  screen.getByText('Classes that you teach on this server will appear here.');
+});
+
+test('the sample has a card and a file for each round, and asks the server nothing', async () => {
+  const requests = serve();
+  new InstructorKey(ROOM.code).store(ROOM.secret);
+  open(classPath('sample', 'settings'));
+  expect(await tabs()).toEqual(['Rounds', 'Downloads']);
+  const round = await screen.findByRole('link', { name: 'Round 2: Split brain' });
+  expect(round.getAttribute('href')).toMatch(/^\/replay\/sample\?step=2-1-\d+$/);
+  expect(round.closest('li').textContent).toMatch(/confirmed, then lost.*\d+ of 24 predicted it/s);
+
+  const { chapters } = JSON.parse(shipped('/sample/story.json'));
+  expect(round.closest('ol').children).toHaveLength(chapters.length);
+  router.go(classPath('sample', 'downloads'));
+  for (const { recording } of chapters) {
+    await screen.findByText(recording);
+    expect(shipped(`/sample/${recording}.jsonl`)).toContain(`"id":"${recording}"`);
+  }
+  expect(requests.filter((request) => request.includes('/api/'))).toEqual([]);
+});
+
+test('anybody but the teacher gets no marks, questions, export or deletion', async () => {
+  const membership = { role: 'student', code: ROOM.code, proof: ROOM.secret };
+  const requests = serve({ [`POST ${CLASS}/membership`]: () => Response.json({ membership }) });
+  openWithKey('marks');
+  await screen.findByText(/^Is this your class\?/);
+  router.go(classPath(CLASS_ID, 'downloads'));
+  await screen.findAllByRole('button', { name: 'Download' });
+  const buttons = within(screen.getByRole('main')).getAllByRole('button');
+  expect(textsOf(buttons)).toEqual(['Report (HTML)', 'Download', 'Download']);
+  expect(requests).not.toContain(GRADEBOOK);
+});
+
+test('the marks leave out an earlier attempt, and can be loaded again after a failure', async () => {
+  const answers = [new Response('', { status: 500 }), Response.json(MARKS)];
+  serve({ [GRADEBOOK]: () => answers.shift() });
+  openWithKey('marks');
+  expect(await tabs()).toEqual(['Rounds', 'Marks', 'Downloads', 'Settings']);
+  await press('Try again');
+  const rows = await screen.findAllByRole('row');
+  expect(rows.map((row) => textsOf([...row.children]))).toEqual([
+    ['Student', 'Took part in', 'Answered', 'Right at first', 'Right in the end'],
+    ['Ada s17', '1 of 1', '1 of 2', '0 of 2', '1 of 2'],
+    ['Ben', '0 of 1', '0 of 2', '0 of 2', '0 of 2'],
+  ]);
+});
+
+test('a recording is deleted only once confirmed, and the last one takes the class with it', async () => {
+  let summary = SUMMARY;
+  const requests = serve({ [`GET ${CLASS}`]: () => Response.json(summary) });
+  const deletions = () => requests.filter((request) => request.startsWith('DELETE'));
+  openWithKey('downloads');
+  await press(`Delete ${CLASS_ID}-2-1`);
+  expect(deletions()).toEqual([]);
+  summary = { ...SUMMARY, name: 'Shorter', recordings: 1 };
+  await press('Delete');
+  await screen.findByRole('heading', { name: 'Shorter' });
+  expect(screen.queryByText(`${CLASS_ID}-2-1`)).toBeNull();
+
+  await press(`Delete ${CLASS_ID}`);
+  await screen.findByText(/all students’ names and votes will be deleted/);
+  await press('Delete');
+  await screen.findByRole('heading', { name: 'Recordings' });
+  expect(deletions()).toEqual([`DELETE /api/recordings/${CLASS_ID}-2-1`, `DELETE ${CLASS}`]);
+});

@@ -13,6 +13,7 @@ describe('a recording file in a browser', () => {
     await page
       .locator('input[type=file]')
       .setInputFiles({ name, mimeType: 'application/x-ndjson', buffer: content });
+    await page.getByRole('button', { name: 'Inspect' }).click();
     return page;
   }
 
@@ -24,14 +25,14 @@ describe('a recording file in a browser', () => {
   test('one that an editor saved again is played, and says so', async () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
     const saved = await open('saved.jsonl', Buffer.from(`\uFEFF${whole.replaceAll('\n', '\r\n')}\r\n`));
-    await saved.getByText('re-saved with different line endings and blank lines').waitFor();
+    await saved.getByText('saved again with different line endings and blank lines').waitFor();
     await saved.getByText('All recorded digests match.').waitFor();
   });
 
   test('a folder that is dropped is named, and the place to drop stays', async () => {
     const page = await stage.newPage();
     await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
-    const place = await page.getByText('Drop a recording file here').boundingBox();
+    const place = await page.getByText('Open a recording file').boundingBox();
     const session = await page.context().newCDPSession(page);
     const data = { items: [], files: [path.resolve('test/fixtures/golden')], dragOperationsMask: 1 };
     for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
@@ -43,6 +44,6 @@ describe('a recording file in a browser', () => {
       });
     }
     await page.getByText('golden cannot be read: it is a folder or no longer exists.').waitFor();
-    await expect.poll(() => page.getByText('Drop a recording file here').isVisible()).toBe(true);
+    await expect.poll(() => page.getByText('Open a recording file').isVisible()).toBe(true);
   });
 });

@@ -28,7 +28,7 @@ export async function authorize(
       return;
     case 'signed-in':
     case 'password':
-      if (signIn.isRequired) requireSignIn('Sign in with the instructor password to do this.');
+      if (signIn.isRequired) requireSignIn('Sign in with the teacher password to do this.');
       else if (route.access === 'password') throw noPassword();
       else if (isPublic)
         throw new ApiError(
@@ -44,7 +44,7 @@ export async function authorize(
         throw new ApiError(
           403,
           'not-allowed',
-          "This is only for the class's own students and instructor. Open it in the browser with which you joined.",
+          "This is only for the class's own students and teacher. Open it in the browser with which you joined.",
         );
       return requireSignIn(
         "This is only for the class's own students and for instructors who have signed in.",

@@ -8,7 +8,7 @@ const NOT_FOUND = 'Nothing was found at this URL.';
 export const noSuchRoute = (): ApiError => new ApiError(404, 'not-found', NOT_FOUND);
 
 export const noSuchRoom = (): ApiError =>
-  new ApiError(404, 'no-room', 'There is no classroom with this code.');
+  new ApiError(404, 'no-room', 'There is no class with this code.');
 
 export const tooManyGuesses = (): ApiError =>
   new ApiError(
@@ -24,7 +24,7 @@ export const noPassword = (): ApiError =>
   new ApiError(
     403,
     'not-allowed',
-    'This server has no instructor password. Its operator can set INSTRUCTOR_PASSWORD.',
+    'This server has no teacher password. Its operator can set INSTRUCTOR_PASSWORD.',
   );
 
 export const noSuchClass = (): ApiError =>

@@ -129,7 +129,7 @@ export const HANDLERS: Handlers = {
     if (signIn.isRequired && !signIn.isValidToken(payload.signIn ?? ''))
       return refusal(
         'not-allowed',
-        'Sign in with the instructor password to kill the server.',
+        'Sign in with the teacher password to kill the server.',
         'kill-needs-password',
       );
     killServer();

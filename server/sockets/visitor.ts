@@ -10,7 +10,7 @@ export interface Visitor {
   readonly role: Role;
   readonly classroom: Classroom;
   readonly connection: ClientConnection;
-  /** For events that need the instructor password as well as a role. */
+  /** For events that need the teacher password as well as a role. */
   readonly signIn: SignIn;
   /** How long the connection may stall before its page should say so. 0: never. */
   readonly slowAfterMs: number;

@@ -104,7 +104,7 @@ export async function classIdOf(code: string): Promise<string> {
   return classroomOf(classroom ?? recording ?? '');
 }
 
-/** Prompts for the instructor password if necessary. */
+/** Prompts for the teacher password if necessary. */
 export function recoverLink(id: string): Promise<v.InferOutput<typeof Link>> {
   return fetchJson(`${urlOf(id)}/link`, Link, { method: 'POST' });
 }

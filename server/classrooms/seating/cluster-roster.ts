@@ -97,7 +97,7 @@ export class ClusterRoster {
     if (name === null && this.#roster.isNameFixed(person))
       return refusal(
         'refused',
-        'name: the instructor has set this name; ask them to change it',
+        'name: the teacher has set this name; ask them to change it',
         'fixed-name',
       );
     if (name === null)

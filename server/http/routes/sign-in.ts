@@ -13,7 +13,7 @@ export const SIGN_IN_ROUTES: readonly ApiRoute[] = [
     path: '/api/sign-in',
     access: 'anyone',
     doc: {
-      request: 'Says whether this server has an instructor password.',
+      request: 'Says whether this server has an teacher password.',
       response: 'Returns `{required}`.',
     },
     handle: ({ signIn }) => ok({ required: signIn.isRequired }),
@@ -23,7 +23,7 @@ export const SIGN_IN_ROUTES: readonly ApiRoute[] = [
     path: '/api/sign-in',
     access: 'anyone',
     doc: {
-      request: 'Exchanges the instructor password for a sign-in token. Send `{password}`.',
+      request: 'Exchanges the teacher password for a sign-in token. Send `{password}`.',
       response:
         'Returns `{token, expires}`. The token is valid for 12 hours on every server with the same password.',
       errors:
@@ -34,7 +34,7 @@ export const SIGN_IN_ROUTES: readonly ApiRoute[] = [
       if (!signIn.isRequired) throw noPassword();
       const verdict = signIn.checkPassword(password, request.address, 'form');
       if (verdict === 'too-fast') throw tooManyPasswords();
-      if (verdict === 'wrong') throw new ApiError(401, 'sign-in', 'That is not the instructor password.');
+      if (verdict === 'wrong') throw new ApiError(401, 'sign-in', 'That is not the teacher password.');
       const { token, expires } = signIn.issueToken();
       return ok({ token, expires: isoTime(expires) });
     },

@@ -97,6 +97,10 @@ describe('the pages around a class', () => {
     await page.getByRole('button', { name: 'Inspect' }).click();
     await page.getByText('All recorded digests match.').waitFor();
     await page.getByRole('banner').getByRole('heading', { name: 'Sample class' }).waitFor();
+    await page.emulateMedia({ forcedColors: 'active' });
+    const outlineOf = (tab: string) =>
+      page.getByText(tab, { exact: true }).evaluate((element) => getComputedStyle(element).outlineStyle);
+    await expect.poll(() => Promise.all(['Events', 'Files'].map(outlineOf))).toEqual(['solid', 'none']);
     expect(host?.missing ?? []).toEqual([]);
   });
 

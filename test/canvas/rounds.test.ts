@@ -97,6 +97,13 @@ describe('the teacher', () => {
     expect(painting.headline.text).toBe('2 strokes were confirmed, then lost.');
   });
 
+  test('can cut six ways, and the story names every side', async () => {
+    const painting = await PaintingClass.open('last-write-wins', 6, 6);
+    await painting.move('clear');
+    for (const node of ['n1', 'n2', 'n3', 'n4', 'n5']) await painting.command({ kind: 'isolate', node });
+    expect(roundCutOf(painting.simulation).sides).toHaveLength(6);
+  });
+
   test('loses no mark by asking another question and moving on without the reveal', async () => {
     const painting = await PaintingClass.inPartition('last-write-wins');
     await painting.paintOnBothSides(1);

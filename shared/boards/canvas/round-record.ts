@@ -86,7 +86,7 @@ export const DropOutRecord = v.strictObject({
 export type DropOutRecord = v.InferOutput<typeof DropOutRecord>;
 
 /** A story has room for this many sides. */
-const SIDES_MAX = 4;
+const SIDES_MAX = 6;
 
 /** Call it during the partition. Cut links that leave the nodes connected give no sides. */
 export function roundCutOf({ world }: Simulation): RoundCut {

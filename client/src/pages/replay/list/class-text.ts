@@ -23,13 +23,14 @@ export function subjectText({ rounds, lessons, system }: ClassSummary): string {
   return all.length > TITLES_MAX ? t('andMore', { titles, count: all.length - TITLES_MAX }) : titles;
 }
 
-/** When a class was last used, how large it is, and how long it is kept. */
-export function factsText({ id, live, touched, students, expires, keepDays }: ClassSummary): string {
+/** When a class was last used, how large it is, and how long it is kept. An unnamed class has a date in its title. */
+export function factsText({ id, name, live, touched, students, expires, keepDays }: ClassSummary): string {
   if (isSample(id)) return playerText('sample.text', { count: students });
+  const when = live ? [t('live')] : name === null ? [] : [unbroken(dateText(touched, false))];
   return [
-    live ? t('live') : dateText(touched, false),
-    t('students', { count: students }),
-    t('keptUntil', { date: dateText(expires, keepDays === 0) }),
+    ...when,
+    unbroken(t('students', { count: students })),
+    t('keptUntil', { date: unbroken(dateText(expires, keepDays === 0)) }),
   ].join(' · ');
 }
 
@@ -40,6 +41,10 @@ export function systemTitle(id: string): string {
 export function sizeText(bytes: number): string {
   const [size, unit] = bytes < 1e6 ? [Math.ceil(bytes / 1000), 'kilobyte'] : [bytes / 1e6, 'megabyte'];
   return size.toLocaleString(currentLanguage(), { style: 'unit', unit, maximumFractionDigits: 1 });
+}
+
+function unbroken(text: string): string {
+  return text.replaceAll(' ', '\u00A0');
 }
 
 function dateText(time: string, withTime: boolean): string {

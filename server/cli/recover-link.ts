@@ -93,8 +93,7 @@ async function requestLink(server: string, wanted: string | undefined): Promise<
   if (!/^https?:\/\/[^@]+$/.test(server))
     throw new ProgramError(2, '--server must be a URL such as https://class.example');
   const password = process.env['INSTRUCTOR_PASSWORD'] ?? '';
-  if (password === '')
-    throw new ProgramError(2, "Set INSTRUCTOR_PASSWORD to the server's teacher password.");
+  if (password === '') throw new ProgramError(2, "Set INSTRUCTOR_PASSWORD to the server's teacher password.");
   const { token } = await send(`${server}/api/sign-in`, v.object({ token: v.string() }), {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

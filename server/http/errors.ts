@@ -7,8 +7,7 @@ const NOT_FOUND = 'Nothing was found at this URL.';
 
 export const noSuchRoute = (): ApiError => new ApiError(404, 'not-found', NOT_FOUND);
 
-export const noSuchRoom = (): ApiError =>
-  new ApiError(404, 'no-room', 'There is no class with this code.');
+export const noSuchRoom = (): ApiError => new ApiError(404, 'no-room', 'There is no class with this code.');
 
 export const tooManyGuesses = (): ApiError =>
   new ApiError(

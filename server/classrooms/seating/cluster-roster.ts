@@ -95,11 +95,7 @@ export class ClusterRoster {
       );
     const name = await this.#roster.rename(person, wanted, by);
     if (name === null && this.#roster.isNameFixed(person))
-      return refusal(
-        'refused',
-        'name: the teacher has set this name; ask them to change it',
-        'fixed-name',
-      );
+      return refusal('refused', 'name: the teacher has set this name; ask them to change it', 'fixed-name');
     if (name === null)
       return refusal('refused', 'node: that student is no longer at this node', 'student-moved');
     return { ok: true, name };

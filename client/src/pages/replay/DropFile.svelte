@@ -1,9 +1,10 @@
 <script lang="ts">
+  import { router } from '../../ui/router.svelte.ts';
+  import { pathOf } from '../../ui/router.ts';
+  import { handOver } from './handed.ts';
   import { t } from './list/messages.ts';
 
-  /** A button that chooses a recording file. One can also be dropped anywhere on the page. */
-  let { onfile }: { readonly onfile: (file: File) => void } = $props();
-
+  /** A button that plays a recording file. One can also be dropped anywhere on the page. */
   let isDragging = $state(false);
 
   function onDragOver(event: DragEvent): void {
@@ -20,7 +21,9 @@
 
   function take(files: FileList | null): void {
     const file = files?.[0];
-    if (file !== undefined) onfile(file);
+    if (file === undefined) return;
+    handOver(file);
+    router.go(pathOf({ name: 'replay', id: null }));
   }
 </script>
 

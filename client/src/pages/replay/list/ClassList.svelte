@@ -7,11 +7,8 @@
   import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import Page from '../../../ui/Page.svelte';
-  import { router } from '../../../ui/router.svelte.ts';
-  import { pathOf } from '../../../ui/router.ts';
   import { isSolo, isStaticSite } from '../../../ui/site.ts';
   import DropFile from '../DropFile.svelte';
-  import { handOver } from '../handed.ts';
   import ClassCard from './ClassCard.svelte';
   import { t } from './messages.ts';
   import { PagedList } from './paged-list.svelte.ts';
@@ -33,11 +30,6 @@
   async function signIn(): Promise<void> {
     if (await askToSignIn()) await list.loadMore();
   }
-
-  function onfile(file: File): void {
-    handOver(file);
-    router.go(pathOf({ name: 'replay', id: null }));
-  }
 </script>
 
 <Page title={common('recordings')} wide>
@@ -45,7 +37,7 @@
     <div class="head h-stack h-wrap gap-3">
       <h1>{common('recordings')}</h1>
       {#if isSignedIn}<SignOut />{/if}
-      <DropFile {onfile} />
+      <DropFile />
     </div>
     {#if needsSignIn}
       <p class="h-stack h-wrap gap-3">{t('signedOut')} <Button onclick={signIn}>{t('signIn')}</Button></p>

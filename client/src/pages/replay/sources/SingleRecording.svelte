@@ -7,6 +7,7 @@
   import Page from '../../../ui/Page.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import ClassPlayer from '../ClassPlayer.svelte';
+  import DropFile from '../DropFile.svelte';
   import { t } from '../messages.ts';
   import type { PlayerRequest } from '../playback/address.ts';
   import { plainChapter, type PlayerChapter } from '../playback/chapters.ts';
@@ -48,6 +49,7 @@
         {#if opened.problem?.kind === 'unreachable'}
           <Button tone="primary" onclick={() => location.reload()}>{common('tryAgain')}</Button>
         {/if}
+        <DropFile />
         <Button href={pathOf({ name: 'recordings' })}>{t('recordings')}</Button>
       </div>
     </Page>

@@ -3,6 +3,7 @@ import type { ChangeOutcome, RunOutcome } from '#shared/what-if/compare-runs.ts'
 import { FIGURES, isHarm, type Figure, type Harm } from '#shared/what-if/counters.ts';
 import type { Edit, Link, Problem } from '#shared/what-if/edit.ts';
 import { nodesLabel } from '../../diagrams/stage/live/nodes-label.ts';
+import { capitalize } from '../../text/format.ts';
 import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
 import { shortSystemTitle } from '../cluster-setup/short-system-title.ts';
 import type { FrameHeadlineText } from '../slides/FrameHeadline.svelte';
@@ -22,7 +23,7 @@ export function problemText(setback: Setback): string {
 /** On the canvas, the class knows a system by its rule. */
 export function systemName({ id, title }: RunOutcome['system'], isCanvas: boolean): string {
   const isKnownByRule = isCanvas && id !== 'primary-replica';
-  return (isKnownByRule ? policyName(id) : null) ?? shortSystemTitle(title);
+  return (isKnownByRule ? policyName(id) : null) ?? capitalize(shortSystemTitle(title));
 }
 
 export function linkNames([a, b]: Readonly<Link>): { a: string; b: string } {

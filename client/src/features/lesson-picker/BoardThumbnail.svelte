@@ -4,7 +4,7 @@
   import type { LiveRound } from '#shared/lessons/courses.ts';
   import CanvasGrid from '../../diagrams/canvas/CanvasGrid.svelte';
   import { crown } from '../../ui/icons.ts';
-  import { SHAPES } from '../boards/shop/shapes.ts';
+  import { SHAPES } from '../../ui/shop-shapes.ts';
 
   /** A live round's board in miniature, as a square that fills its box's width. */
   const { board }: { readonly board: LiveRound['board'] } = $props();

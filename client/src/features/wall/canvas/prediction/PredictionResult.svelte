@@ -8,7 +8,10 @@
   import VoteChart from '../../../../ui/VoteChart.svelte';
 
   /** Beside the revealed picture: how the class voted, and at last the right answer with its reason. */
-  type Props = { readonly question: QuestionView; readonly isAnswerShown: boolean };
+  type Props = {
+    readonly question: Pick<QuestionView, 'text' | 'choices' | 'right' | 'why' | 'prediction' | 'counts'>;
+    readonly isAnswerShown: boolean;
+  };
   const { question, isAnswerShown }: Props = $props();
 
   const { choices, reason } = $derived(predictionTexts(question));

@@ -77,7 +77,7 @@ async function watch(page: Page, address: string, students: number): Promise<Row
   const session = await page.context().newCDPSession(page);
   const network = { offline: false, latency: LATENCY_MS, downloadThroughput: -1, uploadThroughput: -1 };
   await session.send('Network.emulateNetworkConditions', network);
-  page.setDefaultTimeout(120_000);
+  page.context().setDefaultTimeout(120_000);
 
   const opened = monotonicMs();
   await page.goto(address, { waitUntil: 'commit' });

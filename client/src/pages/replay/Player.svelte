@@ -13,6 +13,7 @@
   import type { Playback } from './playback/playback.svelte.ts';
   import RecordingNotice from './RecordingNotice.svelte';
   import type { RunProps } from './screens/run-props.ts';
+  import type RunScreenComponent from './screens/RunScreen.svelte';
   import StepScreen from './screens/StepScreen.svelte';
   import Timeline from './timeline/Timeline.svelte';
 
@@ -32,7 +33,7 @@
   };
   const { playback, inspection, isWide, controls, extraFor, actions, cover, tools }: Props = $props();
 
-  let RunScreen = $state.raw<typeof import('./screens/RunScreen.svelte').default | 'failed'>();
+  let RunScreen = $state.raw<typeof RunScreenComponent | 'failed'>();
   const loadInspect = () => retryLoad(() => import('./inspect/parts.ts'));
 
   const { chapter, step, run, opened, clusterAt, needsRecording } = $derived(playback);
@@ -57,9 +58,22 @@
 
 {#snippet screen()}
   {#if view !== null && run !== null && RunScreen !== 'failed' && RunScreen !== undefined}
-    {#key run}<RunScreen {playback} {run} {view} choice={inspection.view} {isWide} children={controls} />{/key}
+    {#key run}<RunScreen
+        {playback}
+        {run}
+        {view}
+        choice={inspection.view}
+        {isWide}
+        children={controls}
+      />{/key}
   {:else if step !== null}
-    {#key `${chapter.id}/${step.key}`}<StepScreen {chapter} {step} {isWide} isStill={playback.isPlaying && run !== null && followsFootage(step)} children={extraFor?.(step)} />{/key}
+    {#key `${chapter.id}/${step.key}`}<StepScreen
+        {chapter}
+        {step}
+        {isWide}
+        isStill={playback.isPlaying && run !== null && followsFootage(step)}
+        children={extraFor?.(step)}
+      />{/key}
   {:else if RunScreen === 'failed'}
     <LoadFailed />
   {:else if opened === null || run !== null}

@@ -9,8 +9,9 @@ import { t } from '../messages.ts';
 import type { PlayerChapter } from '../playback/chapters.ts';
 import { Playback } from '../playback/playback.svelte.ts';
 import { sourceOf } from '../playback/stored-recordings.svelte.ts';
+import type * as toolParts from './parts.ts';
 
-type Parts = typeof import('./parts.ts');
+type Parts = typeof toolParts;
 
 export type SlowMotionRequest = { readonly scope: RoundScope; readonly choice: RequestChoice };
 

@@ -28,7 +28,11 @@
 
 <Dialog title={t('homework.title')} bind:open={isOpen}>
   <p class="text-s text-soft">{t('homework.text')}</p>
-  <select aria-label={t('homework.choice')} bind:value={link}>
+  <select
+    aria-label={t('homework.choice')}
+    value={link}
+    onchange={({ currentTarget }) => (link = currentTarget.value)}
+  >
     <optgroup label={t('homework.course')}>
       {#each courses as id (id)}
         <option value={courseHomeworkLink(id)}>{optionText(COURSE_TITLES[id], COURSES[id])}</option>

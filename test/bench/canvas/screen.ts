@@ -9,9 +9,10 @@ const WATCH_DRAWING = `{
   CanvasRenderingContext2D.prototype.fill = function (path) {
     fill.call(this, path);
     if (this.canvas.dataset.layer !== 'paint') return;
-    // A cell is drawn around its centre, and is 10 units wide.
-    const { a, e, f } = this.getTransform();
-    const [size, column, row] = [Math.round(this.canvas.width / (10 * a)), e / (10 * a), f / (10 * a)].map(Math.floor);
+    // A cell is drawn around its centre, and is 10 units wide in the grid behind it.
+    const size = this.canvas.parentElement.querySelector('svg').viewBox.baseVal.width / 10;
+    const { e, f } = this.getTransform();
+    const [column, row] = [e, f].map((pixels) => Math.floor((pixels * size) / this.canvas.width));
     added.push(this.canvas.closest('[data-copy]').dataset.copy + (row * size + column));
   };
   const reviews = {};

@@ -13,7 +13,7 @@ export const SIGN_IN_ROUTES: readonly ApiRoute[] = [
     path: '/api/sign-in',
     access: 'anyone',
     doc: {
-      request: 'Says whether this server has an teacher password.',
+      request: 'Says whether this server has a teacher password.',
       response: 'Returns `{required}`.',
     },
     handle: ({ signIn }) => ok({ required: signIn.isRequired }),

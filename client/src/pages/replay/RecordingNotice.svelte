@@ -22,7 +22,9 @@
     {/if}
   </div>
 {/if}
-{#if repairs.length > 0}<div class="text-s text-soft">{t('repaired', { repairs: formatList(repairs) })}</div>{/if}
+{#if repairs.length > 0}<div class="text-s text-soft">
+    {t('repaired', { repairs: formatList(repairs) })}
+  </div>{/if}
 
 <style>
   div {

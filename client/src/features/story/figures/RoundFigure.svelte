@@ -25,12 +25,14 @@
     <p class="hidden text-soft">{canvasText('hidden')}</p>
   {:else}
     <div class="picture">
-      <div class="grid"><StampGrid
-        size={round.picture.size}
-        isFaded={(own?.strokes?.length ?? 0) > 0}
-        label={t(`${kind}.picture`)}
-        {...(kind === 'result' ? afterHeal : afterMerge)(round, own)}
-      /><CellPicker picture={round.picture} /></div>
+      <div class="grid">
+        <StampGrid
+          size={round.picture.size}
+          isFaded={(own?.strokes?.length ?? 0) > 0}
+          label={t(`${kind}.picture`)}
+          {...(kind === 'result' ? afterHeal : afterMerge)(round, own)}
+        /><CellPicker picture={round.picture} />
+      </div>
       {#if kind === 'result' && (harm === 'lost' || harm === 'disputed' || harm === 'errors')}
         <p class="legend">{t(`result.legend.${harm}`)}</p>
       {/if}

@@ -36,7 +36,13 @@
   const seenBy = $derived(header.nodes.find((node) => node === inspection.seenBy) ?? null);
   const tabs = $derived.by((): InspectTab[] => {
     if (tools === undefined) return ['events', 'requests'];
-    return ['events', 'requests', 'verdicts', ...(planOf(header).system.isExternal ? [] : ['what-if' as const]), 'files'];
+    return [
+      'events',
+      'requests',
+      'verdicts',
+      ...(planOf(header).system.isExternal ? [] : ['what-if' as const]),
+      'files',
+    ];
   });
   const tab = $derived(tabs.includes(inspection.tab) ? inspection.tab : 'events');
 
@@ -80,7 +86,9 @@
       <label class="h-stack">
         <input
           type="checkbox"
-          bind:checked={() => inspection.showsTruth, (showsTruth: boolean) => inspection.choose({ showsTruth })}
+          bind:checked={
+            () => inspection.showsTruth, (showsTruth: boolean) => inspection.choose({ showsTruth })
+          }
         />
         {words.beside}
       </label>
@@ -92,7 +100,11 @@
     <Button size="s" title=">" onclick={() => playback.seek(run.at + FRAME_MS)}>{words.frame}</Button>
     <Button size="s" title="." onclick={() => playback.seek(run.stepToEvent(run.at))}>{words.event}</Button>
   </div>
-  {#if view?.knowledge != null}<KnowledgePanel {view} knowledge={view.knowledge} entries={run.recording.entries} />{/if}
+  {#if view?.knowledge != null}<KnowledgePanel
+      {view}
+      knowledge={view.knowledge}
+      entries={run.recording.entries}
+    />{/if}
   <Segmented
     label={words.panels}
     hideLabel

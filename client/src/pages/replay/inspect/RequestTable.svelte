@@ -54,7 +54,9 @@
               {#if onfollow === undefined}
                 {operationText(operation)}
               {:else}
-                <button type="button" title={words.follow} onclick={() => onfollow(operation.id)}>{operationText(operation)}</button>
+                <button type="button" title={words.follow} onclick={() => onfollow(operation.id)}
+                  >{operationText(operation)}</button
+                >
               {/if}
             </td>
             <td>

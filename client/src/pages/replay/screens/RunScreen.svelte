@@ -23,7 +23,14 @@
   const { chapter, opened, track } = $derived(playback);
   const scenes = $derived(opened?.scenes ?? []);
   const told = $derived(choice === null && chapter.chapter?.kind === 'board' ? chapter.chapter : null);
-  const common = $derived({ run, view, chapter, children, frame, feed: playback.isPlaying ? run.feed : null });
+  const common = $derived({
+    run,
+    view,
+    chapter,
+    children,
+    frame,
+    feed: playback.isPlaying ? run.feed : null,
+  });
 </script>
 
 {#snippet frame(headline: FrameHeadlineText, stage: Snippet)}

@@ -24,7 +24,13 @@
 {#if isRevoked}
   <Page title={t('myClass')}><p role="status">{savingText('revoke.done')}</p></Page>
 {:else if loaded !== null && loaded.story.chapters.length > 0}
-  <StoryPlayer {loaded} chapters={chaptersOf(loaded)} request={readAddress(id, router.query)} reload={request} {notice} />
+  <StoryPlayer
+    {loaded}
+    chapters={chaptersOf(loaded)}
+    request={readAddress(id, router.query)}
+    reload={request}
+    {notice}
+  />
 {:else}
   <Page title={t('myClass')}>
     {#if loaded !== null}

@@ -58,7 +58,9 @@
 <main class={{ isWide }} data-step="slow-motion">
   {#if journey === null}
     <p class="centered text-l" role="status">
-      {t(found === 'loading' ? 'slowMotion.loading' : found === null ? 'slowMotion.none' : 'slowMotion.failed')}
+      {t(
+        found === 'loading' ? 'slowMotion.loading' : found === null ? 'slowMotion.none' : 'slowMotion.failed',
+      )}
     </p>
   {:else if isWide}
     {@const shown = { journey, step, isPlaying: false }}

@@ -61,12 +61,7 @@
   const revealed = $derived(
     seenBy === null || analysis.analysed === null
       ? null
-      : revealFor(
-          seenBy,
-          analysis.analysed.operations,
-          analysis.analysed.judgement,
-          planOf(header).system,
-        ),
+      : revealFor(seenBy, analysis.analysed.operations, analysis.analysed.judgement, planOf(header).system),
   );
 </script>
 

@@ -44,6 +44,8 @@ export type CanvasCue = v.InferOutput<typeof CanvasCue>;
 export type CanvasView = CanvasRound & {
   /** The question on the screens is the round's prediction. */
   readonly isPredictionShown: boolean;
+  /** The vote on it is open, or about to open. The question itself arrives in a later message. */
+  readonly isPredictionOpen?: true;
   /** The votes about this picture, in the order in which they were asked. */
   readonly votes: readonly CanvasVote[];
   /** Null unless the class is merging. */

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { roundStepOf } from '#client/src/pages/console/canvas/round-step.ts';
 import { CHANGE_GUARD_MS } from '#client/src/ui/tap-guard.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
-import { SlowRoom } from './slow-room.ts';
+import { SlowRoom, STEP_MS } from './slow-room.ts';
 
 const FREE_PLAY = { system: 'last-write-wins', workload: 'key-value', nodes: 4, seed: 5 };
 const POLL = { text: 'Tea or coffee?', choices: [{ text: 'Tea' }, { text: 'Coffee' }] };
@@ -183,4 +185,20 @@ describe('a press that is retried after a restart of the server', () => {
     await room.restart();
     expect([await room.settle(press), recorded]).toEqual([true, [CUT.kind]]);
   });
+});
+
+test('a new round never offers its cut before its vote, whichever message a console has last received', async () => {
+  const { room, laptop } = await twoConsoles(setupForm(setupOf('quorum-loss'), 2));
+  const labels = new Set<string>();
+  const { clusterConsole } = laptop.connected;
+  await room.settle(laptop.classroom.cues.canvas('clear', 0));
+  await room.pass(1000);
+  let delayMs = 0;
+  laptop.line.delayMs = () => (delayMs = Math.min(3000, delayMs + 2 * STEP_MS));
+  void laptop.classroom.cues.canvas('predict', 1);
+  for (let passed = 0; passed < 6000; passed += STEP_MS) {
+    await room.pass(STEP_MS);
+    if (laptop.classroom.canvas?.phase === 'predict') labels.add(roundStepOf(clusterConsole).label);
+  }
+  expect([...labels]).toEqual(['Show the votes']);
 });

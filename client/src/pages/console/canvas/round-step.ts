@@ -41,7 +41,7 @@ export function roundStepOf(clusterConsole: ClusterConsole): RoundStep {
 
 function classStepOf(context: CanvasContext): RoundStep {
   const { clusterConsole, canvas, cue } = context;
-  const { summary, poll, cues } = clusterConsole.classroom;
+  const { summary, cues } = clusterConsole.classroom;
   const step = canvasSequence(context);
   switch (step.name) {
     case 'start': {
@@ -54,7 +54,7 @@ function classStepOf(context: CanvasContext): RoundStep {
         ? dropOutStep(context, labelled('predict', step.perform))
         : labelled('predict', growCluster(clusterConsole) ?? step.perform);
     case 'cut':
-      return canvas.isPredictionShown && poll?.is === 'open'
+      return canvas.isPredictionOpen === true
         ? labelled('showPrediction', () => cues.question('reveal'))
         : networkStep(step, t('step.cut.hint'));
     case 'heal':

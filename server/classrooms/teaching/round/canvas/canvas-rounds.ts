@@ -36,6 +36,10 @@ export type RoundMove = Exclude<CanvasCue['move'], 'switch-bot-off' | 'switch-bo
 /** An act remembers this many of its hidden pictures. */
 const HIDDEN_PICTURES_MAX = 1000;
 
+function predictionRef({ number }: CanvasRound['picture']): string {
+  return `canvas-prediction-${number}`;
+}
+
 export function isPredictionShown({ questions }: Pick<StoredClassroom, 'questions'>): boolean {
   return questions.shown?.asked.question.topic?.kind === 'canvas';
 }
@@ -117,17 +121,32 @@ export class CanvasRounds {
     }));
   }
 
+  /** Whether the class is voting on the picture's prediction, or will be as soon as that is stored. */
+  isPredictionOpen(round: CanvasRound): boolean {
+    const { stored, act } = this.#context;
+    if (isPredictionShown(stored) && stored.questions.shown?.asked.is === 'open') return true;
+    if (!this.#isPredictionDue(round)) return false;
+    // A restart forgets `#askedFor`.
+    const wasAsked = stored.questions.current.asked.some(({ ref }) => ref === predictionRef(round.picture));
+    return !wasAsked && canvasQuestion(act.first.cluster.sequencer.simulation, round.picture.number) !== null;
+  }
+
   /** Asks the picture's prediction if it is due. */
-  async askPrediction({ phase, picture, task }: CanvasRound): Promise<void> {
+  async askPrediction(round: CanvasRound): Promise<void> {
     const { stored, act, polls, rounds } = this.#context;
-    // A task is planned instead.
-    if (task !== undefined) return;
-    if (phase !== 'predict' || this.#askedFor === picture.number || stored.roster.size === 0) return;
+    const { picture } = round;
+    if (!this.#isPredictionDue(round)) return;
     const question = canvasQuestion(act.first.cluster.sequencer.simulation, picture.number);
-    if (question !== null) await polls.ask(question, `canvas-prediction-${picture.number}`);
+    if (question !== null) await polls.ask(question, predictionRef(picture));
     this.#askedFor = picture.number;
     // The teacher may have cut while the question was being stored.
     if (rounds.isCut && isPredictionShown(stored)) await polls.close();
+  }
+
+  /** A task is planned instead. */
+  #isPredictionDue({ phase, picture, task }: CanvasRound): boolean {
+    const hasStudents = this.#context.stored.roster.size > 0;
+    return phase === 'predict' && task === undefined && hasStudents && this.#askedFor !== picture.number;
   }
 
   get #simulations(): Simulation[] {

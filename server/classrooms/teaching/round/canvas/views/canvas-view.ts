@@ -22,6 +22,7 @@ export function canvasView(canvas: CanvasParts, round: CanvasRound): CanvasView 
   return {
     ...round,
     isPredictionShown: isPredictionShown(stored),
+    ...(canvas.rounds.isPredictionOpen(round) && { isPredictionOpen: true }),
     votes: canvasVotes(stored, picture.number, null),
     cellMerge: mergeOverview(sources, act.clusters),
     ...(regions && { regions: regions.forScreens() }),

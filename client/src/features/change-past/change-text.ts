@@ -23,7 +23,9 @@ export function problemText(setback: Setback): string {
 /** On the canvas, the class knows a system by its rule. */
 export function systemName({ id, title }: RunOutcome['system'], isCanvas: boolean): string {
   const isKnownByRule = isCanvas && id !== 'primary-replica';
-  return (isKnownByRule ? policyName(id) : null) ?? capitalize(shortSystemTitle(title));
+  const name = shortSystemTitle(title);
+  // A product's name, such as etcd, keeps its own spelling.
+  return (isKnownByRule ? policyName(id) : null) ?? (title.startsWith(name) ? name : capitalize(name));
 }
 
 export function linkNames([a, b]: Readonly<Link>): { a: string; b: string } {

@@ -15,7 +15,7 @@
   };
   const { run, view, history, onseek }: Props = $props();
 
-  // It is made anew for each run.
+  // The parent remounts this component for each run.
   const diagram = untrack(() => new Diagram(view.simulation, new Chronicle(run.recording, history)));
 
   $effect(() => {

@@ -1,4 +1,4 @@
-import { seconds } from '../checker/story.ts';
+import { seconds } from '../checker/phrases.ts';
 import type { Recording } from '../recording/recording.ts';
 
 const NOTES_MAX = 50;

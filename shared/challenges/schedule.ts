@@ -1,4 +1,4 @@
-import { seconds } from '../checker/story.ts';
+import { seconds } from '../checker/phrases.ts';
 import type { ClusterCommand } from '../sim/command.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 

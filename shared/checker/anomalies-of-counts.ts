@@ -5,7 +5,7 @@ import { lookUp } from '../base/table.ts';
 import type { Anomaly, FinalReplicaState } from './anomaly.ts';
 import { byCall, groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
 import { Overwrites } from './overwrites.ts';
-import { pastTense, nameOf, seconds } from './story.ts';
+import { pastTense, nameOf, seconds } from './phrases.ts';
 
 /** Counter anomalies: oversold stock, lost updates, stale reads and updates applied twice. */
 export function countAnomalies(part: readonly Operation[], ending: FinalReplicaState): Anomaly[] {

@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts';
 import type { Anomaly } from './anomaly.ts';
 import { byCall, groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
-import { pastTense, nameOf, seconds, show } from './story.ts';
+import { pastTense, nameOf, seconds, show } from './phrases.ts';
 
 /**
  * Finds the anomalies of one set or list, whose operations are `part`: a read misses an added item, shows a removed

@@ -1,6 +1,6 @@
 import type { Anomaly } from './anomaly.ts';
 import { byClient, hasReturned, type Operation } from './history.ts';
-import { pastTense, nameOf, seconds } from './story.ts';
+import { pastTense, nameOf, seconds } from './phrases.ts';
 
 /**
  * Finds clients that definitely held a lock at the same time. `part` is the operations on that lock. A client is

@@ -2,7 +2,7 @@ import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { Anomaly } from './anomaly.ts';
 import { byCall, groupBy, hasReturned, type Operation } from './history.ts';
 import type { Transfer } from './models/bank.ts';
-import { pastTense } from './story.ts';
+import { pastTense } from './phrases.ts';
 
 /**
  * Finds money created or destroyed: with no transfer in progress, reads that together cover every account do not add up

@@ -21,7 +21,7 @@ import { isText } from './models/index.ts';
 import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { Overwrites } from './overwrites.ts';
 import { isWrite } from './sources.ts';
-import { pastTense, nameOf, seconds, show } from './story.ts';
+import { pastTense, nameOf, seconds, show } from './phrases.ts';
 
 /** The default limit on reported anomalies of each kind. */
 const MAX_PER_KIND = 20;

@@ -13,7 +13,7 @@ import { byCall, byKey, type History, type HistoryLine } from './history.ts';
 import { impliedBy, linearizability } from './implied.ts';
 import { DEFAULT_BOUND, timeOf, type PartJudgement, type Judgement, type CheckOptions } from './judgement.ts';
 import type { HistoryPart } from './parts.ts';
-import { pastTense, type Cut } from './story.ts';
+import { pastTense, type Cut } from './phrases.ts';
 import { describeWitness } from './describe-witness.ts';
 import type { WeakModel } from './weak/contradiction.ts';
 import { judgeWeaker, undecidedAcrossKeys } from './weak/judge.ts';

@@ -3,7 +3,7 @@ import { sameCounts } from './anomalies-of-counts.ts';
 import { canonicalText, type Model, type Operation } from './history.ts';
 import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
-import { pastTense, nameOf, seconds, show, type Cut } from './story.ts';
+import { pastTense, nameOf, seconds, show, type Cut } from './phrases.ts';
 
 /** A sentence about a violation, and the operations that it covers. */
 type Description = { readonly sentence: string; readonly operations: readonly Operation[] };

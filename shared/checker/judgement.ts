@@ -1,5 +1,5 @@
 import type { Operation } from './history.ts';
-import type { Cut } from './story.ts';
+import type { Cut } from './phrases.ts';
 
 /**
  * The result of a check. `vacuous`: nothing in the history tested the model. `unknown`: undecided, for the given

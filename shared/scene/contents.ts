@@ -1,5 +1,5 @@
 import type { Scene, SceneNode } from './model.ts';
-import type { Network } from './story/model.ts';
+import type { Network } from './message-sequence/model.ts';
 
 /** One for each ID. */
 export function unbundled(nodes: readonly SceneNode[]): SceneNode[] {

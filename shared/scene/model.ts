@@ -2,7 +2,7 @@ import type { Table } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
 import type { Meter, Note, SceneGroup, SceneLink, SceneRegion, VersionTable } from './parts.ts';
-import type { NodeSet, Story } from './story/model.ts';
+import type { NodeSet, MessageSequence } from './message-sequence/model.ts';
 import type { Timeline } from './timeline/model.ts';
 import type { View } from './view.ts';
 
@@ -51,8 +51,8 @@ export type Scene = {
   /** Where the nodes stand. Unlike `groups`, it does not depend on faults. Default: the groups. */
   readonly regions?: readonly SceneRegion[];
   readonly sets?: readonly NodeSet[];
-  /** The messages that led here. */
-  readonly story?: Story;
+  /** The messages that led here. The field has this name on the wire. */
+  readonly story?: MessageSequence;
   /** For the `timeline` view, which is drawn instead of the cluster. */
   readonly timeline?: Timeline;
 };

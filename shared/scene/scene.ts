@@ -6,10 +6,10 @@ import { SceneNetwork } from './network.ts';
 import { sceneNode } from './nodes.ts';
 import type { Overlay } from './overlay.ts';
 import { requestsOf } from './requests.ts';
-import { voteRequestsIn, withElection } from './story/election.ts';
-import { nodeSetsOf } from './story/sets.ts';
-import { storyOf } from './story/story.ts';
-import type { Trace } from './story/trace.ts';
+import { voteRequestsIn, withElection } from './message-sequence/election.ts';
+import { nodeSetsOf } from './message-sequence/sets.ts';
+import { messageSequenceOf } from './message-sequence/build.ts';
+import type { Trace } from './message-sequence/trace.ts';
 import { SceneContext } from './subject.ts';
 import { sceneTimeline } from './timeline/scene-timeline.ts';
 import { sequenceTimeline } from './timeline/sequence.ts';
@@ -77,7 +77,7 @@ export function sceneOf(simulation: Simulation, options: SceneOptions, trace: Tr
   return {
     ...scene,
     groups: groups.map(bundle),
-    // A live story is drawn where it is made, so its size does not matter.
+    // A live sequence is drawn where it is made, so its size does not matter.
     ...(story === undefined || options.isLive === true
       ? {}
       : { story: { ...story, keyframes: story.keyframes.map(bundle) } }),
@@ -96,12 +96,12 @@ function withMessages(subject: SceneContext, scene: Scene, trace: Trace): Scene 
       ? []
       : [{ text: words.shownNodes(subject.nodes.size, subject.nodes.size + hidden), tone: 'plain' }];
   const summary = [...scene.summary, ...omission];
-  const story = storyOf(subject, scene, trace, draw);
-  const requests = options.isLive === true ? [] : voteRequestsIn(story, trace);
-  if (requests.length === 0) return { ...scene, ...sets, summary, story };
+  const sequence = messageSequenceOf(subject, scene, trace, draw);
+  const requests = options.isLive === true ? [] : voteRequestsIn(sequence, trace);
+  if (requests.length === 0) return { ...scene, ...sets, summary, story: sequence };
   const election = withElection(scene, subject.simulation, requests, trace);
   const drawElection = (past: Simulation): Scene => withElection(draw(past), past, requests, trace);
-  return { ...election, ...sets, summary, story: storyOf(subject, election, trace, drawElection) };
+  return { ...election, ...sets, summary, story: messageSequenceOf(subject, election, trace, drawElection) };
 }
 
 function overlayOf(subject: SceneContext): Overlay {

@@ -13,7 +13,7 @@ import { readRecording } from '../recording/read.ts';
 import { endOf, type Recording } from '../recording/recording.ts';
 import { Replay, ReplayError } from '../recording/replay.ts';
 import { sceneOf } from '../scene/scene.ts';
-import { Trace } from '../scene/story/trace.ts';
+import { Trace } from '../scene/message-sequence/trace.ts';
 import { dataOperations } from '../sim/operation.ts';
 import { scenesFor, type Captions } from '../teaching/planning/captions.ts';
 import { isIdleRun } from '../teaching/grading/grading.ts';

@@ -4,7 +4,7 @@ import { createSandbox } from '#server/sandbox/quickjs-sandbox.ts';
 import { Run } from '#shared/challenges/run.ts';
 import type { Schedule } from '#shared/challenges/schedule.ts';
 import { Replay } from '#shared/recording/replay.ts';
-import { Trace } from '#shared/scene/story/trace.ts';
+import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import { solution } from './solutions.ts';
 
 const WRITE_AT_N2: Schedule = {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { momentOfRefusal, momentsOfStory } from '#client/src/moments/key-moments.ts';
+import { momentOfRefusal, momentsOfNarrative } from '#client/src/moments/key-moments.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 
 /** A cut at 4 s, a write on each side at 8 s, and a heal at 14 s. */
 function momentsOn(system: string) {
   const run = new GuidedRun(system, 'cart').wait(4000).give(CUT).wait(4000);
   run.give(request('n4', 'add', 'cart', 'figs'), request('n2', 'add', 'cart', 'eggs'));
-  return momentsOfStory(run.wait(6000).give(HEAL).wait(30_000).narrative.lines);
+  return momentsOfNarrative(run.wait(6000).give(HEAL).wait(30_000).narrative.lines);
 }
 
 describe('the turns of a run', () => {

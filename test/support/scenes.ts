@@ -1,7 +1,7 @@
 import { createSimulation } from '#shared/engine/engines.ts';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { sceneOf, type Scene, type SceneOptions } from '#shared/scene/scene.ts';
-import { Trace } from '#shared/scene/story/trace.ts';
+import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
 import type { Script } from '#shared/simulate/script.ts';
 

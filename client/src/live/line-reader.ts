@@ -9,7 +9,7 @@ const SETTLED_MS = 1500;
 /** A sentence for a screen reader. It is spoken again only once `turn` has changed. */
 export type SpokenLine = { readonly turn: string; readonly text: string };
 
-/** Each turn of the story is worth speaking, but not every change of a count. */
+/** Each turn of the narrative is worth speaking, but not every change of a count. */
 export function spokenLineOf({ phase, fact }: Line): SpokenLine {
   const turn = canonical([phase, phase === 'cut' || phase === 'down' ? fact : verdictOf(fact)]);
   return { turn, text: factText(fact) };

@@ -2,7 +2,7 @@ import { assess, type ClusterStatus } from '#shared/analysis/situation.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
 import { missingEngine } from '#shared/engine/engines.ts';
-import { Trace } from '#shared/scene/story/trace.ts';
+import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import type { NodeInput } from '#shared/sim/node.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { TimelineEvent } from '#shared/sim/timeline.ts';

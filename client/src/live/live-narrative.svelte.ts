@@ -3,10 +3,10 @@ import { narrate } from '#shared/analysis/narrative/narrate.ts';
 import type { ClusterStatus } from '#shared/analysis/situation.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 
-/** A shorter interruption loses nothing of the story. Virtual milliseconds. */
+/** A shorter interruption loses nothing of the narrative. Virtual milliseconds. */
 const GAP_MS = 1000;
 
-/** The story of a running cluster. */
+/** The narrative of a running cluster. */
 export class LiveNarrative {
   current: Narrative = $state.raw(NO_NARRATIVE);
   /** The network was cut or healed while this page was closed, hidden or offline. */
@@ -32,7 +32,7 @@ export class LiveNarrative {
     this.current = narrate(this.current, simulation, situation);
   }
 
-  /** Continues from the story of the whole recording. */
+  /** Continues from the narrative of the whole recording. */
   backfill({ narrative, until }: { readonly narrative: Narrative; readonly until: number }): void {
     this.current = narrative;
     this.#until = until;

@@ -78,8 +78,8 @@ export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
   });
 }
 
-/** The turns of the narrator's story that no command marks already. */
-export function momentsOfStory(lines: readonly Line[]): KeyMoment[] {
+/** The turns of the narrative that no command marks already. */
+export function momentsOfNarrative(lines: readonly Line[]): KeyMoment[] {
   const signs = lines.map(signOf);
   return lines.flatMap(({ at, fact }, i) => {
     const sign = signs[i] ?? null;

@@ -1,6 +1,6 @@
 import type { Simulation } from '#shared/engine/api.ts';
 import type { Entry } from '#shared/engine/command.ts';
-import { Trace } from '#shared/scene/story/trace.ts';
+import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import type { ClusterCommand } from '#shared/sim/command.ts';
 import type { AskedQuestion, QuestionRole } from '#shared/teaching/questions/asked-question.ts';
 import { askedExercise, revealExercise, type AskedExercise } from '#shared/teaching/exercises/exercise.ts';

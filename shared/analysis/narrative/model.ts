@@ -40,7 +40,7 @@ export type Partition = {
   readonly convergedAt: number | null;
 };
 
-/** The story of a run so far, as plain data. */
+/** What has happened in a run so far, as plain data. */
 export type Narrative = {
   readonly lines: readonly Line[];
   /** The latest one. */

@@ -17,10 +17,10 @@ export type Timeline = {
   readonly hasTimestamps: boolean;
   readonly summary: readonly Note[];
   /** Makes it a sequence chart. */
-  readonly sequence?: Sequence;
+  readonly sequence?: SequenceChart;
 };
 
-export type Sequence = {
+export type SequenceChart = {
   /** When the chart begins. */
   readonly from: number;
   /** What happened before this was shown on an earlier slide. */

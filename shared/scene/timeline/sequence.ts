@@ -1,9 +1,9 @@
 import { equal } from '../../base/json.ts';
 import { keysOf } from '../../base/table.ts';
 import { OK } from '../../describe/messages/label.ts';
-import { contentOf } from '../story/content.ts';
-import { fateOf, selectMessages } from '../story/select.ts';
-import type { Trace, TracedMessage } from '../story/trace.ts';
+import { contentOf } from '../message-sequence/content.ts';
+import { fateOf, selectMessages } from '../message-sequence/select.ts';
+import type { Trace, TracedMessage } from '../message-sequence/trace.ts';
 import { SceneContext } from '../subject.ts';
 import { locks } from '../views/locks.ts';
 import type { Arrow, Lane, Timeline } from './model.ts';

@@ -5,7 +5,7 @@ import type { Simulation } from '../../engine/api.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';
 import { sceneOf, type Scene, type SceneOptions } from '../../scene/scene.ts';
-import { Trace } from '../../scene/story/trace.ts';
+import { Trace } from '../../scene/message-sequence/trace.ts';
 import { DECISION_WINDOW, type AppliedDecision } from '../../sim/decision.ts';
 import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
 import type {

@@ -1,7 +1,7 @@
 import type { Simulation } from '../../engine/api.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import { sceneOf, type Scene } from '../../scene/scene.ts';
-import { Trace } from '../../scene/story/trace.ts';
+import { Trace } from '../../scene/message-sequence/trace.ts';
 import type { View } from '../../scene/view.ts';
 import { compileScript } from '../../simulate/compile.ts';
 import { advanceMetered } from '../../simulate/metered.ts';

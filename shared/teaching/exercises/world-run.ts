@@ -3,7 +3,7 @@ import type { Command } from '../../engine/command.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import { DEFAULT_NETWORK } from '../../engine/header.ts';
 import { FORMAT_VERSION } from '../../recording/codec.ts';
-import { Trace } from '../../scene/story/trace.ts';
+import { Trace } from '../../scene/message-sequence/trace.ts';
 import type { ProgramOutput } from '../../sim/emit.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { SeatInput } from '../../sim/timeline.ts';

@@ -6,7 +6,7 @@ import { markPlace, chargeBudget } from '../../base/work-budget.ts';
 import { currentEngine, createSimulation } from '../../engine/engines.ts';
 import { sampleTimes } from '../../recording/sample-times.ts';
 import { sceneOf, type Scene } from '../../scene/scene.ts';
-import { Trace } from '../../scene/story/trace.ts';
+import { Trace } from '../../scene/message-sequence/trace.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { advanceMetered } from '../../simulate/metered.ts';
 import { exerciseAround } from '../exercises/exercise.ts';

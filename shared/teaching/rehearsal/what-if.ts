@@ -1,7 +1,7 @@
 import type { Simulation } from '../../engine/api.ts';
 import type { Command } from '../../engine/command.ts';
 import { engineOf } from '../../engine/engines.ts';
-import { Trace } from '../../scene/story/trace.ts';
+import { Trace } from '../../scene/message-sequence/trace.ts';
 import { assess } from '../../analysis/situation.ts';
 import type { ClusterCommand } from '../../sim/command.ts';
 import { OPERATION_FIELDS, type OperationRequest } from '../../sim/operation.ts';

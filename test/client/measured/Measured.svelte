@@ -4,7 +4,7 @@
   import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '#client/src/ui/frames.ts';
   import type { Command } from '#shared/engine/command.ts';
   import { createSimulation } from '#shared/engine/engines.ts';
-  import { Trace } from '#shared/scene/story/trace.ts';
+  import { Trace } from '#shared/scene/message-sequence/trace.ts';
   import { compileScript } from '#shared/simulate/compile.ts';
 
   /**

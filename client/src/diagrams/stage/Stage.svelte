@@ -28,7 +28,7 @@
 
   /**
    * The picture of a cluster. It fills its box, and its text is as large as the surrounding text unless things would
-   * overlap. It plays the scene's story once, and continues it when the scene grows.
+   * overlap. It plays the scene's sequence once, and continues it when the scene grows.
    */
   type Props = {
     readonly scene: Scene;
@@ -97,7 +97,7 @@
     shownSwatches = swatchesOf(hasCards ? [] : [...cards.values()], shownSwatches);
     return shownSwatches;
   });
-  /** Verdicts wait for the end of the story. */
+  /** Verdicts wait for the end of the sequence. */
   const showsVerdicts = $derived(isLive || !playhead.isMoving);
 
   $effect(() => onmotion?.(playhead.isMoving));

@@ -9,7 +9,12 @@ import type {
   SceneRegion,
   SceneRequest,
 } from '#shared/scene/model.ts';
-import type { Network, NodeSet, StoryMessage, StoryStep } from '#shared/scene/story/model.ts';
+import type {
+  Network,
+  NodeSet,
+  SequenceMessage,
+  SequenceStep,
+} from '#shared/scene/message-sequence/model.ts';
 import { networkOf, nodesOf } from '#shared/scene/contents.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 
@@ -58,8 +63,8 @@ export type Trail = {
   readonly isStopped: boolean;
   /** It is seen to move, but is no part of the last frame's claim. */
   readonly isFaded?: boolean;
-  /** Empty for a request that is only planned, or was sent before the story. */
-  readonly steps: readonly StoryStep[];
+  /** Empty for a request that is only planned, or was sent before the sequence. */
+  readonly steps: readonly SequenceStep[];
   readonly labels: readonly TrailLabel[];
   /** Only between a client and its node: the latest request that went this way. */
   readonly request: SceneRequest | null;
@@ -68,14 +73,14 @@ export type Trail = {
 export type TrailLabel = {
   readonly key: string;
   /** The first that it stands for. */
-  readonly message: StoryMessage;
+  readonly message: SequenceMessage;
   /** The same for the messages of a fan-out, and for the answers to one. */
   readonly family: string;
-  /** Its place in the story, where an arrow has labels of different times. */
+  /** Its place in the sequence, where an arrow has labels of different times. */
   readonly order: number | null;
 };
 
-export type MessageStep = Extract<StoryStep, { kind: 'message' }>;
+export type MessageStep = Extract<SequenceStep, { kind: 'message' }>;
 
 /** `hasCards`: otherwise the nodes are too small for values, and each side names them. */
 export function elementsOf(scene: Scene, hasCards: boolean): Elements {
@@ -148,7 +153,7 @@ export function isAcknowledgement({ labels, isStopped, request, from }: Trail): 
   return !isStopped && labels.every(({ message }) => message.role === 'ack' && message.values.length === 0);
 }
 
-/** Every card that a node shows during the story. */
+/** Every card that a node shows during the sequence. */
 export function looksOf(scene: Scene, node: NodeId): SceneNode[] {
   const earlier = (scene.story?.keyframes ?? []).flatMap(({ nodes }) => nodes);
   return [...earlier, ...nodesOf(scene)].filter(({ ids }) => ids[0] === node);
@@ -171,7 +176,7 @@ function brief(request: SceneRequest): SceneRequest {
 }
 
 /** Equal for messages with the same label. */
-export function textOf({ word, values }: StoryMessage): string {
+export function textOf({ word, values }: SequenceMessage): string {
   return canonical([word, values.map(({ text }) => text)]);
 }
 
@@ -238,7 +243,7 @@ function messageTrails(
 /** The arrows between a client and its own node. A reply has one only if it really came. */
 function clientTrails(
   { key, node, requests }: Elements['clients'][number],
-  steps: readonly StoryStep[],
+  steps: readonly SequenceStep[],
   messages: readonly Trail[],
 ): Trail[] {
   const direct = messages

@@ -48,7 +48,7 @@ export function focusElements(elements: Elements): Elements {
   };
 }
 
-/** While a story plays: the fans that are under way at a time, or else those that arrived last. */
+/** While a sequence plays: the fans that are under way at a time, or else those that arrived last. */
 export function currentFans(trails: readonly Trail[], { spans }: Schedule, time: number): Fan[] {
   const begun = raysOf(trails).filter(({ message }) => (spans.get(message.id)?.start ?? time) < time);
   const endOf = ({ message }: Ray): number => Math.min(time, spans.get(message.id)?.end ?? time);

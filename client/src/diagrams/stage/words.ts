@@ -1,5 +1,5 @@
 import type { SceneLink } from '#shared/scene/model.ts';
-import type { MessageFate } from '#shared/scene/story/model.ts';
+import type { MessageFate } from '#shared/scene/message-sequence/model.ts';
 
 const ORDINALS = ['1st', '2nd', '3rd'];
 const seconds = (ms: number): string => `${Math.floor(ms / 1000)}\u00a0s`;

@@ -85,7 +85,7 @@ class Arrangement {
   readonly #positions: Positions;
   /** The stage without the summary below it. */
   readonly #bounds: Box;
-  /** The partitions of the whole story. */
+  /** The partitions of the whole sequence. */
   readonly #cuts: readonly Segment[];
   readonly #boxes = new Map<string, Box>();
   readonly #routes = new Map<string, { path: Path; stop: number }>();

@@ -1,5 +1,5 @@
 import type { SceneLink } from '#shared/scene/model.ts';
-import type { Network } from '#shared/scene/story/model.ts';
+import type { Network } from '#shared/scene/message-sequence/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import {
   between,

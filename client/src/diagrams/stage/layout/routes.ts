@@ -77,7 +77,7 @@ export function routeBetween(
   );
 }
 
-/** The share of a path at which a stopped message ends: on the latest of the story's partitions that it meets. */
+/** The share of a path at which a stopped message ends: on the latest of the sequence's partitions that it meets. */
 export function stopOn(path: Path, bordersOverTime: readonly (readonly Border[])[]): number {
   const stops = bordersOverTime.map((borders) => crossing(path, cutsOf(borders)));
   return stops.findLast((stop) => stop !== null) ?? 0.5;

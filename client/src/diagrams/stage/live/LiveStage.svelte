@@ -6,7 +6,7 @@
   import { keysOf, lookUp } from '#shared/base/table.ts';
   import type { Simulation } from '#shared/engine/api.ts';
   import { sceneOf, type SceneOptions } from '#shared/scene/scene.ts';
-  import type { Trace } from '#shared/scene/story/trace.ts';
+  import type { Trace } from '#shared/scene/message-sequence/trace.ts';
   import { isCanvas } from '#shared/workloads/canvas.ts';
   import { canvasNamer, withNames } from '../../../text/canvas-names.ts';
   import { latch } from '../../../ui/latch.svelte.ts';

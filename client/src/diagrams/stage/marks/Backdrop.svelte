@@ -28,7 +28,7 @@
 
   /** They differ, so that both outlines are visible where they share a node. */
   const SET_MARGINS = { write: 0.4, read: 0.8 };
-  /** A partition that has healed within the story still explains the messages that stopped there. */
+  /** A partition that has healed within the sequence still explains the messages that stopped there. */
   const healed = $derived.by(() => {
     const cutsIn = (index: number): Border[] =>
       (layout.borders[index] ?? []).filter(({ link }) => link.cut !== 'none');

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { StoryMessage } from '#shared/scene/story/model.ts';
+  import type { SequenceMessage } from '#shared/scene/message-sequence/model.ts';
   import ValueChip from '../parts/ValueChip.svelte';
   import { messageColour } from './styles.ts';
 
-  /** What a message carries: its value or one word. `order`: its place in the story. */
-  const { message, order = null }: { readonly message: StoryMessage; readonly order?: number | null } =
+  /** What a message carries: its value or one word. `order`: its place in the sequence. */
+  const { message, order = null }: { readonly message: SequenceMessage; readonly order?: number | null } =
     $props();
 
   const { word, values } = $derived(message);

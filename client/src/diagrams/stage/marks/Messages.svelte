@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StoryMessage } from '#shared/scene/story/model.ts';
+  import type { SequenceMessage } from '#shared/scene/message-sequence/model.ts';
   import { isAcknowledgement, textOf, type Elements, type Trail } from '../elements.ts';
   import { currentFans } from '../focus.ts';
   import type { Layout } from '../layout/arrange.ts';
@@ -34,7 +34,7 @@
   const { elements, layout, playhead }: Props = $props();
 
   type Stop = 'blocked' | 'refused' | 'waiting';
-  type Token = { readonly message: StoryMessage; readonly share: number };
+  type Token = { readonly message: SequenceMessage; readonly share: number };
   type DrawnTrail = TrailFrame & { trail: Trail; path: Path; stop: Stop | undefined; colour: string };
 
   const HEAD = { length: 0.6, width: 0.33 };
@@ -102,7 +102,7 @@
     return [{ trail, path: route.path, ...frame, stop, colour: colourOf(trail) }];
   }
 
-  function currentMessage(trail: Trail): StoryMessage | undefined {
+  function currentMessage(trail: Trail): SequenceMessage | undefined {
     return fans?.flat().find((ray) => ray.trail === trail)?.message;
   }
 

@@ -1,6 +1,6 @@
 import { OUTCOME_MARKS, type OutcomeClass } from '#shared/describe/outcome.ts';
 import type { SceneOutcome, SceneRequest, Tone } from '#shared/scene/model.ts';
-import type { StoryMessage } from '#shared/scene/story/model.ts';
+import type { SequenceMessage } from '#shared/scene/message-sequence/model.ts';
 import { namedColour } from '../parts/value-colours.ts';
 
 type OutcomeStyle = { readonly icon: SceneOutcome; readonly tone: Tone };
@@ -25,7 +25,7 @@ export function outcomeStyleOf({ outcomeKind, fate }: SceneRequest): OutcomeStyl
 }
 
 /** Acknowledgements are grey, because green is a verdict on the whole request. */
-export function messageColour({ role, values }: StoryMessage): string {
+export function messageColour({ role, values }: SequenceMessage): string {
   const named = namedColour(values[0]?.text ?? '');
   if (named !== undefined) return named;
   if (role === 'refusal') return 'var(--fail)';

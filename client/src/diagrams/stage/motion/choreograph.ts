@@ -1,4 +1,4 @@
-import type { Story, StoryStep } from '#shared/scene/story/model.ts';
+import type { MessageSequence, SequenceStep } from '#shared/scene/message-sequence/model.ts';
 
 export const HOP_MS = 700;
 /** Below this a hop is a flicker, but live play must not fall behind. */
@@ -22,22 +22,22 @@ export type Schedule = {
   readonly beats: readonly number[];
   readonly end: number;
   /** The background activity that is still to be drawn. Each takes one hop from its `start`. */
-  readonly activity: readonly (Story['activity'][number] & { readonly start: number })[];
+  readonly activity: readonly (MessageSequence['activity'][number] & { readonly start: number })[];
 };
 
 export const STILL: Schedule = { spans: new Map(), beats: [], end: -Infinity, activity: [] };
 
 /**
  * Schedules the steps that `previous` lacks, from `now` on, so that they end within `budgetMs`. The others keep their
- * times, so a story that grows is continued and not restarted.
+ * times, so a sequence that grows is continued and not restarted.
  */
 export function choreograph(
-  { steps, times, activity }: Story,
+  { steps, times, activity }: MessageSequence,
   now: number,
   budgetMs: number,
   previous: Schedule,
 ): Schedule {
-  const knownSpan = (step: StoryStep): MotionSpan | undefined => {
+  const knownSpan = (step: SequenceStep): MotionSpan | undefined => {
     const span = previous.spans.get(step.id);
     return span?.isInFlight === isInFlight(step) ? span : undefined;
   };
@@ -46,7 +46,7 @@ export function choreograph(
     -1,
     ...steps.map((step) => ((previous.spans.get(step.id)?.start ?? now) < now ? step.start : -1)),
   );
-  const isMissed = (step: StoryStep): boolean =>
+  const isMissed = (step: SequenceStep): boolean =>
     step.start === step.end || (step.end <= shownBeat && !previous.spans.has(step.id));
   const added = steps.filter((step) => knownSpan(step) === undefined && !isMissed(step));
   const firstBeat = Math.min(...added.map(({ start }) => start));
@@ -61,7 +61,7 @@ export function choreograph(
   const departure = (beat: number): number => Math.max(now, beats[beat] ?? now);
   for (const beat of times.keys()) {
     const ending = steps.filter(({ end }) => end === beat);
-    const endOf = (step: StoryStep): number =>
+    const endOf = (step: SequenceStep): number =>
       knownSpan(step)?.end ?? (isMissed(step) ? -Infinity : departure(beat - 1) + hop);
     beats.push(Math.max(beats[beat - 1] ?? -Infinity, ...ending.map(endOf)));
     for (const step of ending) {
@@ -86,7 +86,7 @@ export function eased(progress: number): number {
   return progress * progress * (3 - 2 * progress);
 }
 
-export function isInFlight(step: StoryStep): boolean {
+export function isInFlight(step: SequenceStep): boolean {
   return step.kind === 'message' && step.fate === 'in-flight';
 }
 

@@ -1,13 +1,13 @@
 import { unbundled } from '#shared/scene/contents.ts';
 import type { SceneNode, SceneRequest } from '#shared/scene/model.ts';
-import type { Story, StoryStep } from '#shared/scene/story/model.ts';
+import type { MessageSequence, SequenceStep } from '#shared/scene/message-sequence/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { Elements, Trail } from '../elements.ts';
 import { eased, IN_FLIGHT_SHARE, isInFlight, progressOf, type Schedule } from './choreograph.ts';
 
 /* What is on the stage at a time. It depends on the scene, the schedule and that time alone. */
 
-/** The last beat that has been reached; Infinity once the story is over. */
+/** The last beat that has been reached; Infinity once the sequence is over. */
 export function beatAt({ beats, end }: Schedule, time: number): number {
   return time >= end
     ? Infinity
@@ -17,14 +17,14 @@ export function beatAt({ beats, end }: Schedule, time: number): number {
       );
 }
 
-/** In live play, a story can gain steps that lie in the past. The cards must not go back there with them. */
+/** In live play, a sequence can gain steps that lie in the past. The cards must not go back there with them. */
 export class LiveBeats {
   /** The latest virtual time that the cards have shown. */
   #shownAt = -Infinity;
 
   /** The beat whose cards to show once `beat` has been reached. */
-  next(story: Story | undefined, beat: number): number {
-    const times = story?.times ?? [];
+  next(sequence: MessageSequence | undefined, beat: number): number {
+    const times = sequence?.times ?? [];
     const shown = times.findIndex((time, i) => i >= beat && time >= this.#shownAt);
     this.#shownAt = times.at(shown) ?? -Infinity;
     return shown < 0 ? Infinity : shown;
@@ -34,11 +34,11 @@ export class LiveBeats {
 /** Each node's card, and which of the elements' networks applies. */
 export function stateAt(
   elements: Elements,
-  story: Story | undefined,
+  sequence: MessageSequence | undefined,
   beat: number,
 ): { cards: Map<NodeId, SceneNode>; network: number } {
   const keyframes =
-    beat === Infinity ? [] : (story?.keyframes ?? []).filter((keyframe) => keyframe.beat <= beat);
+    beat === Infinity ? [] : (sequence?.keyframes ?? []).filter((keyframe) => keyframe.beat <= beat);
   const cards = [...elements.nodes, ...unbundled(keyframes.flatMap(({ nodes }) => nodes))];
   const networks = keyframes.filter(({ network }) => network !== null).length;
   return {
@@ -50,17 +50,17 @@ export function stateAt(
 /** Null before it is sent. `waitedMs` is virtual time, and null once its outcome has come. */
 export function requestAt(
   { id, timing, fate }: SceneRequest,
-  story: Story | undefined,
+  sequence: MessageSequence | undefined,
   schedule: Schedule,
   time: number,
 ): { waitedMs: number | null } | null {
   if (progressOf(schedule, `request ${id}`, time) === null) return null;
   const beat = beatAt(schedule, time);
-  if (story === undefined || timing === undefined || beat === Infinity)
+  if (sequence === undefined || timing === undefined || beat === Infinity)
     return { waitedMs: fate === 'waiting' ? (timing?.ms ?? 0) : null };
   if (fate !== 'waiting' && progressOf(schedule, `outcome ${id}`, time) === 1) return { waitedMs: null };
-  const wait = story.steps.find((step) => step.kind === 'wait' && step.start === beat);
-  const [from = 0, to = from] = story.times.slice(beat);
+  const wait = sequence.steps.find((step) => step.kind === 'wait' && step.start === beat);
+  const [from = 0, to = from] = sequence.times.slice(beat);
   const now = from + (to - from) * (wait === undefined ? 0 : (progressOf(schedule, wait.id, time) ?? 0));
   return { waitedMs: Math.min(timing.ms, Math.max(0, now - timing.sentAt)) };
 }
@@ -68,11 +68,11 @@ export function requestAt(
 /** How far a request's meter is filled while it waits. A copy that counts without a message is the coordinator's own. */
 export function acknowledgementsAt(
   { id, meter }: SceneRequest,
-  story: Story | undefined,
+  sequence: MessageSequence | undefined,
   schedule: Schedule,
   time: number,
 ): number {
-  const answers = (story?.steps ?? [])
+  const answers = (sequence?.steps ?? [])
     .filter((step) => step.kind === 'message')
     .filter(({ cause, role, fate }) => cause === id && role === 'ack' && fate === 'delivered');
   if (meter?.kind !== 'count' || answers.length === 0) return 0;
@@ -85,8 +85,8 @@ export type TrailFrame = {
   /** The share of its route that has been drawn. */
   readonly drawn: number;
   /** The last step that has come to its end, unless a later one has gone further. */
-  readonly ended: StoryStep | null;
-  readonly moving: readonly { readonly step: StoryStep; readonly share: number }[];
+  readonly ended: SequenceStep | null;
+  readonly moving: readonly { readonly step: SequenceStep; readonly share: number }[];
 };
 
 /** `stop`: the share of the route at which the partition is. */
@@ -114,7 +114,7 @@ export function lengthOf({ steps }: Trail, stop: number): number {
   return steps.length === 0 ? 1 : Math.max(...steps.map((step) => goalOf(step, stop)));
 }
 
-function goalOf(step: StoryStep, stop: number): number {
+function goalOf(step: SequenceStep, stop: number): number {
   if (step.kind !== 'message' || step.fate === 'delivered') return 1;
   // Its mark must not cover the card.
   if (step.fate === 'node-down') return 0.88;

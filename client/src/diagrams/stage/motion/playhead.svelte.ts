@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { Story } from '#shared/scene/story/model.ts';
+import type { MessageSequence } from '#shared/scene/message-sequence/model.ts';
 import { CostThrottle } from '../../../ui/cost-limits.ts';
 import { everyFrame } from '../../../ui/frames.ts';
 import { choreograph, HOP_MS, STILL, type Schedule } from './choreograph.ts';
@@ -7,16 +7,16 @@ import { beatAt } from './frame.ts';
 import { prefersStillness } from '../../../ui/stillness.ts';
 import { Stepper } from './stepper.svelte.ts';
 
-/** The longest that the stage may take to catch up with its story. */
+/** The longest that the stage may take to catch up with its sequence. */
 const BUDGET_MS = { slide: 5600, live: 2000 };
 /** The eye needs a moment for a new picture before anything moves in it. */
 const LEAD_IN_MS = 400;
-/** A live story whose end moves back, or on by more than this, is at another place in its run. Virtual milliseconds. */
+/** A live sequence whose end moves back, or on by more than this, is at another place in its run. Virtual milliseconds. */
 const SEEK_MIN_MS = 3000;
 /** Live motion never ends, so it takes 30 steps a second, or down to 10 where its script would exceed `share` of the time. */
 const LIVE_STEPS = { share: 0.05, gapMinMs: 30, gapMaxMs: 95 };
 
-/** The presentation time of a stage, and the schedule of its story. Create it while a component initialises. */
+/** The presentation time of a stage, and the schedule of its sequence. Create it while a component initialises. */
 export class Playhead {
   #clock = $state(performance.now());
   schedule: Schedule = $state.raw(STILL);
@@ -24,29 +24,29 @@ export class Playhead {
   readonly time = $derived(this.#stepper.position ?? this.#clock);
   /** Also while the teacher holds it before its end. */
   isMoving = $state(false);
-  /** The last beat that has been reached; Infinity once the story is over. */
+  /** The last beat that has been reached; Infinity once the sequence is over. */
   beat = $state(Infinity);
   readonly startedAt = this.#clock;
-  /** The time for background traffic. It runs on while the story rests, so that only the dots are drawn again. */
+  /** The time for background traffic. It runs on while the sequence rests, so that only the dots are drawn again. */
   activityTime = $state(this.startedAt);
 
-  constructor(story: () => Story | undefined, isLive: () => boolean) {
-    let toldUntil = 0;
+  constructor(sequence: () => MessageSequence | undefined, isLive: () => boolean) {
+    let previousEnd = 0;
     $effect.pre(() => {
-      const told = story();
-      if (told === undefined || (prefersStillness() && !this.#stepper.isActive)) {
+      const current = sequence();
+      if (current === undefined || (prefersStillness() && !this.#stepper.isActive)) {
         this.schedule = STILL;
         return;
       }
       const now = performance.now();
-      const passed = (told.times.at(-1) ?? 0) - toldUntil;
-      toldUntil += passed;
+      const passed = (current.times.at(-1) ?? 0) - previousEnd;
+      previousEnd += passed;
       const isSeek = isLive() && (passed < 0 || passed > SEEK_MIN_MS);
       const previous = isSeek ? STILL : untrack(() => this.schedule);
       this.#clock = now;
       if (!isLive())
         this.schedule = choreograph(
-          told,
+          current,
           Math.max(now, this.startedAt + LEAD_IN_MS),
           BUDGET_MS.slide,
           previous,
@@ -54,7 +54,7 @@ export class Playhead {
       // What happened before a live picture appeared is not played again.
       else
         this.schedule = choreograph(
-          told,
+          current,
           previous === STILL ? now - 2 * BUDGET_MS.live : now,
           BUDGET_MS.live,
           previous,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isNetworkBand, type Sequence, type Timeline } from '#shared/scene/timeline/model.ts';
+  import { isNetworkBand, type SequenceChart, type Timeline } from '#shared/scene/timeline/model.ts';
   import { duration } from '#shared/scene/words.ts';
   import NoteLine from '../../stage/parts/NoteLine.svelte';
   import SceneIcon from '../../stage/parts/SceneIcon.svelte';
@@ -19,7 +19,7 @@
   /** A timeline with its messages as sloping arrows. `box` is in em. */
   type Props = {
     readonly timeline: Timeline;
-    readonly sequence: Sequence;
+    readonly sequence: SequenceChart;
     readonly box: Size;
     /** Time runs down. */
     readonly isUpright: boolean;

@@ -1,4 +1,9 @@
-import { isNetworkBand, type Arrow, type Sequence, type Timeline } from '#shared/scene/timeline/model.ts';
+import {
+  isNetworkBand,
+  type Arrow,
+  type SequenceChart,
+  type Timeline,
+} from '#shared/scene/timeline/model.ts';
 import { textScale, type Box, type Measure, type Size } from '../layout.ts';
 import { Moments, sidesOf, tracksOf } from '../moments.ts';
 import { fansOf, placeLabel, type Line } from './labels.ts';
@@ -47,7 +52,7 @@ type Row = {
 
 export function layOutChart(
   timeline: Timeline,
-  sequence: Sequence,
+  sequence: SequenceChart,
   measure: Measure,
   box: Size,
   isUpright: boolean,
@@ -59,7 +64,7 @@ export function layOutChart(
 
 class Chart {
   readonly #timeline: Timeline;
-  readonly #sequence: Sequence;
+  readonly #sequence: SequenceChart;
   readonly #measure: Measure;
   readonly #isUpright: boolean;
   readonly #spacing: typeof LEVEL;
@@ -69,7 +74,7 @@ class Chart {
   /** The labels of partitions and slow links. */
   readonly #header: readonly Strip[][];
 
-  constructor(timeline: Timeline, sequence: Sequence, measure: Measure, isUpright: boolean) {
+  constructor(timeline: Timeline, sequence: SequenceChart, measure: Measure, isUpright: boolean) {
     this.#timeline = timeline;
     this.#sequence = sequence;
     this.#measure = measure;

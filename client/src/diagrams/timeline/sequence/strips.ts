@@ -1,4 +1,4 @@
-import { isNetworkBand, type Band, type Sequence, type Timeline } from '#shared/scene/timeline/model.ts';
+import { isNetworkBand, type Band, type SequenceChart, type Timeline } from '#shared/scene/timeline/model.ts';
 import { tracksOf, type Moments } from '../moments.ts';
 
 /** A state, fault or request on a lane, between two moments. `key` names it and the text at its start. */
@@ -11,7 +11,11 @@ export type Strip = {
 };
 
 /** A fault that is as old as the chart begins at its edge. */
-export function bandSpan(band: Band, sequence: Sequence, moments: Moments): Pick<Strip, 'from' | 'until'> {
+export function bandSpan(
+  band: Band,
+  sequence: SequenceChart,
+  moments: Moments,
+): Pick<Strip, 'from' | 'until'> {
   const span = moments.span(band);
   return band.from <= sequence.from && !band.isPlanned ? { ...span, from: 0 } : span;
 }
@@ -20,7 +24,7 @@ export function bandSpan(band: Band, sequence: Sequence, moments: Moments): Pick
 export function laneTracks(
   lane: string,
   timeline: Timeline,
-  sequence: Sequence,
+  sequence: SequenceChart,
   moments: Moments,
 ): Strip[][] {
   const bands = (isLease: boolean): Strip[] =>

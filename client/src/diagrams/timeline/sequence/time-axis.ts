@@ -1,4 +1,4 @@
-import type { Sequence, Timeline } from '#shared/scene/timeline/model.ts';
+import type { SequenceChart, Timeline } from '#shared/scene/timeline/model.ts';
 import type { Moments } from '../moments.ts';
 
 /** The least distance between two moments, by their indices. In em. */
@@ -19,7 +19,7 @@ export class TimeAxis {
   readonly hop: number;
   readonly #weights: readonly number[];
 
-  constructor({ bars, bands }: Timeline, { from, arrows, states }: Sequence, moments: Moments) {
+  constructor({ bars, bands }: Timeline, { from, arrows, states }: SequenceChart, moments: Moments) {
     const { times } = moments;
     this.hop = Math.max(1, ...arrows.map(({ sent, ended }) => (ended ?? times.at(-1) ?? sent) - sent));
     const waits = [...bars, ...states.filter(({ isLocked }) => isLocked)];

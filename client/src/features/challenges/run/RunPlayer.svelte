@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { seconds } from '#shared/checker/story.ts';
+  import { seconds } from '#shared/checker/phrases.ts';
   import Stage from '../../../diagrams/stage/Stage.svelte';
   import type { Chapter, Seek } from './chapters.ts';
   import { runWords as words } from './words.ts';

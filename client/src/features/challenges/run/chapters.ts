@@ -8,7 +8,7 @@ import type { SceneNode } from '#shared/scene/model.ts';
 import type { Recording } from '#shared/recording/recording.ts';
 import { Replay } from '#shared/recording/replay.ts';
 import { sceneOf, type Scene } from '#shared/scene/scene.ts';
-import { Trace } from '#shared/scene/story/trace.ts';
+import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { runWords as words } from './words.ts';
 

@@ -6,7 +6,7 @@ import type { ClusterConsole } from './cluster-console.svelte.ts';
 import { announcementText } from './announcement-text.ts';
 
 /**
- * Starts the background effects for the cluster in view: analysis, key moments, the story and announcements. Call it inside
+ * Starts the background effects for the cluster in view: analysis, key moments, the narrative and announcements. Call it inside
  * an effect; they stop when that effect is destroyed.
  */
 export function startConsoleEffects(clusterConsole: ClusterConsole): void {

@@ -6,7 +6,7 @@ import {
   momentOfLeader,
   momentOfRefusal,
   momentsOf,
-  momentsOfStory,
+  momentsOfNarrative,
   type KeyMoment,
 } from '../../../moments/key-moments.ts';
 
@@ -14,7 +14,7 @@ import {
 const MOMENTS_MAX = 300;
 
 /**
- * The key moments of a running cluster: commands, leader changes, and the turns of its story. They
+ * The key moments of a running cluster: commands, leader changes, and the turns of its narrative. They
  * survive a resync, which starts the recording at a later point.
  */
 export class LiveMoments {
@@ -44,7 +44,7 @@ export class LiveMoments {
     const signature = `${this.#found.length} ${leaders.length} ${refusal.length} ${lines.at(-1)?.at}`;
     if (signature === this.#signature) return;
     this.#signature = signature;
-    const all = [...this.#found, ...leaders.map(momentOfLeader), ...refusal, ...momentsOfStory(lines)];
+    const all = [...this.#found, ...leaders.map(momentOfLeader), ...refusal, ...momentsOfNarrative(lines)];
     this.list = inOrder(all.filter(({ sign }) => sign !== null)).slice(-MOMENTS_MAX);
   }
 }

@@ -3,7 +3,7 @@ import { assess, type ClusterStatus } from '#shared/analysis/situation.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { Recording } from '#shared/recording/recording.ts';
 import { Replay, ReplayError, type Disagreement } from '#shared/recording/replay.ts';
-import { Trace } from '#shared/scene/story/trace.ts';
+import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import type { TimelineEvent } from '#shared/sim/timeline.ts';
 import type { EventFeed } from '../../../diagrams/cluster/motion/message-sampler.ts';

@@ -4,7 +4,7 @@ import { assess } from '#shared/analysis/situation.ts';
 import type { Recording } from '#shared/recording/recording.ts';
 import { Replay, type Disagreement } from '#shared/recording/replay.ts';
 import { sampleTimes } from '#shared/recording/sample-times.ts';
-import { momentOfMark, momentsOfStory, type KeyMoment } from '../../../moments/key-moments.ts';
+import { momentOfMark, momentsOfNarrative, type KeyMoment } from '../../../moments/key-moments.ts';
 
 const SLICE = 50;
 /** A run of a bad hour has thousands of conflicts, which nobody would read. */
@@ -56,7 +56,7 @@ export class Survey {
       const simulation = this.#replay.play(Math.min(sample, this.#replay.simulation.now + SLICE));
       if (simulation.now === sample && this.#samples.pop() !== undefined) {
         this.#narrative = narrate(this.#narrative, simulation, assess(simulation));
-        if (this.#samples.length === 0) this.#found.push(...momentsOfStory(this.lines));
+        if (this.#samples.length === 0) this.#found.push(...momentsOfNarrative(this.lines));
       }
     } while (this.#replay.simulation.now < this.#end && !isOutOfTime());
     const found = this.#found;

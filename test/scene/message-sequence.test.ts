@@ -39,7 +39,7 @@ const cassandra = (steps: object[], knobs = {}) =>
     steps: [{ at: 4000, do: 'write', node: 'n2', key: 'colour', value: 'red' }, ...steps],
   });
 
-describe('the messages of a story', () => {
+describe('the messages of a sequence', () => {
   test('a write on the minority side reaches one node and waits at the partition', () => {
     expect(told(minorityWrite().at(8700, { since: 8200 })).sort()).toEqual([
       'n1>n2 blue: delivered',
@@ -172,7 +172,7 @@ describe('the messages of a story', () => {
   });
 });
 
-describe('the beats of a story', () => {
+describe('the beats of a sequence', () => {
   test('a fan-out moves together, and each step follows its cause', () => {
     const scene = minorityWrite().at(8000, { since: 6000 });
     const spans = (isIn) => [
@@ -202,7 +202,7 @@ describe('the beats of a story', () => {
     expect(story!.times[outcome.start]).toBe(8200 + 7000);
   });
 
-  test('a story that grows keeps the IDs and beats of what was over', () => {
+  test('a sequence that grows keeps the IDs and beats of what was over', () => {
     const cluster = minorityWrite();
     const [early, late] = [8700, 9000].map((at) => messagesIn(cluster.at(at, { since: 8200 })));
     expect(late).toEqual(early);

@@ -3,15 +3,15 @@ import type { Simulation } from '../../engine/api.ts';
 import { isAdministration, type NodeId } from '../../sim/operation.ts';
 import type { Scene, SceneNode } from '../model.ts';
 import type { SceneContext } from '../subject.ts';
-import { assignBeats, type StoryEvent, type Leg } from './beats.ts';
+import { assignBeats, type SequenceEvent, type Leg } from './beats.ts';
 import { contentOf, type MessageContent } from './content.ts';
-import type { Keyframe, Story, StoryMessage } from './model.ts';
+import type { Keyframe, MessageSequence, SequenceMessage } from './model.ts';
 import { networkOf, nodesOf } from '../contents.ts';
 import { rewind } from './rewind.ts';
 import { fateOf, selectMessages } from './select.ts';
 import type { Moment, Trace, TracedMessage } from './trace.ts';
 
-/** Earlier faults of a story take no beat of their own. */
+/** Earlier faults of a sequence take no beat of their own. */
 const FAULTS_MAX = 6;
 /** Live activity: messages this recent, in virtual milliseconds, and at most this many. */
 const ACTIVITY = { ms: 300, max: 8 };
@@ -19,16 +19,16 @@ const ACTIVITY = { ms: 300, max: 8 };
 /** Live play is never further behind than this. Virtual milliseconds. */
 const LIVE_PAST_MS = 2500;
 
-/** The past pictures of each trace's latest live story. The next one, a moment later, needs mostly the same. */
+/** The past pictures of each trace's latest live sequence. The next one, a moment later, needs mostly the same. */
 const livePictures = new WeakMap<Trace, ReadonlyMap<string, Scene>>();
 
-/** The story that ends in `scene`. `draw` pictures the same view of an earlier state. */
-export function storyOf(
+/** The sequence that ends in `scene`. `draw` pictures the same view of an earlier state. */
+export function messageSequenceOf(
   subject: SceneContext,
   scene: Scene,
   trace: Trace,
   draw: (past: Simulation) => Scene,
-): Story {
+): MessageSequence {
   const { simulation, options } = subject;
   const since = beginningOf(subject, trace);
   const senders = new Map(
@@ -37,9 +37,9 @@ export function storyOf(
   const messages = selectMessages(subject, trace, new Set(senders.keys()), since);
   const legs = messages.flatMap((message) => legsOf(message, contentOf(subject, trace, message), since));
   const recent = trace.events.filter(({ at }) => at >= since);
-  const happenings: StoryEvent[] = [
+  const happenings: SequenceEvent[] = [
     ...recent.flatMap((event) => (event.kind === 'fault' ? [event] : [])).slice(-FAULTS_MAX),
-    ...recent.flatMap((event): StoryEvent[] => {
+    ...recent.flatMap((event): SequenceEvent[] => {
       if (event.kind === 'fault') return [];
       const node = senders.get(event.request);
       return node === undefined ? [] : [{ ...event, node }];
@@ -81,7 +81,7 @@ export function storyOf(
   };
 }
 
-/** A cluster's start-up, with its first election, is no part of any story. */
+/** A cluster's start-up, with its first election, is no part of any sequence. */
 function beginningOf({ simulation, options }: SceneContext, trace: Trace): number {
   const since = Math.max(options.since, options.view?.messages?.from ?? 0, trace.startedAt);
   if (since > 0) return since;
@@ -93,7 +93,7 @@ function beginningOf({ simulation, options }: SceneContext, trace: Trace): numbe
 /** A message that was queued and then retransmitted has two legs. */
 function legsOf(traced: TracedMessage, content: MessageContent, since: number): Leg[] {
   const { id, from, to, clientEnd, sent, stopped, resumed, delivered } = traced;
-  const message: StoryMessage = {
+  const message: SequenceMessage = {
     id,
     from,
     to,
@@ -103,16 +103,16 @@ function legsOf(traced: TracedMessage, content: MessageContent, since: number): 
     fate: fateOf(traced),
     isResumed: false,
   };
-  const inStory = (moment: Moment | null): Moment | null =>
+  const inSequence = (moment: Moment | null): Moment | null =>
     moment !== null && moment.at >= since ? moment : null;
-  if (stopped === null) return [{ message, began: inStory(sent), ended: delivered }];
-  const first = { began: inStory(sent), ended: inStory(stopped) };
+  if (stopped === null) return [{ message, began: inSequence(sent), ended: delivered }];
+  const first = { began: inSequence(sent), ended: inSequence(stopped) };
   if (resumed === null) return [{ message, ...first }];
   return [
     { message: { ...message, fate: 'queued' }, ...first },
     {
       message: { ...message, id: `${id} resumed`, isResumed: true },
-      began: inStory(resumed),
+      began: inSequence(resumed),
       ended: delivered,
     },
   ];
@@ -141,7 +141,7 @@ function activityOf(
   { simulation, nodes }: SceneContext,
   trace: Trace,
   drawn: readonly TracedMessage[],
-): Story['activity'] {
+): MessageSequence['activity'] {
   const isRecent = ({ sent }: TracedMessage): boolean => sent.at > simulation.now - ACTIVITY.ms;
   const recent = [trace.messages, trace.background]
     .flatMap((list) => list.slice(list.findLastIndex((message) => !isRecent(message)) + 1))

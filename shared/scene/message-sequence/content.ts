@@ -5,10 +5,10 @@ import { found, OK, wordOf, type MessageLabel } from '../../describe/messages/la
 import type { SceneContext } from '../subject.ts';
 import { keyLabel, shownValues } from '../values.ts';
 import { sceneWords } from '../words.ts';
-import type { StoryMessage } from './model.ts';
+import type { SequenceMessage } from './model.ts';
 import type { Trace, TracedMessage } from './trace.ts';
 
-export type MessageContent = Pick<StoryMessage, 'role' | 'word' | 'values'>;
+export type MessageContent = Pick<SequenceMessage, 'role' | 'word' | 'values'>;
 
 /** What a message says in this picture. */
 export function contentOf(subject: SceneContext, trace: Trace, traced: TracedMessage): MessageContent {

@@ -63,7 +63,7 @@ type ActiveInput = Moment & {
 };
 
 /**
- * A bounded memory of a simulation's recent messages and states, from which stories are told. Pass it every event of
+ * A bounded memory of a simulation's recent messages and states, from which sequences are built. Pass it every event of
  * the world.
  */
 export class Trace {

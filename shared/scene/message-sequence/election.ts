@@ -2,14 +2,14 @@ import { VOTE, VOTE_REQUEST } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Note, Scene, SceneNode } from '../model.ts';
 import { sceneWords as words } from '../words.ts';
-import type { Story } from './model.ts';
+import type { MessageSequence } from './model.ts';
 import type { Trace, TracedMessage } from './trace.ts';
 
 /** After a shorter silence, a candidate was told to stand, and no timer ran out. Virtual milliseconds. */
 const SILENCE_MIN = 500;
 
-/** The requests for votes that a story draws, alone or through their answers. */
-export function voteRequestsIn({ steps }: Story, { messages }: Trace): TracedMessage[] {
+/** The requests for votes that a sequence draws, alone or through their answers. */
+export function voteRequestsIn({ steps }: MessageSequence, { messages }: Trace): TracedMessage[] {
   const drawn = new Set(steps.map(({ id }) => id));
   const answered = new Set(
     messages

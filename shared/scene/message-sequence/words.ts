@@ -1,3 +1,3 @@
-export const storyWords = {
+export const sequenceWords = {
   set: { write: 'write set', read: 'read set' },
 };

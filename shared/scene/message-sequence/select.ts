@@ -104,7 +104,7 @@ function isOvertaken(
   );
 }
 
-/** Requests of the story's time that the picture leaves out, such as background load. */
+/** Requests of the sequence's time that the picture leaves out, such as background load. */
 function ignoredRequests(
   { simulation }: SceneContext,
   drawn: ReadonlySet<string>,
@@ -118,7 +118,7 @@ function ignoredRequests(
   return new Set(ignored.map(({ id }) => id));
 }
 
-/** For a message that was sent before the story begins. */
+/** For a message that was sent before the sequence begins. */
 function isStillRelevant(subject: SceneContext, message: TracedMessage, since: number): boolean {
   const fate = fateOf(message);
   const showsQueued = subject.options.view?.messages?.show?.includes('queued') === true;

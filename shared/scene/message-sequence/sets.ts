@@ -3,7 +3,7 @@ import type { SceneContext } from '../subject.ts';
 import { quorumRule } from '../views/quorum-rules.ts';
 import type { NodeSet } from './model.ts';
 import type { Trace } from './trace.ts';
-import { storyWords as words } from './words.ts';
+import { sequenceWords as words } from './words.ts';
 
 /** The replicas behind the latest successful write of the key in view, and behind the latest read since. */
 export function nodeSetsOf(subject: SceneContext, trace: Trace): NodeSet[] {

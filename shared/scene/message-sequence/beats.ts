@@ -1,28 +1,28 @@
 import { equal } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { StoryMessage, StoryStep } from './model.ts';
+import type { SequenceMessage, SequenceStep } from './model.ts';
 import type { Moment } from './trace.ts';
 
 /** A client that waits this long gets a beat of its own for it. Virtual milliseconds. */
 const LONG_WAIT = 900;
 
-/** One stretch of a message's way. `began` is null if that was before the story, and `ended` if it has not ended. */
+/** One stretch of a message's way. `began` is null if that was before the sequence, and `ended` if it has not ended. */
 export type Leg = {
-  readonly message: StoryMessage;
+  readonly message: SequenceMessage;
   readonly began: Moment | null;
   readonly ended: Moment | null;
 };
 
-export type StoryEvent = Moment &
+export type SequenceEvent = Moment &
   (
     | { readonly kind: 'request' | 'outcome'; readonly node: NodeId; readonly request: string }
     | { readonly kind: 'fault' }
   );
 
-type Entry = StoryEvent | (Moment & { readonly kind: 'departure' | 'arrival'; readonly leg: Leg });
+type Entry = SequenceEvent | (Moment & { readonly kind: 'departure' | 'arrival'; readonly leg: Leg });
 
 export type Beats = {
-  readonly steps: readonly StoryStep[];
+  readonly steps: readonly SequenceStep[];
   /** The last traced moment of each beat. */
   readonly moments: readonly Moment[];
 };
@@ -33,7 +33,7 @@ export type Beats = {
  */
 export function assignBeats(
   legs: readonly Leg[],
-  happenings: readonly StoryEvent[],
+  happenings: readonly SequenceEvent[],
   waiting: readonly string[],
   start: Moment,
   end: Moment,
@@ -45,7 +45,7 @@ export function assignBeats(
       ...(leg.ended === null ? [] : [{ ...leg.ended, kind: 'arrival', leg } as const]),
     ]),
   ].sort((a, b) => a.order - b.order);
-  const steps: StoryStep[] = [];
+  const steps: SequenceStep[] = [];
   const moments = [start];
   const departures = new Map<Leg, number>();
   const open = new Set(waiting);
@@ -53,7 +53,7 @@ export function assignBeats(
   const answeredAt = new Map<NodeId, number>();
   /** The beat at which everything so far is over. */
   let settled = 0;
-  let previous: (StoryEvent & { readonly start: number }) | null = null;
+  let previous: (SequenceEvent & { readonly start: number }) | null = null;
   const clock = (): number => moments.length - 1;
   const reach = (beat: number, moment: Moment): void => {
     const last = moments[clock()] ?? start;
@@ -73,7 +73,7 @@ export function assignBeats(
     return Math.max(clock(), ...ahead.map(([, beat]) => beat + 1));
   };
   /** An update that came too late for an answer must not seem to have been there first. */
-  const earliestArrival = (message: StoryMessage): number =>
+  const earliestArrival = (message: SequenceMessage): number =>
     isDeliveredUpdate(message) ? (answeredAt.get(message.to) ?? 0) + 1 : 0;
 
   for (const entry of entries) {
@@ -130,11 +130,11 @@ export function assignBeats(
   return { steps: steps.sort((a, b) => a.start - b.start), moments };
 }
 
-function isDeliveredUpdate({ fate, role, values }: StoryMessage): boolean {
+function isDeliveredUpdate({ fate, role, values }: SequenceMessage): boolean {
   return fate === 'delivered' && role === 'data' && values.length > 0;
 }
 
-function followsOnLink(message: StoryMessage, earlier: StoryMessage): boolean {
+function followsOnLink(message: SequenceMessage, earlier: SequenceMessage): boolean {
   if (message.from !== earlier.from || message.to !== earlier.to) return false;
   const isRetry = message.word === earlier.word && equal(message.values, earlier.values);
   return !isRetry && isDeliveredUpdate(message) && isDeliveredUpdate(earlier);

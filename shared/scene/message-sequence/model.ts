@@ -6,24 +6,24 @@ import type { SceneLink, SceneNode, SceneValue } from '../parts.ts';
  * How a cluster got to a scene. Time is counted in beats: a step that ended before another began has a lower beat, and
  * one hop takes one beat unless other messages overtake it.
  */
-export type Story = {
+export type MessageSequence = {
   /** In the order in which they begin. */
-  readonly steps: readonly StoryStep[];
+  readonly steps: readonly SequenceStep[];
   /** By beat, from 0. Each has what differs from the one before; the scene itself follows the last. */
   readonly keyframes: readonly Keyframe[];
   /** The virtual time at each beat. */
   readonly times: readonly number[];
-  /** In live play: a sample of the latest messages that the story does not follow. */
-  readonly activity: readonly Pick<StoryMessage, 'id' | 'from' | 'to' | 'fate'>[];
+  /** In live play: a sample of the latest messages that the sequence does not follow. */
+  readonly activity: readonly Pick<SequenceMessage, 'id' | 'from' | 'to' | 'fate'>[];
 };
 
-export type StoryStep = {
-  /** The same in every story of a run, so that a screen can continue a story that has grown. */
+export type SequenceStep = {
+  /** The same in every sequence of a run, so that a screen can continue a sequence that has grown. */
   readonly id: string;
   readonly start: number;
   readonly end: number;
 } & (
-  | ({ readonly kind: 'message' } & StoryMessage)
+  | ({ readonly kind: 'message' } & SequenceMessage)
   /** From a client to its node, and the outcome back. `request` is the ID of a request in the scene. */
   | { readonly kind: 'request' | 'outcome'; readonly node: NodeId; readonly request: string }
   /** Nothing moves: a fault begins or ends, or a client waits. */
@@ -33,7 +33,7 @@ export type StoryStep = {
 /** `queued` and `blocked` stop at a partition; only the first will be retransmitted. `lost`: packet loss. */
 export type MessageFate = 'delivered' | 'in-flight' | 'queued' | 'blocked' | 'lost' | 'node-down';
 
-export type StoryMessage = {
+export type SequenceMessage = {
   readonly id: string;
   readonly from: NodeId;
   readonly to: NodeId;

@@ -72,13 +72,13 @@ export type RoundChapter = ChapterBase & {
   /** Null unless its act had several clusters. */
   readonly cluster: number | null;
   /** Null if it has no result, or no recording. */
-  readonly round: Round | null;
+  readonly round: StoryRound | null;
   /** In a cluster's last round, if students switched its nodes off. */
   readonly dropOut?: Omit<DropOutRecord, 'cluster'>;
 };
 
 /** A hidden round has no colours, and all its strokes are in cell 0. */
-export type Round = Omit<RoundResult, 'strokes'> & {
+export type StoryRound = Omit<RoundResult, 'strokes'> & {
   readonly picture: Picture;
   readonly isHidden: boolean;
   readonly cut: RoundCut;

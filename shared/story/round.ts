@@ -7,7 +7,7 @@ import type { RecordedStroke, RoundRecord, RoundResult } from '../boards/canvas/
 import { groupBy } from '../checker/history.ts';
 import { lookUp } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
-import type { Merge, OwnPart, PublicStroke, Round } from './model.ts';
+import type { Merge, OwnPart, PublicStroke, StoryRound } from './model.ts';
 import { nodePartsOf } from './node-parts.ts';
 
 /** A round that has a result, and what else its class stored about the picture. */
@@ -20,7 +20,7 @@ export type RoundSource = {
 type Stroke = ReturnType<typeof strokeOf>;
 
 /** A round without its painters. */
-export function publicRound(source: RoundSource): Round {
+export function publicRound(source: RoundSource): StoryRound {
   const { record, isHidden } = source;
   const { picture, cut, result, review } = record;
   const rivals = [...promisesIn(result).values()].filter(({ length }) => length > 1);

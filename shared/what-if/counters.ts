@@ -40,7 +40,7 @@ const HARMS = [
   'lateReviews',
   'waited',
 ] as const;
-export type Harm = (typeof HARMS)[number];
+export type HarmFigure = (typeof HARMS)[number];
 
 /** What a run is counted in: harms, and then correct answers. */
 export const FIGURES = [...HARMS, 'taken', 'freshReads', 'served'] as const;
@@ -59,7 +59,7 @@ const OTHER_ANOMALIES: readonly RunAnomaly['kind'][] = [
   'overdraft',
 ];
 
-export function isHarm(figure: Figure): figure is Harm {
+export function isHarm(figure: Figure): figure is HarmFigure {
   return HARMS.some((harm) => harm === figure);
 }
 

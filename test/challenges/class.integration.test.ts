@@ -3,7 +3,7 @@ import { realClock } from '#server/base/clock.ts';
 import { scoreTranscript } from '#server/jobs/tasks/score-transcript.ts';
 import { packTranscript } from '#shared/challenges/class/pack-transcript.ts';
 import { roundSchedule } from '#shared/challenges/class/round-schedule.ts';
-import type { Round, RoundSetup } from '#shared/challenges/class/round.ts';
+import type { ChallengeRound, RoundSetup } from '#shared/challenges/class/round.ts';
 import { readTranscript, type Transcript } from '#shared/challenges/class/transcript.ts';
 import { TASKS } from '#shared/challenges/tasks.ts';
 import { packJson, unpackJson } from '#shared/packing/packed-json.ts';
@@ -14,17 +14,17 @@ import { sweepEvery } from '../support/sweep.ts';
 import { solution, testHere } from './solutions.ts';
 
 const SETUP: RoundSetup = { challenge: 'available', cutOff: ['n4', 'n5'] };
-const ROUND: Round = { ...SETUP, seed: 1 };
+const ROUND: ChallengeRound = { ...SETUP, seed: 1 };
 const GOSSIP = solution('available-gossip').source;
 
 const eventually = (read: () => unknown) => expect.poll(read, { timeout: 30_000 });
 
-async function transcriptOf(round: Round, source: string): Promise<string> {
+async function transcriptOf(round: ChallengeRound, source: string): Promise<string> {
   const { examples } = await testHere({ challenge: round.challenge, source, only: roundSchedule(round) });
   return packTranscript(examples[0]!.recording)!;
 }
 
-async function scoreOf(round: Round, source: string) {
+async function scoreOf(round: ChallengeRound, source: string) {
   return scoreTranscript({ round, transcript: await transcriptOf(round, source) });
 }
 
@@ -46,7 +46,7 @@ describe('a round of 23 requests', () => {
     ),
   )('%s with %j cut off answers %i, with %i stale reads', async (name, cutOff, answered, staleReads) => {
     const { challenge, source } = solution(name);
-    expect(await scoreOf({ challenge, cutOff, seed: 1 } as Round, source)).toEqual({
+    expect(await scoreOf({ challenge, cutOff, seed: 1 } as ChallengeRound, source)).toEqual({
       answered,
       staleReads,
     });
@@ -109,7 +109,7 @@ describe('in class', () => {
     const cue = (cue: object) => teacher.raw('cue', { ref: newRef(), cue });
     await cue({ kind: 'challenge', setup: SETUP });
     const plot = () => latest(teacher, 'challenge-plot').plot;
-    const round: Round = plot().round;
+    const round: ChallengeRound = plot().round;
     const ana = await join(app.url, room.code, 'Anastasia');
     const path = `/api/classrooms/${room.code}/challenge`;
     const send = async (transcript: string) =>

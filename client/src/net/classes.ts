@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { classroomOf, isSample } from '#shared/classroom/recording-id.ts';
 import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
-import type { Round } from '#shared/story/model.ts';
+import type { StoryRound } from '#shared/story/model.ts';
 import { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
 import { fetchJson } from './http.ts';
 import { fetchClassResource } from './membership.ts';
@@ -49,11 +49,11 @@ export function fetchClassQuietly(id: string): Promise<ClassSummary> {
 }
 
 /** The round whose picture stands for a class; null if it has none to show. */
-export async function fetchCover(id: string): Promise<Round | null> {
+export async function fetchCover(id: string): Promise<StoryRound | null> {
   const request = isSample(id)
     ? fetchStaticFile(SAMPLE_FILES.cover)
     : fetchClassResource(id, `${urlOf(id)}/cover`, false);
-  return (await readReply(request, Cover)).round as Round | null;
+  return (await readReply(request, Cover)).round as StoryRound | null;
 }
 
 export async function listRecordingsOf(

@@ -1,10 +1,10 @@
 import type { SetupId } from '#shared/boards/boards.ts';
-import type { Round as BoardRound } from '#shared/boards/stored-round.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
 import type { Comparison, StrokeOutcomes } from '#shared/boards/canvas/comparison.ts';
 import type { CellMerge } from '#shared/boards/canvas/merge/model.ts';
 import type { TaskRecord } from '#shared/boards/canvas/regions/model.ts';
 import type { DropOutRecord, RoundRecord } from '#shared/boards/canvas/round-record.ts';
-import type { Round } from '#shared/challenges/class/round.ts';
+import type { ChallengeRound } from '#shared/challenges/class/round.ts';
 import type { ClusterKind } from '#shared/round/ready-form.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { Questions } from '#shared/teaching/questions/asked-question.ts';
@@ -95,7 +95,7 @@ export type Act = {
   /** Missing until somebody takes part in a round, and up to release 0.7.0. */
   readonly sittings?: readonly RoundSitting[] | undefined;
   /** Its latest round, on any board. */
-  readonly round?: BoardRound | undefined;
+  readonly round?: Round | undefined;
   /** Its latest merge. */
   readonly merge?: MergeRound | undefined;
   /** The latest comparison of a picture on three systems. */
@@ -110,7 +110,7 @@ export type Act = {
   /** The latest merge of one of its pictures. */
   readonly cellMerge?: CellMerge | undefined;
   /** Its programming challenge, if it has had one; null once the teacher has ended it. */
-  readonly challenge?: Round | null | undefined;
+  readonly challenge?: ChallengeRound | null | undefined;
 };
 
 /** Everything about a classroom that is not in its recordings. `secret`, `offered` and `blocked` are hashes. */

@@ -6,7 +6,7 @@ import { CellMerge } from '#shared/boards/canvas/merge/model.ts';
 import { TaskRecord } from '#shared/boards/canvas/regions/model.ts';
 import { DropOutRecord, RoundRecord } from '#shared/boards/canvas/round-record.ts';
 import { CanvasRound } from '#shared/boards/canvas/round.ts';
-import { Round } from '#shared/challenges/class/round.ts';
+import { ChallengeRound } from '#shared/challenges/class/round.ts';
 import { isName } from '#shared/base/table.ts';
 import { RequestId } from '#shared/engine/request-id.ts';
 import { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
@@ -115,7 +115,7 @@ const Version3 = v.strictObject({
         tasks: v.optional(v.array(TaskRecord)),
         dropOuts: v.optional(v.array(DropOutRecord)),
         cellMerge: v.optional(CellMerge),
-        challenge: v.nullish(Round),
+        challenge: v.nullish(ChallengeRound),
       }),
     ),
     v.minLength(1),

@@ -1,5 +1,5 @@
 import { streamSeed } from '#shared/base/random.ts';
-import type { OwnResult, Plot, Point, Round, RoundSetup } from '#shared/challenges/class/round.ts';
+import type { OwnResult, Plot, Point, ChallengeRound, RoundSetup } from '#shared/challenges/class/round.ts';
 import type { Clock } from '../../base/clock.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
@@ -21,7 +21,7 @@ const ROUND_OVER = refusal('refused', 'This run is not for the current challenge
 type Result = { readonly point: Point; readonly transcript: string };
 
 type RoundResults = {
-  readonly round: Round;
+  readonly round: ChallengeRound;
   readonly results: Map<PersonId, Result>;
   /** It has its own result, which stays on the wall when its author sends another. */
   playback: { readonly result: Result; readonly step: number | null; readonly ref: string } | null;

@@ -1,7 +1,7 @@
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { decodeAnswer } from '#shared/teaching/exercises/answer.ts';
 import type { AskedExercise } from '#shared/teaching/exercises/exercise.ts';
-import type { Entry, Round } from '#shared/teaching/exercises/kind.ts';
+import type { Entry, ClosedExercise } from '#shared/teaching/exercises/kind.ts';
 import { kindOf, type PhoneDisplay, type WallDisplay } from '#shared/teaching/exercises/kinds.ts';
 import { answerOf, describeQuestion, isAnswerRight } from '#shared/teaching/questions/question-results.ts';
 import type { ExerciseActivity, ExerciseView } from '#shared/teaching/slide.ts';
@@ -10,7 +10,7 @@ import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 
 /** A closed exercise, with the results of its reveal slides so far. */
-type Evaluation = { readonly round: Round; readonly results: Map<number, unknown> };
+type Evaluation = { readonly round: ClosedExercise; readonly results: Map<number, unknown> };
 
 const evaluations = new WeakMap<AskedQuestion, Evaluation>();
 
@@ -90,7 +90,11 @@ function evaluationOf(exercise: AskedExercise, driver: LessonDriver, roster: Ros
   return evaluation;
 }
 
-function earlierAnswers({ slide }: AskedExercise, driver: LessonDriver, roster: Roster): Round['earlier'] {
+function earlierAnswers(
+  { slide }: AskedExercise,
+  driver: LessonDriver,
+  roster: Roster,
+): ClosedExercise['earlier'] {
   const earlier = driver.plan.slides
     .slice(0, slide)
     .flatMap(({ spec }, i) => (spec.kind === 'exercise' ? (driver.exerciseAt(i) ?? []) : []));

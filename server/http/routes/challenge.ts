@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Round } from '#shared/challenges/class/round.ts';
+import { ChallengeRound } from '#shared/challenges/class/round.ts';
 import { TRANSCRIPT_LIMITS } from '#shared/challenges/class/transcript.ts';
 import type { Classroom } from '../../classrooms/classroom.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
@@ -8,7 +8,7 @@ import { readBody } from '../read-body.ts';
 import { ApiError, ok, type RouteRequest } from '../route.ts';
 
 const Submission = v.strictObject({
-  seed: Round.entries.seed,
+  seed: ChallengeRound.entries.seed,
   transcript: v.pipe(v.string(), v.maxLength(TRANSCRIPT_LIMITS.packedLength)),
 });
 

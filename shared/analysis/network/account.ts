@@ -12,7 +12,7 @@ import { judgeSides, type JudgedSide, type NodesStatus, type Symptom } from './s
 export type PartitionKind = (typeof PARTITION_KINDS)[number];
 
 /** A cluster's faults. A partition and crashes may come together, and a slow or lossy link is neither. */
-export type FaultKind = {
+export type ClusterFaultKind = {
   readonly partition: PartitionKind | null;
   /** Some of the partition's links come and go. `partition` describes the times at which they are down. */
   readonly isFlapping: boolean;
@@ -38,7 +38,7 @@ export type GroupAccount = NamedGroup & {
 export type NetworkAccount = Omit<ClusterStatus, 'sides'> & {
   /** The running nodes by what they can do. */
   readonly sides: readonly JudgedSide[];
-  readonly fault: FaultKind;
+  readonly fault: ClusterFaultKind;
   /** In the order of the picture. */
   readonly groups: readonly GroupAccount[];
   readonly links: readonly GroupLink[];
@@ -137,7 +137,7 @@ function combineShares(shares: readonly NodesStatus[]): Pick<GroupAccount, 'abil
 }
 
 /** Needs no assessment, so it is cheap enough for every change of a cluster. */
-export function faultKindOf(world: World): FaultKind {
+export function faultKindOf(world: World): ClusterFaultKind {
   const hasCrashes = world.nodes.some((node) => !isRunning(world, node));
   if (!isPartitioned(world)) return { partition: null, isFlapping: false, hasCrashes };
   return { partition: partitionKindOf(world), isFlapping: isFlapping(world), hasCrashes };

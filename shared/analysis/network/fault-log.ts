@@ -3,7 +3,7 @@ import type { Simulation } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
-import type { FaultKind, NetworkAccount } from './account.ts';
+import type { ClusterFaultKind, NetworkAccount } from './account.ts';
 import { unheardNodesOf } from './cuts.ts';
 import { isBroken, type GroupLink } from './links.ts';
 import type { ServedSide } from './service.ts';
@@ -16,7 +16,7 @@ export type LoggedSide = Pick<ServedSide, 'nodes' | 'obstacle' | 'leader' | 'vot
 /** The account from `from` until the next period. Virtual milliseconds. */
 export type FaultPeriod = {
   readonly from: number;
-  readonly fault: FaultKind;
+  readonly fault: ClusterFaultKind;
   readonly brokenLinks: readonly GroupLink[];
   readonly leaders: readonly NodeId[];
   readonly down: readonly NodeId[];

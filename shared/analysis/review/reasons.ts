@@ -5,13 +5,13 @@ import type { Route, Trace } from '../journey/route.ts';
 import type { Reason } from './model.ts';
 
 /** `unserved`: an error or a wait. `contradicted`: its answer is part of the proof that there was no single copy. */
-export type Harm = 'lost' | 'conflicting' | 'stale' | 'unserved' | 'contradicted';
+export type RequestHarmKind = 'lost' | 'conflicting' | 'stale' | 'unserved' | 'contradicted';
 
 /** Why one request came to harm. `keepsSiblings`: the system stores concurrent writes side by side. */
 export function reasonForHarm(
   trace: Trace,
   operation: OperationRecord,
-  { kind: harm, cause }: { readonly kind: Harm; readonly cause: Cause },
+  { kind: harm, cause }: { readonly kind: RequestHarmKind; readonly cause: Cause },
   keepsSiblings: boolean,
 ): Reason {
   const route = lookUp(trace.routes, operation.id);

@@ -7,13 +7,13 @@ import type { Trace } from '../journey/route.ts';
 import { isFaulty, periodAt, periodsBetween, type FaultLog, type FaultPeriod } from '../network/fault-log.ts';
 import { usualStateOf } from './idle-nodes.ts';
 import { isBrokenPromise, longestOf, type Finding, type Reason, type RoundReview } from './model.ts';
-import { reasonForHarm, type Harm } from './reasons.ts';
+import { reasonForHarm, type RequestHarmKind } from './reasons.ts';
 
 /** A request as its board has judged it. `sender`: a person, or else the request's node. */
 export type JudgedRequest = {
   readonly operation: OperationRecord;
   readonly sender: string;
-  readonly harm: { readonly kind: Harm; readonly cause: Cause } | null;
+  readonly harm: { readonly kind: RequestHarmKind; readonly cause: Cause } | null;
 };
 
 /** What was observed while a round was played: its network, and its requests' routes. */

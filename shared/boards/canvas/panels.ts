@@ -4,7 +4,7 @@ import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
 import { findSides } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { harmOf, type Harm } from './harm.ts';
+import { harmOf, type CanvasHarm } from './harm.ts';
 import { cellsIn, type Cells, type Picture } from './picture.ts';
 import { hasFullCopies, resultOf, sampleOf, type JudgedStroke } from './results.ts';
 import { strokesIn, type Stroke } from './strokes.ts';
@@ -30,7 +30,7 @@ export type Panels = {
   /** Whether anybody painted this picture before the network was last whole again. */
   readonly wasCut: boolean;
   /** Null until the reveal. */
-  readonly harm: Harm | null;
+  readonly harm: CanvasHarm | null;
   /** Virtual time. */
   readonly now: number;
 };

@@ -1,5 +1,5 @@
 import type { Table } from '../../base/table.ts';
-import type { Harm } from '../../analysis/review/reasons.ts';
+import type { RequestHarmKind } from '../../analysis/review/reasons.ts';
 import {
   applyIfValid,
   condense,
@@ -39,9 +39,11 @@ export function stepsOf(entries: readonly Entry[], picture: Picture): Step[] {
 }
 
 /** The strokes that come to harm in a control of the round as the class played it, by operation ID. */
-export function harmedStrokes(input: RecordedRound & { control: Control; picture: Picture }): Table<Harm> {
+export function harmedStrokes(
+  input: RecordedRound & { control: Control; picture: Picture },
+): Table<RequestHarmKind> {
   const simulation = playScript(requestsScript(input, SETTLE_MS), input);
-  const harms: Table<Harm> = {};
+  const harms: Table<RequestHarmKind> = {};
   for (const stroke of resultOf(simulation, input.picture).strokes) {
     const harm = harmToStroke(stroke, isDelayed(stroke, simulation.now));
     if (harm !== null) harms[stroke.operation.id] = harm;

@@ -1,4 +1,4 @@
-import type { Harm } from '../../analysis/review/reasons.ts';
+import type { RequestHarmKind } from '../../analysis/review/reasons.ts';
 import type { Fate } from '../../analysis/fates/model.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
@@ -79,7 +79,7 @@ export function isDelayed(stroke: Stroke, now: number): boolean {
 export function harmToStroke(
   stroke: Pick<Stroke, 'answer'> & { readonly fate: Fate },
   wasDelayed: boolean,
-): Harm | null {
+): RequestHarmKind | null {
   if (stroke.fate === 'lost' || stroke.fate === 'conflicting') return stroke.fate;
   return hasError(stroke) || wasDelayed ? 'unserved' : null;
 }

@@ -53,10 +53,10 @@ export type JudgedRead = [
   isBlamed: boolean,
 ];
 
-const Harm = v.strictObject({ stale: Count, errors: Count });
+const ReadsHarm = v.strictObject({ stale: Count, errors: Count });
 const Tally = v.strictObject({
   fresh: Count,
-  ...Harm.entries,
+  ...ReadsHarm.entries,
   /** Those of the errors that were answered after the heal. Missing if there were none. */
   waited: v.optional(Count),
   medianMs: Count,
@@ -69,9 +69,9 @@ const Summary = v.strictObject({
   healthy: Tallies,
   cut: Tallies,
   /** The reads of the cut, replayed without faults. Null if the replay failed. */
-  control: v.nullable(Harm),
+  control: v.nullable(ReadsHarm),
   /** Stale own copies and failed majority reads that the cuts caused. */
-  blamed: Harm,
+  blamed: ReadsHarm,
   /** Missing if the replays failed. Release 0.7.0 did not store it. */
   finding: v.optional(Finding),
   /** By prediction. */

@@ -10,8 +10,8 @@ const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const HARM_KINDS = ['errors', 'anomalies'] as const;
 export type HarmKind = (typeof HARM_KINDS)[number];
 
-export const Harm = v.strictObject({ errors: Whole, anomalies: Whole });
-export type Harm = v.InferOutput<typeof Harm>;
+export const ShopHarm = v.strictObject({ errors: Whole, anomalies: Whole });
+export type ShopHarm = v.InferOutput<typeof ShopHarm>;
 
 export const COST_MAX = 999;
 export const Cost = v.pipe(Whole, v.maxValue(COST_MAX));
@@ -32,7 +32,7 @@ export const DEFAULT_COSTS: Costs = {
 const LATE_DELIVERY_COST = 5;
 
 /** `withoutCut`: the harm that the same errands suffer without any fault. */
-const ChoiceHarm = v.strictObject({ ...Harm.entries, withoutCut: Harm });
+const ChoiceHarm = v.strictObject({ ...ShopHarm.entries, withoutCut: ShopHarm });
 export type ChoiceHarm = v.InferOutput<typeof ChoiceHarm>;
 
 /** The class's errands on both choices. The figures for the class's own design are those that really happened. */
@@ -47,7 +47,7 @@ export const DesignHarms = v.strictObject(
 );
 export type DesignHarms = v.InferOutput<typeof DesignHarms>;
 
-export function harmFromCut({ errors, anomalies, withoutCut }: ChoiceHarm): Harm {
+export function harmFromCut({ errors, anomalies, withoutCut }: ChoiceHarm): ShopHarm {
   return {
     errors: Math.max(0, errors - withoutCut.errors),
     anomalies: Math.max(0, anomalies - withoutCut.anomalies),
@@ -63,7 +63,8 @@ export function scoresOf(comparison: ShopComparison, costs: Costs): Scores {
 }
 
 function scoreOf(harms: ShopComparison[Feature], costs: Costs[Feature]): FeatureScore {
-  const costOf = ({ errors, anomalies }: Harm): number => errors * costs.errors + anomalies * costs.anomalies;
+  const costOf = ({ errors, anomalies }: ShopHarm): number =>
+    errors * costs.errors + anomalies * costs.anomalies;
   const [cp, ap] = [costOf(harms.cp), costOf(harms.ap)];
   if (cp === ap) return { cp, ap, cheaper: null };
   return { cp, ap, cheaper: cp < ap ? 'cp' : 'ap' };

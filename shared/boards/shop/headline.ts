@@ -1,4 +1,4 @@
-import { harmFromCut, type DesignHarms, type Harm } from './costs.ts';
+import { harmFromCut, type DesignHarms, type ShopHarm } from './costs.ts';
 import { FEATURES, type Design, type Feature } from './design.ts';
 import type { ShopResult } from './receipts.ts';
 import type { ShopSide } from './sides.ts';
@@ -61,7 +61,7 @@ export function revealHeadline(
   design: Design,
   harms: DesignHarms | null,
 ): RevealHeadline {
-  const harmedIn = (kind: keyof Harm): Feature[] =>
+  const harmedIn = (kind: keyof ShopHarm): Feature[] =>
     FEATURES.filter((feature) => {
       const harm = harms?.[feature][design[feature]];
       return harm !== undefined && harmFromCut(harm)[kind] > 0;

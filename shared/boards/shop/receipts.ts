@@ -3,7 +3,7 @@ import type { OperationRecord } from '../../sim/operation.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { copyAt, witnessAmong, type Copy } from './copies.ts';
-import { Harm } from './costs.ts';
+import { ShopHarm } from './costs.ts';
 import { byFeature, type Feature } from './design.ts';
 import { answerTo, ownErrandOf, type Errand } from './errands.ts';
 import { priceDroppedAt } from './price-drop.ts';
@@ -36,7 +36,7 @@ export const ReceiptLine = v.strictObject({
 export type ReceiptLine = v.InferOutput<typeof ReceiptLine>;
 
 const Totals = v.strictObject({
-  ...Harm.entries,
+  ...ShopHarm.entries,
   errands: Whole,
   /** Confirmed errands, including those with an anomaly. */
   confirmed: Whole,

@@ -2,7 +2,7 @@ import { CLIENT_TIMEOUT_MS } from '../../systems/program/driver.ts';
 import { GRACE_MS, RULES } from '../rules.ts';
 import { ScheduleBuilder } from '../schedule-builder.ts';
 import type { Schedule } from '../schedule.ts';
-import { CLASS_NODES, type Round } from './round.ts';
+import { CLASS_NODES, type ChallengeRound } from './round.ts';
 
 /** Enough for gossip to reach every node. */
 const SPREAD_MS = 2000;
@@ -12,7 +12,7 @@ const READ_GAP_MS = 100;
  * An update before the partition, one on each side, and the heal, each followed by a read at every node. The last
  * update overlaps no other, and the reads after it end before the heal, so no program avoids the trade-off by stalling.
  */
-export function roundSchedule({ challenge, cutOff, seed }: Round): Schedule {
+export function roundSchedule({ challenge, cutOff, seed }: ChallengeRound): Schedule {
   const plan = new ScheduleBuilder(seed, RULES[challenge].service, [CLASS_NODES.length], false);
   const majority = plan.except(cutOff);
   const minority = plan.except(majority);
@@ -35,6 +35,6 @@ export function roundSchedule({ challenge, cutOff, seed }: Round): Schedule {
   return plan.schedule;
 }
 
-export function requestCount(round: Round): number {
+export function requestCount(round: ChallengeRound): number {
   return roundSchedule(round).steps.filter(({ kind }) => kind === 'request').length;
 }

@@ -13,8 +13,11 @@ export const RoundSetup = v.strictObject({
 export type RoundSetup = v.InferOutput<typeof RoundSetup>;
 
 /** One run for all programs of a class. The seed chooses the values to write, and identifies the round. */
-export const Round = v.strictObject({ ...RoundSetup.entries, seed: v.pipe(v.number(), v.safeInteger()) });
-export type Round = v.InferOutput<typeof Round>;
+export const ChallengeRound = v.strictObject({
+  ...RoundSetup.entries,
+  seed: v.pipe(v.number(), v.safeInteger()),
+});
+export type ChallengeRound = v.InferOutput<typeof ChallengeRound>;
 
 /** A program's place on the plot. */
 export type Score = { readonly answered: number; readonly staleReads: number };
@@ -23,11 +26,11 @@ export type Score = { readonly answered: number; readonly staleReads: number };
 export type Point = Score & { readonly run: string };
 
 export type Plot = {
-  readonly round: Round;
+  readonly round: ChallengeRound;
   readonly points: readonly Point[];
   /** The run that the teacher has chosen. A null `step` plays all steps. `ref` changes with every press. */
   readonly playback: { readonly point: Point; readonly step: number | null; readonly ref: string } | null;
 };
 
 /** A student's view of the round. `score` is null while the server has no run of theirs. */
-export type OwnResult = { readonly round: Round; readonly score: Score | null };
+export type OwnResult = { readonly round: ChallengeRound; readonly score: Score | null };

@@ -8,7 +8,7 @@ import { headerOf } from '../header.ts';
 import { RULES } from '../rules.ts';
 import { commandsOf } from '../schedule.ts';
 import { roundSchedule } from './round-schedule.ts';
-import { CLASS_NODES, type Round } from './round.ts';
+import { CLASS_NODES, type ChallengeRound } from './round.ts';
 
 /** `events` counts outputs and their lines. A replay has no program that could add any, so this bounds its work. */
 export const TRANSCRIPT_LIMITS = { packedLength: 64_000, bytes: 2_000_000, events: 12_000 };
@@ -34,7 +34,10 @@ export function eventCount({ items }: Transcript): number {
 }
 
 /** Combines an untrusted, packed transcript with its round. Throws TranscriptError. */
-export function readTranscript(round: Round, packed: string): { recording: Recording; isAbridged: boolean } {
+export function readTranscript(
+  round: ChallengeRound,
+  packed: string,
+): { recording: Recording; isAbridged: boolean } {
   const { items, isAbridged } = parseTranscript(packed);
   const schedule = roundSchedule(round);
   const steps = [...schedule.steps];

@@ -24,7 +24,7 @@ export type Entry = {
 export type Earlier = ReadonlyMap<string, readonly Entry[]>;
 
 /** An exercise after it has closed. The same object is passed for every student, so results can be cached by it. */
-export type Round = { readonly entries: readonly Entry[]; readonly earlier: Earlier };
+export type ClosedExercise = { readonly entries: readonly Entry[]; readonly earlier: Earlier };
 
 export type RehearsedLesson = {
   readonly lesson: Lesson;
@@ -46,9 +46,9 @@ export type ExerciseKind<Spec, Prepared, Task, Outcome, Results> = {
   /** What a student, or with null the wall, is shown while answers are taken. */
   task(prepared: Prepared, student: Omit<Entry, 'answer'> | null, earlier: Earlier): Task;
   /** What a student is shown afterwards. */
-  outcome(prepared: Prepared, student: Entry, round: Round): Outcome;
+  outcome(prepared: Prepared, student: Entry, closed: ClosedExercise): Outcome;
   /** What the wall shows afterwards. `show` comes from the `reveal` slide. */
-  results(prepared: Prepared, round: Round, show: string | null): Results;
+  results(prepared: Prepared, closed: ClosedExercise, show: string | null): Results;
   /** Whether those results are empty unless a class has answered. Printed slides then leave them out. */
   needsAnswers?(show: string | null): boolean;
   /** The values that `show` may have. */

@@ -1,6 +1,6 @@
 import type { Scene } from '../../scene/scene.ts';
 import { cachedBy } from './cache.ts';
-import type { Earlier, Entry, ExerciseKind, Round } from './kind.ts';
+import type { Earlier, Entry, ExerciseKind, ClosedExercise } from './kind.ts';
 import { attackScene, isReadStale } from './quorum-run.ts';
 import { attackOf, COPIES, designOf, overlapOf, type Attack, type Design } from './quorum-sets.ts';
 import type { SpecOf } from './specs.ts';
@@ -84,12 +84,12 @@ export const quorumAttack: ExerciseKind<
     const { owner, design } = targetOf(student.person, prepared, earlier);
     return { ...design, isBot: owner === null, values: prepared.values };
   },
-  outcome(prepared, { person }, round) {
-    const { made, received } = attacksIn(round, prepared);
+  outcome(prepared, { person }, closed) {
+    const { made, received } = attacksIn(closed, prepared);
     return { made: made.get(person) ?? null, received: received.get(person) ?? null };
   },
-  results(prepared, round, show) {
-    const attacks = [...attacksIn(round, prepared).made.values()];
+  results(prepared, closed, show) {
+    const attacks = [...attacksIn(closed, prepared).made.values()];
     if (show === 'write' || show === 'read') {
       // The largest sets that miss each other have the most messages to show.
       const size = ({ written, read }: Attack): number => written.length * read.length;
@@ -146,7 +146,7 @@ function targetOf(person: string, { design }: Prepared, earlier: Earlier): Targe
   return targetsOf(earlier.get(design) ?? []).get(person) ?? { owner: null, design: BOT_DESIGN };
 }
 
-const attacksIn = cachedBy(({ entries, earlier }: Round, prepared: Prepared) => {
+const attacksIn = cachedBy(({ entries, earlier }: ClosedExercise, prepared: Prepared) => {
   const made = new Map<string, PlayedAttack>();
   const received = new Map<string, AttackOutcome['received']>();
   for (const { person, answer } of earlier.get(prepared.design) ?? []) {

@@ -3,7 +3,7 @@ import type { Scene } from '../../scene/scene.ts';
 import { find, runOf } from '../grading/facts.ts';
 import { LessonError } from '../checks/lesson-error.ts';
 import { cachedBy } from './cache.ts';
-import type { ExerciseKind, Form, RehearsedLesson, Round } from './kind.ts';
+import type { ExerciseKind, Form, RehearsedLesson, ClosedExercise } from './kind.ts';
 import type { SpecOf } from './specs.ts';
 
 type Spec = SpecOf<'trial' | 'team-trial'>;
@@ -68,7 +68,7 @@ function passesAll({ cases }: TriedOption): boolean {
   return cases.every(({ passes }) => passes);
 }
 
-function tableOf(tried: readonly TriedOption[], { entries }: Round): TrialResults {
+function tableOf(tried: readonly TriedOption[], { entries }: ClosedExercise): TrialResults {
   return {
     cases: tried[0]?.cases.map(({ label }) => label) ?? [],
     options: tried.map(({ text, cases }, i) => {
@@ -78,7 +78,7 @@ function tableOf(tried: readonly TriedOption[], { entries }: Round): TrialResult
 }
 
 /** The option of each team that answered. A tie goes to the earliest. */
-const teamChoices = cachedBy(({ entries }: Round, options: number): ReadonlyMap<number, number> => {
+const teamChoices = cachedBy(({ entries }: ClosedExercise, options: number): ReadonlyMap<number, number> => {
   const votes = new Map<number, number[]>();
   for (const { team, answer } of entries) {
     if (answer === null || team === -1) continue;
@@ -123,13 +123,13 @@ export const teamTrial: Trial = {
   ...common,
   prepare: tryOptions,
   task: (_, student) => student && { team: student.team },
-  outcome: (tried, { team }, round) => ({
-    option: tried[teamChoices(round, tried.length).get(team) ?? -1] ?? null,
+  outcome: (tried, { team }, closed) => ({
+    option: tried[teamChoices(closed, tried.length).get(team) ?? -1] ?? null,
     team,
   }),
-  results(tried, round, show) {
-    const chosen = [...teamChoices(round, tried.length)].sort(([a], [b]) => a - b);
-    const { cases, options } = tableOf(tried, round);
+  results(tried, closed, show) {
+    const chosen = [...teamChoices(closed, tried.length)].sort(([a], [b]) => a - b);
+    const { cases, options } = tableOf(tried, closed);
     return {
       cases,
       options: options.map((option, i) => {

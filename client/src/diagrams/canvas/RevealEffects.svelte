@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Harm } from '#shared/boards/canvas/harm.ts';
+  import type { CanvasHarm } from '#shared/boards/canvas/harm.ts';
   import { positionOf } from '#shared/boards/canvas/picture.ts';
   import { paintArt } from './cell-art.ts';
   import CellArt from './CellArt.svelte';
 
   /** Over a picture, the motion of the cases that were counted last: a lost stroke drops out, and any other is ringed. */
-  type Props = { readonly harm: Harm; readonly counted: number; readonly size: number };
+  type Props = { readonly harm: CanvasHarm; readonly counted: number; readonly size: number };
   const { harm, counted, size }: Props = $props();
 
   /** At the fastest count, earlier ones have come to rest. */

@@ -1,5 +1,5 @@
 import type { Fate } from '#shared/analysis/fates/model.ts';
-import type { Harm } from '#shared/boards/canvas/harm.ts';
+import type { CanvasHarm } from '#shared/boards/canvas/harm.ts';
 import type { Panel, Panels } from '#shared/boards/canvas/panels.ts';
 import { hasError, hasWaited, isDelayed, type Stroke } from '#shared/boards/canvas/strokes.ts';
 import { byStatus, statusOf, type Mark, type Status } from './marks.ts';
@@ -15,7 +15,7 @@ export const HARM_MARKS = {
   lost: 'lost',
   errors: 'error',
   waited: 'waited',
-} as const satisfies Record<Harm['kind'], Status>;
+} as const satisfies Record<CanvasHarm['kind'], Status>;
 
 export const HARMFUL: readonly Total['kind'][] = [
   'conflicting',

@@ -1,6 +1,6 @@
 import type { Side } from '#shared/sim/command.ts';
 import type { ChangeOutcome, RunOutcome } from '#shared/what-if/compare-runs.ts';
-import { FIGURES, isHarm, type Figure, type Harm } from '#shared/what-if/counters.ts';
+import { FIGURES, isHarm, type Figure, type HarmFigure } from '#shared/what-if/counters.ts';
 import type { Edit, Link, Problem } from '#shared/what-if/edit.ts';
 import { nodesLabel } from '../../diagrams/stage/live/nodes-label.ts';
 import { capitalize } from '../../text/format.ts';
@@ -72,7 +72,7 @@ export function headlineOf(outcome: ChangeOutcome): FrameHeadlineText {
   };
 }
 
-function totalsOf({ original, changed }: ChangeOutcome, figure: Harm) {
+function totalsOf({ original, changed }: ChangeOutcome, figure: HarmFigure) {
   return { figure, count: changed.figures[figure] ?? 0, before: original.figures[figure] ?? 0 };
 }
 

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { Point, Round } from '#shared/challenges/class/round.ts';
+  import type { Point, ChallengeRound } from '#shared/challenges/class/round.ts';
   import { TASKS } from '#shared/challenges/tasks.ts';
   import Frame from '../slides/Frame.svelte';
   import { plotWords as words } from './words.ts';
 
   /** The frame around the class's plot or, with a `point`, around its run. */
   type Props = Pick<ComponentProps<typeof Frame>, 'join' | 'isPage' | 'children'> & {
-    readonly round: Round;
+    readonly round: ChallengeRound;
     readonly point: Point | null;
   };
   const { round, point, ...frame }: Props = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { Point, Round } from '#shared/challenges/class/round.ts';
+  import type { Point, ChallengeRound } from '#shared/challenges/class/round.ts';
   import { roundSchedule } from '#shared/challenges/class/round-schedule.ts';
   import { readTranscript } from '#shared/challenges/class/transcript.ts';
   import { fetchTranscript } from '../../net/challenge-runs.ts';
@@ -12,7 +12,7 @@
   /** Replays the messages behind a point of the plot. Create a new one for another point. */
   type Props = {
     readonly code: string;
-    readonly round: Round;
+    readonly round: ChallengeRound;
     readonly point: Point;
     readonly seek?: Seek | null;
     readonly onseek?: (step: number | null) => void;
@@ -23,7 +23,7 @@
 
   const loading = untrack(() => load(round, point));
 
-  async function load(played: Round, { run }: Point) {
+  async function load(played: ChallengeRound, { run }: Point) {
     const transcript = await retryLoad(() => fetchTranscript(code, run));
     if (transcript === null) throw new Error('the run has been replaced');
     const { recording, isAbridged } = readTranscript(played, transcript);

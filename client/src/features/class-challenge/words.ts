@@ -1,14 +1,14 @@
-import { CLASS_NODES, type Round, type Score } from '#shared/challenges/class/round.ts';
+import { CLASS_NODES, type ChallengeRound, type Score } from '#shared/challenges/class/round.ts';
 import { requestCount } from '#shared/challenges/class/round-schedule.ts';
 import { counted } from '../../text/format.ts';
 
 export const plotWords = {
   name: 'Write the node',
-  partition: ({ cutOff }: Round) =>
+  partition: ({ cutOff }: ChallengeRound) =>
     cutOff.length === 0
       ? 'No partition: all five nodes are connected.'
       : `A partition cuts ${cutOff.join(', ')} off from ${CLASS_NODES.filter((node) => !cutOff.includes(node)).join(', ')}.`,
-  score: (round: Round, { answered, staleReads }: Score) =>
+  score: (round: ChallengeRound, { answered, staleReads }: Score) =>
     `${answered} of ${requestCount(round)} requests answered, ${counted(staleReads, { one: 'stale or wrong read', other: 'stale or wrong reads' })}`,
   programs: (count: number) => counted(count, { one: 'program', other: 'programs' }),
   plot: 'The class’s programs',

@@ -1,7 +1,7 @@
 import type { Fate } from '#shared/analysis/fates/model.ts';
 import type { Cells } from '#shared/boards/canvas/picture.ts';
 import { hasError, hasWaited, type Answer } from '#shared/boards/canvas/strokes.ts';
-import type { OwnPart, Round } from '#shared/story/model.ts';
+import type { OwnPart, StoryRound } from '#shared/story/model.ts';
 import { byStatus, statusOf, type Mark, type Status } from '../../diagrams/canvas/marks.ts';
 import {
   countStrokes,
@@ -34,18 +34,18 @@ type GroupTotals = {
 
 export const ANSWERS_DURING_CUT = ['yours', 'taken', 'error', 'waiting'] as const;
 
-export function strokesOf({ strokes }: Round): Stroke[] {
+export function strokesOf({ strokes }: StoryRound): Stroke[] {
   return strokes.map(([cell, group, answer, fate, waitedMs]) => ({ cell, group, answer, fate, waitedMs }));
 }
 
 /** Whether a zigzag between the groups' pictures shows the whole fault. Otherwise it takes the map. */
-export function isTorn(round: Round): boolean {
+export function isTorn(round: StoryRound): boolean {
   const { finding, groups } = round;
   return sidesOf(round).length > 0 && (finding === undefined || (groups.length === 2 && !finding.isFlapping));
 }
 
 /** The groups from left to right if the cut ran between them, and otherwise none. */
-export function sidesOf({ cut: { sides }, groups }: Round): readonly string[] {
+export function sidesOf({ cut: { sides }, groups }: StoryRound): readonly string[] {
   return sides.length === groups.length && sides.every((side) => groups.includes(side)) ? sides : [];
 }
 
@@ -60,7 +60,7 @@ export function answerDuringCut(
 
 /** The first `count` strokes as their painters were answered. `side`: null for all groups. */
 export function duringCut(
-  round: Round,
+  round: StoryRound,
   own: OwnPart | null,
   side: string | null,
   count: number,
@@ -80,7 +80,7 @@ export function duringCut(
 }
 
 /** The picture at the reveal, with the harm that the wall counted. */
-export function afterHeal(round: Round, own: OwnPart | null): GridContent {
+export function afterHeal(round: StoryRound, own: OwnPart | null): GridContent {
   const { colours } = round;
   const strokes = strokesOf(round);
   const harm = harmOf(round);
@@ -97,7 +97,7 @@ export function afterHeal(round: Round, own: OwnPart | null): GridContent {
   };
 }
 
-export function afterMerge(round: Round, own: OwnPart | null): GridContent {
+export function afterMerge(round: StoryRound, own: OwnPart | null): GridContent {
   const winners = new Map(round.merge?.winners);
   const colours = round.colours.map((groups, cell) => {
     const winner = winners.get(cell);
@@ -113,7 +113,7 @@ export function afterMerge(round: Round, own: OwnPart | null): GridContent {
 }
 
 /** What became of each group's strokes. Every stroke is counted once, so the figures add up to `count`. */
-export function totalsOf(round: Round): GroupTotals[] {
+export function totalsOf(round: StoryRound): GroupTotals[] {
   const strokes = strokesOf(round);
   return round.groups.flatMap((group) => {
     const own = strokes.filter((stroke) => stroke.group === group);
@@ -123,7 +123,7 @@ export function totalsOf(round: Round): GroupTotals[] {
 }
 
 /** Each group's figures as the wall revealed them. */
-export function revealedTotalsOf(round: Round): { readonly group: string; readonly totals: Total[] }[] {
+export function revealedTotalsOf(round: StoryRound): { readonly group: string; readonly totals: Total[] }[] {
   const strokes = strokesOf(round);
   return round.groups.map((group) => {
     const own = strokes.filter((stroke) => stroke.group === group);
@@ -131,7 +131,7 @@ export function revealedTotalsOf(round: Round): { readonly group: string; readon
   });
 }
 
-function harmOf({ verdict }: Round): Status | undefined {
+function harmOf({ verdict }: StoryRound): Status | undefined {
   return (HARM_MARKS as Partial<Record<string, Status>>)[verdict.kind];
 }
 

@@ -1,5 +1,5 @@
 import { hasError } from '#shared/boards/canvas/strokes.ts';
-import type { OwnPart, Round, RoundChapter } from '#shared/story/model.ts';
+import type { OwnPart, StoryRound, RoundChapter } from '#shared/story/model.ts';
 import { byStatus } from '../../diagrams/canvas/marks.ts';
 import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { shortTitle } from '../../text/format.ts';
@@ -48,7 +48,7 @@ export function roundSteps(
 
 function cutStep(
   chapter: RoundChapter,
-  round: Round,
+  round: StoryRound,
   own: OwnPart | null,
   rule: readonly string[],
 ): StoryStep {
@@ -97,7 +97,7 @@ function ruleNotes({ setup }: RoundChapter, own: OwnPart | null, rule: readonly 
   return rule.length === 0 || (setup !== null && own !== null) ? [] : [plain(rule.join(' '))];
 }
 
-function ownCutNotes(round: Round, own: OwnPart, role: readonly Note[]): Note[] {
+function ownCutNotes(round: StoryRound, own: OwnPart, role: readonly Note[]): Note[] {
   const { node, strokes = [] } = own;
   const group = round.strokes[strokes[0]?.index ?? -1]?.[1];
   if (group === undefined) return [{ kind: 'own', text: t.parts('idle', { node }) }, ...role];
@@ -112,7 +112,7 @@ function ownCutNotes(round: Round, own: OwnPart, role: readonly Note[]): Note[] 
 }
 
 /** What became of the strokes, and why. */
-function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): StoryStep {
+function resultStep(chapter: RoundChapter, round: StoryRound, own: OwnPart | null): StoryStep {
   const headline = verdictText(round.verdict, round.finding);
   const strokes = own?.strokes ?? [];
   const verdict = strokes.length === 0 ? headline : verdictOn(strokes);
@@ -151,9 +151,9 @@ const SACRIFICES = {
   unsettled: 'consistency',
   errors: 'availability',
   waited: 'availability',
-} as const satisfies Record<Round['verdict']['kind'], string | null>;
+} as const satisfies Record<StoryRound['verdict']['kind'], string | null>;
 
-function takeawayNotes({ verdict, finding }: Round): Note[] {
+function takeawayNotes({ verdict, finding }: StoryRound): Note[] {
   const isBlameless = finding?.harmed.cuts === 0 && finding.harmed.crashes + finding.harmed.neither > 0;
   const sacrifice = isBlameless ? null : SACRIFICES[verdict.kind];
   return sacrifice === null ? [] : [{ kind: 'takeaway', text: t.parts(`takeaway.${sacrifice}`) }];
@@ -197,7 +197,7 @@ function dropOutSteps(
   ];
 }
 
-function mergeSteps(round: Round, own: OwnPart | null, questions: readonly Question[]): StoryStep[] {
+function mergeSteps(round: StoryRound, own: OwnPart | null, questions: readonly Question[]): StoryStep[] {
   if (round.merge === null) return [];
   const { at, cellsLeft: cells, brokenPromises: promises, pairs, ruling } = round.merge;
   const cost = own?.merge;

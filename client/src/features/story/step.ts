@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { Chapter, ComparisonChapter, Moment, OwnPart, Round } from '#shared/story/model.ts';
+import type { Chapter, ComparisonChapter, Moment, OwnPart, StoryRound } from '#shared/story/model.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { MarkKind } from '../../diagrams/canvas/marks.ts';
 import type { MapView } from '../../diagrams/map/model.ts';
@@ -38,7 +38,7 @@ export type StoryStep = {
 
 export type Figure =
   | { readonly kind: 'votes'; readonly question: Question; readonly showsAnswer: boolean }
-  | { readonly kind: 'cut' | 'result' | 'merge'; readonly round: Round; readonly own: OwnPart | null }
+  | { readonly kind: 'cut' | 'result' | 'merge'; readonly round: StoryRound; readonly own: OwnPart | null }
   | { readonly kind: 'board'; readonly Picture: Component<object>; readonly props: object }
   | { readonly kind: 'moment'; readonly moment: Moment }
   | { readonly kind: 'comparison'; readonly chapter: ComparisonChapter; readonly own: OwnPart | null };

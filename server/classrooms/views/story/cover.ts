@@ -1,4 +1,4 @@
-import type { Round } from '#shared/story/model.ts';
+import type { StoryRound } from '#shared/story/model.ts';
 import { publicRound } from '#shared/story/round.ts';
 import { playedRounds } from '#shared/story/run-chapters.ts';
 import type { Act } from '../../state/classroom-state.ts';
@@ -8,7 +8,7 @@ import { hiddenPicturesIn } from './sources.ts';
 export async function coverRound(
   acts: readonly Act[],
   isStored: (recording: string) => Promise<boolean>,
-): Promise<Round | null> {
+): Promise<StoryRound | null> {
   for (const act of acts.toReversed()) {
     const hidden = hiddenPicturesIn(act);
     const record = playedRounds(act.rounds ?? []).findLast(({ picture }) => !hidden.includes(picture.number));

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OwnPart, Round } from '#shared/story/model.ts';
+  import type { OwnPart, StoryRound } from '#shared/story/model.ts';
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
   import Tear from '../../../diagrams/canvas/Tear.svelte';
@@ -10,7 +10,7 @@
   import { duringCut, isTorn, sidesOf } from '../round-pictures.ts';
 
   /** A round's strokes in the order of painting, on each side of the cut, with the answers that they got. */
-  type Props = { readonly round: Round; readonly own: OwnPart | null; readonly isStill: boolean };
+  type Props = { readonly round: StoryRound; readonly own: OwnPart | null; readonly isStill: boolean };
   const { round, own, isStill }: Props = $props();
 
   /** Real milliseconds. A large class's strokes are drawn in batches. */

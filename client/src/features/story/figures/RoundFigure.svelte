@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OwnPart, Round } from '#shared/story/model.ts';
+  import type { OwnPart, StoryRound } from '#shared/story/model.ts';
   import CellPicker from '../../../diagrams/canvas/CellPicker.svelte';
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
   import { HARMFUL } from '../../../diagrams/canvas/side-marks.ts';
@@ -11,7 +11,7 @@
   /** A round's picture after the heal, with each side's figures, or after the merge. */
   type Props = {
     readonly kind: 'result' | 'merge';
-    readonly round: Round;
+    readonly round: StoryRound;
     readonly own: OwnPart | null;
     readonly isWide: boolean;
   };

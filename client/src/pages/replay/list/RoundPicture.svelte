@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Round } from '#shared/story/model.ts';
+  import type { StoryRound } from '#shared/story/model.ts';
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
   import { afterHeal } from '../../../features/story/round-pictures.ts';
 
   /** A round's picture at its reveal. */
-  let { round }: { readonly round: Round } = $props();
+  let { round }: { readonly round: StoryRound } = $props();
 </script>
 
 {#if round.isHidden}

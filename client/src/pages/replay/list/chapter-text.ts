@@ -1,6 +1,6 @@
 import { solutionsOf } from '#shared/boards/canvas/regions/goals.ts';
 import { PREDICTIONS, rightPredictionOf } from '#shared/boards/reads/model.ts';
-import type { BoardChapter, Chapter, Round } from '#shared/story/model.ts';
+import type { BoardChapter, Chapter, StoryRound } from '#shared/story/model.ts';
 import type { RoundBoardId } from '#shared/boards/boards.ts';
 import { t as verdictMessage } from '../../../features/boards/canvas/verdict/messages.ts';
 import { verdictText } from '../../../features/boards/canvas/verdict/verdict-text.ts';
@@ -31,7 +31,7 @@ export function outcomeOf({ chapter, outcome }: Section): Note[] {
 }
 
 /** The wall leads with what a system kept. Cards side by side compare what each round cost. */
-function harmText({ verdict, finding }: Round): string {
+function harmText({ verdict, finding }: StoryRound): string {
   if (verdict.kind === 'disputed') return t('disputed', verdict);
   if (verdict.kind !== 'errors' && verdict.kind !== 'waited') return verdictText(verdict, finding).text;
   const isTurnedAway = verdict.kind === 'errors' && verdict.tookEffect === 0;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { OwnPart, Round } from '#shared/story/model.ts';
+  import type { OwnPart, StoryRound } from '#shared/story/model.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import CellPicker from '../../../diagrams/canvas/CellPicker.svelte';
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
@@ -17,7 +17,7 @@
   /** A round's stored result, laid out as the wall revealed it. */
   type Props = {
     readonly kind: string;
-    readonly round: Round;
+    readonly round: StoryRound;
     readonly own: OwnPart | null;
     readonly questions: readonly Question[];
     /** Takes the prediction's place. */

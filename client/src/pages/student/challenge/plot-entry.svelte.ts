@@ -1,6 +1,6 @@
 import { packTranscript } from '#shared/challenges/class/pack-transcript.ts';
 import { roundSchedule } from '#shared/challenges/class/round-schedule.ts';
-import type { Round } from '#shared/challenges/class/round.ts';
+import type { ChallengeRound } from '#shared/challenges/class/round.ts';
 import { testInWorker } from '../../../features/challenges/test-in-worker.ts';
 import { sendTranscript } from '../../../net/challenge-runs.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
@@ -23,7 +23,7 @@ export class PlotEntry {
   #pending: string | null = null;
   #attempt: AbortController | null = null;
 
-  constructor(code: string, challenge: Round['challenge'], token: () => string) {
+  constructor(code: string, challenge: ChallengeRound['challenge'], token: () => string) {
     this.#code = code;
     this.#token = token;
     this.#storageName = `challenge:${challenge}:class:${code}`;
@@ -31,7 +31,7 @@ export class PlotEntry {
   }
 
   /** Replaces any attempt in progress. Without `source`, enters the latest program again, if there is one. */
-  async enter(round: Round, source = this.#pending ?? this.#source): Promise<void> {
+  async enter(round: ChallengeRound, source = this.#pending ?? this.#source): Promise<void> {
     if (source === null) return;
     this.cancel();
     const { signal } = (this.#attempt = new AbortController());
@@ -49,7 +49,7 @@ export class PlotEntry {
   }
 
   /** Returns the problem, if there is one. */
-  async #runAndSend(round: Round, source: string, signal: AbortSignal): Promise<string | null> {
+  async #runAndSend(round: ChallengeRound, source: string, signal: AbortSignal): Promise<string | null> {
     this.phase = 'running';
     const request = { challenge: round.challenge, source, only: roundSchedule(round) };
     const report = await testInWorker(request, { signal }).catch(() => null);

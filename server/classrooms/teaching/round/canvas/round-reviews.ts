@@ -1,6 +1,6 @@
 import { causeOf } from '#shared/analysis/control/controls.ts';
 import type { RoundReview, Finding } from '#shared/analysis/review/model.ts';
-import type { Harm } from '#shared/analysis/review/reasons.ts';
+import type { RequestHarmKind } from '#shared/analysis/review/reasons.ts';
 import { reviewRound, type JudgedRequest } from '#shared/analysis/review/review.ts';
 import { lookUp, type Table } from '#shared/base/table.ts';
 import { cellOf, type Picture } from '#shared/boards/canvas/picture.ts';
@@ -13,7 +13,7 @@ import type { Cluster } from '../../../../clusters/cluster.ts';
 import { replayRound, startOfRound, type RoundReplays } from '../round-replays.ts';
 import type { ComparisonDeps } from './comparisons.ts';
 
-type Replays = RoundReplays<Table<Harm>>;
+type Replays = RoundReplays<Table<RequestHarmKind>>;
 
 /** Explains each round of the canvas. The replays run while the copies catch up, and the reveal does not wait for them. */
 export class RoundReviews {

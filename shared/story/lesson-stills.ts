@@ -1,6 +1,7 @@
 import type { TriedOption } from '../teaching/exercises/trial.ts';
 import type { Lesson } from '../teaching/lesson.ts';
 import { pathOf } from '../teaching/planning/forks.ts';
+import type { LessonPlan } from '../teaching/planning/lesson-plan.ts';
 import { planOf } from '../teaching/planning/plan.ts';
 import type { LessonPosition } from '../teaching/progress/lesson-progress.ts';
 import type { Questions } from '../teaching/questions/asked-question.ts';
@@ -10,11 +11,11 @@ import { isOwnScene } from '../teaching/slides/builder.ts';
 import { defaultWords } from '../teaching/words.ts';
 import type { LessonStill } from './model.ts';
 
-/** The slides that a class has reached, each with the number of the question that it asked. */
-export type SeenSlides = {
-  readonly lesson: Lesson;
-  readonly slides: readonly { readonly index: number; readonly question: number | null }[];
-};
+/** `question`: the number of the question that the slide asked. */
+type SeenSlide = { readonly index: number; readonly question: number | null };
+
+/** The slides that a class has reached. */
+export type SeenSlides = { readonly lesson: Lesson; readonly slides: readonly SeenSlide[] };
 
 export function seenSlides(
   { lesson, reached }: Pick<LessonPosition, 'lesson' | 'reached'>,
@@ -24,57 +25,83 @@ export function seenSlides(
   const plan = planOf(lesson);
   const slides = pathOf({ plan, questions, act })
     .filter((index) => index <= reached)
-    .map((index) => {
-      const kind = plan.slides[index]?.spec.kind;
-      const asked = questions.asked.findLastIndex(
-        ({ role, exercise, fork }) =>
-          role?.act === act &&
-          ((exercise ?? fork)?.slide === index ||
-            (role.kind === 'prediction' && kind === 'question') ||
-            (role.kind === 'apply' && kind === 'apply')),
-      );
-      return { index, question: asked === -1 ? null : asked + 1 };
-    });
+    .map((index) => ({ index, question: questionNumberAt(plan, index, questions, act) }));
   return { lesson, slides };
 }
 
+/** The number of the question that a slide asked last in this act; null if it asked none. */
+function questionNumberAt(plan: LessonPlan, index: number, { asked }: Questions, act: number): number | null {
+  const slideKind = plan.slides[index]?.spec.kind;
+  const position = asked.findLastIndex(({ role, exercise, fork }) => {
+    if (role?.act !== act) return false;
+    const namesSlide = (exercise ?? fork)?.slide === index;
+    const isPrediction = role.kind === 'prediction' && slideKind === 'question';
+    const isClosingQuestion = role.kind === 'apply' && slideKind === 'apply';
+    return namesSlide || isPrediction || isClosingQuestion;
+  });
+  return position === -1 ? null : position + 1;
+}
+
+/** The stills of those slides that have a question, a table or a captioned picture to show after class. */
 export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSummary): LessonStill[] {
   const plan = planOf(lesson);
-  return slides.flatMap(({ index, question }): LessonStill[] => {
-    const slide = plan.slides[index];
-    if (slide === undefined || isOwnScene(slide.spec)) return [];
-    const { spec, words } = slide;
-    const rehearsed = { plan, slide, still: rehearsal.stills[index] };
-    const { run, caption, outcome, scene } = stillContent(rehearsed);
-    const scenesBefore = plan.slides.slice(0, index).filter((one) => isOwnScene(one.spec) && !one.isFree);
-    const after = index > plan.resultSlide ? null : scenesBefore.length;
-    const still = { slide: index, after, question, run, caption, lines: [], outcome, scene };
-    if (question !== null) {
-      // A name that the lesson gives to a run can give the answer away.
-      const neutralName = run === defaultWords.mainRun ? run : null;
-      return [{ ...still, run: neutralName, lines: words.given === undefined ? [] : [words.given] }];
-    }
-    if (spec.kind === 'compare') {
-      const { checks, runs } = compareContent(rehearsed, spec, rehearsal.requests);
-      const lines = runs.map(({ label, cells }) =>
-        rowText(
-          label,
-          cells.map(({ text }, i) => ({ label: checks[i] ?? '', text })),
-        ),
-      );
-      return checks.length === 0 ? [] : [{ ...still, run: null, scene: null, lines }];
-    }
-    const previous = plan.slides[index - 1]?.spec;
-    if (previous?.kind === 'exercise' && 'cases' in previous.task) {
-      // A team's trial may keep options back for a later round.
-      if (previous.task.kind === 'team-trial' && !('show' in spec)) return [];
-      const options = (rehearsal.stills[index - 1]?.exercise ?? []) as readonly TriedOption[];
-      return [{ ...still, run: null, lines: options.map(({ text, cases }) => rowText(text, cases)) }];
-    }
-    return scene !== null && caption !== '' && spec.kind !== 'lobby' ? [still] : [];
+  return slides.flatMap((seen) => stillOf(plan, seen, rehearsal) ?? []);
+}
+
+function stillOf(
+  plan: LessonPlan,
+  { index, question }: SeenSlide,
+  rehearsal: RehearsalSummary,
+): LessonStill | null {
+  const slide = plan.slides[index];
+  if (slide === undefined || isOwnScene(slide.spec)) return null;
+  const { spec, words } = slide;
+  const rehearsed = { plan, slide, still: rehearsal.stills[index] };
+  const { run, caption, outcome, scene } = stillContent(rehearsed);
+  const after = momentsBefore(plan, index);
+  const still = { slide: index, after, question, run, caption, lines: [], outcome, scene };
+
+  if (question !== null) {
+    // A name that the lesson gives to a run can give the answer away.
+    const neutralName = run === defaultWords.mainRun ? run : null;
+    return { ...still, run: neutralName, lines: words.given === undefined ? [] : [words.given] };
+  }
+
+  if (spec.kind === 'compare') {
+    const comparison = compareContent(rehearsed, spec, rehearsal.requests);
+    if (comparison.checks.length === 0) return null;
+    return { ...still, run: null, scene: null, lines: comparisonRows(comparison) };
+  }
+
+  const previous = plan.slides[index - 1]?.spec;
+  const followsTrial = previous?.kind === 'exercise' && 'cases' in previous.task;
+  if (followsTrial) {
+    // A team's trial may keep options back for a later round.
+    if (previous.task.kind === 'team-trial' && !('show' in spec)) return null;
+    const options = (rehearsal.stills[index - 1]?.exercise ?? []) as readonly TriedOption[];
+    return { ...still, run: null, lines: options.map(({ text, cases }) => rowText(text, cases)) };
+  }
+
+  const hasCaptionedPicture = scene !== null && caption !== '';
+  return hasCaptionedPicture && spec.kind !== 'lobby' ? still : null;
+}
+
+/** How many of the class's own scenes precede a slide; null if it follows the result. */
+function momentsBefore({ slides, resultSlide }: LessonPlan, index: number): number | null {
+  if (index > resultSlide) return null;
+  return slides.slice(0, index).filter(({ spec, isFree }) => isOwnScene(spec) && !isFree).length;
+}
+
+function comparisonRows({ checks, runs }: ReturnType<typeof compareContent>): string[] {
+  return runs.map(({ label, cells }) => {
+    const labelledCells = cells.map(({ text }, column) => ({ label: checks[column] ?? '', text }));
+    return rowText(label, labelledCells);
   });
 }
 
 function rowText(row: string, cells: readonly { readonly label: string; readonly text: string }[]): string {
-  return `${row} — ${cells.map(({ label, text }) => `${label}${label.endsWith('?') ? '' : ':'} ${text}`).join('; ')}`;
+  const cellTexts = cells.map(({ label, text }) =>
+    label.endsWith('?') ? `${label} ${text}` : `${label}: ${text}`,
+  );
+  return `${row} — ${cellTexts.join('; ')}`;
 }

@@ -25,69 +25,98 @@ type Cluster = {
  * moments, the replay and the report all take their facts from here.
  */
 export function narrate(before: Narrative, simulation: Simulation, assessed: ClusterStatus): Narrative {
-  const { now } = simulation;
   const situation = accountOf(simulation, assessed);
-  if (situation.fault.partition !== null) {
-    const from = before.partition?.until === null ? before.partition.from : null;
-    const lostBefore = from === null ? lostSince(simulation, []).map(({ id }) => id) : before.lostBefore;
-    const { partition, ...statement } = describePartition(simulation, situation, from);
-    return say({ ...before, partition, conflictKey: null, lostBefore }, now, statement);
-  }
   const cluster = { simulation, situation, running: situation.sides.flatMap(({ nodes }) => nodes) };
+  return situation.fault.partition === null
+    ? narrateConnected(before, cluster)
+    : narratePartition(before, cluster);
+}
+
+function narratePartition(before: Narrative, { simulation, situation }: Cluster): Narrative {
+  const ongoing = before.partition?.until === null ? before.partition : null;
+  const lostBefore = ongoing === null ? lostSince(simulation, []).map(({ id }) => id) : before.lostBefore;
+  const { partition, ...statement } = describePartition(simulation, situation, ongoing?.from ?? null);
+  return withLine({ ...before, partition, conflictKey: null, lostBefore }, simulation.now, statement);
+}
+
+function narrateConnected(before: Narrative, cluster: Cluster): Narrative {
   const partition = before.partition === null ? null : afterHeal(cluster, before.partition);
-  const next = { ...before, partition, conflictKey: conflictKeyIn(situation, before) };
-  return say(next, now, describeWhole(cluster, next));
+  const next = { ...before, partition, conflictKey: conflictKeyIn(cluster.situation, before) };
+  return withLine(next, cluster.simulation.now, describeConnected(cluster, next));
 }
 
-/** The outcome of a heal or a merge stays until the next fault, however much the class writes. */
-function describeWhole(
-  cluster: Cluster,
-  { lines, partition, conflictKey, lostBefore }: Narrative,
-): Statement {
-  const { simulation, situation, running } = cluster;
-  if (running.length === 0) return { phase: 'down', fact: { kind: 'all-down' } };
-  if (partition?.convergedAt === null) return { phase: 'healed', fact: healingFact(cluster, partition) };
-  if (conflictKey !== null && situation.conflicts > 0)
-    return { phase: 'conflict', fact: conflictFact(cluster, conflictKey) };
-  const phase = lines.at(-1)?.phase;
-  const isNews = partition?.convergedAt === simulation.now || phase === 'conflict';
-  const isStanding =
-    (phase === 'healed' || phase === 'merged') && running.length === simulation.world.nodes.length;
-  if (isNews || isStanding) {
-    const lost = lostSince(simulation, lostBefore);
-    const uncertain = lost.length === 0 ? uncertainOutcome(simulation) : null;
-    if (uncertain !== null) return { phase: conflictKey === null ? 'healed' : 'merged', fact: uncertain };
-    if (conflictKey !== null) return { phase: 'merged', fact: mergeOutcome(simulation, conflictKey, lost) };
-    if (partition !== null) return { phase: 'healed', fact: healOutcome(simulation, partition, lost) };
-  }
-  return describeEveryday(cluster);
-}
-
-function say(narrative: Narrative, at: number, statement: Statement): Narrative {
+/** Adds a line, unless the last one says the same. */
+function withLine(narrative: Narrative, at: number, statement: Statement): Narrative {
   const last = narrative.lines.at(-1);
   if (last?.phase === statement.phase && equal(last.fact, statement.fact)) return narrative;
   return { ...narrative, lines: [...narrative.lines.slice(1 - LINES_MAX), { at, ...statement }] };
 }
 
+function describeConnected(cluster: Cluster, narrative: Narrative): Statement {
+  const { partition, conflictKey } = narrative;
+  if (cluster.running.length === 0) return { phase: 'down', fact: { kind: 'all-down' } };
+  const isConverging = partition !== null && partition.convergedAt === null;
+  if (isConverging) return { phase: 'healed', fact: healingFact(cluster, partition) };
+  const hasOpenConflict = conflictKey !== null && cluster.situation.conflicts > 0;
+  if (hasOpenConflict) return { phase: 'conflict', fact: conflictFact(cluster, conflictKey) };
+  const outcome = isOutcomeDue(cluster, narrative) ? describeOutcome(cluster, narrative) : null;
+  return outcome ?? describeNormalOperation(cluster);
+}
+
+/** The outcome of a heal or a merge stays until the next fault, however much the class writes. */
+function isOutcomeDue({ simulation, running }: Cluster, { lines, partition }: Narrative): boolean {
+  const lastPhase = lines.at(-1)?.phase;
+  const hasJustConverged = partition?.convergedAt === simulation.now;
+  const hasJustMerged = lastPhase === 'conflict';
+  const isOutcomeShown = lastPhase === 'healed' || lastPhase === 'merged';
+  const areAllRunning = running.length === simulation.world.nodes.length;
+  return hasJustConverged || hasJustMerged || (isOutcomeShown && areAllRunning);
+}
+
+/** What the latest merge or heal did to the writes; null if there is nothing to report. */
+function describeOutcome(
+  { simulation }: Cluster,
+  { partition, conflictKey, lostBefore }: Narrative,
+): Statement | null {
+  const phase = conflictKey === null ? 'healed' : 'merged';
+  const lost = lostSince(simulation, lostBefore);
+  const uncertain = lost.length === 0 ? uncertainOutcome(simulation) : null;
+  if (uncertain !== null) return { phase, fact: uncertain };
+  if (conflictKey !== null) return { phase, fact: mergeOutcome(simulation, conflictKey, lost) };
+  if (partition !== null) return { phase, fact: healOutcome(simulation, partition, lost) };
+  return null;
+}
+
 /** The keys that were written during a partition, and whose copies still differ. */
 function openKeys({ simulation, situation }: Cluster, { from, until }: Partition): string[] {
-  const open = new Set([...situation.divergedKeys, ...storedForOthers(simulation)]);
-  return [...new Set(writesIn(simulation, from, until).map(({ key }) => key))].filter((key) => open.has(key));
+  const differing = new Set([...situation.divergedKeys, ...storedForOthers(simulation)]);
+  const written = new Set(writesIn(simulation, from, until).map(({ key }) => key));
+  return [...written].filter((key) => differing.has(key));
 }
 
+/** Notes when a partition ended, and when the copies agreed again. */
 function afterHeal(cluster: Cluster, partition: Partition): Partition {
   if (partition.convergedAt !== null) return partition;
-  const { now, world } = cluster.simulation;
-  const healedAt = world.wholeSince !== null && world.wholeSince >= partition.from ? world.wholeSince : now;
-  const healed = partition.until === null ? endPartition(cluster.simulation, partition, healedAt) : partition;
-  return { ...healed, convergedAt: openKeys(cluster, healed).length > 0 ? null : now };
+  const { simulation } = cluster;
+  const healed =
+    partition.until === null
+      ? endPartition(simulation, partition, healTimeOf(simulation, partition))
+      : partition;
+  const hasConverged = openKeys(cluster, healed).length === 0;
+  return { ...healed, convergedAt: hasConverged ? simulation.now : null };
 }
 
+function healTimeOf({ now, world: { wholeSince } }: Simulation, { from }: Partition): number {
+  return wholeSince !== null && wholeSince >= from ? wholeSince : now;
+}
+
+/** Stays with the key that the narrative is about while that has a conflict, and remembers it once none is left. */
 function conflictKeyIn(
-  { conflictingKeys: keys }: NetworkAccount,
+  { conflictingKeys }: NetworkAccount,
   { conflictKey, partition }: Narrative,
 ): string | null {
-  return [conflictKey, partition?.key, keys[0]].find((key) => keys.includes(key ?? '')) ?? conflictKey;
+  const candidates = [conflictKey, partition?.key, conflictingKeys[0]];
+  return candidates.find((key) => conflictingKeys.includes(key ?? '')) ?? conflictKey;
 }
 
 function hasRivalBuyers({ simulation, situation }: Cluster): boolean {
@@ -111,7 +140,7 @@ function conflictFact(cluster: Cluster, key: string): CopiesFact {
   return { kind: 'conflict', key, versions: valuesAt(simulation, key, running) };
 }
 
-function describeEveryday({ simulation, situation, running }: Cluster): Statement {
+function describeNormalOperation({ simulation, situation, running }: Cluster): Statement {
   const { world, plan } = simulation;
   const [side] = namedSides(simulation, situation);
   const ability = side === undefined || plan.system.isExternal ? null : writeAbilityOf(side);
@@ -119,12 +148,10 @@ function describeEveryday({ simulation, situation, running }: Cluster): Statemen
   if (down.length > 0) return { phase: 'down', fact: { kind: 'some-down', down, rest: ability } };
   const phase = 'connected';
   const nodes = running.length;
-  if (ability !== null && ability !== 'can' && ability !== 'partly')
-    return { phase, fact: { kind: 'connected-unavailable', nodes, ability } };
+  const isUnavailable = ability !== null && ability !== 'can' && ability !== 'partly';
+  if (isUnavailable) return { phase, fact: { kind: 'connected-unavailable', nodes, ability } };
   const confirmed = writesIn(simulation, 0, null).filter(isConfirmed).length;
   const lost = confirmed === 0 ? 0 : lostSince(simulation, []).length;
-  return {
-    phase,
-    fact: lost > 0 ? { kind: 'connected-with-losses', nodes, lost } : { kind: 'connected', nodes, confirmed },
-  };
+  if (lost > 0) return { phase, fact: { kind: 'connected-with-losses', nodes, lost } };
+  return { phase, fact: { kind: 'connected', nodes, confirmed } };
 }

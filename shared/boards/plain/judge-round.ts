@@ -1,149 +1,165 @@
-import { harmIn, HARMS, observeScript, scriptOn, type RoundHarm } from './round-harm.ts';
-import { EscapeWatcher } from './escape.ts';
-import { harmOf, isImpossible } from './verdict.ts';
-import { witnessOf } from '../../analysis/review/witness.ts';
-import { reviewRound, type JudgedRequest } from '../../analysis/review/review.ts';
-import { reasonsFor } from '../../analysis/review/model.ts';
-import { RequestTracer } from '../../analysis/journey/request-tracer.ts';
-import { accountOf } from '../../analysis/network/account.ts';
-import { hasSlowLinks } from '../../analysis/network/links.ts';
-import type { ClusterStatus } from '../../analysis/situation.ts';
-import { FaultLogger } from '../../analysis/network/fault-log.ts';
-import { copyOf, playedScript, recordingOf, type RecordedRound } from '../../analysis/control/script.ts';
 import { causeOf, controlsFor, type Controls } from '../../analysis/control/controls.ts';
+import {
+  copyOf,
+  playedScript,
+  recordingOf,
+  type RecordedRound,
+  type RoundScript,
+} from '../../analysis/control/script.ts';
+import { RequestTracer } from '../../analysis/journey/request-tracer.ts';
+import type { Trace } from '../../analysis/journey/route.ts';
+import { accountOf } from '../../analysis/network/account.ts';
+import { FaultLogger, type FaultLog } from '../../analysis/network/fault-log.ts';
+import { hasSlowLinks } from '../../analysis/network/links.ts';
+import { reasonsFor } from '../../analysis/review/model.ts';
+import { reviewRound, type JudgedRequest } from '../../analysis/review/review.ts';
+import { witnessOf } from '../../analysis/review/witness.ts';
 import { resultOf, serviceOf } from '../../analysis/trade-off.ts';
 import { groupBy } from '../../checker/history.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
-import type { JudgedRound, RequestTruth, Tally, Truth, Verdict } from './model.ts';
-import { truthsIn } from './truths.ts';
-
-/** A phone lists this many of its node's requests: those that came to harm, and then the latest. */
-const TRUTHS_MAX = 12;
+import { EscapeWatcher } from './escape.ts';
+import type { JudgedRound, Verdict } from './model.ts';
+import { blamedTruthsIn, mostTelling, tallyOf } from './node-results.ts';
+import { harmIn, HARMS, observeScript, scriptOn, type RoundHarm } from './round-harm.ts';
 
 /** `from`: where the last round was revealed. `system` is null for the one that the class played. */
 export type RoundToJudge = RecordedRound & { readonly system: string | null };
+
+/** A round's script, and the virtual time from which its requests count. */
+type ScriptedRound = { readonly script: RoundScript; readonly from: number };
+
+/** What a replay with all the round's faults has shown. */
+type WatchedRound = {
+  readonly actual: RoundHarm;
+  readonly log: FaultLog;
+  readonly trace: Trace;
+  readonly escapes: EscapeWatcher;
+  readonly hadSlowLinks: boolean;
+};
 
 /** Judges a round against its controls. Null if the recording cannot be read. */
 export function judgeRound(round: RoundToJudge): JudgedRound | null {
   const recording = recordingOf(round);
   if (recording === null) return null;
-  const { script, from } =
-    round.system === null
-      ? { script: playedScript(recording, round.from, round.until.now, 'no-slow-links'), from: round.from }
-      : scriptOn(round.system, recording, round.from);
-  const played = copyOf(script);
-  const logger = new FaultLogger(played.simulation);
-  const tracer = new RequestTracer(played.simulation);
-  played.simulation.world.observe = tracer.observe;
-  const escapes = new EscapeWatcher();
-  const links = { hasSlowLinks: false };
-  const onSample = (status: ClusterStatus): void => {
-    logger.add(accountOf(played.simulation, status));
-    escapes.sample(played.simulation);
-    links.hasSlowLinks ||= hasSlowLinks(played.simulation.world);
-  };
-  const actual = harmIn(observeScript(played, from, null, onSample), from);
-  const { log } = logger;
-  const controls: Controls<RoundHarm> = {};
-  for (const control of controlsFor({ ...log, ...links }))
-    controls[control] = harmIn(observeScript(copyOf(script), from, control), from);
+  const scripted = scriptedRoundOf(round, recording);
+  const watched = replayWithFaults(scripted);
+  const controls = replayControls(scripted, watched);
+  const { actual, log, trace, escapes, hadSlowLinks } = watched;
 
   const withoutCuts = controls['no-cuts'] ?? actual;
-  const judged = actual.requests.map((operation): JudgedRequest => {
-    const kind = HARMS.find((harm) => actual[harm].has(operation.id));
-    const cause = causeOf(controls, (control) => kind !== undefined && control[kind].has(operation.id));
-    return { operation, sender: operation.node, harm: kind === undefined ? null : { kind, cause } };
-  });
   const counts = countsOf(actual, withoutCuts);
-  const needsProof =
-    actual.isViolated && !withoutCuts.isViolated && counts.stale + counts.lost + counts.conflicts === 0;
-  const witnesses = new Set(needsProof ? actual.witness : []);
-  const review = reviewRound(
-    { log, trace: tracer.trace },
-    judged.map((one) =>
-      one.harm === null && witnesses.has(one.operation.id)
-        ? { ...one, harm: { kind: 'contradicted', cause: 'cuts' } }
-        : one,
-    ),
-  );
+  // If the cuts broke consistency without any visible harm, the verdict shows the requests that prove it.
+  const hasVisibleHarm = counts.stale + counts.lost + counts.conflicts > 0;
+  const needsWitness = isViolatedByCuts(actual, withoutCuts) && !hasVisibleHarm;
+  const contradicted = new Set(needsWitness ? actual.witness : []);
+  const judged = actual.requests.map((request) => judgeRequest(request, actual, controls, contradicted));
+  const review = reviewRound({ log, trace }, judged);
 
-  const truthOf = truthsIn(actual.run.operations, actual.run.judgement);
+  const truthOf = blamedTruthsIn(actual, controls, contradicted);
+  const isPlayedSystem = round.system === null;
   const nodes: JudgedRound['nodes'] = {};
-  for (const [node, own] of groupBy(actual.requests, (one) => one.node)) {
-    const truths = own.map((one): RequestTruth => {
-      const cause = actual.unserved.has(one.id) && causeOf(controls, ({ unserved }) => unserved.has(one.id));
-      return {
-        ...truthOf(one),
-        ...(cause === 'cuts' && { isUnserved: true }),
-        ...(cause === 'crashes' && { isUnservedByCrash: true }),
-        ...(cause === 'slow-links' && { isUnservedBySlowLink: true }),
-        ...(witnesses.has(one.id) && { isContradicted: true }),
-      };
-    });
+  for (const [node, requests] of groupBy(actual.requests, (request) => request.node)) {
+    const truths = requests.map((request) => truthOf(request));
     const tally = tallyOf(truths);
-    nodes[node] =
-      round.system === null
-        ? { tally, truths: mostTelling(truths), reasons: [...reasonsFor(review, node, node)] }
-        : { tally, truths: [] };
+    nodes[node] = isPlayedSystem
+      ? { tally, truths: mostTelling(truths), reasons: [...reasonsFor(review, node, node)] }
+      : { tally, truths: [] };
   }
-  const { id, title } = script.simulation.plan.system;
-  const proof = needsProof && { witness: witnessOf(actual.witness, actual.run.operations) };
+
   const slowLinks = judged.filter(({ harm }) => harm?.cause === 'slow-links').length;
-  const finding = {
-    ...review.finding,
-    harmed: { ...review.finding.harmed, ...(links.hasSlowLinks && { slowLinks }) },
+  const harmed = { ...review.finding.harmed, ...(hadSlowLinks && { slowLinks }) };
+  const finding = { ...review.finding, harmed };
+  const hasKeptBoth = counts.consistency === 'kept' && counts.availability === 'kept';
+  const { system } = scripted.script.simulation.plan;
+  const verdict: Verdict = {
+    system: system.id,
+    title: system.title,
+    ...counts,
+    ...(needsWitness && { witness: witnessOf(actual.witness, actual.run.operations) }),
+    ...(hasKeptBoth && { escape: escapes.explain(actual.requests, finding) }),
+    finding,
   };
-  const hasEscaped = counts.consistency === 'kept' && counts.availability === 'kept';
-  const escape = hasEscaped && { escape: escapes.explain(actual.requests, finding) };
-  return { verdict: { system: id, title, ...counts, ...proof, ...escape, finding }, nodes };
+  return { verdict, nodes };
+}
+
+function scriptedRoundOf({ system, from, until }: RoundToJudge, recording: Recording): ScriptedRound {
+  if (system !== null) return scriptOn(system, recording, from);
+  return { script: playedScript(recording, from, until.now, 'no-slow-links'), from };
+}
+
+function replayWithFaults({ script, from }: ScriptedRound): WatchedRound {
+  const played = copyOf(script);
+  const { simulation } = played;
+  const logger = new FaultLogger(simulation);
+  const tracer = new RequestTracer(simulation);
+  simulation.world.observe = tracer.observe;
+  const escapes = new EscapeWatcher();
+  let hadSlowLinks = false;
+  const run = observeScript(played, from, null, (status) => {
+    logger.add(accountOf(simulation, status));
+    escapes.sample(simulation);
+    hadSlowLinks ||= hasSlowLinks(simulation.world);
+  });
+  return { actual: harmIn(run, from), log: logger.log, trace: tracer.trace, escapes, hadSlowLinks };
+}
+
+function replayControls(
+  { script, from }: ScriptedRound,
+  { log, hadSlowLinks }: WatchedRound,
+): Controls<RoundHarm> {
+  const controls: Controls<RoundHarm> = {};
+  for (const control of controlsFor({ ...log, hasSlowLinks: hadSlowLinks }))
+    controls[control] = harmIn(observeScript(copyOf(script), from, control), from);
+  return controls;
+}
+
+/** A request's worst harm, and the kind of fault that caused it. */
+function judgeRequest(
+  operation: OperationRecord,
+  actual: RoundHarm,
+  controls: Controls<RoundHarm>,
+  contradicted: ReadonlySet<string>,
+): JudgedRequest {
+  const { id, node: sender } = operation;
+  const kind = HARMS.find((harm) => actual[harm].has(id));
+  if (kind !== undefined) {
+    const cause = causeOf(controls, (control) => control[kind].has(id));
+    return { operation, sender, harm: { kind, cause } };
+  }
+  return { operation, sender, harm: contradicted.has(id) ? { kind: 'contradicted', cause: 'cuts' } : null };
 }
 
 /** What the cuts cost, and what they cannot be blamed for. */
 function countsOf(actual: RoundHarm, withoutCuts: RoundHarm): Omit<Verdict, 'system' | 'title'> {
-  const blamed = (harm: (typeof HARMS)[number]): OperationRecord[] =>
+  const blamedOnCuts = (harm: (typeof HARMS)[number]): OperationRecord[] =>
     actual.requests.filter(({ id }) => actual[harm].has(id) && !withoutCuts[harm].has(id));
-  const [unserved, stale, lost] = [blamed('unserved').length, blamed('stale').length, blamed('lost').length];
+  const unserved = blamedOnCuts('unserved').length;
+  const stale = blamedOnCuts('stale').length;
+  const lost = blamedOnCuts('lost').length;
+
   // Crossing writes open a key's conflict in both runs, but only a cut may have left it open.
-  const keys = new Set(blamed('conflicting').map(({ key }) => key)).size;
-  const conflicts = Math.max(actual.conflicts - withoutCuts.conflicts, Math.min(actual.conflicts, keys));
-  const [caused, all] = [stale + lost + conflicts, actual.stale.size + actual.lost.size + actual.conflicts];
+  const keysLeftOpen = new Set(blamedOnCuts('conflicting').map(({ key }) => key)).size;
+  const addedConflicts = actual.conflicts - withoutCuts.conflicts;
+  const conflicts = Math.max(addedConflicts, Math.min(actual.conflicts, keysLeftOpen));
+
+  const anomalies = actual.stale.size + actual.lost.size + actual.conflicts;
+  const anomaliesFromCuts = stale + lost + conflicts;
+  const hasLostConsistency = anomaliesFromCuts > 0 || isViolatedByCuts(actual, withoutCuts);
+  const hasShownConsistency = anomalies === 0 && actual.isClean;
   const { served, isTested } = serviceOf(actual.run);
   return {
     availability: resultOf(unserved > 0, isTested),
     requests: served.length + unserved,
     unserved,
-    consistency: resultOf(
-      caused > 0 || (actual.isViolated && !withoutCuts.isViolated),
-      all === 0 && actual.isClean,
-    ),
+    consistency: resultOf(hasLostConsistency, hasShownConsistency),
     stale,
     lost,
     conflicts,
-    unrelated: all - caused + actual.unserved.size - unserved,
+    unrelated: anomalies - anomaliesFromCuts + actual.unserved.size - unserved,
   };
 }
 
-function tallyOf(truths: readonly RequestTruth[]): Tally {
-  const count = (wanted: Truth): number => truths.filter(({ truth }) => truth === wanted).length;
-  const unserved = truths.filter(({ isUnserved }) => isUnserved).length;
-  const unservedByCrash = truths.filter(({ isUnservedByCrash }) => isUnservedByCrash).length;
-  const unservedBySlowLink = truths.filter(({ isUnservedBySlowLink }) => isUnservedBySlowLink).length;
-  const contradicted = truths.filter(isImpossible).length;
-  return {
-    requests: truths.length,
-    unserved,
-    stale: count('stale'),
-    lost: count('lost'),
-    conflicting: count('conflicting'),
-    ...(unservedByCrash > 0 && { unservedByCrash }),
-    ...(unservedBySlowLink > 0 && { unservedBySlowLink }),
-    ...(contradicted > 0 && { contradicted }),
-  };
-}
-
-/** In their order. */
-function mostTelling(truths: readonly RequestTruth[]): RequestTruth[] {
-  const rank = (one: RequestTruth): number => (one.truth === 'lost' ? 2 : Number(harmOf(one) !== null));
-  const chosen = new Set(truths.toSorted((a, b) => rank(a) - rank(b)).slice(-TRUTHS_MAX));
-  return truths.filter((truth) => chosen.has(truth));
+function isViolatedByCuts(actual: RoundHarm, withoutCuts: RoundHarm): boolean {
+  return actual.isViolated && !withoutCuts.isViolated;
 }

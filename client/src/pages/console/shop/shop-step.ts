@@ -7,13 +7,22 @@ import { healAction } from '../round/sequence.ts';
 import { growCluster, lessonStep, loadingStep, networkStep, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
-import { shopContextOf, shopSequence, type ShopContext, type ShopResultStep } from './sequence.ts';
+import {
+  shopContextOf,
+  shopSequence,
+  type ShopContext,
+  type ShopResultStep,
+  type ShopStep,
+} from './sequence.ts';
+
+type StepNamed<Name> = Extract<ShopStep, { readonly name: Name }>;
 
 export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   const context = shopContextOf(clusterConsole);
   if (context === null) return loadingStep();
   const heal = networkStep(healAction(clusterConsole), t('heal.hint'));
-  if (context.round.phase !== 'paint' && isPartitioned(context.simulation.world)) return heal;
+  const isCutOutOfTurn = context.round.phase !== 'paint' && isPartitioned(context.simulation.world);
+  if (isCutOutOfTurn) return heal;
   const step = shopSequence(context);
   switch (step.name) {
     case 'design':
@@ -23,14 +32,8 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
         hint: t('design.hint'),
         press: growCluster(clusterConsole) ?? step.perform,
       };
-    case 'open': {
-      const open = { label: t('open'), hint: t('open.hint'), press: step.perform };
-      const overrule = controlsMove(clusterConsole, t('overrule'));
-      const grow = growCluster(clusterConsole);
-      return grow === null
-        ? { ...open, options: [overrule] }
-        : { ...open, label: t('grow'), press: grow, options: [open, overrule] };
-    }
+    case 'open':
+      return openStep(clusterConsole, step);
     case 'cut':
       return networkStep(step, t('cut.hint'));
     case 'shopping':
@@ -56,27 +59,44 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   }
 }
 
-function resultStep({ clusterConsole, round, cue }: ShopContext, step: ShopResultStep): RoundStep {
+/** A cluster that is too small for the class grows first. */
+function openStep(clusterConsole: ClusterConsole, step: StepNamed<'open'>): RoundStep {
+  const open = { label: t('open'), hint: t('open.hint'), press: step.perform };
+  const overrule = controlsMove(clusterConsole, t('overrule'));
+  const grow = growCluster(clusterConsole);
+  if (grow === null) return { ...open, options: [overrule] };
+  return { ...open, label: t('grow'), press: grow, options: [open, overrule] };
+}
+
+function resultStep(context: ShopContext, step: ShopResultStep): RoundStep {
+  const { round, cue } = context;
   const again = { label: roundText('again'), press: cue('warm-up') };
   const hasNobodyShopped = FEATURES.every((feature) => round.content.result?.totals[feature].errands === 0);
   if (hasNobodyShopped) return { ...again, hint: t('again.hint') };
   if (step.name === 'compare')
     return { label: t('compare'), hint: t('compare.hint'), press: step.perform, options: [again] };
+  return step.name === 'finished' ? finishedStep(context, step) : changeCostStep(context, step);
+}
 
-  const lesson = lessonStep(clusterConsole, t('lesson.hint'));
-  const edit = controlsMove(clusterConsole, t('costs'));
-  if (step.name === 'finished') {
-    const redesign = { label: t('redesign'), press: cue('design') };
-    const reset = { label: t('costs.reset'), press: cue({ kind: 'reset-costs' }) };
-    return { ...lesson, options: step.areCostsEdited ? [edit, reset, redesign] : [edit, redesign] };
-  }
+function changeCostStep({ clusterConsole }: ShopContext, step: StepNamed<'change-cost'>): RoundStep {
   const { feature, cost, cheaper } = step.change;
+  const favoursOverselling = feature === 'stock' && cheaper === 'ap';
   const values = { harm: t(`case.${feature}`), cost: euros(cost) };
   return {
     label: t('change'),
-    hint: t(feature === 'stock' && cheaper === 'ap' ? 'change.late' : 'change.hint', values),
+    hint: t(favoursOverselling ? 'change.late' : 'change.hint', values),
     press: step.perform,
-    options: [edit, lesson],
+    options: [controlsMove(clusterConsole, t('costs')), lessonStep(clusterConsole, t('lesson.hint'))],
+  };
+}
+
+function finishedStep({ clusterConsole, cue }: ShopContext, step: StepNamed<'finished'>): RoundStep {
+  const editCosts = controlsMove(clusterConsole, t('costs'));
+  const resetCosts = { label: t('costs.reset'), press: cue({ kind: 'reset-costs' }) };
+  const redesign = { label: t('redesign'), press: cue('design') };
+  return {
+    ...lessonStep(clusterConsole, t('lesson.hint')),
+    options: step.areCostsEdited ? [editCosts, resetCosts, redesign] : [editCosts, redesign],
   };
 }
 

@@ -263,6 +263,18 @@ describe('operations, faults and lines', () => {
   });
 });
 
+test('a cut is drawn only while it blocks a link', () => {
+  const header = { ...headerFor('etcd', 3), groups: { A: ['n1'], B: ['n2'], C: ['n3'] } };
+  const steps = [
+    { at: 1000, command: { kind: 'cut', from: { group: 'A' }, to: { group: 'C' }, oneWay: false } },
+    { at: 2000, command: { kind: 'move', node: 'n3', group: 'B' } },
+    { at: 3000, command: { kind: 'end' } },
+  ];
+  const recording = recordingOf(record(header, steps, 3000, 5000));
+  const { spans } = sceneIn(recording, everything(recording), 0, 3000);
+  expect(spans).toMatchObject([{ kind: 'fault', from: 1000, until: 2000 }]);
+});
+
 describe('where messages are too many to be told apart', () => {
   const recording = recordingOf(recordSome(headerFor('etcd', 9, 3), 60_000, 10_000));
   const chronicle = new Chronicle(recording);

@@ -1,4 +1,4 @@
-import { connectedSides, layOutCuts, type CutLayout } from '../../analysis/network/cuts.ts';
+import { partitionOutlineOf, slowLinksOf, type PartitionOutline } from '../../analysis/network/outline.ts';
 import { canonical, clone } from '../../base/json.ts';
 import type { Command } from '../../engine/command.ts';
 import { Faults } from '../../sim/faults.ts';
@@ -122,45 +122,30 @@ class FaultReplay {
   }
 
   #partition(): Condition[] {
-    const cuts = this.#network.active.filter((fault) => fault.kind !== 'link');
-    const { nodes } = this.#subject.simulation.world;
-    const layout = layOutCuts({ nodes, groups: this.#network.groups, faults: cuts });
-    const { sides, isOneWay } = cutSidesOf(layout);
-    if (sides.length === 0) return [];
-    const [from = '', to = ''] = sides.map((side) => this.#nameOf(side));
-    const isPartial = connectedSides(layout).length === 1;
-    let label = isPartial ? words.partial : words.partition;
-    if (isOneWay) label = words.blocked(from, to);
-    else if (cuts.every(({ traffic }) => traffic === 'clients')) label = words.clientsOnly;
-    else if (cuts.every(({ traffic }) => traffic === 'replicas')) label = words.replicasOnly;
-    else if (isPartial && sides.flat().length === 2) label = words.single;
-    if (cuts.every(({ flap }) => flap !== undefined)) label = words.flapping(label);
-    return [{ kind: 'partition', label, sides }];
+    const outline = partitionOutlineOf(this.#network, this.#subject.simulation.world.nodes);
+    if (outline === null) return [];
+    const name = this.#partitionName(outline);
+    const label = outline.isFlapping ? words.flapping(name) : name;
+    return [{ kind: 'partition', label, sides: outline.sides }];
+  }
+
+  #partitionName({ sides, isOneWay, isPartial, onlyTraffic }: PartitionOutline): string {
+    const [from = [], to = []] = sides;
+    if (isOneWay) return words.blocked(this.#nameOf(from), this.#nameOf(to));
+    if (onlyTraffic !== null) return onlyTraffic === 'clients' ? words.clientsOnly : words.replicasOnly;
+    if (!isPartial) return words.partition;
+    return sides.flat().length === 2 ? words.single : words.partial;
   }
 
   #slowLinks(): Condition[] {
     const { world, header } = this.#subject.simulation;
-    const qualities = new Map<number, { delay?: number; loss?: number }>();
-    for (const fault of this.#network.active) {
-      if (fault.kind !== 'link') continue;
-      for (const link of this.#network.resolve(fault.links))
-        qualities.set(link, { ...qualities.get(link), ...fault.quality });
-    }
-    const byLabel = new Map<string, number[]>();
-    for (const [link, { delay = 0, loss = 0 }] of qualities) {
-      const label = [
-        ...(delay > header.network.delay ? [words.slow(delay)] : []),
+    return slowLinksOf(this.#network, world.nodes, header.network.delay).map(({ delay, loss, sides }) => {
+      const labels = [
+        ...(delay === null ? [] : [words.slow(delay)]),
         ...(loss > 0 ? [words.lossy(loss)] : []),
-      ].join(', ');
-      const links = byLabel.get(label) ?? [];
-      links.push(link);
-      if (label !== '') byLabel.set(label, links);
-    }
-    return [...byLabel].map(([label, links]) => ({
-      kind: 'slow',
-      label,
-      sides: endsOf(links, world.nodes),
-    }));
+      ];
+      return { kind: 'slow', label: labels.join(', '), sides };
+    });
   }
 
   #nameOf(side: readonly NodeId[]): string {
@@ -170,54 +155,4 @@ class FaultReplay {
 
 export function sideName(side: readonly NodeId[], label: (node: NodeId) => string): string {
   return side.length > NAMES_MAX ? words.nodes(side.length) : side.map(label).join(', ');
-}
-
-/**
- * The sides of a complete partition. Those of a partial one are the ends of its cuts: two if a single cut runs between
- * them, the senders first if it is one-way, and otherwise all as one.
- */
-function cutSidesOf(layout: CutLayout): { sides: readonly (readonly NodeId[])[]; isOneWay: boolean } {
-  const { zones, blockage } = layout;
-  const isBlocked = (from: number, to: number): boolean => blockage(from, to) !== 'none';
-  const all = [...zones.keys()];
-  const ends = all.filter((one) => all.some((other) => isBlocked(one, other) || isBlocked(other, one)));
-  const [first, second] = ends;
-  if (first === undefined || second === undefined) return { sides: [], isOneWay: false };
-  if (ends.length === 2) {
-    const ordered = isBlocked(first, second) ? [first, second] : [second, first];
-    const isOneWay = isBlocked(first, second) !== isBlocked(second, first);
-    return { sides: ordered.map((zone) => zones[zone] ?? []), isOneWay };
-  }
-  const sides = connectedSides(layout);
-  return { sides: sides.length > 1 ? sides : [ends.flatMap((zone) => zones[zone] ?? [])], isOneWay: false };
-}
-
-/**
- * Splits the ends of some directed links into sides that have exactly those links between them: from the first side to
- * the second if they are one-way. Where no such split exists, all ends form one side.
- */
-function endsOf(links: readonly number[], nodes: readonly NodeId[]): NodeId[][] {
-  const all = new Set(links);
-  const has = (from: number, to: number): boolean => all.has(from * nodes.length + to);
-  const indices = nodes.map((_, i) => i);
-  const ends = indices.filter((one) => indices.some((other) => has(one, other) || has(other, one)));
-  const named = (side: readonly number[]): NodeId[] => side.flatMap((i) => nodes[i] ?? []);
-  const senders = ends.filter((one) => ends.some((other) => has(one, other)));
-  const receivers = ends.filter((one) => !senders.includes(one));
-  if (
-    senders.length * receivers.length === all.size &&
-    senders.every((one) => receivers.every((other) => has(one, other)))
-  )
-    return [named(senders), named(receivers)];
-  const sides: number[][] = [];
-  for (const end of ends) {
-    const side = sides.find(([first = end]) => !has(first, end));
-    if (side === undefined) sides.push([end]);
-    else side.push(end);
-  }
-  const sideOf = new Map(sides.flatMap((side) => side.map((end) => [end, side])));
-  const isExact = ends.every((one) =>
-    ends.every((other) => has(one, other) === (sideOf.get(one) !== sideOf.get(other))),
-  );
-  return (isExact ? sides : [ends]).map(named);
 }

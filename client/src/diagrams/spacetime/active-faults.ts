@@ -1,4 +1,4 @@
-import { connectedSides, cutLayoutOf, isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { blockingCutsOf, connectedSides, cutLayoutOf, isPartitioned } from '#shared/analysis/network/cuts.ts';
 import type { World } from '#shared/engine/api.ts';
 import { faultText } from '../../text/faults.ts';
 import { describeNetworkFault } from '../../moments/faults.ts';
@@ -43,7 +43,9 @@ export class ActiveFaults {
 
 /** All that stands in a world, each under a key that is the same as long as it stands unchanged. */
 function activeFaultsIn(world: World): [key: string, what: SpanWhat][] {
-  const found: [string, SpanWhat][] = world.faults.map((fault) => {
+  const slowLinks = world.faults.filter(({ kind }) => kind === 'link');
+  const inEffect = [...blockingCutsOf(world), ...slowLinks].sort((a, b) => a.id - b.id);
+  const found = inEffect.map((fault): [string, SpanWhat] => {
     const text = faultText(describeNetworkFault(fault));
     return [`fault ${fault.id} ${text}`, { kind: 'fault', id: fault.id, cuts: fault.kind !== 'link', text }];
   });

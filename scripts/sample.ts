@@ -2,10 +2,10 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { platform } from '#platform';
 import { randomAt } from '#shared/base/random.ts';
-import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
+import { sampleFileOf, SAMPLE_FOLDER } from '#shared/site/sample-files.ts';
 import { BotClass } from './support/sample/bot-class.ts';
 import { playCanvasRounds, playRegions } from './support/sample/canvas-rounds.ts';
-import { sampleFiles } from './support/sample/files.ts';
+import { sampleAnswers } from './support/sample/answers.ts';
 import { playLesson, playReads, playShop } from './support/sample/other-rounds.ts';
 
 /** npm run sample: lets bots play the sample class, and writes its story and recordings into `client/public`. */
@@ -25,13 +25,14 @@ await playLesson(room, '37-nobody-has-both');
 await playReads(room);
 await playShop(room);
 await room.command({ kind: 'end' });
-const files = await sampleFiles(room);
+const answers = await sampleAnswers(room);
 await room.close();
 
 const pages = path.join(import.meta.dirname, '../client/public');
-rmSync(path.join(pages, SAMPLE_FILES.folder), { recursive: true, force: true });
-mkdirSync(path.join(pages, SAMPLE_FILES.folder));
-for (const [file, text] of files) {
+rmSync(path.join(pages, SAMPLE_FOLDER), { recursive: true, force: true });
+mkdirSync(path.join(pages, SAMPLE_FOLDER));
+for (const [route, text] of answers) {
+  const file = sampleFileOf(route);
   writeFileSync(path.join(pages, file), text);
   process.stdout.write(`client/public${file}: ${Math.ceil(Buffer.byteLength(text) / 1000)} kB\n`);
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
+import { fetchRecordedLesson, fetchRecordingText } from '#client/src/net/recordings.ts';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
 import Recordings from '#client/src/pages/replay/list/Recordings.svelte';
 import { router } from '#client/src/ui/router.svelte.ts';
@@ -113,6 +114,17 @@ test('the sample has a card and a file for each round, and asks the server nothi
   for (const { recording } of chapters) {
     await screen.findByText(recording);
     expect(shipped(`/sample/${recording}.jsonl`)).toContain(`"id":"${recording}"`);
+  }
+  expect(requests.filter((request) => request.includes('/api/'))).toEqual([]);
+});
+
+test('each of the sample’s recordings has its text and its lesson, or none, among the files', async () => {
+  const requests = serve();
+  const { recordings } = JSON.parse(shipped('/sample/recordings.json'));
+  for (const { id, lesson } of recordings) {
+    expect(await fetchRecordingText(id, { isWhole: true })).toEqual({ text: shipped(`/sample/${id}.jsonl`) });
+    expect(shipped(`/sample/${id}.lesson.json`)).toContain('"lesson":');
+    expect((await fetchRecordedLesson(id)) === null, id).toBe(lesson === null);
   }
   expect(requests.filter((request) => request.includes('/api/'))).toEqual([]);
 });

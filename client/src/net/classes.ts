@@ -1,13 +1,11 @@
 import * as v from 'valibot';
-import { classroomOf, isSample } from '#shared/classroom/recording-id.ts';
-import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import type { StoryRound } from '#shared/story/model.ts';
 import { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
 import { fetchJson } from './http.ts';
 import { fetchClassResource } from './membership.ts';
 import { expectOk, readReply, withJson } from './reply.ts';
 import { fetchWith, signInToken } from './sign-in.ts';
-import { fetchStaticFile } from './static-file.ts';
 
 const Next = v.nullable(v.string());
 const Classes = v.object({ classes: v.array(ClassSummary), next: Next });
@@ -37,10 +35,7 @@ export async function listClasses(after: string | null): Promise<Page<ClassSumma
 
 /** Without its instructor's `secret`, any credential of this browser is tried, and then the sign-in form. */
 export function fetchClass(id: string, secret?: string): Promise<ClassSummary> {
-  if (isSample(id)) return readReply(fetchStaticFile(SAMPLE_FILES.summary), ClassSummary);
-  const request =
-    secret === undefined ? fetchClassResource(id, urlOf(id), true) : fetchWith(secret, urlOf(id));
-  return readReply(request, ClassSummary);
+  return readReply(fetchClassResource(id, urlOf(id), true, secret), ClassSummary);
 }
 
 /** As `fetchClass`, but never shows the sign-in form. */
@@ -50,9 +45,7 @@ export function fetchClassQuietly(id: string): Promise<ClassSummary> {
 
 /** The round whose picture stands for a class; null if it has none to show. */
 export async function fetchCover(id: string): Promise<StoryRound | null> {
-  const request = isSample(id)
-    ? fetchStaticFile(SAMPLE_FILES.cover)
-    : fetchClassResource(id, `${urlOf(id)}/cover`, false);
+  const request = fetchClassResource(id, `${urlOf(id)}/cover`, false);
   return (await readReply(request, Cover)).round as StoryRound | null;
 }
 
@@ -61,9 +54,7 @@ export async function listRecordingsOf(
   after: string | null,
   mayPrompt = true,
 ): Promise<Page<ListedRecording>> {
-  const request = isSample(id)
-    ? fetchStaticFile(SAMPLE_FILES.recordings)
-    : fetchClassResource(id, `${urlOf(id)}/recordings${queryOf(after)}`, mayPrompt);
+  const request = fetchClassResource(id, `${urlOf(id)}/recordings${queryOf(after)}`, mayPrompt);
   const { recordings, next } = await readReply(request, Recordings);
   return { items: recordings, next };
 }

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { classroomOf, isSample } from '#shared/classroom/recording-id.ts';
+import { sampleFileOf } from '#shared/site/sample-files.ts';
 import { Membership, PROOFS_MAX } from '#shared/wire/class-list.ts';
 import { Token } from '#shared/wire/event.ts';
 import { fetchJson } from './http.ts';
@@ -7,6 +8,7 @@ import { knownSecrets } from './instructor-key.ts';
 import { withJson } from './reply.ts';
 import { storedSeats } from './seat-tokens.ts';
 import { askToSignIn, fetchWith, needsSignIn, signInToken } from './sign-in.ts';
+import { fetchStaticFile } from './static-file.ts';
 
 const Reply = v.object({ membership: v.nullable(Membership) });
 
@@ -32,10 +34,17 @@ export async function findMembership(id: string): Promise<Membership | null> {
 }
 
 /**
- * Fetches a resource of a class with whatever credential the server needs. `mayPrompt`: whether to show the sign-in
- * form if this browser has none. Rejects if the server cannot be reached.
+ * Fetches a resource of a class with `credential`, or else with whatever this browser has. `mayPrompt`: whether to show
+ * the sign-in form if it has none. The sample class's come from static files. Rejects if the server cannot be reached.
  */
-export async function fetchClassResource(id: string, path: string, mayPrompt: boolean): Promise<Response> {
+export async function fetchClassResource(
+  id: string,
+  path: string,
+  mayPrompt: boolean,
+  credential?: string,
+): Promise<Response> {
+  if (isSample(id)) return fetchStaticFile(sampleFileOf(path));
+  if (credential !== undefined) return fetchWith(credential, path);
   const response = await fetchWith(signInToken(), path);
   // A shared address without a password answers 403, because nobody can sign in there.
   if (!needsSignIn(response) && response.status !== 403) return response;

@@ -1,13 +1,10 @@
 import * as v from 'valibot';
-import { isSample } from '#shared/classroom/recording-id.ts';
 import { readRecording } from '#shared/recording/read.ts';
 import type { Recording } from '#shared/recording/recording.ts';
-import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
 import { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
 import { expectOk, readReply } from './reply.ts';
 import { fetchClassResource, findMembership } from './membership.ts';
 import { fetchWith } from './sign-in.ts';
-import { fetchStaticFile } from './static-file.ts';
 
 /**
  * `none`: there is no such recording. `signed-out`: it needs the password, or a place in its class. `private`: only its
@@ -26,7 +23,6 @@ const FAILURES: Readonly<Record<number, RecordingFailure>> = {
 };
 
 const LessonReply = v.object({ lesson: v.nullable(RecordedLesson) });
-const SampleLessons = v.record(v.string(), LessonReply);
 
 const urlOf = (id: string): string => `/api/recordings/${encodeURIComponent(id)}`;
 
@@ -56,8 +52,6 @@ export function downloadRecording(id: string): Promise<Blob> {
 /** The lesson in which a recording was made; null outside a lesson, or if the request fails. */
 export async function fetchRecordedLesson(id: string): Promise<RecordedLesson | null> {
   try {
-    if (isSample(id))
-      return (await readReply(fetchStaticFile(SAMPLE_FILES.lessons), SampleLessons))[id]?.lesson ?? null;
     return (await readReply(fetchClassResource(id, `${urlOf(id)}/lesson`, false), LessonReply)).lesson;
   } catch {
     return null;
@@ -68,7 +62,6 @@ function requestRecording(
   id: string,
   { isWhole = false, mayPrompt = false }: FetchOptions,
 ): Promise<Response> {
-  if (isSample(id)) return fetchStaticFile(SAMPLE_FILES.recording(id));
   return fetchClassResource(id, isWhole ? `${urlOf(id)}?whole` : urlOf(id), mayPrompt);
 }
 

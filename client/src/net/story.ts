@@ -1,6 +1,4 @@
 import * as v from 'valibot';
-import { isSample } from '#shared/classroom/recording-id.ts';
-import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
 import type { OwnStory, Story } from '#shared/story/model.ts';
 import { OwnClass } from '#shared/wire/class-list.ts';
 import { Token } from '#shared/wire/event.ts';
@@ -8,7 +6,6 @@ import type { RequestResult } from './connection.ts';
 import { fetchClassResource } from './membership.ts';
 import type { StoredSeat } from './seat-tokens.ts';
 import { fetchWith } from './sign-in.ts';
-import { fetchStaticFile } from './static-file.ts';
 
 /** `none`: there is no such class, or it has no file. `private`: this browser may not read it. */
 export type StoryFailure = 'none' | 'private' | 'unreachable';
@@ -29,9 +26,8 @@ export function fetchStory(
   token: string | null,
   mayPrompt = false,
 ): Promise<Story | StoryFailure> {
-  if (isSample(id)) return read(fetchStaticFile(SAMPLE_FILES.story), StoryReply);
   const path = `/api/classes/${encodeURIComponent(id)}/story`;
-  return read(token === null ? fetchClassResource(id, path, mayPrompt) : fetchWith(token, path), StoryReply);
+  return read(fetchClassResource(id, path, mayPrompt, token ?? undefined), StoryReply);
 }
 
 export function fetchOwnStory(seat: StoredSeat): Promise<OwnStory | StoryFailure> {

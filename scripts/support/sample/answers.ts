@@ -1,11 +1,10 @@
 import { SAMPLE_CLASS } from '#shared/classroom/recording-id.ts';
-import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
 import type { Story } from '#shared/story/model.ts';
 import type { ListedRecording } from '#shared/wire/class-list.ts';
 import type { BotClass } from './bot-class.ts';
 
-/** What the API says about a class that has ended, by the path of its static file. */
-export async function sampleFiles(room: BotClass): Promise<Map<string, string>> {
+/** What the API says about a class that has ended, by route. */
+export async function sampleAnswers(room: BotClass): Promise<Map<string, string>> {
   const story = await finishedStory(room);
   const classUrl = `/api/classes/${SAMPLE_CLASS}`;
   const listed = JSON.parse(await room.fetch(`${classUrl}/recordings`)) as { recordings: ListedRecording[] };
@@ -13,19 +12,17 @@ export async function sampleFiles(room: BotClass): Promise<Map<string, string>> 
   const recordings = listed.recordings.filter(({ id }) =>
     story.chapters.some(({ recording }) => recording === id),
   );
-  const files = new Map<string, string>([
-    [SAMPLE_FILES.summary, await room.fetch(classUrl)],
-    [SAMPLE_FILES.cover, await room.fetch(`${classUrl}/cover`)],
-    [SAMPLE_FILES.recordings, JSON.stringify({ recordings, next: null })],
-    [SAMPLE_FILES.story, JSON.stringify(story)],
+  const answers = new Map([
+    [`${classUrl}/recordings`, JSON.stringify({ recordings, next: null })],
+    [`${classUrl}/story`, JSON.stringify(story)],
   ]);
-  const lessons: Record<string, unknown> = {};
-  for (const { id, lesson } of recordings) {
-    const url = `/api/recordings/${id}`;
-    files.set(SAMPLE_FILES.recording(id), await room.fetch(url));
-    if (lesson !== null) lessons[id] = JSON.parse(await room.fetch(`${url}/lesson`));
-  }
-  return files.set(SAMPLE_FILES.lessons, JSON.stringify(lessons));
+  const recordingUrls = recordings.flatMap(({ id }) => [
+    `/api/recordings/${id}`,
+    `/api/recordings/${id}/lesson`,
+  ]);
+  for (const url of [classUrl, `${classUrl}/cover`, ...recordingUrls])
+    answers.set(url, await room.fetch(url));
+  return answers;
 }
 
 async function finishedStory(room: BotClass): Promise<Story> {

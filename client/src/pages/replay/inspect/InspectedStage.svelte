@@ -3,12 +3,12 @@
   import Stage from '../../../diagrams/stage/Stage.svelte';
   import { useReader } from '../../../features/analysis/reader.ts';
   import { canvasNamer, withNames } from '../../../text/canvas-names.ts';
-  import { t } from '../messages.ts';
+  import { t as playerText } from '../messages.ts';
   import type { Playback } from '../playback/playback.svelte.ts';
   import type { ReplayRun } from '../run/replay-run.svelte.ts';
   import type { Inspection } from './inspection.svelte.ts';
   import ReplayDiagram from './ReplayDiagram.svelte';
-  import { inspectWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The wall while Inspect is open: the cluster, what one node knew of it, or the space-time diagram. */
   type Props = {
@@ -27,7 +27,7 @@
 {#if inspection.picture === 'diagram'}
   <div class="diagram">
     {#if history === null || view === null}
-      <p class="centered">{t('loading')}</p>
+      <p class="centered">{playerText('loading')}</p>
     {:else}
       <ReplayDiagram {run} {view} {history} onseek={(at) => playback.seek(at)} />
     {/if}
@@ -39,7 +39,7 @@
   <div class="pictures">
     {#if inspection.showsTruth}{@render children()}{/if}
     <div class="seen">
-      <p>{words.knows(view.knowledge.node)}</p>
+      <p>{t('knows', { node: view.knowledge.node })}</p>
       <Stage scene={withNames(view.knowledge.scene, name)} />
     </div>
   </div>

@@ -16,7 +16,7 @@
   import MomentList from './MomentList.svelte';
   import RequestTable from './RequestTable.svelte';
   import TurningPoints from './TurningPoints.svelte';
-  import { inspectWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** One panel for experts, on the whole recording of the chapter in view. */
   type Props = {
@@ -55,7 +55,7 @@
   });
 </script>
 
-<aside aria-label={words.title}>
+<aside aria-label={t('title')}>
   <div class="h-wrap">
     <Segmented
       label={spacetimeWords.views}
@@ -74,11 +74,11 @@
       />
     {/if}
     <label class="h-stack text-strong">
-      {words.seenBy}
+      {t('seenBy')}
       <select bind:value={() => seenBy, (node: string | null) => inspection.choose({ seenBy: node })}>
-        <option value={null}>{words.truth}</option>
+        <option value={null}>{t('wholeCluster')}</option>
         {#each header.nodes as node (node)}
-          <option value={node}>{node === reader().node ? words.ownNode(node) : node}</option>
+          <option value={node}>{node === reader().node ? t('ownNode', { node }) : node}</option>
         {/each}
       </select>
     </label>
@@ -90,15 +90,16 @@
             () => inspection.showsTruth, (showsTruth: boolean) => inspection.choose({ showsTruth })
           }
         />
-        {words.beside}
+        {t('showCluster')}
       </label>
     {/if}
   </div>
-  <div class="h-wrap" role="group" aria-label={words.stepping}>
-    <p class="tabular text-soft">{words.recordingTime(clockTime(run.at), clockTime(run.end))}</p>
-    <Button size="s" title="," onclick={() => playback.seek(run.at - FRAME_MS)}>{words.back}</Button>
-    <Button size="s" title=">" onclick={() => playback.seek(run.at + FRAME_MS)}>{words.frame}</Button>
-    <Button size="s" title="." onclick={() => playback.seek(run.stepToEvent(run.at))}>{words.event}</Button>
+  <div class="h-wrap" role="group" aria-label={t('stepping')}>
+    <p class="tabular text-soft">{t('recordingTime', { at: clockTime(run.at), end: clockTime(run.end) })}</p>
+    <Button size="s" title="," onclick={() => playback.seek(run.at - FRAME_MS)}>{t('stepBack')}</Button>
+    <Button size="s" title=">" onclick={() => playback.seek(run.at + FRAME_MS)}>{t('stepForward')}</Button>
+    <Button size="s" title="." onclick={() => playback.seek(run.stepToEvent(run.at))}>{t('nextEvent')}</Button
+    >
   </div>
   {#if view?.knowledge != null}<KnowledgePanel
       {view}
@@ -106,10 +107,10 @@
       entries={run.recording.entries}
     />{/if}
   <Segmented
-    label={words.panels}
+    label={t('panels')}
     hideLabel
     compact
-    options={tabs.map((value) => ({ value, label: words.tabs[value] }))}
+    options={tabs.map((value) => ({ value, label: t(`tab.${value}`) }))}
     bind:value={() => tab, (chosen) => inspection.choose({ tab: chosen })}
   />
   {#if tab === 'events'}
@@ -122,7 +123,7 @@
   {/if}
   {#if run.disagreement === null && (run.surveyed < 1 || checkpoints.length > 0)}
     <p class="text-xs text-faint">
-      {run.surveyed < 1 ? words.checking(Math.floor(run.surveyed * 100)) : words.checked}
+      {run.surveyed < 1 ? t('checking', { percent: Math.floor(run.surveyed * 100) }) : t('checked')}
     </p>
   {/if}
 </aside>

@@ -10,7 +10,7 @@
   import type { RunView } from '../run/replay-run.svelte.ts';
   import { wordDecision } from '../../../text/decisions.ts';
   import DecisionFacts from '../../../features/decisions/DecisionFacts.svelte';
-  import { inspectWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { roleLabel } from '../../../diagrams/status/labels.ts';
 
   /** The knowledge of one node at this moment: its replica, and when it heard from whom. */
@@ -28,14 +28,20 @@
   });
   /** More peers than anybody reads. */
   const HEARD_MAX = 24;
+
+  function heardText(ago: number | null, silentFor: number): string {
+    const inSeconds = (ms: number) => ({ seconds: (ms / 1000).toFixed(1) });
+    if (ago === null) return t('silentFor', inSeconds(silentFor));
+    return ago < 1000 ? t('millisecondsAgo', { ms: ago }) : t('secondsAgo', inSeconds(ago));
+  }
 </script>
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section class="card v-stack text-s" aria-labelledby="knows" tabindex="0">
-  <h2 class="text-l" id="knows">{words.knows(knowledge.node)}</h2>
+  <h2 class="text-l" id="knows">{t('knows', { node: knowledge.node })}</h2>
   {#if !knowledge.up}
-    <p>{words.down}</p>
+    <p>{t('down')}</p>
   {:else}
     {#if knowledge.decision !== null}
       {@const { title, facts } = wordDecision(knowledge.decision, knowledge.node)}
@@ -44,17 +50,17 @@
     {/if}
     <dl>
       <div>
-        <dt class="text-soft">{words.role}</dt>
+        <dt class="text-soft">{t('role')}</dt>
         <dd>{roleLabel(view.role)}</dd>
       </div>
       {#if view.term !== null}
         <div>
-          <dt class="text-soft">{words.term}</dt>
+          <dt class="text-soft">{t('term')}</dt>
           <dd>{view.term}</dd>
         </div>
         <div>
-          <dt class="text-soft">{words.believes}</dt>
-          <dd>{view.leader ?? words.nobody}</dd>
+          <dt class="text-soft">{t('knownLeader')}</dt>
+          <dd>{view.leader ?? t('nobody')}</dd>
         </div>
       {/if}
       {#each view.facts as [label, fact] (label)}<div>
@@ -62,8 +68,8 @@
           <dd>{name(String(fact))}</dd>
         </div>{/each}
     </dl>
-    <h3>{words.data}</h3>
-    {#if keys.length === 0}<p>{words.noData}</p>{/if}
+    <h3>{t('data')}</h3>
+    {#if keys.length === 0}<p>{t('noData')}</p>{/if}
     <ul class="data v-stack gap-1">
       {#each keys as key (key)}
         {@const held = view.data[key]}
@@ -76,12 +82,12 @@
         {/if}
       {/each}
     </ul>
-    <h3>{words.heardFrom}</h3>
+    <h3>{t('heardFrom')}</h3>
     <ul class="heard">
       {#each knowledge.heard.slice(0, HEARD_MAX) as { node, ago, silentFor } (node)}
         <li class={{ silent: ago === null || ago > 1500 }}>
           <strong>{node}</strong>
-          <span class="tabular">{ago === null ? words.silentFor(silentFor) : words.ago(ago)}</span>
+          <span class="tabular">{heardText(ago, silentFor)}</span>
         </li>
       {/each}
     </ul>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { nameCells } from '../../../text/canvas-names.ts';
   import { clockTime } from '../../../text/format.ts';
-  import { inspectWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { KeyMoment } from '../../../moments/key-moments.ts';
   import MomentItem from '../../../features/analysis/MomentItem.svelte';
 
@@ -38,8 +38,8 @@
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section bind:this={list} aria-label={words.moments} tabindex="0">
-  {#if moments.length === 0}<p>{words.noMoments}</p>{/if}
+<section bind:this={list} aria-label={t('moments')} tabindex="0">
+  {#if moments.length === 0}<p>{t('noMoments')}</p>{/if}
   <ol>
     {#each shown as moment, index (first + index)}
       <MomentItem sign={moment.sign} isCurrent={first + index === current} data-index={first + index}>

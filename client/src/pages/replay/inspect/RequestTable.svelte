@@ -4,7 +4,7 @@
   import type { World } from '#shared/engine/api.ts';
   import { clockTime, duration } from '../../../text/format.ts';
   import { answerText, operationText } from '../../../text/operations.ts';
-  import { inspectWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Every request so far, latest first, with the literal error of the real client where it failed. */
   type Props = {
@@ -28,25 +28,27 @@
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section aria-label={node === null ? words.requests : words.ofNode(node)} tabindex="0">
+<section aria-label={node === null ? t('requests') : t('requestsOf', { node })} tabindex="0">
   {#if rows.length === 0}
-    <p>{words.noRequests}</p>
+    <p>{t('noRequests')}</p>
   {:else}
     <table class="data-table">
       <thead>
         <tr>
-          <th>{words.columns.at}</th>
-          <th>{words.columns.node}</th>
-          <th>{words.columns.what}</th>
-          <th>{words.columns.outcome}</th>
-          <th>{words.columns.took}</th>
+          <th>{t('column.at')}</th>
+          <th>{t('column.node')}</th>
+          <th>{t('column.what')}</th>
+          <th>{t('column.outcome')}</th>
+          <th>{t('column.took')}</th>
         </tr>
       </thead>
       <tbody>
         {#each rows as operation (operation.id)}
           {@const { kind } = outcomeOf(operation)}
           {@const isRefusal = isCorrectRefusal(operation)}
-          {@const { short, meaning } = isRefusal ? words.answered : outcomeWords[kind]}
+          {@const { short, meaning } = isRefusal
+            ? { short: t('answered'), meaning: t('answered.meaning') }
+            : outcomeWords[kind]}
           <tr>
             <td class="tabular">{clockTime(operation.invoked)}</td>
             <td>{operation.node}</td>
@@ -54,7 +56,7 @@
               {#if onfollow === undefined}
                 {operationText(operation)}
               {:else}
-                <button type="button" title={words.follow} onclick={() => onfollow(operation.id)}
+                <button type="button" title={t('follow')} onclick={() => onfollow(operation.id)}
                   >{operationText(operation)}</button
                 >
               {/if}

@@ -2,7 +2,7 @@
   import { chaptersOf } from '#shared/analysis/narrative/chapters.ts';
   import { clockTime } from '../../../text/format.ts';
   import type { ReplayRun } from '../run/replay-run.svelte.ts';
-  import { inspectWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { factText, phaseTitle } from '../../../text/narrative/fact-text.ts';
 
   /** The story of the run. Each chapter leads to the moment that its sentence describes. */
@@ -17,8 +17,8 @@
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section aria-label={words.story} tabindex="0">
-  {#if chapters.length === 0 && run.surveyed === 1}<p>{words.noChapters}</p>{/if}
+<section aria-label={t('turningPoints')} tabindex="0">
+  {#if chapters.length === 0 && run.surveyed === 1}<p>{t('noTurningPoints')}</p>{/if}
   <ol class="v-stack">
     {#each chapters.slice(first, first + LISTED_MAX) as { phase, at, fact }, i (first + i)}
       <li>

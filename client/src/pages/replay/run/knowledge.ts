@@ -6,7 +6,7 @@ import type { OpenDecision } from '#shared/sim/decision.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { ReplicaView } from '#shared/sim/protocol.ts';
 import type { Hearing } from './hearing.ts';
-import { inspectWords } from '../inspect/words.ts';
+import { t } from '../inspect/messages.ts';
 
 /** How long ago a node heard from a peer last; null: not for `silentFor`, and before that nobody looked. */
 type Heard = { readonly node: NodeId; readonly ago: number | null; readonly silentFor: number };
@@ -76,8 +76,8 @@ function guess({ ids, label }: SceneNode, view: ReplicaView, heard: readonly Hea
     isLeader,
     isClient: false,
     isFocused: false,
-    role: isLeader ? inspectWords.leader : null,
-    notes: [{ text: ago < FRESH_MS ? inspectWords.heardLately : inspectWords.silent, tone: 'plain' }],
+    role: isLeader ? t('leader') : null,
+    notes: [{ text: ago < FRESH_MS ? t('heardLately') : t('silent'), tone: 'plain' }],
     holdings: [],
     log: [],
     meter: null,

@@ -36,6 +36,10 @@ export default {
       'Wait for a condition instead of a fixed time.',
       "MemberExpression[property.name='waitForTimeout']",
     ),
+    'no-import-effect': forbid(
+      'This runs on every page that shares the module’s file: move it into a function.',
+      'Program > :matches(ExpressionStatement, IfStatement, ForStatement, ForOfStatement, TryStatement)',
+    ),
     'no-env-spread': forbid(
       'Name its members: a spread makes every step of a replica up to three times as slow.',
       'SpreadElement > Identifier[name="env"]',

@@ -96,7 +96,7 @@ class BrowserStudent {
     this.#depart();
   }
 
-  /** For what a module keeps of a student in memory. */
+  /** For what a module keeps of a student in memory. The same function is registered only once. */
   onDeparture(forget: () => void): void {
     this.#listeners.add(forget);
   }

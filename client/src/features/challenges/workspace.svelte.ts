@@ -22,9 +22,13 @@ export class Workspace {
 }
 
 let workspaces: Partial<Record<ChallengeId, Workspace>> = {};
-browserStudent.onDeparture(() => (workspaces = {}));
+
+function forgetWorkspaces(): void {
+  workspaces = {};
+}
 
 /** The same workspace until the page is closed or its student leaves. */
 export function workspaceOf(challenge: ChallengeId): Workspace {
+  browserStudent.onDeparture(forgetWorkspaces);
   return (workspaces[challenge] ??= new Workspace(challenge));
 }

@@ -11,8 +11,20 @@ const PRESSABLE = 'button, a[href], summary, select, input, [role=button], [role
 
 /** A control keeps the focus after a click, but only somebody who reached it by Tab means to operate it by keyboard. */
 let focusSource: 'pointer' | 'tab' | null = null;
-addEventListener('pointerdown', () => (focusSource = 'pointer'), true);
-addEventListener('keydown', ({ key }) => (focusSource = key === 'Tab' ? 'tab' : focusSource), true);
+
+function notePointer(): void {
+  focusSource = 'pointer';
+}
+
+function noteTab({ key }: KeyboardEvent): void {
+  if (key === 'Tab') focusSource = 'tab';
+}
+
+/** A screen that uses `pressClickerKey` calls this first. It listens until the page goes away; further calls add nothing. */
+export function watchFocusSource(): void {
+  addEventListener('pointerdown', notePointer, true);
+  addEventListener('keydown', noteTab, true);
+}
 
 export function isFocusFromClick(): boolean {
   return focusSource === 'pointer';

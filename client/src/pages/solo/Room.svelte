@@ -2,7 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { PRODUCT_NAME } from '../../text/product.ts';
-  import { pressClickerKey } from '../../features/slides/clicker-keys.ts';
+  import { pressClickerKey, watchFocusSource } from '../../features/slides/clicker-keys.ts';
   import StorageNotice from './homework/StorageNotice.svelte';
   import { closeOnBack } from '../../ui/back-button.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -113,6 +113,8 @@
     opened = consolePage;
     wantsPhone = false;
   }
+
+  watchFocusSource();
 
   function onkeydown(event: KeyboardEvent): void {
     if (lesson !== null && page === null) pressClickerKey(event, controls, false);

@@ -1,6 +1,10 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { pressClickerKey, type ClickerTarget } from '../../features/slides/clicker-keys.ts';
+  import {
+    pressClickerKey,
+    watchFocusSource,
+    type ClickerTarget,
+  } from '../../features/slides/clicker-keys.ts';
   import { relayMove, type ClickerMove } from '../../features/slides/clicker.ts';
   import { enterFullScreenOnF5 } from '../../ui/full-screen.ts';
   import { t } from '../../features/wall/messages.ts';
@@ -20,6 +24,8 @@
       (hasLesson ? LESSON_MOVES : ROUND_MOVES).map((move) => [move, () => void relay(move)]),
     ),
   );
+
+  watchFocusSource();
 
   function onkeydown(event: KeyboardEvent): void {
     enterFullScreenOnF5(event);

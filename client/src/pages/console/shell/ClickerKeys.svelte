@@ -3,6 +3,7 @@
     dismissDialogs,
     isFocusFromClick,
     pressClickerKey,
+    watchFocusSource,
     type ClickerTarget,
   } from '../../../features/slides/clicker-keys.ts';
   import { onRelayedMove } from '../../../features/slides/clicker.ts';
@@ -45,6 +46,8 @@
     if (part === null) classroom.pressLargeButton();
     else void classroom.startPart(part);
   }
+
+  watchFocusSource();
 
   function onkeydown(event: KeyboardEvent): void {
     pressClickerKey(event, target, isDashboard);

@@ -2,7 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { roundTitle } from '../../../features/round/round-title.ts';
-  import { pressClickerKey } from '../../../features/slides/clicker-keys.ts';
+  import { pressClickerKey, watchFocusSource } from '../../../features/slides/clicker-keys.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import { closeOnBack } from '../../../ui/back-button.svelte.ts';
@@ -83,6 +83,8 @@
     if (played === null || homework === null) return;
     homework.onresult(liveRoundResultOf(played, await fetchQuestions(keys.code, keys.tokens[0]), isFinished));
   }
+
+  watchFocusSource();
 
   function onkeydown(event: KeyboardEvent): void {
     if (opened === null) pressClickerKey(event, { next: () => void driver.advance() }, false);

@@ -6,12 +6,13 @@
   /** A poll replaces this screen, which must not stop a run on its way to the wall. */
   let latest: { readonly key: string; readonly entry: PlotEntry } | null = null;
 
-  browserStudent.onDeparture(() => {
+  function forgetEntry(): void {
     latest?.entry.cancel();
     latest = null;
-  });
+  }
 
   function entryOf(student: StudentState, { challenge }: OwnResult['round']): PlotEntry {
+    browserStudent.onDeparture(forgetEntry);
     const key = `${student.token} ${challenge}`;
     if (latest?.key !== key) {
       latest?.entry.cancel();

@@ -4,7 +4,7 @@ import { readStorage, writeStorage } from '../../../ui/storage.ts';
 
 /** Tokens that the browser refused to store. They still let this page reconnect. */
 const unstored = new Map<string, string>();
-browserStudent.onDeparture(() => unstored.clear());
+const forgetUnstored = (): void => unstored.clear();
 
 /** Where the token that keeps a seat is remembered: for each classroom, in the browser or in this tab alone. */
 export class SeatToken {
@@ -15,6 +15,7 @@ export class SeatToken {
   /** `?seat=new` in the address opens one more seat in this tab: for rehearsals with many tabs. */
   constructor(code: string, search: string) {
     browserStudent.checkTab();
+    browserStudent.onDeparture(forgetUnstored);
     this.#code = code;
     this.#name = `seat:${code}`;
     this.#scope = new URLSearchParams(search).get('seat') === 'new' ? 'tab' : 'browser';

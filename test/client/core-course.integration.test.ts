@@ -14,6 +14,7 @@ import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { COURSES, REGIONS_ROUND, UNITS } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
+import { seedServerDraws } from '../support/seeded-server.ts';
 
 const STEP_MS = 250;
 const WEEK_MS = 7 * 24 * 3600_000;
@@ -109,6 +110,7 @@ function hideTab(): void {
 }
 
 beforeEach(() => {
+  seedServerDraws();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   // One frame for each step is enough to follow a class.
   vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));

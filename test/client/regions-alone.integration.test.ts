@@ -5,10 +5,12 @@ import { useLocalTransport } from '#client/src/net/transport.ts';
 import { singlePlayerClass } from '#client/src/pages/solo/class-specs.ts';
 import { LiveClassDriver } from '#client/src/pages/solo/live-class/live-class-driver.svelte.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
+import { seedServerDraws } from '../support/seeded-server.ts';
 
 const STEP_MS = 250;
 
 test('the guide leads one player through the tasks, repeats a missed last one, and stays finished while they cut freely', async () => {
+  seedServerDraws();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);

@@ -7,14 +7,17 @@ import { useLocalTransport } from '#client/src/net/transport.ts';
 import Views from '#client/src/pages/console/shell/Views.svelte';
 import { connectConsole } from '#client/src/pages/console/state/connect.svelte.ts';
 import { assess } from '#shared/analysis/situation.ts';
+import { cellKey, strokeValue } from '#shared/boards/canvas/picture.ts';
 import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
+import { seedServerDraws } from '../support/seeded-server.ts';
 
 const STEP_MS = 250;
 
 beforeEach(() => {
   localStorage.clear();
   sessionStorage.clear();
+  seedServerDraws();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);
@@ -55,7 +58,9 @@ const click = (name: string | RegExp) => fireEvent.click(button(name));
 const key = (name: string, more = {}) => fireEvent.keyDown(document.body, { key: name, ...more });
 
 test('a clicker leads a round in the chosen groups, one step for each press, and into the next round', async () => {
-  const { classroom, after, pass, sides } = await openConsole(setupForm(setupOf('split-brain'), 0));
+  const { tab, classroom, connected, after, pass, sides } = await openConsole(
+    setupForm(setupOf('split-brain'), 0),
+  );
   await click('Groups: 2');
   await after(click('4 groups'));
   expect([classroom.phase, classroom.overlay, sides()]).toEqual(['lobby', null, ['ABCD']]);
@@ -76,11 +81,24 @@ test('a clicker leads a round in the chosen groups, one step for each press, and
   await after(key(' '));
   expect(sides().sort()).toEqual(['A', 'BCD']);
 
-  await pass(4000);
-  for (let presses = 0; classroom.setup === 'split-brain'; presses++) {
-    expect(presses).toBeLessThan(8);
-    await after(key('PageDown'));
+  // Both sides take one cell, so that the reveal has a lost stroke to show in slow motion.
+  const { commands, live } = connected.clusterConsole;
+  const cell = cellKey(tab.teacher.latest.canvas.canvas.picture, 0);
+  for (const group of ['A', 'B']) {
+    const node = live.simulation.world.groups[group].at(-1);
+    const operation = { kind: 'reserve', key: cell, value: strokeValue(group, node) };
+    void commands.send(group, { kind: 'operate', node, operation });
+    await pass();
   }
+  await pass(2000);
+  const press = async (label: string | RegExp) => (button(label), await after(key('PageDown')));
+  for (const label of ['Heal the network', 'Skip the wait', 'Reveal', 'Watch one in slow motion'])
+    await press(label);
+  for (let steps = 0; screen.queryByRole('button', { name: 'Next step' }) !== null; steps++) {
+    expect(steps).toBeLessThan(10);
+    await press('Next step');
+  }
+  for (const label of ['Back to the result', 'Next: Merging a conflict']) await press(label);
   expect([classroom.setup, sides()]).toEqual(['merge', ['ABCD']]);
 });
 

@@ -8,6 +8,7 @@ import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ServerEventName, ServerPayload } from '#shared/wire/events.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
+import { seedServerDraws } from '../support/seeded-server.ts';
 import { SlowNetwork } from './slow-network.ts';
 
 export const STEP_MS = 100;
@@ -32,6 +33,7 @@ export class SlowRoom {
   static async open(opening: object): Promise<SlowRoom> {
     localStorage.clear();
     sessionStorage.clear();
+    seedServerDraws();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });
     vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
     vi.stubGlobal('cancelAnimationFrame', clearTimeout);

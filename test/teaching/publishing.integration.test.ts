@@ -44,6 +44,19 @@ test('Next builds and sends each phone’s view once, before the acknowledgement
   expect(views.length).toBe(10);
 });
 
+test('students with the same node and answers share one view, which is encoded once', async () => {
+  const room = await VirtualClass.open(LESSON, 20);
+  await room.playTo('predict', 'question');
+  await room.vote(room.students[0], 1);
+  await room.playTo('result');
+  const sends = room.students.map((student) => vi.spyOn(student.connection, 'send'));
+  await room.press('next');
+  const payloads = sends.map(({ mock }) => mock.calls.find(([event]) => event === 'activity')[1]);
+  // One for each of the five nodes, and one for the student who has voted.
+  expect(new Set(payloads).size).toBe(6);
+  expect(payloads.every(Object.isFrozen)).toBe(true);
+});
+
 test('a vote is one event for the voter, one update for the wall, and nothing for other phones', async () => {
   const room = await VirtualClass.open(LESSON, 10);
   await room.playTo('predict', 'question');

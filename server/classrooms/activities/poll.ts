@@ -1,13 +1,13 @@
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import { message, type Message } from '../views/publisher.ts';
+import { sharedMessage, type Message } from '../views/publisher.ts';
 import { predictionView, studentQuestion, watcherQuestion } from '../views/question-view.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 const CUES = ['ask', 'again', 'close', 'reveal', 'grade', 'dismiss'] as const;
 type OwnCue = CueOf<(typeof CUES)[number]>;
 type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
-const NO_QUESTION = message('question', { question: null });
+const NO_QUESTION = sharedMessage('question', { question: null });
 
 /** The question on the screens, whether the teacher's, the guide's or a lesson's. */
 export function pollActivity({ stored, act, polls, goals, guide }: ActivityDeps): ClassActivity<OwnCue> {
@@ -38,7 +38,10 @@ export function pollActivity({ stored, act, polls, goals, guide }: ActivityDeps)
       if (viewer.role === 'student' && act.ended) return [NO_QUESTION];
       const messagesOf = (question: QuestionView, person: PersonId | null): Message[] => {
         const facts = predictionView(shown, person, roster);
-        return [...(facts === null ? [] : [message('prediction', facts)]), message('question', { question })];
+        return [
+          ...(facts === null ? [] : [sharedMessage('prediction', facts)]),
+          sharedMessage('question', { question }),
+        ];
       };
       if (viewer.role !== 'student')
         return messagesOf(watcherQuestion(shown, roster, act.clusters, viewer.role === 'instructor'), null);

@@ -19,6 +19,16 @@ export function message<E extends ServerEventName>(
   return { event, key, payload: () => payload };
 }
 
+/** A message that many connections get. Its payload is frozen, which lets the transport encode it only once. */
+export function sharedMessage<E extends ServerEventName>(
+  event: E,
+  payload: ServerPayload<E>,
+  key?: string,
+): Message {
+  Object.freeze(payload);
+  return message(event, payload, key);
+}
+
 /** Sends each connection what has changed in its view. A new connection gets all of it, nulls included. */
 export class Publisher {
   readonly #sent = new WeakMap<Connection, Map<ServerEventName, string>>();

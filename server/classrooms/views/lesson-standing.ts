@@ -1,0 +1,161 @@
+import { openingValue } from '#shared/analysis/empty-copy.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { sceneWords } from '#shared/scene/words.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { standInsOf } from '#shared/teaching/planning/node-slides.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { answerOf, gradeFor, isAnswerRight } from '#shared/teaching/questions/question-results.ts';
+import { storyName } from '#shared/teaching/slide-text.ts';
+import type { OwnGoal, PhoneStep, StudentLessonView } from '#shared/teaching/slide.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
+import type { LessonDriver } from '../teaching/lesson-driver.ts';
+import type { ScriptPlayer } from '../teaching/script-player.ts';
+import { exerciseActivity } from './exercise-view.ts';
+import { goalHeadline } from './goal-view.ts';
+
+const TEAMMATES_NAMED_MAX = 6;
+
+export type LessonRecords = Pick<StoredClassroom, 'roster' | 'questions' | 'wall'>;
+
+export type Participant = {
+  readonly person: PersonId;
+  readonly node: NodeId;
+  readonly player: ScriptPlayer;
+  /** The clusters in which they have sat. */
+  readonly clusters: readonly string[];
+};
+
+/** How one student did on a graded question. */
+export type OwnGrade = {
+  readonly mine: number | null;
+  readonly right: number | null;
+  readonly isRight: boolean | null;
+  readonly changed: boolean;
+  readonly goalHeadline: string | null;
+};
+
+/** What the current slide needs to know about each student. */
+export type StandingQuery = {
+  /** The keys whose copies the phone shows. */
+  readonly keys: readonly string[];
+  /** The graded question that the student's task refers to. */
+  readonly taskQuestion: AskedQuestion | null;
+  /** The graded question that the slide answers. */
+  readonly slideQuestion: AskedQuestion | null;
+  readonly isTeamVote: boolean;
+  readonly hasGoal: boolean;
+};
+
+/** Everything in which two students' views of a lesson can differ, as plain data. */
+export type Standing = {
+  readonly node: NodeId;
+  readonly card: ReturnType<ScriptPlayer['cardAt']>;
+  readonly hasTurnAhead: boolean;
+  readonly isPaused: boolean;
+  /** The cluster's time minus the script's. */
+  readonly timeOffset: number;
+  /** For each key of the query. */
+  readonly openings: readonly ReturnType<typeof openingValue>[];
+  readonly score: StudentLessonView['score'];
+  readonly taskGrade: OwnGrade | null;
+  readonly slideGrade: OwnGrade | null;
+  readonly exercise: ReturnType<typeof exerciseActivity>;
+  readonly teammates: PhoneStep['teammates'];
+  readonly goal: OwnGoal | null;
+};
+
+export function standingOf(
+  driver: LessonDriver,
+  records: LessonRecords,
+  query: StandingQuery,
+  student: Participant,
+): Standing {
+  const { person, node, player } = student;
+  const card = player.cardAt(node);
+  const { workload } = player.cluster.sequencer.simulation.plan;
+  return {
+    node,
+    card,
+    hasTurnAhead: hasTurnAhead(driver, student, card),
+    isPaused: player.isPaused,
+    timeOffset: player.timeline?.offset ?? 0,
+    openings: query.keys.map((key) => openingValue(workload, key)),
+    score: scoreOf(records, student),
+    taskGrade: query.taskQuestion && ownGrade(driver, query.taskQuestion, student),
+    slideGrade: query.slideQuestion && ownGrade(driver, query.slideQuestion, student),
+    exercise: exerciseActivity(driver, records.roster, person),
+    teammates: query.isTeamVote ? teammatesOf(records, student) : null,
+    goal: query.hasGoal ? ownGoal(driver, records, student) : null,
+  };
+}
+
+function hasTurnAhead(
+  { plan }: LessonDriver,
+  { node, player }: Participant,
+  held: Standing['card'],
+): boolean {
+  const { next = 0, ahead = [] } = player.progress ?? {};
+  for (const card of plan.cards.values()) {
+    const isUnplayed = card.step >= next && !ahead.includes(card.step);
+    if (card.node === node && card !== held && isUnplayed) return true;
+  }
+  return false;
+}
+
+function scoreOf({ questions }: LessonRecords, { person, clusters }: Participant): Standing['score'] {
+  const marks = questions.current.asked
+    .map((asked) => isAnswerRight(asked, answerOf(asked, person), clusters))
+    .filter((mark) => mark !== null);
+  return { right: marks.filter(Boolean).length, of: marks.length };
+}
+
+function ownGrade(
+  driver: LessonDriver,
+  asked: AskedQuestion,
+  { person, clusters, player }: Participant,
+): OwnGrade {
+  const isGoal = asked.question.goal !== undefined;
+  const mine = answerOf(asked, person);
+  const right = gradeFor(asked, clusters)?.right ?? null;
+  return {
+    mine,
+    right,
+    isRight: isGoal ? right !== null : isAnswerRight(asked, mine, clusters),
+    changed: asked.changed.includes(player.cluster.id),
+    goalHeadline: isGoal ? goalHeadline(driver, player) : null,
+  };
+}
+
+function teammatesOf(
+  { roster, wall }: LessonRecords,
+  { person, player }: Participant,
+): PhoneStep['teammates'] {
+  const others = roster.at(player.cluster.id).filter((other) => other !== person);
+  const named = wall.current.namesShown ? others.slice(0, TEAMMATES_NAMED_MAX) : [];
+  return { count: others.length, names: named.flatMap((other) => roster.nameOf(other) ?? []) };
+}
+
+function ownGoal(driver: LessonDriver, { roster }: LessonRecords, { person, player }: Participant): OwnGoal {
+  const { lesson } = driver.plan;
+  const { id, sequencer } = player.cluster;
+  const groups = Object.entries(lesson.script.groups ?? {});
+  const partners = sequencer.simulation.header.nodes.flatMap((node) => {
+    const [group] = groups.find(([, nodes]) => nodes.includes(node)) ?? [];
+    return roster
+      .at(id, node)
+      .filter((other) => other !== person)
+      .map((other) => ({
+        name: roster.nameOf(other),
+        node: storyName(lesson, node),
+        group:
+          group === undefined ? null : (lookUp(lesson.words.labels ?? {}, group) ?? sceneWords.group(group)),
+      }));
+  });
+  const isReached = driver.asked('prediction')?.grades[id]?.right === 0;
+  return {
+    partners: partners.slice(0, TEAMMATES_NAMED_MAX),
+    reached: isReached ? (goalHeadline(driver, player) ?? lesson.words.question) : null,
+    ...(Object.keys(standInsOf(driver.plan)).length > 0 && { hasStandIns: true }),
+  };
+}

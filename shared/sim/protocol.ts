@@ -174,6 +174,9 @@ export type HubView = { readonly node: NodeId; readonly isAnswering: boolean };
 /** How many trailing log entries a view scans, and how many writes among them it shows. */
 export const LOG_VIEW = { entries: 40, writes: 4 };
 
+/** As `onlyKey`, it asks for a view without data. No real key is empty. */
+export const NO_KEY = '';
+
 /** A write in a replica's log. A null value deletes. */
 export type LogView = {
   readonly key: string;

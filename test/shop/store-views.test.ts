@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { networkViewOf } from '#client/src/diagrams/status/network-view.ts';
+import { RequestTracer } from '#shared/analysis/journey/request-tracer.ts';
 import { accountOf } from '#shared/analysis/network/account.ts';
 import { assess } from '#shared/analysis/situation.ts';
 import { shopSidesOf } from '#shared/boards/shop/sides.ts';
@@ -47,4 +48,24 @@ test('a picture of a hall never merges a node’s stores', () => {
   shopSidesOf(simulation, trip, [], status);
   expect(fields).toContain('parts');
   expect(fields).not.toContain('data');
+});
+
+test('tracing a hall’s requests builds no node’s data', () => {
+  const shop = dividedShop(5);
+  const { world } = shop.simulation;
+  const tracer = new RequestTracer(shop.simulation);
+  const views = vi.spyOn(world, 'view');
+  const traced = [];
+  // The engine builds views too, outside the observer.
+  world.observe = (event) => {
+    views.mockClear();
+    tracer.observe(event);
+    traced.push(...views.mock.results.map(({ value }) => value));
+  };
+  for (const nodes of Object.values(shop.header.groups))
+    for (const errand of [{ feature: 'review', stars: 4 }, { feature: 'card' }])
+      shop.send(nodes.at(-2), errand);
+  shop.pass(15_000);
+  expect(traced.length).toBeGreaterThan(4);
+  expect(traced.flatMap(({ data }) => Object.keys(data))).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { lookUp } from '../../base/table.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { ReplicaView } from '../../sim/protocol.ts';
+import { NO_KEY, type ReplicaView } from '../../sim/protocol.ts';
 import { MAIN_STORE } from '../../systems/stores/parts.ts';
 import { systemFor, type System } from '../../systems/system.ts';
 import { upgradeView } from '../legacy-views.ts';
@@ -14,10 +14,12 @@ const LEADING_ROLES = ['leader', 'primary', 'master'];
 const RECENT_LEADERS = 8;
 
 /** Virtual milliseconds. */
-const ROLE_LIFETIME_MS = 100;
+const MEMBERSHIP_LIFETIME_MS = 100;
 
-type RecentRole = { readonly role: string; readonly at: number; readonly elections: number };
-const recentRoles = new WeakMap<Simulation, Map<string, RecentRole>>();
+/** A node's role, and the voters that it knows. */
+type Membership = Pick<ReplicaView, 'role' | 'members'>;
+type RecentMembership = Membership & { readonly at: number; readonly elections: number };
+const recentMemberships = new WeakMap<Simulation, Map<string, RecentMembership>>();
 
 /** Looks at a running cluster from the point of view of one key. It reports what is there, and predicts nothing. */
 export class KeyProbe {
@@ -58,6 +60,11 @@ export class KeyProbe {
     return lookUp(view.parts ?? {}, this.#store) ?? view;
   }
 
+  /** The same without the data, which is expensive in a large cluster. */
+  status(node: NodeId): Omit<ReplicaView, 'data'> {
+    return this.view(node, this.#simulation.world.view(node, NO_KEY));
+  }
+
   isRunning(node: NodeId): boolean {
     return isRunning(this.#simulation.world, node);
   }
@@ -76,7 +83,7 @@ export class KeyProbe {
     const isElected = this.hasSingleLeader && this.system.family === 'majority';
     if (isElected && !this.#simulation.world.leaders.some((one) => one.node === node)) return false;
     const mayLead = this.hasSingleLeader || (!this.system.hasLeader && (this.owners?.includes(node) ?? true));
-    return mayLead && LEADING_ROLES.includes(view?.role ?? this.#roleOf(node));
+    return mayLead && LEADING_ROLES.includes(view?.role ?? this.#membershipOf(node).role);
   }
 
   hasEverLed(node: NodeId): boolean {
@@ -98,30 +105,31 @@ export class KeyProbe {
   /** How many voters a node reaches, itself included. */
   votesAt(node: NodeId): Votes {
     const { header } = this.#simulation;
-    const voters = this.view(node).members?.voters ?? this.initialVoters ?? membersOf(header);
+    const voters = this.#membershipOf(node).members?.voters ?? this.initialVoters ?? membersOf(header);
     const here = voters.filter((voter) => this.reaches(node, voter)).length;
     return { here, of: voters.length, areAllNodes: voters.length === header.nodes.length };
   }
 
-  /** A hall sends hundreds of requests a second through its leader, whose view is the most expensive. */
-  #roleOf(node: NodeId): string {
-    if (!this.hasSingleLeader) return this.view(node).role;
+  /** A hall has hundreds of requests waiting at a few hubs, whose views are the most expensive. */
+  #membershipOf(node: NodeId): Membership {
+    if (!this.hasSingleLeader) return this.status(node);
     const { now, world } = this.#simulation;
-    const roles = recentRoles.get(this.#simulation) ?? new Map<string, RecentRole>();
-    recentRoles.set(this.#simulation, roles);
+    const recent = recentMemberships.get(this.#simulation) ?? new Map<string, RecentMembership>();
+    recentMemberships.set(this.#simulation, recent);
     const id = `${node} ${this.#store}`;
-    const known = roles.get(id);
-    if (known?.elections === world.leaders.length && now - known.at < ROLE_LIFETIME_MS) return known.role;
-    const { role } = this.view(node);
-    roles.set(id, { role, at: now, elections: world.leaders.length });
-    return role;
+    const known = recent.get(id);
+    if (known?.elections === world.leaders.length && now - known.at < MEMBERSHIP_LIFETIME_MS) return known;
+    const { role, members } = this.status(node);
+    const membership = { role, ...(members && { members }), at: now, elections: world.leaders.length };
+    recent.set(id, membership);
+    return membership;
   }
 
   /** How many of the shards' masters a node reaches. A failover changes who they are, but not how many. */
   mastersAt(node: NodeId): Votes {
     const { nodes } = this.#simulation.world;
     const of = this.initialVoters?.length ?? nodes.length;
-    const masters = nodes.filter((one) => this.reaches(node, one) && this.view(one).role === 'master');
+    const masters = nodes.filter((one) => this.reaches(node, one) && this.status(one).role === 'master');
     return { here: Math.min(masters.length, of), of, areAllNodes: of === nodes.length };
   }
 }

@@ -29,7 +29,7 @@ export function obstacleOf(
 function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonly Stop[]): Reason | null {
   const { client, leader } = request;
   const needsMajority = probe.system.family === 'majority';
-  const hub = probe.view(request.server).hub?.node;
+  const hub = probe.status(request.server).hub?.node;
   const server = hub ?? request.server;
   // A cache sends nothing to a hub that has fallen silent.
   const isHubOutOfReach = hub !== undefined && !probe.reaches(client, hub);
@@ -43,7 +43,7 @@ function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonl
     return { kind: 'old-leader', leader: awaited, server: working };
   const votes = probe.votesAt(holder);
   if (needsMajority && !isMajority(votes)) {
-    const isOwnVote = holder === client || probe.view(client).hub !== undefined;
+    const isOwnVote = holder === client || probe.status(client).hub !== undefined;
     return {
       kind: 'no-majority',
       votes,
@@ -56,7 +56,7 @@ function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonl
   if (needsMajority && working === undefined) return { kind: 'electing' };
   const wanted = working ?? awaited;
   if (wanted !== undefined && (!probe.reaches(holder, wanted) || stops.some(({ peer }) => peer === wanted))) {
-    const isIgnored = votes.areAllNodes && CAMPAIGNING_ROLES.includes(probe.view(holder).role);
+    const isIgnored = votes.areAllNodes && CAMPAIGNING_ROLES.includes(probe.status(holder).role);
     return isIgnored
       ? { kind: 'ignored-votes', leader: wanted, votes }
       : { kind: 'no-route-to-leader', leader: wanted };
@@ -81,7 +81,7 @@ function obstacleBeforeOwners(
     return { kind: 'old-leader', leader: server, server: successor };
 
   const isAtServer = !stops.some(({ from, peer }) => from === client && peer === server);
-  if (isAtServer && probe.view(server).isRefusing === true) {
+  if (isAtServer && probe.status(server).isRefusing === true) {
     const votes = probe.mastersAt(server);
     const at = server === client ? {} : { server };
     return isMajority(votes) ? { kind: 'uncovered-slots', ...at } : { kind: 'no-majority', votes, ...at };

@@ -99,7 +99,8 @@ export function storesProtocol(stores: Stores): Protocol {
     },
     durable: (state) =>
       perStore(names, (name) => protocolIn(name).durable(partOf(state as Table<object>, name)) as object),
-    view: (state) => mergeViews(names, (name) => protocolIn(name).view(partOf(state as Table<object>, name))),
+    view: (state, onlyKey) =>
+      mergeViews(names, (name) => protocolIn(name).view(partOf(state as Table<object>, name), onlyKey)),
     describeMessage: (tagged) => {
       const { store, message } = tagged as Tagged<{ message: object }>;
       return withStoreName(store, protocolIn(store).describeMessage(message));

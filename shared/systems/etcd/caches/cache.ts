@@ -1,6 +1,6 @@
 import { freeze } from '../../../base/json.ts';
 import type { NodeId, StoredValue } from '../../../sim/operation.ts';
-import type { ReplicaView, ProtocolTypes } from '../../../sim/protocol.ts';
+import { NO_KEY, type ReplicaView, type ProtocolTypes } from '../../../sim/protocol.ts';
 import {
   createAttachment,
   describeAttachment,
@@ -116,12 +116,12 @@ export const cache: NodeRole<CacheShape> = {
 
 const viewData = sharedTableViewer<CachedKey>(viewOfKey);
 
-function view({ attachment, disk }: CacheState): ReplicaView {
+function view({ attachment, disk }: CacheState, onlyKey?: string): ReplicaView {
   return {
     role: 'cache',
     term: null,
     leader: isAnswering(attachment) ? (attachment.leader ?? null) : null,
-    data: viewData(disk.keys),
+    data: onlyKey === NO_KEY ? {} : viewData(disk.keys),
     facts: [
       ['revision', `${disk.revision}`],
       ['member', describeAttachment(attachment)],

@@ -94,7 +94,7 @@ export const member: NodeRole<MemberShape> = {
   mayDecide: (state, input) => raft.mayDecide?.(state.raft, input as Input<Raft>) === true,
   durable: (state) => raft.durable(state.raft),
   freeze: (state) => raft.freeze?.(state.raft),
-  view: (state) => ({ ...raft.view(state.raft), attached: countAttached(state.feed, []) }),
+  view: (state, onlyKey) => ({ ...raft.view(state.raft, onlyKey), attached: countAttached(state.feed, []) }),
   describeState: (state) => raft.describeState(state.raft),
 };
 

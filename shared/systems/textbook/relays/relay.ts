@@ -2,7 +2,7 @@ import { digest } from '../../../base/digest.ts';
 import { freeze, type Json } from '../../../base/json.ts';
 import { lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { ReplicaView, ProtocolTypes } from '../../../sim/protocol.ts';
+import { NO_KEY, type ReplicaView, type ProtocolTypes } from '../../../sim/protocol.ts';
 import {
   continuesFrom,
   countAttached,
@@ -129,12 +129,12 @@ export function relayRole<Held extends Json & object>(
     },
     durable: ({ disk }) => disk,
     freeze: ({ disk }) => void freeze(disk.copy),
-    view: ({ disk, feed, peers }) => ({
+    view: ({ disk, feed, peers }, onlyKey) => ({
       role: 'replica',
       roleName: 'relay',
       term: null,
       leader: null,
-      data: viewData(disk.copy),
+      data: onlyKey === NO_KEY ? {} : viewData(disk.copy),
       facts: [['changes', `${disk.changes.length}`]],
       attached: countAttached(feed, peers),
     }),

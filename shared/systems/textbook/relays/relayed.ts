@@ -4,7 +4,7 @@ import { memoizeLast } from '../../../base/memoize.ts';
 import { randomBelow } from '../../../base/random.ts';
 import { copyOf, keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { ReplicaView, ProtocolTypes } from '../../../sim/protocol.ts';
+import { NO_KEY, type ReplicaView, type ProtocolTypes } from '../../../sim/protocol.ts';
 import {
   createAttachment,
   describeAttachment,
@@ -153,14 +153,14 @@ export function relayedRole<Held extends Json & object>(
     },
     durable: ({ disk }) => disk,
     freeze: ({ disk }) => void freeze(disk.copy),
-    view: ({ attachment, disk }) => {
+    view: ({ attachment, disk }, onlyKey) => {
       const unconfirmed = keysOf(disk.unconfirmed);
       const queue = unconfirmed.length === 0 ? [] : [['not confirmed', unconfirmed.join(', ')] as const];
       return {
         role: 'replica',
         term: null,
         leader: null,
-        data: viewDisk(disk),
+        data: onlyKey === NO_KEY ? {} : viewDisk(disk),
         facts: [['relay', describeAttachment(attachment)], ...queue],
         hub: hubView(attachment),
         unconfirmed: unconfirmed.length,

@@ -7,6 +7,7 @@ import { REGIONS } from '#shared/boards/canvas/regions/setups.ts';
 import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
+import { NO_KEY } from '#shared/sim/protocol.ts';
 import type { ClientPayload } from '#shared/wire/events.ts';
 import { engineOf, recordedRunOf } from '../../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../../clusters/cluster.ts';
@@ -66,7 +67,7 @@ export class RegionTasks {
     const key = `${id} ${seq} ${Math.floor(now / LEADERS_EVERY_MS)}`;
     if (this.#leaders?.key !== key) {
       const leads = (node: NodeId): boolean =>
-        isRunning(world, node) && LEADING_ROLES.includes(world.view(node, '').role);
+        isRunning(world, node) && LEADING_ROLES.includes(world.view(node, NO_KEY).role);
       this.#leaders = {
         key,
         nodes: REGIONS.map((region) => lookUp(world.groups, region)?.filter(leads) ?? []),

@@ -8,6 +8,7 @@ import type { Bench, Row } from './report.ts';
 import { withServer } from './support/server.ts';
 
 const WRITE_EVERY_MS = 20_000;
+const STUDENTS = Number(process.env['STUDENTS'] ?? 300);
 
 type Case = {
   readonly classes: number;
@@ -21,7 +22,8 @@ type Case = {
 export const restart: Bench = {
   name: 'restart',
   text: 'A server with one large etcd cluster is killed and restarted five times; clients reconnect as the page does',
-  run: () => measure({ classes: 1, students: 300, others: 0, runsMs: [25_000, 7000, 12_000, 18_000, 9000] }),
+  run: () =>
+    measure({ classes: 1, students: STUDENTS, others: 0, runsMs: [25_000, 7000, 12_000, 18_000, 9000] }),
 };
 
 export const restartMany: Bench = {

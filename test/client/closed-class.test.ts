@@ -15,6 +15,6 @@ test('a class that cannot go on is not called ended: the console says why, and l
 });
 
 test('phone and wall say the same; an ended class is still called ended', () => {
-  expect(connectionRefusalText({ kind: 'refused', reason: 'ended', closed })).toContain('damaged at line 7');
-  expect(connectionRefusalText({ kind: 'refused', reason: 'ended' })).toBe('This class has ended.');
+  expect(connectionRefusalText({ reason: 'ended', closed })).toContain('damaged at line 7');
+  expect(connectionRefusalText({ reason: 'ended' })).toBe('This class has ended.');
 });

@@ -125,8 +125,6 @@ export type Import = {
   /** The path from the root that the import means; undefined for packages. */
   readonly target: string | undefined;
   readonly line: number;
-  /** `import type`, which leaves nothing in the build. */
-  readonly isTypeOnly?: boolean;
   /** Named in `new URL`, which takes only relative paths. */
   readonly isUrl?: boolean;
 };
@@ -148,13 +146,10 @@ function findImports(file: HouseFile): Import[] {
     const specifier = specifierOf(node);
     if (specifier === undefined) return;
     const from = specifier.text;
-    const isTypeOnly =
-      ts.isImportDeclaration(node) && node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
     found.push({
       from,
       target: resolve(file.path, from.replace(/\?.*$/, '')),
       line: lineOf(node),
-      isTypeOnly,
       isUrl: isModuleUrl(node),
     });
   });

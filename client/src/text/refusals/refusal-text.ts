@@ -1,6 +1,6 @@
-import type { RefusalCode } from '#shared/wire/refusals.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import type { ConnectionRefusal, RefusalCode } from '#shared/wire/refusals.ts';
 import type { ResumeError } from '#shared/wire/resume-error.ts';
-import type { ConnectionStatus, GoneReason } from '../../net/status.ts';
 import { t } from './messages.ts';
 
 /** A refusal from the server, or the page's own account of a request that did not get through. */
@@ -24,8 +24,13 @@ export function withoutField(message: string): string {
   return message.replace(/^[\w.]+: |\.$/g, '');
 }
 
+type RefusedConnection = {
+  readonly reason: ConnectionRefusal;
+  readonly closed?: { readonly obstacle: ResumeError | null };
+};
+
 /** Why the page cannot connect to a class. */
-export function connectionRefusalText({ reason, closed }: ConnectionStatus & { kind: 'refused' }): string {
+export function connectionRefusalText({ reason, closed }: RefusedConnection): string {
   const resumeError = closed?.obstacle ?? null;
   return resumeError === null
     ? t(`connection.${reason}`)
@@ -33,7 +38,7 @@ export function connectionRefusalText({ reason, closed }: ConnectionStatus & { k
 }
 
 /** Why the server disconnected this page. */
-export function goneText(reason: GoneReason): string {
+export function goneText(reason: ServerPayload<'gone'>['reason']): string {
   return t(`gone.${reason}`);
 }
 

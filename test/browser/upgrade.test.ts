@@ -1,4 +1,3 @@
-import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { BrowserContext, Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -8,6 +7,7 @@ import { testHere } from '../challenges/solutions.ts';
 import { ServerProcess } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { editorOf } from '../support/challenge-page.ts';
+import { readFixture, unpackFixtures } from '../support/fixture-files.ts';
 import { envSettingDate } from '../support/set-date.ts';
 import { IS_FULL_SWEEP, sweepSize } from '../support/sweep.ts';
 import { recordingsIn } from '../upgrade/class-export.ts';
@@ -179,7 +179,7 @@ test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
       'browser/student.json',
     );
     const server = new ServerProcess(envSettingDate(date));
-    cpSync(path.join(fixturesOf(version), 'browser/data'), server.dataDir, { recursive: true });
+    unpackFixtures(path.join(fixturesOf(version), 'browser/data'), server.dataDir);
     await server.start();
     onTestFinished(() => server.stop());
     const origin = `http://127.0.0.1:${server.port}`;
@@ -242,7 +242,7 @@ test('the results page shows the marks in a result file of each version', async 
 });
 
 test('the replay plays recordings from a class export by version 0.3.2 and a data folder of 0.4.0', async () => {
-  const [[name, content]] = recordingsIn(readFileSync(path.join(fixturesOf('0.3.2'), 'export/class.zip')));
+  const [[name, content]] = recordingsIn(readFixture(path.join(fixturesOf('0.3.2'), 'export/class.zip')));
   const files = [
     { name: path.basename(name), mimeType: 'application/x-ndjson', buffer: Buffer.from(content) },
     // The recording in this version's export ends before its first digest.

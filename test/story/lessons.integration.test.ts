@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { english } from '#shared/lessons/english/index.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
+import { unpackFixtures } from '../support/fixture-files.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
@@ -130,7 +130,7 @@ test.each(FIXTURES)('a class that %s stored has a story: %s', async (version, na
   const fixture = path.join(fixturesOf(version), 'folder', name);
   const saved = readJson(fixture, 'class.json');
   const folder = await temporaryFolder();
-  await cp(path.join(fixture, 'data'), folder, { recursive: true });
+  unpackFixtures(path.join(fixture, 'data'), folder);
   const { url } = await startApp({ folder, clock: clockSetTo(Date.parse(saved.id.slice(0, 10))) });
   const [{ token, name: student }] = saved.students;
   const { story, own, sections } = await new ServedClass(url, saved.id, saved.code).read(token);

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { readRecording } from '#shared/recording/read.ts';
 import type { Recording } from '#shared/recording/recording.ts';
+import { listFixtures, readFixture } from './fixture-files.ts';
 
 /** Recordings made by former versions, kept as they were written. They are never made anew to please a test. */
 const folder = path.join(import.meta.dirname, '../fixtures/golden');
@@ -11,9 +12,7 @@ export const DIGESTS = JSON.parse(readFileSync(path.join(folder, 'digests.json')
   Record<string, string>
 >;
 
-export const GOLDEN: readonly string[] = readdirSync(folder)
-  .filter((file) => file.endsWith('.jsonl'))
-  .sort();
+export const GOLDEN: readonly string[] = listFixtures(folder).filter((file) => file.endsWith('.jsonl'));
 
 /** Recordings of engines before the first that was released, which no engine that is left replays alike, and why. */
 export const REPLAYED_DIFFERENTLY: ReadonlyMap<string, string> = new Map([
@@ -25,7 +24,7 @@ export const REPLAYED_DIFFERENTLY: ReadonlyMap<string, string> = new Map([
 ]);
 
 export function goldenText(file: string): string {
-  return readFileSync(path.join(folder, file), 'utf8');
+  return readFixture(path.join(folder, file)).toString();
 }
 
 export function golden(file: string): Recording {

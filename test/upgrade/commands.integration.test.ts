@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { startApp, temporaryFolder } from '../support/app.ts';
+import { readFixture, unpackFixtures } from '../support/fixture-files.ts';
 import { programArguments } from '../support/program.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { recordingsIn } from './class-export.ts';
@@ -21,8 +21,9 @@ function run(command: string, args: string[], input?: Uint8Array) {
 }
 
 async function restoreAndServe(fixture: string, date: number): Promise<string> {
-  const folder = await temporaryFolder();
-  expect(run('restore', [path.join(fixture, 'data'), '--data', folder]).failed).toEqual([]);
+  const [backup, folder] = [await temporaryFolder(), await temporaryFolder()];
+  unpackFixtures(path.join(fixture, 'data'), backup);
+  expect(run('restore', [backup, '--data', folder]).failed).toEqual([]);
   return (await startApp({ folder, clock: clockSetTo(date) })).url;
 }
 
@@ -51,7 +52,7 @@ test.each([
   ['0.7.0', 5],
   ['0.8.0', 5],
 ])('every recording in a class export by version %s verifies as it did then', (version, count) => {
-  const recordings = recordingsIn(readFileSync(path.join(fixturesOf(version), 'export/class.zip')));
+  const recordings = recordingsIn(readFixture(path.join(fixturesOf(version), 'export/class.zip')));
   const summaries = recordings.map(([name, content]) => [name, run('replay', ['-', '--verify'], content)]);
   expect(summaries).toHaveLength(count);
   expect(Object.fromEntries(summaries)).toMatchObject(readJson(fixturesOf(version), 'export/verified.json'));

@@ -1,7 +1,7 @@
-import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { describe } from 'vitest';
 import { startApp, temporaryFolder } from '../support/app.ts';
+import { unpackFixtures } from '../support/fixture-files.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { testClassesOf020 } from './classes-0.2.0.ts';
 import { testClassesOf032 } from './classes-0.3.2.ts';
@@ -13,7 +13,7 @@ import { testClassesOf080 } from './classes-0.8.0.ts';
 
 async function serve(fixture: string, date: number): Promise<string> {
   const folder = await temporaryFolder();
-  await cp(path.join(fixture, 'data'), folder, { recursive: true });
+  unpackFixtures(path.join(fixture, 'data'), folder);
   return (await startApp({ folder, clock: clockSetTo(date) })).url;
 }
 

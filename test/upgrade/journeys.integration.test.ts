@@ -1,10 +1,10 @@
-import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
 import { journeyLoaderOf } from '#client/src/features/story/own-journeys.ts';
 import { request } from '../support/api.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
+import { unpackFixtures } from '../support/fixture-files.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { fixturesOf, readJson } from './fixtures.ts';
 import { readStories } from './story-client.ts';
@@ -28,7 +28,7 @@ test.each(CLASSES)(
     const fixture = path.join(fixturesOf(version), 'folder', name);
     const saved = readJson(fixture, 'class.json');
     const folder = await temporaryFolder();
-    await cp(path.join(fixture, 'data'), folder, { recursive: true });
+    unpackFixtures(path.join(fixture, 'data'), folder);
     const { url } = await startApp({ folder, clock: clockSetTo(Date.parse(saved.id.slice(0, 10))) });
     const tokens = saved.students.slice(0, 3).map(({ token }) => token);
     const { story, ownStories } = await readStories(url, saved, tokens);

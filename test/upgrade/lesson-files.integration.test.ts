@@ -1,17 +1,17 @@
-import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodesIn } from '../support/scenes.ts';
 import { BUILT_IN, check } from '../lessons/support.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { startApp } from '../support/app.ts';
+import { listFixtures } from '../support/fixture-files.ts';
 import { sweepEvery } from '../support/sweep.ts';
 import { get, Instructor, openRoom } from './client.ts';
 import { fixturesOf, readJson } from './fixtures.ts';
 
 function downloadsOf(version: string) {
   const folder = path.join(fixturesOf(version), 'lessons');
-  return readdirSync(folder).map((file) => readJson(folder, file));
+  return listFixtures(folder).map((file) => readJson(folder, file));
 }
 
 async function open(url: string, lesson: object): Promise<Instructor> {

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { compressFixtures } from '../support/fixture-files.ts';
 import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browser-0.3.2.ts';
 import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
 import { writeBackupAndExport, writeClasses, type Scenario } from './writer/classes.ts';
@@ -18,7 +19,7 @@ import { writeStudentBrowser } from './writer/student-browser.ts';
 /*
  * node scripts/run.mjs test/upgrade/write-fixtures.ts CHECKOUT FOLDER
  *
- * Has the server, the commands and the pages in a built checkout of a release write its fixtures into FOLDER.
+ * Has the server, the commands and the pages in a built checkout of a release write its fixtures into FOLDER, and gzips them.
  */
 const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
   '0.2.0': (release) => writeClasses(release, SCENARIOS_0_2_0),
@@ -56,3 +57,4 @@ const release = new Release(checkout, folder);
 if (!(release.version in WRITERS)) throw new Error(`Add version ${release.version} to WRITERS first`);
 await writeLessons(release);
 await WRITERS[release.version](release);
+compressFixtures(folder);

@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { Engine } from '#shared/engine/api.ts';
 import { endOf } from '#shared/recording/recording.ts';
 import { Replay } from '#shared/recording/replay.ts';
+import { writeFixture } from '../../../test/support/fixture-files.ts';
 import { headerFor, recordingOf, recordSome, textOf } from '../../../test/support/recordings.ts';
 
 /** Long enough for two checkpoints and what comes after them, virtual milliseconds. */
@@ -20,7 +21,7 @@ export function recordSystems(folder: string, engine: Engine): void {
     const lines = recordSome(headerFor(id, 5, engine.number), UNTIL, CHECKPOINT_EVERY);
     const recording = recordingOf(lines);
     const name = `${id}-${engine.number}.jsonl`;
-    writeFileSync(path.join(folder, name), textOf(lines));
+    writeFixture(path.join(folder, name), textOf(lines));
     digests.set(name, new Replay(recording).play(endOf(recording)).world.digest());
   }
   const sorted = [...digests].sort(([a], [b]) => (a < b ? -1 : 1));

@@ -1,5 +1,5 @@
 import ts from 'typescript';
-import { type Fault, type HouseFile, isCode, isIn, lineOf, walk } from './tidy-source.ts';
+import { type Fault, type ProjectFile, isCode, isIn, lineOf, walk } from './tidy-source.ts';
 
 /** Names with which a pure program would reach for a clock, chance, the network or a screen. */
 const impureNames: { readonly [name: string]: string } = {
@@ -14,7 +14,7 @@ const impureNames: { readonly [name: string]: string } = {
 };
 
 /** What must not be in shared/ at all. */
-export function checkPurity(file: HouseFile): Fault[] {
+export function checkPurity(file: ProjectFile): Fault[] {
   return collect(file, 'pure', (node) => {
     if (ts.isIdentifier(node) && isReference(node) && Object.hasOwn(impureNames, node.text)) {
       return `${node.text}: ${impureNames[node.text] ?? ''}`;
@@ -29,7 +29,7 @@ export function checkPurity(file: HouseFile): Fault[] {
 }
 
 /** Walks over something whose order depends on its history or on the machine's language. */
-export function checkOrder(file: HouseFile): Fault[] {
+export function checkOrder(file: ProjectFile): Fault[] {
   return collect(file, 'order', (node) => {
     if (ts.isForInStatement(node)) return 'for … in: walk a table in the order of its sorted names';
     if (isMember(node, 'Object', ['keys', 'values', 'entries', 'getOwnPropertyNames'])) {
@@ -50,7 +50,7 @@ const exactMath = ['floor', 'trunc', 'ceil', 'round', 'abs', 'min', 'max', 'sign
 const rounding = ['floor', 'trunc', 'ceil', 'round'];
 
 /** State is made of integers: fractions are not the same on every machine, and not after every rewrite. */
-export function checkIntegers(file: HouseFile): Fault[] {
+export function checkIntegers(file: ProjectFile): Fault[] {
   return collect(file, 'integers', (node) => {
     if (ts.isNumericLiteral(node) && !Number.isInteger(Number(node.text))) {
       return `${node.getText()}: state is made of integers; count in a smaller unit`;
@@ -115,7 +115,7 @@ function isReference(node: ts.Identifier): boolean {
   return !(named && parent.name === node);
 }
 
-function collect(file: HouseFile, rule: string, judge: (node: ts.Node) => string | undefined): Fault[] {
+function collect(file: ProjectFile, rule: string, judge: (node: ts.Node) => string | undefined): Fault[] {
   if (!isCode(file)) return [];
   const faults: Fault[] = [];
   walk(file, (node) => {
@@ -133,12 +133,12 @@ function sameFault(a: Fault, b: Fault): boolean {
 export type PurityTable = {
   readonly pure: readonly string[];
   readonly ordered: readonly string[];
-  /** The one door for walking tables. */
+  /** The helpers that iterate over a table in sorted order. */
   readonly orderExempt: readonly string[];
   readonly integers: readonly string[];
 };
 
-export function checkKernel(file: HouseFile, table: PurityTable): Fault[] {
+export function checkKernel(file: ProjectFile, table: PurityTable): Fault[] {
   const faults: Fault[] = [];
   if (isIn(file.path, table.pure)) faults.push(...checkPurity(file));
   const ordered = isIn(file.path, table.ordered) && !table.orderExempt.includes(file.path);

@@ -1,8 +1,8 @@
 import ts from 'typescript';
 
-/** A file of the house: its path from the root with forward slashes, and what is in it. */
-export type House = readonly HouseFile[];
-export type HouseFile = { readonly path: string; readonly text: string };
+export type Project = readonly ProjectFile[];
+/** `path` is relative to the repository's root, with forward slashes. */
+export type ProjectFile = { readonly path: string; readonly text: string };
 
 /** A broken rule, at its place. */
 export type Fault = {
@@ -21,10 +21,10 @@ export function isIn(path: string, folders: readonly string[]): boolean {
   return folders.some((folder) => path.startsWith(folder));
 }
 
-const parsed = new WeakMap<HouseFile, ts.SourceFile>();
+const parsed = new WeakMap<ProjectFile, ts.SourceFile>();
 
 /** The syntax tree: words in comments and strings can then not be mistaken for code. */
-export function parse(file: HouseFile): ts.SourceFile {
+export function parse(file: ProjectFile): ts.SourceFile {
   const known = parsed.get(file);
   if (known) return known;
   const kind = /\.m?js$/.test(file.path) ? ts.ScriptKind.JS : ts.ScriptKind.TS;
@@ -37,12 +37,12 @@ export function parse(file: HouseFile): ts.SourceFile {
   return tree;
 }
 
-export function isCode(file: HouseFile): boolean {
+export function isCode(file: ProjectFile): boolean {
   return /\.(ts|mjs|js|svelte)$/.test(file.path);
 }
 
 /** The program text; of a component its scripts, with everything else blanked so that lines keep their numbers. */
-function codeOf(file: HouseFile): string {
+function codeOf(file: ProjectFile): string {
   if (!file.path.endsWith('.svelte')) return file.text;
   const attribute = /\s+[^\s=>]+(?:=(?:"[^"]*"|'[^']*'|\{[^}]*\}|[^\s>]+))?/.source;
   const script = new RegExp(`(<script(?:${attribute})*\\s*>)([\\s\\S]*?)</script>`, 'g');
@@ -61,10 +61,10 @@ function blank(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
 
-const flattened = new WeakMap<HouseFile, ts.Node[]>();
+const flattened = new WeakMap<ProjectFile, ts.Node[]>();
 
 /** Visits every node below the tree. Many rules do, so the tree is traversed only once. */
-export function walk(file: HouseFile, visit: (node: ts.Node) => void): void {
+export function walk(file: ProjectFile, visit: (node: ts.Node) => void): void {
   let nodes = flattened.get(file);
   if (nodes === undefined) {
     nodes = [];
@@ -86,7 +86,7 @@ export function lineOf(node: ts.Node): number {
 export type Comment = { readonly line: number; readonly text: string };
 
 /** The comments of a file, of a component's markup and of a style sheet too. */
-export function commentsOf(file: HouseFile): Comment[] {
+export function commentsOf(file: ProjectFile): Comment[] {
   const pattern = file.path.endsWith('.svelte')
     ? /<!--[\s\S]*?-->|\/\*[\s\S]*?\*\/|\/\/.*/g
     : /\/\*[\s\S]*?\*\/|\/\/.*/g;
@@ -106,7 +106,7 @@ const LITERALS = new Set([
   ts.SyntaxKind.TemplateTail,
 ]);
 
-function withoutLiterals(file: HouseFile): string {
+function withoutLiterals(file: ProjectFile): string {
   let text = '';
   let end = 0;
   walk(file, (node) => {
@@ -131,14 +131,14 @@ export type Import = {
 
 const SPECIFIER_LENGTH_MAX = 300;
 
-const imported = new WeakMap<HouseFile, readonly Import[]>();
+const imported = new WeakMap<ProjectFile, readonly Import[]>();
 
-export function importsOf(file: HouseFile): readonly Import[] {
+export function importsOf(file: ProjectFile): readonly Import[] {
   if (!imported.has(file)) imported.set(file, findImports(file));
   return imported.get(file);
 }
 
-function findImports(file: HouseFile): Import[] {
+function findImports(file: ProjectFile): Import[] {
   if (file.path.endsWith('.css')) return styleImports(file);
   if (!isCode(file)) return [];
   const found: Import[] = [];
@@ -157,7 +157,7 @@ function findImports(file: HouseFile): Import[] {
 }
 
 /** Parsing is slow, and in most files nothing that could be an import follows the first lines. */
-function upToLastImport(file: HouseFile): HouseFile {
+function upToLastImport(file: ProjectFile): ProjectFile {
   if (file.path.endsWith('.svelte')) file = { path: `${file.path}.ts`, text: codeOf(file) };
   const last = [...file.text.matchAll(/\bimport\b|\bfrom\s*['"]/g)].at(-1);
   return {
@@ -187,7 +187,7 @@ function isModuleUrl(node: ts.Node): node is ts.NewExpression {
   );
 }
 
-function styleImports(file: HouseFile): Import[] {
+function styleImports(file: ProjectFile): Import[] {
   const text = file.text.replace(/\/\*[\s\S]*?\*\//g, blank);
   return [...text.matchAll(/@import\s+(?:url\()?['"]([^'"]+)['"]/g)].map((match) => ({
     from: match[1] ?? '',

@@ -1,11 +1,11 @@
 import ts from 'typescript';
-import { commentsOf, type Fault, type HouseFile, isCode, isIn, lineOf, walk } from './tidy-source.ts';
+import { commentsOf, type Fault, type ProjectFile, isCode, isIn, lineOf, walk } from './tidy-source.ts';
 
-export type MannersTable = {
+export type HygieneTable = {
   readonly tests: readonly string[];
 };
 
-export function checkManners(file: HouseFile, table: MannersTable): Fault[] {
+export function checkHygiene(file: ProjectFile, table: HygieneTable): Fault[] {
   return [
     ...checkComments(file),
     ...checkAny(file),
@@ -16,7 +16,7 @@ export function checkManners(file: HouseFile, table: MannersTable): Fault[] {
 const LEFTOVER = /\b(?:TODO|FIXME|XXX)\b/;
 const DIRECTIVE = /(?:es|ox)lint-disable/;
 
-function checkComments(file: HouseFile): Fault[] {
+function checkComments(file: ProjectFile): Fault[] {
   if (!LEFTOVER.test(file.text) && !DIRECTIVE.test(file.text)) return [];
   return commentsOf(file).flatMap(({ line, text }) => {
     const faults: Fault[] = [];
@@ -37,7 +37,7 @@ function checkComments(file: HouseFile): Fault[] {
 /** Unlike the word in a sentence, the type follows punctuation, a line break or a keyword. */
 const MAY_BE_ANY = /(?:[^\w\s]|\n|\b(?:as|extends|in|is|keyof|readonly|satisfies))\s*any\b/;
 
-function checkAny(file: HouseFile): Fault[] {
+function checkAny(file: ProjectFile): Fault[] {
   if (!isCode(file) || !MAY_BE_ANY.test(file.text)) return [];
   const faults: Fault[] = [];
   walk(file, (node) => {
@@ -53,7 +53,7 @@ function checkAny(file: HouseFile): Fault[] {
 }
 
 /** A test that runs alone or not at all, left behind. `skipIf` with a reason stays possible. */
-function checkFocus(file: HouseFile): Fault[] {
+function checkFocus(file: ProjectFile): Fault[] {
   if (!isCode(file) || !/\.\s*(only|skip|todo)\b/.test(file.text)) return [];
   const faults: Fault[] = [];
   walk(file, (node) => {

@@ -22,14 +22,22 @@ function drawnCells(wall: Page, side: string, layer: string, size: number): Prom
     }, size);
 }
 
-function shareOfWall(wall: Page): Promise<number> {
+/** The least part of the wall's area that the copies of the picture take, and the map with them, its nodes and links. */
+const SHARES_MIN = { '[data-copy]': 0.29, '[data-map]': 0.72 };
+
+function shareOfWall(wall: Page, selector: string): Promise<number> {
   return wall
-    .locator('[data-copy]:visible')
+    .locator(`${selector}:visible`)
     .evaluateAll(
-      (copies) =>
-        copies.reduce((sum, copy) => sum + copy.clientWidth * copy.clientHeight, 0) /
+      (parts) =>
+        parts.reduce((sum, part) => sum + part.clientWidth * part.clientHeight, 0) /
         (innerWidth * innerHeight),
     );
+}
+
+async function expectLargePictures(wall: Page): Promise<void> {
+  for (const [selector, share] of Object.entries(SHARES_MIN))
+    await expect.poll(() => shareOfWall(wall, selector), { message: selector }).toBeGreaterThan(share);
 }
 
 /** Plays until the copies agree after a heal. Three in ten predict that a stroke vanishes. */
@@ -85,9 +93,9 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
       await expect.poll(async () => Number(await total.textContent())).toBe(painted);
       await expect.poll(() => drawnCells(wall, side, 'paint', room.round.picture.size)).toBe(painted);
     }
-    await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.28);
+    await expectLargePictures(wall);
   });
-  await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.28);
+  await expectLargePictures(wall);
 
   const headlines = await recordHeadlines(wall);
   await room.move('reveal');

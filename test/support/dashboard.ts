@@ -19,15 +19,20 @@ export async function showAllControls(page: Console, name: string | RegExp = 'Al
   if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
 }
 
-/** The first level has the large button and at most five other controls. Gestures on the picture and the map are not counted. */
+const CONTROLS = ':is(button, a[href], input, select, textarea, summary):not([data-stage] *, [data-wall] *)';
+const CONTROL_LIMITS = [
+  // The large button, and five others.
+  { part: 'console', selector: `${CONTROLS}:not([data-map] *)`, limit: 6 },
+  // Three tools, and the link between two groups.
+  { part: 'map', selector: `[data-map] ${CONTROLS}`, limit: 4 },
+];
+
+/** Limits the controls on the console's first level. Gestures on the picture are not counted. */
 export async function expectFewControls(page: Page, screen = ''): Promise<void> {
-  const controls = page
-    .locator(
-      ':is(button, a[href], input, select, textarea, summary):not([data-stage] *, [data-map] *, [data-wall] *)',
-    )
-    .filter({ visible: true });
-  const names = await controls.allInnerTexts();
-  expect(names.length, `${screen}: ${names.join(', ')}`).toBeLessThanOrEqual(6);
+  for (const { part, selector, limit } of CONTROL_LIMITS) {
+    const names = await page.locator(selector).filter({ visible: true }).allInnerTexts();
+    expect(names.length, `${screen} (${part}): ${names.join(', ')}`).toBeLessThanOrEqual(limit);
+  }
 }
 
 /** A console that presents on its own screen has the wall's text, and beside it only the labels of its buttons. */

@@ -12,7 +12,7 @@ import { envSettingDate } from '../support/set-date.ts';
 import { IS_FULL_SWEEP, sweepSize } from '../support/sweep.ts';
 import { recordingsIn } from '../upgrade/class-export.ts';
 import { committedRecord, hostCourseSite } from '../upgrade/course-site.ts';
-import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
+import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
 import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
 
 /*
@@ -171,7 +171,7 @@ describe('homework begun with version 0.4.0', () => {
   });
 });
 
-test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
+test.each(releasesSince('0.5.0'))(
   'a student’s browser of version %s resumes all that it held, and can be given up',
   async (version) => {
     const { date, storage, running, ended, homework, sessionStorage } = readJson(

@@ -8,7 +8,7 @@ import SaveButton from '#client/src/features/story/saving/SaveButton.svelte';
 import JoinCard from '#client/src/pages/student/join/JoinCard.svelte';
 import { SeatToken } from '#client/src/pages/student/state/token.ts';
 import { listStorage, readStorage, writeStorage } from '#client/src/ui/storage.ts';
-import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
+import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
 import { ownStoryOf, storyOf } from './story-fixture.ts';
 
 const SEAT = { code: 'K7M2QD', token: 'a-token-of-twenty-letters' };
@@ -57,18 +57,15 @@ describe('leaving', () => {
   const openDialog = (exit: string, release = async () => ({ ok: false })) =>
     render(LeaveDialog, { exit, seat: SEAT, release, onclose() {} });
 
-  test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
-    'removes all that release %s stored of a student',
-    async (version) => {
-      const fixture = readJson(fixturesOf(version), 'browser/student.json');
-      for (const { name, value } of fixture.storage.localStorage) localStorage.setItem(name, value);
-      for (const [name, value] of Object.entries(fixture.sessionStorage)) sessionStorage.setItem(name, value);
-      openDialog('clear');
-      await press('Clear this browser');
-      await expectOnlyTheTeachersData();
-      expect(listStorage('', 'tab')).toEqual([]);
-    },
-  );
+  test.each(releasesSince('0.5.0'))('removes all that release %s stored of a student', async (version) => {
+    const fixture = readJson(fixturesOf(version), 'browser/student.json');
+    for (const { name, value } of fixture.storage.localStorage) localStorage.setItem(name, value);
+    for (const [name, value] of Object.entries(fixture.sessionStorage)) sessionStorage.setItem(name, value);
+    openDialog('clear');
+    await press('Clear this browser');
+    await expectOnlyTheTeachersData();
+    expect(listStorage('', 'tab')).toEqual([]);
+  });
 
   test('keeps a block, also for an extra seat, until the server has lifted it', () => {
     new SeatToken(SEAT.code, '').noteBlock();

@@ -7,7 +7,7 @@ import { unpackFixtures } from '../support/fixture-files.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
-import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
+import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
 import { ServedClass, textOf } from './served-class.ts';
 
 const ID = '01-who-may-write';
@@ -122,7 +122,7 @@ test('a lesson’s chapter comes from the student’s own cluster', async () => 
   expect(own.moments.length).toBeGreaterThan(0);
 });
 
-const FIXTURES = ['0.2.0', '0.3.2', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0'].flatMap((version) =>
+const FIXTURES = releasesSince('0.2.0').flatMap((version) =>
   readdirSync(path.join(fixturesOf(version), 'folder')).map((name) => [version, name]),
 );
 

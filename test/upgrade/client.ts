@@ -60,6 +60,8 @@ export class Student extends Client {
   /** Chooses the option for each decision as it arrives. Null leaves the decision open. */
   chooseOption: (decision) => string | null = () => null;
   token: string | null;
+  /** The node that `join` gave. */
+  node: string | null = null;
   readonly #decided = new Set<string>();
 
   constructor(url: string, code: string, token: string | null = null) {
@@ -80,8 +82,10 @@ export class Student extends Client {
     await this.send('decide', { ref: randomUUID(), decision: open.id, option });
   }
 
-  async join(name: string): Promise<this> {
-    this.token = (await this.send('join', { ref: randomUUID(), name })).token;
+  async join(name: string, fields: object = {}): Promise<this> {
+    const { token, node } = await this.send('join', { ref: randomUUID(), name, ...fields });
+    this.token = token;
+    this.node = node;
     await this.send('confirm', {});
     await this.waitFor('seat');
     return this;

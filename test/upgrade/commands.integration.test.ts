@@ -11,7 +11,7 @@ import { finishMerge, NEXT_WEEK as WEEK_AFTER_0_4_0 } from './classes-0.4.0.ts';
 import { finishCellMerges, NEXT_WEEK as WEEK_AFTER_0_5_0 } from './classes-0.5.0.ts';
 import { finishRuleVote, NEXT_WEEK as WEEK_AFTER_0_6_0 } from './classes-0.6.0.ts';
 import { finishAfterRounds } from './classes-0.7.0.ts';
-import { fixturesOf, readJson } from './fixtures.ts';
+import { fixturesOf, readJson, releasesSince } from './fixtures.ts';
 
 /** Runs a command as `npm run` does, and returns the JSON that it prints. Throws unless it succeeds. */
 function run(command: string, args: string[], input?: Uint8Array) {
@@ -39,7 +39,7 @@ test('a backup by version 0.5.0 is restored, and its class merges the remaining 
 test('a backup by version 0.6.0 is restored, and its class merges by the rule that it voted for', () =>
   finishRuleVote(path.join(fixturesOf('0.6.0'), 'backup'), restoreAndServe, WEEK_AFTER_0_6_0));
 
-test.each(['0.7.0', '0.8.0'])(
+test.each(releasesSince('0.7.0'))(
   'a backup by version %s is restored a week later, with the stories of its rounds',
   (version) => finishAfterRounds(path.join(fixturesOf(version), 'backup'), restoreAndServe, 7 * 24),
 );
@@ -49,8 +49,7 @@ test.each([
   ['0.4.0', 1],
   ['0.5.0', 3],
   ['0.6.0', 3],
-  ['0.7.0', 5],
-  ['0.8.0', 5],
+  ...releasesSince('0.7.0').map((version) => [version, 5]),
 ])('every recording in a class export by version %s verifies as it did then', (version, count) => {
   const recordings = recordingsIn(readFixture(path.join(fixturesOf(version), 'export/class.zip')));
   const summaries = recordings.map(([name, content]) => [name, run('replay', ['-', '--verify'], content)]);

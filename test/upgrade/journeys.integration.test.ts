@@ -6,7 +6,7 @@ import { request } from '../support/api.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
 import { unpackFixtures } from '../support/fixture-files.ts';
 import { clockSetTo } from '../support/set-date.ts';
-import { fixturesOf, readJson } from './fixtures.ts';
+import { fixturesOf, readJson, releasesSince } from './fixtures.ts';
 import { readStories } from './story-client.ts';
 
 /** Each fixture, and the kinds of chapter in which its students have results. */
@@ -16,9 +16,8 @@ const CLASSES = [
   ['0.4.0', 'mid-merge', []],
   ['0.5.0', 'canvas-ended', ['round']],
   ['0.6.0', 'story', ['round']],
-  ['0.7.0', 'after-rounds', ['round', 'reads', 'shop']],
+  ...releasesSince('0.7.0').map((version) => [version, 'after-rounds', ['round', 'reads', 'shop']] as const),
   ['0.7.0', 'free-play', ['free-play']],
-  ['0.8.0', 'after-rounds', ['round', 'reads', 'shop']],
   ['0.8.0', 'regions', ['round']],
 ] as const;
 

@@ -7,7 +7,7 @@ import { startApp } from '../support/app.ts';
 import { listFixtures } from '../support/fixture-files.ts';
 import { sweepEvery } from '../support/sweep.ts';
 import { get, Instructor, openRoom } from './client.ts';
-import { fixturesOf, readJson } from './fixtures.ts';
+import { fixturesOf, readJson, releasesSince } from './fixtures.ts';
 
 function downloadsOf(version: string) {
   const folder = path.join(fixturesOf(version), 'lessons');
@@ -25,9 +25,7 @@ test.each([
   ['0.3.2', 33],
   ['0.4.0', 37],
   ['0.5.0', 37],
-  ['0.6.0', 38],
-  ['0.7.0', 38],
-  ['0.8.0', 38],
+  ...releasesSince('0.6.0').map((version) => [version, 38]),
 ])('every lesson id of version %s still names a lesson', async (version, count) => {
   const downloads = downloadsOf(version);
   const { url } = await startApp();
@@ -55,7 +53,7 @@ test('a teacher’s lesson file for version 0.2.0 plays to its grade', async () 
 });
 
 // Opening a class rehearses its lesson, which is too slow to repeat for every file.
-test.each(['0.2.0', '0.3.2', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
+test.each(releasesSince('0.2.0'))(
   'every lesson file downloaded from version %s is read without loss',
   (version) => {
     for (const file of downloadsOf(version)) expect(parseLesson(file)).toMatchObject(file);

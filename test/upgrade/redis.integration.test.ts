@@ -1,19 +1,12 @@
-import { describe } from 'vitest';
 import { createLog } from '#server/monitoring/create-log.ts';
 import { openShared } from '#server/owners/open-shared.ts';
 import { startApp } from '../support/app.ts';
 import { startRedis } from '../support/redis-server.ts';
 import { reusedThreads } from '../support/reused-threads.ts';
 import { clockSetTo } from '../support/set-date.ts';
-import { testClassesOf020 } from './classes-0.2.0.ts';
-import { testClassesOf032 } from './classes-0.3.2.ts';
-import { testClassesOf040 } from './classes-0.4.0.ts';
-import { testClassesOf050 } from './classes-0.5.0.ts';
-import { testClassesOf060 } from './classes-0.6.0.ts';
-import { testClassesOf070 } from './classes-0.7.0.ts';
-import { testClassesOf080 } from './classes-0.8.0.ts';
 import { readJson } from './fixtures.ts';
 import { restoreRedis } from './redis-dump.ts';
+import { testStoredClasses } from './stored-classes.ts';
 
 const startThread = reusedThreads();
 
@@ -25,10 +18,4 @@ async function serve(fixture: string, date: number): Promise<string> {
   return (await startApp({ ...shared, clock, startThread })).url;
 }
 
-describe('classes that version 0.2.0 left in Redis', () => testClassesOf020('redis', serve));
-describe('classes that version 0.3.2 left in Redis', () => testClassesOf032('redis', serve));
-describe('classes that version 0.4.0 left in Redis', () => testClassesOf040('redis', serve));
-describe('classes that version 0.5.0 left in Redis', () => testClassesOf050('redis', serve));
-describe('classes that version 0.6.0 left in Redis', () => testClassesOf060('redis', serve));
-describe('classes that version 0.7.0 left in Redis', () => testClassesOf070('redis', serve));
-describe('classes that version 0.8.0 left in Redis', () => testClassesOf080('redis', serve));
+testStoredClasses('redis', serve);

@@ -56,11 +56,15 @@ export async function cutBoard(instructor: Instructor, board: string): Promise<v
   await instructor.letTimePass(10_000);
 }
 
-/** The reveal is refused while the copies are catching up, so it is repeated. */
 export async function healAndRevealBoard(instructor: Instructor, board: string): Promise<void> {
   await instructor.letTimePass(15_000);
   await instructor.commandAll(HEAL);
   await waitForPhase(instructor, board, 'catch-up');
+  await revealBoard(instructor);
+}
+
+/** The reveal is refused while the copies are catching up, so it is repeated. */
+export async function revealBoard(instructor: Instructor): Promise<void> {
   const cue = await cueFor(instructor, 'reveal');
   for (let attempt = 1; ; attempt++) {
     const reply = await instructor.socket.emitWithAck('cue', { ref: randomUUID(), cue });

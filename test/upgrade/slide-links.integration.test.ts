@@ -5,7 +5,7 @@ import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import { deckOf } from '#shared/teaching/rehearsal/deck.ts';
 import { sharedRehearsal } from '../support/shared-rehearsals.ts';
-import { fixturesOf, readJson } from './fixtures.ts';
+import { fixturesOf, readJson, releasesSince } from './fixtures.ts';
 
 const decks = new Map();
 
@@ -18,7 +18,7 @@ function linkedDeck(given: string | object) {
   return decks.get(json);
 }
 
-test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
+test.each(releasesSince('0.5.0'))(
   'every slide link and embed code of version %s opens the same kind of slide',
   (version) => {
     const links = readJson(fixturesOf(version), 'slide-links.json');

@@ -29,3 +29,17 @@ export async function readStories(url: string, { id, code, secret }: Room, token
   }
   return { story, ownStories };
 }
+
+/**
+ * By chapter, the requests that a link to a student's story offers in slow motion, and the one that it follows. The
+ * steps are derived on each read, so a later version may tell them differently. Since 0.9.0.
+ */
+export async function readJourneys(url: string, { id, story, storyKey }) {
+  const journeys = {};
+  for (const chapter of story.chapters.filter(({ kind }) => kind !== 'lesson')) {
+    const response = await get(`${url}/api/classes/${id}/linked-journey?chapter=${chapter.id}`, storyKey);
+    const { journey, requests } = await response.json();
+    journeys[chapter.id] = { followed: journey.requests.own, requests };
+  }
+  return journeys;
+}

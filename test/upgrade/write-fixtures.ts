@@ -3,6 +3,7 @@ import path from 'node:path';
 import { compressFixtures } from '../support/fixture-files.ts';
 import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browser-0.3.2.ts';
 import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
+import { writeChangedRuns } from './writer/changed-runs.ts';
 import { writeBackupAndExport, writeClasses, type Scenario } from './writer/classes.ts';
 import { writeLessons } from './writer/lessons.ts';
 import { Release } from './writer/release.ts';
@@ -13,6 +14,7 @@ import { SCENARIOS as SCENARIOS_0_5_0 } from './writer/scenarios-0.5.0.ts';
 import { SCENARIOS as SCENARIOS_0_6_0 } from './writer/scenarios-0.6.0.ts';
 import { SCENARIOS as SCENARIOS_0_7_0 } from './writer/scenarios-0.7.0.ts';
 import { SCENARIOS as SCENARIOS_0_8_0 } from './writer/scenarios-0.8.0.ts';
+import { SCENARIOS as SCENARIOS_0_9_0 } from './writer/scenarios-0.9.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
 import { writeStudentBrowser } from './writer/student-browser.ts';
 
@@ -38,6 +40,10 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
   '0.6.0': (release) => writeFixtures(release, SCENARIOS_0_6_0, 'rule-vote'),
   '0.7.0': (release) => writeFixtures(release, SCENARIOS_0_7_0, 'after-rounds'),
   '0.8.0': (release) => writeFixtures(release, SCENARIOS_0_8_0, 'after-rounds'),
+  '0.9.0': async (release) => {
+    await writeFixtures(release, SCENARIOS_0_9_0, 'after-rounds');
+    await writeChangedRuns(release, 'after-rounds');
+  },
 };
 
 /** `backupName`: the scenario that is also backed up and exported. */

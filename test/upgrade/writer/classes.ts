@@ -59,7 +59,7 @@ async function interrupt(
       const vote = question?.question?.mine ?? null;
       return {
         token,
-        name: seat.class.name,
+        name: (latest['class'] ?? seat.class).name,
         part,
         vote,
         decision: turn?.turn.open,

@@ -15,10 +15,10 @@ export function testClassesOf090(store: 'folder' | 'redis', serve: Serve): void 
   test('a student who came back has one vote, a namesake has her own, and a fixed name stays', async () => {
     const { instructor, students } = await resumeLater(fixture('returning'), serve);
     const [ada, , renamed] = students;
-    expect((await instructor.waitFor('question')).question.counts).toEqual([2, 2]);
+    expect((await instructor.waitFor('question')).question.counts).toEqual([[2, 2]]);
     await ada.vote(1);
-    await instructor.waitFor('question', ({ question }) => question.counts[1] === 3);
-    expect(instructor.latest['question'].question.counts).toEqual([1, 3]);
+    await instructor.waitFor('question', ({ question }) => question.counts[0][1] === 3);
+    expect(instructor.latest['question'].question.counts).toEqual([[1, 3]]);
     await expect(renamed.send('rename', { name: 'Zoë' })).rejects.toThrow(/^rename/);
   });
 

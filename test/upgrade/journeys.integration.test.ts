@@ -1,12 +1,12 @@
-import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
 import { journeyLoaderOf } from '#client/src/features/story/own-journeys.ts';
 import { request } from '../support/api.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
+import { unpackFixtures } from '../support/fixture-files.ts';
 import { clockSetTo } from '../support/set-date.ts';
-import { fixturesOf, readJson } from './fixtures.ts';
+import { fixturesOf, readJson, releasesSince } from './fixtures.ts';
 import { readStories } from './story-client.ts';
 
 /** Each fixture, and the kinds of chapter in which its students have results. */
@@ -16,9 +16,8 @@ const CLASSES = [
   ['0.4.0', 'mid-merge', []],
   ['0.5.0', 'canvas-ended', ['round']],
   ['0.6.0', 'story', ['round']],
-  ['0.7.0', 'after-rounds', ['round', 'reads', 'shop']],
+  ...releasesSince('0.7.0').map((version) => [version, 'after-rounds', ['round', 'reads', 'shop']] as const),
   ['0.7.0', 'free-play', ['free-play']],
-  ['0.8.0', 'after-rounds', ['round', 'reads', 'shop']],
   ['0.8.0', 'regions', ['round']],
 ] as const;
 
@@ -28,7 +27,7 @@ test.each(CLASSES)(
     const fixture = path.join(fixturesOf(version), 'folder', name);
     const saved = readJson(fixture, 'class.json');
     const folder = await temporaryFolder();
-    await cp(path.join(fixture, 'data'), folder, { recursive: true });
+    unpackFixtures(path.join(fixture, 'data'), folder);
     const { url } = await startApp({ folder, clock: clockSetTo(Date.parse(saved.id.slice(0, 10))) });
     const tokens = saved.students.slice(0, 3).map(({ token }) => token);
     const { story, ownStories } = await readStories(url, saved, tokens);

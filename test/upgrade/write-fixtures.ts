@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { compressFixtures } from '../support/fixture-files.ts';
 import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browser-0.3.2.ts';
 import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
+import { writeChangedRuns } from './writer/changed-runs.ts';
 import { writeBackupAndExport, writeClasses, type Scenario } from './writer/classes.ts';
 import { writeLessons } from './writer/lessons.ts';
 import { Release } from './writer/release.ts';
@@ -12,13 +14,14 @@ import { SCENARIOS as SCENARIOS_0_5_0 } from './writer/scenarios-0.5.0.ts';
 import { SCENARIOS as SCENARIOS_0_6_0 } from './writer/scenarios-0.6.0.ts';
 import { SCENARIOS as SCENARIOS_0_7_0 } from './writer/scenarios-0.7.0.ts';
 import { SCENARIOS as SCENARIOS_0_8_0 } from './writer/scenarios-0.8.0.ts';
+import { SCENARIOS as SCENARIOS_0_9_0 } from './writer/scenarios-0.9.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
 import { writeStudentBrowser } from './writer/student-browser.ts';
 
 /*
  * node scripts/run.mjs test/upgrade/write-fixtures.ts CHECKOUT FOLDER
  *
- * Has the server, the commands and the pages in a built checkout of a release write its fixtures into FOLDER.
+ * Has the server, the commands and the pages in a built checkout of a release write its fixtures into FOLDER, and gzips them.
  */
 const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
   '0.2.0': (release) => writeClasses(release, SCENARIOS_0_2_0),
@@ -37,6 +40,10 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
   '0.6.0': (release) => writeFixtures(release, SCENARIOS_0_6_0, 'rule-vote'),
   '0.7.0': (release) => writeFixtures(release, SCENARIOS_0_7_0, 'after-rounds'),
   '0.8.0': (release) => writeFixtures(release, SCENARIOS_0_8_0, 'after-rounds'),
+  '0.9.0': async (release) => {
+    await writeFixtures(release, SCENARIOS_0_9_0, 'after-rounds');
+    await writeChangedRuns(release, 'after-rounds');
+  },
 };
 
 /** `backupName`: the scenario that is also backed up and exported. */
@@ -56,3 +63,4 @@ const release = new Release(checkout, folder);
 if (!(release.version in WRITERS)) throw new Error(`Add version ${release.version} to WRITERS first`);
 await writeLessons(release);
 await WRITERS[release.version](release);
+compressFixtures(folder);

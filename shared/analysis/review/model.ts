@@ -5,7 +5,7 @@ import { LINK_STATES, OBSTACLES, PARTITION_KINDS } from '../network/kinds.ts';
 
 const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** Why a request was not served, beyond the account's obstacles. docs/teaching/faults.md explains each kind. */
+/** Why a request was not served, beyond the account's obstacles. docs/reference/formats.md explains each kind. */
 const DELAY_REASONS = [
   'ignored-votes',
   'old-leader',

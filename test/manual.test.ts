@@ -32,6 +32,15 @@ test('a page that has moved keeps its former address', () => {
   expect(files.get('teaching/claims.html')).toContain('Claims about the CAP theorem');
 });
 
+test.each([
+  ['teaching/homework.html', 'try-it-alone'],
+  ['reference/benchmarks.html', 'the-canvas'],
+  ['internals/architecture.html', 'the-account-and-the-control-replay'],
+  ['internals/stage.html', 'the-map'],
+])('a renamed section of %s keeps its former anchor #%s', (page, anchor) => {
+  expect(files.get(page)).toContain(` id="${anchor}"`);
+});
+
 test('the built manual loads nothing from other hosts', () => {
   expect(pages.filter(([, html]) => /<(script|img|link)[^>]*"(https?:)?\/\//.test(html))).toEqual([]);
 });

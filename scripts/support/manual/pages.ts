@@ -7,6 +7,23 @@ import { frameFiles, headerOf } from './frame.ts';
 /** Pages that earlier releases had at another address. Their links must work from both folders. */
 const FORMER_ADDRESSES = new Map([['reference/claims.md', 'teaching/claims.html']]);
 
+/** By page and heading: the anchors that earlier releases had for that section. */
+const FORMER_ANCHORS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  'teaching/homework.md': { 'play-alone': ['try-it-alone'], 'set-homework': ['the-result-file'] },
+  'teaching/results.md': { 'the-classs-story': ['replays'] },
+  'teaching/scorm.md': { 'the-score': ['what-the-package-reports'] },
+  'reference/benchmarks.md': {
+    'a-lecture-of-1000': ['box-office-with-1000'],
+    'a-live-round-with-1000': ['the-canvas', 'three-regions', 'the-shop'],
+    'opening-a-page': ['the-students-page'],
+    'other-parts': ['decisions-in-box-office', 'expensive-lesson-files'],
+  },
+  'internals/architecture.md': {
+    'the-network-state-and-the-control-replay': ['the-account-and-the-control-replay'],
+  },
+  'internals/stage.md': { 'the-groups-cards': ['the-map'] },
+};
+
 /** The manual as a static site: a page for each Markdown file, the images and the frame's files, by path. */
 export function manualFiles(docs: string): ReadonlyMap<string, string | Buffer> {
   const files = frameFiles();
@@ -46,6 +63,7 @@ function pageOf(file: string, markdown: string): string {
   const body = marked
     .parse(markdown, { async: false })
     .replace(/<(pre|table)>/g, '<$1 tabindex="0">')
+    .replace(/<h\d id="([^"]*)">/g, (heading, id: string) => heading + formerAnchorsOf(file, id))
     .replace(/<code\b/g, '<code translate="no"');
   return `<!doctype html>
 <html lang="en">
@@ -64,6 +82,10 @@ ${body}</main>
 </body>
 </html>
 `;
+}
+
+function formerAnchorsOf(file: string, id: string): string {
+  return (FORMER_ANCHORS[file]?.[id] ?? []).map((former) => `<span id="${former}"></span>`).join('');
 }
 
 function escape(text: string): string {

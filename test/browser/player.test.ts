@@ -46,6 +46,23 @@ test('on a phone, a visitor finds out why a stroke was lost, heals earlier, and 
   await page.getByText('The change in this link is not valid.').waitFor();
 });
 
+test('on a phone, a group’s status is not cut short, and Heal now covers no node', async () => {
+  const page = await open('/replay/sample', PHONE);
+  await page.getByRole('combobox', { name: 'Chapters' }).selectOption('Ask your own copy, or a majority?');
+  await button(page, 'Heal now').waitFor();
+  const status = page.locator('[data-service]', { hasText: 'Answers all reads' });
+  await expect.poll(() => status.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
+  const coveredNodes = () =>
+    button(page, 'Heal now').evaluate((heal) => {
+      const { left, right } = heal.firstElementChild.getBoundingClientRect();
+      const nodes = [...document.querySelectorAll('[data-node]')].map((node) => node.getBoundingClientRect());
+      return nodes.length === 0
+        ? null
+        : nodes.filter((node) => node.right > left && node.left < right).length;
+    });
+  await expect.poll(coveredNodes).toBe(0);
+});
+
 test('every chapter of the sample plays its recording, and the address follows', async () => {
   const page = await open('/replay/sample');
   const chapters = page.getByRole('navigation', { name: 'Chapters' }).getByRole('button');

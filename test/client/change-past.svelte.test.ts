@@ -1,5 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { arrangeCluster } from '#client/src/diagrams/cluster/layout.ts';
 import { networkViewOf } from '#client/src/diagrams/status/network-view.ts';
 import { carryOut as judge } from '#client/src/features/analysis/orders.ts';
 import ChangeControls from '#client/src/features/change-past/ChangeControls.svelte';
@@ -149,12 +150,12 @@ describe('the result', () => {
 });
 
 describe('the controls', () => {
-  function show(script: object, at: number, cables = []) {
+  function show(script: object, at: number, cables = [], tiles = []) {
     const replay = new Replay(sourceOf(script).recording);
     const { nodes, groups } = replay.recording.header;
     const box = { x: 1, y: 1, width: 1, height: 1 };
     const layout = {
-      ...{ detail: 'disc', bounds: box, floor: 1, tiles: [], grounds: [], borders: [], cables },
+      ...{ detail: 'disc', bounds: box, floor: 1, tiles, grounds: [], borders: [], cables },
       regionNames: Object.keys(groups),
       nodes: new Map(nodes.map((node) => [node, { ...box, region: 0 }])),
       boxes: new Map(nodes.map((node) => [node, box])),
@@ -176,6 +177,16 @@ describe('the controls', () => {
     await seek(9000);
     await press('Heal now');
     expect(edits()).toBe('cut~2000~A~B,heal~9000');
+  });
+
+  test('between two cards, the button is no wider than their gap, where there are no nodes', () => {
+    const cluster = arrangeCluster(2, { width: 29.6, height: 46 }, 'square');
+    const [left, right] = cluster.cards.map(({ frame }) => frame);
+    show(SPLIT, 9000, cluster.cables, [left, right]);
+    const { style } = screen.getByRole('button', { name: 'Heal now' });
+    const [centre, width] = [parseFloat(style.left), parseFloat(style.width)];
+    expect(centre - width / 2).toBeCloseTo(left.x + left.width / 2);
+    expect(centre + width / 2).toBeCloseTo(right.x - right.width / 2);
   });
 
   test('each cable of three groups has a button', async () => {

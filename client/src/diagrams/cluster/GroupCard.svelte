@@ -44,7 +44,9 @@
     <header class={{ narrow: layout.isNarrow }} style:font-size={fontSize}>
       <GroupName {name} />
       <span class="size">{hasRoomForSize ? size : ''}</span>
-      {#if status !== null}<span class={['status truncate', service]} data-service={service}>{status}</span
+      {#if status !== null}<span
+          class={['status', service, { truncate: layout.isNarrow }]}
+          data-service={service}>{status}</span
         >{/if}
     </header>
   </div>
@@ -86,7 +88,8 @@
   .status {
     color: var(--ink-soft);
     font-weight: 750;
-    line-height: 1.25;
+    line-height: 1;
+    text-align: end;
   }
   .yes {
     color: var(--ok);
@@ -99,6 +102,8 @@
   }
   .narrow .status {
     grid-column: 1 / -1;
+    line-height: 1.25;
+    text-align: start;
   }
   .part {
     height: 100%;

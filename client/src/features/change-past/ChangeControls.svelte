@@ -3,13 +3,19 @@
   import type { Simulation } from '#shared/engine/api.ts';
   import type { NodeId } from '#shared/sim/operation.ts';
   import type { Edit } from '#shared/what-if/edit.ts';
-  import type { Point } from '../../diagrams/base/geometry.ts';
   import type { GestureLayout } from '../../diagrams/base/gesture-layout.ts';
   import NodeControls from '../../diagrams/stage/live/NodeControls.svelte';
   import type { NetworkView } from '../../diagrams/status/network-view.ts';
   import { linkNames } from './change-text.ts';
   import ChoiceMenu, { type Menu } from './ChoiceMenu.svelte';
-  import { groupLinksOf, placeOfLink, placeOfOnlyLink, type GroupLink } from './group-links.ts';
+  import {
+    groupLinksOf,
+    placeOfLink,
+    placeOfLinkMenu,
+    placeOfOnlyLink,
+    type ButtonPlace,
+    type GroupLink,
+  } from './group-links.ts';
   import { t } from './messages.ts';
 
   /** The controls on a stage that change a recorded run at the moment in view. */
@@ -82,10 +88,12 @@
   }
 </script>
 
-{#snippet pill({ x, y }: Point, text: string, label: string, act: () => void)}
+{#snippet pill({ x, y, gap }: ButtonPlace, text: string, label: string, act: () => void)}
   <button
     type="button"
     aria-label={label}
+    class={{ inGap: gap !== undefined }}
+    style:width={gap === undefined ? null : `${gap}em`}
     style:left="{x}em"
     style:top="{y}em"
     onclick={({ detail }) => detail <= 1 && act()}
@@ -109,7 +117,7 @@
     {@render pill(place, t(link.isUp ? 'cutNow' : 'healNow'), linkLabel(link), () => onedit(linkEdit(link)))}
   {/each}
 {:else}
-  {@render pill({ x: layout.bounds.width / 2, y: layout.floor - 1 }, t('links'), t('links'), openLinks)}
+  {@render pill(placeOfLinkMenu(layout), t('links'), t('links'), openLinks)}
 {/if}
 <ChoiceMenu bind:menu />
 
@@ -136,6 +144,24 @@
     font-size: max(0.75em, 0.8rem);
     font-weight: 650;
     white-space: nowrap;
+  }
+  .inGap {
+    min-width: 1.5rem;
+    place-content: center;
+    translate: -50% -100%;
+  }
+  .inGap span {
+    padding-inline: 0.4em;
+    line-height: 1.1;
+    white-space: normal;
+  }
+  /* The gap is narrower than a word here, so the text runs along it. */
+  @media (max-width: 47.99rem), (max-height: 29.99rem) {
+    .inGap span {
+      padding-block: 0.2em;
+      white-space: nowrap;
+      writing-mode: vertical-rl;
+    }
   }
   @media (hover: hover) {
     button:hover span {

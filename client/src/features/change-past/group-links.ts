@@ -13,8 +13,13 @@ export type GroupLink = {
   readonly isUp: boolean;
 };
 
-/** How far below a cable's mark its button is, so that the mark stays visible. In em. */
+/** A button's centre. With `gap`, it stands on this point and keeps to that width between two cards. In em. */
+export type ButtonPlace = Point & { readonly gap?: number };
+
+/** A button's distances, so that a cable's mark stays visible. In em. */
 const BELOW_MARK = 1.7;
+const ABOVE_MARK = 1;
+const BELOW_TOP = 1.2;
 
 export function groupLinksOf(world: World, groups: readonly GroupView[]): GroupLink[] {
   return groups.flatMap(({ name: a }, i) =>
@@ -34,10 +39,17 @@ export function placeOfLink({ cables = [], regionNames }: GestureLayout, { names
 }
 
 /** In a picture of at most two groups. Without a cable, the button keeps to an edge, where there are no nodes. */
-export function placeOfOnlyLink({ cables = [], tiles, bounds, floor }: GestureLayout): Point {
+export function placeOfOnlyLink({ cables = [], tiles, bounds, floor }: GestureLayout): ButtonPlace {
   const [cable] = cables;
-  if (cable !== undefined) return { x: cable.mark.x, y: cable.mark.y + BELOW_MARK };
   const [first, second] = tiles;
-  const isStacked = first !== undefined && second !== undefined && first.y !== second.y;
-  return isStacked ? between(first, second, 0.5) : { x: bounds.width / 2, y: floor - 1 };
+  const edge = { x: bounds.width / 2, y: floor - 1 };
+  if (first === undefined || second === undefined) return edge;
+  if (cable === undefined) return first.y === second.y ? edge : between(first, second, 0.5);
+  const gap = Math.abs(second.x - first.x) - (first.width + second.width) / 2;
+  return { x: cable.mark.x, y: cable.mark.y - ABOVE_MARK, gap };
+}
+
+/** The groups' cards leave room at the top, and other pictures at the bottom. */
+export function placeOfLinkMenu({ cables, bounds, floor }: GestureLayout): Point {
+  return { x: bounds.width / 2, y: cables === undefined ? floor - 1 : BELOW_TOP };
 }

@@ -59,7 +59,7 @@
 
   const { playback, parts, changed, slowMotion } = $derived(tools);
   const isStudent = $derived(loaded?.own != null);
-  const students = $derived(loaded?.story.students);
+  const students = $derived(loaded?.story.students ?? 0);
   const back = $derived(
     isStudent && !isSolo
       ? { href: pathOf({ name: 'home' }), label: t('home') }
@@ -123,7 +123,7 @@
     <PlayerBar
       {back}
       {title}
-      detail={students === undefined
+      detail={students === 0
         ? undefined
         : t(isSample(id ?? '') ? 'sample.text' : 'students', { count: students })}
       {playback}

@@ -4,6 +4,7 @@ import type { Entry } from '#shared/engine/command.ts';
 import type { Chapter } from '#shared/story/model.ts';
 import { scopeOfChapter } from '#shared/story/chapter-scope.ts';
 import { senderOf, type RoundScope } from '#shared/story/round-scope.ts';
+import { isOfRegions } from '../../../features/boards/canvas/comparison/comparison-text.ts';
 import { roundName } from '../../../features/round/round-title.ts';
 import { sectionsOf } from '../../../features/story/sections.ts';
 import type { Section, StoryStep } from '../../../features/story/step.ts';
@@ -73,7 +74,7 @@ function predictionSteps({ chapter, questions }: Section): StoryStep[] {
 
 /** Null where the title has to tell it from similar chapters. */
 function shortTitleOf(chapter: Chapter): string | null {
-  if (chapter.kind === 'comparison') return t('chapter.comparison');
+  if (chapter.kind === 'comparison' && !isOfRegions(chapter.comparison.runs)) return t('chapter.comparison');
   if (chapter.kind !== 'round' || chapter.setup === null) return null;
   if (chapter.attempt > 1 || chapter.cluster !== null) return null;
   return chapter.task === undefined

@@ -9,6 +9,16 @@
 
   const { chapters, chapter } = $derived(playback);
 
+  /** A class may repeat a lesson or a comparison, so equal names are numbered. */
+  const labels = $derived(
+    chapters
+      .map(({ title, shortTitle }) => (isCompact ? title : shortTitle))
+      .map((name, index, names) => {
+        const earlier = names.slice(0, index).filter((other) => other === name).length;
+        return earlier === 0 ? name : `${name} (${earlier + 1})`;
+      }),
+  );
+
   $effect(() => {
     const button = row?.children[chapters.indexOf(chapter)];
     if (row !== undefined && button instanceof HTMLElement)
@@ -22,11 +32,11 @@
     value={chapter.id}
     onchange={({ currentTarget }) => playback.openChapter(currentTarget.value)}
   >
-    {#each chapters as { id, title, lang } (id)}<option value={id} {lang}>{title}</option>{/each}
+    {#each chapters as { id, lang }, i (id)}<option value={id} {lang}>{labels[i]}</option>{/each}
   </select>
 {:else}
   <nav aria-label={t('chapters')} bind:this={row}>
-    {#each chapters as { id, title, shortTitle, lang } (id)}
+    {#each chapters as { id, title, lang }, i (id)}
       <button
         type="button"
         class="truncate"
@@ -34,7 +44,7 @@
         {lang}
         dir="auto"
         aria-current={id === chapter.id ? 'step' : undefined}
-        onclick={() => playback.openChapter(id)}>{shortTitle}</button
+        onclick={() => playback.openChapter(id)}>{labels[i]}</button
       >
     {/each}
   </nav>

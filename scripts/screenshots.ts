@@ -6,12 +6,13 @@ import { LAPTOP, PhotoSession, saveImage, SETTLE_MS, WALL } from './support/phot
 import { isOver } from './support/storyboard/give-lesson.ts';
 import { SimulatedClass } from './support/storyboard/simulated-class.ts';
 
-const session = await PhotoSession.start();
+const session = await PhotoSession.start('stills');
 const { server } = session;
 const { clock } = server;
 try {
   await saveTeaching();
   await saveBoxOffice();
+  await savePlayer();
 } finally {
   await session.close();
 }
@@ -54,6 +55,15 @@ async function saveBoxOffice(): Promise<void> {
     ]),
   );
   lesson.disconnect();
+}
+
+/** The sample class, in the middle of a partition. */
+async function savePlayer(): Promise<void> {
+  const player = await session.open('/replay/sample', LAPTOP);
+  await session.press(player, 'Split brain');
+  await session.press(player, 'Change the past');
+  await clock.during('the cluster', player.getByRole('button', { name: 'Heal now' }).waitFor());
+  saveImage('player', await session.shoot(player));
 }
 
 function openLesson(id: string): Promise<SimulatedClass> {

@@ -16,12 +16,16 @@ const JOIN_ORIGIN = 'http://class.example';
 
 const root = path.join(import.meta.dirname, '../..');
 
+type Medium = 'stills' | 'film';
+
 /** The built product in a browser, on a stepped clock, for the pictures in docs/images. */
 export class PhotoSession {
   readonly server: Server;
   readonly #browser: Browser;
+  readonly #medium: Medium;
 
-  static async start(): Promise<PhotoSession> {
+  /** In a film, pages move, and a `Camera` can stop their clocks. */
+  static async start(medium: Medium): Promise<PhotoSession> {
     const executablePath = process.env[BROWSER.variable] ?? find(BROWSER, process);
     if (executablePath === undefined)
       throw new Error(`Install ${BROWSER.title}, or set ${BROWSER.variable}.`);
@@ -29,17 +33,22 @@ export class PhotoSession {
     return new PhotoSession(
       server,
       await chromium.launch({ executablePath, args: ['--disable-background-networking'] }),
+      medium,
     );
   }
 
-  private constructor(server: Server, browser: Browser) {
+  private constructor(server: Server, browser: Browser, medium: Medium) {
     this.server = server;
     this.#browser = browser;
+    this.#medium = medium;
   }
 
   async open(address: string, viewport: ViewportSize): Promise<Page> {
     const { clock, origin } = this.server;
-    const page = await this.#browser.newPage({ viewport, reducedMotion: 'reduce', colorScheme: 'light' });
+    const isFilm = this.#medium === 'film';
+    const reducedMotion = isFilm ? 'no-preference' : 'reduce';
+    const page = await this.#browser.newPage({ viewport, reducedMotion, colorScheme: 'light' });
+    if (isFilm) await page.clock.install();
     await clock.during(address, page.goto(new URL(address, origin).href));
     await clock.during(address, page.getByRole('heading').first().waitFor());
     return page;

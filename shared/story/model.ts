@@ -5,7 +5,7 @@ import type { TradeOff } from '../analysis/trade-off.ts';
 import type { Fate } from '../analysis/fates/model.ts';
 import type { Boards, RoundBoardId, SetupId } from '../boards/boards.ts';
 import type { RequestTruth, Verdict } from '../boards/plain/model.ts';
-import type { Comparison, StrokeOutcome } from '../boards/canvas/comparison.ts';
+import type { Comparison, StoryRun, StrokeOutcome } from '../boards/canvas/comparison.ts';
 import type { Ruling } from '../boards/canvas/merge/model.ts';
 import type { RuleCost } from '../boards/canvas/merge/rules.ts';
 import type { Picture } from '../boards/canvas/picture.ts';
@@ -154,8 +154,8 @@ export type FreePlayChapter = ChapterBase & {
 
 export type ComparisonChapter = ChapterBase & {
   readonly kind: 'comparison';
-  /** A hidden one has no colours, and all its strokes are in cell 0. */
-  readonly comparison: Comparison;
+  /** A hidden one has no cells, and each of its runs has `errorCellCount`. */
+  readonly comparison: Omit<Comparison, 'runs'> & { runs: (Comparison['runs'][number] & StoryRun)[] };
   readonly isHidden: boolean;
   readonly choices: readonly SystemChoice[];
 };

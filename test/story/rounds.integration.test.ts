@@ -228,8 +228,7 @@ describe('a story', () => {
     expect(round).toMatchObject({ isHidden: true, colours: [] });
     expect(round.strokes.map(([cell]) => cell)).toEqual([0, 0, 0, 0]);
     expect(comparison.runs.flatMap(({ colours }) => colours)).toEqual([]);
-    const harmed = comparison.runs.flatMap((run) => [...run.lostCells, ...run.errorCells]);
-    expect(new Set(harmed.map(({ cell }) => cell))).toEqual(new Set([0]));
+    expect(comparison.runs.flatMap((run) => [...run.lostCells, ...run.errorCells])).toEqual([]);
     expect(comparison.runs.map(largestCost)).toEqual(compared.comparison.runs.map(largestCost));
     expect(totalsOf(round)).toEqual(totalsOf(shown.round));
     expect(await served.cover()).toBeNull();

@@ -23,6 +23,9 @@ const SystemRun = v.strictObject({
 });
 export type SystemRun = v.InferOutput<typeof SystemRun>;
 
+/** Where a story hides the picture, `errorCells` is empty, and `errorCellCount` is the length that it had. */
+export type StoryRun = SystemRun & { readonly errorCellCount?: number };
+
 /**
  * One picture's strokes and faults on several systems. `control`: the same strokes without cuts or crashes.
  * `withoutCuts`: with the crashes alone; missing if there were none.

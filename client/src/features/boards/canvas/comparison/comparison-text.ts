@@ -1,4 +1,4 @@
-import type { Sacrifice, SystemRun } from '#shared/boards/canvas/comparison.ts';
+import type { Sacrifice, StoryRun, SystemRun } from '#shared/boards/canvas/comparison.ts';
 import { REGIONS_SETUPS } from '#shared/boards/canvas/regions/setups.ts';
 import { CANVAS_SETUPS, type CanvasSetup } from '#shared/boards/canvas/setups.ts';
 import type { SystemChoice } from '#shared/boards/canvas/votes.ts';
@@ -34,15 +34,16 @@ export function conclusionOf(
 }
 
 /** A system's largest cost. */
-export function largestCost({ costs, errorCells }: SystemRun): { kind: MarkKind; text: string } {
-  const { errors, delayed, lost, conflicts, promisedTwice } = costs;
-  const late = errors - errorCells.length;
+export function largestCost(run: StoryRun): { kind: MarkKind; text: string } {
+  const { errors, delayed, lost, conflicts, promisedTwice } = run.costs;
+  const turnedAway = run.errorCellCount ?? run.errorCells.length;
+  const late = errors - turnedAway;
   if (conflicts > 0) return { kind: 'conflicting', text: t('cost.conflicts', { count: conflicts }) };
   if (lost > 0) return { kind: 'lost', text: t('cost.lost', { count: lost }) };
   if (promisedTwice > 0) return { kind: 'twice', text: t('cost.twice', { count: promisedTwice }) };
   if (errors > 0 && delayed > 0)
     return { kind: 'error', text: t('cost.errorsAndDelays', { errors, delayed }) };
-  if (late > 0) return { kind: 'error', text: t('cost.errorsAndLate', { count: errorCells.length, late }) };
+  if (late > 0) return { kind: 'error', text: t('cost.errorsAndLate', { count: turnedAway, late }) };
   if (errors > 0) return { kind: 'error', text: t('cost.errors', { count: errors }) };
   if (delayed > 0) return { kind: 'waiting', text: t('cost.delayed', { count: delayed }) };
   return { kind: 'kept', text: t('cost.none') };

@@ -1,4 +1,4 @@
-import type { SystemRun } from '#shared/boards/canvas/comparison.ts';
+import type { StoryRun, SystemRun } from '#shared/boards/canvas/comparison.ts';
 import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
 import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
 import { hiddenPicturesOf, isPictureHidden, LOBBY } from '#shared/boards/canvas/round.ts';
@@ -77,9 +77,6 @@ function comparisonChapter({ stored, isOver, act, number }: ActSources, run: Run
   ];
 }
 
-/** The strokes stay, because figures count them. As in a hidden round, they are all in cell 0. */
-function withoutPicture<Run extends SystemRun>(run: Run): Run {
-  const unplaced = (strokes: SystemRun['lostCells']): SystemRun['lostCells'] =>
-    strokes.map(({ group }) => ({ cell: 0, group }));
-  return { ...run, colours: [], lostCells: unplaced(run.lostCells), errorCells: unplaced(run.errorCells) };
+function withoutPicture<Run extends SystemRun>(run: Run): Run & StoryRun {
+  return { ...run, colours: [], lostCells: [], errorCells: [], errorCellCount: run.errorCells.length };
 }

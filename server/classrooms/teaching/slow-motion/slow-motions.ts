@@ -1,5 +1,4 @@
 import type { Journey } from '#shared/analysis/journey/model.ts';
-import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import type { ShownJourney, SlowMotionCue, SlowMotionView } from '#shared/wire/slow-motion.ts';
@@ -49,7 +48,7 @@ export class SlowMotions {
     const showing = this.#currentShowing();
     return {
       spans: Object.fromEntries(reveal.clusters.map(({ cluster, span }) => [cluster.id, span])),
-      isSuggested: !reveal.wasWatched && reveal.clusters.some(({ ranked }) => ranked[0]?.isHarmed),
+      isSuggested: !reveal.wasWatched && hasHarm(reveal),
       shown: showing && { journey: showing.journey, step: showing.step, isPlaying: showing.isPlaying },
     };
   }
@@ -158,16 +157,18 @@ export class SlowMotions {
     return this.#reveal;
   }
 
-  /** A hall's replay takes seconds, so the typical journey is found while the class looks at the result. */
+  /** A replay takes a second or more, so the suggested journey is found while the class looks at the result. */
   #prepare(reveal: Reveal): void {
-    const chosen = reveal.clusters.some(({ cluster }) => cluster.size > FULL_MEMBERS_MAX)
-      ? choose(reveal, {})
-      : null;
+    const chosen = hasHarm(reveal) ? choose(reveal, {}) : null;
     if (chosen === null) return;
     this.#journeyOf(chosen.cluster, chosen.request, false).catch((error: unknown) =>
       this.#deps.log.warn(describeError(error), 'failed to prepare a slow motion'),
     );
   }
+}
+
+function hasHarm({ clusters }: Reveal): boolean {
+  return clusters.some(({ ranked }) => ranked[0]?.isHarmed);
 }
 
 /** The most telling of the requests that match. Among several clusters, it prefers one with harm. */

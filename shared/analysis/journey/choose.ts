@@ -14,6 +14,8 @@ export const WAIT_MS = 1000;
 
 /** No system reacts to a fault sooner, so a shorter wait or a later request shows little. Virtual milliseconds. */
 const REACTION_MS = 3000;
+/** A wait of this length does as much harm as an error. Virtual milliseconds. */
+const LONG_WAIT_MS = 10_000;
 
 type Interest = 'lost' | 'conflicting' | 'outdated' | 'unserved' | 'none';
 
@@ -64,17 +66,17 @@ export function rankRequests(
   const harms = (['outdated', 'unserved'] as const).toSorted((a, b) => countOf(b) - countOf(a));
   return (['lost', 'conflicting', ...harms, 'none'] as const).flatMap((kind) => {
     const alike = kinds.get(kind) ?? [];
-    const byKey = groupBy(alike, ({ key }) => key);
-    const mostOnKey = Math.max(0, ...[...byKey.values()].map(({ length }) => length));
+    const harmOnKey = weighHarm(alike, world.now, ({ key }) => key);
+    const harmInGroup = weighHarm(alike, world.now, ({ node }) => groupOf.get(node) ?? '');
     const scored = alike.map((request) => {
-      const onKey = byKey.get(request.key)?.length ?? 0;
-      const isOnHarmedKey = 2 * onKey >= mostOnKey;
+      const { total: onKey, isAmongWorst: isOnHarmedKey } = harmOnKey(request);
       const setting = {
         fates,
         groupOf,
         writes: writes.get(request.key) ?? [],
         healedAt: world.wholeSince,
         isOnHarmedKey,
+        isInHarmedGroup: harmInGroup(request).isAmongWorst,
       };
       return { request, clarity: clarityOf(request, kind, setting), onKey };
     });
@@ -86,6 +88,25 @@ export function rankRequests(
   });
 }
 
+/** Counts harmed requests by category, and returns a lookup for a request's own. A very long wait counts several times. */
+function weighHarm(
+  requests: readonly OperationRecord[],
+  now: number,
+  categoryOf: (request: OperationRecord) => string,
+): (request: OperationRecord) => { readonly total: number; readonly isAmongWorst: boolean } {
+  const totals = new Map<string, number>();
+  for (const request of requests) {
+    const weight = Math.max(1, Math.floor(((request.returned ?? now) - request.invoked) / LONG_WAIT_MS));
+    totals.set(categoryOf(request), (totals.get(categoryOf(request)) ?? 0) + weight);
+  }
+  const worst = Math.max(0, ...totals.values());
+  return (request) => {
+    const total = totals.get(categoryOf(request)) ?? 0;
+    // Two thirds of the worst, give or take one request.
+    return { total, isAmongWorst: 3 * (total + 1) >= 2 * worst };
+  };
+}
+
 type Setting = {
   readonly fates: Fates;
   readonly groupOf: ReadonlyMap<NodeId, string>;
@@ -94,12 +115,14 @@ type Setting = {
   readonly healedAt: number | null;
   /** Many requests for its key fared alike, so the fault hit the key and not just this client. */
   readonly isOnHarmedKey: boolean;
+  /** The same for its group. A majority's few failures during an election are not typical of a partition. */
+  readonly isInHarmedGroup: boolean;
 };
 
 function clarityOf(
   request: OperationRecord,
   kind: Interest,
-  { fates, groupOf, writes, healedAt, isOnHarmedKey }: Setting,
+  { fates, groupOf, writes, healedAt, isOnHarmedKey, isInHarmedGroup }: Setting,
 ): number {
   const { id, node, value, invoked, returned } = request;
   const confirmed = writes.filter(isConfirmedWrite);
@@ -117,10 +140,13 @@ function clarityOf(
     (one) => one.invoked < write.invoked && groupOf.get(one.node) === groupOf.get(write.node),
   );
   const last = confirmed.at(-1);
+  const hadTimeToSpread = invoked - (write.returned ?? 0) >= WAIT_MS / 2;
   const mostImportantFirst = [
     invoked + REACTION_MS < (healedAt ?? Infinity),
     kind === 'unserved' ? isStuck : !hasWaited(request),
     kind !== 'unserved' || isOnHarmedKey,
+    kind !== 'unserved' || isInHarmedGroup,
+    kind !== 'outdated' || hadTimeToSpread,
     isWrite(request),
     isContested,
     !isServed(request),

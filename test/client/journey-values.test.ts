@@ -15,7 +15,7 @@ test('a write that appears after the followed one is called a later one', () => 
     versions: [version('red', false), version('teal', true), version('blue', false)],
     steps: [0, 1, 2].map((copy) => ({ nodes: { n1: { copy } } })),
   });
-  expect(looks.flat().map(({ text }) => text)).toEqual(['another write', 'teal', 'a later write']);
+  expect(looks.flat().map(({ text }) => text)).toEqual(['an earlier write', 'teal', 'a later write']);
 });
 
 test.each([

@@ -48,10 +48,14 @@ test('the wall plays the lost stroke by itself, in less than 40 seconds', async 
   const { journey } = onWall(faulty).shown;
   expect(sentencesOf(journey)).toEqual([
     expect.stringMatching(/^The network is cut between A and B\./),
-    expect.stringMatching(/^n1 paints the cell\. It is confirmed\. n1 answers without asking anybody\./),
+    expect.stringMatching(
+      /^n1 paints the cell\. It is confirmed\. n1 answers without waiting for any other node\./,
+    ),
     expect.stringMatching(/^n4 paints the same cell\. It is confirmed\./),
     expect.stringMatching(/^The network heals\./),
-    expect.stringMatching(/n1 was confirmed, and is lost\. Last write wins\..*n4 has the later timestamp/),
+    expect.stringMatching(
+      /n1 was confirmed, and is lost\. Last write wins\..*n4 has the later timestamp: [\d:.]+ against [\d:.]+/,
+    ),
   ]);
   const authorsIn = ({ nodes }) =>
     ['n3', 'n6'].map((node) => journey.versions[nodes[node].copy].authors.join());
@@ -122,6 +126,14 @@ test('a student gets their own requests, the same after a crash of the server, a
   expect(await ask(faulty, 'n3')).toMatchObject({ reason: 'unknown-request' });
   await faulty.room.restart('kill');
   expect(await ask(faulty, 'n1')).toEqual(reply);
+});
+
+test('the suggested slow motion is ready before the teacher asks for it', async () => {
+  const faulty = await revealed();
+  const add = vi.spyOn(JobQueue.prototype, 'add');
+  onTestFinished(() => add.mockRestore());
+  expect(await faulty.room.cue({ kind: 'slow-motion' })).toEqual({ ok: true });
+  expect(add.mock.calls.filter(([job]) => job.request.task === 'followRequests')).toHaveLength(0);
 });
 
 test('phones that ask at once share their replays', async () => {

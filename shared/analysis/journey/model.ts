@@ -48,17 +48,25 @@ export type Ending =
   | { readonly kind: Exclude<Fate, 'lost'> | 'stale' | 'read' }
   /** It was not confirmed, and no copy was ever seen to have it. */
   | { readonly kind: 'never-stored' }
+  /** It was not confirmed, and reached its first copy this long after its error. */
+  | { readonly kind: 'late'; readonly delayMs: number }
   /** It is in conflict, and some copy holds it beside its rival. */
   | { readonly kind: 'siblings' }
   /** `rule`: what decided against it. */
-  | { readonly kind: 'lost'; readonly rule: 'rollback' | 'timestamp' | 'other' };
+  | { readonly kind: 'lost'; readonly rule: 'rollback' | 'other' }
+  | {
+      readonly kind: 'lost';
+      readonly rule: 'timestamp';
+      readonly timestamps: Readonly<Record<Role, number>>;
+    };
 
 export type StepEvent =
   /** The cluster before the request. */
   | { readonly kind: 'start' }
   /** The network or a node fails after the request was sent. */
   | { readonly kind: 'fault' }
-  | { readonly kind: 'takeover'; readonly by: Takeover['kind']; readonly node: NodeId }
+  /** `promotion`: a replica makes itself the leader, in a system that may do so without an election. */
+  | { readonly kind: 'takeover'; readonly by: Takeover['kind'] | 'promotion'; readonly node: NodeId }
   /** A request is sent. If it is answered at once, the step includes the answer. */
   | { readonly kind: 'request'; readonly of: Role; readonly isAnswered: boolean; readonly reason: Reason }
   /** A request that had to wait is answered. */

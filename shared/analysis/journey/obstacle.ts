@@ -53,7 +53,11 @@ function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonl
     };
   }
   if (probe.leads(holder)) return stops.length > 0 ? { kind: 'too-few-replicas' } : null;
-  if (needsMajority && working === undefined) return { kind: 'electing' };
+  if (needsMajority && working === undefined)
+    return {
+      kind: 'electing',
+      ...(awaited !== undefined && !probe.reaches(holder, awaited) && { leader: awaited }),
+    };
   const wanted = working ?? awaited;
   if (wanted !== undefined && (!probe.reaches(holder, wanted) || stops.some(({ peer }) => peer === wanted))) {
     const isIgnored = votes.areAllNodes && CAMPAIGNING_ROLES.includes(probe.status(holder).role);

@@ -50,12 +50,15 @@ export function planSteps(observed: Observations): PlannedStep[] {
   const middle = [...requests, ...fault, ...takeover, ...hintsStep(observed), ...recovery].sort(
     (a, b) => a.at - b.at,
   );
-  // A picture must not run ahead of the next step.
+  // A picture must not run ahead of the next step. A late arrival belongs to the last one.
   const steps = middle.map((step, index) => {
-    const nextAt = middle[index + 1]?.at ?? Infinity;
+    const nextAt = middle[index + 1]?.at ?? lateArrivalsOf(observed)[0]?.at ?? Infinity;
     return { ...step, shownAt: Math.max(step.at, Math.min(step.shownAt, nextAt - 1)) };
   });
-  const startAt = (steps[0]?.at ?? firstAt) - 1;
+  const justBefore = (steps[0]?.at ?? firstAt) - 1;
+  // Just before a takeover, the old leader may have stepped down already.
+  const faultAt = observed.networks.findLast(({ at }) => at <= justBefore)?.at ?? justBefore;
+  const startAt = steps[0]?.event.kind === 'takeover' ? faultAt : justBefore;
   const start: PlannedStep = { event: { kind: 'start' }, at: startAt, shownAt: startAt, messages: [] };
   const overAt = Math.max(lastAt, recovery[0]?.endsAt ?? 0, steps.at(-1)?.shownAt ?? 0);
   return shortened([start, ...steps, endingStep(observed, overAt)]);
@@ -160,7 +163,8 @@ function takeoverStep(observed: Observations, firstAt: number, until: number): P
   const { at, node, kind } = takeover;
   const hasStayed = lookUp(trace.routes, own.id)?.leader === node && at > (own.returned ?? Infinity);
   if (hasStayed) return [];
-  return [{ event: { kind: 'takeover', by: kind, node }, at, shownAt: at + WAIT_MS / 2, messages: [] }];
+  const by = probe.system.family === 'textbook' ? 'promotion' : kind;
+  return [{ event: { kind: 'takeover', by, node }, at, shownAt: at + WAIT_MS / 2, messages: [] }];
 }
 
 function leaderChanges({ trace, changes }: Observations): Takeover[] {
@@ -211,7 +215,8 @@ function isFresh(observed: Observations, { at, after, transfer }: Change, since:
     write.invoked >= Math.max(since, at - WAIT_MS / 2) &&
     write.invoked <= at &&
     recognise(observed, write)(after);
-  return transfer === 'catch-up' && observed.writes.some(isCause);
+  // A key's only copy has no other to catch up with.
+  return transfer === 'catch-up' && (hasMovingCopy(observed.probe) || observed.writes.some(isCause));
 }
 
 /** The repair that followed the request, with the messages by which the copies then changed. */
@@ -222,13 +227,17 @@ function recoveryStep(observed: Observations, since: number): PlannedStep[] {
   );
   const metFault = repair !== undefined && isFaulty(repair.before);
   const from = metFault ? repair.after.at : (own.returned ?? Infinity) + SPREAD_MS;
-  const moved = changes.filter((one) => one.at >= from && isUpdate(one) && !isFresh(observed, one, from));
+  const late = lateArrivalsOf(observed);
+  const moved = changes.filter(
+    (one) => one.at >= from && isUpdate(one) && !isFresh(observed, one, from) && !late.includes(one),
+  );
   const removals = removalsOf(observed).filter(({ at }) => at >= from);
   const decisive = fate === 'lost' && removals.length > 0 ? removals : moved;
   const transfer = TRANSFERS.find((kind) => decisive.some((one) => one.transfer === kind)) ?? null;
   const first = decisive.find((one) => one.transfer === transfer);
   const isAwaited =
-    metFault && ((own.returned ?? Infinity) >= from || fate === 'conflicting' || fate === 'lost');
+    metFault &&
+    ((late[0]?.at ?? own.returned ?? Infinity) >= from || fate === 'conflicting' || fate === 'lost');
   if (first === undefined ? !isAwaited : !metFault && transfer === 'catch-up') return [];
   const at = metFault ? from : (first?.at ?? from) - 1;
   const burst = moved.filter((one) => Math.abs(one.at - (first?.at ?? Infinity)) <= 2 * SPREAD_MS);
@@ -245,17 +254,23 @@ function recoveryStep(observed: Observations, since: number): PlannedStep[] {
   ];
 }
 
+/** The changes by which a write took effect, if no node had stored it by the time of its error, not even as a hint. */
+function lateArrivalsOf(observed: Observations): Change[] {
+  const { own, fate } = observed;
+  if (fate !== 'kept' || isConfirmedWrite(own) || hintsFor(observed, own).length > 0) return [];
+  const arrivals = arrivalsOf(observed, own);
+  return (arrivals[0]?.at ?? 0) >= (own.returned ?? Infinity) + WAIT_MS ? arrivals : [];
+}
+
 /** Later writes would hide how this one ended, so the last picture is taken as early as it can be. */
 function endingStep(observed: Observations, earliestAt: number): PlannedStep {
   const ending = endingOf(observed);
   const isOpen = ending.kind === 'conflicting' || ending.kind === 'siblings';
-  const settledAt = isOpen
-    ? observed.end
-    : ending.kind === 'lost'
-      ? removalsOf(observed).at(-1)?.at
-      : undefined;
+  const late = lateArrivalsOf(observed);
+  const decisive = ending.kind === 'lost' ? removalsOf(observed) : late;
+  const settledAt = isOpen ? observed.end : decisive.at(-1)?.at;
   const at = Math.max(earliestAt, settledAt ?? 0);
-  return { event: { kind: 'ending', ending }, at, shownAt: at, messages: [] };
+  return { event: { kind: 'ending', ending }, at, shownAt: at, messages: messagesOf(late) };
 }
 
 function endingOf(observed: Observations): Ending {
@@ -271,11 +286,15 @@ function endingOf(observed: Observations): Ending {
   if (fate === 'unknown' && wouldShow && !wasShown) return { kind: 'never-stored' };
   // Its client saw an error, and whether it was stored for a while makes no difference now.
   if (fate === 'replaced' && !isConfirmedWrite(own)) return { kind: 'unknown' };
+  const [arrival] = lateArrivalsOf(observed);
+  if (arrival !== undefined) return { kind: 'late', delayMs: arrival.at - (own.returned ?? 0) };
   if (fate !== 'lost') return { kind: fate };
   const removals = removalsOf(observed);
   if (removals.some(({ transfer }) => transfer === 'rollback')) return { kind: fate, rule: 'rollback' };
   const timestampOf = (write: OperationRecord): number | undefined =>
     write.result?.timestamp ?? arrivalsOf(observed, write)[0]?.after.timestamp;
-  const isOlder = rival !== null && (timestampOf(own) ?? Infinity) < (timestampOf(rival) ?? -Infinity);
-  return { kind: fate, rule: isOlder ? 'timestamp' : 'other' };
+  const timestamps = { own: timestampOf(own) ?? Infinity, rival: (rival && timestampOf(rival)) ?? -Infinity };
+  return timestamps.own < timestamps.rival
+    ? { kind: fate, rule: 'timestamp', timestamps }
+    : { kind: fate, rule: 'other' };
 }

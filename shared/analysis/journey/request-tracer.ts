@@ -36,6 +36,8 @@ type Pending = Progress & {
   lastSent: InFlightMessage | null;
   /** What has held it up, by kind. */
   readonly delays: Map<Reason['kind'], ReasonSpan>;
+  /** What held it up once its first messages had had time to arrive. */
+  firstObstacle: Reason | null;
   last: { readonly at: number; readonly reason: Reason | null } | null;
   /** What happened to its messages, for a request that met no lasting obstacle. */
   mishap: 'interrupted' | 'delayed' | null;
@@ -117,6 +119,7 @@ export class RequestTracer {
       messages: new Set(),
       lastSent: null,
       delays: new Map(),
+      firstObstacle: null,
       last: null,
       mishap: null,
     };
@@ -222,8 +225,23 @@ export class RequestTracer {
         pending.delays.set(reason.kind, { reason, ms: ms + (pending.delays.get(reason.kind)?.ms ?? 0) });
     };
     if (pending.last !== null) charge(pending.last.reason, at - pending.last.at);
-    pending.last = { at, reason: obstacleOf(pending.probe, pending, this.#takeovers) };
-    charge(pending.last.reason, 1);
+    const reason = obstacleOf(pending.probe, pending, this.#takeovers) ?? this.#sharedObstacle(pending);
+    pending.last = { at, reason };
+    if (at - pending.invoked >= LOOK_EVERY_MS / 2) pending.firstObstacle ??= reason;
+    charge(reason, 1);
+  }
+
+  /** A client sends nothing more while it is trying to connect for an earlier request. */
+  #sharedObstacle({ client, hasSentAny, probe }: Pending): Reason | null {
+    if (hasSentAny) return null;
+    const attempt = [...(this.#pendingAt.get(client) ?? [])]
+      .filter((other) => other.probe.system === probe.system)
+      .flatMap(({ stops }) => [...stops.values()])
+      .find(
+        ({ from, peer, isAboutKey, traffic }) =>
+          from === client && !isAboutKey && !probe.reaches(from, peer, traffic),
+      );
+    return attempt === undefined ? null : { kind: 'unreachable-server', server: attempt.peer };
   }
 
   #labelOf({ body }: InFlightMessage): MessageLabel {
@@ -240,13 +258,12 @@ function routeOf(pending: Pending, at: number): Route {
   // A request dies with its node, whatever held it up before.
   const obstacle = delays.get('down')?.reason ?? longestOf([...delays.values()]);
   const longest = obstacle ?? (mishap && { kind: mishap });
-  const [first] = delays.values();
   return {
     server,
     leader,
     service: serviceOf(pending, at),
     obstacle: longest,
-    firstObstacle: first?.reason ?? longest,
+    firstObstacle: pending.firstObstacle ?? longest,
   };
 }
 

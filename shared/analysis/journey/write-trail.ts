@@ -27,8 +27,10 @@ export function recognise(
     return (holding) => made !== undefined && holding !== null && equal(holding.ids, made.after.ids);
   }
   const alike = writes.filter(({ value }) => value === write.value);
+  const foreign = versionsOfOthers(changes, write, alike);
   return (holding) =>
     holding?.values?.some((value, index) => {
+      if (value === write.value && foreign.has(holding.ids[index] ?? '')) return false;
       const isAuthor = ({ result }: OperationRecord): boolean =>
         (result?.version !== undefined && result.version === holding.ids[index]) ||
         (result?.revision !== undefined && result.revision === holding.revision) ||
@@ -37,6 +39,28 @@ export function recognise(
         showsWrite([value], write) && (value !== write.value || isAuthor(write) || !alike.some(isAuthor))
       );
     }) ?? false;
+}
+
+/**
+ * An unconfirmed write names no version. It did not make those that are older than it, nor those that first appeared
+ * while a confirmed write of the same value was under way.
+ */
+function versionsOfOthers(
+  changes: readonly Change[],
+  write: OperationRecord,
+  alike: readonly OperationRecord[],
+): Set<string> {
+  const confirmed = alike.filter(isConfirmedWrite);
+  if (isConfirmedWrite(write) || confirmed.length === 0) return new Set();
+  const firstSeen = new Map<string, number>();
+  for (const { at, after } of changes) {
+    const id = after.ids[after.values?.indexOf(write.value) ?? -1] ?? '';
+    if (id !== '' && !firstSeen.has(id)) firstSeen.set(id, at);
+  }
+  const isForeign = (at: number): boolean =>
+    at < write.invoked ||
+    confirmed.some(({ invoked, returned }) => at >= invoked && at <= (returned ?? 0) + LOOK_DELAY_MS);
+  return new Set([...firstSeen].flatMap(([id, at]) => (isForeign(at) ? id : [])));
 }
 
 /** The changes by which copies came to hold a write. */

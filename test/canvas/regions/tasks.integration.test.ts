@@ -201,6 +201,9 @@ test('the crowns go to students who are there, and a leader whose phone then sle
     results: [{ answer: 'yours', fate: 'lost' }],
     reasons: [{ kind: 'deposed-leader', hasLed: true }],
   });
+  // Nobody voted for the second leader.
+  const { journey } = await room.settle(leader.send('journey', {}));
+  expect(journey.steps.flatMap(({ event }) => event.by ?? [])).toEqual(['promotion']);
 
   await regions.move('clear');
   await regions.cut(EVERY_LINK);

@@ -2,15 +2,16 @@ import { defineMessages } from '../../text/define-messages.ts';
 
 export const t = defineMessages({
   by: 'by {node}',
+  earlierWrite: 'an earlier write',
   otherWrite: 'another write',
   laterWrite: 'a later write',
   empty: 'empty',
   noCopy: 'No copy here',
   inCopies: 'In {count, number} of {of, plural, one {# copy} other {# copies}}',
-  inAll: '{count, plural, one {In its only copy} =2 {In both copies} other {In all # copies}}',
+  inAll: '{count, plural, one {In the one copy here} =2 {In both copies} other {In all # copies}}',
   shownOnly: '{count, plural, one {In # copy shown} other {In # copies shown}}',
   hints: '{count, plural, one {# hint} other {# hints}}',
-  timestamp: 'at {time}',
+  timestamp: 'timestamp {time}',
   'state.waiting': '{node}: waiting',
   'state.confirmed': '{node}: confirmed',
   'state.answered': '{node}: answered',

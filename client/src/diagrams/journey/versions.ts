@@ -13,10 +13,12 @@ export type ValueLook = {
   readonly note: string;
   readonly colour: string;
   readonly group: string | null;
+  /** Neither of the journey's requests wrote it. */
+  readonly isOther?: true;
 };
 
 /** The rest of the class goes on writing, and its values must not be taken for those of the journey's requests. */
-const OTHER_WRITES = '#aab1bf';
+const OTHER_WRITES = { earlierWrite: '#aab1bf', otherWrite: '#aab1bf', laterWrite: '#5b6478' };
 
 /** A version that some of a group's nodes hold. */
 export type HeldVersion = {
@@ -36,6 +38,7 @@ export function looksOf({ versions, requests, steps }: Journey): ValueLook[][] {
   const followedBy = Math.max(
     ...firstSteps.filter((_, version) => versions[version]?.isFollowed.includes(true)),
   );
+  const followedValues = versions.flatMap(({ values, isFollowed }) => values.filter((_, i) => isFollowed[i]));
   return versions.map(({ values, authors, isFollowed }, version) =>
     values.map((value, index): ValueLook => {
       const [text, { group }] = [textOf(value), authorOf(value)];
@@ -44,10 +47,12 @@ export function looksOf({ versions, requests, steps }: Journey): ValueLook[][] {
       if (isFollowed[index] === true) return { text, note: by, colour: colours.get(text) ?? '', group: null };
       // Unless it is called a later one, it seems to undo a confirmed write.
       const isLater = followedBy >= 0 && (firstSteps[version] ?? -1) > followedBy;
-      const other = t(isLater ? 'laterWrite' : 'otherWrite');
+      const age = isLater ? 'laterWrite' : firstSteps[version] === 0 ? 'earlierWrite' : 'otherWrite';
+      const other = { colour: OTHER_WRITES[age], group: null, isOther: true } as const;
       // Students choose among a few values, so another's would often look like the followed one.
-      if (requests.own.kind === 'write') return { text: other, note: '', colour: OTHER_WRITES, group: null };
-      return { text, note: other, colour: OTHER_WRITES, group: null };
+      if (requests.own.kind === 'write' || followedValues.includes(value))
+        return { ...other, text: t(age), note: '' };
+      return { ...other, text, note: t(age), colour: colours.get(text) ?? '' };
     }),
   );
 }
@@ -64,7 +69,7 @@ export function versionsHeld(
     const copy = step.nodes[node]?.copy ?? -1;
     const [version, own] = [journey.versions[copy], looks[copy]];
     if (version === undefined || own === undefined) continue;
-    const isOther = own.every(({ colour }) => colour === OTHER_WRITES);
+    const isOther = own.every((look) => look.isOther);
     const timestamp = isOther ? undefined : version.timestamp;
     const id = JSON.stringify([own, timestamp]);
     held.set(id, { looks: own, timestamp, count: (held.get(id)?.count ?? 0) + 1 });

@@ -8,7 +8,7 @@
   import { looksOf } from '../../diagrams/journey/versions.ts';
   import Button from '../../ui/Button.svelte';
   import { t } from './messages.ts';
-  import { stepTextsOf } from './step-text.ts';
+  import { keyTextOf, stepTextsOf } from './step-text.ts';
 
   /** A journey that one person steps through, as on a phone. `reader`: their own node. */
   type Props = { readonly journey: Journey; readonly reader: NodeId | null; readonly ondone: () => void };
@@ -39,7 +39,9 @@
   </div>
   <div class="text" aria-live="polite">
     {#if text !== undefined}
-      <p class="text-s text-soft">{t('stepOf', { number: index + 1, of: texts.length })}</p>
+      <p class="text-s text-soft">
+        {t('stepOf', { number: index + 1, of: texts.length })} · {keyTextOf(journey)}
+      </p>
       <h3>{text.text}</h3>
       <p>
         {#if text.term !== undefined}<b class={text.tone === 'fail' ? 'text-fail' : 'text-accent'}

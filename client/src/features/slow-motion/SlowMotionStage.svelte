@@ -5,7 +5,8 @@
   import { stepTextsOf } from './step-text.ts';
 
   /** A journey's picture above the track of its steps, for the wall's frame. It fills its box. */
-  const { shown }: { readonly shown: ShownJourney } = $props();
+  type Props = { readonly shown: ShownJourney; readonly onstep?: (step: number) => void };
+  const { shown, onstep }: Props = $props();
 
   const { journey, step } = $derived(shown);
   const labels = $derived(stepTextsOf(journey).map(({ label }) => label));
@@ -16,7 +17,9 @@
   <ol aria-label={t('steps')}>
     {#each labels as label, index (index)}
       <li class={['truncate', { past: index <= step }]} aria-current={index === step ? 'step' : undefined}>
-        {label}
+        {#if onstep === undefined}{label}{:else}
+          <button type="button" class="truncate" onclick={() => onstep(index)}>{label}</button>
+        {/if}
       </li>
     {/each}
   </ol>
@@ -45,11 +48,29 @@
     font-size: var(--type-s);
     font-weight: 560;
   }
+  button {
+    display: block;
+    width: 100%;
+    min-height: 1.5rem;
+    padding: 0;
+    border: 0;
+    outline-offset: -2px;
+    background: none;
+    color: inherit;
+    font: inherit;
+    text-align: start;
+    cursor: pointer;
+  }
   .past {
     border-color: var(--accent);
   }
   [aria-current] {
     color: var(--accent);
     font-weight: 780;
+  }
+  @media (forced-colors: active) {
+    li:not(.past) {
+      border-top-style: dotted;
+    }
   }
 </style>

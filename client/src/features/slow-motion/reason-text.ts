@@ -24,7 +24,9 @@ export function reasonText(reason: Reason, client: string): ReasonText {
     case 'ignored-votes':
       return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { leader }) };
     case 'electing':
-      return { term: t(`term.${kind}`), detail: t(`why.${kind}`) };
+      return leader === ''
+        ? { term: t(`term.${kind}`), detail: t(`why.${kind}`) }
+        : { detail: t('why.noSuccessor', { leader }) };
     case 'old-leader':
       return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { leader, server }) };
     case 'uncovered-slots':
@@ -37,8 +39,9 @@ export function reasonText(reason: Reason, client: string): ReasonText {
     case 'leader-not-found':
     case 'followed':
       return { detail: t(`why.${kind}`, { leader }) };
-    case 'down':
     case 'led':
+      return { detail: votes ? t('why.ledVoters', { ...votes, node }) : t('why.led', { node }) };
+    case 'down':
     case 'alone':
       return { detail: t(`why.${kind}`, { node }) };
     case 'interrupted':

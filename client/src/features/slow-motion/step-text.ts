@@ -1,15 +1,17 @@
 import type { Ending, Journey, JourneyStep, Role, StepEvent } from '#shared/analysis/journey/model.ts';
+import type { Reason } from '#shared/analysis/review/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import { answerOf } from '../../diagrams/journey/request-states.ts';
-import { shopRequestText, shopValueText } from '../../diagrams/journey/shop-text.ts';
+import { shopKeyText, shopRequestText, shopValueText } from '../../diagrams/journey/shop-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
+import { capitalize, exactTime } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 import { operationText, optionText } from '../../text/operations.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
-import { reasonText } from './reason-text.ts';
+import { reasonText, type ReasonText } from './reason-text.ts';
 import { systemTextOf } from './system-text.ts';
 
 /** `label`: a word or two for the track of steps. */
@@ -24,6 +26,8 @@ type Context = {
 
 /** More nodes are not named one by one. */
 const NAMES_MAX = 4;
+/** After this long, the system may have reacted to the fault, so the two requests are not alike. */
+const LONG_GAP_MS = 10_000;
 
 /** What each step of a journey says. `reader`: the node of the student who is reading. */
 export function stepTextsOf(journey: Journey, reader: NodeId | null = null): StepText[] {
@@ -31,6 +35,12 @@ export function stepTextsOf(journey: Journey, reader: NodeId | null = null): Ste
   return journey.steps.map((step, index) =>
     textOf(step.event, { journey, step, before: journey.steps[index - 1], nameOf }),
   );
+}
+
+/** What the journey is about, such as a cell. */
+export function keyTextOf({ requests: { own } }: Journey): string {
+  const name = shopKeyText(own) ?? keyName(own.key);
+  return name === own.key ? name : capitalize(name);
 }
 
 function textOf(event: StepEvent, context: Context): StepText {
@@ -145,6 +155,21 @@ function valueIn(request: OperationRecord): string {
   return valuesText(parseKey(key) === null ? values : values.map((value) => value && authorOf(value).group));
 }
 
+/** A reason, with the nodes that the picture shows and in the system's own words. */
+function explanationOf(
+  { node }: OperationRecord,
+  reason: Reason,
+  { journey, step, nameOf }: Context,
+): ReasonText {
+  const { standIn } = systemTextOf(journey.system);
+  if (reason.kind === 'stand-in' && standIn !== undefined) return standIn;
+  const answerers = step.hops.flatMap(({ from, to, isStopped }) => (to === node && !isStopped ? from : []));
+  const isNamed = reason.kind === 'reached' && answerers.length > 0 && answerers.length <= NAMES_MAX;
+  return isNamed
+    ? { detail: t('answeredBy', { nodes: formatList(answerers) }) }
+    : reasonText(reason, nameOf(node));
+}
+
 function requestText(
   { of, isAnswered, reason }: Extract<StepEvent, { kind: 'request' }>,
   context: Context,
@@ -164,14 +189,12 @@ function requestText(
       request: operationText(request),
     });
   const answer = isAnswered ? answerOf(request) : 'waiting';
-  const { term, detail } = reasonText(reason, node);
+  const { term, detail } = explanationOf(request, reason, context);
+  const { own } = journey.requests;
+  const gapMs = request.invoked - own.invoked;
   const options = Object.entries(request.options ?? {}).map(
     ([name, chosen]) => `${name} ${optionText(chosen)}`,
   );
-  const answerers = step.hops.flatMap(({ from, to, isStopped }) =>
-    to === request.node && !isStopped ? from : [],
-  );
-  const isNamed = answerers.length > 0 && answerers.length <= NAMES_MAX;
   const hasStopped = answer === 'confirmed' && step.hops.some(({ isStopped }) => isStopped);
   return {
     label: t(`label.${verb}`, { node: request.node }),
@@ -179,8 +202,9 @@ function requestText(
     tone: answer === 'waiting' || answer === 'error' ? 'fail' : 'info',
     ...(term !== undefined && { term }),
     detail: join(
+      gapMs >= LONG_GAP_MS && t('later', { seconds: Math.round(gapMs / 1000), node: nameOf(own.node) }),
       options.length > 0 && t('options', { options: formatList(options) }),
-      reason.kind === 'reached' && isNamed ? t('answeredBy', { nodes: formatList(answerers) }) : detail,
+      detail,
       hasStopped && t('stopped'),
       answer === 'error' && t('error', { error: request.error ?? '' }),
     ),
@@ -190,11 +214,11 @@ function requestText(
 function answerText(
   request: OperationRecord,
   { reason, missedNewLeader }: Extract<StepEvent, { kind: 'answer' }>,
-  { nameOf }: Context,
+  context: Context,
 ): StepText {
   const found = answerOf(request);
   const answer = found === 'waiting' ? 'error' : found;
-  const node = nameOf(request.node);
+  const node = context.nameOf(request.node);
   const seconds = Math.round(((request.returned ?? request.invoked) - request.invoked) / 1000);
   return {
     label: t('label.answer'),
@@ -202,7 +226,9 @@ function answerText(
     tone: 'info',
     detail: join(
       missedNewLeader && t('missedNewLeader'),
-      answer === 'error' ? t('error', { error: request.error ?? '' }) : reasonText(reason, node).detail,
+      answer === 'error'
+        ? t('error', { error: request.error ?? '' })
+        : explanationOf(request, reason, context).detail,
     ),
   };
 }
@@ -213,9 +239,23 @@ function endingText(ending: Ending, { journey, step, nameOf }: Context): Headlin
   const { kind } = ending;
   switch (kind) {
     case 'lost': {
-      const detail = t(`lost.${ending.rule}`, { rival: nameOf(rival?.node ?? '') });
+      const detail =
+        ending.rule === 'timestamp'
+          ? t('lost.timestamp', {
+              rival: nameOf(rival?.node ?? ''),
+              later: exactTime(ending.timestamps.rival),
+              earlier: exactTime(ending.timestamps.own),
+            })
+          : t(`lost.${ending.rule}`);
       return { text: t('lost.text', { node }), tone: 'fail', term: t(`lost.term.${ending.rule}`), detail };
     }
+    case 'late':
+      return {
+        text: t('lateWrite.text', { node }),
+        tone: 'info',
+        term: t('lateWrite.term'),
+        detail: t('lateWrite.detail', { seconds: Math.round(ending.delayMs / 1000) }),
+      };
     case 'stale':
     case 'siblings':
       return {

@@ -7,6 +7,7 @@ type Explanation = { readonly term?: string; readonly detail: string };
 export type SystemText = {
   readonly design?: string;
   readonly takeover?: Explanation;
+  readonly standIn?: Explanation;
   readonly hints?: Explanation;
   readonly siblings?: Explanation;
 };
@@ -19,6 +20,7 @@ const withTakeover =
 
 const withSloppyQuorum = (system: 'dynamo' | 'riak') => (): SystemText => ({
   design: t(`design.${system}`),
+  standIn: { detail: t('sloppy.detail') },
   hints: { term: t('sloppy.term'), detail: t(`hints.${system}`) },
 });
 

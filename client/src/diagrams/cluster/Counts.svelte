@@ -9,7 +9,7 @@
 
 <script lang="ts" generics="T extends Count">
   import type { Snippet } from 'svelte';
-  import { estimatedWidth } from './text-width.ts';
+  import { estimatedWidth, estimatedWrappedWidth } from './text-width.ts';
 
   /** What became of a group's requests. It fills its box, in a row or as a list. */
   type Props = {
@@ -20,23 +20,36 @@
   };
   const { group, counts, symbol }: Props = $props();
 
-  /** In em: a figure's symbol and gaps, and one of its digits. */
-  const FIGURE = { margins: 2.7, digit: 1 };
+  /** In em: a figure's symbol and gaps, one of its digits, and its label's type. */
+  const SIZES = {
+    few: { margins: 2.4, digit: 1, type: 0.9 },
+    many: { margins: 1.9, digit: 0.75, type: 0.8 },
+  };
 
-  /** In em: what the figures need side by side, if each label takes two lines. */
-  const rowWidth = $derived(
-    counts.reduce((sum, { count, label }) => {
-      const line = Math.max(estimatedWidth(label) / 2, ...label.split(' ').map(estimatedWidth));
-      return sum + FIGURE.margins + FIGURE.digit * String(count).length + line;
-    }, 1),
+  const isMany = $derived(counts.length > 2);
+  /** In em. `wrapped`: the label in two lines. */
+  const widths = $derived(
+    counts.map(({ count, label }) => {
+      const { margins, digit, type } = SIZES[isMany ? 'many' : 'few'];
+      return {
+        number: margins + digit * String(count).length,
+        label: type * estimatedWidth(label),
+        wrapped: type * estimatedWrappedWidth(label),
+      };
+    }),
   );
+  const widest = (widthOf: (figure: (typeof widths)[number]) => number): number =>
+    Math.max(1, ...widths.map(widthOf));
 </script>
 
 <div class="room" data-totals={group}>
   <div
-    class={['counts', { many: counts.length > 2 }]}
+    class={['counts', { many: isMany }]}
     style:--figures={Math.max(1, counts.length)}
-    style:--row-width={rowWidth}
+    style:--row-width={widths.reduce((sum, { number, wrapped }) => sum + number + wrapped, 0.5)}
+    style:--one-line={widest(({ number, label }) => number + label)}
+    style:--two-lines={widest(({ number, label }) => Math.max(number, label))}
+    style:--three-lines={widest(({ number, wrapped }) => Math.max(number, wrapped))}
   >
     {#each counts as figure (figure.kind)}
       <p class={figure.isHarm ? 'text-fail' : ''} data-total={figure.kind}>
@@ -59,10 +72,11 @@
     gap: 0.25em 1.1em;
     height: 100%;
     overflow: clip;
-    /* A figure takes two lines, or one if the box is wide enough. */
-    --in-two-lines: min(100cqh / (2.7 * var(--figures)), 17cqw);
-    --in-one-line: min(100cqh / (1.75 * var(--figures)), 9.5cqw);
-    font-size: clamp(0.6em, max(var(--in-two-lines), var(--in-one-line)), 1em);
+    /* A figure takes the number of lines that allows the largest type. */
+    --in-one-line: min(100cqh / (1.75 * var(--figures)), 100cqw / var(--one-line));
+    --in-two-lines: min(100cqh / (2.7 * var(--figures)), 100cqw / var(--two-lines));
+    --in-three-lines: min(100cqh / (3.65 * var(--figures)), 100cqw / var(--three-lines));
+    font-size: clamp(0.6em, max(var(--in-one-line), var(--in-two-lines), var(--in-three-lines)), 1em);
     line-height: 1.05;
   }
   p {

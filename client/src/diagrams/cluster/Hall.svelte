@@ -83,7 +83,7 @@
     <path class="queued" d={token} transform="translate({x} {y})" data-queued />
   {/each}
   {#each discs as { node, seat, isLeader, isHub } (node.id)}
-    <HallNode {node} {seat} {isLeader} {isHub} fills={fills?.get(node.id)} />
+    <HallNode {node} {seat} {isLeader} {isHub} fills={fills && (fills.get(node.id) ?? [])} />
   {/each}
 </g>
 

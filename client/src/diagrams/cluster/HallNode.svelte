@@ -9,7 +9,7 @@
     readonly seat: Seat;
     readonly isLeader: boolean;
     readonly isHub: boolean;
-    /** The colours of its value, or of its siblings. */
+    /** The colours of its value, or of its siblings. Undefined in a picture that shows no values. */
     readonly fills: readonly string[] | undefined;
   };
   const { node, seat, isLeader, isHub, fills }: Props = $props();
@@ -25,7 +25,13 @@
 </script>
 
 <g
-  class={{ leader: isLeader, down: isDown, hub: isHub, bot: node.seat === 'bot' && !isHub }}
+  class={{
+    leader: isLeader,
+    gold: isLeader && fills === undefined,
+    down: isDown,
+    hub: isHub,
+    bot: node.seat === 'bot' && !isHub,
+  }}
   data-node={node.id}
 >
   <rect
@@ -49,12 +55,12 @@
   {/if}
   {#if isLeader}
     {@const isAbove = isNumbered(seat)}
-    <g
-      class="crown"
-      transform="translate({x} {isAbove ? y - 1.2 * radius : y}) scale({isAbove ? 0.27 : 0.3})"
-    >
-      <circle r="1.7" /><path d={CROWN} />
-    </g>
+    <path
+      class={['crown', { isAbove }]}
+      d={CROWN}
+      transform="translate({x} {isAbove ? y - 1.2 * radius : y}) scale({(isAbove ? 0.68 : 0.55) *
+        radius} {0.55 * radius})"
+    />
   {/if}
 </g>
 
@@ -78,20 +84,22 @@
   .hub rect {
     stroke-width: 0.12;
   }
-  .leader rect,
-  circle {
-    fill: var(--leader);
-    stroke: var(--on-leader);
-    stroke-dasharray: none;
-  }
   .leader rect {
+    stroke: var(--ink);
+    stroke-dasharray: none;
     stroke-width: 0.11;
   }
-  circle {
-    stroke-width: 0.28;
+  .gold rect,
+  .crown {
+    fill: var(--leader);
+    stroke: var(--on-leader);
   }
-  .leader text,
-  .crown path {
+  .crown {
+    stroke-linejoin: round;
+    stroke-width: 0.2;
+  }
+  .gold text,
+  .gold .crown:not(.isAbove) {
     fill: var(--on-leader);
   }
   .down rect {

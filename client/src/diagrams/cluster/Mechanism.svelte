@@ -19,7 +19,11 @@
       {t('majority', { has, needs })}
     </div>
   {:else if mechanism.kind === 'obstacle'}
-    <span class="text-fail">{mapText(`reason.${mechanism.obstacle}`)}</span>
+    {@const { only } = mechanism}
+    {@const reason = mapText(`reason.${mechanism.obstacle}`)}
+    <span class="text-fail">
+      {only === undefined ? reason : t('only', { count: only.length, node: only[0] ?? '', reason })}
+    </span>
   {:else if mechanism.kind === 'inner-cut'}
     <span class="text-fail">{t('innerCut')}</span>
   {:else if mechanism.kind === 'hints'}

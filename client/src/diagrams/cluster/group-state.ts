@@ -7,7 +7,12 @@ import type { NodeId } from '#shared/sim/operation.ts';
 /** What explains a group's state, under its nodes. */
 export type Mechanism =
   | { readonly kind: 'majority'; readonly has: number; readonly needs: number; readonly of: number }
-  | { readonly kind: 'obstacle'; readonly obstacle: NonNullable<GroupAccount['obstacle']> }
+  /** `only`: the nodes that it hinders, if the group's others fare differently. */
+  | {
+      readonly kind: 'obstacle';
+      readonly obstacle: NonNullable<GroupAccount['obstacle']>;
+      readonly only?: readonly NodeId[];
+    }
   | { readonly kind: 'hints'; readonly count: number }
   | { readonly kind: 'queued'; readonly count: number; readonly isCut: boolean }
   | { readonly kind: 'inner-cut' }
@@ -67,7 +72,7 @@ function queuesOf(world: World, groups: readonly GroupAccount[]): Queue[] {
 function mechanismOf(
   simulation: Simulation,
   account: NetworkAccount,
-  { nodes, down, leaders, ability, obstacle, isDivided }: GroupAccount,
+  { nodes, down, leaders, ability, obstacle, shares, isDivided }: GroupAccount,
   partCount: number,
   queue: Queue,
 ): Mechanism | null {
@@ -82,7 +87,11 @@ function mechanismOf(
   const hints = hubs === null ? countHints(simulation.world, running) : 0;
   // Hints show that writes get through, whatever stands in the way of some.
   if (hints > 0 && ability !== 'cannot') return { kind: 'hints', count: hints };
-  if (obstacle !== null) return { kind: 'obstacle', obstacle };
+  if (obstacle !== null) {
+    const hindered = shares.filter(({ hindrance }) => hindrance === obstacle);
+    const only = hindered.flatMap((share) => share.nodes);
+    return { kind: 'obstacle', obstacle, ...(hindered.length < shares.length && { only }) };
+  }
   if (isDivided && partCount === 1) return { kind: 'inner-cut' };
   if (queue.count > 0) return { kind: 'queued', ...queue };
   if (leaders.length > 0) return { kind: 'leader', nodes: leaders };

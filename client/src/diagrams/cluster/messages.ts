@@ -9,6 +9,7 @@ export const t = defineMessages({
   stopped: '{count} not running',
   leader: 'leader {node}',
   majority: 'has {has, plural, one {# vote} other {# votes}}, needs {needs, number}',
+  only: '{count, plural, one {{node}} other {# nodes}}: {reason}',
   hints: '{count, plural, one {# hint waits} other {# hints wait}} for other nodes',
   'queued.cut': '{count, plural, one {# message waits} other {# messages wait}} at the cut',
   'queued.retry': '{count, plural, one {# message waits} other {# messages wait}} for a retry',

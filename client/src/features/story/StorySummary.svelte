@@ -22,7 +22,7 @@
 {#if sections.length === 0}
   <p>{t('empty')}</p>
 {:else}
-  <ol aria-label={t('chapters')}>
+  <ol class={{ onWall: target === null }} aria-label={t('chapters')}>
     {#each sections as { id, title, lang, outcome, questions, chapter } (id)}
       {@const load = journeyLoaderOf(loaded, chapter)}
       <li>
@@ -52,6 +52,18 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 0.4em;
     align-content: start;
+  }
+  .onWall {
+    grid-template-columns: repeat(auto-fit, minmax(40%, 1fr));
+    gap: 0.6em;
+    font-size: var(--type-l);
+  }
+  .onWall li {
+    align-content: center;
+    padding: 0.6em 0.9em;
+    border: 1px solid var(--line);
+    border-radius: 0.6em;
+    background: var(--surface);
   }
   h3 {
     font-size: var(--type-m);

@@ -15,9 +15,12 @@ import { factText, splitBrainText, verdictText } from '../../../text/narrative/f
 /** The results of a round of free play, once they are revealed. Null before, and while the class looks back. */
 export function revealedHeadline(classroom: ClassroomState, live: LiveCluster): HeadlineText | null {
   const round = classroom.roundOn('plain');
-  return round === null || !isRevealed(round.phase) || live.pastView !== null
-    ? null
-    : resultHeadline(round.phase, round.content.verdicts);
+  if (round === null || !isRevealed(round.phase) || live.pastView !== null) return null;
+  const { verdicts } = round.content;
+  // The verdict's card lists the requests that prove it, and a headline has no room for them.
+  const brief =
+    verdicts === null || verdicts === 'failed' ? verdicts : verdicts.map((one) => ({ ...one, witness: [] }));
+  return resultHeadline(round.phase, brief);
 }
 
 /** Who can write. */

@@ -22,7 +22,7 @@ export const t = defineMessages({
   'status.partly': 'Partly open',
   'status.no': 'Closed',
   warehouses: 'in {count, number} warehouses',
-  votes: '{count, number} of {total, plural, one {# vote} other {# votes}}',
+  votes: '{count, number} of {total, number} chose it',
   stars: '{stars, number}',
   left: '{left, number} left',
   'confirmed.price': '<b>{count, number}</b> looked',

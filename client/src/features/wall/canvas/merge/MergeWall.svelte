@@ -28,8 +28,8 @@
   <RoundScreen {...props} />
 {:else}
   {@const { step, ruling } = canvas.cellMerge}
-  <!-- The totals include what was lost in pairs, so they would seem to contradict the rule's cost. -->
-  <PictureScreen {...props} {headline} showsCounts={ruling === null}>
+  <!-- The merge has its own figures, which the groups' totals would repeat or seem to contradict. -->
+  <PictureScreen {...props} {headline} showsCounts={false}>
     {#snippet aside()}
       <Fitted
         ><section>
@@ -63,6 +63,9 @@
     display: flex;
     flex-direction: column;
     gap: 0.7em;
+    justify-content: safe center;
+    padding-inline: 0.3em;
+    font-size: var(--type-l);
     line-height: 1.15;
   }
 </style>

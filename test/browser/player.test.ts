@@ -63,6 +63,37 @@ test('on a phone, a group’s status is not cut short, and Heal now covers no no
   await expect.poll(coveredNodes).toBe(0);
 });
 
+test('the start page’s sample plays at once, and a slow motion jumps to any step', async () => {
+  const page = await open('/', { viewport: { width: 1280, height: 720 }, reducedMotion: 'no-preference' });
+  await page.getByRole('link', { name: 'Watch a sample class' }).click();
+  await button(page, 'Pause').click();
+  await button(page, 'Split brain').click();
+  await page.getByRole('heading', { name: 'The system’s rule' }).waitFor();
+  await button(page, 'Slow motion').click();
+  await button(page, 'The result').click();
+  await expect.poll(() => page.getByRole('main').innerText()).toMatch(/later timestamp: [\d:.]+ against/);
+});
+
+test('with three groups, no count is cut short', async () => {
+  // This leaves the picture the shape of a projector.
+  const page = await open('/replay/sample', { viewport: { width: 1280, height: 920 } });
+  await button(page, 'Regions 3').click();
+  await page.locator('[data-total=twice]').first().waitFor();
+  const clipped = () =>
+    page
+      .locator('[data-total]')
+      .evaluateAll((counts) =>
+        counts
+          .filter(
+            (count) =>
+              count.getBoundingClientRect().bottom >
+              count.closest('[data-totals]').getBoundingClientRect().bottom + 1,
+          )
+          .map((count) => count.textContent),
+      );
+  await expect.poll(clipped).toEqual([]);
+});
+
 test('every chapter of the sample plays its recording, and the address follows', async () => {
   const page = await open('/replay/sample');
   const chapters = page.getByRole('navigation', { name: 'Chapters' }).getByRole('button');

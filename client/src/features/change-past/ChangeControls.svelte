@@ -152,6 +152,8 @@
   }
   .inGap span {
     padding-inline: 0.4em;
+    background: var(--ink);
+    color: var(--surface);
     line-height: 1.1;
     white-space: normal;
   }

@@ -44,7 +44,10 @@
   <p class="text-s text-soft">
     {isStaticSite ? `${t('durationAlone', { alone })} ${t('noServer')}` : t('duration', { minutes, alone })}
   </p>
-  <a class="callout tint-accent h-stack text-strong" href={pathOf({ name: 'replay', id: SAMPLE_CLASS })}>
+  <a
+    class="callout tint-accent h-stack text-strong"
+    href="{pathOf({ name: 'replay', id: SAMPLE_CLASS })}?play"
+  >
     <CirclePlay size={28} aria-hidden="true" />{t('sample')}
   </a>
 </div>

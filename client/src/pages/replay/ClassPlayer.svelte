@@ -13,6 +13,7 @@
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
+  import { prefersStillness } from '../../ui/stillness.ts';
   import { Inspection, type ToolTab } from './inspect/inspection.svelte.ts';
   import { t } from './messages.ts';
   import { addressOf, type PlayerRequest } from './playback/address.ts';
@@ -46,12 +47,13 @@
   const loadToolPanel = () => retryLoad(() => import('./tools/ToolPanel.svelte'));
 
   // The page makes another player for another address.
-  const { start, inspects, node, change } = untrack(() => request);
+  const { start, plays, inspects, node, change } = untrack(() => request);
   const original = new Playback(
     () => chapters,
     untrack(() => recordings),
     start,
   );
+  if (plays && !prefersStillness()) original.toggle();
   const tools = new PlayerTools(original, change);
   const inspection = new Inspection();
   if (inspects && untrack(() => buttons) === undefined)

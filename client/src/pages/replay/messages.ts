@@ -33,9 +33,10 @@ export const t = defineMessages({
   'moment.merge': 'Merge',
   'moment.dropOut': 'Switch off',
 
+  votes: 'How the class voted',
   'hint.result': 'Tap a marked cell to see why.',
   'hint.cluster': 'Change the past: cut the network now, or tap a node.',
-  'hint.outage': 'This is during the fault. What if it had ended now?',
+  'hint.outage': 'What if the fault had ended now? Tap it in the picture.',
   slowMotion: 'Slow motion',
   changePast: 'Change the past',
   'slowMotion.loading': 'Following the request…',

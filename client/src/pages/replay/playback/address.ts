@@ -6,6 +6,8 @@ import type { Position } from './playback.svelte.ts';
 /** What an address asks of the player. */
 export type PlayerRequest = {
   readonly start: Position;
+  /** Starts playing at once. */
+  readonly plays: boolean;
   /** Opens Inspect. */
   readonly inspects: boolean;
   /** Opens it on what this node knew. */
@@ -22,7 +24,7 @@ export function readAddress(recording: string, query: URLSearchParams): PlayerRe
   const { act, cluster } = locationOf(recording);
   const step = query.get('step') ?? query.get('back') ?? (inspects ? `${act}-${cluster}` : String(act));
   const start = Number.isNaN(at) ? { step } : { recording, at: Math.max(0, at) };
-  return { start, inspects, node, change: query.get('change') };
+  return { start, plays: query.has('play'), inspects, node, change: query.get('change') };
 }
 
 /** `id`: of the class, or of a recording that has no chapter in it. */

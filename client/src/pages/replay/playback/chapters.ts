@@ -65,6 +65,7 @@ function predictionSteps({ chapter, questions }: Section): StoryStep[] {
     {
       key: 'predict',
       entrance: 'question',
+      label: t('votes'),
       heading: question.text,
       figure: { kind: 'votes', question, showsAnswer: false },
       notes: question.rule.map((text) => ({ kind: 'plain', text })),

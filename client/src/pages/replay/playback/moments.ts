@@ -114,7 +114,9 @@ function labelOf({ figure, entrance, isQuoted }: StoryStep): string | null {
   return t(`moment.${entrance === 'heal' ? 'result' : entrance}`);
 }
 
-function readingMs({ heading, notes }: StoryStep): number {
+function readingMs({ heading, notes, figure }: StoryStep): number {
+  // A viewer needs time to choose a cell.
+  if (figure?.kind === 'result') return READING.maxMs;
   const parts = notes.flatMap(({ text }) =>
     typeof text === 'string' ? text : text.map((part) => part.text),
   );

@@ -6,6 +6,7 @@
   import { hasText, type StoryStep } from '../../../features/story/step.ts';
   import StepFigure from '../../../features/story/StepFigure.svelte';
   import StepText from '../../../features/story/StepText.svelte';
+  import PredictionBoard from '../../../features/wall/canvas/prediction/PredictionBoard.svelte';
   import type { PlayerChapter } from '../playback/chapters.ts';
   import RoundResult from './RoundResult.svelte';
   import { splitStep } from './step-headline.ts';
@@ -29,6 +30,10 @@
   const { headline, rest } = $derived(splitStep(step, isWide));
   const where = $derived([chapter.title, step.label ?? '']);
   const isTall = $derived(step.heading.length > HEADING_MAX[isWide ? 'wide' : 'upright']);
+  /** As the wall showed it. A student gets the chart that marks their own vote. */
+  const prediction = $derived(
+    step.key === 'predict' && figure?.kind === 'votes' && !figure.question.isOwn ? figure.question : null,
+  );
   const hasSide = $derived(hasText(rest) || children !== undefined);
 </script>
 
@@ -49,6 +54,12 @@
         {#if figure !== undefined}<div><StepFigure {figure} {isStill} {isWide} /></div>{/if}
         {#if hasSide}{@render text()}{/if}
       </div>
+    {:else if prediction !== null}
+      <PredictionBoard
+        rule={prediction.rule}
+        choices={prediction.choices}
+        votes={prediction.votes?.at(-1)?.counts}
+      />
     {:else if figure?.kind === 'result' || figure?.kind === 'merge'}
       <RoundResult {...figure} questions={chapter.questions} aside={hasSide ? fittedText : undefined} />
     {:else}

@@ -8,19 +8,25 @@
 
   /** Pixels for a letter of a label. */
   const LETTER_WIDTH = 8;
+  /** Pixels by which a label may start after its tick. */
+  const SHIFT_MAX = 32;
 
   let width = $state(600);
 
   const { track, offset } = $derived(playback);
   const percentOf = (ms: number): number => (100 * ms) / Math.max(1, track.length);
-  /** A label that would overlap the one before it moves right, or is left out if it would lose touch with its tick. */
+  const xOf = (ms: number): number => (percentOf(ms) / 100) * width;
+  /** A label starts at its tick, or ends there if the next is too close. One that would stray from its tick is left out. */
   const ticks = $derived.by(() => {
     let taken = 0;
-    return track.moments.flatMap(({ offset: ms, label, holdMs, step }) => {
-      const x = (percentOf(ms) / 100) * width;
+    return track.moments.flatMap(({ offset: ms, label, holdMs, step }, index) => {
+      const x = xOf(ms);
       const needed = (label?.length ?? 0) * LETTER_WIDTH + LETTER_WIDTH;
-      const left = Math.min(Math.max(x, taken), width - needed);
-      const fits = label !== null && left >= taken && Math.abs(left - x) <= needed;
+      const next = track.moments.slice(index + 1).find((moment) => moment.label !== null);
+      const isCrowded = next !== undefined && xOf(next.offset) - x < needed / 2;
+      const wanted = isCrowded ? x - needed + LETTER_WIDTH : x;
+      const left = Math.min(Math.max(wanted, taken), width - needed);
+      const fits = label !== null && left >= taken && left - x <= SHIFT_MAX;
       if (fits) taken = left + needed;
       const isMarked = label !== null || holdMs > 0 || step === null;
       return isMarked ? { x, left, label: fits ? label : null } : [];

@@ -32,13 +32,13 @@
     {#if version !== null}
       <Button size="s" tone="primary" onclick={() => tools.compare()}>{t('backToComparison')}</Button>
     {/if}
+    {#if hasRecording && clusterAt === null}
+      <Button size="s" onclick={() => playback.goToOutage()}>{t('changePast')}</Button>
+    {/if}
     {#if loadOwn !== null}
       <SlowMotionButton load={loadOwn} />
     {:else if hasRecording}
       <Button size="s" onclick={() => tools.follow()}>{t('slowMotion')}</Button>
-    {/if}
-    {#if hasRecording && clusterAt === null}
-      <Button size="s" onclick={() => playback.goToOutage()}>{t('changePast')}</Button>
     {/if}
   </div>
 {/if}
@@ -48,21 +48,17 @@
     display: flex;
     gap: var(--space-2);
     align-items: center;
-    justify-content: center;
     min-height: 2.75rem;
-    padding: 0 var(--space-2) var(--space-2);
+    padding: 0 2.5% var(--space-2);
   }
   p {
+    flex: 1;
     font-size: var(--text-s);
     font-weight: 550;
     line-height: 1.15;
   }
-  p:empty {
-    display: none;
-  }
   @media (max-width: 30rem) {
     p {
-      flex: 1;
       font-size: var(--text-xs);
     }
     .actions :global(.button.button) {

@@ -65,7 +65,7 @@
   {:else if isWide}
     {@const shown = { journey, step, isPlaying: false }}
     <Frame {...frameOf(shown, run.view?.simulation ?? null)} statusLabel={slowMotionText('title')}>
-      <SlowMotionStage {shown} />
+      <SlowMotionStage {shown} onstep={(chosen) => (step = chosen)} />
     </Frame>
   {:else}
     <h2 class="unseen">{slowMotionText('title')}</h2>

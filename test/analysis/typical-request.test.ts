@@ -31,7 +31,7 @@ test('the key whose requests waited far longer is the one that the fault hit', (
 });
 
 test('the typical stale read missed a write that had had time to spread', () => {
-  const staleRead = (invoked: number) => ({ node: 'n2', kind: 'read', value: null, invoked });
+  const staleRead = (invoked: number) => ({ kind: 'read', value: null, invoked });
   const requests = [{ invoked: 0 }, staleRead(2000), { invoked: 4000 }, staleRead(4020)];
   expect(typicalOf(requests).invoked).toBe(2000);
 });

@@ -38,6 +38,7 @@ async function open(system: string, size: number) {
           journey.versions[nodes[node].copy]?.authors.includes(journey.requests.own.node),
         );
       return {
+        steps: journey.steps,
         text: stepTextsOf(journey)
           .map(({ text, detail }) => `${text} ${detail}`)
           .join('\n'),
@@ -53,7 +54,9 @@ test('a write that takes effect after its timeout says so, and appears only then
   await cutOff(owner);
   const { text, holders } = await healAndFollow(await write(nodesBut(owner, 'n1')[0], 'gold', 15_000));
   expect(text).toContain(`It is sent to the leader, ${owner}, which is out of reach.`);
-  expect(text).toMatch(/gets an error[^]*The network heals[^]*takes effect after all.*\d+ s later\.$/);
+  expect(text).toMatch(
+    /gets an error[^]*The network heals[^]*takes effect after all.*\d+ s after the error\.$/,
+  );
   expect([holders.slice(0, -1).flat(), holders.at(-1).length]).toEqual([[], 5]);
 });
 
@@ -64,7 +67,7 @@ test('a failed write is not credited with an equal value that another student wr
   const failed = await write(first, 'gold', 30_000);
   await write(second, 'gold', 12_000);
   const { text, holders } = await healAndFollow(failed);
-  expect(text).toContain('gets an error');
+  expect(text).toMatch(/gets an error[^]*Other writes have arrived meanwhile/);
   expect(holders.flat().filter((node) => node !== owner)).toEqual([]);
 });
 
@@ -90,4 +93,25 @@ test('a journey that begins with an election shows the old leader first', async 
   await pass(10_000);
   const { text } = await healAndFollow(await write(nodesBut(owner)[0], 'gold', 10_000));
   expect(text).toMatch(new RegExp(`The leader is ${owner}\\..*\\n.*is elected leader`));
+});
+
+test('a write that is rolled back and retried crosses no cut, and comes back', async () => {
+  const { owner, nodesBut, cutOff, write, healAndFollow } = await open('mongodb', 5);
+  await cutOff(owner);
+  const retried = await write(owner, 'gold', 25_000);
+  await write(nodesBut(owner)[0], 'blue', 2000);
+  const { text, steps, holders } = await healAndFollow(retried);
+  expect(text).toContain('its client has retried it');
+  expect(steps[1].hops.filter(({ isStopped }) => !isStopped)).toEqual([]);
+  expect(holders.at(-1)).toHaveLength(5);
+});
+
+test('the rollback of an equal value is not taken for that of a write that only waited', async () => {
+  const { owner, nodesBut, cutOff, write, healAndFollow } = await open('mongodb', 5);
+  await cutOff(owner);
+  const waited = await write(nodesBut(owner)[0], 'gold', 2000);
+  await write(owner, 'gold', 25_000);
+  const { text } = await healAndFollow(waited);
+  expect(text).toContain('gets its confirmation');
+  expect(text).not.toContain('first attempt');
 });

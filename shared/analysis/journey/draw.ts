@@ -4,7 +4,7 @@ import type { Simulation, World } from '../../engine/api.ts';
 import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { hubsIn } from '../hubs.ts';
 import { disjointGroups } from '../sides.ts';
-import { showsWrite } from './choose.ts';
+import { isConfirmedWrite, showsWrite, WAIT_MS } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
 import type { Observations, SentMessage } from './observations.ts';
@@ -135,12 +135,14 @@ class VersionTable {
     return this.#indexOf(change.after.values ?? [], change.after.timestamp, held);
   }
 
-  /** Once a node has lost a write, the same value there comes from another one. */
+  /** Once a node has lost a write, the same value there comes from another one, unless a retry has just been confirmed. */
   #isFrom(write: OperationRecord, { at, node, after }: Change): boolean {
     const holds = recognise(this.#observed, write);
     if (at < write.invoked || !holds(after)) return false;
+    const lastTryAt = isConfirmedWrite(write) ? (write.returned ?? 0) - WAIT_MS : 0;
+    const since = Math.max(write.invoked, at >= lastTryAt ? lastTryAt : 0);
     const earlier = this.#observed.changes.filter(
-      (one) => one.node === node && one.at >= write.invoked && one.at < at,
+      (one) => one.node === node && one.at >= since && one.at < at,
     );
     const arrival = earlier.findIndex((one) => holds(one.after));
     return arrival === -1 || earlier.slice(arrival).every((one) => holds(one.after));

@@ -69,8 +69,13 @@ export type StepEvent =
   | { readonly kind: 'takeover'; readonly by: Takeover['kind'] | 'promotion'; readonly node: NodeId }
   /** A request is sent. If it is answered at once, the step includes the answer. */
   | { readonly kind: 'request'; readonly of: Role; readonly isAnswered: boolean; readonly reason: Reason }
-  /** A request that had to wait is answered. */
-  | { readonly kind: 'answer'; readonly reason: Reason; readonly missedNewLeader: boolean }
+  /** A request that had to wait is answered. `isRetried`: it is confirmed although a first attempt was rolled back. */
+  | {
+      readonly kind: 'answer';
+      readonly reason: Reason;
+      readonly missedNewLeader: boolean;
+      readonly isRetried: boolean;
+    }
   | { readonly kind: 'hints'; readonly holders: readonly NodeId[] }
   /** The faults end, or the copies meet, or both. */
   | { readonly kind: 'recovery'; readonly isRepair: boolean; readonly transfer: Transfer | null }

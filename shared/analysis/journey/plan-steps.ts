@@ -99,6 +99,16 @@ function obstacleFor(
   return isSuperseded ? { kind: 'old-leader', leader: obstacle.server, server: successor } : obstacle;
 }
 
+/** The tracer first looks a moment after a request is sent, when a new leader may have been elected. */
+function whenSent({ trace, probe }: Observations, { invoked }: OperationRecord, obstacle: Reason): Reason {
+  const { kind, leader, server } = obstacle;
+  if (kind !== 'old-leader' || leader === undefined || !probe.hasSingleLeader) return obstacle;
+  const isElectedLater = trace.takeovers.some(
+    ({ at, node }) => node === server && at > invoked && at <= invoked + WAIT_MS,
+  );
+  return isElectedLater ? { kind: 'electing', leader } : obstacle;
+}
+
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
 function requestSteps(observed: Observations, request: OperationRecord, of: Role): PlannedStep[] {
   const { invoked, returned } = request;
@@ -120,23 +130,33 @@ function requestSteps(observed: Observations, request: OperationRecord, of: Role
   }
 
   const lastTryAt = isServed(request) ? (returned ?? Infinity) - WAIT_MS : Infinity;
+  // The picture of the wait has the fault, which the messages after its repair would seem to cross.
+  const waitsUntil = Math.min(lastTryAt, faultSpanAt(observed.networks, invoked).until);
   const waiting: PlannedStep = {
     event: {
       kind: 'request',
       of,
       isAnswered: false,
-      reason: obstacleFor(observed, request, route?.firstObstacle),
+      reason: whenSent(observed, request, obstacleFor(observed, request, route?.firstObstacle)),
     },
     at: invoked,
     shownAt: invoked + WAIT_MS / 2,
-    messages: messages.filter(({ at }) => at < Math.max(lastTryAt, invoked + WAIT_MS / 2)),
+    messages: messages.filter(({ at }) => at < Math.max(waitsUntil, invoked + WAIT_MS / 2)),
   };
   if (returned === null) return [waiting];
   const lastTry = messages.filter((message) => !waiting.messages.includes(message));
   const missedNewLeader = obstacle.kind === 'old-leader' || obstacle.kind === 'leader-not-found';
+  const isRetried =
+    isConfirmedWrite(request) &&
+    removalsOf(observed).some(({ at, transfer }) => transfer === 'rollback' && at < returned);
   return [
     waiting,
-    { event: { kind: 'answer', reason, missedNewLeader }, at: returned, shownAt, messages: lastTry },
+    {
+      event: { kind: 'answer', reason, missedNewLeader, isRetried },
+      at: returned,
+      shownAt,
+      messages: lastTry,
+    },
   ];
 }
 

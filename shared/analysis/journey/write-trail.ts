@@ -1,6 +1,6 @@
 import { equal } from '../../base/json.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
-import { isConfirmedWrite, showsWrite } from './choose.ts';
+import { hasWaited, isConfirmedWrite, showsWrite, WAIT_MS } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { Observations } from './observations.ts';
 
@@ -42,25 +42,34 @@ export function recognise(
 }
 
 /**
- * An unconfirmed write names no version. It did not make those that are older than it, nor those that first appeared
- * while a confirmed write of the same value was under way.
+ * The versions with a write's value that other writes made. A write that failed or waited may have been stored at any
+ * time, so they are known by when they first appeared: before it, or just as another was sent or confirmed.
  */
 function versionsOfOthers(
   changes: readonly Change[],
   write: OperationRecord,
   alike: readonly OperationRecord[],
 ): Set<string> {
-  const confirmed = alike.filter(isConfirmedWrite);
-  if (isConfirmedWrite(write) || confirmed.length === 0) return new Set();
+  const others = alike.filter((one) => one !== write && one.class !== 'fail');
+  const isConfirmed = isConfirmedWrite(write);
+  if (others.length === 0 || (isConfirmed && !hasWaited(write))) return new Set();
   const firstSeen = new Map<string, number>();
   for (const { at, after } of changes) {
     const id = after.ids[after.values?.indexOf(write.value) ?? -1] ?? '';
     if (id !== '' && !firstSeen.has(id)) firstSeen.set(id, at);
   }
   const isForeign = (at: number): boolean =>
-    at < write.invoked ||
-    confirmed.some(({ invoked, returned }) => at >= invoked && at <= (returned ?? 0) + LOOK_DELAY_MS);
+    at < write.invoked
+      ? !isConfirmed
+      : !isActiveAt(write, at) && others.some((other) => isActiveAt(other, at));
   return new Set([...firstSeen].flatMap(([id, at]) => (isForeign(at) ? id : [])));
+}
+
+/** Whether a write has just been sent, or is about to be confirmed. */
+function isActiveAt(write: OperationRecord, at: number): boolean {
+  const { invoked, returned } = write;
+  if (at < invoked || at > (returned ?? Infinity) + LOOK_DELAY_MS) return false;
+  return at <= invoked + WAIT_MS / 2 || (isConfirmedWrite(write) && at >= (returned ?? 0) - WAIT_MS / 2);
 }
 
 /** The changes by which copies came to hold a write. */

@@ -18,7 +18,7 @@ export type ValueLook = {
 };
 
 /** The rest of the class goes on writing, and its values must not be taken for those of the journey's requests. */
-const OTHER_WRITES = { earlierWrite: '#aab1bf', otherWrite: '#aab1bf', laterWrite: '#5b6478' };
+const OTHER_WRITES = { earlierWrite: '#aab1bf', otherWrite: '#5b6478', laterWrite: '#5b6478' };
 
 /** A version that some of a group's nodes hold. */
 export type HeldVersion = {

@@ -55,6 +55,8 @@ export const t = defineMessages({
   options: 'It asked for {options}.',
   answeredBy: 'It gets its answer from {nodes}.',
   missedNewLeader: 'For most of that time there was a new leader, but the request had not been sent there.',
+  retried: 'Its first attempt was rolled back, and its client has retried it.',
+  otherWrites: 'Other writes have arrived meanwhile.',
   stopped: 'Some of its messages are stopped.',
 
   'why.down': '{node} is down.',
@@ -134,7 +136,7 @@ export const t = defineMessages({
   'lateWrite.text': 'The write from {node} takes effect after all.',
   'lateWrite.term': 'Late write',
   'lateWrite.detail':
-    'The error did not cancel it. It was still under way, and is stored {seconds, number} s later.',
+    'Nothing had cancelled it. It was still under way, and is stored {seconds, number} s after the error.',
   'not-applied.text': 'The request from {node} changed nothing.',
   'never-stored.text': 'No copy ever got the write from {node}.',
   'unknown.text': 'The write from {node} was never confirmed.',

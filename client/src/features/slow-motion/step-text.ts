@@ -1,4 +1,11 @@
-import type { Ending, Journey, JourneyStep, Role, StepEvent } from '#shared/analysis/journey/model.ts';
+import type {
+  Ending,
+  Journey,
+  JourneyStep,
+  Role,
+  StepEvent,
+  Version,
+} from '#shared/analysis/journey/model.ts';
 import type { Reason } from '#shared/analysis/review/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
@@ -32,9 +39,21 @@ const LONG_GAP_MS = 10_000;
 /** What each step of a journey says. `reader`: the node of the student who is reading. */
 export function stepTextsOf(journey: Journey, reader: NodeId | null = null): StepText[] {
   const nameOf = (node: NodeId): string => (node === reader ? t('you', { node }) : node);
-  return journey.steps.map((step, index) =>
-    textOf(step.event, { journey, step, before: journey.steps[index - 1], nameOf }),
-  );
+  const otherWriteAt = firstStepWithOtherWrite(journey);
+  return journey.steps.map((step, index) => {
+    const text = textOf(step.event, { journey, step, before: journey.steps[index - 1], nameOf });
+    return index === otherWriteAt ? { ...text, detail: join(text.detail, t('otherWrites')) } : text;
+  });
+}
+
+/** Unless it is mentioned, a new value from a request that is not followed seems to come from nowhere. -1 if there is none. */
+function firstStepWithOtherWrite({ steps, versions }: Journey): number {
+  const versionsIn = ({ nodes }: JourneyStep): Version[] =>
+    Object.values(nodes).flatMap((node) => versions[node?.copy ?? -1] ?? []);
+  const initial = steps.slice(0, 1).flatMap(versionsIn);
+  const isOther = (version: Version): boolean =>
+    version.values.length > 0 && !version.isFollowed.includes(true) && !initial.includes(version);
+  return steps.findIndex((step) => versionsIn(step).some(isOther));
 }
 
 /** What the journey is about, such as a cell. */
@@ -213,7 +232,7 @@ function requestText(
 
 function answerText(
   request: OperationRecord,
-  { reason, missedNewLeader }: Extract<StepEvent, { kind: 'answer' }>,
+  { reason, missedNewLeader, isRetried }: Extract<StepEvent, { kind: 'answer' }>,
   context: Context,
 ): StepText {
   const found = answerOf(request);
@@ -225,7 +244,7 @@ function answerText(
     text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
     tone: 'info',
     detail: join(
-      missedNewLeader && t('missedNewLeader'),
+      isRetried ? t('retried') : missedNewLeader && t('missedNewLeader'),
       answer === 'error'
         ? t('error', { error: request.error ?? '' })
         : explanationOf(request, reason, context).detail,

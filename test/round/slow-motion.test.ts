@@ -130,6 +130,7 @@ test('a student gets their own requests, the same after a crash of the server, a
 
 test('the suggested slow motion is ready before the teacher asks for it', async () => {
   const faulty = await revealed();
+  await faulty.room.pass(2000);
   const add = vi.spyOn(JobQueue.prototype, 'add');
   onTestFinished(() => add.mockRestore());
   expect(await faulty.room.cue({ kind: 'slow-motion' })).toEqual({ ok: true });

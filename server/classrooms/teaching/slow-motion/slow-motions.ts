@@ -12,6 +12,8 @@ import { RevealedCluster } from './revealed-cluster.ts';
 
 /** Seven steps take less than 40 seconds. Real milliseconds. */
 const STEP_MS = 5500;
+/** The reveal reaches the phones before a replay competes with it. Real milliseconds. */
+const PREPARE_AFTER_MS = 1000;
 /** A phone offers this many of its requests. */
 const OWN_REQUESTS_MAX = 12;
 
@@ -23,8 +25,13 @@ type Deps = Pick<BoardDeps, 'act' | 'store' | 'jobs' | 'clock' | 'log' | 'onChan
   readonly rounds: CurrentRounds;
 };
 
-/** `id` names the act and the round. */
-type Reveal = { readonly id: string; readonly clusters: readonly RevealedCluster[]; wasWatched: boolean };
+/** `id` names the act and the round. `prepareAt`: when to find its suggested journey; Infinity once that has begun. */
+type Reveal = {
+  readonly id: string;
+  readonly clusters: readonly RevealedCluster[];
+  wasWatched: boolean;
+  prepareAt: number;
+};
 
 /** `stepAt`: when the step began, in real milliseconds. It belongs to one phase of one reveal. */
 type Showing = ShownJourney & { readonly stepAt: number; readonly reveal: Reveal; readonly phase: string };
@@ -82,6 +89,8 @@ export class SlowMotions {
 
   /** `now`: real milliseconds. */
   tick(now: number): void {
+    const reveal = this.#currentReveal();
+    if (reveal !== null && now >= reveal.prepareAt) this.#prepare(reveal);
     const showing = this.#currentShowing();
     if (showing?.isPlaying !== true || now - showing.stepAt < STEP_MS) return;
     const step = showing.step + 1;
@@ -152,13 +161,13 @@ export class SlowMotions {
       const { from, until = cluster.sequencer.simulation.now } = rounds.board.spanOf(round, cluster);
       return new RevealedCluster(this.#deps, cluster, { from, until });
     });
-    this.#reveal = { id, clusters, wasWatched: false };
-    this.#prepare(this.#reveal);
+    this.#reveal = { id, clusters, wasWatched: false, prepareAt: this.#deps.clock.now() + PREPARE_AFTER_MS };
     return this.#reveal;
   }
 
   /** A replay takes a second or more, so the suggested journey is found while the class looks at the result. */
   #prepare(reveal: Reveal): void {
+    reveal.prepareAt = Infinity;
     const chosen = hasHarm(reveal) ? choose(reveal, {}) : null;
     if (chosen === null) return;
     this.#journeyOf(chosen.cluster, chosen.request, false).catch((error: unknown) =>

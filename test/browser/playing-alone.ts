@@ -38,7 +38,7 @@ export class Visitor {
   async watchSlowMotion(screen: FrameLocator, opener: FrameLocator | Locator = screen): Promise<string> {
     await opener.getByRole('button', { name: 'Slow motion' }).last().click();
     const dialog = screen.getByRole('dialog', { name: 'Slow motion' });
-    const steps = Number((await dialog.getByText(/^Step 1 of/).innerText()).at(-1));
+    const steps = Number(/of (\d)/.exec(await dialog.getByText(/^Step 1 of/).innerText())[1]);
     // On a narrow screen, the story hides the guide.
     const status = this.page.getByLabel('What to do next').locator('[role=status]');
     const prompt = await status.textContent();

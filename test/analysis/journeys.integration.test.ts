@@ -8,7 +8,7 @@ import { drawScenario, SYSTEM_IDS } from '../support/fault-scenario.ts';
 import { record, textOf } from '../support/recordings.ts';
 import { sweepSeeds } from '../support/sweep.ts';
 
-const SERVED = ['led', 'followed', 'alone', 'stand-in', 'reached', 'untouched'];
+const SERVED = ['led', 'followed', 'alone', 'own-node', 'stand-in', 'reached', 'untouched'];
 const BROKEN = [
   'deposed-leader',
   'overwritten',
@@ -18,6 +18,8 @@ const BROKEN = [
   'stale',
   'contradicted',
 ];
+/** In these, a request falls back to its own node. */
+const PINNED_SEEDS = { mongodb: [7], dynamodb: [17], 'redis-cluster': [5], hbase: [10] };
 const NAMES_UNREACHED = ['no-route-to-owner', 'unreachable-server', 'other-replica'];
 
 /** Plays a scenario, and keeps every raw message and the state of every link four times a second. */
@@ -36,7 +38,13 @@ function play({ header, entries, until }) {
   };
   world.observe = (event) => {
     if (event.flight !== undefined)
-      messages.push({ kind: event.kind, at: event.at, from: event.flight.from, to: event.flight.to });
+      messages.push({
+        kind: event.kind,
+        at: event.at,
+        from: event.flight.from,
+        to: event.flight.to,
+        isReply: event.flight.body.kind === 'reply',
+      });
     else if (event.kind === 'invoked' || event.kind === 'finished') note();
     tracer.observe(event);
   };
@@ -66,6 +74,11 @@ function falseClaimsOf(request, { service, obstacle }, { world, messages, moment
   if (request.class === 'ok' && request.returned !== null) {
     if (service.kind === 'followed') claims['it reached the leader'] = wasDeliveredTo(service.leader);
     if (service.kind === 'reached') claims['it asked another node'] = wasDeliveredTo(request.node);
+    if (service.kind === 'own-node')
+      claims['no other node’s reply ended it'] = !sent.some(
+        ({ kind, at, to, isReply }) =>
+          kind === 'delivered' && isReply && to === request.node && at === request.returned,
+      );
     if (service.kind === 'alone') claims['it needed no other node'] = request.returned === request.invoked;
   }
   if (isPrompt(request) || obstacle === null) return Object.keys(claims).filter((claim) => !claims[claim]);
@@ -108,7 +121,7 @@ function vanishedWrites(world): string[] {
 }
 
 test.each(SYSTEM_IDS)('on %s, reasons and journeys agree with the raw requests and messages', (system) => {
-  for (const seed of sweepSeeds(40, 1)) {
+  for (const seed of new Set([...sweepSeeds(40, 1), ...(PINNED_SEEDS[system] ?? [])])) {
     const scenario = drawScenario(system, seed);
     const { header, entries, until, description } = scenario;
     const raw = play(scenario);

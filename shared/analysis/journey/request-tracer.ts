@@ -39,6 +39,8 @@ type Pending = Progress & {
   /** What held it up once its first messages had had time to arrive. */
   firstObstacle: Reason | null;
   last: { readonly at: number; readonly reason: Reason | null } | null;
+  /** It ended when a timer ran out, not when a message arrived. */
+  endedOnTimer: boolean;
   /** What happened to its messages, for a request that met no lasting obstacle. */
   mishap: 'interrupted' | 'delayed' | null;
 };
@@ -121,6 +123,7 @@ export class RequestTracer {
       delays: new Map(),
       firstObstacle: null,
       last: null,
+      endedOnTimer: false,
       mishap: null,
     };
     this.#pending.set(request.id, pending);
@@ -208,6 +211,7 @@ export class RequestTracer {
     const pending = this.#pending.get(id);
     if (pending === undefined) return;
     if (!isConfirmed || pending.last !== null) this.#look(pending, at);
+    pending.endedOnTimer = this.#inputAt(pending.client, at) === null;
     this.#routes.set(id, routeOf(pending, at));
     const [oldest] = this.#routes.keys();
     if (this.#routes.size > ROUTES_MAX && oldest !== undefined) this.#routes.delete(oldest);
@@ -267,14 +271,16 @@ function routeOf(pending: Pending, at: number): Route {
   };
 }
 
-function serviceOf({ request, probe, client, leader, reached, usedStandIn }: Pending, at: number): Reason {
+function serviceOf(pending: Pending, at: number): Reason {
+  const { request, probe, client, leader, reached, usedStandIn, hasSentAny, endedOnTimer } = pending;
   // A request may wait for a leader without sending anything.
-  const isAlone = at === request.invoked || (reached.size === 0 && !probe.system.hasLeader);
+  const isAlone = at === request.invoked || (!hasSentAny && !probe.system.hasLeader);
   if (leader === client && (!isAlone || isWrite(request))) {
     const hasVoted = !isAlone && probe.system.family === 'majority';
     return { kind: 'led', ...(hasVoted && { votes: probe.votesAt(client) }) };
   }
   if (isAlone) return { kind: 'alone' };
   if (leader !== null) return { kind: 'followed', leader };
-  return { kind: usedStandIn ? 'stand-in' : 'reached' };
+  if (usedStandIn) return { kind: 'stand-in' };
+  return { kind: endedOnTimer && !reached.has(client) ? 'own-node' : 'reached' };
 }

@@ -29,8 +29,8 @@ const BROKEN_PROMISES = [
   'contradicted',
 ] as const;
 
-/** How a request got through. `untouched`: it met no fault. */
-const SERVICE_REASONS = ['led', 'followed', 'alone', 'stand-in', 'reached', 'untouched'] as const;
+/** How a request got through. `own-node`: its own node answered after others had not. `untouched`: it met no fault. */
+const SERVICE_REASONS = ['led', 'followed', 'alone', 'own-node', 'stand-in', 'reached', 'untouched'] as const;
 
 const ReasonKind = v.picklist([
   ...OBSTACLES,

@@ -82,6 +82,7 @@ export const t = defineMessages({
   'why.ledVoters': '{node} is the leader, and reaches {here, number} of {of, number} voting nodes.',
   'why.followed': 'It goes through the leader, {leader}.',
   'why.alone': '{node} answers without waiting for any other node.',
+  'why.own-node': 'In the end, {node} answers it itself.',
   'why.stand-in': 'Nodes within reach store it.',
   'why.reached': 'It reaches the nodes that it needs.',
   'term.no-majority': 'No quorum',

@@ -43,6 +43,7 @@ export function reasonText(reason: Reason, client: string): ReasonText {
       return { detail: votes ? t('why.ledVoters', { ...votes, node }) : t('why.led', { node }) };
     case 'down':
     case 'alone':
+    case 'own-node':
       return { detail: t(`why.${kind}`, { node }) };
     case 'interrupted':
     case 'delayed':

@@ -49,6 +49,7 @@ export const t = defineMessages({
     'Your node was the leader. It reached {here, number} of {of, number} {areAllNodes, select, true {nodes} other {voting nodes}}, a majority, so it could confirm writes.',
   'own.led': 'Your node was a leader, and confirmed writes itself.',
   'own.followed': 'Your node could still reach a leader, <name>{leader}</name>, which confirmed writes.',
+  'own.own-node': 'In the end, your own node answered.',
   'own.reached': 'Your node could still reach the nodes that it needed.',
   'own.crashes': 'Crashes caused this, not a cut.',
   'group.down': 'Nodes were down in {groups}.',

@@ -56,7 +56,7 @@ function play({ header, entries, until }) {
     simulation.advance(entry.at);
     if (entry.command !== undefined) simulation.apply(entry);
   }
-  return { world, messages, moments, routes: tracer.trace.routes };
+  return { simulation, world, messages, moments, routes: tracer.trace.routes };
 }
 
 const during = (items, { invoked, returned }) =>
@@ -120,6 +120,22 @@ function vanishedWrites(world): string[] {
     .map(({ id }) => id);
 }
 
+/** An HBase region that is offline at the end has no copy, but its log still has the writes. So it gets time to reopen. */
+function writesGoneForGood({ simulation, world }, system: string): string[] {
+  const vanished = vanishedWrites(world);
+  if (system !== 'hbase' || vanished.length === 0) return vanished;
+  simulation.advance(simulation.now + 300_000);
+  return vanishedWrites(world).filter((id) => vanished.includes(id));
+}
+
+/** Its own client had overwritten it before a crash, so that the loss is that of the later write. */
+function wasOverwrittenBeforeCrash(write, operations, entries): boolean {
+  const crashAt = entries.find(({ command }) => command.kind === 'crash')?.at ?? 0;
+  return operations
+    .filter(({ kind, node, key }) => kind === 'write' && node === write.node && key === write.key)
+    .some((other) => isPrompt(other) && other.invoked > write.returned && other.returned < crashAt);
+}
+
 test.each(SYSTEM_IDS)('on %s, reasons and journeys agree with the raw requests and messages', (system) => {
   for (const seed of new Set([...sweepSeeds(40, 1), ...(PINNED_SEEDS[system] ?? [])])) {
     const scenario = drawScenario(system, seed);
@@ -160,10 +176,11 @@ test.each(SYSTEM_IDS)('on %s, reasons and journeys agree with the raw requests a
       for (const { text, detail } of stepTextsOf(journeys[id]))
         expect(`${text} ${detail}`, where).not.toMatch(/undefined|null|, ,|^ /);
     }
-    for (const id of vanishedWrites(raw.world)) {
-      const node = operations.find((one) => one.id === id).node;
-      expect(nodes[node].tally.lost, `${id} in ${description}`).toBeGreaterThan(0);
-      expect(journeys[id].steps.at(-1).event.ending.kind, `${id} in ${description}`).toBe('lost');
+    for (const id of writesGoneForGood(raw, system)) {
+      const write = operations.find((one) => one.id === id);
+      const endings = wasOverwrittenBeforeCrash(write, operations, entries) ? ['lost', 'replaced'] : ['lost'];
+      expect(nodes[write.node].tally.lost, `${id} in ${description}`).toBeGreaterThan(0);
+      expect(endings, `${id} in ${description}`).toContain(journeys[id].steps.at(-1).event.ending.kind);
     }
   }
 });

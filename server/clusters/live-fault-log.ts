@@ -1,7 +1,6 @@
 import { PAUSE_MAX_MS } from '#shared/analysis/control/script.ts';
 import { sampleIntervalOf } from '#shared/analysis/control/watch-round.ts';
 import { RequestTracer } from '#shared/analysis/journey/request-tracer.ts';
-import { accountOf } from '#shared/analysis/network/account.ts';
 import { FaultLogger, isFaulty, logBetween } from '#shared/analysis/network/fault-log.ts';
 import type { RoundEvidence } from '#shared/analysis/review/review.ts';
 import type { Simulation } from '#shared/engine/api.ts';
@@ -36,7 +35,7 @@ export class LiveFaultLog {
       this.#logger = new FaultLogger(simulation);
       this.#startedAt = simulation.now;
     }
-    this.#logger.add(accountOf(simulation));
+    this.#logger.sample();
     this.#sampledAt = simulation.now;
   }
 

@@ -1,7 +1,8 @@
-import { memoizeLast } from '../base/memoize.ts';
+import { memoizeEach } from '../base/memoize.ts';
 import { lookUp, unorderedKeysOf } from '../base/table.ts';
 import type { NodeId, StoredValue } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
+import { storeName } from '../systems/stores/parts.ts';
 import { systemFor } from '../systems/system.ts';
 import { keepsCopies } from './empty-copy.ts';
 import type { Run } from './legacy-versions.ts';
@@ -17,9 +18,12 @@ export type Copy = {
 /** The copies of a key among the nodes whose views are given. Nodes that keep none are absent. */
 export function copiesOf(key: string, run: Run, views: ReadonlyMap<NodeId, ReplicaView>): Map<NodeId, Copy> {
   const { system, knobs } = run.plan;
+  // A hall's nodes share a few large tables.
+  const lockHolders = memoizeEach((data: ReplicaView['data']) => firstInQueue(data, key));
   const found = [...views].map(([node, reported]) => {
     const view = upgradeView(reported, node, run);
-    return { node, view, values: storedIn(view, key) };
+    const store = lookUp(view.parts ?? {}, storeName(view.parts ?? {}, key)) ?? view;
+    return { node, view, values: storedIn(store, key) ?? lockHolders(store.data) };
   });
   const isSomewhere = found.some(({ values }) => values.length > 0);
   const owners = system.placement?.(key, run.header.nodes, knobs) ?? null;
@@ -42,19 +46,20 @@ export function storedForOthers(run: Run): string[] {
     .map(({ key }) => key);
 }
 
-const nestedKeys = memoizeLast((data: ReplicaView['data']) =>
-  unorderedKeysOf(data)
-    .filter((key) => key.includes('/'))
-    .sort(),
-);
-
-/** The values of a key; of a lock that is a lease or a queue of entries, whoever holds it. */
-function storedIn({ data, leases = {} }: ReplicaView, key: string): readonly StoredValue[] {
+/** The values of a key; of a lock that is a lease, whoever holds it. Null if there are none. */
+function storedIn({ data, leases = {} }: ReplicaView, key: string): readonly StoredValue[] | null {
   const held = lookUp(data, key)?.values ?? [];
   if (held.length > 0) return held;
   const lease = lookUp(leases, key);
-  if (lease !== undefined) return [lease.holder];
-  const queue = nestedKeys(data).filter((entry) => entry.startsWith(`${key}/`));
+  return lease === undefined ? null : [lease.holder];
+}
+
+/** The holder of a lock that is a queue of entries. */
+function firstInQueue(data: ReplicaView['data'], lock: string): readonly StoredValue[] {
+  const prefix = `${lock}/`;
+  const queue = unorderedKeysOf(data)
+    .filter((entry) => entry.startsWith(prefix))
+    .sort();
   // Without revisions, the entries are numbered in their names.
   const placeOf = (entry: string): number =>
     lookUp(data, entry)?.revision ?? Number(/\d{10}$/.exec(entry)?.[0] ?? 0);

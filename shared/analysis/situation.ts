@@ -1,16 +1,22 @@
 import { componentsOf, cutLayoutOf, isPartitioned } from './network/cuts.ts';
-import { equal } from '../base/json.ts';
-import { memoizeLast } from '../base/memoize.ts';
-import { keysOf, lookUp, unorderedKeysOf, type Table } from '../base/table.ts';
+import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import { membersOf } from '../sim/members.ts';
 import type { NodeId } from '../sim/operation.ts';
-import type { DataView, ReplicaView } from '../sim/protocol.ts';
-import { storeViews } from '../systems/stores/parts.ts';
-import { latestVoters, type KeyService, type SideMember, type SideStatus } from '../systems/system.ts';
+import { NO_KEY, type ReplicaView } from '../sim/protocol.ts';
+import { storeName } from '../systems/stores/parts.ts';
+import {
+  latestVoters,
+  systemFor,
+  type KeyService,
+  type SideMember,
+  type SideStatus,
+} from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
-import { distinctData } from '../engine/key-snapshot.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
+import { compareReplicas } from './compare-replicas.ts';
+import { hubsIn } from './hubs.ts';
+import { exactReader, type NodeReader } from './node-reader.ts';
 import { partName } from './part-name.ts';
 
 /** What a system that has a leader calls it. */
@@ -77,9 +83,6 @@ export type ClusterStatus = {
 /** How long after the last cut a difference between replicas still counts as healing, virtual milliseconds. */
 const HEALING_MAX = 120_000;
 
-/** Roles that keep no copy of anything. */
-const WITHOUT_DATA: readonly string[] = ['spare', 'arbiter', 'client'];
-
 /** How many keys the service of a side is told for: more than a wall can show. */
 const KEYS_SHOWN = 24;
 
@@ -90,24 +93,26 @@ const SELLING_ALONE: SideStatus = {
 };
 
 /** Judges the cluster as it stands. */
-export function assess(simulation: Simulation): ClusterStatus {
+export function assess(
+  simulation: Simulation,
+  reader: NodeReader = exactReader(simulation.world),
+): ClusterStatus {
   const { world, header } = simulation;
-  const { system, workload, knobs } = simulation.plan;
+  const { system, knobs } = simulation.plan;
   const initial = membersOf(header);
-  const views = new Map<NodeId, ReplicaView>();
-  for (const node of header.nodes) if (isRunning(world, node)) views.set(node, world.view(node));
-  const offered = keysOfWorkload(workload);
-  const keys = system.judgeKey === undefined ? [] : keysInUse(offered, [...views.values()]);
+  const running = header.nodes.filter((node) => isRunning(world, node));
+  const copies = new Map(running.map((node) => [node, reader.copyOf(node)]));
+  const { storedKeys, ...compared } = compareReplicas(
+    copies,
+    expectedReplicas(simulation),
+    isBoxOffice(simulation),
+  );
   const found = findSides(world);
-  // A wall shows some; two sides may well meet at another.
-  const judged = found.length > 1 ? keys : keys.slice(0, KEYS_SHOWN);
+  const judged = system.judgeKey === undefined ? [] : keysToJudge(simulation, storedKeys, found.length);
   const whole = found.map((nodes): SideReport => {
-    const members = nodes.flatMap((node) => {
-      const view = views.get(node);
-      return view === undefined ? [] : [{ node, view }];
-    });
+    const members = nodes.map((node) => ({ node, view: reader.statusOf(node) }));
     const judgement = system.judge(members, initial, knobs);
-    const isSelling = isBoxOffice(simulation) && found.length > 1 && hasUnsharedSale(world, nodes, views);
+    const isSelling = isBoxOffice(simulation) && found.length > 1 && hasUnsharedSale(world, nodes, copies);
     const status = judgement.state === 'no-quorum' && isSelling ? SELLING_ALONE : judgement;
     const service: Table<KeyService> = {};
     for (const key of judged) {
@@ -120,8 +125,7 @@ export function assess(simulation: Simulation): ClusterStatus {
     return { ...status, nodes, groups, parts, keys: service, votes: votesOn(simulation, members, status) };
   });
   const leading = system.hasLeader ? LEADING_ROLES : ['leader'];
-  const leaders = header.nodes.filter((node) => leading.includes(views.get(node)?.role ?? ''));
-  const compared = compareStores(views, expectedReplicas(simulation), isBoxOffice(simulation));
+  const leaders = running.filter((node) => leading.includes(reader.statusOf(node).role));
   const [conflicts, diverged] = [compared.conflictingKeys.length, compared.divergedKeys.length];
   const rivals = system.isExternal ? 0 : rivalsAmong(whole).length;
   const sides = whole.map((side) => ({ ...side, keys: someOf(side.keys, judged.slice(0, KEYS_SHOWN)) }));
@@ -130,7 +134,7 @@ export function assess(simulation: Simulation): ClusterStatus {
     headline,
     sides,
     zones: (isPartitioned(world) ? cutLayoutOf(world).zones : [])
-      .map((nodes) => nodes.filter((node) => views.has(node)))
+      .map((nodes) => nodes.filter((node) => copies.has(node)))
       .filter(({ length }) => length > 0)
       .sort((a, b) => b.length - a.length),
     isSplit: rivals > 1,
@@ -155,7 +159,14 @@ export function votesOn(
   return 2 * votes.here > votes.of === (state === 'no-quorum') ? null : votes;
 }
 
-export function countVotes({ header, plan }: Simulation, members: readonly SideMember[]): Votes {
+/** The voters among some running nodes. Where there are hubs, no other node votes. */
+export function votesAmong(simulation: Simulation, nodes: readonly NodeId[]): Votes {
+  const hubs = hubsIn(simulation)?.nodes.filter((hub) => nodes.includes(hub));
+  const members = (hubs ?? nodes).map((node) => ({ node, view: simulation.world.view(node, NO_KEY) }));
+  return countVotes(simulation, members);
+}
+
+function countVotes({ header, plan }: Simulation, members: readonly SideMember[]): Votes {
   const initial = membersOf(header);
   const voters = latestVoters(members, plan.system.voters?.(initial, plan.knobs) ?? initial);
   const here = members.filter(({ node }) => voters.includes(node)).length;
@@ -255,69 +266,20 @@ function groupsOf(world: World, nodes: readonly NodeId[]): string[] {
   return keysOf(world.groups).filter((name) => lookUp(world.groups, name)?.some((node) => members.has(node)));
 }
 
-/** The keys that the workload begins with and those that some replica stores. */
-function keysInUse(offered: readonly string[], views: readonly ReplicaView[]): string[] {
-  const stored: Table<true> = {};
-  for (const data of distinctData(views.flatMap(storeViews)))
-    for (const key of unorderedKeysOf(data)) stored[key] = true;
-  return [...new Set([...offered, ...keysOf(stored)])];
-}
-
-type ComparedKeys = Pick<ClusterStatus, 'conflictingKeys' | 'divergedKeys'>;
-type StoreReplica = Pick<ReplicaView, 'role' | 'data'>;
-
-function compareStores(
-  views: ReadonlyMap<NodeId, ReplicaView>,
-  replicasOf: (key: string) => readonly NodeId[],
-  isWrittenOnce: boolean,
-): ComparedKeys {
-  const stores: Map<NodeId, StoreReplica>[] = [];
-  for (const [node, view] of views)
-    for (const [index, { data }] of storeViews(view).entries())
-      (stores[index] ??= new Map()).set(node, { role: view.role, data });
-  const compared = stores.map((replicas) => compareData(replicas, replicasOf, isWrittenOnce));
-  return {
-    conflictingKeys: compared.flatMap(({ conflictingKeys }) => conflictingKeys).sort(),
-    divergedKeys: compared.flatMap(({ divergedKeys }) => divergedKeys).sort(),
-  };
-}
-
 /**
- * Finds keys with concurrent values, and keys that differ: their holders disagree, or a replica lacks its copy.
- * `isWrittenOnce`: no value replaces another, so two values of a key conflict even on different nodes.
+ * The keys to judge on each side. A wall shows the first few, but two sides may well both accept a later one. In a
+ * store that is available as a whole or not at all, one key stands for the others.
  */
-function compareData(
-  views: ReadonlyMap<NodeId, StoreReplica>,
-  replicasOf: (key: string) => readonly NodeId[],
-  isWrittenOnce: boolean,
-): ComparedKeys {
-  const firstCopies = new Map<string, DataView>();
-  const conflicting = new Set<string>();
-  const diverging = new Set<string>();
-  const stored = new Map<string, DataView['values']>();
-  // The data that a machine has left of its time as a member is nobody's copy any more.
-  for (const data of distinctData([...views.values()].filter(({ role }) => role !== 'spare'))) {
-    for (const key of unorderedKeysOf(data)) {
-      const held = data[key];
-      const first = firstCopies.get(key);
-      if (held === undefined || held === first) continue;
-      const { values, version } = held;
-      const isRival = isWrittenOnce && values.length > 0 && !equal(stored.get(key) ?? values, values);
-      if (values.length > 0) stored.set(key, values);
-      if (values.length > 1 || isRival) conflicting.add(key);
-      if (first === undefined) firstCopies.set(key, held);
-      else if (first.version !== version || !equal(first.values, values)) diverging.add(key);
-    }
-  }
-  const dataAt = memoizeLast((nodes: readonly NodeId[]) =>
-    distinctData(
-      nodes.flatMap((node) => views.get(node) ?? []).filter(({ role }) => !WITHOUT_DATA.includes(role)),
-    ),
-  );
-  for (const key of stored.keys())
-    if (!diverging.has(key) && dataAt(replicasOf(key)).some((data) => lookUp(data, key) === undefined))
-      diverging.add(key);
-  return { conflictingKeys: [...conflicting], divergedKeys: [...diverging] };
+function keysToJudge({ header, plan }: Simulation, stored: readonly string[], sideCount: number): string[] {
+  const keys = [...new Set([...keysOfWorkload(plan.workload), ...[...stored].sort()])];
+  if (sideCount < 2) return keys.slice(0, KEYS_SHOWN);
+  const seenStores = new Set<string>();
+  return keys.filter((key, index) => {
+    const store = storeName(header.stores ?? {}, key);
+    const isFirstInStore = !seenStores.has(store);
+    seenStores.add(store);
+    return index < KEYS_SHOWN || isFirstInStore || systemFor(plan.system, key).judgeKey !== undefined;
+  });
 }
 
 export function isRunning(world: World, node: NodeId): boolean {

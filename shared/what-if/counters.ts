@@ -1,6 +1,5 @@
 import { runOf } from '../analysis/analysed-run.ts';
 import { count as countRun, findIn, type RunAnomaly } from '../analysis/judge.ts';
-import { accountOf } from '../analysis/network/account.ts';
 import { unheardNodesOf } from '../analysis/network/cuts.ts';
 import { FaultLogger, wasCutOffUntilHeal } from '../analysis/network/fault-log.ts';
 import { Observation } from '../analysis/observation.ts';
@@ -123,7 +122,7 @@ function readsCounter(
   const { world } = simulation;
   const logger = new FaultLogger(simulation);
   return {
-    look: () => logger.add(accountOf(simulation)),
+    look: () => logger.sample(),
     // A bid names the leader and the price, and both may differ now.
     requestFor({ command }) {
       const isBid = command.kind === 'operate' && command.operation.kind === 'cas';

@@ -1,3 +1,4 @@
+import { liveReader } from '#shared/analysis/node-reader.ts';
 import { assess, type ClusterStatus } from '#shared/analysis/situation.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
@@ -381,8 +382,9 @@ export class LiveCluster {
     const { progress, narrative } = this.#throttles;
     this.#publishProgress(live);
     progress.restart(realNow);
-    this.networkView = networkViewOf(simulation, this.networkView);
-    this.situation = assess(simulation);
+    const reader = liveReader(simulation);
+    this.networkView = networkViewOf(simulation, this.networkView, reader);
+    this.situation = assess(simulation, reader);
     this.#assessedSeq = simulation.seq;
     performance.clearMarks(SHOWN_MARK);
     performance.mark(SHOWN_MARK, { detail: simulation.now });

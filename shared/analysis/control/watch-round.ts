@@ -1,6 +1,5 @@
 import type { Simulation } from '../../engine/api.ts';
 import { RequestTracer } from '../journey/request-tracer.ts';
-import { accountOf } from '../network/account.ts';
 import { FaultLogger } from '../network/fault-log.ts';
 import type { RoundEvidence } from '../review/review.ts';
 import { playScript, requestsScript, timesIn, PAUSE_MAX_MS, type RecordedRound } from './script.ts';
@@ -25,9 +24,6 @@ export function watchRound(round: RecordedRound): RoundEvidence {
   simulation.world.observe = tracer.observe;
   const interval = Math.max(sampleIntervalOf(simulation), Math.ceil((end - simulation.now) / SAMPLES_MAX));
   const times = timesIn(script, interval);
-  const sample = (): void => {
-    logger.add(accountOf(simulation));
-  };
-  playScript(script, { control: null, sampling: { times, sample } });
+  playScript(script, { control: null, sampling: { times, sample: () => logger.sample() } });
   return { log: logger.log, trace: tracer.trace };
 }

@@ -3,6 +3,7 @@ import { outcomeOf } from '../../describe/outcome.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { copiesOf } from '../copies.ts';
+import { liveReader } from '../node-reader.ts';
 
 export function isConfirmed(operation: OperationRecord): boolean {
   return outcomeOf(operation).kind === 'ok';
@@ -20,7 +21,8 @@ export function valuesAt(
   key: string,
   nodes: readonly NodeId[],
 ): readonly StoredValue[] {
-  const views = new Map(nodes.map((node) => [node, simulation.world.view(node)]));
+  const { copyOf } = liveReader(simulation);
+  const views = new Map(nodes.map((node) => [node, copyOf(node)]));
   const tally = new Map<string, { readonly values: readonly StoredValue[]; readonly count: number }>();
   for (const copy of copiesOf(key, simulation, views).values()) {
     const values = inFixedOrder(simulation, key, copy.values);

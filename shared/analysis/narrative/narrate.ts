@@ -141,10 +141,10 @@ function conflictFact(cluster: Cluster, key: string): CopiesFact {
 }
 
 function describeNormalOperation({ simulation, situation, running }: Cluster): Statement {
-  const { world, plan } = simulation;
+  const { plan } = simulation;
   const [side] = namedSides(simulation, situation);
   const ability = side === undefined || plan.system.isExternal ? null : writeAbilityOf(side);
-  const down = world.nodes.filter((node) => !running.includes(node));
+  const { down } = situation;
   if (down.length > 0) return { phase: 'down', fact: { kind: 'some-down', down, rest: ability } };
   const phase = 'connected';
   const nodes = running.length;

@@ -1,5 +1,6 @@
 import type { NetworkAccount } from '../network/account.ts';
 import { isUnserved } from '../network/request-results.ts';
+import { memoizeEach } from '../../base/memoize.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { partitionId } from '../../engine/partition-sides.ts';
@@ -87,8 +88,10 @@ export function namedSides({ world }: Simulation, situation: NetworkAccount): Si
   }));
 }
 
+const setOf = memoizeEach((nodes: readonly NodeId[]) => new Set(nodes));
+
 function sideOf<T extends Side>({ node }: OperationRecord, sides: readonly T[]): T | undefined {
-  return sides.find(({ nodes }) => nodes.includes(node));
+  return sides.find(({ nodes }) => setOf(nodes).has(node));
 }
 
 /** A node that is down is on no side, and its failures are not the partition's doing. Nor are those during an election. */
@@ -102,7 +105,7 @@ function writersOf<T extends Side>(
   confirmed: readonly OperationRecord[],
 ): T[] {
   const writers = confirmed.filter((write) => write.key === key).map(({ node }) => node);
-  return sides.filter(({ nodes }) => writers.some((node) => nodes.includes(node)));
+  return sides.filter(({ nodes }) => writers.some((node) => setOf(nodes).has(node)));
 }
 
 /** Keys of which several sides have confirmed writes, in the order of their first writes. */

@@ -2,8 +2,10 @@ import { equal } from '../../base/json.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { serviceReader } from '../node-reader.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
-import type { ClusterFaultKind, NetworkAccount } from './account.ts';
+import { assess } from '../situation.ts';
+import { accountOf, type ClusterFaultKind, type NetworkAccount } from './account.ts';
 import { unheardNodesOf } from './cuts.ts';
 import { isBroken, type GroupLink } from './links.ts';
 import type { ServedSide } from './service.ts';
@@ -45,6 +47,13 @@ export class FaultLogger {
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
+  }
+
+  /** Notes how the simulation stands now. */
+  sample(): void {
+    const simulation = this.#simulation;
+    const status = assess(simulation, serviceReader(simulation));
+    this.add(accountOf(simulation, status));
   }
 
   /** Notes the simulation's present account. Times never go back. */

@@ -7,7 +7,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { KeyService, SideMember, SideStatus, System } from '../../systems/system.ts';
 import { hubsIn } from '../hubs.ts';
 import type { SideView } from '../sides.ts';
-import { votesOn, countVotes, type ClusterStatus, type SideReport } from '../situation.ts';
+import { votesAmong, votesOn, type ClusterStatus, type SideReport } from '../situation.ts';
 import { cutLayoutOf } from './cuts.ts';
 
 export type Obstacle = (typeof OBSTACLES)[number];
@@ -27,9 +27,7 @@ export function servedSidesOf(simulation: Simulation, { sides, leaders }: Cluste
   const { zoneOf } = cutLayoutOf(world);
   return sides.flatMap((side) => {
     const isWhole = side.nodes.every((node) => zoneOf.get(node) === zoneOf.get(side.nodes[0] ?? ''));
-    return isWhole
-      ? [withObstacle(side, () => side.nodes.map((node) => ({ node, view: world.view(node) })), simulation)]
-      : divide(side, leaders, simulation);
+    return isWhole ? [withObstacle(side, side.nodes, simulation)] : divide(side, leaders, simulation);
   });
 }
 
@@ -126,19 +124,23 @@ function serviceAmong(
   for (const key of keys) byKey[key] = system.judgeKey?.(key, members, initial, knobs) ?? 'none';
   const { state, leader } = status;
   const service = { state, leader, keys: byKey, votes: votesOn(simulation, members, status) };
-  return withObstacle(service, () => members, simulation);
+  return withObstacle(
+    service,
+    members.map(({ node }) => node),
+    simulation,
+  );
 }
 
 function withObstacle<T extends Pick<SideView, 'state' | 'leader' | 'votes'>>(
   side: T,
-  membersHere: () => readonly SideMember[],
+  nodes: readonly NodeId[],
   simulation: Simulation,
 ): T & Pick<ServedSide, 'obstacle'> {
   const { system } = simulation.plan;
   if (side.state !== 'partly' || side.leader !== null || !system.hasLeader || system.family !== 'majority')
     return { ...side, obstacle: obstacleOf(side, system) };
   // Of several stores, the one that needs a leader has none. Only its votes tell whether it can elect one.
-  const votes = countVotes(simulation, membersHere());
+  const votes = votesAmong(simulation, nodes);
   return { ...side, votes, obstacle: 2 * votes.here > votes.of ? 'electing' : 'no-majority' };
 }
 

@@ -21,6 +21,13 @@ export interface Stores {
 /** A message, request or reply, tagged with its store's name. */
 export type Tagged<T> = { readonly store: string } & T;
 
+/** The store that holds a key: `stock` for `stock/lamp` if that store exists, and otherwise the main store. */
+export function storeName(stores: Table<unknown>, key: string): string {
+  const end = key.indexOf('/');
+  const name = end < 0 ? MAIN_STORE : key.slice(0, end);
+  return lookUp(stores, name) === undefined ? MAIN_STORE : name;
+}
+
 /** Builds a table with one entry per store. */
 export function perStore<T>(names: readonly string[], make: (name: string) => T): Table<T> {
   const entries: Table<T> = {};

@@ -6,19 +6,12 @@ import { memoizeLast } from '../../base/memoize.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { isAboutNode, type NodeId } from '../../sim/operation.ts';
 import { storesDriver } from './driver.ts';
-import { MAIN_STORE, withStoreName, type Stores } from './parts.ts';
+import { MAIN_STORE, storeName, withStoreName, type Stores } from './parts.ts';
 import { storesProtocol } from './replica.ts';
 import type { KeyService, Knobs, SideMember, SideStatus, RunnableSystem } from '../system.ts';
 
 /** An additional store in the cluster. It holds the keys that start with its name and a slash. */
 export type Store = { readonly system: RunnableSystem; readonly knobs: Knobs };
-
-/** The store that holds a key: `stock` for `stock/lamp` if that store exists, and otherwise the main store. */
-export function storeName(stores: Table<unknown>, key: string): string {
-  const end = key.indexOf('/');
-  const name = end < 0 ? MAIN_STORE : key.slice(0, end);
-  return lookUp(stores, name) === undefined ? MAIN_STORE : name;
-}
 
 /**
  * Combines several systems so that the simulation can run them as one. Every node has a replica and a client of each.

@@ -1,6 +1,6 @@
 import { hubsIn, type Hubs } from '#shared/analysis/hubs.ts';
 import type { GroupAccount, NetworkAccount } from '#shared/analysis/network/account.ts';
-import { countVotes, findSides, type Votes } from '#shared/analysis/situation.ts';
+import { findSides, votesAmong, type Votes } from '#shared/analysis/situation.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 
@@ -108,11 +108,7 @@ function votesOf(
 ): Votes | null {
   if (side.votes !== null || side.leader === null) return side.votes;
   if (!sides.some(({ obstacle }) => obstacle === 'no-majority')) return null;
-  const { world } = simulation;
-  return countVotes(
-    simulation,
-    side.nodes.map((node) => ({ node, view: world.view(node) })),
-  );
+  return votesAmong(simulation, side.nodes);
 }
 
 function countHints(world: World, nodes: readonly NodeId[]): number {

@@ -1,3 +1,4 @@
+import { exactReader, type NodeReader } from '#shared/analysis/node-reader.ts';
 import { keysOf, type Table } from '#shared/base/table.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
@@ -36,7 +37,11 @@ export type NetworkView = {
 type Run = Pick<Simulation, 'header' | 'world' | 'class'>;
 
 /** The true picture of a simulation. `before`: the picture of the same run drawn last, to share what is equal. */
-export function networkViewOf(simulation: Run, before: NetworkView | null = null): NetworkView {
+export function networkViewOf(
+  simulation: Run,
+  before: NetworkView | null = null,
+  reader: NodeReader = exactReader(simulation.world),
+): NetworkView {
   const { world, header } = simulation;
   const key = `${header.id} ${faultsKey(world)} ${groupsKey(world.groups)}`;
   const isSame = before !== null && before.key === key;
@@ -47,7 +52,7 @@ export function networkViewOf(simulation: Run, before: NetworkView | null = null
     ? new Set(before.nodes.filter((node) => node.isolated).map((node) => node.id))
     : new Set(header.nodes.filter((node) => isIsolated(world, node)));
   const nodes = header.nodes.map((id, index) => {
-    const drawn = drawNode(simulation, id, groupAt.get(id) ?? 0, isolated.has(id));
+    const drawn = drawNode(simulation, reader, id, groupAt.get(id) ?? 0, isolated.has(id));
     const last = before?.nodes[index];
     return last !== undefined && isSameNode(last, drawn) ? last : drawn;
   });
@@ -55,9 +60,15 @@ export function networkViewOf(simulation: Run, before: NetworkView | null = null
   return { groups, nodes, key };
 }
 
-function drawNode({ world, class: lesson }: Run, id: NodeId, group: number, isolated: boolean): NodeView {
+function drawNode(
+  { world, class: lesson }: Run,
+  reader: NodeReader,
+  id: NodeId,
+  group: number,
+  isolated: boolean,
+): NodeView {
   const { up, paused } = world.node(id);
-  const view = world.view(id);
+  const view = reader.statusOf(id);
   const seat = lesson.seats[id];
   return {
     id,
@@ -65,7 +76,7 @@ function drawNode({ world, class: lesson }: Run, id: NodeId, group: number, isol
     state: !up ? 'crashed' : paused ? 'paused' : 'up',
     role: view.role,
     term: view.term,
-    siblings: Math.max(...storeViews(view).map(mostSiblings)),
+    siblings: Math.max(...storeViews(reader.copyOf(id)).map(mostSiblings)),
     isolated,
     seat: seat === undefined || seat.by === 'bot' ? 'bot' : seat.is,
   };

@@ -69,3 +69,25 @@ test('tracing a hall’s requests builds no node’s data', () => {
   expect(traced.length).toBeGreaterThan(4);
   expect(traced.flatMap(({ data }) => Object.keys(data))).toEqual([]);
 });
+
+test('tracing a request that a relayed node answers itself reads no node', () => {
+  const shop = dividedShop(5);
+  const tracer = new RequestTracer(shop.simulation);
+  const events = [];
+  shop.simulation.world.observe = (event) => events.push(event);
+  shop.send('n7', { feature: 'review', stars: 4 });
+  const views = vi.spyOn(shop.simulation.world, 'view');
+  events.forEach(tracer.observe);
+  expect(tracer.trace.routes['n7-1'].service).toEqual({ kind: 'alone' });
+  expect(views).not.toHaveBeenCalled();
+});
+
+test('the sides count each request once however often they are drawn, and start afresh with a trip', () => {
+  const shop = dividedShop(5);
+  const confirmedIn = (trip) =>
+    shopSidesOf(shop.simulation, trip, []).map(({ errands }) => errands.review.confirmed);
+  expect(confirmedIn(shop.trip)).toEqual([1, 0]);
+  shop.send('n15', { feature: 'review', stars: 4 });
+  expect(confirmedIn({ ...shop.trip })).toEqual([1, 1]);
+  expect(confirmedIn({ ...shop.trip, number: 2 })).toEqual([0, 0]);
+});

@@ -3,7 +3,8 @@ import type { Simulation } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { NO_KEY, type ReplicaView } from '../../sim/protocol.ts';
-import { MAIN_STORE } from '../../systems/stores/parts.ts';
+import { hubsOf } from '../../systems/common/hubs/layout.ts';
+import { storeName } from '../../systems/stores/parts.ts';
 import { systemFor, type System } from '../../systems/system.ts';
 import { upgradeView } from '../legacy-views.ts';
 import type { Votes } from '../review/model.ts';
@@ -31,13 +32,16 @@ export class KeyProbe {
   readonly #key: string;
   /** The name of the key's store, in a cluster with several. */
   readonly #store: string;
+  /** The store's hubs, if it has any. They never change, so most questions about a hall need no node's view. */
+  readonly #hubs: readonly NodeId[];
 
   constructor(simulation: Simulation, key: string) {
     const { plan, header } = simulation;
     this.#simulation = simulation;
     this.#key = key;
-    const prefix = key.slice(0, Math.max(0, key.indexOf('/')));
-    this.#store = lookUp(header.stores ?? {}, prefix) === undefined ? MAIN_STORE : prefix;
+    const { stores = {} } = header;
+    this.#store = storeName(stores, key);
+    this.#hubs = hubsOf(header.nodes, (lookUp(stores, this.#store) ?? plan).knobs);
     this.system = systemFor(plan.system, key);
     const placed = plan.system.placement?.(key, header.nodes, plan.knobs) ?? null;
     this.owners = placed && [...new Set(placed)];
@@ -65,6 +69,16 @@ export class KeyProbe {
     return this.view(node, this.#simulation.world.view(node, NO_KEY));
   }
 
+  /** Whether a node talks only to a hub. */
+  isAttached(node: NodeId): boolean {
+    return this.#hubs.length > 0 && !this.#hubs.includes(node);
+  }
+
+  /** The hub to which a node is attached now, if any. */
+  hubOf(node: NodeId): NodeId | undefined {
+    return this.isAttached(node) ? this.status(node).hub?.node : undefined;
+  }
+
   isRunning(node: NodeId): boolean {
     return isRunning(this.#simulation.world, node);
   }
@@ -78,7 +92,8 @@ export class KeyProbe {
 
   /** Whether a node acts as the key's leader, primary or master. */
   leads(node: NodeId, view?: ReplicaView): boolean {
-    if (!this.isRunning(node)) return false;
+    const hasRelays = this.#hubs.length > 0 && !this.system.hasLeader;
+    if (hasRelays || !this.isRunning(node)) return false;
     // An elected leader leaves a mark, which is cheaper to check than its view.
     const isElected = this.hasSingleLeader && this.system.family === 'majority';
     if (isElected && !this.#simulation.world.leaders.some((one) => one.node === node)) return false;
@@ -105,7 +120,8 @@ export class KeyProbe {
   /** How many voters a node reaches, itself included. */
   votesAt(node: NodeId): Votes {
     const { header } = this.#simulation;
-    const voters = this.#membershipOf(node).members?.voters ?? this.initialVoters ?? membersOf(header);
+    const known = this.#hubs.length > 0 ? this.#hubs : this.#membershipOf(node).members?.voters;
+    const voters = known ?? this.initialVoters ?? membersOf(header);
     const here = voters.filter((voter) => this.reaches(node, voter)).length;
     return { here, of: voters.length, areAllNodes: voters.length === header.nodes.length };
   }

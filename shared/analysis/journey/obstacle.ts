@@ -29,7 +29,7 @@ export function obstacleOf(
 function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonly Stop[]): Reason | null {
   const { client, leader } = request;
   const needsMajority = probe.system.family === 'majority';
-  const hub = probe.status(request.server).hub?.node;
+  const hub = probe.hubOf(request.server);
   const server = hub ?? request.server;
   // A cache sends nothing to a hub that has fallen silent.
   const isHubOutOfReach = hub !== undefined && !probe.reaches(client, hub);
@@ -43,7 +43,7 @@ function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonl
     return { kind: 'old-leader', leader: awaited, server: working };
   const votes = probe.votesAt(holder);
   if (needsMajority && !isMajority(votes)) {
-    const isOwnVote = holder === client || probe.status(client).hub !== undefined;
+    const isOwnVote = holder === client || probe.isAttached(client);
     return {
       kind: 'no-majority',
       votes,

@@ -12,6 +12,7 @@ import type { MarkName } from '../../sim/protocol.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
 import { longestOf, type Reason, type ReasonSpan } from '../review/model.ts';
 import { KeyProbe } from './key-probe.ts';
+import { MessageOwners } from './message-owners.ts';
 import { obstacleOf } from './obstacle.ts';
 import type { Progress, Route, Takeover, Trace } from './route.ts';
 
@@ -31,8 +32,6 @@ type Request = Pick<OperationRecord, 'id' | 'kind' | 'key' | 'node' | 'invoked'>
 type Pending = Progress & {
   readonly request: Request;
   readonly probe: KeyProbe;
-  /** Its messages that have not arrived. */
-  readonly messages: Set<string>;
   lastSent: InFlightMessage | null;
   /** What has held it up, by kind. */
   readonly delays: Map<Reason['kind'], ReasonSpan>;
@@ -60,7 +59,7 @@ export class RequestTracer {
   readonly #onMessage: MessageListener | undefined;
   readonly #pending = new Map<string, Pending>();
   readonly #pendingAt = new Map<NodeId, Set<Pending>>();
-  readonly #owners = new Map<string, Pending>();
+  readonly #owners = new MessageOwners<Pending>();
   readonly #routes = new Map<string, Route>();
   readonly #takeovers: Takeover[] = [];
   #input: Input | null = null;
@@ -118,7 +117,6 @@ export class RequestTracer {
       reached: new Set(),
       stops: new Map(),
       usedStandIn: false,
-      messages: new Set(),
       lastSent: null,
       delays: new Map(),
       firstObstacle: null,
@@ -156,8 +154,7 @@ export class RequestTracer {
     pending.hasSentAny = true;
     pending.lastSent = flight;
     if (flight.at - at >= SLOW_MESSAGE_MS) pending.mishap ??= 'delayed';
-    pending.messages.add(idOf(flight));
-    this.#owners.set(idOf(flight), pending);
+    this.#owners.set(flight, pending);
     this.#onMessage?.(pending.request.id, flight);
   }
 
@@ -181,11 +178,10 @@ export class RequestTracer {
 
   #delivered(flight: InFlightMessage, at: number): void {
     const { to } = flight;
-    const request = this.#owners.get(idOf(flight)) ?? null;
+    const request = this.#owners.get(flight) ?? null;
     this.#input = { node: to, at, request };
     if (request === null) return;
-    this.#owners.delete(idOf(flight));
-    request.messages.delete(idOf(flight));
+    this.#owners.delete(flight);
     request.reached.add(to);
     request.stops.delete(to);
     if (request.leader === null && request.reached.size <= HOPS_TO_LEADER && request.probe.leads(to))
@@ -193,7 +189,7 @@ export class RequestTracer {
   }
 
   #stopped(flight: InFlightMessage, at: number): void {
-    const pending = this.#owners.get(idOf(flight));
+    const pending = this.#owners.get(flight);
     if (pending === undefined) return;
     const { role, key } = this.#labelOf(flight);
     // A client may have to connect before it can ask.
@@ -215,7 +211,7 @@ export class RequestTracer {
     this.#routes.set(id, routeOf(pending, at));
     const [oldest] = this.#routes.keys();
     if (this.#routes.size > ROUTES_MAX && oldest !== undefined) this.#routes.delete(oldest);
-    for (const message of pending.messages) this.#owners.delete(message);
+    this.#owners.deleteAllOf(pending);
     this.#pending.delete(id);
     const waiting = this.#pendingAt.get(pending.client);
     waiting?.delete(pending);
@@ -251,10 +247,6 @@ export class RequestTracer {
   #labelOf({ body }: InFlightMessage): MessageLabel {
     return labelMessage(this.#simulation.header, body);
   }
-}
-
-function idOf({ from, number }: InFlightMessage): string {
-  return `${from} ${number}`;
 }
 
 function routeOf(pending: Pending, at: number): Route {

@@ -8,7 +8,6 @@ import { CATCH_UP_MAX_MS } from '../../round/network.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
 import { hubsOf } from '../../systems/common/hubs/layout.ts';
-import { storeViews } from '../../systems/stores/parts.ts';
 import type { Choice } from './design.ts';
 import { featureOfKey, storeView, type Trip } from './trip.ts';
 
@@ -19,6 +18,10 @@ export function hasMajority({ header }: Simulation, nodes: readonly NodeId[]): b
   const hubs = hubsOf(header.nodes, header.knobs);
   const voters = hubs.length > 0 ? hubs : header.nodes;
   return 2 * voters.filter((voter) => nodes.includes(voter)).length > voters.length;
+}
+
+function choiceOf(key: string): Choice {
+  return key.startsWith('cp') ? 'cp' : 'ap';
 }
 
 function numberAt(data: Data, key: string): number | null {
@@ -35,8 +38,10 @@ export function witnessAmong({ world }: Simulation, nodes: readonly NodeId[]): N
 export type Copy = (key: string) => number | null;
 
 export function copyAt({ world }: Simulation, node: NodeId | null): Copy {
-  const tables = node === null ? [] : storeViews(world.view(node)).map(({ data }) => data);
-  return (key) => numberAt(tables.find((data) => lookUp(data, key) !== undefined) ?? {}, key);
+  if (node === null) return () => null;
+  const view = world.view(node);
+  const tables = { cp: storeView(view, 'cp').data, ap: storeView(view, 'ap').data };
+  return (key) => numberAt(tables[choiceOf(key)], key);
 }
 
 function tablesOf(views: readonly ReplicaView[], choice: Choice): Data[] {
@@ -49,7 +54,7 @@ export function shopCatchUpOf({ world, now }: Simulation, trip: Trip): CatchUp {
   const views = world.nodes.filter((node) => isRunning(world, node)).map((node) => world.view(node));
   const tables = { cp: tablesOf(views, 'cp'), ap: tablesOf(views, 'ap') };
   const differing = [...new Set(requests.map(({ key }) => key))].filter((key) => {
-    const [first = {}, ...others] = tables[key.startsWith('cp') ? 'cp' : 'ap'];
+    const [first = {}, ...others] = tables[choiceOf(key)];
     return others.some((data) => numberAt(data, key) !== numberAt(first, key));
   }).length;
   const waiting = requests.filter(({ returned }) => returned === null).length;

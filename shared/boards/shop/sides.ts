@@ -5,18 +5,8 @@ import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { copyAt, hasMajority, witnessAmong, type Copy } from './copies.ts';
 import { byFeature, type ByFeature } from './design.ts';
 import { answerTo, isError } from './errands.ts';
-import {
-  cardsOf,
-  countLeft,
-  featureOfKey,
-  keyOf,
-  priceOf,
-  PRODUCTS,
-  PURCHASE_COINS,
-  STARS_MAX,
-  type Product,
-  type Trip,
-} from './trip.ts';
+import { countLeft, keyOf, priceOf, PURCHASE_COINS, STARS_MAX, type Product, type Trip } from './trip.ts';
+import { tripIndexOf, type TripIndex } from './trip-index.ts';
 
 export type ErrandCounts = Readonly<Record<'waiting' | 'confirmed' | 'refused' | 'errors', number>>;
 
@@ -49,20 +39,15 @@ export function shopSidesOf(
   retried: readonly string[],
   status: ClusterStatus = assess(simulation),
 ): ShopSide[] {
-  const { world } = simulation;
   const replaced = new Set(retried);
-  const requests = byFeature((): OperationRecord[] => []);
-  for (const operation of world.operations) {
-    const feature = featureOfKey(operation.key, trip);
-    const isPriceDrop = feature === 'price' && operation.kind !== 'read';
-    if (feature !== null && !isPriceDrop && !replaced.has(operation.id)) requests[feature].push(operation);
-  }
-  const reviewKeys = [...new Set(requests.review.map(({ key }) => key))];
+  const index = tripIndexOf(simulation, trip);
   return accountOf(simulation, status).groups.map(({ name, nodes, shares }) => {
     const members = new Set(nodes);
-    const own = byFeature((feature) => requests[feature].filter(({ node }) => members.has(node)));
+    const own = byFeature((feature) =>
+      index.requests[feature].filter(({ id, node }) => members.has(node) && !replaced.has(id)),
+    );
     const copy = copyAt(simulation, witnessAmong(simulation, nodes));
-    const stars = reviewKeys.map(copy);
+    const stars = [...index.reviewKeys].map(copy);
     const reached = status.sides.filter((side) => side.nodes.some((node) => members.has(node)));
     return {
       name,
@@ -73,7 +58,7 @@ export function shopSidesOf(
         !shares.some(({ obstacle }) => obstacle === 'no-majority'),
       price: priceOf(copy(keyOf(trip, 'price'))),
       reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
-      ...countersIn(copy, trip, cardsOf(simulation.header).holders.length, [...own.stock, ...own.card]),
+      ...countersIn(copy, index, [...own.stock, ...own.card]),
       errands: byFeature((feature) => countAnswers(own[feature])),
     };
   });
@@ -81,27 +66,23 @@ export function shopSidesOf(
 
 function countersIn(
   copy: Copy,
-  trip: Trip,
-  cards: number,
+  { trip, shelves, cardKeys }: TripIndex,
   checkouts: readonly OperationRecord[],
 ): Pick<ShopSide, 'products' | 'cards'> {
   const sales = new Map<string, number>();
   for (const operation of checkouts)
     if (answerTo(operation) === 'ok') sales.set(operation.key, (sales.get(operation.key) ?? 0) + 1);
   return {
-    products: PRODUCTS.map((product) => {
-      const keys = Array.from({ length: trip.shelves }, (_, shelf) => keyOf(trip, 'stock', shelf, product));
-      return {
-        product,
-        stock: trip.stock * trip.shelves,
-        left: keys.reduce((sum, key) => sum + countLeft(trip, 'stock', copy(key)), 0),
-        sold: keys.reduce((sum, key) => sum + (sales.get(key) ?? 0), 0),
-      };
-    }),
-    cards: Array.from({ length: cards }, (_, card) => {
-      const key = keyOf(trip, 'card', card);
-      return { left: countLeft(trip, 'card', copy(key)), spent: (sales.get(key) ?? 0) * PURCHASE_COINS };
-    }),
+    products: shelves.map(({ product, keys }) => ({
+      product,
+      stock: trip.stock * trip.shelves,
+      left: keys.reduce((sum, key) => sum + countLeft(trip, 'stock', copy(key)), 0),
+      sold: keys.reduce((sum, key) => sum + (sales.get(key) ?? 0), 0),
+    })),
+    cards: cardKeys.map((key) => ({
+      left: countLeft(trip, 'card', copy(key)),
+      spent: (sales.get(key) ?? 0) * PURCHASE_COINS,
+    })),
   };
 }
 

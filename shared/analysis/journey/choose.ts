@@ -29,6 +29,10 @@ export function hasWaited({ invoked, returned }: OperationRecord): boolean {
   return (returned ?? Infinity) - invoked > WAIT_MS;
 }
 
+export function wasHeldUp(request: OperationRecord): boolean {
+  return !isServed(request) || hasWaited(request);
+}
+
 export function isConfirmedWrite(request: OperationRecord): boolean {
   return (
     isWrite(request) &&
@@ -159,7 +163,7 @@ function clarityOf(
 function interestOf(request: OperationRecord, fates: Fates, writes: readonly OperationRecord[]): Interest {
   const fate = fates.get(request.id)?.fate;
   if ((fate === 'lost' || fate === 'conflicting') && isServed(request)) return fate;
-  if (!isServed(request) || hasWaited(request)) return 'unserved';
+  if (wasHeldUp(request)) return 'unserved';
   return request.kind === 'read' && missedWriteOf(request, writes) !== undefined ? 'outdated' : 'none';
 }
 
@@ -212,8 +216,7 @@ export function rivalOf(
     .sort((a, b) => distanceOf(a) - distanceOf(b));
   // If the same group succeeds later in the fault, the system has found a way around it.
   const retry = candidates.find((one) => isNeighbour(one) && one.invoked > own.invoked);
-  const wasHeldUp = !isServed(own) || hasWaited(own);
-  return (wasHeldUp ? retry : undefined) ?? candidates.find((one) => !isNeighbour(one)) ?? null;
+  return (wasHeldUp(own) ? retry : undefined) ?? candidates.find((one) => !isNeighbour(one)) ?? null;
 }
 
 function groupsByNode({ groups }: World): Map<NodeId, string> {

@@ -1,5 +1,5 @@
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
-import { rankRequests, type RankedRequest } from '#shared/analysis/journey/choose.ts';
+import { rankRequests, wasHeldUp, type RankedRequest } from '#shared/analysis/journey/choose.ts';
 import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
 import type { RoundSpan } from '#shared/wire/slow-motion.ts';
 import { engineOf, recordedRunOf } from '../../../clusters/cluster-recording.ts';
@@ -15,6 +15,7 @@ export class RevealedCluster {
   readonly requests: readonly OperationRecord[];
   readonly journeys: JourneyQueue;
   #ranked: readonly RankedRequest[] | null = null;
+  #hasHarm: boolean | null = null;
 
   constructor({ store, jobs }: Pick<BoardDeps, 'store' | 'jobs'>, cluster: Cluster, span: RoundSpan) {
     const { from, until } = span;
@@ -29,6 +30,11 @@ export class RevealedCluster {
       const input = { text, from, until: { seq, now: Math.min(now, until) }, requests };
       return jobs.run('followRequests', input, [engineOf(cluster)]);
     });
+  }
+
+  /** The reveal waits for this, so it avoids ranking a hall's requests if it can. */
+  get hasHarm(): boolean {
+    return (this.#hasHarm ??= this.requests.some(wasHeldUp) || this.ranked[0]?.isHarmed === true);
   }
 
   /** The most telling first. */

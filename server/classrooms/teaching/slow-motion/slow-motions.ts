@@ -177,7 +177,7 @@ export class SlowMotions {
 }
 
 function hasHarm({ clusters }: Reveal): boolean {
-  return clusters.some(({ ranked }) => ranked[0]?.isHarmed);
+  return clusters.some((cluster) => cluster.hasHarm);
 }
 
 /** The most telling of the requests that match. Among several clusters, it prefers one with harm. */

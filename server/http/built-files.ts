@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import type { RequestHandler, Response } from 'express';
+import { once } from '../base/once.ts';
 
-type BuiltFile = { readonly bytes: Buffer; etag?: string };
+type BuiltFile = { readonly bytes: () => Buffer; etag?: string };
 
 /** As browsers like them best. The build writes both beside each text file. */
 const PACKED = [
@@ -24,10 +25,16 @@ export class BuiltFiles {
    * served.
    */
   constructor(folder: string, edit: (html: string) => string = (html) => html) {
-    for (const file of filesBelow(folder)) {
+    const files = new Set(filesBelow(folder));
+    for (const file of files) {
+      // Browsers ask for the compressed form. Reading the plain one too would delay each restart.
+      if (files.has(`${file}.gz`)) continue;
       const stored = readFileSync(path.join(folder, file));
       const bytes = file.endsWith('.html') ? Buffer.from(edit(stored.toString())) : stored;
-      this.#files.set(`/${file.split(path.sep).join('/')}`, { bytes });
+      const address = `/${file.split(path.sep).join('/')}`;
+      this.#files.set(address, { bytes: () => bytes });
+      if (file.endsWith('.gz') && files.has(withoutGz(file)))
+        this.#files.set(withoutGz(address), { bytes: once(() => gunzipSync(bytes)) });
     }
   }
 
@@ -37,7 +44,7 @@ export class BuiltFiles {
       ([file]) => file.startsWith('/assets/') && !/\.(br|gz|map)$/.test(file),
     );
     return new Map(
-      assets.map(([file, { bytes }]) => [file, this.#files.get(`${file}.gz`)?.bytes ?? gzipSync(bytes)]),
+      assets.map(([file, { bytes }]) => [file, this.#files.get(`${file}.gz`)?.bytes() ?? gzipSync(bytes())]),
     );
   }
 
@@ -60,10 +67,14 @@ export class BuiltFiles {
     if (best !== undefined) response.set('Content-Encoding', best.encoding);
     const sent = best?.file ?? plain;
     // Hashed on first use: hashing every file would delay each restart.
-    sent.etag ??= `"${createHash('sha256').update(sent.bytes).digest('base64url').slice(0, 22)}"`;
-    response.set('ETag', sent.etag).send(sent.bytes);
+    sent.etag ??= `"${createHash('sha256').update(sent.bytes()).digest('base64url').slice(0, 22)}"`;
+    response.set('ETag', sent.etag).send(sent.bytes());
     return true;
   }
+}
+
+function withoutGz(name: string): string {
+  return name.slice(0, -'.gz'.length);
 }
 
 function filesBelow(folder: string): string[] {

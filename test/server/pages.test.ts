@@ -63,3 +63,14 @@ test('pages that were open before an update still find their scripts; older ones
   expect((await fetch(`${url}/assets/page-0.js`)).status).toBe(404);
   expect(await (await fetch(`${url}/replay/anything`)).text()).toContain('Quorum Call');
 });
+
+test('a script that has a compressed form is not read a second time', async () => {
+  const root = await temporaryFolder();
+  const earlier = path.join(root, 'dist/earlier/assets');
+  await mkdir(earlier, { recursive: true });
+  await writeFile(path.join(earlier, 'page-before.js'), 'never read');
+  await writeFile(path.join(earlier, 'page-before.js.gz'), gzipSync(SCRIPT));
+  const headers = { 'accept-encoding': 'identity' };
+  const response = await fetch(`${await serve(root)}/assets/page-before.js`, { headers });
+  expect(await response.text()).toBe(SCRIPT);
+});

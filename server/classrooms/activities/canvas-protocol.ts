@@ -11,7 +11,7 @@ import {
   NOT_SWITCHING,
 } from '../teaching/round/canvas/refusals.ts';
 import type { Rounds } from '../teaching/round/rounds.ts';
-import { once } from '../views/once.ts';
+import { once } from '../../base/once.ts';
 import { message, type Message } from '../views/publisher.ts';
 import type { ActivityView } from '../views/viewer.ts';
 

@@ -1,5 +1,5 @@
 import { activityMessages } from '../views/activity-view.ts';
-import { once } from '../views/once.ts';
+import { once } from '../../base/once.ts';
 import { presenterNotes } from '../views/presenter-view.ts';
 import { message, type Message } from '../views/publisher.ts';
 import { slideView } from '../views/slide-view.ts';

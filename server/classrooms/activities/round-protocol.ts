@@ -6,7 +6,7 @@ import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Student } from '../teaching/round/board.ts';
 import { OTHER_ACT, OTHER_ROUND, OTHER_STEP } from '../teaching/round/refusals.ts';
 import type { Rounds } from '../teaching/round/rounds.ts';
-import { once } from '../views/once.ts';
+import { once } from '../../base/once.ts';
 import { message } from '../views/publisher.ts';
 import type { ActivityView } from '../views/viewer.ts';
 

@@ -9,7 +9,7 @@ import type { Tallies } from '../acts/tallies.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { endingView } from './ending-view.ts';
 import type { FateNotices } from './fate-notices.ts';
-import { once } from './once.ts';
+import { once } from '../../base/once.ts';
 import { message, type Message } from './publisher.ts';
 import type { ActivityView } from './viewer.ts';
 

@@ -1,5 +1,6 @@
 import { COPY_BASE, COPY_MAX, COPY_MIN, DICTIONARY_LENGTH, WINDOW } from '#shared/wire/compressed-frames.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
+import { EncodedPayload } from './json-parser.ts';
 
 /** A shorter message compresses much better together with its frame. */
 const BATCH_LENGTH_MIN = 300;
@@ -11,21 +12,22 @@ const positions = new Int32Array(1 << HASH_BITS);
 export class FrameCompressor {
   #dictionary = '';
 
-  compress(frame: ServerPayload<'frame'>): string {
+  /** Returns the compressed text as a JSON string. Most of a hall's frame is shared, and so is escaped only once. */
+  compress(frame: ServerPayload<'frame'>): EncodedPayload {
     const dictionary = this.#dictionary;
     const whole = sharedMessage(frame.inputs);
     if (whole?.isBatch === true || frame.inputs.some((value) => sharedMessage(value)?.isBatch === true)) {
       this.#dictionary = '';
-      return aroundInputs(frame, whole?.text ?? aroundBatches(frame.inputs));
+      return new EncodedPayload(aroundInputs(frame, whole?.escaped ?? aroundBatches(frame.inputs)));
     }
     const json = asciiJson(frame);
     this.#dictionary = json.slice(0, DICTIONARY_LENGTH);
-    return compress(json, dictionary);
+    return new EncodedPayload(JSON.stringify(compress(json, dictionary)));
   }
 }
 
-/** `text`: compressed if it is a batch, otherwise plain JSON. */
-type SharedMessage = { readonly isBatch: boolean; readonly text: string };
+/** `escaped`: its JSON, compressed if it is a batch, as part of a JSON string. */
+type SharedMessage = { readonly isBatch: boolean; readonly escaped: string };
 
 const sharedMessages = new WeakMap<object, SharedMessage>();
 
@@ -39,7 +41,7 @@ function sharedMessage(value: unknown): SharedMessage | null {
   if (message === undefined) {
     const json = asciiJson(value);
     const isBatch = json.length >= BATCH_LENGTH_MIN;
-    sharedMessages.set(value, (message = { isBatch, text: isBatch ? compress(json, '') : json }));
+    sharedMessages.set(value, (message = { isBatch, escaped: escaped(isBatch ? compress(json, '') : json) }));
   }
   return message;
 }
@@ -47,13 +49,26 @@ function sharedMessage(value: unknown): SharedMessage | null {
 /** Repetitions are relative, so compressed pieces can be joined. The little that surrounds them stays as it is. */
 function aroundBatches(inputs: readonly unknown[]): string {
   const pieces = inputs.map((value) =>
-    typeof value === 'number' ? value : (sharedMessage(value)?.text ?? asciiJson(value)),
+    typeof value === 'number' ? value : (sharedMessage(value)?.escaped ?? escapedJson(value)),
   );
   return `[${pieces.join()}]`;
 }
 
 function aroundInputs({ run, now, before, report }: ServerPayload<'frame'>, inputs: string): string {
-  return `{"run":${asciiJson(run)},"now":${now},"before":${before},"inputs":${inputs},"report":${report}}`;
+  const head = escaped(`{"run":${asciiJson(run)},"now":${now},"before":${before},"inputs":`);
+  return `"${head}${inputs},\\"report\\":${report}}"`;
+}
+
+/** The names of nodes and timers, which are most of a frame's other values. */
+const PLAIN_NAME = /^[\w/-]*$/;
+
+function escapedJson(value: unknown): string {
+  return typeof value === 'string' && PLAIN_NAME.test(value) ? `\\"${value}\\"` : escaped(asciiJson(value));
+}
+
+/** A text as it stands between the quotes of a JSON string. */
+function escaped(text: string): string {
+  return JSON.stringify(text).slice(1, -1);
 }
 
 const NON_ASCII = /[\u0080-\uffff]/;

@@ -8,12 +8,22 @@ class Encoder {
   }
 }
 
+/** An event's payload that is JSON already. */
+export class EncodedPayload {
+  readonly json: string;
+
+  constructor(json: string) {
+    this.json = json;
+  }
+}
+
 const encodedPayloads = new WeakMap<object, string>();
 
 /** An event's frozen payload goes to many connections, so it is encoded only once. */
 function toJson(data: unknown): string {
   if (!Array.isArray(data) || data.length !== 2) return JSON.stringify(data);
   const [event, payload] = data as [unknown, unknown];
+  if (payload instanceof EncodedPayload) return `[${JSON.stringify(event)},${payload.json}]`;
   const isShared = typeof payload === 'object' && payload !== null && Object.isFrozen(payload);
   if (!isShared) return JSON.stringify(data);
   const json = encodedPayloads.get(payload) ?? JSON.stringify(payload);

@@ -41,7 +41,7 @@ async function openHall(system: string) {
     const [phone, compressor] = [{ bytes: 0, frames: 0, reports: 0 }, new FrameCompressor()];
     const send = (event, frame) => {
       if (event !== 'frame') return;
-      phone.bytes += ENVELOPE + Buffer.byteLength(JSON.stringify([event, compressor.compress(frame)]));
+      phone.bytes += ENVELOPE + Buffer.byteLength(`["frame",${compressor.compress(frame).json}]`);
       phone.frames++;
       phone.reports += Number(frame.report);
     };

@@ -33,7 +33,7 @@ test('any sequence of frames arrives unchanged, with shared messages or without'
   const [compressor, decompress] = [new FrameCompressor(), frameDecompressor()];
   for (let i = 0; i < 300; i++) {
     const frame = frameOf(Array.from({ length: pick(3) * pick(20) }, input));
-    expect(JSON.parse(decompress(transmit(compressor.compress(frame))))).toEqual(frame);
+    expect(JSON.parse(decompress(transmit(JSON.parse(compressor.compress(frame).json))))).toEqual(frame);
   }
 });
 
@@ -41,7 +41,7 @@ test('a page that reconnects reads the new connection’s frames', () => {
   const decompress = frameDecompressor();
   for (const value of ['an earlier connection', 'a later connection']) {
     const frame = frameOf([value, value]);
-    expect(JSON.parse(decompress(new FrameCompressor().compress(frame)))).toEqual(frame);
+    expect(JSON.parse(decompress(JSON.parse(new FrameCompressor().compress(frame).json)))).toEqual(frame);
   }
 });
 
@@ -49,7 +49,7 @@ test('a frame like the one before takes a fifth of its size', () => {
   const heartbeat = (at: number) => frameOf([at, 7, 1, 'n3', at, { kind: 'heartbeat', term: 2, commit: 40 }]);
   const compressor = new FrameCompressor();
   compressor.compress(heartbeat(1000));
-  const size = Buffer.byteLength(compressor.compress(heartbeat(1100)));
+  const size = Buffer.byteLength(JSON.parse(compressor.compress(heartbeat(1100)).json));
   expect(size).toBeLessThan(JSON.stringify(heartbeat(1100)).length / 5);
 });
 
@@ -58,6 +58,6 @@ test('a message that its sender may still change is serialized afresh', () => {
   const message = { count: 0 };
   for (; message.count < 2; message.count++) {
     const frame = frameOf([freeze({ batch: 'x'.repeat(400) }), message]);
-    expect(JSON.parse(decompress(compressor.compress(frame)))).toEqual(frame);
+    expect(JSON.parse(decompress(JSON.parse(compressor.compress(frame).json)))).toEqual(frame);
   }
 });

@@ -32,7 +32,7 @@ function receiveFrames({ connection }) {
   const received = { inputs: [], lists: [] };
   connection.send = (event, payload) => {
     if (event === 'frame') {
-      received.inputs.push(...JSON.parse(decompress(compressor.compress(payload))).inputs);
+      received.inputs.push(...JSON.parse(decompress(JSON.parse(compressor.compress(payload).json))).inputs);
       received.lists.push(payload.inputs);
     }
     send(event, payload);

@@ -3,7 +3,7 @@
  * so a heap of distinct times with a bucket for each does far less work than a heap of items.
  */
 export class BucketQueue<T> {
-  readonly #buckets = new Map<number, T[]>();
+  readonly #buckets = new Map<number, (T | undefined)[]>();
   /** A binary min-heap of the times in `#buckets`. */
   readonly #times: number[] = [];
   /** How many items have been taken from the earliest bucket. */
@@ -31,7 +31,9 @@ export class BucketQueue<T> {
     const at = this.#times[0];
     if (at === undefined) return undefined;
     const bucket = this.#buckets.get(at) ?? [];
-    const item = bucket[this.#taken++];
+    const item = bucket[this.#taken];
+    // A long timer's bucket is in the old generation, and would keep its items alive until a full collection.
+    bucket[this.#taken++] = undefined;
     if (this.#taken >= bucket.length) {
       this.#buckets.delete(at);
       this.#taken = 0;
@@ -43,7 +45,7 @@ export class BucketQueue<T> {
   /** All items in time order. Slow: meant for inspection and saving. */
   items(): T[] {
     const times = [...this.#times].sort((a, b) => a - b);
-    return times.flatMap((at, index) => (this.#buckets.get(at) ?? []).slice(index === 0 ? this.#taken : 0));
+    return times.flatMap((at) => this.#buckets.get(at) ?? []).filter((item) => item !== undefined);
   }
 
   #pushTime(at: number): void {

@@ -77,6 +77,8 @@ export async function createApp(deps: AppDeps): Promise<App> {
   const lines = new Set<Socket>();
   http.on('connection', (line) => {
     ticks.connectionArrived();
+    // Node stops listening for errors at an upgrade request, so a reset during a held handshake would end the process.
+    line.on('error', () => undefined);
     lines.add(line);
     line.once('close', () => lines.delete(line));
   });
@@ -106,7 +108,13 @@ export async function createApp(deps: AppDeps): Promise<App> {
     classroomGauge: metrics.classroom,
     gauge: metrics.gauge,
     handlers: deps.handlers ?? HANDLERS,
-    transport: socketTransport(listenOn(http), { config, clock, log, gauge: metrics.gauge, isOwnHost }),
+    transport: socketTransport(listenOn(http, clock), {
+      config,
+      clock,
+      log,
+      gauge: metrics.gauge,
+      isOwnHost,
+    }),
     joinUrls: (code, openedAt) => joinAddresses(studentAddresses(openedAt), code),
   });
   const { registry, guard, signIn, library, pool } = service;

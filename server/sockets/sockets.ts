@@ -9,11 +9,12 @@ import type { Log } from '../monitoring/log.ts';
 import { isOwnPage, pageAddress } from './admission.ts';
 import { HELD_MS } from './arrivals.ts';
 import { SocketConnection } from './connection.ts';
+import { acceptFirst } from './accept-first.ts';
 import { HandshakeQueue, type WaitingLine } from './handshake-queue.ts';
 import type { Admitted, Gateway, Transport } from './gateway.ts';
 import type { SocketGauge } from './gauge.ts';
 import { jsonParser } from './json-parser.ts';
-import { batchWrites } from './write-batching.ts';
+import { batchWrites, releaseSentPackets } from './write-batching.ts';
 
 export interface SocketDeps {
   readonly config: Config;
@@ -31,13 +32,23 @@ const ADMISSION_MAX_MS = 20_000;
 /** Makes the Socket.IO server. */
 export type Listen = (options: Partial<ServerOptions>) => Server;
 
-export function listenOn(http: HttpServer): Listen {
+export function listenOn(http: HttpServer, clock: Clock): Listen {
   return (options) => {
     const io = new Server(http, options);
+    const afterAccepting = acceptFirst(http, clock);
+    io.engine.use((request: IncomingMessage, _: unknown, next: () => void) =>
+      hasSession(request) ? next() : afterAccepting(next),
+    );
     io.engine.on('connection', batchWrites);
+    io.engine.on('connection', releaseSentPackets);
     extendTimeoutAfterHello(io);
     return io;
   };
+}
+
+/** Requests on an established connection carry its session ID. */
+function hasSession({ url = '' }: IncomingMessage): boolean {
+  return /[?&]sid=/.test(url);
 }
 
 /**
@@ -86,9 +97,7 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
     connectTimeout: 5000,
     allowRequest: (request, decide) => {
       const isOurs = deps.isOwnHost(request) && isOwnPage(request, allowed);
-      // Requests on an established connection carry its session ID.
-      const isKnown = /[?&]sid=/.test(request.url ?? '');
-      if (!isOurs || isKnown || gateway.knock(addressOf(request, config.TRUSTED_PROXIES))) {
+      if (!isOurs || hasSession(request) || gateway.knock(addressOf(request, config.TRUSTED_PROXIES))) {
         return decide(null, isOurs);
       }
       clock.after(HELD_MS, () => decide(null, false));

@@ -6,7 +6,8 @@ type EngineTransport = { readonly name: string; writable: boolean; emit(event: '
 export interface EngineSocket {
   readonly request: IncomingMessage;
   readonly transport: EngineTransport;
-  on(event: 'packetCreate' | 'flush' | 'drain', listener: () => void): unknown;
+  on(event: 'packetCreate' | 'drain', listener: () => void): unknown;
+  on(event: 'flush', listener: (packets: unknown[]) => void): unknown;
 }
 
 /** The connections that are collecting a batch, with the transport that is paused meanwhile. */
@@ -26,6 +27,18 @@ export function batchWrites(socket: EngineSocket): void {
   });
   socket.on('flush', () => socket.request.socket.cork());
   socket.on('drain', () => socket.request.socket.uncork());
+}
+
+/**
+ * Empties each queue that engine.io has handed to a WebSocket. A queue that waited for its first packet is in V8's old
+ * generation, where even a discarded one keeps its packets alive until a full collection: 5 MB a second in a hall.
+ */
+export function releaseSentPackets(socket: EngineSocket): void {
+  let sent: unknown[] = [];
+  socket.on('flush', (packets) => (sent = packets));
+  socket.on('drain', () => {
+    if (socket.transport.name === 'websocket') sent.length = 0;
+  });
 }
 
 /** Sends the packets that have been collected, without waiting for the end of the task. */

@@ -2,10 +2,11 @@ import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import type { Reason } from '../review/model.ts';
-import { hasWaited, isConfirmedWrite, isServed, showsWrite, WAIT_MS } from './choose.ts';
+import { hasWaited, isConfirmedWrite, isServed, WAIT_MS } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
+import { endingOf, lateArrivalsOf } from './ending.ts';
 import { hasMovingCopy } from './key-owner.ts';
-import { STEPS_MAX, type Ending, type Role, type StepEvent, type Transfer } from './model.ts';
+import { STEPS_MAX, type Role, type StepEvent, type Transfer } from './model.ts';
 import {
   faultSpanAt,
   isFaulty,
@@ -44,7 +45,8 @@ export function planSteps(observed: Observations): PlannedStep[] {
   ];
   const firstAt = Math.min(own.invoked, rival?.invoked ?? Infinity);
   const fault = laterFault(observed, firstAt);
-  const recovery = recoveryStep(observed, Math.max(own.invoked, fault[0]?.at ?? 0));
+  const late = lateArrivalsOf(observed);
+  const recovery = recoveryStep(observed, late, Math.max(own.invoked, fault[0]?.at ?? 0));
   const lastAt = Math.max(...[...requests, ...recovery].map(({ shownAt }) => shownAt));
   const takeover = takeoverStep(observed, firstAt, lastAt);
   const middle = [...requests, ...fault, ...takeover, ...hintsStep(observed), ...recovery].sort(
@@ -52,7 +54,7 @@ export function planSteps(observed: Observations): PlannedStep[] {
   );
   // A picture must not run ahead of the next step. A late arrival belongs to the last one.
   const steps = middle.map((step, index) => {
-    const nextAt = middle[index + 1]?.at ?? lateArrivalsOf(observed)[0]?.at ?? Infinity;
+    const nextAt = middle[index + 1]?.at ?? late[0]?.at ?? Infinity;
     return { ...step, shownAt: Math.max(step.at, Math.min(step.shownAt, nextAt - 1)) };
   });
   const justBefore = (steps[0]?.at ?? firstAt) - 1;
@@ -61,7 +63,7 @@ export function planSteps(observed: Observations): PlannedStep[] {
   const startAt = steps[0]?.event.kind === 'takeover' ? faultAt : justBefore;
   const start: PlannedStep = { event: { kind: 'start' }, at: startAt, shownAt: startAt, messages: [] };
   const overAt = Math.max(lastAt, recovery[0]?.endsAt ?? 0, steps.at(-1)?.shownAt ?? 0);
-  return shortened([start, ...steps, endingStep(observed, overAt)]);
+  return shortened([start, ...steps, endingStep(observed, late, overAt)]);
 }
 
 function shortened(steps: readonly PlannedStep[]): PlannedStep[] {
@@ -240,14 +242,13 @@ function isFresh(observed: Observations, { at, after, transfer }: Change, since:
 }
 
 /** The repair that followed the request, with the messages by which the copies then changed. */
-function recoveryStep(observed: Observations, since: number): PlannedStep[] {
+function recoveryStep(observed: Observations, late: readonly Change[], since: number): PlannedStep[] {
   const { own, changes, fate } = observed;
   const repair = networkChanges(observed).find(
     ({ before, after }) => after.at > since && isWorse(before, after),
   );
   const metFault = repair !== undefined && isFaulty(repair.before);
   const from = metFault ? repair.after.at : (own.returned ?? Infinity) + SPREAD_MS;
-  const late = lateArrivalsOf(observed);
   const moved = changes.filter(
     (one) => one.at >= from && isUpdate(one) && !isFresh(observed, one, from) && !late.includes(one),
   );
@@ -274,47 +275,12 @@ function recoveryStep(observed: Observations, since: number): PlannedStep[] {
   ];
 }
 
-/** The changes by which a write took effect, if no node had stored it by the time of its error, not even as a hint. */
-function lateArrivalsOf(observed: Observations): Change[] {
-  const { own, fate } = observed;
-  if (fate !== 'kept' || isConfirmedWrite(own) || hintsFor(observed, own).length > 0) return [];
-  const arrivals = arrivalsOf(observed, own);
-  return (arrivals[0]?.at ?? 0) >= (own.returned ?? Infinity) + WAIT_MS ? arrivals : [];
-}
-
 /** Later writes would hide how this one ended, so the last picture is taken as early as it can be. */
-function endingStep(observed: Observations, earliestAt: number): PlannedStep {
-  const ending = endingOf(observed);
+function endingStep(observed: Observations, late: readonly Change[], earliestAt: number): PlannedStep {
+  const ending = endingOf(observed, late);
   const isOpen = ending.kind === 'conflicting' || ending.kind === 'siblings';
-  const late = lateArrivalsOf(observed);
   const decisive = ending.kind === 'lost' ? removalsOf(observed) : late;
   const settledAt = isOpen ? observed.end : decisive.at(-1)?.at;
   const at = Math.max(earliestAt, settledAt ?? 0);
   return { event: { kind: 'ending', ending }, at, shownAt: at, messages: messagesOf(late) };
-}
-
-function endingOf(observed: Observations): Ending {
-  const { own, rival, fate, isStale, changes } = observed;
-  if (fate === null) return { kind: isStale ? 'stale' : 'read' };
-  const holdsOwn = recognise(observed, own);
-  const hasSiblings = changes.some(({ after }) => (after.values?.length ?? 0) > 1 && holdsOwn(after));
-  if (fate === 'conflicting' && hasSiblings) return { kind: 'siblings' };
-  const wouldShow = own.kind === 'write' || own.kind === 'reserve';
-  const wasShown = changes.some(
-    ({ at, after }) => at >= own.invoked && (holdsOwn(after) || showsWrite(after.hint, own)),
-  );
-  if (fate === 'unknown' && wouldShow && !wasShown) return { kind: 'never-stored' };
-  // Its client saw an error, and whether it was stored for a while makes no difference now.
-  if (fate === 'replaced' && !isConfirmedWrite(own)) return { kind: 'unknown' };
-  const [arrival] = lateArrivalsOf(observed);
-  if (arrival !== undefined) return { kind: 'late', delayMs: arrival.at - (own.returned ?? 0) };
-  if (fate !== 'lost') return { kind: fate };
-  const removals = removalsOf(observed);
-  if (removals.some(({ transfer }) => transfer === 'rollback')) return { kind: fate, rule: 'rollback' };
-  const timestampOf = (write: OperationRecord): number | undefined =>
-    write.result?.timestamp ?? arrivalsOf(observed, write)[0]?.after.timestamp;
-  const timestamps = { own: timestampOf(own) ?? Infinity, rival: (rival && timestampOf(rival)) ?? -Infinity };
-  return timestamps.own < timestamps.rival
-    ? { kind: fate, rule: 'timestamp', timestamps }
-    : { kind: fate, rule: 'other' };
 }

@@ -42,5 +42,7 @@ test('the first refusal is the one that came back first', () => {
   ).toMatchObject([
     { at: 70, sign: 'refusal', node: 'n3', text: expect.stringContaining('no, n3') as string },
   ]);
+  const taken = { ...operation('n6', 10, 'fail'), error: 'taken by n1' };
+  expect(momentOfRefusal([taken, ...history])).toMatchObject([{ node: 'n3' }]);
   expect(momentOfRefusal([])).toEqual([]);
 });

@@ -76,7 +76,8 @@ function mechanismOf(
   partCount: number,
   queue: Queue,
 ): Mechanism | null {
-  const [side, ...otherSides] = account.sides.filter((one) => one.nodes.some((node) => nodes.includes(node)));
+  const members = new Set(nodes);
+  const [side, ...otherSides] = account.sides.filter((one) => one.nodes.some((node) => members.has(node)));
   const votes = side === undefined || otherSides.length > 0 ? null : votesOf(simulation, account, side);
   const isCountedOut = obstacle === 'no-majority';
   const hasNarrowedMajority = obstacle === null && account.fault.partition === 'complete';

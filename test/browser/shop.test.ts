@@ -61,13 +61,13 @@ test('the large button leads a class from its design to a changed cost, and a st
   await expectAccessible(wall);
   await expectFewControls(console);
   await press(console, 'Change one cost');
-  await wall.getByText('Now cheaper: AP for Stock.').waitFor();
+  await wall.getByText('Now cheaper: AP for Stock.', { exact: true }).waitFor();
   await phone.getByText(/Now cheaper: AP for Stock. Your shop would have lost/).waitFor();
 
   await press(console, 'Edit the costs');
   await console.getByLabel('Late review').fill('3');
   await console.keyboard.press('Tab');
-  await wall.getByText('Now cheaper: CP for Reviews. AP for Stock.').waitFor();
+  await wall.getByText('Now cheaper: CP for Reviews. AP for Stock.', { exact: true }).waitFor();
 
   await press(phone, 'My class');
   const download = phone.waitForEvent('download');

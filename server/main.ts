@@ -28,7 +28,7 @@ try {
 async function start(): Promise<void> {
   // On a machine with much memory, V8 otherwise lets the heap grow to four times what is in use before it collects.
   setFlagsFromString('--heap-growing-percent=40');
-  // After one pass over a hall's nodes, V8 otherwise takes such objects for long-lived, and puts all later ones in the
+  // After one pass over a hall's nodes, V8 otherwise takes node views for long-lived, and puts all later ones in the
   // old generation.
   setFlagsFromString('--no-allocation-site-pretenuring');
   const config = readConfig(process.env);

@@ -28,8 +28,9 @@ export function serviceReader(simulation: Simulation): NodeReader {
 }
 
 /**
- * For live screens and the narrative. During a partition, a hub's copy stands for those of the nodes that the cuts treat like it: they
- * differ only by what is under way. After the heal it reads every copy, because the class waits for the last one.
+ * For live screens and the narrative. During a partition, a hub's copy stands for those of the nodes that the cuts
+ * treat like it: they differ only by what is under way. After the heal it reads every copy, because the class waits for
+ * the last one.
  */
 export function liveReader(simulation: Simulation): NodeReader {
   const { world } = simulation;

@@ -102,6 +102,13 @@ test.each(sweepCases(CLASSES, ([size]) => size === 5))(
       await expectFewControls(page);
     }
 
+    /** A small cluster is one picture of its nodes, and a larger one has a card for each group. */
+    async function expectSidesToHold(inA: string, inB: string): Promise<void> {
+      if (size === 5) return page.getByRole('img', { name: new RegExp(`${inA}[^]*${inB}`) }).waitFor();
+      await page.locator('[data-frame="A"] [data-side]').getByText(inA).waitFor();
+      await page.locator('[data-frame="B"] [data-side]').getByText(inB).waitFor();
+    }
+
     async function heal(): Promise<void> {
       await stage.clock.request(() => teacher.tapCut());
       await stage.clock.pass(CATCH_UP_MS);
@@ -114,7 +121,7 @@ test.each(sweepCases(CLASSES, ([size]) => size === 5))(
     await changeSystem(page, 'Textbook: last write wins');
     await cutAndSend('write', 'colour', ['blue', 'green']);
     await says(page, 'Split brain');
-    await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
+    await expectSidesToHold('blue', 'green');
     // The banner says so from the cut onwards, but the guide only once both sides have written.
     await page.getByRole('region', { name: 'Guide' }).getByText('Split brain: A confirmed').waitFor();
     await heal();
@@ -124,7 +131,7 @@ test.each(sweepCases(CLASSES, ([size]) => size === 5))(
 
     await changeSystem(page, 'Textbook: vector clocks', 'Shopping cart');
     await cutAndSend('add', 'cart', ['bread', 'cheese']);
-    await page.getByRole('img', { name: /bread[^]*cheese/ }).waitFor();
+    await expectSidesToHold('bread', 'cheese');
     await heal();
     await says(page, 'Conflicts');
     await expect

@@ -26,7 +26,8 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: bash .ci/run
+      # A release is tested on one version of Node.js only, so nothing is left out here.
+      - run: bash .ci/run --all
 
   packages:
     uses: ./.github/workflows/packages.yml

@@ -1,11 +1,12 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import os from 'node:os';
+import { spawnSync } from 'node:child_process';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { affectedTests, testsAffectedSince } from '#scripts/support/affected-tests.mjs';
 import { failedTests, recordResult } from '#scripts/support/failed-tests.mjs';
-import SummaryLine from './reporter.ts';
+import { lastRelease } from '#scripts/support/working-tree.mjs';
+import SummaryLine from '../reporter.ts';
+import { temporaryCheckout } from './checkout.ts';
 
 const SOURCES = {
   'package.json': '{ "imports": { "#disk": "./server/disk.ts" } }',
@@ -43,12 +44,13 @@ test.each([
   ['shared/unused.ts', ['page', 'process']],
   ['server/disk.ts', ['app', 'page', 'process']],
   ['server/thread.mjs', ['app', 'page', 'process']],
-  ['client/Page.svelte', ['page']],
+  ['client/Page.svelte', ['page', 'process']],
   ['scripts/zip.mjs', ['process']],
-  ['docs/page.md', ['page', 'files']],
+  ['docs/page.md', ['page', 'files', 'process']],
   ['README.md', []],
   ['package-lock.json', ALL],
-  ['.ci/run', ALL],
+  ['vitest.config.ts', ALL],
+  ['test/tsconfig.json', ALL],
   ['scripts/test.mjs', ALL],
   ['test/support/setup.ts', ALL],
   ['test/fixtures/unnamed.json', ALL],
@@ -56,39 +58,50 @@ test.each([
   expect(names(affectedTests(new Map(Object.entries(SOURCES)), [changed]))).toEqual(expected);
 });
 
-function temporaryRoot(): string {
-  const root = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-since-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  return root;
-}
+test.each([
+  ['a glob', "import.meta.glob('./cases/*.fuzz.ts');", 'test/a/cases/one.fuzz.ts'],
+  ['a glob in its own folder', "import.meta.glob(['./*.fuzz.ts']);", 'test/a/one.fuzz.ts'],
+  ['a computed import', 'await import(`./${name}/subject.ts`);', 'test/a/etcd/subject.ts'],
+  ['a listing of its own folder', 'readdirSync(import.meta.dirname);', 'test/a/etcd/one.ts'],
+  ['a path after a placeholder', 'read(`${root}/docs/page.md`);', 'docs/page.md'],
+  ['a folder that the server reads', "import '#server/engines.ts';", 'client/public/engines/5.js'],
+  ['a glob in a page', "import '#client/page.ts';", 'client/boards/shop/messages.ts'],
+  ['the build', "exportSite('dist/client');", 'client/translations/de.po'],
+])('a test depends on what it reaches through %s', (_, text, changed) => {
+  const sources = new Map([
+    ['server/engines.ts', "const FOLDERS = ['client/public/engines'];"],
+    ['client/page.ts', "import.meta.glob('./boards/*/messages.ts');"],
+    ['test/a/user.test.ts', text],
+    ['test/b/other.test.ts', `// Unlike '${changed}', this is only a comment.\nget('/docs');`],
+    [changed, ''],
+  ]);
+  expect(affectedTests(sources, [changed])).toEqual(['test/a/user.test.ts']);
+});
+
+test('the last release is found by its subject, and a shallow clone has none', () => {
+  const { root, git, commit } = temporaryCheckout();
+  commit('First');
+  expect(lastRelease(root)).toBeNull();
+  commit('Release 0.9.0');
+  const latest = commit('Release 0.10.0', 'The engine is unchanged.');
+  commit('Release sent packets');
+  commit('Explain the procedure', 'Release 1.0.0');
+  expect(lastRelease(root)).toBe(latest);
+  git('clone', '--depth=2', pathToFileURL(root).href, 'shallow');
+  expect(lastRelease(path.join(root, 'shallow'))).toBeNull();
+});
 
 test('committed, uncommitted and untracked changes all count, and so does the old name of a moved file', () => {
-  const root = temporaryRoot();
-  const identity = [
-    '-c',
-    'user.name=Test',
-    '-c',
-    'user.email=test@example.org',
-    '-c',
-    'commit.gpgsign=false',
-  ];
-  const git = (...args: string[]) =>
-    execFileSync('git', [...identity, ...args], { cwd: root, stdio: 'pipe' });
-  const write = (file: string, text: string) => {
-    mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
-    writeFileSync(path.join(root, file), text);
-  };
-  git('init');
+  const { root, git, write, commit } = temporaryCheckout();
   for (const name of ['committed', 'edited', 'moved', 'same']) {
     write(`shared/${name}.ts`, `// ${name}`);
     write(`test/${name}.test.ts`, `import '../shared/${name}.ts';`);
   }
-  git('add', '.');
-  git('commit', '-m', 'First');
+  commit('First');
   expect(testsAffectedSince(root, 'HEAD')).toEqual([]);
   write('shared/committed.ts', '');
   git('mv', 'shared/moved.ts', 'shared/elsewhere.ts');
-  git('commit', '-am', 'Second');
+  commit('Second');
   write('shared/edited.ts', '');
   write('test/new.test.ts', '');
   expect(names(testsAffectedSince(root, 'HEAD~1'))).toEqual(['committed', 'edited', 'moved', 'new']);
@@ -96,7 +109,7 @@ test('committed, uncommitted and untracked changes all count, and so does the ol
 
 test('an unknown commit fails the run', () => {
   const args = ['scripts/test.mjs', 'integration', '--since', 'no-such-commit'];
-  const cwd = path.join(import.meta.dirname, '..');
+  const cwd = path.join(import.meta.dirname, '../..');
   expect(spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })).toMatchObject({
     status: 1,
     stdout: '0 passed, 1 failed, 0 skipped\n',
@@ -105,7 +118,7 @@ test('an unknown commit fails the run', () => {
 });
 
 test('a file counts as failed until all of its tests have passed', () => {
-  const root = temporaryRoot();
+  const { root } = temporaryCheckout();
   vi.stubEnv('TEST_SUMMARY_FILE', path.join(root, 'summary'));
   onTestFinished(() => void vi.unstubAllEnvs());
   const module = (name: string, ...states: string[]) => ({

@@ -1,0 +1,2 @@
+/** The part of failed-tests.mjs that TypeScript files use. */
+export function failedTests(root: string): string[];

@@ -1,0 +1,3 @@
+/** The part of working-tree.mjs that TypeScript files use. */
+export function readSources(root: string): Map<string, string>;
+export function lastRelease(root: string): string | null;

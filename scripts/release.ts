@@ -1,14 +1,22 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { isAffectedSince } from './support/affected-tests.mjs';
 import { readRegistry, registerEngine } from './support/engine/registry.ts';
-import { chooseVersion, closeChangelog, runReleaseChecks, skipPassedChecks } from './support/release.ts';
+import { Candidate } from './support/release/candidate.ts';
+import { runReleaseChecks } from './support/release/checks.ts';
+import { Ledger } from './support/release/ledger.ts';
+import type { Settings } from './support/release/suites.ts';
+import { chooseVersion, closeChangelog } from './support/release/version.ts';
+import { listTestFiles } from './support/test-files.ts';
+import { lastRelease } from './support/working-tree.mjs';
 
 const USAGE = `Usage: npm run release [-- VERSION]
 
-Freezes the engine if it has changed, sets the version, runs the compatibility tests, the lint and the
-full sweeps, and commits the result.
+Freezes the engine if it has changed, sets the version, runs the lint and the tests with their
+sweeps at full size, and commits the result. After a fix, it repeats only what the fix can affect.
 See docs/internals/releasing.md.`;
 
 const NUMBER_FILE = 'shared/engine/number.ts';
@@ -16,14 +24,6 @@ const NUMBER_FILE = 'shared/engine/number.ts';
 const OUTPUTS = [
   ...['package.json', 'package-lock.json', 'CHANGELOG.md', NUMBER_FILE],
   ...['client/public/engines', 'shared/engine/released', 'test/fixtures/golden'],
-];
-
-/** Those of both suites that need neither a browser nor Redis. */
-const COMPATIBILITY_TESTS = [
-  'test/engines',
-  'test/upgrade/commands',
-  'test/upgrade/folder',
-  'test/upgrade/lesson-files',
 ];
 
 const git = (...args: string[]): string => execFileSync('git', args, { encoding: 'utf8' }).trim();
@@ -46,9 +46,13 @@ function runTests(...filters: string[]): { passed: boolean; output: string } {
   return { passed: status === 0, output: stderr + stdout };
 }
 
-function runCommand(command: string, env: NodeJS.ProcessEnv): boolean {
-  console.log(`Running ${command} …`);
-  return spawnSync(command, { env, shell: true, stdio: 'inherit' }).status === 0;
+function runScript(script: string, args: readonly string[], settings: Settings): boolean {
+  const env = { ...process.env, ...settings };
+  const shell = process.platform === 'win32';
+  return (
+    spawnSync('npm', ['run', '--silent', script, '--', ...args], { env, shell, stdio: 'inherit' }).status ===
+    0
+  );
 }
 
 /** The number to freeze the engine under; null if it runs exactly like a released one. */
@@ -89,7 +93,7 @@ async function release(requested: string | undefined): Promise<void> {
   const commit = git('rev-parse', 'HEAD');
   const summary = number === null ? 'The engine is unchanged.' : `Engine ${number} is frozen from ${commit}.`;
   // Not in node_modules, which is installed again when the version changes.
-  const passedChecks = git('rev-parse', '--git-path', 'passed-release-checks');
+  const ledger = new Ledger(path.resolve(git('rev-parse', '--git-path', 'release-checks')));
   try {
     if (number !== null) {
       edit(NUMBER_FILE, (text) => text.replace(/(ENGINE_NUMBER: number = )\d+/, `$1${number}`));
@@ -97,12 +101,19 @@ async function release(requested: string | undefined): Promise<void> {
       const { freezeEngine } = await import('./support/engine/freeze.ts');
       registerEngine(number, { version, commit, sha256: await freezeEngine() });
     }
+    const root = process.cwd();
+    const previous = lastRelease(root);
+    // Before the version is set, because every test depends on package.json.
+    const isChangedSinceRelease = previous === null ? () => true : isAffectedSince(root, previous);
     setVersion(version);
-    console.log('Running the compatibility tests …');
-    const { passed, output } = runTests(...COMPATIBILITY_TESTS);
-    console.log(output);
-    if (!passed) throw new Error('The compatibility tests failed.');
-    runReleaseChecks(skipPassedChecks(runCommand, passedChecks, `${version} at ${commit}`), process.env);
+    runReleaseChecks({
+      candidate: new Candidate(root, commit),
+      ledger,
+      testFiles: listTestFiles(root),
+      isChangedSinceRelease,
+      run: runScript,
+      log: console.log,
+    });
     git('add', '--', ...OUTPUTS);
     git('commit', '--message', `Release ${version}`, '--message', summary);
   } catch (error) {
@@ -112,7 +123,7 @@ async function release(requested: string | undefined): Promise<void> {
       cause: error,
     });
   }
-  rmSync(passedChecks);
+  ledger.forgetPasses();
   console.log(`Released ${version}. ${summary}`);
 }
 

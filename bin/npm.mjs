@@ -3,7 +3,9 @@
 
 import { existsSync } from 'node:fs';
 
+const SCRIPTS = { start: '../scripts/start.mjs', package: '../scripts/package.mjs' };
+
 const [name] = process.argv.splice(2, 1);
-const script = new URL(`../scripts/${name}.mjs`, import.meta.url);
+const script = new URL(SCRIPTS[name], import.meta.url);
 if (existsSync(script)) await import(script.href);
 else if (name === 'start') await import('./quorum-call.mjs');

@@ -108,8 +108,7 @@ test('a poll answered in a browser that blocks site data fills a course gradeboo
   await phone.close();
   await stage.clock.until('the seat to be freed', () => teacher.all('classroom').at(-1)?.students === 0);
 
-  const page = await opened.console();
-  await page.goto(`${opened.origin}/recordings?class=${opened.room.id}&tab=marks`);
+  const page = await opened.classPage('marks');
   await button(page, 'Fill a course gradebook').click();
   const buffer = Buffer.from('Last Name,First Name,Username,CAP [Total Pts: 5 Score] |2\nKing,Ada,ada,\n');
   await page

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
+import type { ClassTab } from '#client/src/ui/router.ts';
 import type { Seated } from './browser-line.ts';
 import { BrowserSession } from './browser-session.ts';
 import { showAllControls } from './dashboard.ts';
@@ -205,6 +206,17 @@ export class BrowserClass {
     const page = await this.page(this.room.joinUrl, options);
     await join(page, name);
     return page;
+  }
+
+  /** A tab of the class's page, in a browser that has stored the teacher's key. */
+  classPage(tab: ClassTab): Promise<Page> {
+    const { id, code, secret } = this.room;
+    const key = { name: `quorum-call:instructor:${code.replace('-', '')}`, value: secret };
+    const storageState = { cookies: [], origins: [{ origin: this.origin, localStorage: [key] }] };
+    return this.page(`/recordings?class=${id}&tab=${tab}`, {
+      viewport: { width: 1366, height: 768 },
+      storageState,
+    });
   }
 
   /** Opens a page for a student who has joined as a socket, and closes that socket. */

@@ -1,0 +1,61 @@
+import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { expect, test, vi } from 'vitest';
+import FillGradebook from '#client/src/features/results/course-gradebook/FillGradebook.svelte';
+import { student } from '../support/course-gradebook.ts';
+
+const MARKS = {
+  questions: [{ number: 1, lesson: 'Free play', text: 'What happens?' }],
+  students: [student('María', '12345', '1')],
+};
+
+async function openFile(name: string, content: string): Promise<void> {
+  render(FillGradebook, { marks: MARKS });
+  const files = [new File([content], name)];
+  await fireEvent.change(screen.getByLabelText('Exported gradebook'), { target: { files } });
+}
+
+async function choose(label: string | RegExp, option: string | RegExp): Promise<void> {
+  const select = await screen.findByLabelText<HTMLSelectElement>(label);
+  const chosen = within(select).getByRole<HTMLOptionElement>('option', { name: option });
+  // The test DOM does not match `:checked` on options, which is how Svelte reads the choice.
+  vi.spyOn(select, 'querySelector').mockReturnValueOnce(chosen);
+  await fireEvent.change(select, { target: { value: chosen.value } });
+}
+
+const canSave = () =>
+  !screen.getByRole('button', { name: 'Save the filled file' }).matches(':disabled, [aria-disabled=true]');
+const alerts = () => screen.queryAllByRole('alert').map(({ textContent }) => textContent);
+
+test('a workbook is refused by name', async () => {
+  await openFile('grades.xlsx', 'PK\u0003\u0004');
+  expect((await screen.findByRole('alert')).textContent).toContain('grades.xlsx is not a CSV file');
+});
+
+test('a column without a maximum cannot be saved until one is typed for it', async () => {
+  await openFile('moodle.csv', 'First name;ID number;CAP (Real);Lab (Real)\nMaría;12345;-;-\n');
+  await choose('Column to fill', 'CAP (Real)');
+  screen.getByText(/Couldn’t find this column’s maximum in the file\./);
+  expect(canSave()).toBe(false);
+
+  await fireEvent.input(screen.getByLabelText('Points for 1 question'), { target: { value: '2,5' } });
+  const preview = screen.getByRole('table', { name: '1 student will get a grade out of 2.5' });
+  within(preview).getByText('2.5');
+  expect(canSave()).toBe(true);
+
+  await choose('Column to fill', 'Lab (Real)');
+  expect(canSave()).toBe(false);
+});
+
+test('the teacher chooses the decimal mark of a file that shows none', async () => {
+  await openFile('saved.csv', 'Username;CAP [Total Pts: 1.5 Score] |2\n12345;\n');
+  await choose(/decimal mark/, /^Point/);
+  await choose('Column to fill', /^CAP/);
+  screen.getByRole('cell', { name: '1.5' });
+});
+
+test('a file without names, and the column of a Moodle activity, each get a warning', async () => {
+  await openFile('ids.csv', 'ID number,Quiz: CAP (Real)\n12345,-\n');
+  expect((await screen.findByRole('alert')).textContent).toContain('IDs cannot be checked');
+  await choose('Column to fill', 'Quiz: CAP (Real)');
+  expect(alerts()).toContainEqual(expect.stringContaining('column of a Moodle activity'));
+});

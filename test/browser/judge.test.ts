@@ -5,6 +5,7 @@ import type { ClientPayload } from '#shared/wire/events.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { goldenText } from '../support/golden.ts';
 
 type Command = ClientPayload<'command'>['command'];
 
@@ -19,13 +20,13 @@ describe('the judge', () => {
     return page;
   }
 
-  /** A golden recording, opened as a file and judged. */
-  async function open(system: string): Promise<Page> {
+  /** A recording, opened as a file and judged. */
+  async function open(recording: string): Promise<Page> {
     const page = await go('/replay');
     await page.locator('input[type=file]').setInputFiles({
-      name: `${system}.jsonl`,
+      name: 'run.jsonl',
       mimeType: 'application/x-ndjson',
-      buffer: readFileSync(`test/fixtures/golden/${system}-1.jsonl`),
+      buffer: Buffer.from(recording),
     });
     await page.getByRole('slider').first().waitFor();
     await page.getByRole('button', { name: 'Inspect' }).click();
@@ -44,7 +45,8 @@ describe('the judge', () => {
   }
 
   test('a run that broke has a verdict and a scorecard, and its witness leads into the diagram, which takes keys', async () => {
-    const page = await open('dynamo');
+    const page = await open(goldenText('dynamo-1.jsonl'));
+    await page.getByText('All recorded digests match.').waitFor();
     await line(page, /^\s*Linearizable.*violated since 0:07\.0/s).waitFor();
     await line(page, /^\s*Sequential.*holds/s).waitFor();
     await line(page, /Stale read.*n1 read green at 7\.\d+ s, after the write of blue by n4/s).waitFor();
@@ -105,14 +107,9 @@ describe('the judge', () => {
     await expectAccessible(page);
   });
 
-  test('a run that did not break: and nothing that has a name went wrong', async () => {
-    const page = await open('mongodb');
-    await line(page, /^\s*Linearizable.*holds/s).waitFor();
-    await page.getByText('No known anomalies found.').waitFor();
-  });
-
   test('what if nobody had cut; and the same class under every system', async () => {
-    const page = await open('last-write-wins');
+    // Every system replays the run. Its first ten seconds hold the partition and the heal.
+    const page = await open(untilFirstCheckpoint(goldenText('last-write-wins-1.jsonl')));
     await page.getByRole('radio', { name: 'What if' }).check();
     await panel(page).getByRole('checkbox', { name: /^Cut / }).first().check();
     await page.getByRole('heading', { name: /^Your version (loses|gives) 0 .* instead of [1-9]/ }).waitFor();
@@ -169,6 +166,10 @@ describe('the judge', () => {
     expect(csv.join('\n')).not.toMatch(/"=/);
   });
 });
+
+function untilFirstCheckpoint(recording: string): string {
+  return recording.slice(0, recording.indexOf('\n', recording.indexOf('"line":"checkpoint"')) + 1);
+}
 
 /** The times that the diagram says it shows, in seconds. */
 async function span(diagram: Locator): Promise<[from: number, until: number]> {

@@ -57,21 +57,6 @@ describe('the pages around a class', () => {
     expect((await fetch(`${opened.origin}/api/recordings/${id}`)).status).toBe(404);
   });
 
-  test('a file dropped on the list is played', async () => {
-    const opened = await stage.open({ system: 'etcd', nodes: 3 });
-    const page = await opened.page('/recordings', DESKTOP);
-    const text = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
-    const files = await page.evaluateHandle((content) => {
-      const transfer = new DataTransfer();
-      transfer.items.add(new File([content], 'etcd.jsonl'));
-      return transfer;
-    }, text);
-    await page.locator('main').dispatchEvent('drop', { dataTransfer: files });
-    await page.getByRole('button', { name: 'Inspect' }).click();
-    await page.getByText('All recorded digests match.').waitFor();
-    expect(new URL(page.url()).pathname).toBe('/replay');
-  });
-
   test.each(['a server', 'an exported site'])('%s offers the sample class on a small phone', async (kind) => {
     const host = kind === 'a server' ? null : await hostExportedSite();
     onTestFinished(() => host?.close());

@@ -17,11 +17,6 @@ describe('a recording file in a browser', () => {
     return page;
   }
 
-  test('a golden recording agrees at every checkpoint', async () => {
-    const page = await open('dynamo.jsonl', readFileSync('test/fixtures/golden/dynamo-1.jsonl'));
-    await page.getByText('All recorded digests match.').waitFor();
-  });
-
   test('one that an editor saved again is played, and says so', async () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
     const saved = await open('saved.jsonl', Buffer.from(`\uFEFF${whole.replaceAll('\n', '\r\n')}\r\n`));

@@ -11,14 +11,20 @@ import { addForeignStylesheet } from '../support/foreign-stylesheet.ts';
 describe('a saved report', () => {
   const stage = new SteppedStage();
 
-  test('opens from the disk with scorecard, pictures and a replay that can be moved through', async () => {
+  test('of a file dropped on the list opens from the disk, with scorecard, pictures and a replay that can be moved through', async () => {
     const page = await stage.newPage({ viewport: { width: 1440, height: 900 } });
-    await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
-    const buffer = readFileSync('test/fixtures/golden/etcd-1.jsonl');
-    await page
-      .locator('input[type=file]')
-      .setInputFiles({ name: 'etcd.jsonl', mimeType: 'application/x-ndjson', buffer });
+    await page.goto(`http://127.0.0.1:${stage.server.port}/recordings`);
+    const text = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
+    const files = await page.evaluateHandle((content) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([content], 'etcd.jsonl'));
+      return transfer;
+    }, text);
+    await page.locator('main').dispatchEvent('drop', { dataTransfer: files });
     await page.getByRole('button', { name: 'Inspect' }).click();
+    await page.getByText('All recorded digests match.').waitFor();
+    expect(new URL(page.url()).pathname).toBe('/replay');
+
     await page.getByRole('radio', { name: 'Files' }).check();
     await addForeignStylesheet(stage, page);
     const save = page.getByRole('button', { name: 'Report (HTML)' });

@@ -36,7 +36,7 @@ describe('a server with a teacher password', () => {
     await expectNow(storedClass.count()).toBe(0);
   });
 
-  test('signing out offers to forget the private links', async () => {
+  test('signing out offers to forget the private links, and signing in gets the console back', async () => {
     const opened = await open();
     const { code, secret } = opened.room;
     const page = await opened.page(`/console/${code}#${secret}`, DESKTOP);
@@ -55,7 +55,11 @@ describe('a server with a teacher password', () => {
       await expectNow(hasLink()).toBe(isKept);
     }
     await page.goto(`${opened.origin}/console/${code}`);
-    await page.getByRole('button', { name: 'Recover the private link' }).waitFor();
+    await page.getByRole('button', { name: 'Recover the private link' }).click();
+    await page.getByRole('button', { name: 'Create a new link' }).click();
+    await signIn(page);
+    await page.getByRole('button', { name: 'All controls' }).waitFor();
+    await expectNow(page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
   });
 
   test('a student replays their own class without a password, and a stranger cannot', async () => {
@@ -72,15 +76,5 @@ describe('a server with a teacher password', () => {
     const stranger = await opened.page(`/replay/${id}`, DESKTOP);
     await stranger.getByLabel('Teacher password').press('Escape');
     await stranger.getByText('only for its own students').waitFor();
-  });
-
-  test('a teacher without the private link signs in and gets the console back', async () => {
-    const opened = await open();
-    const page = await opened.page(`/console/${opened.room.code}`, DESKTOP);
-    await page.getByRole('button', { name: 'Recover the private link' }).click();
-    await page.getByRole('button', { name: 'Create a new link' }).click();
-    await signIn(page);
-    await page.getByRole('button', { name: 'All controls' }).waitFor();
-    await expectNow(page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
   });
 });

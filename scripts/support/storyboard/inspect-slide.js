@@ -8,7 +8,8 @@
   const LEADING = 0.2;
 
   const isShown = (element) =>
-    element.closest('[data-slide-header], .unseen, title, desc') === null &&
+    (element.closest('[data-slide-header]') === null || element.closest('[data-caption]') !== null) &&
+    element.closest('.unseen, title, desc') === null &&
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
   const nameOf = (node) => `"${node.textContent.trim().replace(/\s+/g, ' ').slice(0, 24)}"`;
 

@@ -64,7 +64,7 @@
   @container (orientation: portrait) and (max-width: 32rem) {
     .canvas {
       --unit: max(var(--unit-min, 0px), min(0.028 * var(--box-height), 0.0411 * var(--box-width)));
-      --headline-room: 1.4;
+      --text-room: 1.4;
       padding-inline: 0.6em;
     }
   }

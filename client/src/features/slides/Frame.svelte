@@ -12,7 +12,7 @@
 </script>
 
 {#snippet frame()}
-  <div class={['frame', { isPage: header.isPage, isCompact: header.headline === undefined }]}>
+  <div class={['frame', { isPage: header.isPage }]}>
     <FrameHeader {...header} />
     <svelte:element this={header.isPage ? 'main' : 'div'} class="content">{@render children()}</svelte:element
     >
@@ -41,9 +41,6 @@
     gap: 0.6em;
     margin: 0 var(--margin) 1em;
   }
-  .isCompact .content {
-    margin-bottom: 0.75em;
-  }
   @media (orientation: portrait) {
     .isPage {
       --unit: min(2.7vh, 3.1vw);
@@ -52,9 +49,6 @@
   @container (orientation: portrait) and (max-width: 32rem) {
     .frame {
       --margin: 0.6em;
-    }
-    .isCompact .content {
-      margin-bottom: 0.5em;
     }
   }
 </style>

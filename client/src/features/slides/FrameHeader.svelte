@@ -12,10 +12,11 @@
     readonly where: readonly string[];
     /** `share` runs from 0 to 1. Without a label the line only repeats `where`. */
     readonly progress?: { readonly share: number; readonly label?: string } | null;
-    /** A slide sets its own, which may need the whole width and several lines. The header is then one line. */
-    readonly headline?: FrameHeadlineText | undefined;
+    readonly headline: FrameHeadlineText;
     /** Gives a long headline more lines. */
     readonly isTall?: boolean;
+    /** A lesson's text is its author's, so there is room for a second line. It is read aloud when it changes. */
+    readonly isSlide?: boolean;
     readonly join?: JoinDetails | null;
     /** Takes the place of `join`. */
     readonly corner?: Snippet | undefined;
@@ -32,6 +33,7 @@
     progress = null,
     headline,
     isTall = false,
+    isSlide = false,
     join = null,
     corner,
     control,
@@ -40,19 +42,12 @@
     statusLabel,
   }: Props = $props();
 
-  const isCompact = $derived(headline === undefined);
   const places = $derived(where.filter((place) => place !== ''));
 </script>
 
-{#snippet whereabouts()}
-  <p class={['where', { truncate: isCompact }]}>
-    {#each places as place, index (index)}{index > 0 ? ' · ' : ''}<bdi>{place}</bdi>{/each}
-  </p>
-{/snippet}
-
 <svelte:element
   this={isPage ? 'header' : 'div'}
-  class={['header', { isCompact, isTall, isPaused }]}
+  class={['header', { isSlide, isTall, isPaused }]}
   role={statusLabel === undefined ? undefined : 'region'}
   aria-label={statusLabel}
   data-slide-header
@@ -65,18 +60,22 @@
       style:width="{100 * progress.share}%"
     ></div>
   {/if}
-  {#if headline === undefined}
-    {@render whereabouts()}
-  {:else}
-    <Fitted>{@render whereabouts()}</Fitted>
-    <div class="lines" role={statusLabel === undefined ? undefined : 'status'}>
-      <FrameHeadline {headline} level={isPage ? 1 : 2} isNarrow={corner !== undefined} />
-    </div>
-  {/if}
+  <Fitted>
+    <p class="where">
+      {#each places as place, index (index)}{index > 0 ? ' · ' : ''}<bdi>{place}</bdi>{/each}
+    </p>
+  </Fitted>
+  <div
+    class="lines"
+    role={statusLabel === undefined ? undefined : 'status'}
+    aria-live={isSlide ? 'polite' : undefined}
+  >
+    <FrameHeadline {headline} level={isPage ? 1 : 2} isNarrow={corner !== undefined} {isSlide} />
+  </div>
   {#if corner !== undefined}
     <div class="corner">{@render corner()}</div>
   {:else if join !== null && !isSolo}
-    <div class="join"><FrameJoin {join} {isCompact} /></div>
+    <div class="join"><FrameJoin {join} /></div>
   {/if}
   {#if control !== undefined}<div class="control">{@render control()}</div>{/if}
 </svelte:element>
@@ -93,13 +92,16 @@
   .header:has(.join) {
     --sentence-gap: 3.8em;
   }
+  .isSlide {
+    --sentence-height: 2.35em;
+    height: 6.67em;
+    padding-bottom: 0.35em;
+  }
   .isTall {
     height: 9.5em;
   }
-  .isCompact {
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr) fit-content(55%);
-    height: 2em;
-    padding-block: 0.4em 0;
+  .isSlide.isTall {
+    --sentence-height: 4.7em;
   }
   .isPaused {
     background: linear-gradient(var(--accent-tint) 85%, transparent);
@@ -129,12 +131,24 @@
     grid-row-end: -1;
     align-self: center;
   }
-  .isCompact .join {
-    grid-row-end: auto;
-  }
   .control {
     position: absolute;
     inset: 0.7em 0 auto auto;
     width: var(--margin);
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .isSlide {
+      --sentence-height: 4.7em;
+      grid-template-rows: 2.2em minmax(0, 1fr) auto;
+      height: 10.4em;
+      padding-top: 0.4em;
+    }
+    .isSlide.isTall {
+      --sentence-height: 7em;
+      height: 14em;
+    }
+    .isSlide :is(.join, .corner) {
+      grid-row-end: 2;
+    }
   }
 </style>

@@ -7,6 +7,8 @@
     readonly term?: string;
     /** Without a sentence, the headline has room for two lines. */
     readonly detail?: string;
+    /** Ends the sentence, in colour: what came of a scene, or the fact that decides a question. */
+    readonly stress?: string;
     /** Set if it is not in the page's language. */
     readonly lang?: string | undefined;
   };
@@ -21,22 +23,25 @@
     readonly level: 1 | 2;
     /** The sentence keeps clear of the header's corner. */
     readonly isNarrow: boolean;
+    /** The sentence keeps its line while it is empty, so that the headline stays when an outcome arrives. */
+    readonly isSlide: boolean;
   };
-  const { headline, level, isNarrow }: Props = $props();
+  const { headline, level, isNarrow, isSlide }: Props = $props();
 
-  const { text, tone = 'info', term = '', detail = '', lang } = $derived(headline);
-  const hasSentence = $derived(term !== '' || detail !== '');
+  const { text, tone = 'info', term = '', detail = '', stress = '', lang } = $derived(headline);
+  const hasSentence = $derived(term !== '' || detail !== '' || stress !== '');
 </script>
 
-<div class="headline" {lang}>
+<div class={['headline', { isSlide }]} {lang} data-caption={isSlide ? '' : undefined}>
   <Fitted><svelte:element this={`h${level}`} class="text" dir="auto">{text}</svelte:element></Fitted>
 </div>
-{#if hasSentence}
-  <div class={['sentence', { isNarrow }]} {lang}>
-    <Fitted maxHeight="calc(2.05em / var(--fit, 1))">
-      <p>
+{#if hasSentence || isSlide}
+  <div class={['sentence', { isNarrow, isSlide }]} {lang} data-caption={isSlide ? '' : undefined}>
+    <Fitted maxHeight="calc(var(--sentence-height, 2.05em) / var(--fit, 1))">
+      <p dir="auto">
         {#if term !== ''}<b class={tone}>{term}</b>{/if}
         {detail}
+        {#if stress !== ''}<strong>{stress}</strong>{/if}
       </p>
     </Fitted>
   </div>
@@ -83,10 +88,32 @@
   b:lang(zh)::after {
     content: '。';
   }
+  strong {
+    color: var(--accent);
+    font-weight: 650;
+    animation: arrive var(--gentle) ease-out;
+  }
+  @keyframes arrive {
+    from {
+      opacity: 0;
+    }
+  }
   .ok {
     color: var(--ok);
   }
   .fail {
     color: var(--fail);
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .headline.isSlide {
+      grid-column-end: -1;
+    }
+    .isSlide .text {
+      font-size: var(--type-xl);
+    }
+    .sentence.isSlide {
+      min-height: 2.3em;
+      margin-inline-end: 0;
+    }
   }
 </style>

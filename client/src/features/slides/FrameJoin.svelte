@@ -4,21 +4,21 @@
   import { typedAddress, type JoinDetails } from './join-details.ts';
   import { t } from './messages.ts';
 
-  /** How latecomers join, in the frame's corner. Compact, it is one line without the QR code. */
-  const { join, isCompact }: { readonly join: JoinDetails; readonly isCompact: boolean } = $props();
+  /** How latecomers join, in the frame's corner. */
+  const { join }: { readonly join: JoinDetails } = $props();
 </script>
 
-<div class={['corner', { isCompact }]}>
+<div class="corner">
   <Fitted>
     <div class="typed">
       <p class="address">
-        {#if join.isNewAddress}<b>{t('newAddress')}</b>{:else if isCompact}{t('joinAt')}{/if}
+        {#if join.isNewAddress}<b>{t('newAddress')}</b>{/if}
         <span translate="no">{typedAddress(join.url)}</span>
       </p>
       <p class="code" translate="no">{join.code}</p>
     </div>
   </Fitted>
-  {#if join.url !== '' && !isCompact}<div class="qr">
+  {#if join.url !== ''}<div class="qr">
       <QrCode text={join.url} label={t('qr', { url: join.url })} />
     </div>{/if}
 </div>
@@ -53,23 +53,21 @@
     line-height: 1.2;
     white-space: nowrap;
   }
-  .isCompact {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  .isCompact .typed {
-    display: flex;
-    align-items: baseline;
-    justify-content: end;
-    gap: 0.5em;
-  }
-  .isCompact .code {
-    font-size: var(--type-l);
-  }
   .qr {
     width: 3.5em;
     height: 3.5em;
     overflow: hidden;
     border-radius: 0.3em;
     background: #ffffff;
+  }
+  /* Nobody scans a phone's screen. */
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .corner {
+      grid-template-columns: auto;
+    }
+    .address,
+    .qr {
+      display: none;
+    }
   }
 </style>

@@ -7,7 +7,7 @@
 
 <style>
   p {
-    padding: 0.1em 0.7em;
+    padding-inline: 0.7em;
     border-radius: 0.5em;
     background: var(--info-tint);
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Scene } from '#shared/scene/scene.ts';
+  import { provideShowing } from '../../diagrams/stage/motion/playhead.svelte.ts';
   import Stage from '../../diagrams/stage/Stage.svelte';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import { t } from '../../text/figures/messages.ts';
@@ -7,10 +8,14 @@
   /** A scene in a grid cell. It takes the cell's size and never adds to it. */
   type Props = {
     readonly scene: Scene | null;
+    /** Changes whenever the motion is to start from its beginning. */
+    readonly showing?: string;
     readonly prefersLanes?: boolean;
     readonly onmotion?: (isMoving: boolean) => void;
   };
-  const { scene, prefersLanes = false, onmotion }: Props = $props();
+  const { scene, showing = '', prefersLanes = false, onmotion }: Props = $props();
+
+  provideShowing(() => showing);
 
   $effect(() => {
     if (scene === null) onmotion?.(false);
@@ -21,11 +26,11 @@
   <div class="picture">
     {#if scene === null}<p class="centered text-faint">
         {t('loadingPicture')}
-      </p>{:else if scene.timeline !== undefined}<Timeline
-        timeline={scene.timeline}
-        {prefersLanes}
-        onmotion={(isMoving) => onmotion?.(isMoving)}
-      />{:else}<Stage {scene} isSlide onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
+      </p>{:else if scene.timeline !== undefined}{#key showing}<Timeline
+          timeline={scene.timeline}
+          {prefersLanes}
+          onmotion={(isMoving) => onmotion?.(isMoving)}
+        />{/key}{:else}<Stage {scene} isSlide onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
   </div>
 </div>
 

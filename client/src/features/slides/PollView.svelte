@@ -68,7 +68,6 @@
     </Fitted>
   {:else}
     <QuestionSlide
-      showsText={false}
       content={{
         kind: 'question',
         given: null,

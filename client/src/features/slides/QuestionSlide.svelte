@@ -1,151 +1,27 @@
 <script lang="ts">
-  import type { ExerciseView, ForkView } from '#shared/teaching/slide.ts';
-  import VoteChart from '../../ui/VoteChart.svelte';
-  import type { ContentOf } from './content.ts';
+  import type { ComponentProps } from 'svelte';
   import ExerciseWall from './exercises/ExerciseWall.svelte';
-  import Fitted from './Fitted.svelte';
-  import GoalBar from './GoalBar.svelte';
-  import Headline from './Headline.svelte';
-  import Picture from './Picture.svelte';
-  import Turnout from './Turnout.svelte';
-  import { t } from './messages.ts';
+  import QuestionChoices from './QuestionChoices.svelte';
 
-  type Props = {
-    readonly content: ContentOf<'question'>;
-    /** A fork has no right answer to give away, so its votes are shown as they come in. */
-    readonly fork?: ForkView | undefined;
-    readonly exercise?: ExerciseView | undefined;
-    readonly takesVotes?: boolean;
-    /** False if the frame's headline asks the question. */
-    readonly showsText?: boolean;
-  };
-  const { content, fork, exercise, takesVotes = true, showsText = true }: Props = $props();
+  /** A question without a scene: its choices, under the exercise's own picture if it has one. */
+  const props: Omit<ComponentProps<typeof QuestionChoices>, 'isPictured'> = $props();
 
-  /** Choices share one row if each fits two lines there: about this many characters, divided by their number. */
-  const ROW_CHARACTERS = 132;
-  // During an upgrade, the class can belong to an older server, which sends no `given`.
-  const { question, given = null, scene, goal } = $derived(content);
-  const task = $derived(exercise?.display?.task === null ? null : (exercise?.display ?? null));
-  const isPictured = $derived(scene !== null || task !== null);
-  const columns = $derived.by(() => {
-    const { choices } = question;
-    if (!isPictured) return choices.length <= 4 ? 1 : 2;
-    const longest = Math.max(...choices.map(({ length }) => length));
-    if (longest * choices.length <= ROW_CHARACTERS) return choices.length;
-    return choices.length > 4 && longest * 3 <= ROW_CHARACTERS ? 3 : 2;
-  });
-  const counts = $derived(fork === undefined ? [] : [fork.options.map(({ votes }) => votes)]);
-  const highlighted = $derived.by(() => {
-    if (fork === undefined) return [];
-    return fork.isDecided || fork.options[fork.option]?.votes !== 0 ? [fork.option] : [];
-  });
-  const instruction = $derived.by(() => {
-    if (question.kind === 'goal') return t('tryGoal');
-    if (!question.isOpen) return t('closed');
-    if (question.round === 2) return t('discuss');
-    if (exercise !== undefined) return t('answer');
-    return fork === undefined ? t('vote') : t('voteOnFork');
-  });
+  const display = $derived(props.exercise?.display ?? null);
+  const task = $derived(display?.task === null ? null : display);
 </script>
 
-<div class={['question', { pictured: isPictured }]}>
-  <div class="asked">
-    {#if showsText}<Headline
-        text={question.text}
-        height={!isPictured ? 7.2 : question.text.length > 170 ? 5.2 : 3.7}
-      />{/if}
-    {#if given !== null}
-      <Fitted maxHeight="calc(3 * var(--unit))">
-        <p class="given text-accent text-strong" data-caption><b>{t('given')}</b> <bdi>{given}</bdi></p>
-      </Fitted>
-    {/if}
-  </div>
-  {#if scene !== null}<Picture {scene} />{:else if task !== null}<ExerciseWall display={task} />{/if}
-  <Fitted maxHeight={!isPictured ? 'none' : 'calc(9.5 * var(--headline-room, 1) * var(--unit))'}>
-    {#if question.kind === 'choice' && exercise?.hasDetails !== true}
-      <div class="choices" style:--rows={Math.ceil(question.choices.length / columns)}>
-        <VoteChart choices={question.choices} {counts} {highlighted} {columns} isNumbered />
-      </div>
-    {:else if question.range !== null}
-      <!-- The ranges in which answers are counted would hint at the answer. -->
-      <p class="number">
-        {t(question.range.unit === '' ? 'numberRange' : 'numberRangeWithUnit', {
-          min: question.range.min,
-          max: question.range.max,
-          unit: question.range.unit,
-        })}
-      </p>
-    {:else if goal !== null}
-      <div class="goal"><GoalBar {goal} showsText={false} /></div>
-    {/if}
-  </Fitted>
-  {#if takesVotes}
-    <div class="status">
-      <p class={{ discuss: question.isOpen && question.round === 2 }} role="status">{instruction}</p>
-      {#if question.kind !== 'goal'}
-        <Turnout count={question.answered} of={question.students} />
-      {/if}
-    </div>
-  {/if}
+<div class={{ pictured: task !== null }}>
+  {#if task !== null}<ExerciseWall display={task} />{/if}
+  <QuestionChoices {...props} isPictured={task !== null} />
 </div>
 
 <style>
-  .question {
+  div {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.9em;
   }
   .pictured {
-    grid-template-rows: auto minmax(0, 1fr) auto auto;
     gap: 0.3em;
-  }
-  .given {
-    font-size: var(--type-m);
-  }
-  .choices {
-    display: grid;
-    align-self: center;
-    min-height: min(100%, var(--rows) * 3em);
-    font-size: var(--type-xl);
-  }
-  .pictured .choices {
-    font-size: var(--type-m);
-  }
-  .number,
-  .goal {
-    align-self: center;
-  }
-  .number {
-    padding: 0.25em 1em;
-    border: 1px solid var(--line);
-    border-radius: 0.5em;
-    background: var(--surface);
-    font-size: var(--type-xl);
-    font-weight: 650;
-    text-align: center;
-  }
-  .status {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    align-items: center;
-    gap: 0.7em;
-    color: var(--ink-soft);
-  }
-  .discuss {
-    color: var(--accent);
-    font-weight: 750;
-  }
-  @container (orientation: portrait) and (max-width: 32rem) {
-    .choices {
-      align-content: start;
-      font-size: var(--type-l);
-    }
-    .pictured .choices,
-    .given {
-      font-size: 1em;
-    }
-    .status {
-      grid-template-columns: 1fr auto;
-    }
   }
 </style>

@@ -4,10 +4,8 @@
   import type { ContentOf } from './content.ts';
   import Evidence from './Evidence.svelte';
   import Fitted from './Fitted.svelte';
-  import Headline from './Headline.svelte';
   import Notice from './Notice.svelte';
   import Picture from './Picture.svelte';
-  import TermCard from './TermCard.svelte';
   import { t } from './messages.ts';
 
   /** A whole result on one slide, for lessons that do not reveal it in beats. */
@@ -19,7 +17,6 @@
 </script>
 
 <div class="result">
-  <Headline text={content.headline} height={3.8} />
   <div class={['columns', { wide: scene !== null }]}>
     {#if scene === null}
       <Fitted>
@@ -46,13 +43,12 @@
   {#if content.changed > 0}<Notice
       text={t('changed', { count: content.changed, of: content.clusters })}
     />{/if}
-  {#if content.term !== null}<TermCard term={content.term} />{/if}
 </div>
 
 <style>
   .result {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.55em;
   }
   .columns {

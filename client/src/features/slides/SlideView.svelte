@@ -3,23 +3,28 @@
   import type { Slide } from '#shared/teaching/slide.ts';
   import { provideMotionStep } from '../../diagrams/stage/motion/stepper.svelte.ts';
   import type { QuestionView } from '../../text/questions.ts';
+  import VoteChart from '../../ui/VoteChart.svelte';
   import CompareSlide from './CompareSlide.svelte';
   import { progressOf } from './content.ts';
-  import { displayOf, runNameOf } from './display.ts';
+  import { displayOf, mainSceneOf, runNameOf } from './display.ts';
   import DebriefSlide from './by-hand/DebriefSlide.svelte';
   import MomentSlide from './by-hand/MomentSlide.svelte';
   import PlotSlide from './by-hand/PlotSlide.svelte';
   import PointsSlide from './by-hand/PointsSlide.svelte';
   import RoundSlide from './by-hand/RoundSlide.svelte';
   import SeatsSlide from './by-hand/SeatsSlide.svelte';
-  import RevealSlide from './exercises/RevealSlide.svelte';
+  import ExerciseWall from './exercises/ExerciseWall.svelte';
   import Frame from './Frame.svelte';
   import JoinPanel from './JoinPanel.svelte';
-  import PicturedResult from './PicturedResult.svelte';
+  import PictureSlide from './PictureSlide.svelte';
   import PollView from './PollView.svelte';
+  import QuestionChoices from './QuestionChoices.svelte';
   import QuestionSlide from './QuestionSlide.svelte';
   import ResultSlide from './ResultSlide.svelte';
-  import SceneSlide from './SceneSlide.svelte';
+  import ResultVotes from './ResultVotes.svelte';
+  import SceneStatus from './SceneStatus.svelte';
+  import { sharesOf } from './shares.ts';
+  import { needsTallHeader, slideHeadline } from './slide-headline.ts';
   import SummarySlide from './SummarySlide.svelte';
   import TermSlide from './TermSlide.svelte';
   import VotesSlide from './VotesSlide.svelte';
@@ -58,7 +63,17 @@
   });
   const join = $derived({ code, url: joinUrl, isNewAddress });
   const showing = $derived([lesson.id, slide.index, slide.repeats].join());
+  const scene = $derived(mainSceneOf(display));
   provideMotionStep(() => slide.motionStep);
+
+  /** The showing whose motion has come to rest. A result stays once it is out, even while the teacher steps back. */
+  let rested = $state<string | null>(null);
+  const showsOutcome = $derived(rested === showing);
+
+  function onmotion(isMoving: boolean): void {
+    if (!isMoving) rested = showing;
+    else if (display.kind !== 'pictured-result') rested = null;
+  }
 </script>
 
 {#if poll !== null}
@@ -67,16 +82,38 @@
   {@const detail = t('joined', { count: display.content.students })}
   <Frame where={[section]} headline={{ text: lesson.title, detail }}><JoinPanel {join} /></Frame>
 {:else}
-  <Frame where={[section, runNameOf(display) ?? lesson.title]} {progress} {join}>
-    {#if display.kind === 'scene'}
-      <!-- It stays mounted from scene to scene, so that screen readers announce each new caption. -->
-      <SceneSlide content={display.content} {showing} />
+  {@const where = [section, lesson.title, runNameOf(display) ?? '']}
+  <Frame
+    {where}
+    {progress}
+    headline={slideHeadline(display, showsOutcome)}
+    isTall={needsTallHeader(content)}
+    {join}
+    isSlide
+  >
+    {#if scene !== undefined}
+      <!-- One picture serves all these kinds of slide, so that its nodes stay from one slide to the next. -->
+      <PictureSlide {scene} {showing} {onmotion}>
+        {#if display.kind === 'scene'}
+          <SceneStatus content={display.content} />
+        {:else if display.kind === 'question' || display.kind === 'exercise'}
+          {#key showing}<QuestionChoices content={display.content} {fork} {exercise} isPictured />{/key}
+        {:else if display.kind === 'pictured-result' && display.content.beat !== 'term'}
+          <ResultVotes
+            content={display.content}
+            isHeldBack={display.picture.caption !== null && !showsOutcome}
+          />
+        {:else if display.kind === 'summary'}
+          {@const shares = sharesOf(display.content.prediction, display.content.apply)}
+          {#if shares.choices.length > 0}<VoteChart {...shares} layout="strip" />{/if}
+        {/if}
+      </PictureSlide>
     {:else}
       {#key showing}
         {#if display.kind === 'question' || display.kind === 'exercise'}
           <QuestionSlide content={display.content} {fork} {exercise} />
         {:else if display.kind === 'reveal'}
-          <RevealSlide caption={display.content.caption} exercise={display.exercise} />
+          <ExerciseWall display={display.exercise.display} />
         {:else if display.kind === 'round'}
           <RoundSlide content={display.content} />
         {:else if display.kind === 'debrief'}
@@ -84,7 +121,7 @@
         {:else if display.kind === 'seats'}
           <SeatsSlide content={display.content} />
         {:else if display.kind === 'moment'}
-          <MomentSlide content={display.content} />
+          <MomentSlide content={display.content} {onmotion} />
         {:else if display.kind === 'plot'}
           <PlotSlide content={display.content} />
         {:else if display.kind === 'points'}
@@ -93,15 +130,13 @@
           <CompareSlide content={display.content} />
         {:else if display.kind === 'result'}
           <ResultSlide content={display.content} />
-        {:else if display.kind === 'pictured-result'}
-          <PicturedResult content={display.content} picture={display.picture} />
         {:else if display.kind === 'votes'}
           <VotesSlide content={display.content} />
         {:else if display.kind === 'summary'}
           <SummarySlide content={display.content} />
         {:else if display.kind === 'term'}
-          <TermSlide term={display.term} why={display.content.explanation} />
-        {:else}
+          <TermSlide definition={display.term.definition} why={display.content.explanation} />
+        {:else if display.kind !== 'scene' && display.kind !== 'pictured-result'}
           {unreachable(display)}
         {/if}
       {/key}

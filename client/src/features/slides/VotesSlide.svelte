@@ -2,16 +2,14 @@
   import ClassAnswers from './ClassAnswers.svelte';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
-  import Headline from './Headline.svelte';
   import Notice from './Notice.svelte';
   import { t } from './messages.ts';
 
-  /** The first beat of a result: the answer, and how the class voted. */
+  /** The first beat of a result: how the class voted. */
   const { content }: { readonly content: ContentOf<'result'> } = $props();
 </script>
 
 <div class="votes">
-  <Headline text={content.headline} />
   <div class="large"><Fitted><ClassAnswers {content} showsQuestion /></Fitted></div>
   {#if content.changed > 0}<Notice
       text={t('changed', { count: content.changed, of: content.clusters })}
@@ -21,7 +19,7 @@
 <style>
   .votes {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.5em;
     padding-block: 0.3em 0.5em;
   }

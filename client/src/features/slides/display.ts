@@ -1,3 +1,4 @@
+import type { Scene } from '#shared/scene/scene.ts';
 import type { ExerciseView, ResultPicture, Slide, SlideContent, Term } from '#shared/teaching/slide.ts';
 import type { ContentOf } from './content.ts';
 
@@ -42,6 +43,14 @@ export function displayOf({ content, exercise }: Slide): Display {
 export function runNameOf(display: Display): string | null {
   if (display.kind === 'pictured-result') return display.picture.run;
   return display.kind === 'scene' || display.kind === 'question' ? (display.content.run ?? null) : null;
+}
+
+/** The picture that fills a slide: null while it is loading, and undefined if the slide is laid out otherwise. */
+export function mainSceneOf(display: Display): Scene | null | undefined {
+  if (display.kind === 'scene' || display.kind === 'pictured-result') return display.content.scene;
+  const mayHaveScene =
+    display.kind === 'question' || display.kind === 'exercise' || display.kind === 'summary';
+  return mayHaveScene ? (display.content.scene ?? undefined) : undefined;
 }
 
 /** Whether a slide is a vote that is still open. */

@@ -23,4 +23,6 @@
   );
 </script>
 
-<Frame where={[words.title, title]} {join}><WhatIfPicture run={whatIf.run} {overlay} /></Frame>
+<Frame where={[title]} headline={{ text: words.title, detail: words.onCopy }} {join}
+  ><WhatIfPicture run={whatIf.run} {overlay} /></Frame
+>

@@ -1,4 +1,4 @@
-import { untrack } from 'svelte';
+import { getContext, setContext, untrack } from 'svelte';
 import type { MessageSequence } from '#shared/scene/message-sequence/model.ts';
 import { CostThrottle } from '../../../ui/cost-limits.ts';
 import { everyFrame } from '../../../ui/frames.ts';
@@ -16,6 +16,13 @@ const SEEK_MIN_MS = 3000;
 /** Live motion never ends, so it takes 30 steps a second, or down to 10 where its script would exceed `share` of the time. */
 const LIVE_STEPS = { share: 0.05, gapMinMs: 30, gapMaxMs: 95 };
 
+const SHOWING = Symbol('showing');
+
+/** Makes the stages in a component play their sequence from its beginning whenever `showing` changes. */
+export function provideShowing(showing: () => string): void {
+  setContext(SHOWING, showing);
+}
+
 /** The presentation time of a stage, and the schedule of its sequence. Create it while a component initialises. */
 export class Playhead {
   #clock = $state(performance.now());
@@ -26,14 +33,22 @@ export class Playhead {
   isMoving = $state(false);
   /** The last beat that has been reached; Infinity once the sequence is over. */
   beat = $state(Infinity);
-  readonly startedAt = this.#clock;
+  startedAt = $state(this.#clock);
   /** The time for background traffic. It runs on while the sequence rests, so that only the dots are drawn again. */
   activityTime = $state(this.startedAt);
 
   constructor(sequence: () => MessageSequence | undefined, isLive: () => boolean) {
     let previousEnd = 0;
+    const readShowing = getContext<(() => string) | undefined>(SHOWING);
+    const showing = $derived(readShowing?.());
+    let playedShowing = untrack(() => showing);
     $effect.pre(() => {
       const current = sequence();
+      if (showing !== playedShowing) {
+        playedShowing = showing;
+        this.schedule = STILL;
+        this.startedAt = performance.now();
+      }
       if (current === undefined || (prefersStillness() && !this.#stepper.isActive)) {
         this.schedule = STILL;
         return;
@@ -47,7 +62,7 @@ export class Playhead {
       if (!isLive())
         this.schedule = choreograph(
           current,
-          Math.max(now, this.startedAt + LEAD_IN_MS),
+          Math.max(now, untrack(() => this.startedAt) + LEAD_IN_MS),
           BUDGET_MS.slide,
           previous,
         );

@@ -2,7 +2,6 @@
   import { describeDamage } from '#shared/analysis/damage.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
-  import Headline from '../Headline.svelte';
   import Picture from '../Picture.svelte';
   import { roundWords as words } from './words.ts';
 
@@ -19,12 +18,11 @@
 </script>
 
 <div class="debrief">
-  <Headline text={content.caption} height={2.4} />
   {#if report === null}
     <p class="loading" role="status">{content.hasFailed === true ? words.replayFailed : words.loading}</p>
   {:else}
     <Picture scene={report.scene} />
-    {#if content.hidesScore !== true}<Fitted maxHeight="calc(3.2 * var(--headline-room, 1) * var(--unit))">
+    {#if content.hidesScore !== true}<Fitted maxHeight="calc(3.2 * var(--text-room, 1) * var(--unit))">
         <div class="score">
           {#each counts as count (count)}
             <p class={['count text-strong', { bad: count === 'damage' && report.score.damage > 0 }]}>
@@ -36,7 +34,7 @@
         </div>
       </Fitted>{/if}
     <div class={['damage', { none: damage === undefined }]}>
-      <Fitted maxHeight="calc(2.9 * var(--headline-room, 1) * var(--unit))">
+      <Fitted maxHeight="calc(2.9 * var(--text-room, 1) * var(--unit))">
         <p class="line">
           {#if damage === undefined}
             {words.noDamage(report.score, labels)}
@@ -55,7 +53,7 @@
 <style>
   .debrief {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.3em;
   }
   .loading {

@@ -1,71 +1,51 @@
 <script lang="ts">
   import DecisionFacts from '../../decisions/DecisionFacts.svelte';
-  import { describeDamage } from '#shared/analysis/damage.ts';
   import { wordDecision } from '../../../text/decisions.ts';
-  import Caption from '../Caption.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import Picture from '../Picture.svelte';
   import { roundWords as words } from './words.ts';
 
   /** One decision as it stood on its student's phone, beside what the node could not know. */
-  const { content }: { readonly content: ContentOf<'moment'> } = $props();
+  type Props = { readonly content: ContentOf<'moment'>; readonly onmotion: (isMoving: boolean) => void };
+  const { content, onmotion }: Props = $props();
 
   const { moment, side } = $derived(content);
   const emptyText = $derived(content.hasFailed === true ? words.replayFailed : words.noMoment);
-  let isPictureStill = $state(false);
   const text = $derived(moment === null ? null : wordDecision(moment.move, moment.move.node));
-  const outcome = $derived.by(() => {
-    if (moment === null || text === null) return null;
-    const { move, damage } = moment;
-    const effect = damage === null ? text.option(move.option).effect : describeDamage(damage);
-    return side === 'node' ? words.move(move) : effect;
-  });
 </script>
 
-<div class="moment">
-  <Caption
-    caption={content.caption}
-    outcome={isPictureStill || side === 'node' ? outcome : null}
-    expectsOutcome
-  />
-  {#if moment === null || text === null}
-    <p class="empty" role="status">{content.isLoading ? words.loading : emptyText}</p>
-  {:else}
-    <div class={['sides', { both: side === undefined }]}>
-      {#if side !== 'cluster'}<div class="side node">
-          <h3>{words.saw(moment.move.node)}</h3>
-          <div class="phone">
-            <Fitted>
-              <div class="screen">
-                <p class="title">{text.title}</p>
-                <div class="facts"><DecisionFacts facts={text.facts} /></div>
-                <ul>
-                  {#each moment.move.options as option (option)}
-                    {@const isChosen = option === moment.move.option}
-                    <li class={{ chosen: isChosen }}>
-                      {text.option(option).button}{#if isChosen}<small>{words.chosen}</small>{/if}
-                    </li>
-                  {/each}
-                </ul>
-              </div>
-            </Fitted>
-          </div>
-        </div>{/if}
-      {#if side !== 'node'}<div class="side">
-          <h3>{words.truth}<span>{words.shown(content.cluster)}</span></h3>
-          <Picture scene={moment.scene} onmotion={(isMoving) => (isPictureStill = !isMoving)} />
-        </div>{/if}
-    </div>
-  {/if}
-</div>
+{#if moment === null || text === null}
+  <p class="empty" role="status">{content.isLoading ? words.loading : emptyText}</p>
+{:else}
+  <div class={['sides', { both: side === undefined }]}>
+    {#if side !== 'cluster'}<div class="side node">
+        <h3>{words.saw(moment.move.node)}</h3>
+        <div class="phone">
+          <Fitted>
+            <div class="screen">
+              <p class="title">{text.title}</p>
+              <div class="facts"><DecisionFacts facts={text.facts} /></div>
+              <ul>
+                {#each moment.move.options as option (option)}
+                  {@const isChosen = option === moment.move.option}
+                  <li class={{ chosen: isChosen }}>
+                    {text.option(option).button}{#if isChosen}<small>{words.chosen}</small>{/if}
+                  </li>
+                {/each}
+              </ul>
+            </div>
+          </Fitted>
+        </div>
+      </div>{/if}
+    {#if side !== 'node'}<div class="side">
+        <h3>{words.truth}<span>{words.shown(content.cluster)}</span></h3>
+        <Picture scene={moment.scene} {onmotion} />
+      </div>{/if}
+  </div>
+{/if}
 
 <style>
-  .moment {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    gap: 0.4em;
-  }
   .empty {
     place-self: center;
     color: var(--ink-faint);

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { ContentOf } from '../content.ts';
-  import Headline from '../Headline.svelte';
   import PlotAxes from '../PlotAxes.svelte';
   import Marker from './Marker.svelte';
   import PlotPanel from './PlotPanel.svelte';
@@ -16,7 +15,6 @@
 </script>
 
 <div class="plot">
-  <Headline text={content.caption} height={3.8} />
   <PlotAxes xLabel={labels.ok} yLabel={labels.damage}>
     <div class="panels">
       {#each panels as panel, i (i)}<PlotPanel {panel} {labels} {okMax} {damageMax} />{/each}
@@ -35,7 +33,7 @@
 <style>
   .plot {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: 0.4em;
   }
   .panels {

@@ -2,7 +2,6 @@
   import { teamName } from '#shared/classroom/teams.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
-  import Headline from '../Headline.svelte';
   import PointsTable from './PointsTable.svelte';
   import { botStandings, teamStandings } from './standings.ts';
 
@@ -13,21 +12,13 @@
   const rows = $derived(points === 'teams' ? teamStandings(panels, teamName) : botStandings(panels));
 </script>
 
-<div class="points">
-  <Headline text={content.caption} />
-  <Fitted>
-    <div class="table" style:--rows={rows.length}>
-      <PointsTable rounds={panels.map(({ label }) => label)} {rows} hasTotal={points === 'teams'} />
-    </div>
-  </Fitted>
-</div>
+<Fitted>
+  <div class="table" style:--rows={rows.length}>
+    <PointsTable rounds={panels.map(({ label }) => label)} {rows} hasTotal={points === 'teams'} />
+  </div>
+</Fitted>
 
 <style>
-  .points {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    gap: 0.4em;
-  }
   .table {
     display: grid;
     align-self: center;

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { teamInitial, teamName } from '#shared/classroom/teams.ts';
-  import Caption from '../Caption.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import { roundWords as words } from './words.ts';
@@ -17,7 +16,6 @@
 </script>
 
 <div class="round">
-  <Caption caption={content.caption} outcome={null} />
   <Fitted>
     <ul class={{ single: clusters.length === 1 }} style:--columns={columns}>
       {#each clusters as { share, deciding, choice }, i (i)}
@@ -59,7 +57,7 @@
 <style>
   .round {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: 0.6em;
   }
   ul {

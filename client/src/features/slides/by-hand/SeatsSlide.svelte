@@ -3,7 +3,6 @@
   import SeatMap from '../../decisions/SeatMap.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
-  import Headline from '../Headline.svelte';
   import { roundWords as words } from './words.ts';
 
   /** What a round has left one team with: its hall, and its score. */
@@ -13,10 +12,6 @@
 </script>
 
 <div class="seats">
-  <div class="top">
-    <Headline text={content.caption} height={2.4} />
-    <b>{words.shown(content.cluster)}</b>
-  </div>
   {#if report === null}
     <p role="status">{content.hasFailed === true ? words.replayFailed : words.loading}</p>
   {:else}
@@ -28,18 +23,8 @@
 <style>
   .seats {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: 0.8em;
-  }
-  .top {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    align-items: center;
-    gap: 1em;
-  }
-  b {
-    color: var(--accent);
-    font-size: var(--type-l);
   }
   p {
     place-self: center;

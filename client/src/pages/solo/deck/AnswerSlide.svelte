@@ -2,9 +2,7 @@
   import type { AnswerContent } from '#shared/teaching/slides/printed-content.ts';
   import Card from '../../../features/slides/Card.svelte';
   import Fitted from '../../../features/slides/Fitted.svelte';
-  import Headline from '../../../features/slides/Headline.svelte';
   import Picture from '../../../features/slides/Picture.svelte';
-  import TermCard from '../../../features/slides/TermCard.svelte';
   import { t } from '../../../features/slides/messages.ts';
 
   const { content }: { readonly content: AnswerContent } = $props();
@@ -14,7 +12,6 @@
 </script>
 
 <div>
-  <Headline text={content.headline} height={3.7} />
   {#if content.scene === null}
     <Fitted><Card title={t('why')}><p class="why" dir="auto">{content.explanation}</p></Card></Fitted>
   {:else}
@@ -28,13 +25,12 @@
       </p>
     </Fitted>
   {/if}
-  {#if content.term !== null}<TermCard term={content.term} />{/if}
 </div>
 
 <style>
   div {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.3em;
   }
   .why {

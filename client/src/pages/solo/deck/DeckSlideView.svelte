@@ -1,10 +1,20 @@
 <script lang="ts">
   import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
   import CompareSlide from '../../../features/slides/CompareSlide.svelte';
-  import RevealSlide from '../../../features/slides/exercises/RevealSlide.svelte';
+  import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
   import Frame from '../../../features/slides/Frame.svelte';
+  import type { FrameHeadlineText } from '../../../features/slides/FrameHeadline.svelte';
+  import PictureSlide from '../../../features/slides/PictureSlide.svelte';
+  import QuestionChoices from '../../../features/slides/QuestionChoices.svelte';
   import QuestionSlide from '../../../features/slides/QuestionSlide.svelte';
-  import SceneSlide from '../../../features/slides/SceneSlide.svelte';
+  import SceneStatus from '../../../features/slides/SceneStatus.svelte';
+  import {
+    captionHeadline,
+    compareHeadline,
+    needsTallHeader,
+    questionHeadline,
+    summaryHeadline,
+  } from '../../../features/slides/slide-headline.ts';
   import SummarySlide from '../../../features/slides/SummarySlide.svelte';
   import TermSlide from '../../../features/slides/TermSlide.svelte';
   import { t } from '../../../features/slides/messages.ts';
@@ -17,6 +27,26 @@
   const { content } = $derived(slide);
   const isExercise = $derived('exercise' in content && content.exercise !== undefined);
   const isGoal = $derived(content.kind === 'question' && content.question.kind === 'goal');
+
+  let isAtRest = $state(false);
+  const headline = $derived.by((): FrameHeadlineText => {
+    switch (content.kind) {
+      case 'scene':
+        return { ...captionHeadline(content.caption), stress: isAtRest ? (content.outcome ?? '') : '' };
+      case 'question':
+        return questionHeadline(content);
+      case 'reveal':
+        return captionHeadline(content.caption);
+      case 'compare':
+        return compareHeadline(content);
+      case 'answer':
+        return captionHeadline(content.headline, content.term);
+      case 'term':
+        return { text: content.term.name };
+      case 'summary':
+        return summaryHeadline(content);
+    }
+  });
 </script>
 
 {#snippet pageNumber()}<p class="tabular text-faint" style:font-size="var(--type-s)" data-page-number>
@@ -26,22 +56,34 @@
 <Frame
   where={[
     isExercise ? t('exercise') : isGoal ? t('goal') : t(`sections.${slide.section}`),
-    slide.run ?? title,
+    title,
+    slide.run ?? '',
   ]}
+  {headline}
+  isTall={needsTallHeader(content)}
+  isSlide
   corner={page === null ? undefined : pageNumber}
 >
   {#if content.kind === 'scene'}
-    <SceneSlide {content} showing={slide.id} />
+    <PictureSlide scene={content.scene} showing={slide.id} onmotion={(isMoving) => (isAtRest = !isMoving)}>
+      <SceneStatus {content} />
+    </PictureSlide>
+  {:else if content.kind === 'question' && content.scene !== null}
+    <PictureSlide scene={content.scene}>
+      <QuestionChoices {content} exercise={content.exercise} takesVotes={false} isPictured />
+    </PictureSlide>
   {:else if content.kind === 'question'}
     <QuestionSlide {content} exercise={content.exercise} takesVotes={false} />
   {:else if content.kind === 'reveal'}
-    <RevealSlide caption={content.caption} exercise={content.exercise} />
+    <ExerciseWall display={content.exercise.display} />
   {:else if content.kind === 'compare'}
     <CompareSlide {content} />
   {:else if content.kind === 'answer'}
     <AnswerSlide {content} />
   {:else if content.kind === 'term'}
-    <TermSlide term={content.term} why={content.caption} />
+    <TermSlide definition={content.term.definition} why={content.caption} />
+  {:else if content.scene !== null}
+    <PictureSlide scene={content.scene} />
   {:else}
     <SummarySlide {content} />
   {/if}

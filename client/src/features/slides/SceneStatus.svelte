@@ -1,21 +1,15 @@
 <script lang="ts">
   import { teamWords } from '../decisions/words.ts';
   import { roundWords } from './by-hand/words.ts';
-  import Caption from './Caption.svelte';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
   import Notice from './Notice.svelte';
-  import Picture from './Picture.svelte';
   import { formatList } from '../../text/lists.ts';
   import { t } from './messages.ts';
 
-  /** `showing` changes whenever the motion is to start from its beginning. */
-  const { content, showing }: { readonly content: ContentOf<'scene'>; readonly showing: string } = $props();
-
-  /** The showing whose motion has come to rest. */
-  let rested = $state<string | null>(null);
-  const outcome = $derived(rested === showing ? content.outcome : null);
+  /** Under a scene: the goal, whom the class is waiting for, and how the other clusters are doing. */
+  const { content }: { readonly content: ContentOf<'scene'> } = $props();
 
   const NAMED_MAX = 3;
   const waiting = $derived.by(() => {
@@ -38,38 +32,23 @@
   });
 </script>
 
-<div class="scene">
-  <Caption caption={content.caption} {outcome} expectsOutcome={content.hasOutcome} />
-  {#key showing}
-    <Picture scene={content.scene} onmotion={(isMoving) => (rested = isMoving ? null : showing)} />
-  {/key}
-  <div class="below">
-    {#if content.goal !== null}<GoalBar goal={content.goal} showsText />{/if}
-    <div class="status">
-      <Fitted>
-        <div class="line">
-          {#if waiting !== null}<p class="waiting" role="status">{waiting}</p>{/if}
-          {#if content.disturbance !== null}<Notice text={t(`disturbance.${content.disturbance}`)} />{/if}
-          <p class="tally tabular">{tally}</p>
-        </div>
-      </Fitted>
+{#if content.goal !== null}<GoalBar goal={content.goal} showsText />{/if}
+<div class="status">
+  <Fitted>
+    <div class="line">
+      {#if waiting !== null}<p class="waiting" role="status">{waiting}</p>{/if}
+      {#if content.disturbance !== null}<Notice text={t(`disturbance.${content.disturbance}`)} />{/if}
+      <p class="tally tabular">{tally}</p>
     </div>
-  </div>
+  </Fitted>
 </div>
 
 <style>
-  .scene {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
-    gap: 0.25em;
-  }
-  .below {
-    display: grid;
-    gap: 0.4em;
-  }
+  /* The line is mostly empty, so it lies in the frame's margin and takes nothing from the picture. */
   .status {
     display: grid;
-    grid-template: 1.55em / minmax(0, 1fr);
+    grid-template: 1.3em / minmax(0, 1fr);
+    margin-block: -0.35em -0.95em;
   }
   .line {
     display: flex;
@@ -77,7 +56,7 @@
     gap: 0.8em;
   }
   .waiting {
-    padding: 0.1em 0.7em;
+    padding-inline: 0.7em;
     border-radius: 0.5em;
     background: var(--accent);
     color: var(--surface);
@@ -90,7 +69,7 @@
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     .status {
-      grid-template-rows: 2.8em;
+      grid-template-rows: 2.6em;
     }
     .line {
       gap: 0.4em;

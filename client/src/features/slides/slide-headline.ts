@@ -1,0 +1,113 @@
+import { describeDamage } from '#shared/analysis/damage.ts';
+import type { SlideContent, Term } from '#shared/teaching/slide.ts';
+import type { PrintedContent } from '#shared/teaching/slides/printed-content.ts';
+import { wordDecision } from '../../text/decisions.ts';
+import { roundWords } from './by-hand/words.ts';
+import type { ContentOf } from './content.ts';
+import type { Display } from './display.ts';
+import type { FrameHeadlineText } from './FrameHeadline.svelte';
+import { t } from './messages.ts';
+import { sentencesOf } from './sentences.ts';
+
+/** About this many characters fit the headline's one line at its full size. */
+const LINE_CHARACTERS = 42;
+/** A question with its premise that is longer than this needs the tall header. */
+const QUESTION_CHARACTERS_MAX = 240;
+
+/** The headline and the sentence of a slide. `showsOutcome`: false while that would give the picture's end away. */
+export function slideHeadline(
+  display: Exclude<Display, { kind: 'lobby' }>,
+  showsOutcome: boolean,
+): FrameHeadlineText {
+  const held = (outcome: string | null): string => (showsOutcome ? (outcome ?? '') : '');
+  switch (display.kind) {
+    case 'scene':
+      return { ...captionHeadline(display.content.caption), stress: held(display.content.outcome) };
+    case 'question':
+    case 'exercise':
+      return questionHeadline(display.content);
+    case 'pictured-result': {
+      const { content, picture } = display;
+      if (picture.caption !== null)
+        return { ...captionHeadline(picture.caption), stress: held(picture.outcome) };
+      return captionHeadline(content.beat === 'term' ? content.explanation : content.headline, content.term);
+    }
+    case 'result':
+      return captionHeadline(display.content.headline, display.content.term);
+    case 'votes':
+      return captionHeadline(display.content.headline);
+    case 'term':
+      return { text: display.term.name };
+    case 'compare':
+      return compareHeadline(display.content);
+    case 'summary':
+      return summaryHeadline(display.content);
+    case 'moment': {
+      const { content } = display;
+      const outcome = momentOutcome(content);
+      return {
+        ...captionHeadline(content.caption),
+        stress: content.side === 'node' ? outcome : held(outcome),
+      };
+    }
+    case 'seats':
+      return {
+        ...captionHeadline(display.content.caption),
+        stress: roundWords.shown(display.content.cluster),
+      };
+    case 'reveal':
+    case 'round':
+    case 'debrief':
+    case 'plot':
+    case 'points':
+      return captionHeadline(display.content.caption);
+  }
+}
+
+/** A caption's first sentence is its headline. A new term takes the place of the others, so they stay in the headline. */
+export function captionHeadline(caption: string, term: Term | null = null): FrameHeadlineText {
+  if (term !== null) return { text: caption, term: term.name, detail: term.definition };
+  if (caption.length <= LINE_CHARACTERS) return { text: caption };
+  const [first = '', ...others] = sentencesOf(caption);
+  return { text: first.trim(), detail: others.join('') };
+}
+
+/** What is asked is the headline, and its premise the sentence. */
+export function questionHeadline({ question, given }: ContentOf<'question'>): FrameHeadlineText {
+  // During an upgrade, the class can belong to an older server, which sends no `given`.
+  const stress = given == null ? '' : `${t('given')} ${given}`;
+  const sentences = sentencesOf(question.text);
+  const asked = sentences.findIndex((sentence) => /[?？]\s*$/u.test(sentence));
+  if (asked === -1 || question.text.length <= LINE_CHARACTERS)
+    return { ...captionHeadline(question.text), stress };
+  const text = sentences.slice(asked).join('');
+  return { text, detail: sentences.slice(0, asked).join('').trim(), stress };
+}
+
+/** Only a vote may have the tall header: its picture has another box than a scene's anyway. */
+export function needsTallHeader(content: SlideContent | PrintedContent): boolean {
+  if (content.kind !== 'question') return false;
+  return content.question.text.length + (content.given?.length ?? 0) > QUESTION_CHARACTERS_MAX;
+}
+
+export function compareHeadline({ caption, outcome, term }: ContentOf<'compare'>): FrameHeadlineText {
+  return { ...captionHeadline(caption, term), stress: outcome ?? '' };
+}
+
+export function summaryHeadline(content: ContentOf<'summary'>): FrameHeadlineText {
+  // During an upgrade, the class can belong to an older server, which sends neither `takeaway` nor `scene`.
+  const { takeaway = null, scene = null, term } = content;
+  if (takeaway === null) return captionHeadline(content.headline, term);
+  const headline = captionHeadline(takeaway);
+  // Without a picture, the term and its definition take the picture's place.
+  if (term === null || scene === null) return headline;
+  const { text, detail = '' } = headline;
+  return { text, term: term.name, detail: detail === '' ? term.definition : detail };
+}
+
+function momentOutcome({ moment, side }: ContentOf<'moment'>): string {
+  if (moment === null) return '';
+  const { move, damage } = moment;
+  if (side === 'node') return roundWords.move(move);
+  return damage === null ? wordDecision(move, move.node).option(move.option).effect : describeDamage(damage);
+}

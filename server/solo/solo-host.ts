@@ -1,11 +1,11 @@
 import { parseRoomCode } from '#shared/classroom/room-code.ts';
+import { resultVersion } from '#shared/lessons/result-version.ts';
 import { validateLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import { DEFAULT_MAX_NODES } from '#shared/teaching/checks/limits.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import { isByHand } from '#shared/teaching/planning/scripts.ts';
 import type { Casting } from '#shared/teaching/planning/single-player.ts';
-import { contentVersion } from '#shared/teaching/student-copy.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '#shared/wire/events.ts';
 import type {
@@ -160,7 +160,7 @@ export class SoloHost {
     const code = parseRoomCode(keys.code);
     const classroom = code === null ? null : await this.#service.registry.find(code).catch(() => null);
     const lesson = classroom?.stored.lesson.position?.lesson;
-    return lesson === undefined ? null : contentVersion(lesson);
+    return lesson === undefined ? null : resultVersion(lesson);
   }
 
   /** Null unless the lesson has decisions by hand. */

@@ -22,7 +22,7 @@ export const whoMayWrite: LessonWords = {
     },
     cluster: {
       caption:
-        'This is etcd, from the live class’s first round. Five nodes keep copies. One leads, and sends heartbeats.',
+        'Five nodes keep copies, and one leads. This is etcd, from the live class’s first round. The crowned leader sends heartbeats.',
       say: 'Kubernetes keeps its data in etcd. Right now n1 is the leader. Nodes that stop hearing from their leader call an election, and a majority can elect another.',
     },
     grey: {
@@ -36,7 +36,7 @@ export const whoMayWrite: LessonWords = {
       say: 'A network partition means that all nodes keep running, but some cannot reach the others. Orange comes twelve seconds into it. Vote on your own first, then compare with a neighbour.',
     },
     blue: {
-      caption: 'A partition begins. The leader, n1, writes blue.',
+      caption: 'A partition begins. Leader n1 writes blue.',
       outcome: 'It reaches only n2. Two of five is no majority, so it waits.',
       say: 'Think of a failed switch between two server rooms. Nobody tells the nodes: all they notice is silence. n1 still believes it is the leader. Count the nodes that it can reach.',
       faq: [
@@ -49,7 +49,7 @@ export const whoMayWrite: LessonWords = {
       cards: { n1: { button: 'Write blue', prompt: 'You are the leader. Try to change the colour.' } },
     },
     election: {
-      caption: 'B hears no heartbeats, so it holds an election.',
+      caption: 'Hearing no heartbeats, B holds an election.',
       outcome: 'Three of five votes elect a leader. A has none.',
       say: 'An election needs a majority too, and each one begins a new, numbered term. Meanwhile n1 notices that too few nodes answer, and steps down. Its write of blue times out, as strokes on the smaller side did in the live class.',
       faq: [
@@ -98,7 +98,10 @@ export const whoMayWrite: LessonWords = {
       cards: { n1: { button: 'Write blue' } },
     },
     apply: { given: 'Writes need a majority.' },
-    summary: { takeaway: 'With majority quorums, at most one side of a partition can read or write.' },
+    summary: {
+      takeaway:
+        'Majority quorums serve at most one side. In a partition, a side without a majority can neither read nor write.',
+    },
   },
   apply: {
     question: 'A partition splits seven nodes into three, two and two. Which can write?',

@@ -86,7 +86,7 @@ export const oneShopTwoStores: LessonWords = {
         say: 'CP asks a majority, which side A does not have. AP answers from the nearest copy. Ask two questions each time: what does an error cost, and what does a wrong answer cost? Your own choice is played.',
       },
       results: {
-        caption: 'Most shops choose AP: an old price costs less than an error page.',
+        caption: 'Most shops choose AP. An old price costs less than an error page.',
         say: 'Each phone shows what its student’s choice cost in the run. Neither row is free.',
       },
       cost: {
@@ -104,7 +104,7 @@ export const oneShopTwoStores: LessonWords = {
         say: 'An order is a claim, like a stroke in the live class: it may succeed only if nobody else was first.',
       },
       results: {
-        caption: 'CP is the usual choice: no merge can produce a second lamp.',
+        caption: 'CP is the usual choice. No merge can produce a second lamp.',
         say: 'Ask a student who chose AP what they would tell the second buyer. A shop that can restock tomorrow may well prefer that apology.',
       },
       cost: {
@@ -122,7 +122,7 @@ export const oneShopTwoStores: LessonWords = {
         say: 'Think of one customer with a phone and a laptop, which reach different servers.',
       },
       results: {
-        caption: 'AP is the usual choice: carts can be merged, but need a merge rule.',
+        caption: 'AP is the usual choice. Carts can be merged, but need a merge rule.',
         say: 'The rule is real work, as “Merging by hand” showed. Amazon accepted that work so that adding to a cart would not fail.',
       },
       cost: {
@@ -140,7 +140,7 @@ export const oneShopTwoStores: LessonWords = {
         say: 'Who would try this on purpose, and how often?',
       },
       results: {
-        caption: 'CP is the usual choice: a refused payment can be retried, but a double spend is a loss.',
+        caption: 'CP is the usual choice. A refused payment can be retried, but a double spend is a loss.',
         say: 'Some businesses do accept small payments offline. They set a limit, and budget for the losses.',
       },
       cost: {
@@ -158,7 +158,7 @@ export const oneShopTwoStores: LessonWords = {
         say: 'Would the reader ever find out what was missing?',
       },
       results: {
-        caption: 'AP is the usual choice: a late review harms nobody.',
+        caption: 'AP is the usual choice. A late review harms nobody.',
         say: 'Each review is a new item, so the lists merge without a conflict.',
       },
       cost: {
@@ -176,7 +176,7 @@ export const oneShopTwoStores: LessonWords = {
         say: 'Is there such a thing as a wrong recommendation?',
       },
       results: {
-        caption: 'AP is the usual choice: yesterday’s suggestion is nearly as good.',
+        caption: 'AP is the usual choice. Yesterday’s suggestion is nearly as good.',
         say: 'That makes four AP features and two CP features in the usual design. Ask whose design differs, and why.',
       },
       cost: {
@@ -208,7 +208,7 @@ export const oneShopTwoStores: LessonWords = {
       cards: { n1: { button: 'Add rug', prompt: 'You are Ada, on your phone.' } },
     },
     checkout: {
-      caption: 'Ada checks out on side B, which reads her cart.',
+      caption: 'Ada checks out on side B. Checkout reads her cart there.',
       outcome: 'It finds only the lamp.',
       say: 'Side B has a majority, but that does not help: the rug was confirmed without one.',
       cards: {
@@ -260,7 +260,8 @@ export const oneShopTwoStores: LessonWords = {
       cards: { n1: { button: 'Buy a ticket' }, n2: { button: 'Buy a ticket' } },
     },
     summary: {
-      takeaway: 'Choose AP where conflicts cost less overall than refusals, and CP elsewhere.',
+      takeaway:
+        'Choose CP or AP for each operation. Use AP where conflicts cost less overall than refusals, and CP elsewhere.',
       faq: [
         {
           question: 'Can an AP store keep a rule such as “no overdraft”?',

@@ -28,7 +28,8 @@ export const quorumsByHand: LessonWords = {
       say: 'In the round you had two choices: your own copy, or a majority. Some stores let you ask any number of copies, and wait for any number when you write. You will decide how few are enough, and a classmate will try to prove you wrong.',
     },
     copies: {
-      caption: 'Five copies (N = 5). A write waits for W of them. A read returns the newest of R replies.',
+      caption:
+        'A write waits for W of N copies. Here N = 5. A read returns the newest of R replies. The bar among the dots marks enough.',
       say: 'There is no leader. Here the writer waits for two copies, and the reader for four. On a healthy network, the others get the value anyway. Values carry versions, so a reader can tell which is newest.',
       cards: {
         n2: { button: 'Read', prompt: 'Check that the store is empty.' },
@@ -60,15 +61,15 @@ export const quorumsByHand: LessonWords = {
     },
     attacks: {
       caption:
-        'The reads have run. Where a read stayed fresh, is the design safe, or did the attacker just miss?',
+        'Which designs are really safe? The reads have run. Where one stayed fresh, the attacker may just have missed.',
       say: 'A cross counts the attacks that got a stale read. A tick means that every attack failed, perhaps by luck. Ask for a rule that separates them.',
     },
     'one-read': {
-      caption: 'A successful attack: W copies confirmed blue, and then the read reached R others.',
+      caption: 'This attack succeeded. W copies confirmed blue, and then the read reached R others.',
       say: 'This is a student’s attack, or a bot’s if none succeeded. The write and the read share no copy. How large must W and R be so that the two cannot avoid each other?',
     },
     rule: {
-      caption: 'If R + W > N, no attack works: a read shares a copy with every write already confirmed.',
+      caption: 'If R + W > N, no attack works. A read shares a copy with every write already confirmed.',
       say: 'Six picks among five copies must hit one twice. It does not matter which copies you chose, only how many. W and R are the write quorum and the read quorum.',
     },
     question: {
@@ -90,13 +91,14 @@ export const quorumsByHand: LessonWords = {
     apply: { cards: slowWrite },
     'not-linearizable': {
       cards: slowWrite,
-      caption: 'Blue is not confirmed yet, so no overlap is promised.',
+      caption: 'Blue is not confirmed yet. Until it is, no overlap is promised.',
       outcome: 'One read gets blue, and a later one orange.',
       say: 'These are Ada, Ben and Cleo from “Could one copy have done this?”. Their cluster had R + W > N all along. For linearizability, a reader must also copy the value to W copies before it answers.',
     },
     summary: {
       cards: { n5: { button: 'Read (R = 3)' } },
-      takeaway: 'R + W > N makes reads overlap confirmed writes. That alone is not CAP’s consistency.',
+      takeaway:
+        'Overlap alone is not CAP’s consistency. R + W > N only makes reads overlap confirmed writes.',
       say: 'In this run W and R are both three, and n3 is in both sets. The reader takes the newest of the three replies.',
     },
   },

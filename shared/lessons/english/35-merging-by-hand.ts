@@ -36,7 +36,7 @@ export const mergingByHand: LessonWords = {
       say: 'An AP feature of your shop accepts writes on both sides of a partition, so somebody has to merge them afterwards. In the live class, the painters did that cell by cell. A shop cannot ask, so it needs a rule. You pick one for its cart, and I try to break it.',
     },
     versions: {
-      caption: 'Vector clocks count the writes that each version has seen.',
+      caption: 'Each version has a vector clock. It counts the writes that the version has seen.',
       outcome: 'Neither saw the other. Both stay, as in the live class.',
       say: 'Each version carries one counter per node: its vector clock. A version replaces another only if none of its counters is lower. Here each is ahead in one, so they conflict. That is how the live class’s third round found the disputed cells. It detects a conflict, but somebody must still resolve it.',
       faq: [
@@ -63,26 +63,26 @@ export const mergingByHand: LessonWords = {
       say: 'Nobody will be there to ask, so each node must apply the same rule by itself. Your rule will meet this case and two more. Try to break it before you tap.',
     },
     results: {
-      caption: 'Each rule meets three partitions, and fails at least one.',
+      caption: 'Every rule fails somewhere. Each meets three partitions, and fails at least one.',
       say: 'Each phone shows the first case that breaks its student’s rule. Without the partition, every rule passes every case.',
     },
     lost: {
-      caption: 'Keep the later cart: n2’s cart replaces n1’s.',
+      caption: 'Rule 1: keep the later cart. n2’s cart replaces n1’s.',
       outcome: 'The copies agree, but the bread is lost.',
       say: 'This is last write wins. This time the overwrite is the partition’s harm: a single copy would have kept both bread and eggs.',
     },
     resurrected: {
-      caption: 'Keep all items of both: n1 removed apples, but n2 still has them.',
+      caption: 'Rule 2: keep all items of both. n1 removed apples, but n2 still has them.',
       outcome: 'The removed apples are back.',
       say: 'From two carts alone, you cannot tell whether n1 removed apples or n2 added them. Amazon’s Dynamo paper reports this of its own cart.',
     },
     diverged: {
-      caption: 'Replay: n1 removed apples, while n2 added them again.',
+      caption: 'Rule 3: replay all changes. n1 removed apples, while n2 added them again.',
       outcome: 'Each applies the other’s change last, so they never agree.',
       say: 'The same changes in a different order give a different cart. Nothing is left to send, so waiting will not help.',
     },
     tags: {
-      caption: 'A fourth rule: replay changes, but give each added item a unique number, its tag.',
+      caption: 'Rule 4: replay changes, with tags. Each added item gets a unique number, its tag.',
       say: 'A node can make a unique tag by itself, from its name and a counter. A remove names the tags that its node has seen.',
       cards: {
         n1: { button: 'Add apples', prompt: 'They get the tag #1.' },
@@ -93,7 +93,7 @@ export const mergingByHand: LessonWords = {
       say: 'A remove against an add broke plain replay. Work out each node’s cart separately.',
     },
     merge: {
-      caption: 'Both change the cart, and the partition heals.',
+      caption: 'Both sides change the cart. Then the partition heals.',
       outcome: 'The remove names #1, so both copies keep #2.',
       say: 'The nodes apply the two changes in opposite orders again. This time the order makes no difference.',
       cards: {

@@ -33,13 +33,13 @@ export const couldOneCopy: LessonWords = {
       say: 'In the round, a read of your own copy was fast and sometimes stale, and a read of a majority was never stale. But what exactly makes an answer wrong? We would like the database to behave as if it had one copy. That is the C in CAP, and you can check it using only what its clients saw.',
     },
     orange: {
-      caption: 'Three people each have a copy. Cleo writes orange.',
+      caption: 'Cleo writes orange. Three people each have a copy.',
       outcome: 'Writes wait for all three. Each person reads their own copy.',
       say: 'Each person is a client with a node of their own. This is Cassandra, writing at level ALL and reading at level ONE. We will come back to this cluster after some practice.',
       cards: { n3: { button: 'Write orange', prompt: 'Store the first value.' } },
     },
     rule: {
-      caption: 'Each request is a bar, and takes effect at its dot.',
+      caption: 'Each request takes effect at its dot. Its bar shows how long it runs.',
       outcome: 'Imagine a single copy: each read returns the last write.',
       say: 'This record of requests and answers is called a history. A bar runs from a request to its answer. A client knows when it asked and when it was answered, but not when the database acted in between. If we can choose those moments so that every read is right, one copy could have done it. The lengths are not to scale; only order and overlap matter.',
     },
@@ -49,7 +49,7 @@ export const couldOneCopy: LessonWords = {
       say: 'Drag the dots on your phone, and watch what the one copy holds. Send your moments when each read lands on the value that it returned, or say that it is impossible. Allow about a minute.',
     },
     'overlap-answer': {
-      caption: 'Yes: blue takes effect between the two reads.',
+      caption: 'Yes, one copy could have done it. Blue takes effect between the two reads.',
       say: 'A write need not take effect when it is sent, or when it is confirmed. Any moment in between will do. The wall shows one solution, and the checker accepts every other one too.',
     },
     stale: {
@@ -58,7 +58,7 @@ export const couldOneCopy: LessonWords = {
       say: 'In this run a write waits for only one copy, so Ada has her answer quickly.',
     },
     'stale-answer': {
-      caption: 'No: Ada’s write had ended before Cleo asked. That is a stale read.',
+      caption: 'No: this is a stale read. Ada’s write had ended before Cleo asked.',
       say: 'Ada could have phoned Cleo in between. That is why real time matters: people compare answers outside the database.',
     },
     blue: {
@@ -95,7 +95,7 @@ export const couldOneCopy: LessonWords = {
       ],
     },
     careful: {
-      caption: 'The same run, but now Cleo asks all three copies.',
+      caption: 'Now Cleo asks all three copies. The rest of the run is the same.',
       outcome: 'She waits for the slow link, and gets blue.',
       say: 'Consistency has cost her time. In a partition she would wait for ever, which is the choice in “Why nobody can have both”.',
       cards: {
@@ -106,7 +106,7 @@ export const couldOneCopy: LessonWords = {
     },
     summary: {
       takeaway:
-        'CAP’s consistency is linearizability: one copy could give the same answers at the same times.',
+        'CAP’s consistency is linearizability. One copy could give the same answers at the same times.',
       say: 'This is the test that the live class’s two available systems failed: no single copy tells two painters that the same cell is theirs.',
       faq: [
         {

@@ -4,7 +4,7 @@ export const nobodyHasBoth: LessonWords = {
   title: 'Why nobody can have both',
   question: 'In a partition, n1 is asked to write blue. Then n2 reads. Which promises are kept?',
   choices: ['Both', 'Only consistency', 'Only availability'],
-  headline: 'Only consistency: the read is right because the write failed.',
+  headline: 'Only consistency, because the write failed.',
   term: {
     name: 'CAP theorem',
     definition: 'In a partition, no store guarantees both consistency and availability.',
@@ -23,7 +23,7 @@ export const nobodyHasBoth: LessonWords = {
     },
     consistent: {
       caption:
-        'CAP names three promises. C is consistency: every read returns the latest write, as a single copy would.',
+        'C is consistency, CAP’s first promise. Every read returns the latest write, as a single copy would.',
       say: 'The precise name is linearizability, which “Could one copy have done this?” explores. We need only this much of it: a read that starts after all writes have ended returns the last one. Promising one cell to two painters breaks it too, because a single copy would not.',
       cards: {
         n1: { button: 'Write orange', prompt: 'Store the first value.' },
@@ -32,12 +32,12 @@ export const nobodyHasBoth: LessonWords = {
     },
     available: {
       caption:
-        'A is availability: every request to a running node eventually succeeds. An error does not count.',
+        'A is availability, the second promise. Every request to a running node eventually succeeds. An error does not count.',
       say: 'There is no deadline, but there is no exception either: this is about every request to every node that has not failed, and not a percentage of uptime.',
     },
     partition: {
       caption:
-        'P is partition tolerance: the store must cope with a network that loses all messages between two sides.',
+        'P is partition tolerance, the third promise. The store must cope with a network that loses all messages between two sides.',
       say: 'Every node is still running, and clients can still reach it. C and A are things that a store does. A partition is something that happens to it. The question is whether both promises can survive one.',
     },
     decide: {
@@ -61,11 +61,11 @@ export const nobodyHasBoth: LessonWords = {
       ],
     },
     orange: {
-      caption: 'Answer orange, and in World 2 you miss a confirmed write.',
+      caption: 'Orange is right in only one world. In World 2, it misses a confirmed write.',
       say: 'World 1 forces this answer on any node that keeps both promises. So it answers orange in World 2 as well, where the write of blue had already ended. This is the contradiction in the paper.',
     },
     blue: {
-      caption: 'Answer blue, and in World 1 you return what nobody wrote.',
+      caption: 'Blue is right only in the other world. In World 1, you return what nobody wrote.',
       say: 'A lucky guess is no guarantee. This is why we need two worlds: either alone has a right answer. Any third colour is wrong in both.',
       faq: [
         {
@@ -80,7 +80,8 @@ export const nobodyHasBoth: LessonWords = {
       ],
     },
     error: {
-      caption: 'Return an error, and you are never wrong, but not available.',
+      caption:
+        'An error gives up availability. You are never wrong, but you serve the client in neither world.',
       say: 'In World 1 your copy was even up to date. You had no way of knowing that.',
       faq: [
         {
@@ -91,7 +92,7 @@ export const nobodyHasBoth: LessonWords = {
       ],
     },
     wait: {
-      caption: 'Ask n1, and you wait for ever if the partition never heals.',
+      caption: 'Asking n1 gives up availability too. If the partition never heals, you wait for ever.',
       say: 'The picture stops here, but the partition need never end, and then the read is never answered. If you give up waiting, you are back at the other three options with nothing new to go on. There are no more options.',
       faq: [
         {
@@ -111,7 +112,7 @@ export const nobodyHasBoth: LessonWords = {
       say: 'Nothing works at n2, which leaves one hope: changing n1. The partition and the requests are those of World 2, and n2 still answers from its own copy. Remind the class that the promises cover every request.',
     },
     careful: {
-      caption: 'n1, the primary, asks n2 to prepare blue, and hears nothing.',
+      caption: 'Primary n1 asks n2 to prepare blue. It hears nothing.',
       outcome: 'Orange is now correct, but a running node failed a request.',
       say: 'n1 is the primary, which handles all writes. It asks n2 to prepare each one, and commits it, or makes it final, only after a yes. World 2 can only be prevented by never confirming the write. We have moved the refusal from the reader to the writer.',
       cards: {
@@ -157,7 +158,7 @@ export const nobodyHasBoth: LessonWords = {
       say: 'Every node answers alone. These are the same requests, and the same partition. CP and AP are the two best cases: many real databases guarantee neither.',
     },
     cap: {
-      caption: 'C, A and P together: two stores in the same partition.',
+      caption: 'Two stores meet the same partition.',
       outcome: 'Each copes with it by giving up C or A.',
       checks: {
         c: { label: 'C: consistent', yes: 'Right answers', no: 'A stale read' },
@@ -180,7 +181,7 @@ export const nobodyHasBoth: LessonWords = {
     },
     summary: {
       takeaway:
-        '“Pick two” is no free choice: partitions happen anyway. During one, choose consistency or availability.',
+        '“Pick two” is no free choice. Partitions happen anyway. During one, choose consistency or availability.',
       say: 'This is the slogan’s other mistake. A design that calls itself CA has merely not said which promise it will break when the network fails.',
     },
   },

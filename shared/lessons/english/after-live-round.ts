@@ -11,14 +11,15 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
         say: 'These are the requests that you have just sent. Try to place the dots so that both reads are right, or say that it is impossible. Allow about a minute.',
       },
       'own-answer': {
-        caption: 'No: wherever Ada’s dot goes, one of the two reads is wrong.',
+        caption:
+          'No, one copy could not have done it. Wherever Ada’s dot goes, one of the two reads is wrong.',
         say: 'Ask somebody who tried where they put Ada’s dot. Before Ben’s read, it makes Cleo’s wrong. After Cleo’s, it makes Ben’s wrong.',
       },
       careful: { outcome: 'She gets blue, but waits, as you did for a majority.' },
     },
   },
   '34-quorums-by-hand': {
-    question: 'W = 2 and R = 4. In this partition, get a write confirmed while a read fails.',
+    question: 'Get a write confirmed while a read fails. The network is partitioned, with W = 2 and R = 4.',
     choices: [],
     headline: 'Either side can write, but neither can read.',
     explains:
@@ -27,19 +28,20 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     slides: {
       copies: {
         caption:
-          'You asked one copy or a majority. Now, of N copies, a read asks any R, and a write waits for W.',
+          'Of N copies, a write waits for W. A read asks any R, not just one or a majority. The bar among the dots marks enough.',
       },
       question: {
         say: 'Two and four survives every attack. Now pay for it: the partition stays where it is, and you send the requests. Count the copies on your side before you tap. Allow about three minutes. Then ask who could write on the smaller side, and whether anybody could read on the larger one, as they could with etcd.',
       },
       heal: {
-        caption: 'The partition heals, so a read can reach four copies again.',
+        caption: 'The partition heals. A read can reach four copies again.',
         say: 'Any four copies include one of the two that confirmed the newest write, so the next read will find it.',
       },
     },
   },
   '05-both-said-yes': {
-    question: 'In this partition, get a stale read: a colour that a confirmed write has already replaced.',
+    question:
+      'In this partition, get a stale read. That is a colour that a confirmed write has already replaced.',
     choices: [],
     headline: 'Write on one side, then read on the other.',
     explains:
@@ -63,7 +65,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     },
   },
   '35-merging-by-hand': {
-    question: 'In this partition, make added apples survive a later remove.',
+    question: 'Make added apples survive a later remove. Use the partition.',
     choices: [],
     headline: 'Add on one side, then remove on the other.',
     explains:
@@ -85,7 +87,9 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
       lobby: {
         say: 'In your shop, each feature stood alone, and you could price its errors and its wrong answers separately. A real checkout uses several features in one go. Does it inherit their guarantees?',
       },
-      stores: { caption: 'Your shop’s features stood alone. Now combine two. The stock is CP.' },
+      stores: {
+        caption: 'Now combine two of your shop’s features. Each stood alone so far. The stock is CP.',
+      },
     },
   },
 };

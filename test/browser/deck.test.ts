@@ -8,6 +8,8 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 
+const ASKED = 'What differs from a single copy?';
+
 const stage = new SteppedStage();
 let host: StaticHost;
 
@@ -42,7 +44,7 @@ test('a teacher prints a lesson’s slides one per page, with and without answer
 
   await page.getByLabel('Without answers').check();
   await page.getByText(words.headline).waitFor({ state: 'detached' });
-  await page.getByText(words.question).waitFor();
+  await page.getByRole('heading', { name: ASKED }).waitFor();
   await expectNow(page.locator('main').innerText()).not.toMatch(/Right answer|answered|Join at/);
   await expectNow(printedPages(page)).toBe(await slides.count());
   await expectAccessible(page);
@@ -98,7 +100,7 @@ test('a slide of a teacher’s own lesson plays in a page on another site, witho
 test('a slide opens although its # was escaped, and prints in colour on one page', async () => {
   const fragment = '%23slide=question&open=05-both-said-yes';
   const page = await open(`http://127.0.0.1:${stage.server.port}/solo.html${fragment}`);
-  const question = page.getByText(words.question);
+  const question = page.getByRole('heading', { name: ASKED });
   await question.waitFor();
   // The links of release 0.5 have no query.
   for (const query of ['', '?slides']) {

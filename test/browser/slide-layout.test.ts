@@ -333,21 +333,28 @@ test('the storyboard’s inspection finds text that is cut off or covered', asyn
   await show(SINGLE['term']);
   await page.evaluate(() => {
     document.querySelector('h2').style.marginLeft = '-200px';
-    document.querySelector<HTMLElement>('.why').style.marginTop = '-170px';
+    document.querySelector<HTMLElement>('.why').style.marginTop = '-130px';
   });
   const { clipped, overlapping } = await page.evaluate<Inspection>('inspectSlide()');
   expect(clipped).toEqual(['"Quorum"']);
   expect(overlapping).not.toEqual([]);
 });
 
-test('the picture stays in place when the outcome arrives', async () => {
+test('the picture keeps its box whatever the header says, and while the class waits', async () => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const contents = [
+    ...[null, 'Lost.', text(160)].map((outcome) => sceneContent({ scene, outcome })),
+    sceneContent({ scene, caption: 'n1 reads.', hasOutcome: false }),
+    sceneContent({ scene, caption: text(160), waiting: [{ who: 'n3', button: 'Save', clusters: 2 }] }),
+    resultContent({ beat: 'term', scene, picture }),
+  ];
   const boxes = [];
-  for (const outcome of [null, 'Lost.', text(160)]) {
-    await show({ slide: slideOf(sceneContent({ scene, outcome })) });
+  for (const content of contents) {
+    await show({ slide: slideOf(content) });
     boxes.push(await page.locator('.picture').first().boundingBox());
   }
-  expect(boxes[0]?.height).toBeGreaterThan(400);
-  expect(boxes).toEqual([boxes[0], boxes[0], boxes[0]]);
+  expect(boxes[0]?.height).toBeGreaterThan(520);
+  expect(boxes).toEqual(contents.map(() => boxes[0]));
 });
 
 const AUDITED = [

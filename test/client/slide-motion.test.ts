@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import SlideView from '#client/src/features/slides/SlideView.svelte';
 import { check } from '../lessons/support.ts';
 import { STAGED } from '../teaching/example.ts';
-import { JOIN, resultContent, sceneContent, slideOf } from './slide-support.ts';
+import { JOIN, questionOf, resultContent, sceneContent, slideOf } from './slide-support.ts';
 
 afterEach(() => {
   cleanup();
@@ -27,6 +27,21 @@ test('the outcome waits for the motion, which starts again for a repeat and for 
     await rerender({ slide: slideOf(content, changes) });
   }
   expect(showsOutcome()).toBe(false);
+});
+
+test('the same stage stays from a scene to its vote and its result', async () => {
+  const scene = check(STAGED).rehearsal.stills[1].scenes.get('main');
+  const { container, rerender } = render(SlideView, { ...JOIN, slide: slideOf(sceneContent({ scene })) });
+  const stage = container.querySelector('[data-stage]');
+  const later = [
+    sceneContent({ scene }),
+    { kind: 'question', question: questionOf(), given: null, scene, goal: null } as const,
+    resultContent({ beat: 'votes', scene, picture: { run: null, caption: null, outcome: null } }),
+  ];
+  for (const [i, content] of later.entries()) {
+    await rerender({ slide: slideOf(content, { index: 4 + i }) });
+    expect(stage.isConnected).toBe(true);
+  }
 });
 
 test('the answer to a closing question waits for its run', () => {

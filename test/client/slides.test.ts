@@ -28,11 +28,12 @@ function show(content: SlideContent, poll: QuestionView | null = null): string {
   );
 }
 
-test('the lobby has a QR code, and every slide tells latecomers how to join', () => {
+test('every slide has a QR code, and tells latecomers how to join', () => {
   expect(show({ kind: 'lobby', students: 12, scene: null })).toContain('12 students have joined');
   expect(screen.getByRole('img').getAttribute('aria-label')).toContain(JOIN.joinUrl);
   for (const content of [sceneContent(), resultContent(), compareContent([], [])]) {
-    expect(show(content)).toContain('Join at 192.168.178.23:3000 K7M-2QD');
+    expect(show(content)).toContain('192.168.178.23:3000 K7M-2QD');
+    expect(screen.getByRole('img', { name: /^QR code/ }).getAttribute('aria-label')).toContain(JOIN.joinUrl);
   }
 });
 
@@ -99,7 +100,7 @@ test('each beat of a result shows only its own part', () => {
   expect(votes).not.toMatch(/Write blue|Quorum The majority/);
   const term = show(resultContent({ beat: 'term', explanation: 'Only one side has three.' }));
   expect(headline()).toBe(TERM.name);
-  expect(term).toContain(`${TERM.definition} Only one side has three.`);
+  expect(term).toContain(`${TERM.definition} Why Only one side has three.`);
   expect(items()).toEqual([]);
 });
 

@@ -5,6 +5,7 @@
   import ValueChip from '../stage/parts/ValueChip.svelte';
   import { namedColour } from '../stage/parts/value-colours.ts';
   import BreakMark from './BreakMark.svelte';
+  import LaneName from './LaneName.svelte';
   import { layOut, textKey, type Box, type Layout, type Size } from './layout.ts';
   import { measureTexts } from './measure.ts';
   import Outcome from './Outcome.svelte';
@@ -50,7 +51,7 @@
     {@const key = textKey('name', id)}
     <div style={place(key)}>
       <div class="name" data-text={key}>
-        {label}{#if note !== null}<NoteLine {note} />{/if}
+        <LaneName {label} {note} />
       </div>
     </div>
   {/each}

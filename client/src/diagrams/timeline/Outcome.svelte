@@ -33,7 +33,9 @@
 {/if}
 {#if part !== 'core'}
   {#each bar.notes as note, i (i)}<NoteLine {note} />{/each}
-  {#if bar.anomaly !== null}<span class="anomaly"><SceneIcon name="anomaly" />{bar.anomaly}</span>{/if}
+  {#if bar.anomaly !== null}<span class="anomaly tint-fail text-fail"
+      ><SceneIcon name="anomaly" />{bar.anomaly}</span
+    >{/if}
 {/if}
 
 <style>
@@ -56,8 +58,6 @@
   .anomaly {
     padding: 0 0.3em;
     border-radius: 0.3em;
-    background: var(--ink);
-    color: var(--on-ink);
     font-weight: 700;
     white-space: nowrap;
   }

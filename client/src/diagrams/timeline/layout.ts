@@ -26,7 +26,7 @@ const ARRANGEMENTS = [
 ] as const;
 type Arrangement = (typeof ARRANGEMENTS)[number];
 
-const GROWTH = { max: 1.5, room: 1.2 };
+const GROWTH = { max: 1.5, room: 1.1 };
 const LINE = 1.2;
 const BAR = 1.5;
 const TICKS = 0.8;

@@ -60,6 +60,9 @@
     min-height: 1.25em;
     margin-inline-end: var(--sentence-gap, 0);
   }
+  .sentence.isSlide {
+    min-height: 1.6em;
+  }
   .isNarrow {
     grid-column-end: 2;
   }

@@ -21,7 +21,6 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 0.3em;
-    min-height: 0.4em;
     padding-top: 0.4em;
   }
 </style>

@@ -6,6 +6,7 @@
   import ValueChip from '../../stage/parts/ValueChip.svelte';
   import { namedColour } from '../../stage/parts/value-colours.ts';
   import BreakMark from '../BreakMark.svelte';
+  import LaneName from '../LaneName.svelte';
   import type { Box, Size } from '../layout.ts';
   import { measureTexts } from '../measure.ts';
   import { Moments } from '../moments.ts';
@@ -132,7 +133,7 @@
     {/each}
     {#each timeline.lanes as { id, label, note } (id)}
       <div class="text name" {...text(`name ${id}`)}>
-        {label}{#if note !== null}<NoteLine {note} />{/if}
+        <LaneName {label} {note} />
       </div>
     {/each}
     <div class="text time" {...text('axis')}>{isUpright ? '↓' : words.time}</div>

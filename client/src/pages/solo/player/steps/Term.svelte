@@ -1,26 +1,24 @@
 <script lang="ts">
   import type { Term } from '#shared/teaching/slide.ts';
 
+  /** The term opens its definition, as it does on the wall. */
   const { term }: { readonly term: Term } = $props();
 </script>
 
-<dl>
-  <dt dir="auto">{term.name}</dt>
-  <dd dir="auto">{term.definition}</dd>
+<dl dir="auto">
+  <dt class="text-accent">{term.name}</dt>
+  <dd>{term.definition}</dd>
 </dl>
 
 <style>
-  dl {
-    display: grid;
-    gap: 0.2em;
-    padding: 0.7em 0.9em;
-    border-radius: var(--radius-l);
-    background: var(--ink);
-    color: var(--on-ink);
+  dt,
+  dd {
+    display: inline;
   }
   dt {
-    font-size: var(--type-l);
-    font-weight: 800;
-    line-height: 1.15;
+    font-weight: 780;
+  }
+  dt::after {
+    content: '.';
   }
 </style>

@@ -7,10 +7,10 @@ import { contentVersion } from '../teaching/student-copy.ts';
  */
 const REWORDED: Readonly<Record<string, string>> = {
   '61d32b65': '6da7ad9b', // 01-who-may-write
-  '452232ba': '46047183', // 05-both-said-yes
+  '212c00b7': '46047183', // 05-both-said-yes
   '3284891f': '3ac2abcf', // 23-one-shop-two-stores
   '147bc092': '9e3f2e42', // 34-quorums-by-hand
-  '0ddbe6e9': 'f0a5011d', // 35-merging-by-hand
+  df9ad853: 'f0a5011d', // 35-merging-by-hand
   '586cdff3': 'de878b20', // 36-could-one-copy
   fe85e120: '4e8247be', // 37-nobody-has-both
 };

@@ -154,7 +154,7 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   await replay.waitForURL(/class=/);
   await replay.getByRole('heading', { level: 2 }).getByRole('link', { name: words.title }).first().click();
   const player = replay.locator('main[data-step]');
-  await player.getByText(words.slides.cluster.caption).waitFor();
+  await player.getByRole('heading', { name: 'Five nodes keep copies, and one leads.' }).waitFor();
   const shown = [await player.innerText()];
   let step = await player.getAttribute('data-step');
   while (step !== 'takeaway') {
@@ -164,7 +164,8 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
     shown.push(await player.innerText());
   }
   const captions = Object.values(words.slides).flatMap(({ caption }) => caption ?? []);
-  for (const text of [...captions, words.headline]) expect(shown.join()).toContain(text);
+  const allShown = shown.join().replaceAll(/\s+/g, ' ');
+  for (const text of [...captions, words.headline]) expect(allShown).toContain(text);
   await button(replay, 'Previous moment').click();
   await expect.poll(() => player.getAttribute('data-step')).not.toBe('takeaway');
   await expectAccessible(replay);

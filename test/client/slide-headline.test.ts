@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { captionHeadline } from '#client/src/features/slides/caption-headline.ts';
 import { sentencesOf } from '#client/src/features/slides/sentences.ts';
-import { captionHeadline, questionHeadline } from '#client/src/features/slides/slide-headline.ts';
+import { questionHeadline } from '#client/src/features/slides/slide-headline.ts';
 import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
 import { UNITS } from '#shared/lessons/courses.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';

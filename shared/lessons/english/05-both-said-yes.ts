@@ -22,7 +22,7 @@ export const bothSaidYes: LessonWords = {
       say: 'With etcd, reading your own copy was a choice, and writes still needed a majority. This is the AP database from the live class’s “Split brain”, where both use one copy. It never turns a request away. We will find out exactly what that costs.',
     },
     cluster: {
-      caption: 'Any node confirms a write alone. This is the store from the live class’s second round.',
+      caption: 'Any node confirms a write alone. You saw it in the live class’s second round.',
       outcome: 'Nodes keep the value with the latest timestamp.',
       say: 'No node asks for permission or waits for a majority. Of two values, a node keeps the one with the later timestamp. All clocks are correct in this lesson.',
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },

@@ -36,7 +36,7 @@ export const mergingByHand: LessonWords = {
       say: 'An AP feature of your shop accepts writes on both sides of a partition, so somebody has to merge them afterwards. In the live class, the painters did that cell by cell. A shop cannot ask, so it needs a rule. You pick one for its cart, and I try to break it.',
     },
     versions: {
-      caption: 'Each version has a vector clock. It counts the writes that the version has seen.',
+      caption: 'Vector clocks count writes. Each version counts those it has seen.',
       outcome: 'Neither saw the other. Both stay, as in the live class.',
       say: 'Each version carries one counter per node: its vector clock. A version replaces another only if none of its counters is lower. Here each is ahead in one, so they conflict. That is how the live class’s third round found the disputed cells. It detects a conflict, but somebody must still resolve it.',
       faq: [
@@ -77,7 +77,7 @@ export const mergingByHand: LessonWords = {
       say: 'From two carts alone, you cannot tell whether n1 removed apples or n2 added them. Amazon’s Dynamo paper reports this of its own cart.',
     },
     diverged: {
-      caption: 'Rule 3: replay all changes. n1 removed apples, while n2 added them again.',
+      caption: 'Rule 3: replay all changes. n1 removed apples; n2 re-added them.',
       outcome: 'Each applies the other’s change last, so they never agree.',
       say: 'The same changes in a different order give a different cart. Nothing is left to send, so waiting will not help.',
     },

@@ -1,16 +1,15 @@
 import { describeDamage } from '#shared/analysis/damage.ts';
-import type { SlideContent, Term } from '#shared/teaching/slide.ts';
+import type { SlideContent } from '#shared/teaching/slide.ts';
 import type { PrintedContent } from '#shared/teaching/slides/printed-content.ts';
 import { wordDecision } from '../../text/decisions.ts';
 import { roundWords } from './by-hand/words.ts';
+import { captionHeadline, LINE_CHARACTERS } from './caption-headline.ts';
 import type { ContentOf } from './content.ts';
 import type { Display } from './display.ts';
 import type { FrameHeadlineText } from './FrameHeadline.svelte';
 import { t } from './messages.ts';
 import { sentencesOf } from './sentences.ts';
 
-/** About this many characters fit the headline's one line at its full size. */
-const LINE_CHARACTERS = 42;
 /** A question with its premise that is longer than this needs the tall header. */
 const QUESTION_CHARACTERS_MAX = 240;
 
@@ -64,24 +63,21 @@ export function slideHeadline(
   }
 }
 
-/** A caption's first sentence is its headline. A new term takes the place of the others, so they stay in the headline. */
-export function captionHeadline(caption: string, term: Term | null = null): FrameHeadlineText {
-  if (term !== null) return { text: caption, term: term.name, detail: term.definition };
-  if (caption.length <= LINE_CHARACTERS) return { text: caption };
-  const [first = '', ...others] = sentencesOf(caption);
-  return { text: first.trim(), detail: others.join('') };
-}
-
 /** What is asked is the headline, and its premise the sentence. */
 export function questionHeadline({ question, given }: ContentOf<'question'>): FrameHeadlineText {
   // During an upgrade, the class can belong to an older server, which sends no `given`.
   const stress = given == null ? '' : `${t('given')} ${given}`;
   const sentences = sentencesOf(question.text);
-  const asked = sentences.findIndex((sentence) => /[?？]\s*$/u.test(sentence));
-  if (asked === -1 || question.text.length <= LINE_CHARACTERS)
+  const isAsking = (sentence: string): boolean => /[?？]\s*$/u.test(sentence);
+  const [first, last] = [sentences.findIndex(isAsking), sentences.findLastIndex(isAsking)];
+  if (first === -1 || question.text.length <= LINE_CHARACTERS)
     return { ...captionHeadline(question.text), stress };
-  const text = sentences.slice(asked).join('');
-  return { text, detail: sentences.slice(0, asked).join('').trim(), stress };
+  const text = sentences
+    .slice(first, last + 1)
+    .join('')
+    .trim();
+  const detail = [...sentences.slice(0, first), ...sentences.slice(last + 1)].join('').trim();
+  return { text, detail, stress };
 }
 
 /** Only a vote may have the tall header: its picture has another box than a scene's anyway. */

@@ -186,7 +186,7 @@ class Chart {
   #rooms(): Room[] {
     const { arrows } = this.#sequence;
     const { hop, pause } = this.#spacing;
-    const length = (key?: string): number => (key === undefined ? 0 : this.#measure(key).width + 1.5 * PAD);
+    const length = (key?: string): number => (key === undefined ? 0 : this.#measure(key).width + PAD);
     const strips = this.#rows.map(({ tracks }) => tracks.flatMap((track) => track.strips));
     const inside = [...strips, ...this.#header].flat().map(({ key, endKey, from, until }) => ({
       from,
@@ -202,7 +202,7 @@ class Chart {
           (arrow.fate === 'delivered' && (arrow.ended ?? 0) - arrow.sent < this.#axis.hop / 4)
         )
           return [];
-        return { ...this.#span(arrow), least: Math.max(hop, 0.75 * length(`fan ${i}`)) };
+        return { ...this.#span(arrow), least: Math.max(hop, 0.72 * length(`fan ${i}`)) };
       }),
     );
     const pauses = this.#axis.breaks.map(({ moment }) => ({ from: moment, until: moment + 1, least: pause }));

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { lineAt } from '#shared/analysis/narrative/chapters.ts';
   import { accountOf } from '#shared/analysis/network/account.ts';
+  import { captionHeadline } from '../../../features/slides/caption-headline.ts';
   import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
   import type { ViewChoice } from '../../../diagrams/stage/live/views.ts';
   import { narratedHeadline } from '../../../features/wall/headline/headline.ts';
@@ -16,8 +17,8 @@
   const headline = $derived.by(() => {
     const { at, simulation, situation, networkView } = view;
     if (scene !== null) {
-      const detail = at === scene.lastAt ? (scene.outcome ?? '') : '';
-      return { text: scene.caption, detail, lang: 'en' };
+      const stress = at === scene.lastAt ? (scene.outcome ?? '') : '';
+      return { ...captionHeadline(scene.caption), stress, lang: 'en' };
     }
     const line = at <= run.surveyed * run.end ? lineAt(run.lines, at) : null;
     return narratedHeadline(writeAvailabilityOf(accountOf(simulation, situation), networkView.groups), line);

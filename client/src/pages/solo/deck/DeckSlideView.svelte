@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
+  import { captionHeadline } from '../../../features/slides/caption-headline.ts';
   import CompareSlide from '../../../features/slides/CompareSlide.svelte';
   import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
   import Frame from '../../../features/slides/Frame.svelte';
@@ -9,7 +10,6 @@
   import QuestionSlide from '../../../features/slides/QuestionSlide.svelte';
   import SceneStatus from '../../../features/slides/SceneStatus.svelte';
   import {
-    captionHeadline,
     compareHeadline,
     needsTallHeader,
     questionHeadline,

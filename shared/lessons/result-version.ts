@@ -6,12 +6,12 @@ import { contentVersion } from '../teaching/student-copy.ts';
  * line only if the steps, questions, choices and marks are the same.
  */
 const REWORDED: Readonly<Record<string, string>> = {
-  '61d32b65': '6da7ad9b', // 01-who-may-write
-  '212c00b7': '46047183', // 05-both-said-yes
+  '8c3cc70e': '6da7ad9b', // 01-who-may-write
+  '8744bb3d': '46047183', // 05-both-said-yes
   '3284891f': '3ac2abcf', // 23-one-shop-two-stores
-  '147bc092': '9e3f2e42', // 34-quorums-by-hand
+  cd99126f: '9e3f2e42', // 34-quorums-by-hand
   df9ad853: 'f0a5011d', // 35-merging-by-hand
-  '586cdff3': 'de878b20', // 36-could-one-copy
+  aaf9b695: 'de878b20', // 36-could-one-copy
   fe85e120: '4e8247be', // 37-nobody-has-both
 };
 

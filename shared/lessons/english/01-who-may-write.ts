@@ -27,7 +27,7 @@ export const whoMayWrite: LessonWords = {
     },
     grey: {
       caption: 'n3 writes grey through the leader.',
-      outcome: 'It needs a majority, three nodes. Here it reaches all five.',
+      outcome: 'It needs a majority: three nodes, the dots before the bar. It reaches all five.',
       say: 'The leader sends the write to everyone and counts the acknowledgements. It does not wait for all five: three are enough.',
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },

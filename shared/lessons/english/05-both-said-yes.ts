@@ -22,7 +22,7 @@ export const bothSaidYes: LessonWords = {
       say: 'With etcd, reading your own copy was a choice, and writes still needed a majority. This is the AP database from the live class’s “Split brain”, where both use one copy. It never turns a request away. We will find out exactly what that costs.',
     },
     cluster: {
-      caption: 'Any node confirms a write alone. You saw it in the live class’s second round.',
+      caption: 'Any node confirms alone. You saw this in the live class’s second round.',
       outcome: 'Nodes keep the value with the latest timestamp.',
       say: 'No node asks for permission or waits for a majority. Of two values, a node keeps the one with the later timestamp. All clocks are correct in this lesson.',
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
@@ -32,7 +32,7 @@ export const bothSaidYes: LessonWords = {
       say: 'First work out what one server would do with these three requests. Then do the same for our cluster. These are plain writes, which may replace any value; a stroke in the live class could only take a blank cell.',
     },
     writes: {
-      caption: 'Both sides of a partition write. First n4 writes orange, then n1 blue.',
+      caption: 'Both sides of a partition write. n4 writes orange, then n1 blue.',
       outcome: 'Both are confirmed, and the sides disagree: a split brain.',
       say: 'In a majority system, two nodes out of five could not do this. Each writer keeps trying to reach the other side in the background.',
       cards: {
@@ -71,7 +71,7 @@ export const bothSaidYes: LessonWords = {
       say: 'Follow the single copy: it also goes from orange to blue, so the overwrite is not the partition’s doing. It cannot explain n5’s read. A majority system would have avoided that by not serving side A.',
     },
     claim: {
-      caption: 'A claim may only take a free cell. A stroke is such a claim.',
+      caption: 'A claim, like a stroke, needs a free cell.',
       outcome: 'One copy would refuse blue. Here, both are told “yours”.',
       say: 'That is why the lost strokes in “Split brain” were real harm. A plain write promises nothing about the future. A claim on a cell, a seat or a user name promises that nobody else will get it, and n1 made that promise on a stale view of the cell.',
       cards: { n4: { button: 'Claim for orange' }, n1: { button: 'Claim for blue' } },

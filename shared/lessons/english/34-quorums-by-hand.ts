@@ -28,8 +28,7 @@ export const quorumsByHand: LessonWords = {
       say: 'In the round you had two choices: your own copy, or a majority. Some stores let you ask any number of copies, and wait for any number when you write. You will decide how few are enough, and a classmate will try to prove you wrong.',
     },
     copies: {
-      caption:
-        'A write waits for W of N copies. Here N = 5. A read returns the newest of R replies. The bar among the dots marks enough.',
+      caption: 'A write waits for W of N copies. Here N = 5. A read returns the newest of R replies.',
       say: 'There is no leader. Here the writer waits for two copies, and the reader for four. On a healthy network, the others get the value anyway. Values carry versions, so a reader can tell which is newest.',
       cards: {
         n2: { button: 'Read', prompt: 'Check that the store is empty.' },

@@ -39,7 +39,7 @@ export const couldOneCopy: LessonWords = {
       cards: { n3: { button: 'Write orange', prompt: 'Store the first value.' } },
     },
     rule: {
-      caption: 'Each request takes effect at its dot. Its bar shows how long it runs.',
+      caption: 'Each request takes effect at its dot. Its bar is its duration.',
       outcome: 'Imagine a single copy: each read returns the last write.',
       say: 'This record of requests and answers is called a history. A bar runs from a request to its answer. A client knows when it asked and when it was answered, but not when the database acted in between. If we can choose those moments so that every read is right, one copy could have done it. The lengths are not to scale; only order and overlap matter.',
     },
@@ -95,7 +95,7 @@ export const couldOneCopy: LessonWords = {
       ],
     },
     careful: {
-      caption: 'Now Cleo asks all three copies. The rest of the run is the same.',
+      caption: 'Now Cleo asks all three copies. The run is otherwise the same.',
       outcome: 'She waits for the slow link, and gets blue.',
       say: 'Consistency has cost her time. In a partition she would wait for ever, which is the choice in “Why nobody can have both”.',
       cards: {

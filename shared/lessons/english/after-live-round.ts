@@ -27,8 +27,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     decides: 'Whether your cluster had both a confirmed write and a failed read during the goal.',
     slides: {
       copies: {
-        caption:
-          'Of N copies, a write waits for W. A read asks any R, not just one or a majority. The bar among the dots marks enough.',
+        caption: 'Of N copies, a write waits for W. A read asks any R: you asked one copy or a majority.',
       },
       question: {
         say: 'Two and four survives every attack. Now pay for it: the partition stays where it is, and you send the requests. Count the copies on your side before you tap. Allow about three minutes. Then ask who could write on the smaller side, and whether anybody could read on the larger one, as they could with etcd.',

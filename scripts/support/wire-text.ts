@@ -64,11 +64,17 @@ const RETURNING_STUDENTS = [
   '| `true` | The student with this ID or name. If several share a name, send the numbered one, such as `Ana 2`. |',
   '| `false` | A new student, with a numbered name if theirs is taken. |',
   '| `"ask"` | The same ID and name count as `true`. Any other match with an offline student is refused with the reason `namesake`, whose `names` has one on each line: ask, and join again with the answer. |',
-  '| missing | The same ID and name mean the same student. The same ID alone takes over the seat. A name alone does so only if it is exactly the same, and the earlier student has not answered a question, prediction, design, plan or merge that is still open. |',
+  '| missing | The same ID and name mean the same student. The same ID alone takes over the seat. A name alone does so only if it is exactly the same, and the earlier student has not answered a question, prediction, design, plan or merge that is still open. Where the join would otherwise be refused as `full`, any offline student with that name gives up their seat, also under another spelling or a number. |',
   '',
   'After `true`, or with the same ID and name, they are one student. Their earlier answer counts in an open vote until they vote again, but the new token cannot read it. If the earlier token connects again, it takes the seat back: at once after `true`, when the other connection is `superseded`, and otherwise only if the other is offline.',
   '',
   'In every other case, if the earlier token connects again, they are two students, each with a seat and their own marks.',
+].join('\n');
+
+const REPLACED_PREDICTIONS = [
+  'With `afterLiveRound`, the lessons `34-quorums-by-hand` and `35-merging-by-hand` set a goal in place of their prediction. Pages offer only the goal, but a program can `answer` the prediction under the goal’s `number`. Until it is graded, a student’s `question` event has the `kind` and `text` of the goal, and the `is`, `vote`, `choices` and `mine` of the prediction. The vote closes with the goal, or earlier on a cue or a fault.',
+  '',
+  'Each student gets one mark for the slide. If their cluster has reached the goal, it is the goal’s. Otherwise it is that of their answer, if they gave one, and their results show the prediction. The class’s results list the prediction only if it was answered and no cluster reached the goal.',
 ].join('\n');
 
 const LIVE_CLASS = `Open it with \`POST /api/classrooms\` and \`{"system": "etcd", "workload": "canvas", "overflow": "share"}\`. Each \`ref\` is a random ID, repeated only in a retry.
@@ -124,6 +130,8 @@ export function wireText(): string {
     LIVE_CLASS,
     '## Returning students and namesakes',
     RETURNING_STUDENTS,
+    '## Goals that replace a prediction',
+    REPLACED_PREDICTIONS,
     '## From a browser to the server',
     'Each event may request an acknowledgement, which carries a `Refusal` or the reply: `{ ok: true }`, unless another is shown. A refusal ' +
       'always means that nothing was changed. Each heading has the event’s rate limit. It applies per ' +

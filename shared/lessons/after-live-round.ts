@@ -1,6 +1,9 @@
+import { canonical } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
 import type { Lesson } from '../teaching/lesson.ts';
 import { minutesOf } from '../teaching/planning/minutes.ts';
+import { predictionOf } from '../teaching/questions/lesson-questions.ts';
+import type { Question } from '../teaching/questions/question.ts';
 import { slideId } from '../teaching/slide-spec.ts';
 import { allSlides } from '../teaching/slides/outline.ts';
 import { staleReadGoal } from './05-both-said-yes.ts';
@@ -27,6 +30,9 @@ const CHANGES: Readonly<Record<string, (full: Lesson) => Partial<Lesson>>> = {
   }),
 };
 
+/** Release 0.8.0 asked these lessons' predictions after a live round too, so programs may still answer them. */
+const ONCE_PREDICTED = ['34-quorums-by-hand', '35-merging-by-hand'];
+
 /** A built-in lesson as it is given after the live round that opens its class of the core course. */
 export function afterLiveRound(full: Lesson): Lesson {
   const lesson = { ...full, ...lookUp(CHANGES, full.id)?.(full) };
@@ -45,4 +51,12 @@ export function afterLiveRound(full: Lesson): Lesson {
       apply: apply && full.words.apply,
     },
   };
+}
+
+/** The prediction of a built-in lesson that programs can still answer, if `given` has replaced it with a goal. */
+export function replacedPredictionOf(given: Lesson, findFull: (id: string) => Lesson): Question | undefined {
+  if (given.goal === undefined || !ONCE_PREDICTED.includes(given.id)) return undefined;
+  const full = findFull(given.id);
+  // A teacher's own copy has the same ID, but may have another goal.
+  return canonical(given.goal) === canonical(afterLiveRound(full).goal) ? predictionOf(full) : undefined;
 }

@@ -26,7 +26,7 @@ export const QUESTION_EVENT = {
         vote: v.picklist([1, 2]),
         text: v.string(),
         kind: QuestionKind,
-        /** The labels under which answers are counted: a few ranges for a number, none for a goal. */
+        /** The labels under which answers are counted: a few ranges for a number. A goal has none, unless it replaces a prediction. */
         choices: v.array(v.string()),
         span: v.nullable(NumberView),
         is: v.picklist(['open', 'closed', 'revealed', 'graded']),

@@ -1,7 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { startApp } from '../support/app.ts';
-import { FakeClock } from '../support/clock.ts';
 import {
   answerTasks,
   chooseInPair,
@@ -13,24 +11,13 @@ import {
 } from './canvas-client.ts';
 import { settledFates } from './classes-0.5.0.ts';
 import { CUT, Instructor, openRoom, Student, studentIn } from './client.ts';
+import { fastClock } from './fast-clock.ts';
 
 /* Programs that merge a picture, as the reference of each release describes it. None knows `pairsOnly`. */
 
-/** A server whose clock advances in small steps, between which the sockets have their turn. */
-async function startFastServer(): Promise<string> {
-  const clock = new FakeClock();
-  let isRunning = true;
-  // Registered first, so that the clock outlasts the server.
-  onTestFinished(() => void (isRunning = false));
-  void (async () => {
-    while (isRunning) await Promise.all([clock.pass(50), sleep(4)]);
-  })();
-  return (await startApp({ clock })).url;
-}
-
 /** Four students, of whom `a` and then `b` have painted cells 10 to 12. */
 async function revealConflicts() {
-  const url = await startFastServer();
+  const { url } = await startApp({ clock: fastClock() });
   const room = await openRoom(url, { system: 'vector-clock', workload: 'canvas', nodes: 4, seed: 1 });
   const instructor = new Instructor(url, room);
   const students = ['Ada', 'Ben', 'Cy', 'Di'].map(() => new Student(url, room.code));

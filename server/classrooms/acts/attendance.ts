@@ -1,4 +1,5 @@
 import { withoutNumber } from '#shared/classroom/person-name.ts';
+import type { Returning } from '#shared/wire/student.ts';
 import type { Clock } from '../../base/clock.ts';
 import { refusal } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
@@ -64,9 +65,28 @@ export class Attendance {
 
   /** Seats a browser that has no token, in place of an offline student if it is theirs. Throws StoreError. */
   async join(connection: Connection, ref: string, applicant: Applicant): Promise<Joined> {
-    const { roster, act, joinService, clock } = this.#deps;
     const { returning } = applicant;
     const identity = identityOf(applicant);
+    const joined = await this.#joinAsRecognised(connection, ref, identity, returning);
+    if (joined.ok || joined.code !== 'full' || returning !== undefined) return joined;
+    // A program that cannot be asked may be this student, and has no other way into the class.
+    const earlier = this.#deps.roster.lookalikesOf(identity).find((one) => this.#canMakeRoom(one));
+    if (earlier === undefined) return joined;
+    await this.#replace(earlier.person);
+    return this.#deps.joinService.join(
+      connection,
+      ref,
+      this.#arrivalAfter(earlier.person, identity, 'guess'),
+    );
+  }
+
+  async #joinAsRecognised(
+    connection: Connection,
+    ref: string,
+    identity: Identity,
+    returning: Returning | undefined,
+  ): Promise<Joined> {
+    const { roster, act, joinService, clock } = this.#deps;
     const isLocked = act.clusters.every(({ ended, sequencer }) => ended || sequencer.simulation.class.locked);
     const lookalikes = isLocked || roster.findJoin(ref) !== null ? [] : roster.lookalikesOf(identity);
     const candidates = lookalikes.map((lookalike) => this.#candidateOf(lookalike, returning !== undefined));
@@ -139,6 +159,15 @@ export class Attendance {
     const isFree =
       this.#isOffline(person) && !this.#replaced.has(person) && (canAnswer || !roster.isUnconfirmed(person));
     return { ...lookalike, hasSeat, isOffline: !hasSeat || isFree, hasOpenVote: roster.hasOpenVote(person) };
+  }
+
+  /** Whether a student is offline, and freeing their seat would leave a node for someone who joins. */
+  #canMakeRoom(lookalike: Lookalike): boolean {
+    const { roster, act } = this.#deps;
+    const seat = act.seatOf(lookalike.person);
+    if (seat === null || !this.#candidateOf(lookalike, false).isOffline) return false;
+    const { id, ended, sequencer } = seat.seated.cluster;
+    return !ended && !sequencer.simulation.class.locked && roster.at(id, seat.node).length === 1;
   }
 
   #askWhich(candidates: readonly Candidate[], { name }: Identity): Joined {

@@ -1,4 +1,5 @@
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { votedQuestion, withReplaced } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomState, Student } from './classroom-state.ts';
 import { participantsOf } from './participants.ts';
@@ -56,6 +57,7 @@ function tookPart(
 }
 
 function eraseVotes(asked: AskedQuestion, person: PersonId): AskedQuestion {
+  if (asked.replaced !== undefined) return withReplaced(asked, eraseVotes(votedQuestion(asked), person));
   const erase = (rounds: AskedQuestion['votes']): AskedQuestion['votes'] =>
     rounds.map((round) => Object.fromEntries(Object.entries(round).filter(([voter]) => voter !== person)));
   const rest = asked.is === 'open' ? { ...asked, votes: erase(asked.votes) } : asked;

@@ -2,6 +2,7 @@ import type { Table } from '#shared/base/table.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { countedVotes, votesOfPresent } from '#shared/teaching/questions/question-events.ts';
+import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
@@ -47,7 +48,9 @@ export class Roster {
     this.#table = new StudentTable(file);
     this.storyKeys = new StoryKeys(file, this.#table);
     const { students, former, questions, acts } = file.state;
-    const voters = questions.asked.flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
+    const voters = questions.asked
+      .map(votedQuestion)
+      .flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
     const participants = acts.flatMap(participantsOf).flatMap(({ people }) => people);
     this.#count = [...students.keys(), ...former.keys(), ...voters, ...participants].reduce(
       (max, id) => Math.max(max, numberOf(id)),

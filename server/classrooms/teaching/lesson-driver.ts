@@ -346,7 +346,8 @@ export class LessonDriver {
       reached < resultSlide
         ? this.players.filter(({ isFree }) => isFree).map(({ cluster }) => cluster.id)
         : [];
-    const move = { act: this.act, to, firstCard, clusters, free, graded, prepared };
+    const replacedPrediction = this.#deps.library.replacedPrediction(this.plan.lesson);
+    const move = { act: this.act, to, firstCard, clusters, free, graded, prepared, replacedPrediction };
     await this.#change((teaching, isPresent) => advance(teaching, move, isPresent));
   }
 

@@ -1,11 +1,12 @@
 import { currentEngine } from '#shared/engine/engines.ts';
-import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
+import { afterLiveRound, replacedPredictionOf } from '#shared/lessons/after-live-round.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
 import { parseLesson, validateLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { limitError } from '#shared/teaching/checks/limit-error.ts';
+import type { Question } from '#shared/teaching/questions/question.ts';
 import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
 import { JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
@@ -38,6 +39,11 @@ export class LessonLibrary {
     const lesson = this.#afterLiveRound.get(id) ?? parseLesson(afterLiveRound(this.#find(id)));
     this.#afterLiveRound.set(id, lesson);
     return lesson;
+  }
+
+  /** The prediction that a lesson's goal has replaced, if programs can still answer it. */
+  replacedPrediction(lesson: Lesson): Question | undefined {
+    return replacedPredictionOf(lesson, (id) => this.#find(id));
   }
 
   /** The lesson as bots play it on an engine; null if they cannot. Throws what `Jobs.run` throws. */

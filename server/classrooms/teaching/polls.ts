@@ -4,6 +4,7 @@ import { hasActiveFault } from '#shared/teaching/grading/grading.ts';
 import { isFault, isRepair } from '#shared/describe/fault-kinds.ts';
 import { latestOfLesson } from '#shared/teaching/questions/question-events.ts';
 import { isGradable, type Question } from '#shared/teaching/questions/question.ts';
+import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
@@ -92,11 +93,12 @@ export class Polls {
   /** Someone who has seen a fault predicts nothing any more. That also holds for a question that a poll covers. */
   async #closePredictions(): Promise<void> {
     const { questions } = this.#deps;
-    const open = [...questions.current.asked.entries()].filter(
-      ([, { is, role, question }]) =>
-        is === 'open' &&
-        (role === null ? question.topic?.kind !== 'canvas-vote' : role.kind === 'prediction'),
-    );
+    const open = [...questions.current.asked.entries()].filter(([, asked]) => {
+      const { is, role, question } = votedQuestion(asked);
+      return (
+        is === 'open' && (role === null ? question.topic?.kind !== 'canvas-vote' : role.kind === 'prediction')
+      );
+    });
     await Promise.all(open.map(([index]) => questions.apply({ kind: 'close', index })));
   }
 

@@ -7,6 +7,7 @@ import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { answerText } from '#shared/teaching/questions/question-results.ts';
+import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import { headlineOf, labelOf, storyName, termAt } from '#shared/teaching/slide-text.ts';
 import type { PhoneStep, StudentLessonView, StudentResult } from '#shared/teaching/slide.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
@@ -131,10 +132,13 @@ function firstGraded(driver: LessonDriver, roles: readonly ('prediction' | 'appl
 }
 
 function resultOf({ plan, position }: LessonDriver, asked: AskedQuestion, grade: OwnGrade): StudentResult {
-  const { question } = asked;
+  const marked = grade.isForReplaced ? votedQuestion(asked) : asked;
+  const { question } = marked;
+  // The lesson's own headline is about its goal.
+  const words = grade.isForReplaced ? {} : plan.lesson.words;
   return {
     question: question.text,
-    headline: grade.goalHeadline ?? headlineOf(plan.lesson, asked, grade.right),
+    headline: grade.goalHeadline ?? headlineOf({ words }, marked, grade.right),
     mine: grade.mine === null ? null : answerText(question, grade.mine),
     isRight: grade.isRight,
     explanation: question.explains ?? '',

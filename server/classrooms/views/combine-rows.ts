@@ -3,6 +3,7 @@ import { isOfferedName } from '#shared/classroom/names-offered.ts';
 import { PersonName, withoutNumber } from '#shared/classroom/person-name.ts';
 import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
 import type { Gradebook, Mark } from '#shared/wire/gradebook.ts';
+import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { haveSimilarNames, type Identity } from '../state/likeness.ts';
 import type { Attempt } from './marks.ts';
@@ -23,7 +24,7 @@ type Row = Identity & {
 type Group = readonly Row[];
 
 export function rankedMark(mark: Mark, { number, asked }: Attempt, person: PersonId): RankedMark {
-  return { mark, attempt: number, isTallied: asked.votes.some((round) => person in round) };
+  return { mark, attempt: number, isTallied: votedQuestion(asked).votes.some((round) => person in round) };
 }
 
 /**

@@ -1,4 +1,5 @@
 import { answerOf } from '#shared/teaching/questions/question-results.ts';
+import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { Gradebook, GradebookScope, StudentRecord } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
@@ -60,7 +61,8 @@ export function studentRecordsOf({ roster, questions }: Sections): StudentRecord
   return roster.withFormer.map((person) => ({
     person,
     ...roster.identityOf(person),
-    answers: questions.current.asked.filter((asked) => answerOf(asked, person) !== null).length,
+    answers: questions.current.asked.filter((asked) => answerOf(votedQuestion(asked), person) !== null)
+      .length,
     hasLeft: !roster.has(person),
   }));
 }

@@ -7,6 +7,7 @@ import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts
 import { answerOf, gradeFor, isAnswerRight } from '#shared/teaching/questions/question-results.ts';
 import { storyName } from '#shared/teaching/slide-text.ts';
 import type { OwnGoal, PhoneStep, StudentLessonView } from '#shared/teaching/slide.ts';
+import { markedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
@@ -33,6 +34,8 @@ export type OwnGrade = {
   readonly isRight: boolean | null;
   readonly changed: boolean;
   readonly goalHeadline: string | null;
+  /** The grade is for the prediction that the goal has replaced. */
+  readonly isForReplaced: boolean;
 };
 
 /** What the current slide needs to know about each student. */
@@ -105,6 +108,7 @@ function hasTurnAhead(
 
 function scoreOf({ questions }: LessonRecords, { person, clusters }: Participant): Standing['score'] {
   const marks = questions.current.asked
+    .map((asked) => markedQuestion(asked, person, clusters))
     .map((asked) => isAnswerRight(asked, answerOf(asked, person), clusters))
     .filter((mark) => mark !== null);
   return { right: marks.filter(Boolean).length, of: marks.length };
@@ -112,9 +116,10 @@ function scoreOf({ questions }: LessonRecords, { person, clusters }: Participant
 
 function ownGrade(
   driver: LessonDriver,
-  asked: AskedQuestion,
+  stored: AskedQuestion,
   { person, clusters, player }: Participant,
 ): OwnGrade {
+  const asked = markedQuestion(stored, person, clusters);
   const isGoal = asked.question.goal !== undefined;
   const mine = answerOf(asked, person);
   const right = gradeFor(asked, clusters)?.right ?? null;
@@ -124,6 +129,7 @@ function ownGrade(
     isRight: isGoal ? right !== null : isAnswerRight(asked, mine, clusters),
     changed: asked.changed.includes(player.cluster.id),
     goalHeadline: isGoal ? goalHeadline(driver, player) : null,
+    isForReplaced: asked !== stored,
   };
 }
 

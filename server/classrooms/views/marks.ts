@@ -9,6 +9,7 @@ import {
   isAnswerRight,
 } from '#shared/teaching/questions/question-results.ts';
 import type { Question } from '#shared/teaching/questions/question.ts';
+import { markedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { Mark } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
@@ -57,10 +58,11 @@ export function isGraded({ asked }: Attempt): boolean {
   return isDecided && allAnswers(asked).length > 0;
 }
 
-export function markOf({ number, asked }: Attempt, person: PersonId, roster: Roster): Mark | null {
+export function markOf(attempt: Attempt, person: PersonId, roster: Roster): Mark | null {
   const clusters = roster.clustersOf(person);
+  const asked = markedQuestion(attempt.asked, person, clusters);
   if (asked.question.goal !== undefined) {
-    const grade = roster.leftBefore(person, number - 1) ? undefined : gradeFor(asked, clusters);
+    const grade = roster.leftBefore(person, attempt.number - 1) ? undefined : gradeFor(asked, clusters);
     return grade === undefined ? null : { first: null, final: grade.right !== null };
   }
   const final = isAnswerRight(asked, answerOf(asked, person), clusters);

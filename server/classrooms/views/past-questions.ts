@@ -14,6 +14,7 @@ import {
   predictionFacts,
   voteResults,
 } from '#shared/teaching/questions/question-results.ts';
+import { listedQuestion, markedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
@@ -39,7 +40,8 @@ export function pastQuestions(
   const person = requester.is === 'student' ? requester.person : null;
   const clusters = person === null ? [] : roster.clustersOf(person);
   const superseded = supersededQuestions({ questions, history, roster }, person);
-  return questions.current.asked.flatMap((asked, i): PastQuestion[] => {
+  return questions.current.asked.flatMap((stored, i): PastQuestion[] => {
+    const asked = person === null ? listedQuestion(stored) : markedQuestion(stored, person, clusters);
     const last = person === null ? null : answerOf(asked, person);
     const isDecided = Object.keys(asked.grades).length > 0;
     if (asked.is === 'open' || !(requester.is === 'instructor' || isDecided || last !== null)) return [];
@@ -53,7 +55,7 @@ export function pastQuestions(
         act: actOf(asked, history),
         lesson: question.lesson ?? null,
         lessonTitle: history.lessonOf(asked.role?.act)?.title ?? null,
-        ...(superseded.has(asked) ? { isSuperseded: true } : {}),
+        ...(superseded.has(stored) ? { isSuperseded: true } : {}),
         ...describeQuestion(asked),
         unit: question.number?.unit ?? '',
         ...findingsOf(asked, grades),

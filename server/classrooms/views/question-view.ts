@@ -1,5 +1,6 @@
 import type { AskedQuestion, ClusterGrade } from '#shared/teaching/questions/asked-question.ts';
 import {
+  allAnswers,
   allGrades,
   answerOf,
   countsOf,
@@ -9,6 +10,7 @@ import {
   isAnswerRight,
   predictionFacts,
 } from '#shared/teaching/questions/question-results.ts';
+import { markedQuestion, votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
@@ -28,12 +30,13 @@ const revealedCounts = new WeakMap<AskedQuestion, number[][]>();
 
 /** Before the reveal, nothing in a student's view depends on others. */
 export function studentQuestion(shown: Shown, person: PersonId, roster: Roster): QuestionView {
-  const { asked } = shown;
   const clusters = roster.clustersOf(person);
+  const asked = markedQuestion(shown.asked, person, clusters);
   const own = gradeFor(asked, clusters);
-  const mine = answerOf(asked, person);
   // A cluster that has reached the goal need not wait for the others to hear it.
   const is = asked.question.goal !== undefined && (own?.right ?? null) !== null ? 'graded' : asked.is;
+  const voted = is === 'graded' ? asked : votedQuestion(asked);
+  const mine = answerOf(voted, person);
   const byGrade =
     studentViews.get(asked) ?? new Map<ClusterGrade | undefined, Map<number | null, QuestionView>>();
   const byAnswer = byGrade.get(own) ?? new Map<number | null, QuestionView>();
@@ -41,13 +44,20 @@ export function studentQuestion(shown: Shown, person: PersonId, roster: Roster):
   if (known !== undefined) return known;
   const view = {
     ...commonPart({ ...shown, asked: { ...asked, is } }, [own]),
+    ...(voted !== asked && votingPart(voted)),
     mine,
     isRight: is === 'graded' ? isAnswerRight(asked, mine, clusters) : null,
     answered: null,
-    counts: isRevealed(asked) ? sharedCounts(asked) : null,
+    counts: isRevealed(voted) ? sharedCounts(voted) : null,
   };
   studentViews.set(asked, byGrade.set(own, byAnswer.set(mine, view)));
   return view;
+}
+
+/** What a program needs in order to answer the prediction that a goal has replaced. */
+function votingPart(prediction: AskedQuestion): Pick<QuestionView, 'is' | 'vote' | 'choices'> {
+  const { is, votes } = prediction;
+  return { is, vote: votes.length === 1 ? 1 : 2, choices: describeQuestion(prediction).choices };
 }
 
 /** Counted once, or a lecture that reconnects would count every vote for every student. */
@@ -68,13 +78,16 @@ export function watcherQuestion(
   const isGoal = asked.question.goal !== undefined;
   // A wall shows a goal large until somebody begins to try.
   const isNew = !isInstructor && isGoal && asked.is === 'closed' && !hasStarted(asked, clusters);
-  const { votes, count, of } = turnout(asked, roster);
+  const prediction = votedQuestion(asked);
+  const hasAnswers = asked.replaced !== undefined && allAnswers(prediction).length > 0;
+  const voted = hasAnswers ? prediction : asked;
+  const { votes, count, of } = turnout(voted, roster);
   return {
     ...commonPart(isNew ? { ...shown, asked: { ...asked, is: 'open' } } : shown, allGrades(asked)),
     mine: null,
     isRight: null,
-    answered: isGoal ? null : { count, of },
-    counts: isInstructor || isRevealed(asked) ? countsOf(asked.question, votes) : null,
+    answered: isGoal && !hasAnswers ? null : { count, of },
+    counts: isInstructor || isRevealed(voted) ? countsOf(voted.question, votes) : null,
   };
 }
 

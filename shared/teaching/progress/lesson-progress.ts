@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Questions } from '../questions/asked-question.ts';
+import type { AskedQuestion, Questions } from '../questions/asked-question.ts';
 import { forkAround, forkCounts, forkQuestionIndex, leadingOption, pathOf } from '../planning/forks.ts';
 import { Lesson } from '../lesson.ts';
 import { planOf, type LessonPlan } from '../planning/plan.ts';
@@ -10,6 +10,7 @@ import {
   type IsPresent,
   type QuestionEvent,
 } from '../questions/question-events.ts';
+import { votedQuestion } from '../questions/replaced-prediction.ts';
 import { closeQuestion } from '../slides/events.ts';
 import type { SlideEntry } from '../slides/kind.ts';
 import { slideKind } from '../slides/kinds.ts';
@@ -40,7 +41,7 @@ export type LessonPosition = v.InferOutput<typeof LessonPosition>;
 export type Teaching = { readonly position: LessonPosition; readonly questions: Questions };
 
 /** A move to a slide that the class has not reached yet. */
-export type Advance = Pick<SlideEntry, 'act' | 'clusters' | 'graded' | 'prepared'> & {
+export type Advance = Pick<SlideEntry, 'act' | 'clusters' | 'graded' | 'prepared' | 'replacedPrediction'> & {
   readonly to: number;
   readonly firstCard: number;
   /** The clusters whose time runs freely at this moment. */
@@ -136,8 +137,12 @@ function lastOnPath({ position, questions }: Teaching, act: number, slide: numbe
 /** Whether the lesson's current question can be put to the class a second time. */
 export function canVoteAgain({ position, questions }: Teaching, act: number): boolean {
   const asked = questions.asked[latestOfLesson(questions, act) ?? -1];
+  return asked !== undefined && allowsSecondVote(position, asked);
+}
+
+function allowsSecondVote(position: LessonPosition, asked: AskedQuestion): boolean {
   const spec = planOf(position.lesson).slides[position.reached]?.spec;
-  if (asked === undefined || spec === undefined || slideKind(spec).allowsSecondVote !== true) return false;
+  if (spec === undefined || slideKind(spec).allowsSecondVote !== true) return false;
   return (
     asked.question.goal === undefined && asked.votes.length === 1 && ['open', 'closed'].includes(asked.is)
   );
@@ -146,7 +151,9 @@ export function canVoteAgain({ position, questions }: Teaching, act: number): bo
 /** Opens the second round of the lesson's current question, and shows that question. */
 export function voteAgain(teaching: Teaching, act: number, isPresent: IsPresent): Teaching {
   const index = latestOfLesson(teaching.questions, act);
-  if (index === null || !canVoteAgain(teaching, act)) return teaching;
+  const asked = teaching.questions.asked[index ?? -1];
+  if (index === null || asked === undefined || !allowsSecondVote(teaching.position, votedQuestion(asked)))
+    return teaching;
   const closed = apply(teaching.questions, { kind: 'close', index }, isPresent);
   const questions = apply(closed, { kind: 'again', index }, isPresent);
   return review({ ...teaching, questions }, act, teaching.position.reached, isPresent);

@@ -33,9 +33,18 @@ const ClusterMoment = v.strictObject({
 export type ClusterMoment = v.InferOutput<typeof ClusterMoment>;
 export const RUN_START: ClusterMoment = { at: 0, isBroken: false, seq: 0 };
 
+const VOTING = {
+  question: Question,
+  is: v.picklist(['open', 'closed', 'revealed', 'graded']),
+  /** Each person's answer: alone, and then after discussion. */
+  votes: v.pipe(v.array(v.record(v.string(), Whole)), v.minLength(1), v.maxLength(2)),
+  /** Like `votes`, for those who left before the vote closed. They earn marks, but are in no total. */
+  untallied: v.optional(v.array(v.record(v.string(), Whole))),
+};
+
 /** A question that a class was asked, with its answers. Clusters are named by recording ID, people by person ID. */
 export const AskedQuestion = v.strictObject({
-  question: Question,
+  question: VOTING.question,
   /** The request ID of the cue that asked it. */
   ref: RequestId,
   /** Which question of which act's lesson it is; null for a poll. */
@@ -54,11 +63,11 @@ export const AskedQuestion = v.strictObject({
       mistakes: v.optional(v.record(v.string(), v.string())),
     }),
   ),
-  is: v.picklist(['open', 'closed', 'revealed', 'graded']),
-  /** Each person's answer: alone, and then after discussion. */
-  votes: v.pipe(v.array(v.record(v.string(), Whole)), v.minLength(1), v.maxLength(2)),
-  /** Like `votes`, for those who left before the vote closed. They earn marks, but are in no total. */
-  untallied: v.optional(v.array(v.record(v.string(), Whole))),
+  is: VOTING.is,
+  votes: VOTING.votes,
+  untallied: VOTING.untallied,
+  /** For a goal: the prediction that it has replaced, which programs can still answer. */
+  replaced: v.optional(v.strictObject(VOTING)),
   /** When people voted, and how many: a vote can stay open from one week to the next. Missing up to release 0.7.0. */
   sittings: v.optional(v.array(v.strictObject({ at: Whole, voters: Whole }))),
   askedAt: v.record(v.string(), ClusterMoment),

@@ -4,6 +4,8 @@ import { isAnswer } from './answers.ts';
 import type { AskedQuestion, ClusterGrade, QuestionRole, Questions } from './asked-question.ts';
 import { countAnswers } from '../exercises/answer.ts';
 import { topicOf } from '../guidance/topic.ts';
+import type { Question } from './question.ts';
+import { votedQuestion, withReplaced } from './replaced-prediction.ts';
 import { updateSitting } from './sittings.ts';
 
 /** Polls in one class. The questions of lessons are bounded by the number of acts. */
@@ -15,7 +17,7 @@ export type Vote = { readonly person: string; readonly answer: number; readonly 
 
 /** `index` names a question. Events without one concern the question on the screens. */
 export type QuestionEvent =
-  | ({ readonly kind: 'ask' } & Pick<
+  | ({ readonly kind: 'ask'; readonly replaces?: Question | undefined } & Pick<
       AskedQuestion,
       'question' | 'ref' | 'role' | 'askedAt' | 'fork' | 'exercise'
     >)
@@ -49,6 +51,8 @@ export type QuestionEvent =
   /** Shows another question, or none. The one that leaves the screens takes no more answers. */
   | { readonly kind: 'show'; readonly index: number | null };
 
+type ChangeEvent = Exclude<QuestionEvent, { kind: 'ask' | 'show' }>;
+
 export type Refused = {
   readonly refusal: string;
   /** For the refusals that a page can meet. */
@@ -67,15 +71,15 @@ export function applyQuestionEvent(
   if (event.kind === 'show') return showQuestion(questions, event.index, isPresent);
   const asked = questions.asked[event.index];
   if (asked === undefined) return NO_SUCH_QUESTION;
-  const next = change(asked, event, isPresent);
+  const next = (asked.replaced === undefined ? change : changeWithReplaced)(asked, event, isPresent);
   return 'refusal' in next ? next : replace(questions, event.index, next);
 }
 
 /** Why a question does not accept this answer; null if it does. */
 export function checkVote(asked: AskedQuestion | undefined, answer: number): Refused | null {
   if (asked === undefined) return NO_SUCH_QUESTION;
-  if (asked.is !== 'open') return { refusal: 'question: the vote is closed', reason: 'vote-closed' };
-  const { question, exercise } = asked;
+  const { question, exercise, is } = votedQuestion(asked);
+  if (is !== 'open') return { refusal: 'question: the vote is closed', reason: 'vote-closed' };
   const isValid = exercise === undefined ? isAnswer(question, answer) : answer < countAnswers(exercise.sizes);
   return isValid ? null : { refusal: 'choice: there is no such choice' };
 }
@@ -125,7 +129,7 @@ export function votesOfPresent<T>(byPerson: Readonly<Table<T>>, isPresent: IsPre
 
 function ask(
   questions: Questions,
-  { question, ref, role, askedAt, fork, exercise }: Extract<QuestionEvent, { kind: 'ask' }>,
+  { question, ref, role, askedAt, fork, exercise, replaces }: Extract<QuestionEvent, { kind: 'ask' }>,
   isPresent: IsPresent,
 ): Questions | Refused {
   if (questions.asked.some((asked) => asked.ref === ref)) return questions;
@@ -141,8 +145,12 @@ function ask(
   // Nobody votes on a goal.
   const is = question.goal === undefined ? 'open' : 'closed';
   const added: AskedQuestion = { question, ref, role, is, votes: [{}], askedAt, grades: {}, changed: [] };
+  const replaced: AskedQuestion['replaced'] = replaces && { question: replaces, is: 'open', votes: [{}] };
   return {
-    asked: [...asked, { ...added, ...(fork && { fork }), ...(exercise && { exercise }) }],
+    asked: [
+      ...asked,
+      { ...added, ...(fork && { fork }), ...(exercise && { exercise }), ...(replaced && { replaced }) },
+    ],
     shown: asked.length,
   };
 }
@@ -158,11 +166,20 @@ export function showQuestion(questions: Questions, index: number | null, isPrese
   return { ...rest, shown: index };
 }
 
-function change(
+/** A cluster's success changes only the goal, grading changes both, and any other event only the prediction. */
+function changeWithReplaced(
   asked: AskedQuestion,
-  event: Exclude<QuestionEvent, { kind: 'ask' | 'show' }>,
+  event: ChangeEvent,
   isPresent: IsPresent,
 ): AskedQuestion | Refused {
+  if (event.kind === 'reach') return change(asked, event, isPresent);
+  const prediction = change(votedQuestion(asked), event, isPresent);
+  if ('refusal' in prediction) return prediction;
+  const goal = event.kind === 'grade' ? change(asked, event, isPresent) : asked;
+  return 'refusal' in goal ? goal : withReplaced(goal, prediction);
+}
+
+function change(asked: AskedQuestion, event: ChangeEvent, isPresent: IsPresent): AskedQuestion | Refused {
   const isGoal = asked.question.goal !== undefined;
   switch (event.kind) {
     case 'votes': {
@@ -219,6 +236,7 @@ function withVoters(asked: AskedQuestion, at: number, added: number): AskedQuest
 }
 
 function close(asked: AskedQuestion, isPresent: IsPresent): AskedQuestion {
+  if (asked.replaced?.is === 'open') return withReplaced(asked, close(votedQuestion(asked), isPresent));
   if (asked.is !== 'open') return asked;
   const closed: AskedQuestion = { ...asked, is: 'closed', votes: countedVotes(asked, isPresent) };
   const departed = countedVotes(asked, (person, votes) => !isPresent(person, votes));

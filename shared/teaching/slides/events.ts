@@ -6,9 +6,11 @@ export function askQuestion(
   { act, clusters }: SlideEntry,
   kind: 'prediction' | 'apply',
   question: Question | null,
+  replaces?: Question,
 ): QuestionEvent[] {
   if (question === null) return [];
-  return [{ kind: 'ask', question, ref: `lesson-${act}-${kind}`, role: { act, kind }, askedAt: clusters }];
+  const ref = `lesson-${act}-${kind}`;
+  return [{ kind: 'ask', question, replaces, ref, role: { act, kind }, askedAt: clusters }];
 }
 
 export function closeQuestion(

@@ -7,6 +7,7 @@
   import LiveRegion from '../../ui/LiveRegion.svelte';
   import Button from '../../ui/Button.svelte';
   import { announceShown } from '../../ui/frame.ts';
+  import { keepFocus } from '../../ui/keep-focus.ts';
   import type { PaneHost, PhoneTask } from './pane-host.ts';
   import { soloWords as t } from './words.ts';
 
@@ -38,6 +39,7 @@
   $effect(() => {
     if (!isLoading) announceShown();
   });
+  $effect(keepFocus);
 </script>
 
 {#if student.phase === 'seated'}

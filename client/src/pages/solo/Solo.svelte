@@ -1,6 +1,7 @@
 <script lang="ts">
   import { LessonLinkError } from '../../features/lesson-picker/links.ts';
   import { t as common } from '../../text/messages.ts';
+  import { keepFocus } from '../../ui/keep-focus.ts';
   import { language } from '../../ui/language.svelte.ts';
   import LiveRegion from '../../ui/LiveRegion.svelte';
   import Toasts from '../../ui/Toasts.svelte';
@@ -22,6 +23,8 @@
 
   // The product's other screens belong to another page, which a SCORM package does not have.
   router.confine('/', (to) => scormAssignment === null && location.assign(to));
+
+  $effect(keepFocus);
 
   function readAddress(): SoloAddress | LessonLinkError {
     try {

@@ -26,17 +26,12 @@
 
   const text = $derived(wordDecision(open, node));
   const { tap } = $derived(sender);
-
-  /** The previous card's button is gone, and the keyboard would start again from the top of the page. */
-  function takeFocus(heading: HTMLElement): void {
-    if (document.activeElement === document.body) heading.focus({ preventScroll: true });
-  }
 </script>
 
 <main class="tint-accent break-anywhere" aria-label={t.yourDecision}>
   <div class="content v-stack contained gap-3">
     <Countdown leftMs={open.leftMs} limitMs={turn.limitMs} {since} isPaused={turn.isHeld} />
-    <h2 tabindex="-1" {@attach takeFocus}>{text.title}</h2>
+    <h2>{text.title}</h2>
     <div class="card text-l"><DecisionFacts facts={text.facts} /></div>
     {#if turn.queued > 0}<p class="text-s text-strong">{t.queued(turn.queued)}</p>{/if}
   </div>

@@ -16,6 +16,7 @@
   import { SeatToken } from '../state/token.ts';
   import { retryLoad } from '../../../net/retry-load.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
+  import { keepFocus } from '../../../ui/keep-focus.ts';
   import Student from '../Student.svelte';
   import { language } from '../../../ui/language.svelte.ts';
   import LanguageChooser from '../../../ui/LanguageChooser.svelte';
@@ -39,6 +40,8 @@
     readonly studentId: string;
     readonly namesakes: readonly string[];
   } | null>(null);
+
+  $effect(keepFocus);
 
   // A classroom is entered when its code is known: the connection is up before the name is typed.
   $effect(() => {

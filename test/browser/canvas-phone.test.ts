@@ -66,7 +66,7 @@ test('a round fits a phone that is sideways or has large text, and nothing moves
 
   await command({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
   await free.first().waitFor();
-  const picture = phone.getByRole('group', { name: /copy of the picture/ });
+  const picture = phone.getByRole('grid', { name: /copy of the picture/ });
   const place = await picture.boundingBox();
   await free.first().tap();
   await phone.getByTestId('stroke-line').getByText('1 cell confirmed as yours.').waitFor();

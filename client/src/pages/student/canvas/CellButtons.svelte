@@ -3,7 +3,7 @@
   import { viewportCells, type Viewport } from '#shared/boards/canvas/stencils.ts';
   import { t } from './messages.ts';
 
-  /** A button on each cell of a picture. Together they are one tab stop. */
+  /** A button on each cell of a picture. Together they are one tab stop, and a grid, so that screen readers pass the arrow keys on. */
   type Props = {
     readonly viewport: Viewport;
     readonly size: number;
@@ -18,7 +18,8 @@
   const DRAG_PX = 24;
 
   const { span } = $derived(viewport);
-  let group = $state<HTMLElement>();
+  const cells = $derived(viewportCells(viewport, size));
+  let grid = $state<HTMLElement>();
   let focused = $state(0);
 
   let press: PointerEvent | null = null;
@@ -43,36 +44,50 @@
     const step = steps[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    group?.querySelectorAll('button')[focused + step]?.focus();
+    grid?.querySelectorAll('button')[focused + step]?.focus();
   }
 </script>
 
 <div
-  bind:this={group}
-  role="group"
+  bind:this={grid}
+  class="cells"
+  role="grid"
+  tabindex="-1"
   aria-label={t('grid')}
   onpointerdown={(event) => (press = event)}
   {onpointerup}
   onpointercancel={ondrag}
   style:--span={span}
 >
-  {#each viewportCells(viewport, size) as cell, i (i)}
-    <button
-      type="button"
-      tabindex={i === focused ? 0 : -1}
-      aria-label={labelOf(cell)}
-      onfocus={() => (focused = i)}
-      onclick={() => onpress(cell)}
-      {onkeydown}
-    ></button>
+  {#each { length: span }, row (row)}
+    <div role="row">
+      {#each cells.slice(row * span, (row + 1) * span) as cell, column (column)}
+        {@const index = row * span + column}
+        <div role="gridcell">
+          <button
+            type="button"
+            tabindex={index === focused ? 0 : -1}
+            aria-label={labelOf(cell)}
+            onfocus={() => (focused = index)}
+            onclick={() => onpress(cell)}
+            {onkeydown}
+          ></button>
+        </div>
+      {/each}
+    </div>
   {/each}
 </div>
 
 <style>
   div {
+    display: grid;
+  }
+  .cells {
     position: absolute;
     inset: 0;
-    display: grid;
+    grid-auto-rows: 1fr;
+  }
+  [role='row'] {
     grid-template-columns: repeat(var(--span), 1fr);
   }
   button {

@@ -55,7 +55,7 @@
       {#if failure !== null}
         <p class="text-s text-fail">{failureText(failure)}</p>
       {:else if latest === undefined || isSending}
-        <b class="text-faint">{isOnItsWay ? '…' : '?'}</b>
+        <b class="text-faint" aria-hidden="true">{isOnItsWay ? '…' : '?'}</b>
       {:else if latest.returned === null}
         <p class="text-strong">{t('waiting')}</p>
         <b class="text-soft" aria-hidden="true">{waitText(Math.max(0, nodeView.now - latest.invoked))}</b>

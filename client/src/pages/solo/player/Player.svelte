@@ -91,6 +91,7 @@
     overflow: hidden;
     border-radius: var(--radius-pill);
     text-overflow: ellipsis;
+    white-space: nowrap;
   }
   .progress {
     height: 3px;

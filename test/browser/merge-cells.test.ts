@@ -45,7 +45,10 @@ test('two rivals both say “mine”, and the rule that they then vote for makes
   for (const name of ['Reveal', 'Merge together']) await press(name);
 
   await heading(ada, 'You and Ben both own this cell');
-  await ben.getByText(/Ada painted [\d.]+ s before you/).waitFor();
+  await ben
+    .getByRole('main')
+    .getByText(/Ada painted [\d.]+ s before you/)
+    .waitFor();
   const before = await button(ben, 'I keep it').boundingBox();
   await button(ada, 'Ben keeps it').click();
   await button(ada, 'I keep it').dblclick();

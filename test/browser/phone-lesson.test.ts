@@ -33,6 +33,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
         .getByRole('region', { name: /^Your request/ })
         .getByText(/was saved|You got/)
         .waitFor();
+      await phone.locator('main h2:focus').waitFor();
       if (cards === 0) await expectAccessible(phone);
       cards++;
     }
@@ -60,6 +61,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   expect(cards).toBeGreaterThan(0);
   await phone.reload();
   await phone.getByRole('heading', { name: 'You called it.' }).waitFor();
+  await expect.poll(() => phone.getByTestId('live-polite').textContent()).toMatch(/You called it\. Answer: /);
   await expectAccessible(phone);
   await button('Predictions: 1/1').click();
   await phone.getByRole('dialog').getByText('1 of 1 right').waitFor();

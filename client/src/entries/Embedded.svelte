@@ -10,6 +10,7 @@
   import PlayerBar from '../pages/replay/PlayerBar.svelte';
   import PlayerLayout from '../pages/replay/PlayerLayout.svelte';
   import type { OpenedRecording } from '../pages/replay/run/open.ts';
+  import LiveRegion from '../ui/LiveRegion.svelte';
 
   /** The player inside a report, with a way back to its text. A file has no workers, so it has none of their tools. */
   type Props = { readonly opened: OpenedRecording; readonly hiddenPictures: readonly number[] };
@@ -31,3 +32,4 @@
     <Player {playback} {inspection} {isWide} />
   {/snippet}
 </PlayerLayout>
+<LiveRegion />

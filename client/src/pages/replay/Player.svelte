@@ -2,9 +2,10 @@
   import { untrack, type ComponentProps, type Snippet } from 'svelte';
   import type { StoryStep } from '../../features/story/step.ts';
   import { retryLoad } from '../../net/retry-load.ts';
-  import { announce } from '../../ui/announce.svelte.ts';
   import { everyFrame } from '../../ui/frames.ts';
+  import { keepFocus } from '../../ui/keep-focus.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
+  import { announceMoments } from './announce-moments.svelte.ts';
   import type { Inspection } from './inspect/inspection.svelte.ts';
   import type Inspector from './inspect/Inspector.svelte';
   import { t } from './messages.ts';
@@ -49,9 +50,8 @@
       () => (RunScreen = 'failed'),
     );
   });
-  $effect(() => {
-    if (step !== null && !playback.isPlaying) untrack(() => announce(`${chapter.title}. ${step.heading}`));
-  });
+  $effect(keepFocus);
+  announceMoments(() => playback);
 </script>
 
 <svelte:window onkeydown={(event) => steer(playback, event) && event.preventDefault()} />

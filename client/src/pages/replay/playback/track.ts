@@ -69,6 +69,11 @@ export class Track {
     return 'key' in place ? this.moments.find(({ step }) => step?.key === place.key) : undefined;
   }
 
+  /** The moment at a place, or the last one before it. */
+  latestMoment(place: Place): TrackMoment | undefined {
+    return this.moments[this.#indexAfter(place) - 1];
+  }
+
   timeOf(place: Place): number {
     return 'at' in place ? place.at : (this.momentAt(place)?.at ?? 0);
   }

@@ -5,6 +5,7 @@
   import { announce } from '../../../ui/announce.svelte.ts';
   import { DecisionSender } from '../../student/decision/decision-sender.svelte.ts';
   import { moveSentence } from '../../student/decision/spoken.ts';
+  import { spokenCard } from '../../student/lesson/focus.ts';
   import { lessonWords } from '../../student/lesson/words.ts';
   import type { StudentState } from '../../student/state/student-state.svelte.ts';
   import { playerWords as t } from './words.ts';
@@ -24,11 +25,8 @@
   $effect(() => {
     untrack(() => {
       const outcome = turns.turn?.made.slice(0, 1).map(moveSentence) ?? [];
-      announce(
-        open === null
-          ? `${t.yourTurn}. ${prompt}`
-          : [...outcome, spokenDecision(open, seat.nodeView?.id ?? '')].join(' '),
-      );
+      if (open !== null) announce([...outcome, spokenDecision(open, seat.nodeView?.id ?? '')].join(' '));
+      else if (card !== null) announce(spokenCard(card));
     });
   });
 </script>

@@ -3,6 +3,7 @@
   import type { ExerciseActivity } from '#shared/teaching/slide.ts';
   import ExercisePhone from '../../../features/slides/exercises/ExercisePhone.svelte';
   import Mark from '../../../features/slides/exercises/Mark.svelte';
+  import { narrate } from '../../../ui/narration.ts';
   import Choices from '../question/Choices.svelte';
   import { t as voteText } from '../question/messages.ts';
   import type { Voting } from '../question/voting.svelte.ts';
@@ -25,7 +26,7 @@
   class="v-stack contained gap-3"
   disabled={!isOpen && !isRevealed}
   aria-label={voteText('yourAnswer')}
-  aria-live={isRevealed ? 'polite' : 'off'}
+  {@attach isRevealed && narrate}
 >
   {#if isRight !== null}
     <p class="verdict text-xl"><Mark isGood={isRight} text={isRight ? t.right : t.wrong} /></p>

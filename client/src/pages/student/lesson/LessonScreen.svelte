@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import { teamName } from '#shared/classroom/teams.ts';
   import { isInStep } from '#shared/describe/outcome.ts';
   import type { StudentLessonView } from '#shared/teaching/slide.ts';
   import Button from '../../../ui/Button.svelte';
+  import { Narration } from '../../../ui/narration.ts';
   import { pathOf } from '../../../ui/router.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import Dock from '../frame/Dock.svelte';
@@ -19,6 +21,7 @@
   import LessonNode from './LessonNode.svelte';
   import type { Focus } from './focus.ts';
   import { screenWords as t } from './screen-words.ts';
+  import { spokenSlide } from './spoken.ts';
   import StepFigure from './StepFigure.svelte';
   import { lessonWords } from './words.ts';
 
@@ -53,6 +56,13 @@
   const offersFreePlay = $derived(
     activity.allowsFreePlay && voting.openQuestion === null && focus.kind !== 'turn' && focus.kind !== 'goal',
   );
+
+  const narration = new Narration();
+  const topic = $derived(
+    student.foreground === 'poll' ? `poll ${voting.question?.number}` : `${activity.lesson.id} ${slide}`,
+  );
+  $effect(() => narration.update(spokenSlide({ activity, step, focus, hasRested }), topic));
+  onDestroy(() => narration.stop());
 </script>
 
 {#snippet heading(label: string, text: string)}
@@ -109,9 +119,7 @@
           />{/if}
       {/await}
     {:else if result !== null}
-      <div role={delayedResult === null ? undefined : 'status'}>
-        <ResultCard {result} takesVotes={focus.kind !== 'result' || focus.takesVotes} />
-      </div>
+      <ResultCard {result} takesVotes={focus.kind !== 'result' || focus.takesVotes} />
     {:else if focus.kind === 'turn'}
       {@render heading(lessonWords.yourTurn, focus.card.prompt ?? lessonWords.defaultPrompt)}
       {@render node()}

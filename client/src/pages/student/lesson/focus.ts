@@ -53,17 +53,17 @@ function questionFocus(question: QuestionView): Focus {
   return { kind: 'question', id: is === 'open' || kind === 'goal' ? `${number} ${vote}` : null, question };
 }
 
-/** What a screen reader says when the focus changes. */
+export function spokenCard({ button, prompt }: LessonCard): string {
+  return `${lessonWords.yourTurn}: ${button}. ${prompt ?? ''}`.trim();
+}
+
+/** What a screen reader says of a new card, or of a question outside a lesson. */
 export function headlineOf(focus: Focus): string {
   switch (focus.kind) {
     case 'question':
       return focus.question.text;
-    case 'exercise':
-      return focus.exercise.isRevealed ? voteText('verdict.neutral') : focus.exercise.text;
     case 'turn':
-      return `${lessonWords.yourTurn}: ${focus.card.prompt ?? focus.card.button}`;
-    case 'goal':
-      return `${voteText(focus.isReached ? 'goalVerdict.right' : 'label.goal')} ${focus.text}`;
+      return spokenCard(focus.card);
     case 'result':
       return `${focus.takesVotes ? voteText(`verdict.${verdictOf(focus.result)}`) : ''} ${focus.result.headline}`;
     default:

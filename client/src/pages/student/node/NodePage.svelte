@@ -64,7 +64,9 @@
       if (focus === null) return;
       showNode(false);
       if (focus.kind === 'turn' || voting.openQuestion !== null) vibrate();
-      announce(headlineOf(focus), focus.kind === 'turn' ? 'assertive' : 'polite');
+      // A lesson's screen announces everything else itself.
+      if (focus.kind === 'turn') announce(headlineOf(focus), 'assertive');
+      else if (lesson.activity === null) announce(headlineOf(focus));
     });
   });
 

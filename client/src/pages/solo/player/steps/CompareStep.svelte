@@ -3,6 +3,7 @@
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
   import Verdict from '../../../../features/slides/Verdict.svelte';
+  import { narrate } from '../../../../ui/narration.ts';
   import { playerWords as t } from '../words.ts';
   import Lead from './Lead.svelte';
   import Term from './Term.svelte';
@@ -21,7 +22,7 @@
 <Lead text={content.caption}>
   {#if content.outcome !== null}<p class="outcome" dir="auto">{content.outcome}</p>{/if}
 </Lead>
-<div data-area="detail">
+<div data-area="detail" {@attach narrate}>
   <div class="runs v-stack">
     {#each cards as { labels, cells, scene }, i (i)}
       <section class="card">

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Slide } from '#shared/teaching/slide.ts';
   import { progressOf } from '../../../../features/slides/content.ts';
+  import { narrate } from '../../../../ui/narration.ts';
   import { isScormPackage } from '../../../../ui/site.ts';
   import { homeworkWords } from '../../homework/words.ts';
   import { nameOf, type Playthrough } from '../playthrough.svelte.ts';
@@ -11,7 +12,7 @@
   const nodes = $derived((play.voter.seat.nodeView?.peers.length ?? 0) + 1);
 </script>
 
-<div class="cover v-stack gap-4 text-soft">
+<div class="cover v-stack gap-4 text-soft" {@attach narrate}>
   <h2 dir="auto">{slide.lesson.title}</h2>
   <div class="card">
     <p class="seat" dir="auto">{t.youAre(nameOf(play.voter))}</p>

@@ -5,6 +5,7 @@
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
   import { wordDecision } from '../../../../text/decisions.ts';
+  import { narrate } from '../../../../ui/narration.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { withOwnNode } from '../scenes.ts';
   import { playerWords as t } from '../words.ts';
@@ -26,7 +27,7 @@
   {@const isOwn = play.isOwn(move.node)}
   {@const text = wordDecision(move, move.node)}
   {#if side !== 'node'}<div data-area="picture"><Picture scene={withOwnNode(moment.scene, node)} /></div>{/if}
-  <div data-area="detail">
+  <div data-area="detail" {@attach narrate}>
     {#if side !== 'cluster'}
       <section>
         <p><span class="text-soft">{t.saw(move.node, isOwn)}:</span> <b>{text.title}</b></p>

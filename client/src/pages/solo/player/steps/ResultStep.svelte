@@ -3,6 +3,7 @@
   import Evidence from '../../../../features/slides/Evidence.svelte';
   import Picture from '../../../../features/slides/Picture.svelte';
   import { t } from '../../../../features/slides/messages.ts';
+  import { narrate } from '../../../../ui/narration.ts';
   import { t as voteText } from '../../../student/question/messages.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import Lead from './Lead.svelte';
@@ -43,9 +44,9 @@
 {#if beat === 'term' && term !== null && scene !== null}
   <Lead text={content.explanation} />
   <div data-area="picture"><Picture {scene} /></div>
-  <div data-area="detail"><Term {term} /></div>
+  <div data-area="detail" {@attach narrate}><Term {term} /></div>
 {:else if beat === 'term' && term !== null}
-  <div class="term">
+  <div class="term" {@attach narrate}>
     <Lead text={content.explanation} />
     <Term {term} />
   </div>
@@ -71,7 +72,11 @@
   {#if scene !== null}<div data-area="picture">
       <Picture {scene} onmotion={(isMoving) => (hasPlayed ||= !isMoving)} />
     </div>{/if}
-  <div data-area="detail" style:visibility={pending === null ? null : 'hidden'}>
+  <div
+    data-area="detail"
+    style:visibility={pending === null ? null : 'hidden'}
+    {@attach pending === null && narrate}
+  >
     {#if picture?.caption}<p dir="auto">{picture.caption} <b>{picture.outcome}</b></p>{/if}
     {#if beat === null && evidence.length > 0}<Evidence lines={evidence} />{/if}
     {#if picture !== undefined}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
+  import { narrate } from '../../../../ui/narration.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { playerWords as t } from '../words.ts';
   import Lead from './Lead.svelte';
@@ -14,7 +15,7 @@
 
 <Lead text={takeaway ?? content.headline} />
 {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
-<div data-area="detail">
+<div data-area="detail" {@attach narrate}>
   {#if term !== null}<Term {term} />{/if}
   {#if score !== undefined && score.of > 0}<p><b>{t.score(score.right, score.of)}</b></p>{/if}
 </div>

@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { narrate } from '../../../../ui/narration.ts';
 
   /** A few short lines of text on the merge's screens. */
   type Props = { readonly tone?: 'plain' | 'ok' | 'fail'; readonly children: Snippet };
   const { tone = 'plain', children }: Props = $props();
 </script>
 
-<div class={tone} aria-live="polite">{@render children()}</div>
+<div class={tone} {@attach narrate}>{@render children()}</div>
 
 <style>
   div {

@@ -1,0 +1,47 @@
+import { untrack } from 'svelte';
+import { t as storyText } from '../../features/story/messages.ts';
+import type { Note, Question, StoryStep } from '../../features/story/step.ts';
+import { happenedIn } from '../../text/questions.ts';
+import { announce } from '../../ui/announce.svelte.ts';
+import { plainText } from '../../ui/narration.ts';
+import type { Playback } from './playback/playback.svelte.ts';
+
+/** Announces each moment once when the player reaches it, playing or not. It ends with the calling component. */
+export function announceMoments(readPlayback: () => Playback): void {
+  let announced: { readonly chapter: string; readonly moment: string } | null = null;
+  $effect(() => {
+    const { chapter, track, place } = readPlayback();
+    const { step = null, label = null, at } = track.latestMoment(place) ?? {};
+    if (step === null && label === null) return;
+    const moment = step?.key ?? `${at} ${label}`;
+    const isNewChapter = announced?.chapter !== chapter.id;
+    if (!isNewChapter && announced?.moment === moment) return;
+    announced = { chapter: chapter.id, moment };
+    const sentences = [isNewChapter ? chapter.title : null, ...(step === null ? [label] : sentencesOf(step))];
+    untrack(() => announce(plainText([...new Set(sentences)])));
+  });
+}
+
+function sentencesOf(step: StoryStep): (string | null | undefined)[] {
+  const { label, heading, term, figure, notes, questions = [] } = step;
+  const answered = figure?.kind === 'votes' && figure.showsAnswer ? figure.question : null;
+  const rule = figure?.kind === 'votes' && !figure.showsAnswer ? figure.question.rule : [];
+  return [
+    label,
+    heading,
+    term,
+    ...rule,
+    answered && answerTo(answered),
+    ...notes.map(({ text }) => textOf(text)),
+    ...questions.flatMap((question) => [question.text, answerTo(question)]),
+  ];
+}
+
+function answerTo(question: Question): string | null {
+  const answer = happenedIn(question);
+  return answer === null ? null : textOf(storyText.parts('question.answer', { answer }));
+}
+
+function textOf(text: Note['text']): string {
+  return typeof text === 'string' ? text : text.map((part) => part.text).join('');
+}

@@ -1,4 +1,5 @@
-import type { Scene, SceneNode } from './model.ts';
+import type { NodeId } from '../sim/operation.ts';
+import type { Scene, SceneNode, SceneRegion } from './model.ts';
 import type { Network } from './message-sequence/model.ts';
 
 /** One for each ID. */
@@ -10,6 +11,28 @@ export function unbundled(nodes: readonly SceneNode[]): SceneNode[] {
 
 export function nodesOf({ groups }: Scene): SceneNode[] {
   return unbundled(groups.flatMap(({ nodes }) => nodes));
+}
+
+/** Every state that a node shows during the scene's sequence, with its last at the end. */
+export function looksOf(scene: Scene, node: NodeId): SceneNode[] {
+  const earlier = unbundled((scene.story?.keyframes ?? []).flatMap(({ nodes }) => nodes));
+  return [...earlier, ...nodesOf(scene)].filter(({ ids }) => ids[0] === node);
+}
+
+/** Each state of the network during the scene's sequence, in order. */
+export function networksOf(scene: Scene): Network[] {
+  return [...(scene.story?.keyframes ?? []).flatMap(({ network }) => network ?? []), networkOf(scene)];
+}
+
+export function regionsOf({ regions, groups }: Scene): readonly SceneRegion[] {
+  return (
+    regions ??
+    groups.map(({ name, label, nodes }) => ({
+      name,
+      label,
+      nodes: nodes.flatMap(({ ids }) => ids.map((id) => ({ id }))),
+    }))
+  );
 }
 
 export function networkOf({ groups, links }: Scene): Network {

@@ -1,7 +1,7 @@
 import type { Table } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
-import type { Meter, Note, SceneGroup, SceneLink, SceneRegion, VersionTable } from './parts.ts';
+import type { Meter, Note, RowPlan, SceneGroup, SceneLink, SceneRegion, VersionTable } from './parts.ts';
 import type { NodeSet, MessageSequence } from './message-sequence/model.ts';
 import type { Timeline } from './timeline/model.ts';
 import type { View } from './view.ts';
@@ -50,6 +50,8 @@ export type Scene = {
   readonly versions: VersionTable | null;
   /** Where the nodes stand. Unlike `groups`, it does not depend on faults. Default: the groups. */
   readonly regions?: readonly SceneRegion[];
+  /** The room that the other pictures of its run need, so that nodes keep their places. Default: its own. */
+  readonly row?: RowPlan;
   readonly sets?: readonly NodeSet[];
   /** The messages that led here. The field has this name on the wire. */
   readonly story?: MessageSequence;

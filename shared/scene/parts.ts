@@ -7,8 +7,31 @@ import type { NodeId } from '../sim/operation.ts';
 export type SceneRegion = {
   readonly name: string | null;
   readonly label: string | null;
-  /** `place`: where the lesson wants the node, in per cent of the region's width and height. */
+  /** `place`: from the view's `places`, which can order the nodes of a region. */
   readonly nodes: readonly { readonly id: NodeId; readonly place?: readonly [number, number] }[];
+};
+
+/** What the pictures of one run have in common. Heights are estimates, in lines of text. */
+export type RowPlan = {
+  /** Every node that any of them draws, in order. */
+  readonly columns: readonly {
+    readonly id: NodeId;
+    readonly label: string;
+    readonly copyLines: number;
+    /** Its share of the most that the requests between two gaps take, one above the other. */
+    readonly requestLines: number;
+  }[];
+  /** The indexes of the columns before which a group begins or a partition lies at some time. */
+  readonly gaps: readonly number[];
+  /** The most that one picture has under its nodes. */
+  readonly lines: number;
+  /** The most that one picture's summary and table take in a narrow box. */
+  readonly summaryLines: number;
+  /** Whether any has a name or a count for a group. */
+  readonly hasHeadings: boolean;
+  readonly hasMessages: boolean;
+  /** The most writers in a table of vector clocks; 0 without a table. */
+  readonly writers: number;
 };
 
 /** The vector clocks of one key: a row per version, a counter per node. */

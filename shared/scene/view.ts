@@ -57,7 +57,7 @@ export const View = v.strictObject({
   nodes: v.optional(v.pipe(v.array(Name), v.minLength(1))),
   /** The most requests to draw. Those that failed or were surprising come first. */
   requests: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
-  /** Moves nodes within their groups, on a landscape screen: per cent of the group's width and height. */
+  /** By node, `[x, y]` in per cent. Nodes of one group whose `y` differ by at most 20 stand in the order of their `x`. */
   places: v.optional(v.record(Name, v.strictTuple([Percent, Percent]))),
   /** Changes which messages are drawn. */
   messages: v.optional(
@@ -70,7 +70,7 @@ export const View = v.strictObject({
       from: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     }),
   ),
-  /** Outlines the replicas that confirmed the latest write, and those that answered the latest read. */
+  /** Marks the replicas that confirmed the latest write, and those that answered the latest read. */
   sets: v.optional(v.boolean()),
   /** For `votes`: `false` leaves out the nodes' logs and values. */
   logs: v.optional(v.boolean()),

@@ -1,11 +1,12 @@
 import { render } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import NodeCard from '#client/src/diagrams/stage/parts/NodeCard.svelte';
+import NodeCopy from '#client/src/diagrams/stage/parts/NodeCopy.svelte';
+import NodeDisc from '#client/src/diagrams/stage/parts/NodeDisc.svelte';
 import NoteLine from '#client/src/diagrams/stage/parts/NoteLine.svelte';
 import type { SceneNode } from '#shared/scene/model.ts';
 import { nodeIn, run } from '../support/scenes.ts';
 
-const draw = (node: SceneNode) => render(NodeCard, { node }).container;
+const draw = (node: SceneNode) => render(NodeCopy, { node }).container;
 const textsOf = (card: Element, selector: string) =>
   [...card.querySelectorAll(selector)].map((part) => part.textContent.replace(/\s+/g, ' ').trim());
 
@@ -20,6 +21,7 @@ test('an uncommitted write has a question mark, beside the value and in the log'
     ],
   });
   expect(textsOf(draw(nodeIn(etcd.at(9500), 'n2')), '.chip')).toEqual(['red', 'blue?']);
+  expect(draw(nodeIn(etcd.at(9500), 'n2')).textContent).toContain('not committed');
   const cells = textsOf(draw(nodeIn(etcd.at(9500, { view: { kind: 'log' } }), 'n2')), '.log > *');
   expect(cells.join(', ')).toMatch(/^#\d red, #\d blue\?$/);
 });
@@ -39,9 +41,9 @@ test('chat messages are bubbles with their senders, and stay text', () => {
 
 test('a node that only sends requests is a person', () => {
   const scene = run({ system: 'single-copy', steps: [] }).at(1000);
-  expect(['n1', 'n2'].map((node) => draw(nodeIn(scene, node)).querySelectorAll('.person').length)).toEqual([
-    0, 1,
-  ]);
+  const discOf = (id: string) =>
+    render(NodeDisc, { id, label: id, node: nodeIn(scene, id), isOutvoted: false });
+  expect(['n1', 'n2'].map((id) => discOf(id).container.querySelectorAll('.person').length)).toEqual([0, 1]);
 });
 
 test('an error has an icon, so that it does not depend on its colour', () => {

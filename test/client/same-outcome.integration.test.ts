@@ -4,7 +4,7 @@ import { flushSync, mount, unmount, type Component } from 'svelte';
 import { parse } from 'valibot';
 import { beforeAll, expect, test } from 'vitest';
 import { Teller } from '#client/src/diagrams/spacetime/describe.ts';
-import Client from '#client/src/diagrams/stage/marks/Client.svelte';
+import Requests from '#client/src/diagrams/stage/marks/Requests.svelte';
 import { STILL } from '#client/src/diagrams/stage/motion/choreograph.ts';
 import { requestAt } from '#client/src/diagrams/stage/motion/frame.ts';
 import { operationRows } from '#client/src/features/analysis/csv.ts';
@@ -196,8 +196,8 @@ test('a request that is stored with a grade keeps its outcome, on slides and in 
 
 function showOnStage(request: object) {
   const stateOf = (one: never) => requestAt(one, undefined, STILL, 0);
-  const props = { requests: [request], hasPerson: true, isNamed: false, showsVerdicts: true, stateOf };
-  return show(Client, props as never, '.outcome b', '.request');
+  const props = { requests: [request], isNamed: false, showsVerdicts: true, stateOf };
+  return show(Requests, props as never, '.outcome b', '.request');
 }
 
 test('slides from an older server, which lack `outcomeKind`, are still drawn', () => {

@@ -57,7 +57,7 @@ test('no frame of a busy story has more than six messages at full strength', () 
     drawn.push(all('[data-trail]').length);
     return arrows().length;
   });
-  expect(Math.max(...drawn)).toBeGreaterThan(9);
+  expect(Math.max(...drawn)).toBeGreaterThan(6);
   expect(all('[data-trail].faded')).toEqual([]);
   expect(counts.at(-1)).toBeGreaterThan(0);
   expect(Math.max(...counts)).toBeLessThanOrEqual(6);

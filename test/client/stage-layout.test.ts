@@ -1,26 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { elementsOf } from '#client/src/diagrams/stage/elements.ts';
-import { arrange, arrangeEnlarged } from '#client/src/diagrams/stage/layout/arrange.ts';
-import { contains, crossing, distance, meets, overlap, pointAt } from '#client/src/diagrams/base/geometry.ts';
-import { positionsOf } from '#client/src/diagrams/stage/layout/positions.ts';
+import { contains, overlap, pointAt } from '#client/src/diagrams/base/geometry.ts';
+import type { Layout } from '#client/src/diagrams/stage/layout/layout.ts';
 import { choreograph, STILL } from '#client/src/diagrams/stage/motion/choreograph.ts';
 import { beatAt, requestAt, stateAt, trailAt } from '#client/src/diagrams/stage/motion/frame.ts';
-import type { Scene } from '#shared/scene/scene.ts';
+import { planRow } from '#shared/scene/row/plan.ts';
 import { nodeIn, run } from '../support/scenes.ts';
+import { layOutScene, PHONE, WALL } from './stage-support.ts';
 
-const WALL = { width: 49.7, height: 20 };
-const PHONE = { width: 25, height: 30 };
-
-/** With the sizes that a browser typically measures, unless a card is given another. */
-function layOut(scene: Scene, box = WALL, card = { width: 6, height: 3.6 }) {
-  const elements = elementsOf(scene, true);
-  const sizes = new Map([
-    ...elements.nodes.map(({ ids }) => [ids[0], card]),
-    ...elements.clients.map(({ key }) => [key, { width: 7.5, height: 3 }]),
-    ...elements.trails.flatMap(({ labels }) => labels.map(({ key }) => [key, { width: 3, height: 1.3 }])),
-  ]);
-  return { elements, sizes, layout: arrange(elements, sizes, box) };
-}
+const orderIn = ({ division }: Layout) =>
+  division.panels.map(({ columns }) => columns.map(({ id }) => id).join(' ')).join(' | ');
+const cablesIn = ({ division }: Layout) =>
+  division.cables.map(({ from, to, label }) => `${from}-${to}: ${label}`);
+const ungrouped = (nodes: number, steps) => run({ system: 'last-write-wins', nodes, groups: {}, steps });
 
 const minorityWrite = () =>
   run({
@@ -34,209 +26,164 @@ const minorityWrite = () =>
   });
 
 test('a message stops at the partition, and not where one used to be', () => {
-  const scene = run({
-    system: 'last-write-wins',
-    nodes: 3,
-    groups: {},
-    steps: [
-      { at: 1000, do: 'isolate', node: 'n1' },
-      { at: 2000, do: 'heal' },
-      { at: 2000, do: 'isolate', node: 'n3' },
-      { at: 2100, do: 'write', node: 'n1', key: 'colour', value: 'red' },
-    ],
-  }).at(2500, {
-    since: 1500,
-    view: { kind: 'copies', places: { n1: [10, 30], n2: [50, 60], n3: [90, 30] } },
-  });
-  const { elements, layout } = layOut(scene);
-  const { path, stop } = layout.routes.get(elements.trails.find(({ isStopped }) => isStopped)!.key)!;
-  const [before, now] = [0, -1].map((i) => crossing(path, layout.borders.at(i)![0].segments));
-  expect(before).toBeLessThan(now);
-  expect(stop).toBe(now);
+  const scene = ungrouped(3, [
+    { at: 1000, do: 'isolate', node: 'n1' },
+    { at: 2000, do: 'heal' },
+    { at: 2000, do: 'isolate', node: 'n3' },
+    { at: 2100, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+  ]).at(2500, { since: 1500, view: { kind: 'copies' } });
+  const { routes, nodes, gaps } = layOutScene(scene);
+  const { path, stop } = routes.get('n1>n3 true');
+  expect(pointAt(path, stop).x).toBeGreaterThan(nodes.get('n2').x);
+  expect(pointAt(path, stop).x).toBeLessThan(gaps[1][0].x);
 });
 
 describe.each([
-  ['wall', WALL],
-  ['phone', PHONE],
-])('on a %s', (_, box) => {
+  ['wall', WALL, 'x'],
+  ['phone', PHONE, 'y'],
+])('on a %s', (_, box, axis) => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 12, 30, 40, 41, 100, 300])(
     '%i nodes stand apart, in their regions',
     (count) => {
       for (const parts of [1, 2, 3, 4].filter((parts) => parts <= count)) {
-        const ids = Array.from({ length: count }, (_, i) => ({ id: `n${i + 1}` }));
-        const regions = [...'ABCD'.slice(0, parts)].map((name, k) => ({
-          name,
-          label: name,
-          nodes: ids.filter((_, i) => i % parts === k),
-        }));
-        const { nodes, tiles, detail, diameter } = positionsOf(regions, box);
-        const points = [...nodes.values()];
-        expect(points).toHaveLength(count);
-        expect(points.filter((point) => !contains(tiles[point.region], point))).toEqual([]);
-        const nearest = Math.min(...points.flatMap((a, i) => points.slice(0, i).map((b) => distance(a, b))));
-        expect(nearest).toBeGreaterThan(detail === 'card' ? 3.6 : diameter * 0.9);
-        expect(diameter).toBeGreaterThan(0.3);
+        const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+        const groups = Object.fromEntries(
+          [...'ABCD'.slice(0, parts)].map((name, k) => [name, ids.filter((_, i) => i % parts === k)]),
+        );
+        const scene = run({ system: 'last-write-wins', nodes: count, groups, steps: [] }).at(0);
+        const { nodes, tiles, boxes } = layOutScene(scene, { box });
+        expect(nodes.size).toBe(count);
+        expect([...nodes.values()].filter((point) => !contains(tiles[point.region], point))).toEqual([]);
+        const all = [...boxes.values()];
+        expect(all.filter((a, i) => all.slice(0, i).some((b) => overlap(a, b) > 0))).toEqual([]);
+        expect(Math.min(...all.map(({ width }) => width))).toBeGreaterThan(0.3);
       }
     },
   );
 
-  test('a queued message stops on the partition, and nothing covers anything', () => {
-    const { elements, layout } = layOut(minorityWrite().at(8700, { since: 8200 }), box);
-    const [[{ segments }]] = layout.borders;
-    const axis = box === WALL ? 'x' : 'y';
-    const stopped = elements.trails.filter(({ isStopped }) => isStopped);
-    expect(stopped).toHaveLength(3);
-    for (const { key } of stopped) {
-      const { path, stop } = layout.routes.get(key)!;
-      expect(pointAt(path, stop)[axis]).toBeCloseTo(segments[0][0][axis]);
-    }
-    const boxes = [...layout.boxes.values()];
-    expect(boxes.flatMap((a, i) => boxes.slice(0, i).filter((b) => overlap(a, b) > 0.25))).toEqual([]);
-    expect(layout.scale).toBe(1);
+  test('the signs of two stopped messages stand on their own sides of the partition', () => {
+    const scene = run({
+      system: 'last-write-wins',
+      steps: [
+        { at: 1000, do: 'cut', between: ['A', 'B'] },
+        ...['n1', 'n5'].map((node) => ({ at: 2000, do: 'write', node, key: 'colour', value: node })),
+      ],
+    }).at(2500, { since: 2000 });
+    const { routes, gaps, places, fill } = layOutScene(scene, { box });
+    const offsets = ['n1>n3 true', 'n5>n1 true'].map((key) => {
+      const { path, stop } = routes.get(key);
+      return pointAt(path, stop)[axis] - gaps[1][0][axis];
+    });
+    expect(offsets).toEqual([expect.closeTo(-1.05), expect.closeTo(1.05)]);
+    const boxes = [...places]
+      .filter(([key]) => /^(node|copy|requests|label)/.test(key))
+      .map(([, own]) => own);
+    expect(boxes.flatMap((a, i) => boxes.slice(0, i).filter((b) => overlap(a, b) > 0.01))).toEqual([]);
+    expect(fill).toBeLessThanOrEqual(1.001);
   });
 
-  test.each([
-    ['one node of a group is isolated', { do: 'isolate', node: 'n4' }],
-    [
-      'the cut runs across both groups',
+  test('a node keeps its place through a write, a cut and a picture of fewer nodes', () => {
+    const cluster = ungrouped(5, [
+      { at: 1000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
       {
+        at: 3000,
         do: 'cut',
         between: [
           ['n1', 'n3'],
           ['n2', 'n4', 'n5'],
         ],
       },
-    ],
-    ['a single link is cut', { do: 'cut', between: [['n2'], ['n4']] }],
-  ])('when %s, no node moves, and a partition lies on every link that is cut', (_, fault) => {
-    const cluster = run({ system: 'cassandra', steps: [{ at: 1000, ...fault }] });
-    const [before, after] = [1000, 2000].map((at) => layOut(cluster.at(at, { since: at }), box).layout);
-    expect(after.nodes).toEqual(before.nodes);
-    const segments = after.borders.at(-1)!.flatMap(({ segments }) => segments);
-    const { world } = cluster.simulation;
-    const cut = world.nodes.flatMap((a) => world.nodes.filter((b) => world.isCut(a, b)).map((b) => [a, b]));
-    expect(cut.length).toBeGreaterThan(0);
-    expect(
-      cut.filter(
-        (ends) =>
-          crossing(
-            ends.map((end) => after.nodes.get(end)),
-            segments,
-          ) === null,
-      ),
-    ).toEqual([]);
+      { at: 4000, do: 'read', node: 'n4', key: 'colour' },
+    ]);
+    const scenes = [
+      cluster.at(2000, { since: 0 }),
+      cluster.at(3500, { since: 2000 }),
+      cluster.at(5000, { since: 4000, view: { kind: 'copies', nodes: ['n1', 'n4'] } }),
+    ];
+    const row = planRow(scenes);
+    const layouts = scenes.map((scene) => layOutScene({ ...scene, row }, { box }));
+    expect(layouts.map(orderIn)).toEqual(['n1 n3 n2 n4 n5', 'n1 n3 | n2 n4 n5', 'n1 n3 | n2 n4 n5']);
+    const [first, ...later] = layouts.map(({ places }) =>
+      row.columns.map(({ id }) => places.get(`node ${id}`)),
+    );
+    for (const discs of later) expect(discs).toEqual(first);
   });
-});
 
-describe.each([
-  ['wall', WALL],
-  ['phone', PHONE],
-])('a client on a %s', (_, box) => {
   test.each([[['n1']], [['n1', 'n2']], [['n4', 'n5']], [['n1', 'n3']]])(
-    'stays on its node’s side when %j are cut off',
+    'a request stays on its node’s side when %j are cut off',
     (minority) => {
       const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
-      const scene = run({
-        system: 'last-write-wins',
-        groups: {},
-        steps: [
-          { at: 1000, do: 'cut', between: [minority, nodes.filter((node) => !minority.includes(node))] },
-          ...nodes.map((node) => ({ at: 2000, do: 'read', node, key: 'colour' })),
-        ],
-      }).at(2500, { since: 2000 });
-      const { elements, sizes, layout: plain } = layOut(scene, box);
-      expect(elements.clients).toHaveLength(5);
-      for (const { boxes, borders } of [plain, arrangeEnlarged(elements, sizes, box)]) {
-        const cuts = borders.at(-1)!.flatMap(({ segments }) => segments);
-        const misplaced = elements.clients.filter(
-          ({ key, node }) =>
-            cuts.some((cut) => meets(boxes.get(key)!, cut)) ||
-            crossing([boxes.get(key)!, boxes.get(node)!], cuts) !== null,
-        );
-        expect(misplaced.map(({ node }) => node)).toEqual([]);
+      const readers = [minority[0], nodes.find((node) => !minority.includes(node))];
+      const scene = ungrouped(5, [
+        { at: 1000, do: 'cut', between: [minority, nodes.filter((node) => !minority.includes(node))] },
+        ...readers.map((node) => ({ at: 2000, do: 'read', node, key: 'colour' })),
+      ]).at(2500, { since: 2000 });
+      const { places, gaps } = layOutScene(scene, { box });
+      for (const node of readers) {
+        const request = places.get(`requests ${node}`);
+        const side = Math.sign(places.get(`node ${node}`)[axis] - gaps[1][0][axis]);
+        const half = (axis === 'x' ? request.width : request.height) / 2;
+        expect(side * (request[axis] - gaps[1][0][axis])).toBeGreaterThan(half);
       }
     },
   );
 });
 
-test('a message between two nodes on one side stays on that side, at every width', () => {
-  const scene = run({
-    system: 'last-write-wins',
-    nodes: 3,
-    groups: {},
-    steps: [
-      { at: 6000, do: 'cut', between: [['n1', 'n3'], ['n2']] },
-      { at: 7000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-    ],
-  }).at(7500, {
-    since: 7000,
-    view: { kind: 'copies', places: { n1: [32, 22], n3: [32, 80], n2: [75, 50] } },
-  });
-  const widths = Array.from({ length: 32 }, (_, i) => 18 + i);
-  const crossed = widths.filter((width) => {
-    const { elements, sizes, layout } = layOut(scene, { width, height: 33 });
-    const { key } = elements.trails.find(({ from, to }) => from === 'n1' && to === 'n3');
-    return [layout, arrangeEnlarged(elements, sizes, { width, height: 33 })].some(
-      ({ routes, borders }) =>
-        crossing(
-          routes.get(key).path,
-          borders.at(-1).flatMap(({ segments }) => segments),
-        ) !== null,
-    );
-  });
-  expect(crossed).toEqual([]);
+test('in live play, a node that is cut off slides to its side, and a tap heals all of its links', () => {
+  const cluster = run({ system: 'cassandra', steps: [{ at: 1000, do: 'isolate', node: 'n4' }] });
+  const [before, after] = [1000, 2000].map((at) =>
+    layOutScene(cluster.at(at, { isLive: true }), { isLive: true }),
+  );
+  expect([before, after].map(orderIn)).toEqual(['n1 n2 | n3 n4 n5', 'n1 n2 | n3 n5 | n4']);
+  expect(after.nodes.get('n3')).toEqual(before.nodes.get('n3'));
+  expect(after.borders.at(-1).map(({ sides }) => sides)).toEqual([[['n1', 'n2', 'n3', 'n5'], ['n4']]]);
+});
+
+test('one broken link is a cable between its two nodes, and not a partition', () => {
+  const cut = (between) => layOutScene(ungrouped(3, [{ at: 1000, do: 'cut', between }]).at(2000));
+  const [single, partition] = [cut(['n1', 'n3']), cut([['n1'], ['n2', 'n3']])];
+  expect([orderIn(single), cablesIn(single)]).toEqual(['n1 n2 n3', ['n1-n3: link down']]);
+  expect([orderIn(partition), cablesIn(partition)]).toEqual(['n1 | n2 n3', []]);
 });
 
 test.each([
-  ['redis-cluster', 6, ['#client n1>n2', 'n2>#client n1']],
-  ['last-write-wins', 3, ['#client n1>n1', 'n1>#client n1']],
-])('the arrows of a read in %s join the client and the node that it really asks', (system, nodes, arrows) => {
+  ['A', ['B', 'C'], []],
+  ['B', ['A', 'C'], ['n2-n5: connected']],
+  ['A', ['C'], ['n2-n5: partition']],
+])('with %s cut off from %j, cables say what the zigzags cannot', (group, others, cables) => {
   const scene = run({
-    system,
-    nodes,
-    groups: {},
-    steps: [
-      { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
-      { at: 7000, do: 'read', node: 'n1', key: 'colour' },
-    ],
-  }).at(8000, { since: 7000 });
-  expect(layOut(scene).elements.trails.map(({ from, to }) => `${from}>${to}`)).toEqual(arrows);
+    system: 'last-write-wins',
+    nodes: 6,
+    groups: { A: ['n1', 'n2'], B: ['n3', 'n4'], C: ['n5', 'n6'] },
+    steps: others.map((other) => ({ at: 1000, do: 'cut', between: [group, other] })),
+  }).at(2000);
+  expect(cablesIn(layOutScene(scene))).toEqual(cables);
 });
 
-test('one broken link is drawn between its two nodes, and not as a partition', () => {
-  const cut = (between) =>
-    layOut(
-      run({ system: 'last-write-wins', nodes: 3, groups: {}, steps: [{ at: 1000, do: 'cut', between }] }).at(
-        2000,
-      ),
-    ).layout;
-  const { borders, nodes } = cut(['n1', 'n3']);
-  expect(borders.at(-1)).toMatchObject([
-    { link: { label: 'link down' }, bridge: [nodes.get('n1'), nodes.get('n3')] },
-  ]);
-  expect(cut([['n1'], ['n2', 'n3']]).borders.at(-1)).toMatchObject([
-    { link: { label: 'partition' }, bridge: null },
-  ]);
+test.each([
+  [{ n1: [90, 50], n2: [10, 45], n3: [50, 50] }, 'n2 n3 n1'],
+  [{ n1: [90, 50], n3: [10, 50] }, 'n3 n2 n1'],
+  [{ n1: [50, 20], n2: [80, 80], n3: [20, 80] }, 'n1 n2 n3'],
+])('the places %j give the order %s', (places, order) => {
+  expect(orderIn(layOutScene(ungrouped(3, []).at(0, { view: { kind: 'copies', places } })))).toBe(order);
 });
 
-test('cards that do not fit shrink the text instead of overlapping', () => {
-  const { layout } = layOut(minorityWrite().at(8000, { since: 8000 }), WALL, { width: 10, height: 11 });
-  expect(layout.scale).toBeLessThan(1);
-  expect(overlap(layout.boxes.get('n1')!, layout.boxes.get('n2')!)).toBe(0);
+test('copies that do not fit ask for smaller text', () => {
+  const scene = minorityWrite().at(8000, { since: 8000 });
+  expect(layOutScene(scene).fill).toBeLessThanOrEqual(1.001);
+  expect(layOutScene(scene, { copy: { width: 6, height: 19 } }).fill).toBeGreaterThan(1.05);
+  expect(layOutScene(scene, { copy: { width: 14, height: 3 } }).fill).toBeGreaterThan(1.05);
 });
 
-test('a slide with room to spare grows, and its nodes stay where they were', () => {
-  const { elements, sizes, layout } = layOut(minorityWrite().at(8000, { since: 8000 }));
-  const { scale, nodes } = arrangeEnlarged(elements, sizes, WALL);
-  expect(scale).toBeGreaterThanOrEqual(1.5);
-  for (const [node, { x, y }] of nodes)
-    expect(distance({ x: x * scale, y: y * scale }, layout.nodes.get(node))).toBeCloseTo(0);
+test('a run with few nodes and lanes is drawn larger', () => {
+  const [few, many] = [2, 6].map((nodes) => layOutScene(ungrouped(nodes, []).at(0)));
+  expect([few, many].map(({ bounds }) => WALL.width / bounds.width)).toEqual([expect.closeTo(1.4), 1]);
 });
 
 describe('motion', () => {
   test('a value changes when its message arrives, and the outcome comes last', () => {
     const scene = minorityWrite().at(8000, { since: 6000 });
-    const { elements } = layOut(scene);
+    const elements = elementsOf(scene);
     const schedule = choreograph(scene.story!, 0, 5600, STILL);
     const commit = scene.story!.steps.find(({ to, word }) => to === 'n5' && word === 'commit')!;
     const { start, end } = schedule.spans.get(commit.id)!;

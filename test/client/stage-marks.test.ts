@@ -1,10 +1,6 @@
 import { flushSync, mount, unmount } from 'svelte';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { pointAt } from '#client/src/diagrams/base/geometry.ts';
-import { elementsOf } from '#client/src/diagrams/stage/elements.ts';
-import { arrangeCrowd } from '#client/src/diagrams/stage/layout/crowd.ts';
-import Messages from '#client/src/diagrams/stage/marks/Messages.svelte';
-import { HOP_MS, STILL } from '#client/src/diagrams/stage/motion/choreograph.ts';
+import { HOP_MS } from '#client/src/diagrams/stage/motion/choreograph.ts';
 import Stage from '#client/src/diagrams/stage/Stage.svelte';
 import { run } from '../support/scenes.ts';
 
@@ -50,16 +46,29 @@ test('background traffic moves while the story rests, stops at the partition, an
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test('in a crowd, a stop sign never covers the partition’s label', () => {
-  const elements = elementsOf(scene, false);
-  const layout = arrangeCrowd(elements, new Map(), { width: 52, height: 20 }, null);
-  const route = layout.routes.get(elements.trails.find(({ isStopped }) => isStopped).key);
-  const { x, y } = pointAt(route.path, route.stop);
-  const signsWithLabelAt = (offset: number): number => {
-    const label = { x, y: y + offset, width: 4, height: 1.2 };
-    const boxes = new Map(layout.boxes).set(elements.linkLabels[0].key, label);
-    const props = { elements, layout: { ...layout, boxes }, playhead: { schedule: STILL, time: 0 } };
-    return show(Messages, props).querySelectorAll('[data-stop]').length;
+test('a crowd has a disc for every node, and a sign where a message stops', () => {
+  const stage = show(Stage, { scene, isLive: true });
+  expect([...stage.querySelectorAll('[data-node]')].map((disc) => disc.getAttribute('data-node'))).toEqual(
+    NODES,
+  );
+  expect(stage.querySelectorAll('[data-stop=blocked]')).toHaveLength(1);
+});
+
+test('a leader’s crown tilts once its side has no majority', () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  const cluster = run({
+    system: 'etcd',
+    steps: [
+      { at: 4000, do: 'lead', node: 'n1' },
+      { at: 8000, do: 'cut', between: ['A', 'B'] },
+    ],
+  });
+  const crownsAt = (time: number) => {
+    const stage = show(Stage, { scene: cluster.at(time, { since: time }) });
+    return ['.leader .crown', '.outvoted .crown'].map((crown) => stage.querySelectorAll(crown).length);
   };
-  expect([0, 0.8, 2].map(signsWithLabelAt)).toEqual([0, 0, 1]);
+  expect([7000, 8300].map(crownsAt)).toEqual([
+    [1, 0],
+    [1, 1],
+  ]);
 });

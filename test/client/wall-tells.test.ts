@@ -118,8 +118,8 @@ describe('what each side holds', () => {
     );
     const free = ['1A', '1B', '2A', '2B', '3A'].map((seat) => `${seat} free`);
     expect(seats).toEqual([
-      [...free, '3B Ada'],
       [...free, '3B free'],
+      [...free, '3B Ada'],
     ]);
   });
 
@@ -273,6 +273,7 @@ test('the picture has its people’s names, and says of an old leader that it on
   const leader = played.simulation.world.leader ?? '';
   played.give({ kind: 'isolate', node: leader }).request(leader, write('blue'), 300);
   const stage = showStage(played, { [leader]: 'Ana' });
-  expect(stage.querySelector(`[data-node=${leader}]`)?.textContent).toMatch(/Ana.*thinks it leads/s);
-  expect(stage.querySelector('.client')?.textContent).toMatch(/Write blue.*waiting/s);
+  expect(stage.querySelector(`[data-node=${leader}]`)?.textContent).toContain('Ana');
+  expect(stage.querySelector(`[data-copy=${leader}]`)?.textContent).toContain('thinks it leads');
+  expect(stage.querySelector('.request')?.textContent).toMatch(/Write blue.*waiting/s);
 });

@@ -1,4 +1,5 @@
 import { SLOW } from '#shared/scene/requests.ts';
+import { inRowOf } from '#shared/scene/row/plan.ts';
 import { sceneOf, type Scene } from '#shared/scene/scene.ts';
 import { optionAt } from '#shared/teaching/questions/answers.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
@@ -246,7 +247,7 @@ function sceneContent(shown: Shown): SceneContent {
   if (plan.isByHand && isOwn && featured !== undefined && position.shown < position.reached) {
     // The rehearsal lacks the students' moves.
     const scene = driver.debriefs.sceneOf(featured.cluster, position.shown);
-    return { ...common, outcome: null, scene, deciding: 0 };
+    return { ...common, outcome: null, scene: scene && inRowOf(common.scene, scene), deciding: 0 };
   }
   if (featured === undefined || !isOwn || position.shown < position.reached) {
     return {
@@ -274,16 +275,19 @@ function sceneContent(shown: Shown): SceneContent {
     outcome: featured.isDone && driver.outcomes.holdsIn(featured) ? outcome : null,
     scene:
       rehearsed ??
-      sceneOf(
-        featured.cluster.sequencer.simulation,
-        {
-          ...slide.picture,
-          since,
-          offset: since - slide.picture.since,
-          // The rehearsal's earlier pictures lack whatever students did of their own accord.
-          earlier: followsScript ? earlierScenes(driver) : [],
-        },
-        trace,
+      inRowOf(
+        common.scene,
+        sceneOf(
+          featured.cluster.sequencer.simulation,
+          {
+            ...slide.picture,
+            since,
+            offset: since - slide.picture.since,
+            // The rehearsal's earlier pictures lack whatever students did of their own accord.
+            earlier: followsScript ? earlierScenes(driver) : [],
+          },
+          trace,
+        ),
       ),
     isPlaying: driver.isPlaying || finished.length < players.filter(({ isDone }) => isDone).length,
     waiting: waitingCards(driver),

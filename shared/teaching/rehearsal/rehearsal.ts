@@ -21,6 +21,7 @@ import type { Excerpt } from '../slide-spec.ts';
 import { runsInRow } from '../slides/compare.ts';
 import { slideKind } from '../slides/kinds.ts';
 import { stepsOf } from '../planning/steps.ts';
+import { shareRows } from './share-rows.ts';
 
 /** The work of assessing one node. */
 const UNITS_PER_LOOK = 10;
@@ -75,6 +76,7 @@ export function rehearse(
     }
     still.holds = spec.when !== undefined && find(spec.when, runs).is === true;
   }
+  shareRows(plan, stills);
   prepareExercises(plan, runs, engine, stills);
   evaluateQuestion(plan.lesson, runs);
   const { right, by } = grade(predictionOf(plan.lesson), runs);

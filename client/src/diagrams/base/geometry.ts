@@ -44,21 +44,6 @@ export function contains(box: Box, { x, y }: Point): boolean {
   return Math.abs(x - box.x) <= box.width / 2 && Math.abs(y - box.y) <= box.height / 2;
 }
 
-/** Some part of the segment lies in the box. */
-export function meets(box: Box, [from, to]: Segment): boolean {
-  const middle = between(from, to, 0.5);
-  const [offset, half] = [
-    { x: middle.x - box.x, y: middle.y - box.y },
-    { x: Math.abs(to.x - middle.x), y: Math.abs(to.y - middle.y) },
-  ];
-  const across = Math.abs(offset.x * (to.y - middle.y) - offset.y * (to.x - middle.x));
-  return (
-    Math.abs(offset.x) <= box.width / 2 + half.x &&
-    Math.abs(offset.y) <= box.height / 2 + half.y &&
-    across <= (box.width * half.y + box.height * half.x) / 2
-  );
-}
-
 /** The area that two boxes share. */
 export function overlap(a: Box, b: Box): number {
   const width = Math.min(a.width, b.width, (a.width + b.width) / 2 - Math.abs(a.x - b.x));
@@ -75,14 +60,6 @@ export function fitInto(bounds: Box, centre: Point, { width, height }: Size): Bo
     width,
     height,
   };
-}
-
-/** How far from a point inside a box its edge is, in a direction. */
-export function reach(box: Box, from: Point, { x, y }: Point): number {
-  const along = (half: number, offset: number, step: number): number =>
-    step === 0 ? Infinity : (Math.sign(step) * half - offset) / step;
-  const nearest = Math.min(along(box.width / 2, from.x - box.x, x), along(box.height / 2, from.y - box.y, y));
-  return Number.isFinite(nearest) ? Math.max(0, nearest) : 0;
 }
 
 export function pointAt(path: Path, share: number): Point {
@@ -110,24 +87,6 @@ export function crossing(path: Path, segments: readonly Segment[]): number | nul
   return null;
 }
 
-/** The convex hull of some boxes, with their corners cut off. */
-export function outlineOf(boxes: readonly Box[]): Point[] {
-  const RADIUS = 0.8;
-  return Array.from({ length: 48 }, (_, i) => {
-    const angle = ((i + 0.5) * Math.PI) / 24;
-    const ahead = { x: Math.cos(angle), y: Math.sin(angle) };
-    const corners = boxes.map(({ x, y, width, height }) => ({
-      x: x + Math.sign(ahead.x) * (width / 2 - RADIUS),
-      y: y + Math.sign(ahead.y) * (height / 2 - RADIUS),
-    }));
-    return moved(
-      cheapest(corners, ({ x, y }) => -x * ahead.x - y * ahead.y),
-      ahead,
-      RADIUS,
-    );
-  });
-}
-
 export function cheapest<T>(options: readonly T[], costOf: (option: T, index: number) => number): T {
   const costs = options.map(costOf);
   return options[costs.indexOf(Math.min(...costs))] as T;
@@ -146,11 +105,16 @@ export function zigzag([from, to]: Segment): Point[] {
   );
 }
 
-export function scaledBox({ x, y, width, height }: Box, factor: number): Box {
-  return { x: x * factor, y: y * factor, width: width * factor, height: height * factor };
-}
-
 /** Positions an absolute element whose corner is at its parent's. */
 export function boxStyle({ x, y, width, height }: Box): string {
   return `translate: ${x - width / 2}em ${y - height / 2}em; width: ${width}em; height: ${height}em`;
+}
+
+/** The smallest box around some others. */
+export function around(boxes: readonly Box[]): Box {
+  if (boxes.length === 0) return boxAt(0, 0, 0, 0);
+  const xs = boxes.flatMap(({ x, width }) => [x - width / 2, x + width / 2]);
+  const ys = boxes.flatMap(({ y, height }) => [y - height / 2, y + height / 2]);
+  const [left, top] = [Math.min(...xs), Math.min(...ys)];
+  return boxAt(left, top, Math.max(...xs) - left, Math.max(...ys) - top);
 }

@@ -54,9 +54,7 @@ export class Measurements {
     const sizes = new Map(
       [...field.querySelectorAll<HTMLElement>('[data-measure]')].map((element) => {
         const key = element.dataset['measure'] ?? '';
-        // The summary shrinks with the stage, but does not grow with it.
-        const em = key === '#summary' ? Math.min(own, outer) : own;
-        return [key, { width: element.offsetWidth / em, height: element.offsetHeight / em }];
+        return [key, { width: element.offsetWidth / own, height: element.offsetHeight / own }];
       }),
     );
     const isSame =

@@ -1,7 +1,7 @@
 import type { SceneNode } from '#shared/scene/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { STRONG_ARROWS_MAX } from '#shared/teaching/checks/legibility.ts';
-import { textOf, type Elements, type MessageStep, type Trail } from './elements.ts';
+import { fanKeyOf, type Elements, type MessageStep, type Trail } from './elements.ts';
 import type { Schedule } from './motion/choreograph.ts';
 
 /** A message on its arrow. */
@@ -9,21 +9,18 @@ type Ray = { readonly trail: Trail; readonly message: MessageStep };
 /** A broadcast, or the equal answers to one. It has one label. */
 type Fan = readonly [Ray, ...Ray[]];
 
-/** Reduces a slide's last frame to its claim: the messages that explain it, and one kind of meter. */
+/** Reduces a picture's last frame to its claim: the messages that explain it, and one kind of meter. */
 export function focusElements(elements: Elements): Elements {
-  const metered = elements.clients
+  const metered = elements.nodes
     .filter(({ requests }) => requests.some(({ meter }) => meter?.kind === 'count'))
-    .map(({ node }) => node);
+    .flatMap(({ ids }) => ids);
   const hasMeter = metered.length > 0;
   const rays = decisiveRays(elements, hasMeter);
   const trails = elements.trails.map((trail): Trail => {
-    // The client's card shows the reply.
-    if (trail.request !== null) return { ...trail, lane: 0, isFaded: trail.to.startsWith('#client ') };
     const own = rays.filter((ray) => ray.trail === trail).sort((a, b) => a.message.start - b.message.start);
     const labels = own.map(({ message }, i) => ({
-      key: `#label ${message.id}`,
+      key: `label ${message.id}`,
       message,
-      family: fanKeyOf(message),
       order: own.some((other) => other.message.start !== message.start) ? i + 1 : null,
     }));
     return { ...trail, labels, isFaded: own.length === 0 };
@@ -37,11 +34,11 @@ export function focusElements(elements: Elements): Elements {
   return {
     ...elements,
     trails,
-    focus: { bystanders: elements.nodes.some(({ isFocused }) => isFocused) ? bystanders : [] },
+    bystanders: elements.nodes.some(({ isFocused }) => isFocused) ? bystanders : [],
     // Beside a request's own count, the size of a side matters only if it is too small.
     sides: elements.sides.filter(
       ({ nodes, meter }) =>
-        !hasMeter || (meter?.tone === 'bad' && !nodes.some((node) => metered.includes(node))),
+        !hasMeter || (meter.tone === 'bad' && !nodes.some((node) => metered.includes(node))),
     ),
     summary: elements.summary.filter(({ isDetail }) => !hasMeter || isDetail !== true),
     meter: hasMeter && elements.meter?.kind === 'count' ? null : elements.meter,
@@ -101,9 +98,7 @@ function withinBudget(fans: readonly Fan[]): Ray[] {
 }
 
 function raysOf(trails: readonly Trail[]): Ray[] {
-  return trails.flatMap((trail) =>
-    trail.steps.flatMap((message) => (message.kind === 'message' ? { trail, message } : [])),
-  );
+  return trails.flatMap((trail) => trail.steps.map((message) => ({ trail, message })));
 }
 
 /** One arrow stands for all of a sender's copies that a partition stops. */
@@ -122,15 +117,10 @@ function fansOf(rays: readonly Ray[]): Fan[] {
   return [...fans.values()];
 }
 
-function fanKeyOf(message: MessageStep): string {
-  const isAnswer = message.role === 'ack' || message.role === 'refusal';
-  return `${textOf(message)} ${isAnswer ? `to ${message.to}` : message.from}`;
-}
-
 /** Values, refusals and a client's own requests explain most, and plain acknowledgements that arrived explain least. */
 function weightOf(fan: Fan): number {
   const [{ message }] = fan;
-  if (hasValue(fan[0]) || message.role === 'refusal' || fan[0].trail.from !== message.from) return 3;
+  if (hasValue(fan[0]) || message.role === 'refusal' || message.clientEnd === 'from') return 3;
   if (message.role === 'background') return 1;
   return message.word === 'ok' && fan.every(({ trail }) => !trail.isStopped) ? 0 : 2;
 }

@@ -9,6 +9,7 @@ export const stageWords = {
   waiting: (ms: number): string => (ms < 1000 ? 'waiting' : `waiting ${seconds(ms)}`),
   after: (ms: number): string => ` after\u00a0${seconds(ms + 500)}`,
   times: (count: number): string => `${count}\u00a0×`,
+  connected: 'connected',
   moreValues: (count: number): string => `+${count} more`,
 
   siblings: (values: readonly string[]): string => values.join(' and '),

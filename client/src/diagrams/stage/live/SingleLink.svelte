@@ -4,7 +4,7 @@
   import { useLinkControls } from '../../map/controls.ts';
   import LinkButton from '../../map/LinkButton.svelte';
   import { mapViewOf } from '../../map/map-view.ts';
-  import type { Layout } from '../layout/arrange.ts';
+  import type { Layout } from '../layout/layout.ts';
 
   /** The control for the link of a stage with two groups, at one end of the gap between them. */
   const { account, layout }: { readonly account: NetworkAccount; readonly layout: Layout } = $props();
@@ -18,10 +18,9 @@
 </script>
 
 {#if own !== undefined && link !== undefined && otherLinks.length === 0 && first !== undefined && second !== undefined}
-  {@const place =
-    first.y === second.y
-      ? { x: first.width, y: DIAMETER / 2 }
-      : { x: first.width - DIAMETER / 2, y: first.height }}
+  {@const place = layout.isUpright
+    ? { x: first.width - DIAMETER / 2, y: (first.y + first.height / 2 + second.y - second.height / 2) / 2 }
+    : { x: (first.x + first.width / 2 + second.x - second.width / 2) / 2, y: first.height - DIAMETER / 2 }}
   <div style={boxStyle({ ...place, width: DIAMETER, height: DIAMETER })} data-map>
     <LinkButton {link} controls={own} />
   </div>

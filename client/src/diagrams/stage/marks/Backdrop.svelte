@@ -1,145 +1,157 @@
 <script lang="ts">
-  import { groupStyle } from '../../../ui/groups.ts';
-  import type { Elements } from '../elements.ts';
-  import type { Layout } from '../layout/arrange.ts';
-  import type { Border } from '../layout/borders.ts';
+  import type { SceneLink } from '#shared/scene/model.ts';
   import {
-    contains,
-    grown,
+    boxStyle,
     heading,
-    meets,
     moved,
-    outlineOf,
-    reach,
+    pointAt,
     svgPoints,
     zigzag,
+    type Path,
     type Point,
-    type Segment,
   } from '../../base/geometry.ts';
+  import { isAlignedRight, type Layout } from '../layout/layout.ts';
+  import { isCut } from '../layout/panels.ts';
+  import NoteLine from '../parts/NoteLine.svelte';
+  import Placed from './Placed.svelte';
 
-  /** What lies under the nodes: regions, read and write sets, and partitions. `network` is an index into the elements'. */
-  type Props = {
-    readonly elements: Elements;
-    readonly layout: Layout;
-    readonly network: number;
-    readonly showsSets: boolean;
-  };
-  const { elements, layout, network, showsSets }: Props = $props();
+  /** The panels, and the network between them: partitions, slow links and cables. */
+  const { layout, showsVerdicts }: { readonly layout: Layout; readonly showsVerdicts: boolean } = $props();
 
-  /** They differ, so that both outlines are visible where they share a node. */
-  const SET_MARGINS = { write: 0.4, read: 0.8 };
-  /** A partition that has healed within the sequence still explains the messages that stopped there. */
-  const healed = $derived.by(() => {
-    const cutsIn = (index: number): Border[] =>
-      (layout.borders[index] ?? []).filter(({ link }) => link.cut !== 'none');
-    if (cutsIn(network).length > 0 || !elements.trails.some(({ isStopped }) => isStopped)) return [];
-    const last = layout.borders.findLastIndex((_, index) => index < network && cutsIn(index).length > 0);
-    return cutsIn(last).flatMap(({ segments }) => segments);
-  });
+  const { panels, cables } = $derived(layout.division);
 
-  /** The part of a bridge between its two cards. Nothing if it passes under a third, whose link it would seem to be. */
-  function betweenCards([from, to]: Segment): Point[] {
-    if (layout.detail !== 'card') return [from, to];
-    const cards = [...layout.nodes.keys()]
-      .flatMap((node) => layout.boxes.get(node) ?? [])
-      .filter((card) => meets(card, [from, to]));
-    const edge = (end: Point, other: Point): Point => {
-      const [card, { ahead }] = [cards.find((box) => contains(box, end)), heading(end, other)];
-      return card === undefined ? end : moved(end, ahead, reach(card, end, ahead));
-    };
-    return cards.length > 2 ? [] : [edge(from, to), edge(to, from)];
+  /** A short zigzag across a cable's middle. */
+  function breakIn(path: Path): Point[] {
+    const middle = pointAt(path, 0.5);
+    const { ahead, right } = heading(pointAt(path, 0.48), pointAt(path, 0.52));
+    return [-3, -1, 1, 3].map((step, i) =>
+      moved(moved(middle, right, 0.2 * step), ahead, i % 2 ? 0.22 : -0.22),
+    );
   }
 </script>
 
+{#snippet linkLabel(link: SceneLink, label: string | null)}
+  <b class={['link', { cut: isCut(link), slow: link.isSlow, planned: link.isPlanned }]}>{label}</b>
+{/snippet}
+
+{#each layout.panels as box, i (i)}<div class="panel" style={boxStyle(box)}></div>{/each}
 <svg
   viewBox="0 0 {layout.bounds.width} {layout.floor}"
   style:width="{layout.bounds.width}em"
   style:height="{layout.floor}em"
 >
-  {#each layout.grounds as { x, y, width, height }, i (i)}
-    {@const name = elements.regions[i]?.name ?? null}
-    <rect
-      data-group={name === null ? undefined : groupStyle(name).hue}
-      x={x - width / 2}
-      y={y - height / 2}
-      width={Math.max(0, width)}
-      height={Math.max(0, height)}
-      rx="0.8"
+  {#each panels as { link }, i (i)}
+    {@const gap = layout.gaps[i]}
+    {#if gap != null && link !== null && isCut(link)}
+      <polyline class="cut" class:planned={link.isPlanned} data-partition points={svgPoints(zigzag(gap))} />
+    {:else if gap != null && link?.isSlow}
+      <polyline class="slow" points={svgPoints(gap)} />
+    {/if}
+  {/each}
+  {#each layout.healed as gap, i (i)}<polyline class="cut healed" points={svgPoints(zigzag(gap))} />{/each}
+  {#each cables as { key, link } (key)}
+    {@const path = layout.routes.get(key)?.path ?? []}
+    <polyline
+      class={['cable', { broken: isCut(link), slow: link.isSlow }]}
+      data-cable
+      points={svgPoints(path)}
     />
+    {#if isCut(link)}<polyline class="cut" points={svgPoints(breakIn(path))} />{/if}
   {/each}
-  {#each showsSets ? elements.sets : [] as { key, kind, nodes } (key)}
-    {@const boxes = nodes.flatMap((node) => layout.boxes.get(node) ?? [])}
-    <polygon class={kind} points={svgPoints(outlineOf(boxes.map((box) => grown(box, SET_MARGINS[kind]))))} />
-  {/each}
-  {#each layout.borders[network] ?? [] as { link, segments, bridge }, i (i)}
-    {#if bridge !== null}<polyline
-        class={['bridge', { broken: link.cut !== 'none' }]}
-        points={svgPoints(betweenCards(bridge))}
-      />{/if}
-    {#each segments as segment, j (j)}
-      {#if link.cut !== 'none'}
-        <polyline
-          class="cut"
-          class:planned={link.isPlanned}
-          data-partition
-          points={svgPoints(zigzag(segment))}
-        />
-      {:else if link.isSlow}
-        <polyline class="slow" points={svgPoints(segment)} />
-      {/if}
-    {/each}
-  {/each}
-  {#each healed as segment, i (i)}<polyline class="cut healed" points={svgPoints(zigzag(segment))} />{/each}
 </svg>
+{#each panels as { title, counts, link }, i (i)}
+  {#if title !== null}
+    <Placed
+      key="title {i}"
+      {layout}
+      align={!layout.isUpright && isAlignedRight(layout.division, i) ? 'end' : 'start'}
+    >
+      <b class="title truncate"><bdi>{title}</bdi></b>
+    </Placed>
+  {/if}
+  {#if link !== null}<Placed key="link {i}" {layout}>{@render linkLabel(link, link.label)}</Placed>{/if}
+  {#if counts.length > 0}
+    <Placed key="side {i}" {layout} align={layout.isUpright ? 'end' : 'center'} isShown={showsVerdicts}
+      >{#each counts as note, j (j)}<NoteLine {note} />{/each}</Placed
+    >
+  {/if}
+{/each}
+{#each cables as { key, link, label } (key)}
+  {#if label !== null}
+    <Placed {key} {layout} align="free">
+      <div class={{ narrow: layout.isUpright }}>{@render linkLabel(link, label)}</div>
+    </Placed>
+  {/if}
+{/each}
 
 <style>
+  .panel,
   svg {
     position: absolute;
     top: 0;
     left: 0;
+  }
+  .panel {
+    border-radius: 0.8em;
+    background: var(--sunken);
+    box-shadow: inset 0 0 0 0.04em var(--line);
+  }
+  svg {
     fill: none;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
-  rect {
-    fill: var(--sunken);
-  }
-  rect[data-group] {
-    fill: var(--group-tint);
-  }
-  polygon {
-    color: var(--write-set);
-    fill: currentColor;
-    fill-opacity: 0.13;
-    stroke: currentColor;
-    stroke-width: 0.14;
-  }
-  .read {
-    color: var(--read-set);
-    stroke-dasharray: 0.5 0.35;
-  }
-  .cut {
+  polyline.cut {
     stroke: var(--fail);
     stroke-width: 0.2;
+  }
+  polyline.planned {
+    stroke-dasharray: 0.3 0.4;
   }
   .healed {
     opacity: 0.25;
   }
-  .planned {
-    stroke-dasharray: 0.15 0.4;
+  .cable {
+    stroke: var(--cable);
+    stroke-width: 0.2;
   }
-  .slow {
+  polyline.slow {
     stroke: var(--info);
-    stroke-dasharray: 0 0.6;
-    stroke-width: 0.25;
-  }
-  .bridge {
-    stroke: var(--line-strong);
-    stroke-width: 0.06;
+    stroke-dasharray: 0 0.5;
+    stroke-width: 0.2;
   }
   .broken {
     stroke: var(--fail);
     stroke-dasharray: 0.1 0.3;
-    stroke-width: 0.1;
+    stroke-width: 0.11;
+  }
+  .title {
+    padding-inline: 0.25em;
+    color: var(--ink-soft);
+  }
+  .link {
+    display: block;
+    padding: 0.08em 0.45em;
+    border: 0.07em solid;
+    border-radius: 0.75em;
+    background: var(--ok-tint);
+    color: var(--ok);
+    line-height: 1.1;
+  }
+  .link.slow {
+    background: var(--info-tint);
+    color: var(--info);
+  }
+  .link.cut {
+    border-color: var(--fail);
+    background: var(--fail);
+    color: var(--on-ink);
+  }
+  .link.cut.planned {
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+  .narrow {
+    width: min-content;
   }
 </style>

@@ -39,6 +39,21 @@
   .label :global(.chip:not(.list)) {
     border-radius: 0.65em;
   }
+  /* A cart travels as one line. */
+  .label :global(.chip.list) {
+    flex-direction: row;
+    gap: 0.45em;
+    max-width: none;
+    margin: 0;
+    padding: 0.05em 0.45em;
+    border: 0.06em solid var(--colour);
+    border-radius: 0.65em;
+    background: var(--surface);
+  }
+  .label :global(.chip.list::before),
+  .label :global(.chip.list::after) {
+    content: none;
+  }
   .word {
     padding: 0 0.35em;
     /* Some values' colours, such as gold, are too light for text. */

@@ -1,46 +1,59 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { CrowdLayout } from '../layout/crowd.ts';
+  import { boxStyle } from '../../base/geometry.ts';
+  import type { Layout } from '../layout/layout.ts';
 
-  /** Something that is measured, and then put where the layout has found room for it. */
+  /** Puts something in its box of the layout, and has it measured. Without a box it is only measured. */
   type Props = {
     readonly key: string;
-    readonly layout: CrowdLayout;
-    /** The node whose card it is. */
-    readonly node?: string;
+    readonly layout: Layout;
+    /** `stretch` takes the box's width; `free` never wraps. */
+    readonly align?: 'start' | 'center' | 'end' | 'stretch' | 'free';
     readonly isShown?: boolean;
     readonly children: Snippet;
   };
-  const { key, layout, node, isShown = true, children }: Props = $props();
+  const { key, layout, align = 'center', isShown = true, children }: Props = $props();
 
-  /** A label may be this much wider than its room before it wraps: scaling it down a little is easier to read. */
-  const STRETCH = 1.25;
-  const box = $derived(layout.boxes.get(key));
-  const room = $derived(layout.rooms?.get(key));
+  const box = $derived(layout.places.get(key));
 </script>
 
 <div
-  class:node
-  data-measure={key}
-  data-box={box === undefined ? undefined : ''}
-  data-node={node}
-  style:translate="calc({box?.x ?? 0}em - 50%) calc({box?.y ?? 0}em - 50%)"
-  style:max-width={room && `${room.width * STRETCH}em`}
-  style:scale={room?.zoom}
+  class={['place', align]}
+  style={box && boxStyle(box)}
   style:visibility={isShown && box !== undefined ? null : 'hidden'}
 >
-  {@render children()}
+  <div class="content" data-measure={key} data-box={box === undefined ? undefined : ''}>
+    {@render children()}
+  </div>
 </div>
 
 <style>
-  div {
+  .place {
     position: absolute;
     top: 0;
     left: 0;
-    display: grid;
-    width: max-content;
-  }
-  .node {
+    display: flex;
+    align-items: center;
+    justify-content: center;
     transition: translate var(--glide, 0s);
+  }
+  .content {
+    display: grid;
+  }
+  .start {
+    justify-content: start;
+  }
+  .end {
+    justify-content: end;
+  }
+  .stretch > .content {
+    flex: 1;
+  }
+  .free {
+    transition: none;
+  }
+  .free > .content {
+    flex: none;
+    width: max-content;
   }
 </style>

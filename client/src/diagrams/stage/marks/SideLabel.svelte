@@ -1,25 +1,16 @@
 <script lang="ts">
-  import type { Meter, SceneNode } from '#shared/scene/model.ts';
+  import type { SceneNode } from '#shared/scene/model.ts';
   import NoteLine from '../parts/NoteLine.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
   import { stageWords as words } from '../words.ts';
-  import { colouredHolding, swatchStyle, textsOf, versionsOf, type Swatches } from './crowd-values.ts';
+  import { colouredHolding, textsOf, versionsOf, type Swatches } from './crowd-values.ts';
 
-  /** What one side of a partition can do, and what its `nodes` hold if they are too small to show it. */
-  type Props = {
-    readonly meter: Meter | null;
-    readonly nodes: readonly SceneNode[];
-    /** It shares its region with another side. */
-    readonly isPart: boolean;
-    readonly part: string | null;
-    readonly swatches: Swatches;
-  };
-  const { meter, nodes, isPart, part, swatches }: Props = $props();
+  /** What the nodes of one side hold, where they are too many to show it themselves. */
+  const { nodes, swatches }: { readonly nodes: readonly SceneNode[]; readonly swatches: Swatches } = $props();
 
   const VERSIONS_MAX = 2;
   const NOTES_MAX = 2;
   const keys = $derived(versionsOf(nodes));
-  const holders = $derived(nodes.filter(({ holdings }) => holdings.some(({ values }) => values.length > 0)));
   const notes = $derived.by(() => {
     const all = nodes.flatMap(({ label, notes: own }) => own.map((note) => ({ label, note })));
     const byText = new Map(all.map((entry) => [entry.note.text, entry]));
@@ -41,17 +32,14 @@
   });
 </script>
 
-<div class="side" class:crowd={nodes.length > 0} data-side>
-  {#if part !== null && nodes.length > 0}<b><bdi>{part}</bdi>:</b>{:else if isPart && holders.length > 0}<b
-      ><bdi>{holders.length > 1 ? words.nodes(holders.length) : holders[0]?.label}</bdi>:</b
-    >{/if}
+<div class="side" data-side>
   {#each keys as { holding: { key, label }, versions } (key)}
     <span class="key" data-key={key}>
       {label}
       {#each versions.slice(0, VERSIONS_MAX) as { values, node, count }, i (i)}
         <span class="version">
           {#if colouredHolding(node)?.key === key && textsOf(node).length > 0}<i
-              style={swatchStyle(textsOf(node), swatches)}
+              style:background={swatches.get(textsOf(node)[0] ?? '')?.colour}
             ></i>{/if}
           {#if versions.length > 1}{words.times(count)}{/if}
           {#each values as value, j (j)}
@@ -71,9 +59,8 @@
       {#if versions.length > VERSIONS_MAX}{words.moreValues(versions.length - VERSIONS_MAX)}{/if}
     </span>
   {/each}
-  {#if meter !== null || notes.length > 0}
+  {#if notes.length > 0}
     <div>
-      {#if meter !== null}<NoteLine note={meter} />{/if}
       {#each notes as note, i (i)}<NoteLine {note} />{/each}
     </div>
   {/if}
@@ -91,11 +78,10 @@
   }
   .side {
     column-gap: 0.8em;
-    max-width: 21em;
+    padding: 0.3em;
     font-weight: 600;
   }
-  .crowd,
-  .crowd :global(.chip) {
+  .side :global(.chip) {
     max-width: none;
   }
   .large {
@@ -104,5 +90,6 @@
   i {
     width: 1.2em;
     height: 1.2em;
+    border-radius: 50%;
   }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { between, crossing, heading, moved, reach, type Point } from '../../base/geometry.ts';
-  import type { Layout } from '../layout/arrange.ts';
-  import { cutsOf } from '../layout/borders.ts';
+  import { pointAt } from '../../base/geometry.ts';
+  import type { Layout } from '../layout/layout.ts';
+  import { directRoute, type Route } from '../layout/routes.ts';
   import { HOP_MS, type Schedule } from '../motion/choreograph.ts';
 
   /**
@@ -12,8 +12,8 @@
   const { layout, activity, time }: Props = $props();
 
   type Flight = {
-    readonly origin: Point;
-    readonly target: Point;
+    readonly path: Route['path'];
+    readonly reach: number;
     readonly start: number;
     readonly arrival: number;
   };
@@ -21,27 +21,22 @@
   /** The share of a hop after which a stopped message has reached the partition. */
   const STOPS_AFTER = 2 / 3;
 
-  const flights = $derived.by(() => {
-    const cuts = cutsOf(layout.borders.at(-1) ?? []);
-    return activity.flatMap(({ from, to, fate, start }): Flight[] => {
-      const [sender, receiver] = [layout.boxes.get(from), layout.boxes.get(to)];
-      if (sender === undefined || receiver === undefined) return [];
-      const { ahead } = heading(sender, receiver);
-      const origin = moved(sender, ahead, reach(sender, sender, ahead));
-      const target = moved(receiver, ahead, -reach(receiver, receiver, ahead));
-      if (fate !== 'queued' && fate !== 'blocked')
-        return [{ origin, target, start, arrival: start + HOP_MS }];
-      const stop = between(origin, target, crossing([origin, target], cuts) ?? 0.5);
-      return [{ origin, target: stop, start, arrival: start + STOPS_AFTER * HOP_MS }];
-    });
-  });
+  const flights = $derived(
+    activity.flatMap(({ from, to, fate, start }): Flight[] => {
+      const route = directRoute(from, to, layout.terrain);
+      if (route === null) return [];
+      const isStopped = fate === 'queued' || fate === 'blocked';
+      const arrival = start + (isStopped ? STOPS_AFTER : 1) * HOP_MS;
+      return [{ path: route.path, reach: isStopped ? route.stop : 1, start, arrival }];
+    }),
+  );
   const visible = $derived(flights.filter(({ start }) => time >= start && time < start + HOP_MS));
   const moving = $derived(visible.filter(({ arrival }) => time < arrival));
   const stopped = $derived(visible.filter(({ arrival }) => time >= arrival));
 
   /** A line without length, whose round caps make a dot. */
-  function dotOf({ origin, target, start, arrival }: Flight): string {
-    const { x, y } = between(origin, target, Math.min(1, (time - start) / (arrival - start)));
+  function dotOf({ path, reach, start, arrival }: Flight): string {
+    const { x, y } = pointAt(path, reach * Math.min(1, (time - start) / (arrival - start)));
     return `M${x.toFixed(2)} ${y.toFixed(2)}h0`;
   }
 </script>

@@ -1,11 +1,9 @@
 import type { Holding, SceneNode, SceneValue } from '#shared/scene/model.ts';
-import { itemColour, namedColour, PALETTE } from '../parts/value-colours.ts';
+import { namedColour, PALETTE } from '../parts/value-colours.ts';
 
-/** How a disc or dot shows a value. `shape` tells apart what colour alone would not. */
-type Swatch = { readonly colour: string; readonly shape: number };
+/** How a disc shows a value. */
+type Swatch = { readonly colour: string };
 export type Swatches = ReadonlyMap<string, Swatch>;
-
-const CORNERS = ['50%', '18%', '50% 50% 8%', '8% 50%'];
 
 /** A small node has no room to mark a hint as one, and its colour would make it look like a replica. */
 function copiesOn({ holdings }: SceneNode): readonly Holding[] {
@@ -38,37 +36,9 @@ export function swatchesOf(nodes: readonly SceneNode[], previous: Swatches): Swa
   for (const text of [...texts].sort().filter((one) => !swatches.has(one))) {
     const taken = [...swatches.values()];
     const free = PALETTE.find((one) => taken.every(({ colour }) => colour !== one));
-    const shape = CORNERS.findIndex((_, i) => taken.every((other) => other.shape !== i));
-    swatches.set(text, {
-      colour: namedColour(text) ?? free ?? PALETTE[taken.length % PALETTE.length] ?? '',
-      shape: shape < 0 ? taken.length % CORNERS.length : shape,
-    });
+    swatches.set(text, { colour: namedColour(text) ?? free ?? PALETTE[taken.length % PALETTE.length] ?? '' });
   }
   return swatches;
-}
-
-/** The CSS of a disc with these values: siblings share it like slices of a pie. */
-export function swatchStyle(texts: readonly string[], swatches: Swatches): string {
-  const own = texts.flatMap((text) => swatches.get(text) ?? []);
-  const [first] = own;
-  if (first === undefined) return '';
-  const carts = texts.map((text) => text.split(', '));
-  if (carts.every((items) => items.some((item) => itemColour(item) !== undefined)))
-    return `background: ${stripesOf(carts)}; border-radius: ${own.length === 1 ? CORNERS[first.shape] : '50%'}`;
-  if (own.length === 1) return `background: ${first.colour}; border-radius: ${CORNERS[first.shape]}`;
-  const slices = own.map(({ colour }, i) => `${colour} 0 ${(i + 1) / own.length}turn`);
-  return `background: conic-gradient(${slices.join(', ')}); border-radius: 50%`;
-}
-
-/** Carts look as they do on a phone: a stripe per item, and a column per version. */
-function stripesOf(carts: readonly (readonly string[])[]): string {
-  const columns = carts.map((items, column) => {
-    const stripes = items.map(
-      (item, i) => `${itemColour(item) ?? 'grey'} 0 ${(100 * (i + 1)) / items.length}%`,
-    );
-    return `linear-gradient(${stripes.join(', ')}) 0 0 / ${(100 * (column + 1)) / carts.length}% 100% no-repeat border-box`;
-  });
-  return columns.join(', ');
 }
 
 /** One state of a key, with a node that has it. Several values are siblings. */

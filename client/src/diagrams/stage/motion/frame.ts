@@ -1,8 +1,8 @@
 import { unbundled } from '#shared/scene/contents.ts';
 import type { SceneNode, SceneRequest } from '#shared/scene/model.ts';
-import type { MessageSequence, SequenceStep } from '#shared/scene/message-sequence/model.ts';
+import type { MessageSequence } from '#shared/scene/message-sequence/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import type { Elements, Trail } from '../elements.ts';
+import type { Elements, MessageStep, Trail } from '../elements.ts';
 import { eased, IN_FLIGHT_SHARE, isInFlight, progressOf, type Schedule } from './choreograph.ts';
 
 /* What is on the stage at a time. It depends on the scene, the schedule and that time alone. */
@@ -85,18 +85,16 @@ export type TrailFrame = {
   /** The share of its route that has been drawn. */
   readonly drawn: number;
   /** The last step that has come to its end, unless a later one has gone further. */
-  readonly ended: SequenceStep | null;
-  readonly moving: readonly { readonly step: SequenceStep; readonly share: number }[];
+  readonly ended: MessageStep | null;
+  readonly moving: readonly { readonly step: MessageStep; readonly share: number }[];
 };
 
 /** `stop`: the share of the route at which the partition is. */
 export function trailAt({ steps }: Trail, stop: number, schedule: Schedule, time: number): TrailFrame {
-  if (steps.length === 0) return { drawn: 1, ended: null, moving: [] };
   const begun = steps.flatMap((step) => {
     const progress = progressOf(schedule, step.id, time);
     if (progress === null) return [];
-    const isResumed = step.kind === 'message' && step.isResumed;
-    const origin = isResumed ? stop : (schedule.spans.get(step.id)?.origin ?? 0);
+    const origin = step.isResumed ? stop : (schedule.spans.get(step.id)?.origin ?? 0);
     return [
       { step, isOver: progress === 1, share: origin + (goalOf(step, stop) - origin) * eased(progress) },
     ];
@@ -111,12 +109,12 @@ export function trailAt({ steps }: Trail, stop: number, schedule: Schedule, time
 
 /** The share of its route that a trail covers in the end. */
 export function lengthOf({ steps }: Trail, stop: number): number {
-  return steps.length === 0 ? 1 : Math.max(...steps.map((step) => goalOf(step, stop)));
+  return Math.max(...steps.map((step) => goalOf(step, stop)));
 }
 
-function goalOf(step: SequenceStep, stop: number): number {
-  if (step.kind !== 'message' || step.fate === 'delivered') return 1;
-  // Its mark must not cover the card.
+function goalOf(step: MessageStep, stop: number): number {
+  if (step.fate === 'delivered') return 1;
+  // Its mark must not cover the node.
   if (step.fate === 'node-down') return 0.88;
   return isInFlight(step) ? Math.max(IN_FLIGHT_SHARE, step.isResumed ? stop : 0) : stop;
 }

@@ -7,6 +7,9 @@
 
   const { value }: { readonly value: Omit<SceneValue, 'tag'> } = $props();
 
+  /** An item of at most this many letters is never broken. */
+  const SHORT_MAX = 8;
+
   const { text, items, thing, state = 'committed' } = $derived(value);
   const ownerColours = getOwnerColours();
   const colour = $derived(namedColour(text) ?? ownerColours?.().get(text));
@@ -30,7 +33,7 @@
     />{/if}{#each items ?? [text] as item, i (i)}
     {@const sender = value.senders?.[i]}
     {@const isBack = value.resurrected?.includes(item) === true}
-    <span class="item" class:back={isBack}>
+    <span class="item" class:back={isBack} class:short={item.length <= SHORT_MAX}>
       {#if sender}<span class="sender">{initial(sender)}</span>{/if}<span class="text"
         >{#if isBack}<SceneIcon name="back" />{/if}{item}{state === 'uncommitted' &&
         i === (items?.length ?? 1) - 1
@@ -62,6 +65,9 @@
   .list {
     flex-direction: column;
     align-items: stretch;
+  }
+  .short {
+    white-space: nowrap;
   }
   .empty {
     --fill: transparent;

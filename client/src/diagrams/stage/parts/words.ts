@@ -2,6 +2,7 @@ import type { LogEntry } from '#shared/scene/model.ts';
 
 export const partWords = {
   logCell: (index: number | undefined): string => (index === undefined ? 'log' : `#${index}`),
+  notCommitted: 'not committed',
   noCopy: 'no copy',
   term: (term: number): string => `term ${term}`,
   changed: 'changed',

@@ -2,7 +2,6 @@
   import { formatRoomCode } from '#shared/classroom/room-code.ts';
   import { provideLinkControls } from '../../../diagrams/map/controls.ts';
   import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
-  import { detailOf } from '../../../diagrams/stage/layout/positions.ts';
   import { t as statusText } from '../../../diagrams/status/messages.ts';
   import Frame from '../../../features/slides/Frame.svelte';
   import { shownHeadline } from '../../../features/wall/headline/shown-headline.ts';
@@ -23,13 +22,15 @@
   };
   let { clusterConsole, mode, joinUrl }: Props = $props();
 
+  /** Names would hide a crowd of dots. */
+  const NAMED_NODES_MAX = 40;
+
   const loadSlowMotion = () => retryLoad(() => import('../slow-motion/SlowMotionPicture.svelte'));
 
   const { classroom, live, names } = $derived(clusterConsole);
   const shown = $derived(classroom.slowMotion?.shown ?? null);
   const headline = $derived(mode.headlineOf(clusterConsole));
-  /** Names would hide a crowd of dots. */
-  const labels = $derived(detailOf(clusterConsole.nodes.length) === 'dot' ? {} : names);
+  const labels = $derived(clusterConsole.nodes.length > NAMED_NODES_MAX ? {} : names);
   const join = $derived({ code: formatRoomCode(classroom.code), url: joinUrl, isNewAddress: false });
 
   provideLinkControls(() => {

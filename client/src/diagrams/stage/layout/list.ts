@@ -1,0 +1,193 @@
+import { sum } from '#shared/scene/row/lines.ts';
+import { boxAt, clamp, type Box, type Size } from '../../base/geometry.ts';
+import type { Column, Columns } from './columns.ts';
+import { LINE, placeFooter, shareOut, widthFill, type Content, type Placement } from './placement.ts';
+
+/* The row, upright: a line for each node, and lanes from left to right. */
+
+const GAP = { reserved: 1.6, other: 0.6 };
+const MARGIN = 0.3;
+const MESSAGES = { none: 0.4, share: 0.17 };
+const NAME = { disc: 2.7, pill: 3.7, height: 2.3, above: 1.7 };
+/** The longest name on a disc, and the longest word in a name beside its copy. Longer ones stand above it. */
+const LETTERS_MAX = { disc: 3, beside: 5 };
+const HEADING = 1.3;
+const STEM = 0.8;
+const SET = 0.6;
+const HALL = 5;
+const COPY_HEIGHT_MAX = 4;
+/** A narrower list has no room for its lanes. */
+const WIDTH_MIN = 23;
+/** Smaller text is used only by the pictures that need it. */
+const PLANNED_SCALE_MIN = 0.8;
+
+/** From the left edge. */
+type Lanes = Readonly<Record<'messages' | 'copyLeft' | 'copyWidth' | 'requestsLeft', number>>;
+/** One node's line, from `top` to `bottom`. A heading may stand above it, from `start`. */
+type Line = Readonly<Record<'start' | 'top' | 'bottom', number>> & { readonly column: Column };
+
+/** The text's size at which all pictures of a run fit. It depends on the plan and the box alone. */
+export function listScale(row: Columns, box: Size): number {
+  const borders = GAP.reserved * row.gaps.length + (row.hasHeadings ? HEADING * (row.gaps.length + 1) : 0);
+  const height =
+    borders + LINE * row.summaryLines + sum(row.columns.map((column) => plannedHeight(row, column)));
+  return Math.min(box.width / WIDTH_MIN, clamp(box.height / height, PLANNED_SCALE_MIN, 1));
+}
+
+export function placeList(content: Content): Placement {
+  const { row, division, sets, size, sizeOf } = content;
+  const boxes = new Map<string, Box>();
+  const floor = placeFooter(content, boxes, row.writers > 0);
+  const lanes = lanesOf(content);
+  const { lines, needed } = linesOf(content, floor);
+  for (const line of lines) placeNode(content, lanes, line, boxes);
+  for (const stretch of stretchesOf(content)) placeRequests(content, lanes, lines.slice(...stretch), boxes);
+  const panels = division.panels.map(({ start, columns }, i) => {
+    const top = lines[start]?.start ?? 0;
+    const width = size.width - lanes.messages - MARGIN;
+    const title = sizeOf(`title ${i}`).width;
+    boxes.set(`title ${i}`, boxAt(lanes.messages, top + 0.1, width, HEADING));
+    boxes.set(`side ${i}`, boxAt(lanes.messages + title, top + 0.1, width - title, headingOf(content, i)));
+    if (i > 0) boxes.set(`link ${i}`, boxAt(lanes.messages, top - GAP.reserved, width, GAP.reserved));
+    return boxAt(0, top, size.width, (lines[start + columns.length - 1]?.bottom ?? top) - top);
+  });
+  return {
+    boxes,
+    panels,
+    lane: boxAt(0, 0, lanes.messages, floor),
+    setLanes: sets.map((_, i) =>
+      boxAt(lanes.copyLeft + lanes.copyWidth + SET * i + 0.2, 0, SET - 0.2, floor),
+    ),
+    fill: Math.max(needed / size.height, widthFill(boxes, sizeOf)),
+  };
+}
+
+function isStacked({ isCrowd, columns }: Columns): boolean {
+  return (
+    isCrowd ||
+    columns.some(({ label }) => label.split(/\s/).some(({ length }) => length > LETTERS_MAX.beside))
+  );
+}
+
+function nameHeight(row: Columns, measured = 0): number {
+  return row.isCrowd ? HALL : Math.max(isStacked(row) ? NAME.above : NAME.height, measured);
+}
+
+function lineHeight(row: Columns, name: number, copy: number, requests: number): number {
+  return Math.max(requests, MARGIN + (isStacked(row) ? name + copy : Math.max(name, copy)));
+}
+
+function plannedHeight(row: Columns, { copyLines, requestLines }: Column): number {
+  return lineHeight(row, nameHeight(row), LINE * copyLines, LINE * requestLines);
+}
+
+function lanesOf({ row, division, sets, size, hasArcs }: Content): Lanes {
+  const hasLane = division.cables.length > 0 || (!row.isCrowd && (row.hasMessages || hasArcs));
+  const messages = hasLane ? MESSAGES.share * size.width : MESSAGES.none;
+  const name = row.columns.some(({ label }) => label.length > LETTERS_MAX.disc) ? NAME.pill : NAME.disc;
+  const copyLeft = messages + (isStacked(row) ? 0 : name);
+  const shared = size.width - copyLeft - MARGIN - SET * sets.length;
+  const hasRequests = row.columns.some(({ requests, requestLines }) => requestLines + requests.length > 0);
+  const copyWidth = hasRequests ? (shared - STEM) * 0.46 : shared;
+  return { messages, copyLeft, copyWidth, requestsLeft: copyLeft + copyWidth + SET * sets.length + STEM };
+}
+
+/** The ranges of columns between gaps. Their requests share the lane beside them. */
+function stretchesOf({ row, division }: Content): [start: number, end: number][] {
+  const starts = [...new Set([...row.gaps, ...division.panels.map(({ start }) => start)])].sort(
+    (a, b) => a - b,
+  );
+  return starts.map((start, i) => [start, starts[i + 1] ?? row.columns.length]);
+}
+
+function headingOf({ sizeOf }: Content, panel: number): number {
+  return Math.max(HEADING, sizeOf(`side ${panel}`).height);
+}
+
+function stackHeight({ sizeOf }: Content, columns: readonly Column[]): number {
+  return sum(
+    columns.map(({ id, requests }) => (requests.length > 0 ? sizeOf(`requests ${id}`).height + MARGIN : 0)),
+  );
+}
+
+/** Each line gets its share of the height by the run's plan, and more only if its content needs that. */
+function linesOf(content: Content, floor: number): { lines: Line[]; needed: number } {
+  const { row, division, size, sizeOf } = content;
+  const { order, panels } = division;
+  const parts = stretchesOf(content).flatMap(([start, end]) => {
+    const columns = order.slice(start, end);
+    const panel = panels.find((one) => one.start === start);
+    const isWide = row.gaps.includes(start) || panel?.link != null;
+    const planned = sum(columns.map((column) => plannedHeight(row, column)));
+    return columns.map((column, i) => {
+      const wanted = plannedHeight(row, column);
+      const requests = (stackHeight(content, columns) * wanted) / planned;
+      const name = nameHeight(row, sizeOf(`node ${column.id}`).height);
+      return {
+        column,
+        gap: i > 0 || start === 0 ? 0 : isWide ? GAP.reserved : GAP.other,
+        heading: i === 0 && row.hasHeadings ? headingOf(content, panel ? panels.indexOf(panel) : -1) : 0,
+        wanted,
+        needed: lineHeight(row, name, sizeOf(`copy ${column.id}`).height, requests),
+      };
+    });
+  });
+  const borders = sum(parts.map(({ gap, heading }) => gap + heading));
+  const needed = borders + sum(parts.map((part) => part.needed));
+  const plannedFloor = clamp(needed, size.height - LINE * row.summaryLines - MARGIN, Infinity);
+  const heights = shareOut(Math.min(floor, plannedFloor) - borders, parts);
+  let bottom = 0;
+  const lines = parts.map(({ column, gap, heading }, i): Line => {
+    const start = bottom + gap;
+    bottom = start + heading + (heights[i] ?? 0);
+    return { column, start, top: start + heading, bottom };
+  });
+  return { lines, needed: needed + size.height - floor };
+}
+
+function placeNode(
+  { row, sizeOf }: Content,
+  lanes: Lanes,
+  { column, top, bottom }: Line,
+  boxes: Map<string, Box>,
+): void {
+  const { messages, copyLeft, copyWidth } = lanes;
+  const { id, copyLines } = column;
+  const name = nameHeight(row, sizeOf(`node ${id}`).height);
+  const room = bottom - top - MARGIN - (isStacked(row) ? name : 0);
+  const planned = Math.min(room, Math.max(COPY_HEIGHT_MAX, LINE * copyLines + 0.6));
+  const copy = Math.max(sizeOf(`copy ${id}`).height, planned);
+  const middle = (top + bottom) / 2;
+  if (isStacked(row)) {
+    const nameTop = Math.min(middle - (name + planned) / 2, bottom - MARGIN / 2 - copy - name);
+    boxes.set(`node ${id}`, boxAt(messages, nameTop, copyWidth, name));
+    boxes.set(`copy ${id}`, boxAt(copyLeft, nameTop + name, copyWidth, copy));
+  } else {
+    boxes.set(`node ${id}`, boxAt(messages, middle - name / 2, copyLeft - messages, name));
+    boxes.set(`copy ${id}`, boxAt(copyLeft, middle - copy / 2, copyWidth, copy));
+  }
+}
+
+/** Each node's requests stand as near to its copy as those above and below allow. */
+function placeRequests(
+  content: Content,
+  { requestsLeft }: Lanes,
+  lines: readonly Line[],
+  boxes: Map<string, Box>,
+): void {
+  const width = Math.max(0, content.size.width - MARGIN - requestsLeft);
+  const end = lines.at(-1)?.bottom ?? 0;
+  let free = lines[0]?.top ?? 0;
+  for (const [i, { column }] of lines.entries()) {
+    if (column.requests.length === 0) continue;
+    const { height } = content.sizeOf(`requests ${column.id}`);
+    const rest = stackHeight(
+      content,
+      lines.slice(i).map((line) => line.column),
+    );
+    const wanted = (boxes.get(`copy ${column.id}`)?.y ?? 0) - (height + MARGIN) / 2;
+    const top = clamp(wanted, free, end - rest);
+    boxes.set(`requests ${column.id}`, boxAt(requestsLeft, top + MARGIN / 2, width, height));
+    free = top + height + MARGIN;
+  }
+}

@@ -1,0 +1,176 @@
+<script lang="ts">
+  import type { SceneRequest } from '#shared/scene/model.ts';
+  import MeterView from '../parts/MeterView.svelte';
+  import NoteLine from '../parts/NoteLine.svelte';
+  import SceneIcon from '../parts/SceneIcon.svelte';
+  import { TONE_COLOURS } from '../parts/tones.ts';
+  import ValueChip from '../parts/ValueChip.svelte';
+  import { stageWords as words } from '../words.ts';
+  import { outcomeStyleOf } from './styles.ts';
+
+  /** The requests at one node, each with its order, its rule and its outcome. What is still to come already takes its room. */
+  type Props = {
+    readonly requests: readonly SceneRequest[];
+    /** Each says who sent it. */
+    readonly isNamed: boolean;
+    readonly showsVerdicts: boolean;
+    readonly acknowledgementsOf: (request: SceneRequest) => number;
+    readonly stateOf: (request: SceneRequest) => { waitedMs: number | null } | null;
+  };
+  const { requests, isNamed, showsVerdicts, acknowledgementsOf, stateOf }: Props = $props();
+
+  /** A failure that took this long says so. */
+  const LONG_MS = 1000;
+  const hiddenUnless = (isShown: boolean): string | null => (isShown ? null : 'hidden');
+</script>
+
+<div class="requests">
+  {#each requests as request (request.id)}
+    {@const state = stateOf(request)}
+    {@const waitedMs = state?.waitedMs ?? null}
+    {@const isAnswered = state !== null && waitedMs === null}
+    {@const { icon, tone } = outcomeStyleOf(request)}
+    {@const ms = request.timing?.ms ?? 0}
+    <div
+      class={[
+        'request',
+        { open: !isAnswered || request.outcome === null, harmed: request.anomaly !== null && showsVerdicts },
+      ]}
+      data-tone={tone}
+      style:--tone={TONE_COLOURS[tone]}
+      style:visibility={hiddenUnless(state !== null)}
+    >
+      <b>
+        {#if request.order !== null}<span class="order">{words.ordinal(request.order)}</span>{/if}
+        {#if isNamed || request.isFromOutside}<bdi class="order">{request.sender}:</bdi>{/if}
+        <bdi>{request.label}</bdi>
+      </b>
+      <div class="details" style:visibility={hiddenUnless(isAnswered || (state !== null && showsVerdicts))}>
+        {#each request.notes as note, j (j)}<NoteLine {note} />{/each}
+        {#if request.meter !== null}<MeterView
+            meter={request.meter}
+            isInline={request.meter.kind === 'count'}
+            countSoFar={state === null || isAnswered || showsVerdicts ? null : acknowledgementsOf(request)}
+          />{/if}
+      </div>
+      {#if request.outcome !== null}
+        <div class="outcome">
+          {#if waitedMs !== null}<b class="timer tabular" class:passing={request.fate !== 'waiting'}
+              ><SceneIcon name="waiting" />{words.waiting(waitedMs)}</b
+            >{/if}
+          {#if request.fate !== 'waiting'}
+            <div class="answer" style:visibility={hiddenUnless(isAnswered)}>
+              <b style:color={TONE_COLOURS[tone]}
+                ><SceneIcon
+                  name={icon}
+                />{request.outcome}{#if request.fate === 'unanswered' && ms >= LONG_MS && request.meter?.kind !== 'bar'}{words.after(
+                    ms,
+                  )}{/if}</b
+              >
+              {#each request.got as value, j (j)}<ValueChip {value} />{/each}
+            </div>
+          {/if}
+        </div>
+      {/if}
+      {#if request.anomaly !== null}
+        <b class="anomaly tint-fail text-fail" style:visibility={hiddenUnless(showsVerdicts)}
+          ><SceneIcon name="anomaly" />{request.anomaly}</b
+        >
+      {/if}
+    </div>
+  {/each}
+</div>
+
+<style>
+  .requests {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.25em;
+    justify-content: center;
+  }
+  .details,
+  .outcome {
+    display: grid;
+    justify-items: center;
+  }
+  /* A short outcome and its anomaly share a line. */
+  .request {
+    display: flex;
+    flex: 1 1 8.5em;
+    flex-wrap: wrap;
+    gap: 0.03em 0.3em;
+    place-content: center;
+    align-items: center;
+    max-width: 13em;
+    padding: 0.2em 0.25em;
+    border: 0.11em solid var(--tone);
+    border-radius: 0.6em;
+    background: var(--surface);
+  }
+  .request > b:first-child {
+    width: 100%;
+    overflow-wrap: anywhere;
+  }
+  .open {
+    border-color: var(--line-strong);
+    border-style: dashed;
+  }
+  .harmed {
+    border-color: var(--fail);
+  }
+  .details {
+    width: 100%;
+  }
+  .details :global(.meter) {
+    justify-self: stretch;
+    font-weight: 550;
+  }
+  .answer {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.1em 0.25em;
+    align-items: center;
+    justify-content: center;
+  }
+  /* A long cart wraps like a sentence. */
+  .answer :global(.chip.list) {
+    flex-flow: row wrap;
+    gap: 0 0.45em;
+    justify-content: center;
+    max-width: none;
+  }
+  .answer :global(.chip.cart) {
+    margin: 0;
+    border-width: 0.06em;
+    border-radius: 0.35em;
+  }
+  .answer :global(.chip.cart::before),
+  .answer :global(.chip.cart::after) {
+    content: none;
+  }
+  .order {
+    color: var(--ink-faint);
+    font-weight: 500;
+  }
+  .outcome {
+    position: relative;
+  }
+  .outcome > * {
+    grid-area: 1 / 1;
+    align-self: start;
+  }
+  .timer {
+    color: var(--pending);
+    white-space: nowrap;
+  }
+  /* While an answer is on its way, the timer must not widen the box. */
+  .passing {
+    position: absolute;
+    left: 50%;
+    translate: -50%;
+  }
+  .anomaly {
+    padding: 0.05em 0.3em;
+    border-radius: 0.3em;
+  }
+</style>

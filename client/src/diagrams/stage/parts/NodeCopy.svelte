@@ -1,0 +1,190 @@
+<script lang="ts">
+  import type { SceneNode } from '#shared/scene/model.ts';
+  import MeterView from './MeterView.svelte';
+  import NoteLine from './NoteLine.svelte';
+  import SceneIcon from './SceneIcon.svelte';
+  import ValueChip from './ValueChip.svelte';
+  import { partWords as words } from './words.ts';
+
+  /** What a node holds, and what it says about itself. */
+  type Props = {
+    readonly node: SceneNode;
+    readonly showsOldValues?: boolean;
+    /** There is room to draw a single short value large. */
+    readonly isRoomy?: boolean;
+  };
+  const { node, showsOldValues = false, isRoomy = false }: Props = $props();
+
+  /** Characters. */
+  const STRIP_MAX = 15;
+  const LARGE_MAX = 7;
+
+  const holdings = $derived(node.holdings.filter(({ values }) => values.length > 0));
+  /** Numbered cells stand side by side if they fit. */
+  const isStrip = $derived(
+    node.log.every(({ label, text }) => label === null && text.length * node.log.length <= STRIP_MAX),
+  );
+  const isBlank = $derived(
+    holdings.length + node.log.length + node.notes.length === 0 && node.meter === null,
+  );
+  const isLarge = $derived.by(() => {
+    const values = holdings.flatMap(({ values: own, pending }) => [...own, ...(pending ? [pending] : [])]);
+    const [value, ...others] = values;
+    const isShort = value?.items === null && value.text.length <= LARGE_MAX;
+    return isRoomy && isShort && others.length === 0 && holdings[0]?.label === null;
+  });
+  const isUncommitted = $derived(
+    holdings.some(({ values, pending }) =>
+      [...values, pending].some((value) => value?.state === 'uncommitted'),
+    ),
+  );
+  const hasSeats = $derived(node.notes.filter(({ badge }) => badge?.shape === 'seat').length > 1);
+</script>
+
+<div class={['copy', node.status, { large: isLarge }]}>
+  {#each holdings as { key, label, store, values, pending, removed, hint, isChanged, was }, at (key)}
+    {#if store !== undefined && store !== holdings[at - 1]?.store}<div class="store">{store}</div>{/if}
+    <div
+      class="row"
+      class:changed={isChanged}
+      class:iconless={pending !== undefined}
+      class:ledger={holdings.length > 1 && label !== null && store === undefined}
+    >
+      {#if label !== null && values[0]?.thing !== 'cart' && values[0]?.thing !== 'chat'}<span class="key"
+          >{label}</span
+        >{/if}
+      {#each values as value, i (i)}
+        <div class="value" class:inline={value.tag?.badge?.text === ''}>
+          <ValueChip {value} />
+          {#if value.tag !== null}<NoteLine note={value.tag} />{/if}
+        </div>
+      {/each}
+      {#if pending !== undefined}<ValueChip value={pending} />{/if}
+      {#each removed ?? [] as item (item)}<s class="key">{item}</s>{/each}
+    </div>
+    {#if showsOldValues && was !== null && pending === undefined}<span class="key">{words.was(was)}</span
+      >{/if}
+    {#if hint?.tag}<div class="row hint iconless">
+        <ValueChip value={hint} /><NoteLine note={hint.tag} />
+      </div>{/if}
+  {/each}
+  {#if isUncommitted}<span class="key">{words.notCommitted}</span>{/if}
+  {#if isBlank && node.holdings.length > 0}<span class="key">{words.noCopy}</span>{/if}
+  {#if node.log.length > 0}
+    <div class="row log" class:column={!isStrip}>
+      {#each node.log as { label, text, state, index }, i (i)}
+        <div class={isStrip ? 'value' : 'row iconless'}>
+          <span class="key"
+            >{#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{words.logCell(index)}{/if}
+            {label}</span
+          >
+          <ValueChip value={{ text, state, items: null, isEmpty: false }} />
+        </div>
+      {/each}
+    </div>
+  {/if}
+  {#if node.role !== null || node.term !== undefined}
+    <div class="row facts">
+      {#if node.role !== null}<span class="role">{node.role}</span>{/if}
+      {#if node.term !== undefined}<b>{words.term(node.term)}</b>{/if}
+    </div>
+  {/if}
+  {#if node.notes.length > 0}
+    <div class={hasSeats ? 'seats' : 'value'}>
+      {#each node.notes as note, i (i)}<NoteLine {note} />{/each}
+    </div>
+  {/if}
+  {#if node.meter !== null}<MeterView meter={node.meter} />{/if}
+</div>
+
+<style>
+  .copy,
+  .value {
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+  }
+  .copy {
+    gap: 0.12em;
+    justify-content: center;
+    padding: 0.3em 0.2em;
+  }
+  .large .value > :global(.chip) {
+    font-size: var(--type-l);
+  }
+  .crashed .row:not(.facts) {
+    opacity: 0.75;
+  }
+  .role {
+    color: var(--ink-soft);
+    font-weight: 600;
+  }
+  .crashed .role {
+    color: var(--fail);
+  }
+  .frozen .role {
+    color: var(--pending);
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.12em 0.2em;
+    align-items: center;
+    justify-content: center;
+    border-radius: 0.35em;
+  }
+  .facts {
+    column-gap: 0.5em;
+  }
+  .changed {
+    box-shadow: 0 0 0 0.15em var(--accent-tint);
+    background: var(--accent-tint);
+  }
+  .ledger,
+  .store {
+    align-self: stretch;
+  }
+  .ledger {
+    padding-inline: 0.3em;
+  }
+  .ledger > .key:first-child {
+    margin-right: auto;
+  }
+  .inline {
+    flex-direction: row;
+    gap: 0.1em;
+    margin-right: -0.2em;
+  }
+  .key,
+  .store {
+    color: var(--ink-faint);
+    overflow-wrap: anywhere;
+  }
+  .store:not(:first-child) {
+    border-top: 0.06em solid var(--line-strong);
+  }
+  .hint {
+    padding-top: 0.12em;
+    border-top: 0.06em solid var(--line);
+    border-radius: 0;
+  }
+  .log {
+    column-gap: 0.08em;
+    align-items: end;
+  }
+  .log :global(.chip) {
+    border-radius: 0;
+  }
+  .column {
+    flex-direction: column;
+  }
+  .seats {
+    display: grid;
+    grid-template-columns: auto auto;
+    gap: 0.15em;
+  }
+  /* A second value needs the room of the icons. */
+  .iconless :global(.chip > svg) {
+    display: none;
+  }
+</style>

@@ -1,0 +1,28 @@
+import { keysOf, type Table } from '../../base/table.ts';
+import type { Scene } from '../../scene/model.ts';
+import { nodesOf } from '../../scene/contents.ts';
+import { planRow, ROW_NODES_MAX } from '../../scene/row/plan.ts';
+import type { LessonPlan } from '../planning/plan.ts';
+
+type Pictures = { readonly scenes: Map<string, Scene> };
+type Member = Pictures & { readonly run: string; readonly scene: Scene };
+
+/**
+ * Gives all pictures of a run one plan, so that a node keeps its place from slide to slide. The pictures of a
+ * comparison have less room, and share a plan with each other instead.
+ */
+export function shareRows({ slides }: LessonPlan, stills: readonly Pictures[]): void {
+  const families: Table<Member[]> = {};
+  for (const [i, { scenes }] of stills.entries())
+    for (const [run, scene] of scenes) {
+      const nodes = nodesOf(scene).map(({ ids }) => ids[0]);
+      if (scene.timeline !== undefined || nodes.length > ROW_NODES_MAX) continue;
+      const family = slides[i]?.spec.kind === 'compare' ? `slide ${i}: ${nodes.join()}` : `run ${run}`;
+      (families[family] ??= []).push({ scenes, run, scene });
+    }
+  for (const members of keysOf(families).map((family) => families[family] ?? [])) {
+    const row = planRow(members.map(({ scene }) => scene));
+    if (row.columns.length > ROW_NODES_MAX) continue;
+    for (const { scenes, run, scene } of members) scenes.set(run, { ...scene, row });
+  }
+}

@@ -17,8 +17,9 @@ const STUDENTS_MAX = 120;
 const USAGE = `Usage: npm run storyboard -- [LESSON…] [OPTION…]
 
 Gives lessons to simulated students, and reports each slide's words, its smallest text,
-anything that is clipped or overlaps, any client that is not on its node's side of a partition,
-any phone that differs from the wall, and the minutes in which the students' nodes run.
+anything that is clipped or overlaps, any request that is not on its node's side of a partition,
+any node that moves without cause, any phone that differs from the wall,
+and the minutes in which the students' nodes run.
 A LESSON is the number in a built-in lesson's ID, or a lesson file. Default: all built-in lessons.
 
   --out DIR         save DIR/NAME/NN-KIND.png, and sheets of six: DIR/NAME.png, DIR/NAME.2.png …

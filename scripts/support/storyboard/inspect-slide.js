@@ -63,71 +63,50 @@
   const arrowsIn = (stage) => [...stage.querySelectorAll('g[data-trail][data-arrow]')];
   const clusterStages = () => [...document.querySelectorAll('[data-stage]:has([data-node])')];
 
-  const pointsOf = (line) => [...line.points].map((point) => point.matrixTransform(line.getScreenCTM()));
-  const pathOf = (arrow) => pointsOf([...arrow.querySelectorAll('polyline')].at(-1));
-  const passesUnder = (path, { left, right, top, bottom }) =>
-    path.some(({ x, y }) => left < x && x < right && top < y && y < bottom);
+  const centreOf = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return { x: x + width / 2, y: y + height / 2 };
+  };
 
-  function countCrossings(path, [a, b]) {
-    const isLeft = (from, to, { x, y }) => (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x);
-    return path
-      .slice(1)
-      .filter(
-        (to, i) =>
-          isLeft(a, b, path[i]) !== isLeft(a, b, to) && isLeft(path[i], to, a) !== isLeft(path[i], to, b),
-      ).length;
-  }
-
-  /** Clients that cover a partition, stand on its far side, or reach across it to their own node. */
-  function misplacedClientsIn(stage) {
-    const partitions = [...stage.querySelectorAll('[data-partition]')].map(pointsOf);
-    const crossings = (ends) => partitions.reduce((sum, path) => sum + countCrossings(path, ends), 0);
-    const centreOf = (element) => {
-      const { x, y, width, height } = element.getBoundingClientRect();
-      return { x: x + width / 2, y: y + height / 2 };
-    };
-    return [...stage.querySelectorAll('[data-box][data-measure^="#client "]')]
-      .filter((client) => {
-        const key = client.dataset.measure;
-        const node = key.slice('#client '.length);
-        const card = stage.querySelector(`[data-node="${node}"]`);
-        const arrow = stage.querySelector(`[data-trail="${key}>${node}"]`);
-        return (
-          partitions.some((path) => passesUnder(path, client.getBoundingClientRect())) ||
-          (card !== null && crossings([centreOf(client), centreOf(card)]) % 2 === 1) ||
-          (arrow !== null && crossings([pathOf(arrow)[0], pathOf(arrow).at(-1)]) > 0)
+  /** Requests that cover a partition, or stand on its far side. */
+  function misplacedRequestsIn(stage) {
+    const partitions = [...stage.querySelectorAll('[data-partition]')].map((line) =>
+      line.getBoundingClientRect(),
+    );
+    return [...stage.querySelectorAll('[data-box][data-measure^="requests "]')]
+      .filter((requests) => {
+        const node = stage.querySelector(
+          `[data-node="${requests.dataset.measure.slice('requests '.length)}"]`,
         );
+        const [own, { x, y }] = [requests.getBoundingClientRect(), centreOf(node ?? requests)];
+        const reach = {
+          left: Math.min(own.left, x),
+          right: Math.max(own.right, x),
+          top: Math.min(own.top, y),
+          bottom: Math.max(own.bottom, y),
+        };
+        return partitions.some((partition) => cross(partition, reach));
       })
       .map(nameOf);
   }
 
-  /** Labels that lie on the arrows of two different messages, or share their arrow with another label. */
-  function sharedLabelsIn(stage) {
-    const under = [...stage.querySelectorAll('[data-message]')]
-      .filter(isShown)
-      .map((label) =>
-        arrowsIn(stage).filter((arrow) => passesUnder(pathOf(arrow), label.getBoundingClientRect())),
-      );
-    return under.filter(
-      (own) =>
-        new Set(own.map(({ dataset }) => dataset.arrow)).size > 1 ||
-        under.some((other) => other !== own && other.some((arrow) => own.includes(arrow))),
-    ).length;
+  /** The picture's box, and its nodes' middles and text sizes within it. */
+  function placesIn(stage) {
+    const { x: left, y: top, width, height } = stage.getBoundingClientRect();
+    const nodes = [...stage.querySelectorAll('b[data-node]')].map((node) => {
+      const { x, y } = centreOf(node);
+      return { id: node.dataset.node, x: x - left, y: y - top, size: sizeOf(node) };
+    });
+    return { width, height, nodes };
   }
 
   function inspectStages() {
     const stages = clusterStages();
     if (stages.length === 0) return null;
-    const areaOf = (elements) =>
-      elements
-        .map((element) => element.getBoundingClientRect())
-        .reduce((sum, { width, height }) => sum + width * height, 0);
-    const boxes = stages.flatMap((stage) => [...stage.querySelectorAll('[data-box], [data-node]')]);
     return {
       arrows: window.countArrows(),
-      sharedLabels: stages.reduce((sum, stage) => sum + sharedLabelsIn(stage), 0),
-      misplacedClients: stages.flatMap(misplacedClientsIn),
-      usedShare: areaOf(boxes.filter(isShown)) / areaOf(stages),
+      misplacedRequests: stages.flatMap(misplacedRequestsIn),
+      places: stages.length === 1 ? placesIn(stages[0]) : null,
     };
   }
 

@@ -4,6 +4,7 @@ import {
   SLIDE_WORDS_MAX,
   STRONG_ARROWS_MAX,
 } from '#shared/teaching/checks/legibility.ts';
+import type { Places } from './jumps.ts';
 
 const PHONE_TEXT_MIN_PX = 12;
 /** Clipped or overlapping elements that one row names. */
@@ -12,13 +13,13 @@ const NAMED_MAX = 2;
 /** What inspect-slide.js finds below a slide's header. */
 export type Inspection = {
   readonly texts: readonly { readonly text: string; readonly size: number }[];
-  /** Null without a picture of a cluster. `usedShare`: how much of it cards and labels cover. */
+  /** Null without a picture of a cluster. */
   readonly stage: {
     readonly arrows: number;
-    readonly sharedLabels: number;
     /** Those that cover a partition, or are not on their node's side of it. */
-    readonly misplacedClients: readonly string[];
-    readonly usedShare: number;
+    readonly misplacedRequests: readonly string[];
+    /** Null on a slide with several pictures. */
+    readonly places: Places | null;
   } | null;
   readonly clipped: readonly string[];
   readonly overlapping: readonly string[];
@@ -26,14 +27,14 @@ export type Inspection = {
 
 export type Row = { readonly text: string; readonly hasProblems: boolean };
 
-export const HEADING = `${'slide'.padEnd(32)} words  px arrows shared   used  problems`;
+export const HEADING = `${'slide'.padEnd(32)} words  px arrows  problems`;
 
 /** One slide's line in the table. */
 export function rowOf(
   name: string,
   { texts, clipped, overlapping, stage }: Inspection,
   isPhone: boolean,
-  phoneProblems: readonly string[],
+  { phoneProblems, jumps }: Readonly<Record<'phoneProblems' | 'jumps', readonly string[]>>,
 ): Row {
   const words = countWords(texts.map(({ text }) => text).join(' '));
   const [smallest = { text: '', size: 0 }] = texts.toSorted((a, b) => a.size - b.size);
@@ -44,17 +45,14 @@ export function rowOf(
       ? [`small: "${smallest.text.slice(0, 24)}"`]
       : []),
     ...((stage?.arrows ?? 0) > STRONG_ARROWS_MAX ? [`over ${STRONG_ARROWS_MAX} arrows`] : []),
-    ...listed('client across the partition', stage?.misplacedClients ?? []),
+    ...listed('request across the partition', stage?.misplacedRequests ?? []),
+    ...listed('jump', jumps),
     ...listed('clipped', clipped),
     ...listed('overlap', overlapping),
     ...listed('against the wall', phoneProblems),
   ];
-  const figures =
-    stage === null
-      ? ['', '', '']
-      : [stage.arrows, stage.sharedLabels, `${Math.round(100 * stage.usedShare)}%`];
-  const columns = figures.map((figure) => String(figure).padStart(7)).join('');
-  const text = `${name.padEnd(32)} ${String(words).padStart(5)} ${String(size).padStart(3)}${columns}  ${problems.join('; ')}`;
+  const arrows = String(stage?.arrows ?? '').padStart(7);
+  const text = `${name.padEnd(32)} ${String(words).padStart(5)} ${String(size).padStart(3)}${arrows}  ${problems.join('; ')}`;
   return { text: text.trimEnd(), hasProblems: problems.length > 0 };
 }
 

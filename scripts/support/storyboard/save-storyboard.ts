@@ -6,6 +6,7 @@ import { planOf } from '#shared/teaching/planning/plan.ts';
 import { FRAMES_PER_SHEET, type Camera, type CameraOptions, type Frame } from './camera.ts';
 import { nodeMinutes } from './check-phones.ts';
 import { giveLesson } from './give-lesson.ts';
+import { JumpCheck } from './jumps.ts';
 import { HEADING, rowOf, type Row } from './report.ts';
 import type { Server } from './server.ts';
 
@@ -29,6 +30,8 @@ export async function saveStoryboard(
   const folder = options.out === null ? null : path.join(options.out, job.name);
   if (folder !== null) clear(folder);
   const last = Math.max(...options.slides.map(([, to]) => to));
+  const plan = planOf(v.parse(Lesson, job.file));
+  const jumpCheck = new JumpCheck();
   const rows: Row[] = [];
   const stills: Frame[] = [];
   for await (const { slide, id, phoneProblems } of giveLesson(server, camera, job.file, options.students)) {
@@ -38,7 +41,9 @@ export async function saveStoryboard(
     const label = id === content.kind ? stem : `${stem} ${id}`;
     await camera.catchUp(slide);
     const frames = options.hasMotion ? await camera.film() : [];
-    rows.push(rowOf(label, await camera.inspect(), options.isPhone, phoneProblems));
+    const inspection = await camera.inspect();
+    const jumps = jumpCheck.next(plan.slides[index]?.run ?? '', inspection.stage?.places ?? null);
+    rows.push(rowOf(label, inspection, options.isPhone, { phoneProblems, jumps }));
     if (folder !== null) {
       const png = await camera.shoot();
       // An ID can say as much as a caption.
@@ -52,7 +57,7 @@ export async function saveStoryboard(
     if (index >= last) break;
   }
   if (rows.length === 0) throw new Error('it has none of the slides in --slides');
-  const { all, running } = nodeMinutes(planOf(v.parse(Lesson, job.file)));
+  const { all, running } = nodeMinutes(plan);
   const share = `Nodes run in ${running} of ${all} minutes (${Math.round((100 * running) / all)}%)`;
   console.log([job.name, HEADING, ...rows.map(({ text }) => text), share].join('\n'));
   if (folder !== null) await saveSheets(camera, folder, stills);

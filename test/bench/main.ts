@@ -21,6 +21,7 @@ import { recording } from './recording.ts';
 import { machine, table, type Bench, type Measured } from './report.ts';
 import { restart, restartMany } from './restart.ts';
 import { screens } from './screens.ts';
+import { slideMotion } from './slide-motion.ts';
 import { slowMotion } from './slow-motion.ts';
 import { solo } from './solo.ts';
 import { spacetime } from './spacetime.ts';
@@ -53,6 +54,7 @@ const BENCHES: readonly Bench[] = [
   restartMany,
   onRedis,
   picture,
+  slideMotion,
   spacetime,
   pages,
   solo,

@@ -13,9 +13,13 @@ const MEASURE_MS = 5000;
 /** `cpuShare`: the CPU time of the page's main thread per second. Other load on the machine hardly changes it. */
 type Load = { readonly cpuShare: number };
 
-/** Shows a page of test/client/measured in Chromium without a graphics card; `measure` takes its figures. */
+/**
+ * Shows a page of test/client/measured in Chromium without a graphics card; `measure` takes its figures.
+ * `slowdown`: how many times slower its main thread runs.
+ */
 export async function onMeasuredPage<T>(
   run: (measure: (query: string) => Promise<T & Load>) => Promise<(T & Load)[]>,
+  slowdown = 1,
 ): Promise<(T & Load)[]> {
   const root = path.join(import.meta.dirname, '../../client/measured');
   const outDir = await mkdtemp(path.join(tmpdir(), 'quorum-call-measured-'));
@@ -34,6 +38,8 @@ export async function onMeasuredPage<T>(
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
     page.on('pageerror', (error) => console.error(error));
+    const session = await page.context().newCDPSession(page);
+    await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
     return await run((query) => measureOn<T>(page, `${server.resolvedUrls?.local[0] ?? ''}?${query}`));
   } finally {
     await browser.close();

@@ -3,7 +3,9 @@ import '#client/src/ui/styles/base.css';
 import { mount } from 'svelte';
 import Diagram from './Diagram.svelte';
 import Measured from './Measured.svelte';
+import SlideMotion from './SlideMotion.svelte';
 
 const target = document.getElementById('app');
-const isDiagram = new URLSearchParams(location.search).has('diagram');
-if (target !== null) mount(isDiagram ? Diagram : Measured, { target });
+const query = new URLSearchParams(location.search);
+const page = query.has('diagram') ? Diagram : query.has('lesson') ? SlideMotion : Measured;
+if (target !== null) mount(page, { target });

@@ -2,11 +2,13 @@ import type { Holding, Meter, Scene, SceneNode, SceneRequest, SceneValue } from 
 
 /* Estimates of how many lines of text the parts of a picture take. A screen measures what it really draws. */
 
-/** The letters in one line of a narrow and a wide column, and of a summary under a list and under a row. */
-export const LETTERS = { narrow: 18, wide: 23, underList: 42, underRow: 90 };
+/** The letters in one line of a copy, of a narrow and a wide request, and of a summary under a list and under a row. */
+export const LETTERS = { copy: 15, narrow: 18, wide: 23, underList: 42, underRow: 90 };
 /** A box's padding and its distance from the next. */
 const FRAME = 0.7;
-const LETTERS_PER_DOT = 1.7;
+/** Widths, in letters. */
+const DOT_LETTERS = 2;
+const ICON_LETTERS = 3;
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 const countOf = (...parts: unknown[]): number => parts.filter((part) => part != null).length;
@@ -15,40 +17,45 @@ const wrapped = (text: string, letters: number): number => Math.ceil(text.length
 /** A count's dots stand beside its text if they fit. */
 function meterLines(meter: Meter | null, letters: number): number {
   if (meter === null) return 0;
-  const isInline = meter.kind === 'count' && LETTERS_PER_DOT * meter.of + meter.text.length <= letters;
+  const isInline = meter.kind === 'count' && DOT_LETTERS * meter.of + meter.text.length <= letters;
   return isInline ? 1 : 1 + wrapped(meter.text, letters);
 }
 
-function valueLines({ items, tag, thing }: SceneValue): number {
-  return (items?.length ?? 1) + countOf(tag) + (thing === 'cart' ? FRAME : 0.3);
+function valueLines({ items, text, tag, thing }: SceneValue): number {
+  const lines = items?.length ?? wrapped(text, LETTERS.copy);
+  return lines * (thing === 'chat' ? 1.2 : 1) + countOf(tag) + (thing === 'cart' ? FRAME : 0.25);
 }
 
-function holdingLines({ values, pending, hint, removed, store }: Holding): number {
+/** Siblings stand side by side if they fit. */
+function holdingLines({ values, label, pending, hint, removed, store, was }: Holding): number {
+  const widths = values.map(({ items, text }) => 2 + Math.max(...(items ?? [text]).map(({ length }) => length)));
+  const heights = values.map(valueLines);
+  const isOneRow = sum(widths) + (label?.length ?? 0) <= LETTERS.copy;
   const isUncommitted = [...values, pending].some((value) => value?.state === 'uncommitted');
-  return (
-    Math.max(1, ...values.map(valueLines)) + countOf(pending, hint, removed, store) + Number(isUncommitted)
-  );
+  const own = isOneRow ? Math.max(1, ...heights) : sum(heights);
+  return own + countOf(hint, removed, store) + Number(isUncommitted) + (was === null ? 0 : 0.5);
 }
 
 export function copyLines({ holdings, log, role, term, notes, meter }: SceneNode): number {
-  const texts = sum(
-    notes.map(({ badge, text }) => (badge === undefined ? wrapped(text, LETTERS.narrow) : 1)),
-  );
-  const entries = log.length === 0 ? 0 : Math.max(2, log.filter(({ label }) => label !== null).length);
-  return sum(holdings.map(holdingLines)) + entries + countOf(role ?? term) + texts + (meter === null ? 0 : 2);
+  const texts = sum(notes.map(({ badge, text }) => (badge === undefined ? wrapped(text, LETTERS.copy) : 1.2)));
+  const seats = notes.filter(({ badge }) => badge?.shape === 'seat').length;
+  const entries = log.length === 0 ? 0 : Math.max(2.2, 1.25 * log.length);
+  const facts = wrapped([role ?? '', term === undefined ? '' : 'term 1'].join(''), LETTERS.copy);
+  return sum(holdings.map(holdingLines)) + entries + facts + texts - seats / 2 + (meter === null ? 0 : 2.2);
 }
 
 export function requestLines(request: SceneRequest, letters: number): number {
   const { label, order, outcome, got, notes, meter, anomaly } = request;
-  // An icon takes the room of two letters.
-  const answer = outcome === null ? '' : ['..', outcome, ...got.map(({ text }) => `.${text}.`)].join(' ');
+  const values = got.map(({ text, senders = [] }) => text.length + 2 + ICON_LETTERS * senders.length);
+  const answer = outcome === null ? 0 : ICON_LETTERS + outcome.length + sum(values);
+  // A value that does not fit beside the outcome begins a line of its own.
+  const answerLines = answer <= letters || got.length === 0 ? Math.ceil(answer / letters) : 1 + sum(values.map((length) => Math.ceil(length / letters)));
   const texts = [
     order === null ? label : `1st ${label}`,
-    answer,
     anomaly ?? '',
     ...notes.map(({ text }) => text),
   ];
-  return FRAME + sum(texts.map((text) => wrapped(text, letters))) + meterLines(meter, letters);
+  return FRAME + answerLines + 0.2 * got.length + sum(texts.map((text) => wrapped(text, letters))) + meterLines(meter, letters);
 }
 
 /** What a wide picture has under its nodes, besides copies and requests. */

@@ -103,6 +103,7 @@
     <!-- A scene is worded in shared/scene, for lessons too, so it stays English. -->
     <div class="picture" lang="en" role="img" aria-label={describeScene(scene)}>
       <Backdrop {layout} {showsVerdicts} />
+      <Messages trails={elements.trails} {layout} {playhead} />
       {#if row.isCrowd}<Crowd {cards} {layout} {swatches} />{/if}
       {#each row.columns as column (column.id)}
         {@const { id, nodes, requests } = column}
@@ -132,7 +133,6 @@
         {/if}
       {/each}
       {#if showsVerdicts}<Sets sets={elements.sets} {layout} />{/if}
-      <Messages trails={elements.trails} {layout} {playhead} />
       {#if scene.versions !== null}
         <Placed key="table" {layout} isShown={showsVerdicts}
           ><VersionTableView table={scene.versions} /></Placed

@@ -92,7 +92,7 @@ export function arcPath(
 /** A slight curve between two nodes of a crowd. Its way back bends to the other side. */
 export function curveBetween(from: Point, to: Point, radius: number): Path {
   const length = distance(from, to) || 1;
-  const bend = Math.min(1.5, length / 4) / length;
+  const bend = Math.min(4, length / 2.5) / length;
   const middle = between(from, to, 0.5);
   const control = { x: middle.x + (to.y - from.y) * bend, y: middle.y - (to.x - from.x) * bend };
   const trim = Math.min(0.35, radius / length);

@@ -77,11 +77,14 @@ function livePlan(scene: Scene, { regions }: Elements): RowPlan {
   };
 }
 
-function crowdColumns({ versions }: Scene, { networks, nodes }: Elements): Columns {
+function crowdColumns({ versions }: Scene, { networks, nodes, regions }: Elements): Columns {
   const most = Math.max(...networks.map(({ sides }) => sides.length));
   const { sides = [] } = networks.findLast((network) => network.sides.length === most) ?? {};
-  const columns = sides.map((members): Column => {
-    const own = new Set(members);
+  // A side lists nodes that look alike together, so its own order changes with their values.
+  const seated = regions.flatMap((region) => region.nodes.map(({ id }) => id));
+  const columns = sides.map((side): Column => {
+    const own = new Set(side);
+    const members = seated.filter((node) => own.has(node));
     const requests = nodes
       .flatMap((node) => (own.has(node.ids[0] ?? '') ? node.requests : []))
       .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))

@@ -7,7 +7,7 @@ import { LINE, placeFooter, shareOut, widthFill, type Content, type Placement } 
 
 const GAP = { reserved: 1.6, other: 0.6 };
 const MARGIN = 0.3;
-const MESSAGES = { none: 0.4, share: 0.17 };
+const MESSAGES = { none: 0.4, share: 0.16 };
 const NAME = { disc: 2.7, pill: 3.7, height: 2.3, above: 1.7 };
 /** The longest name on a disc, and the longest word in a name beside its copy. Longer ones stand above it. */
 const LETTERS_MAX = { disc: 3, beside: 5 };
@@ -15,11 +15,12 @@ const HEADING = 1.3;
 const STEM = 0.8;
 const SET = 0.6;
 const HALL = 5;
+const COPY_PADDING = 0.6;
 const COPY_HEIGHT_MAX = 4;
 /** A narrower list has no room for its lanes. */
-const WIDTH_MIN = 23;
+const WIDTH_MIN = 26;
 /** Smaller text is used only by the pictures that need it. */
-const PLANNED_SCALE_MIN = 0.8;
+const PLANNED_SCALE_MIN = 0.76;
 
 /** From the left edge. */
 type Lanes = Readonly<Record<'messages' | 'copyLeft' | 'copyWidth' | 'requestsLeft', number>>;
@@ -47,7 +48,7 @@ export function placeList(content: Content): Placement {
     const width = size.width - lanes.messages - MARGIN;
     const title = sizeOf(`title ${i}`).width;
     boxes.set(`title ${i}`, boxAt(lanes.messages, top + 0.1, width, HEADING));
-    boxes.set(`side ${i}`, boxAt(lanes.messages + title, top + 0.1, width - title, headingOf(content, i)));
+    boxes.set(`side ${i}`, boxAt(lanes.copyLeft, top + 0.1, size.width - MARGIN - lanes.copyLeft - title, headingOf(content, i)));
     if (i > 0) boxes.set(`link ${i}`, boxAt(lanes.messages, top - GAP.reserved, width, GAP.reserved));
     return boxAt(0, top, size.width, (lines[start + columns.length - 1]?.bottom ?? top) - top);
   });
@@ -78,7 +79,7 @@ function lineHeight(row: Columns, name: number, copy: number, requests: number):
 }
 
 function plannedHeight(row: Columns, { copyLines, requestLines }: Column): number {
-  return lineHeight(row, nameHeight(row), LINE * copyLines, LINE * requestLines);
+  return lineHeight(row, nameHeight(row), COPY_PADDING + LINE * copyLines, LINE * requestLines);
 }
 
 function lanesOf({ row, division, sets, size, hasArcs }: Content): Lanes {
@@ -88,7 +89,7 @@ function lanesOf({ row, division, sets, size, hasArcs }: Content): Lanes {
   const copyLeft = messages + (isStacked(row) ? 0 : name);
   const shared = size.width - copyLeft - MARGIN - SET * sets.length;
   const hasRequests = row.columns.some(({ requests, requestLines }) => requestLines + requests.length > 0);
-  const copyWidth = hasRequests ? (shared - STEM) * 0.46 : shared;
+  const copyWidth = hasRequests ? (shared - STEM) * 0.48 : shared;
   return { messages, copyLeft, copyWidth, requestsLeft: copyLeft + copyWidth + SET * sets.length + STEM };
 }
 
@@ -155,7 +156,7 @@ function placeNode(
   const { id, copyLines } = column;
   const name = nameHeight(row, sizeOf(`node ${id}`).height);
   const room = bottom - top - MARGIN - (isStacked(row) ? name : 0);
-  const planned = Math.min(room, Math.max(COPY_HEIGHT_MAX, LINE * copyLines + 0.6));
+  const planned = Math.min(room, Math.max(COPY_HEIGHT_MAX, COPY_PADDING + LINE * copyLines));
   const copy = Math.max(sizeOf(`copy ${id}`).height, planned);
   const middle = (top + bottom) / 2;
   if (isStacked(row)) {

@@ -1,5 +1,6 @@
 import type { Note, SceneLink } from '#shared/scene/model.ts';
 import type { Network } from '#shared/scene/message-sequence/model.ts';
+import { isDivided, partsOf } from '#shared/scene/row/plan.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { Elements } from '../elements.ts';
 import { stageWords as words } from '../words.ts';
@@ -49,11 +50,12 @@ export function divide(row: Columns, { regions, sides: metered }: Elements, netw
   };
   const rankOf = (of: (column: Column) => number, column: Column): number =>
     row.columns.findIndex((other) => of(other) === of(column));
-  // Where only single links are down, the sides are no partitions, and nothing has to move.
-  const isDivided = network.links.some((link) => isCut(link) && link.isSingle !== true);
+  const parts = partsOf(network);
+  const partAt = (column: Column): number =>
+    parts.findIndex((nodes) => nodes.includes(network.sides[sideAt(column)]?.[0] ?? ''));
+  const criteria = isDivided(network) ? [regionAt, partAt, sideAt] : [regionAt];
   const order = [...row.columns].sort(
-    (a, b) =>
-      rankOf(regionAt, a) - rankOf(regionAt, b) || (isDivided ? rankOf(sideAt, a) - rankOf(sideAt, b) : 0),
+    (a, b) => criteria.map((of) => rankOf(of, a) - rankOf(of, b)).find((difference) => difference !== 0) ?? 0,
   );
   const starts = order.flatMap((column, start) => {
     const before = order[start - 1];

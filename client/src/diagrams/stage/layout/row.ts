@@ -22,6 +22,8 @@ const HALL = { least: 3.5, most: 9 };
 /** The shape of a slide's picture. A lower box, as above a vote, keeps the same places while they fit. */
 const SLIDE_ASPECT = 0.43;
 const SCALE_MAX = 1.4;
+/** The plan's heights are estimates, and an enlarged picture that has to give way would jump. */
+const SAFETY = 1.1;
 const COLUMN = { least: 4.9, roomy: 9.5, besideTable: 7 };
 
 type Lanes = { readonly messages: number; readonly nodes: number; readonly copies: number };
@@ -32,7 +34,7 @@ type Grid = { readonly column: number; readonly leftOf: (index: number) => numbe
 export function rowScale(row: Columns, box: Size): number {
   const { column } = gridOf(row, box);
   if (row.isCrowd) return Math.min(1, column / COLUMN.least);
-  const height = (row.hasMessages ? MESSAGES.most - 1 : MESSAGES.none) + heightUnderMessages(row);
+  const height = (row.hasMessages ? MESSAGES.most - 1 : MESSAGES.none) + SAFETY * heightUnderMessages(row);
   const largest = Math.min(column / COLUMN.roomy, (SLIDE_ASPECT * box.width) / height, SCALE_MAX);
   return Math.min(Math.max(1, Math.floor(largest * 20) / 20), column / COLUMN.least);
 }
@@ -137,7 +139,7 @@ function linkBox(
   const { start = 0 } = division.panels[panel] ?? {};
   const x = (leftOf(start - 1) + column + leftOf(start)) / 2;
   const { height } = sizeOf(`link ${panel}`);
-  if (row.isCrowd) return { x, y: lanes.messages - height / 2, width: column, height };
+  if (row.isCrowd) return { x, y: lanes.messages - height / 2 - 0.3, width: column, height };
   const names = division.order.slice(start - 1, start + 1).map(({ id }) => sizeOf(`node ${id}`).width);
   const [before = 0, after = 0] = names;
   const left = leftOf(start - 1) + (column + before) / 2 + 0.15;
@@ -159,12 +161,12 @@ function laneHeights(
 ): Lanes {
   const needed = Math.max(COPY.least, tallestCopy);
   if (row.isCrowd) {
-    const messages = division.cables.length > 0 ? MESSAGES.most - 1 : 2 * TITLE - 0.2;
+    const messages = division.cables.length > 0 ? MESSAGES.most - 1 : 2 * TITLE + 0.2;
     const nodes = clamp(size.height - messages - LINE * row.lines, HALL.least, HALL.most);
     return { messages, nodes, copies: Math.max(needed, Math.min(COPY.usual, room - messages - nodes)) };
   }
   const nodes = Math.max(DISC, tallestNode);
-  const spare = Math.max(size.height, SLIDE_ASPECT * size.width) - heightUnderMessages(row);
+  const spare = Math.max(size.height, SLIDE_ASPECT * size.width) - heightUnderMessages(row) - BOTTOM;
   const planned = row.hasMessages
     ? clamp(spare, MESSAGES.usual, MESSAGES.most)
     : clamp(spare / 2, MESSAGES.none, MESSAGES.most);

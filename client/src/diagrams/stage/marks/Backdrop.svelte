@@ -64,14 +64,14 @@
     <Placed
       key="title {i}"
       {layout}
-      align={!layout.isUpright && isAlignedRight(layout.division, i) ? 'end' : 'start'}
+      align={layout.isUpright || isAlignedRight(layout.division, i) ? 'end' : 'start'}
     >
       <b class="title truncate"><bdi>{title}</bdi></b>
     </Placed>
   {/if}
   {#if link !== null}<Placed key="link {i}" {layout}>{@render linkLabel(link, link.label)}</Placed>{/if}
   {#if counts.length > 0}
-    <Placed key="side {i}" {layout} align={layout.isUpright ? 'end' : 'center'} isShown={showsVerdicts}
+    <Placed key="side {i}" {layout} align={layout.isUpright ? 'start' : 'center'} isShown={showsVerdicts}
       >{#each counts as note, j (j)}<NoteLine {note} />{/each}</Placed
     >
   {/if}

@@ -191,6 +191,7 @@
     stroke-linecap: round;
   }
   .packet {
+    z-index: 1;
     width: 0.8em;
     height: 0.8em;
     border: 0.08em solid var(--surface);

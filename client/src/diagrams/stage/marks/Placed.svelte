@@ -50,6 +50,7 @@
     flex: 1;
   }
   .free {
+    z-index: 1;
     transition: none;
   }
   .free > .content {

@@ -2,6 +2,7 @@
   import type { SceneNode } from '#shared/scene/model.ts';
   import NoteLine from '../parts/NoteLine.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
+  import { partWords } from '../parts/words.ts';
   import { stageWords as words } from '../words.ts';
   import { colouredHolding, textsOf, versionsOf, type Swatches } from './crowd-values.ts';
 
@@ -58,6 +59,8 @@
       {/each}
       {#if versions.length > VERSIONS_MAX}{words.moreValues(versions.length - VERSIONS_MAX)}{/if}
     </span>
+  {:else}
+    <span class="text-faint">{partWords.noCopy}</span>
   {/each}
   {#if notes.length > 0}
     <div>

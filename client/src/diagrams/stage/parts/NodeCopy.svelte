@@ -10,10 +10,10 @@
   type Props = {
     readonly node: SceneNode;
     readonly showsOldValues?: boolean;
-    /** There is room to draw a single short value large. */
+    /** There is room to draw a single short value large, and to explain a dashed one. */
     readonly isRoomy?: boolean;
   };
-  const { node, showsOldValues = false, isRoomy = false }: Props = $props();
+  const { node, showsOldValues = false, isRoomy = true }: Props = $props();
 
   /** Characters. */
   const STRIP_MAX = 15;
@@ -68,7 +68,7 @@
         <ValueChip value={hint} /><NoteLine note={hint.tag} />
       </div>{/if}
   {/each}
-  {#if isUncommitted}<span class="key">{words.notCommitted}</span>{/if}
+  {#if isUncommitted && isRoomy}<span class="key">{words.notCommitted}</span>{/if}
   {#if isBlank && node.holdings.length > 0}<span class="key">{words.noCopy}</span>{/if}
   {#if node.log.length > 0}
     <div class="row log" class:column={!isStrip}>
@@ -145,7 +145,7 @@
     align-self: stretch;
   }
   .ledger {
-    padding-inline: 0.3em;
+    padding-inline: 0.15em;
   }
   .ledger > .key:first-child {
     margin-right: auto;

@@ -121,6 +121,9 @@
     background: var(--fail);
     color: var(--on-ink);
   }
+  .pill .badge {
+    right: -0.7em;
+  }
   .frozen .badge {
     background: var(--pending);
   }

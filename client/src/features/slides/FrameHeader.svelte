@@ -95,7 +95,7 @@
   .isSlide {
     --sentence-height: 2.35em;
     height: 6.67em;
-    padding-bottom: 0.35em;
+    padding-bottom: 0.2em;
   }
   .isTall {
     height: 9.5em;

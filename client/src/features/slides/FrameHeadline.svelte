@@ -61,7 +61,10 @@
     margin-inline-end: var(--sentence-gap, 0);
   }
   .sentence.isSlide {
-    min-height: 1.6em;
+    min-height: 1.8em;
+  }
+  .isSlide .text {
+    line-height: 1.15;
   }
   .isNarrow {
     grid-column-end: 2;

@@ -48,7 +48,7 @@
   .status {
     display: grid;
     grid-template: 1.3em / minmax(0, 1fr);
-    margin-block: -0.35em -0.95em;
+    margin-block: -0.35em -1em;
   }
   .line {
     display: flex;

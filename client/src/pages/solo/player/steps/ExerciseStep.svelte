@@ -22,7 +22,7 @@
 {#if content.kind === 'scene'}
   <Lead text={content.caption} />
 {:else}
-  <Lead text={content.question.text} given={content.given} />
+  <Lead text={content.question.text} given={content.given} isQuestion />
 {/if}
 {#if isReview || exercise.show !== null}
   <div data-area="picture">

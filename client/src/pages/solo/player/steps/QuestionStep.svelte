@@ -23,7 +23,7 @@
   const isOpen = $derived(current?.is === 'open');
 </script>
 
-<Lead text={question.text} {given} />
+<Lead text={question.text} {given} isQuestion />
 {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
 {#if question.kind !== 'goal'}
   <div data-area="detail" role="group" aria-label={voteText('yourAnswer')}>

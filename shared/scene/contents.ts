@@ -19,6 +19,12 @@ export function looksOf(scene: Scene, node: NodeId): SceneNode[] {
   return [...earlier, ...nodesOf(scene)].filter(({ ids }) => ids[0] === node);
 }
 
+export function hasUncommitted({ holdings }: SceneNode): boolean {
+  return holdings.some(({ values, pending }) =>
+    [...values, pending].some((value) => value?.state === 'uncommitted'),
+  );
+}
+
 /** Each state of the network during the scene's sequence, in order. */
 export function networksOf(scene: Scene): Network[] {
   return [...(scene.story?.keyframes ?? []).flatMap(({ network }) => network ?? []), networkOf(scene)];

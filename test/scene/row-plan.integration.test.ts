@@ -13,7 +13,8 @@ function scenesOf(id: string, run: string) {
 test('every picture of a run has a column for each node that any of them draws', () => {
   const scenes = scenesOf('18-one-server-dies', 'main');
   expect(new Set(scenes.map((scene) => nodesOf(scene).length)).size).toBeGreaterThan(2);
-  for (const { row } of scenes) expect(row.columns.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
+  for (const { row } of scenes)
+    expect(row.columns.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
 });
 
 test('the first picture of a run has the gaps of its later partitions', () => {

@@ -1,3 +1,4 @@
+import { inRowOf } from '#shared/scene/row/plan.ts';
 import { sceneOf, type Scene } from '#shared/scene/scene.ts';
 import { SceneContext } from '#shared/scene/subject.ts';
 import { faultBands } from '#shared/scene/timeline/faults.ts';
@@ -42,13 +43,10 @@ export function clusterName({ players }: LessonDriver, player: ScriptPlayer): st
 }
 
 /** A cluster as it stands now, with its students' latest requests. */
-export function livePicture(
-  driver: LessonDriver,
-  { picture }: PlannedSlide,
-  player: ScriptPlayer,
-): GoalPicture {
-  const scene = sceneOf(player.cluster.sequencer.simulation, { ...picture, isQuestion: false });
-  return { scene, run: clusterName(driver, player) };
+export function livePicture(driver: LessonDriver, slide: PlannedSlide, player: ScriptPlayer): GoalPicture {
+  const scene = sceneOf(player.cluster.sequencer.simulation, { ...slide.picture, isQuestion: false });
+  const rehearsed = driver.rehearsal?.stills[driver.plan.slides.indexOf(slide)]?.scenes.get(slide.run);
+  return { scene: inRowOf(rehearsed, scene), run: clusterName(driver, player) };
 }
 
 /** How a cluster reached the goal, in a sentence; null if it has not, or if the goal has no such sentence. */

@@ -3,12 +3,13 @@ import type { Holding, Meter, Scene, SceneNode, SceneRequest, SceneValue } from 
 /* Estimates of how many lines of text the parts of a picture take. A screen measures what it really draws. */
 
 /** The letters in one line of a copy, of a narrow and a wide request, and of a summary under a list and under a row. */
-export const LETTERS = { copy: 15, narrow: 18, wide: 23, underList: 42, underRow: 90 };
+export const LETTERS = { copy: 15, narrow: 17, wide: 21, underList: 42, underRow: 90 };
 /** A box's padding and its distance from the next. */
 const FRAME = 0.7;
 /** Widths, in letters. */
 const DOT_LETTERS = 2;
 const ICON_LETTERS = 3;
+const DURATION_LETTERS = 10;
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 const countOf = (...parts: unknown[]): number => parts.filter((part) => part != null).length;
@@ -23,12 +24,18 @@ function meterLines(meter: Meter | null, letters: number): number {
 
 function valueLines({ items, text, tag, thing }: SceneValue): number {
   const lines = items?.length ?? wrapped(text, LETTERS.copy);
-  return lines * (thing === 'chat' ? 1.2 : 1) + countOf(tag) + (thing === 'cart' ? FRAME : 0.25);
+  return (
+    lines * (thing === 'chat' ? 1.2 : 1) +
+    (tag === null ? 0 : wrapped(tag.badge?.text ?? tag.text, LETTERS.copy)) +
+    (thing === 'cart' ? FRAME : 0.25)
+  );
 }
 
 /** Siblings stand side by side if they fit. */
 function holdingLines({ values, label, pending, hint, removed, store, was }: Holding): number {
-  const widths = values.map(({ items, text }) => 2 + Math.max(...(items ?? [text]).map(({ length }) => length)));
+  const widths = values.map(
+    ({ items, text }) => 2 + Math.max(...(items ?? [text]).map(({ length }) => length)),
+  );
   const heights = values.map(valueLines);
   const isOneRow = sum(widths) + (label?.length ?? 0) <= LETTERS.copy;
   const isUncommitted = [...values, pending].some((value) => value?.state === 'uncommitted');
@@ -37,7 +44,9 @@ function holdingLines({ values, label, pending, hint, removed, store, was }: Hol
 }
 
 export function copyLines({ holdings, log, role, term, notes, meter }: SceneNode): number {
-  const texts = sum(notes.map(({ badge, text }) => (badge === undefined ? wrapped(text, LETTERS.copy) : 1.2)));
+  const texts = sum(
+    notes.map(({ badge, text }) => (badge === undefined ? wrapped(text, LETTERS.copy) : 1.2)),
+  );
   const seats = notes.filter(({ badge }) => badge?.shape === 'seat').length;
   const entries = log.length === 0 ? 0 : Math.max(2.2, 1.25 * log.length);
   const facts = wrapped([role ?? '', term === undefined ? '' : 'term 1'].join(''), LETTERS.copy);
@@ -45,17 +54,25 @@ export function copyLines({ holdings, log, role, term, notes, meter }: SceneNode
 }
 
 export function requestLines(request: SceneRequest, letters: number): number {
-  const { label, order, outcome, got, notes, meter, anomaly } = request;
+  const { label, order, fate, outcome, got, notes, meter, anomaly } = request;
   const values = got.map(({ text, senders = [] }) => text.length + 2 + ICON_LETTERS * senders.length);
-  const answer = outcome === null ? 0 : ICON_LETTERS + outcome.length + sum(values);
+  const answer =
+    outcome === null
+      ? 0
+      : ICON_LETTERS + outcome.length + sum(values) + (fate === 'unanswered' ? DURATION_LETTERS : 0);
   // A value that does not fit beside the outcome begins a line of its own.
-  const answerLines = answer <= letters || got.length === 0 ? Math.ceil(answer / letters) : 1 + sum(values.map((length) => Math.ceil(length / letters)));
-  const texts = [
-    order === null ? label : `1st ${label}`,
-    anomaly ?? '',
-    ...notes.map(({ text }) => text),
-  ];
-  return FRAME + answerLines + 0.2 * got.length + sum(texts.map((text) => wrapped(text, letters))) + meterLines(meter, letters);
+  const answerLines =
+    answer <= letters || got.length === 0
+      ? Math.ceil(answer / letters)
+      : 1 + sum(values.map((length) => Math.ceil(length / letters)));
+  const texts = [order === null ? label : `1st ${label}`, anomaly ?? '', ...notes.map(({ text }) => text)];
+  return (
+    FRAME +
+    answerLines +
+    0.2 * got.length +
+    sum(texts.map((text) => wrapped(text, letters))) +
+    meterLines(meter, letters)
+  );
 }
 
 /** What a wide picture has under its nodes, besides copies and requests. */

@@ -15,9 +15,7 @@ const tenths = (lines: number): number => Math.round(10 * lines) / 10;
 
 /** Reserves the columns, gaps and heights that any of the scenes needs. */
 export function planRow(scenes: readonly Scene[]): RowPlan {
-  const partitions = scenes
-    .flatMap(networksOf)
-    .filter(isDivided).map(partsOf);
+  const partitions = scenes.flatMap(networksOf).filter(isDivided).map(partsOf);
   const order = bySide(mergedOrder(scenes), partitions[0] ?? []);
   const groupings = scenes.map((scene) => regionsOf(scene).map(({ nodes }) => nodes.map(({ id }) => id)));
   const complete = [...groupings, ...partitions].filter((parts) => parts.flat().length === order.length);
@@ -91,7 +89,9 @@ function mergedOrder(scenes: readonly Scene[]): NodeId[] {
 /** The sets of nodes that can reach each other, if only through others. If that is all of them, the sides. */
 export function partsOf({ sides, links }: Network): Network['sides'] {
   const isJoined = (one: number, other: number): boolean =>
-    !links.some(({ from, to, cut }) => cut !== 'none' && from === Math.min(one, other) && to === Math.max(one, other));
+    !links.some(
+      ({ from, to, cut }) => cut !== 'none' && from === Math.min(one, other) && to === Math.max(one, other),
+    );
   let parts: number[][] = [];
   for (const side of sides.keys()) {
     const joined = parts.filter((part) => part.some((other) => isJoined(side, other)));

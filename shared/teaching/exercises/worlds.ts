@@ -3,6 +3,7 @@ import { equal } from '../../base/json.ts';
 import { labelMessage } from '../../describe/messages/index.ts';
 import { valueText } from '../../describe/values.ts';
 import { currentEngine } from '../../engine/engines.ts';
+import { planRow } from '../../scene/row/plan.ts';
 import { sceneOf, type Scene } from '../../scene/scene.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { ExerciseKind } from './kind.ts';
@@ -59,12 +60,16 @@ export const worlds: ExerciseKind<SpecOf<'worlds'>, Prepared, WorldsTask, Worlds
     const [first] = undecided;
     const own = sceneOf(first.simulation, {
       ...PICTURE,
-      view: { kind: 'copies', nodes: [READER], places: { [READER]: [50, 30] } },
+      view: { kind: 'copies', nodes: [READER] },
     });
+    const [before = [], ...byChoice] = inOneRow([
+      undecided.map((run) => ({ scene: pictureOf(run), verdict: null })),
+      ...REPLIES.map((reply) => judgedWorlds(engine, values, reply)),
+    ]);
     return {
       task: { inputs: inputsOf(first), scene: { ...own, summary: [] }, values, choices: choicesOf(values) },
-      undecided: undecided.map((run) => ({ scene: pictureOf(run), verdict: null })),
-      byChoice: REPLIES.map((reply) => judgedWorlds(engine, values, reply)),
+      undecided: before,
+      byChoice,
     };
   },
 
@@ -81,7 +86,14 @@ export const worlds: ExerciseKind<SpecOf<'worlds'>, Prepared, WorldsTask, Worlds
 
 /** Both worlds when the reader answers from its own copy. */
 export function ownCopyOutcome(values: Values): WorldsOutcome {
-  return { choice: REPLIES.indexOf('old'), worlds: judgedWorlds(currentEngine.number, values, 'old') };
+  const [both = []] = inOneRow([judgedWorlds(currentEngine.number, values, 'old')]);
+  return { choice: REPLIES.indexOf('old'), worlds: both };
+}
+
+/** The reader cannot tell the worlds apart, so it has the same place and size in all of them. */
+function inOneRow(pairs: readonly (readonly World[])[]): World[][] {
+  const row = planRow(pairs.flat().map(({ scene }) => scene));
+  return pairs.map((pair) => pair.map((world) => ({ ...world, scene: { ...world.scene, row } })));
 }
 
 function judgedWorlds(engine: number, values: Values, reply: Reply): World[] {
@@ -125,9 +137,5 @@ function inputsOf({ simulation, inputs }: WorldRun): ReaderInput[] {
 }
 
 function pictureOf({ simulation, trace }: WorldRun): Scene {
-  return sceneOf(
-    simulation,
-    { ...PICTURE, view: { kind: 'copies', places: { [WRITER]: [15, 25], [READER]: [85, 25] } } },
-    trace,
-  );
+  return sceneOf(simulation, { ...PICTURE, view: { kind: 'copies' } }, trace);
 }

@@ -36,11 +36,13 @@ type Frame = {
 
 const NOWHERE = boxAt(0, 0, 0, 0);
 const CROWN = 0.85;
-/** A narrower column cannot hold a value, and a lower line cannot hold a node. */
-const ROOM_MIN = { column: 5.4, line: 2.2 };
+/** The least width of a column and of a list, and the least height of a list's line and of a row. */
+const ROOM_MIN = { column: 5.4, list: 20, line: 2.2, row: 8.5 };
 
 function isUprightIn({ width, height }: Size, { columns: { length } }: Columns): boolean {
-  return height > 0.9 * width || (width / length < ROOM_MIN.column && height / length > ROOM_MIN.line);
+  const isTooNarrow = width / length < ROOM_MIN.column && height / length > ROOM_MIN.line;
+  const isTooLow = height < ROOM_MIN.row && width > ROOM_MIN.list && height / length > ROOM_MIN.line;
+  return height > 0.9 * width || isTooNarrow || isTooLow;
 }
 
 /** The size of the stage's text, as a factor, unless the content turns out not to fit. */

@@ -15,7 +15,8 @@ const HEADING = 1.3;
 const STEM = 0.8;
 const SET = 0.6;
 const HALL = 5;
-const COPY_PADDING = 0.6;
+const COPY_PADDING = 0.8;
+const REQUEST_RESERVE_MIN = 0.4;
 const COPY_HEIGHT_MAX = 4;
 /** A narrower list has no room for its lanes. */
 const WIDTH_MIN = 26;
@@ -48,7 +49,10 @@ export function placeList(content: Content): Placement {
     const width = size.width - lanes.messages - MARGIN;
     const title = sizeOf(`title ${i}`).width;
     boxes.set(`title ${i}`, boxAt(lanes.messages, top + 0.1, width, HEADING));
-    boxes.set(`side ${i}`, boxAt(lanes.copyLeft, top + 0.1, size.width - MARGIN - lanes.copyLeft - title, headingOf(content, i)));
+    boxes.set(
+      `side ${i}`,
+      boxAt(lanes.copyLeft, top + 0.1, size.width - MARGIN - lanes.copyLeft - title, headingOf(content, i)),
+    );
     if (i > 0) boxes.set(`link ${i}`, boxAt(lanes.messages, top - GAP.reserved, width, GAP.reserved));
     return boxAt(0, top, size.width, (lines[start + columns.length - 1]?.bottom ?? top) - top);
   });
@@ -129,14 +133,26 @@ function linesOf(content: Content, floor: number): { lines: Line[]; needed: numb
         gap: i > 0 || start === 0 ? 0 : isWide ? GAP.reserved : GAP.other,
         heading: i === 0 && row.hasHeadings ? headingOf(content, panel ? panels.indexOf(panel) : -1) : 0,
         wanted,
+        forCopy: plannedHeight(row, { ...column, requestLines: 0 }),
         needed: lineHeight(row, name, sizeOf(`copy ${column.id}`).height, requests),
       };
     });
   });
   const borders = sum(parts.map(({ gap, heading }) => gap + heading));
   const needed = borders + sum(parts.map((part) => part.needed));
-  const plannedFloor = clamp(needed, size.height - LINE * row.summaryLines - MARGIN, Infinity);
-  const heights = shareOut(Math.min(floor, plannedFloor) - borders, parts);
+  const plannedFloor = Math.max(needed, size.height - LINE * row.summaryLines - MARGIN);
+  const room = Math.min(floor, plannedFloor) - borders;
+  // If the plan does not fit, the requests give up their reserve first, because they can share their lane.
+  const forCopies = sum(parts.map(({ forCopy }) => forCopy));
+  const forRequests = sum(parts.map(({ wanted }) => wanted)) - forCopies;
+  const kept = forRequests > 0 ? clamp((room - forCopies) / forRequests, REQUEST_RESERVE_MIN, 1) : 1;
+  const heights = shareOut(
+    room,
+    parts.map(({ wanted, forCopy, needed: own }) => ({
+      wanted: forCopy + kept * (wanted - forCopy),
+      needed: own,
+    })),
+  );
   let bottom = 0;
   const lines = parts.map(({ column, gap, heading }, i): Line => {
     const start = bottom + gap;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { looksOf } from '#shared/scene/contents.ts';
+  import { hasUncommitted, looksOf, nodesOf } from '#shared/scene/contents.ts';
   import type { Scene, SceneNode } from '#shared/scene/model.ts';
   import { boxStyle } from '../../base/geometry.ts';
   import { hasCopy, isOutvoted } from '../elements.ts';
@@ -23,11 +23,13 @@
   };
   const { scene, column, layout, node, isMuted, showsOldValues, showsVerdicts }: Props = $props();
 
-  /** The width of a copy that has room for a large value. */
+  /** The width of a copy that has room for a large value, and for a line of explanation. */
   const ROOMY = 6.5;
 
   const { id, label } = $derived(column);
   const looks = $derived(looksOf(scene, id));
+  /** Once is enough to explain a symbol. */
+  const isFirstUncommitted = $derived(nodesOf(scene).find(hasUncommitted)?.ids[0] === id);
   const box = $derived(layout.places.get(`copy ${id}`));
   const isAboveCopy = $derived(layout.isUpright && layout.places.get(`node ${id}`)?.width === box?.width);
 </script>
@@ -42,7 +44,12 @@
         data-copy={look === node ? id : undefined}
         style:visibility={look === node ? null : 'hidden'}
       >
-        <NodeCopy node={look} {showsOldValues} isRoomy={box.width >= ROOMY} />
+        <NodeCopy
+          node={look}
+          {showsOldValues}
+          explainsDashes={isFirstUncommitted && box.width >= ROOMY}
+          isRoomy={box.width >= ROOMY && !layout.isUpright}
+        />
       </div>
     {/each}
   </Placed>

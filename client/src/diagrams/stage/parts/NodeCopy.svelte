@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { hasUncommitted } from '#shared/scene/contents.ts';
   import type { SceneNode } from '#shared/scene/model.ts';
   import MeterView from './MeterView.svelte';
   import NoteLine from './NoteLine.svelte';
@@ -10,10 +11,12 @@
   type Props = {
     readonly node: SceneNode;
     readonly showsOldValues?: boolean;
-    /** There is room to draw a single short value large, and to explain a dashed one. */
+    /** It says in words what a dashed value is. */
+    readonly explainsDashes?: boolean;
+    /** There is room to draw a single short value large. */
     readonly isRoomy?: boolean;
   };
-  const { node, showsOldValues = false, isRoomy = true }: Props = $props();
+  const { node, showsOldValues = false, explainsDashes = true, isRoomy = false }: Props = $props();
 
   /** Characters. */
   const STRIP_MAX = 15;
@@ -33,11 +36,6 @@
     const isShort = value?.items === null && value.text.length <= LARGE_MAX;
     return isRoomy && isShort && others.length === 0 && holdings[0]?.label === null;
   });
-  const isUncommitted = $derived(
-    holdings.some(({ values, pending }) =>
-      [...values, pending].some((value) => value?.state === 'uncommitted'),
-    ),
-  );
   const hasSeats = $derived(node.notes.filter(({ badge }) => badge?.shape === 'seat').length > 1);
 </script>
 
@@ -68,7 +66,7 @@
         <ValueChip value={hint} /><NoteLine note={hint.tag} />
       </div>{/if}
   {/each}
-  {#if isUncommitted && isRoomy}<span class="key">{words.notCommitted}</span>{/if}
+  {#if explainsDashes && hasUncommitted(node)}<span class="key">{words.notCommitted}</span>{/if}
   {#if isBlank && node.holdings.length > 0}<span class="key">{words.noCopy}</span>{/if}
   {#if node.log.length > 0}
     <div class="row log" class:column={!isStrip}>

@@ -61,7 +61,9 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   expect(cards).toBeGreaterThan(0);
   await phone.reload();
   await phone.getByRole('heading', { name: 'You called it.' }).waitFor();
-  await expect.poll(() => phone.getByTestId('live-polite').textContent()).toMatch(/You called it\. Answer: /);
+  await expect
+    .poll(() => phone.getByTestId('live-narration').textContent())
+    .toMatch(/You called it\. Answer: /);
   await expectAccessible(phone);
   await button('Predictions: 1/1').click();
   await phone.getByRole('dialog').getByText('1 of 1 right').waitFor();

@@ -18,7 +18,7 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
   const page = await open('/lessons');
   await page.getByRole('link', { name: /^Box office.*: Play alone/ }).click();
   const player = new HomeworkPage(page);
-  await page.getByText('Bots play the other 4 nodes.').waitFor();
+  await player.slide.getByText('Bots play the other 4 nodes.').waitFor();
   await page.evaluate(() => {
     const count = () => sessionStorage.setItem('taps', String(Number(sessionStorage.getItem('taps')) + 1));
     addEventListener('click', count, true);
@@ -30,7 +30,9 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
   await expectNow(player.slide.innerHTML()).not.toMatch(/partition/i);
   await expectAccessible(page);
 
-  await player.playUntil(() => page.getByText('You sold 2A after hearing from 2 of 5 nodes.').isVisible());
+  await player.playUntil(() =>
+    player.slide.getByText('You sold 2A after hearing from 2 of 5 nodes.').isVisible(),
+  );
   await player.slide.getByText('partition', { exact: true }).waitFor();
   await expectAccessible(page);
 
@@ -43,7 +45,7 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
     expect(hidden, text).toBeLessThanOrEqual(1);
     return text.includes('More lessons');
   });
-  await page.getByText('You answered 0 of 2 questions right.').waitFor();
+  await player.slide.getByText('You answered 0 of 2 questions right.').waitFor();
   await expectNow(page.evaluate(() => Number(sessionStorage.getItem('taps')))).toBeLessThanOrEqual(45);
 });
 

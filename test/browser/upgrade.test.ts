@@ -123,7 +123,9 @@ describe('homework begun with version 0.4.0', () => {
     await waitForSlide(homework, saved.slide);
     for (const copy of [/^n3 red/, /^n5 red/]) await page.getByRole('button', { name: copy }).click();
     // Only the stored design, which writes to n2 and n4 and reads four copies, has this outcome.
-    await homework.playUntil(() => page.getByText('Fresh: the read found green on n2.').isVisible());
+    await homework.playUntil(() =>
+      homework.slide.getByText('Fresh: the read found green on n2.').isVisible(),
+    );
     await (IS_FULL_SWEEP ? homework.finish() : page.getByRole('button', { name: 'My results' }).click());
     expect(readJson(await homework.saveResultFile())).toMatchObject({
       name,

@@ -4,6 +4,7 @@ import QuestionStep from '#client/src/pages/solo/player/steps/QuestionStep.svelt
 import ResultStep from '#client/src/pages/solo/player/steps/ResultStep.svelte';
 import PairGuess from '#client/src/pages/student/canvas/merge/PairGuess.svelte';
 import { exerciseCard } from '#client/src/pages/student/node/cards.ts';
+import { announce, announcements } from '#client/src/ui/announce.svelte.ts';
 import { listen } from './listen.ts';
 import { openPhone, stepOf } from './phone-support.ts';
 import { questionOf, resultContent, TERM } from './slide-support.ts';
@@ -88,6 +89,17 @@ describe('on a phone', () => {
     });
     expect(await heard()).toEqual([
       'Your attack succeeded. Stale: the read missed every blue copy. Written (W = 1): n1. Read (R = 1): n2. Some designs broke.',
+    ]);
+  });
+
+  test('a slide does not replace what has just been announced', async () => {
+    const { phone, heard } = await listenToPhone();
+    await phone.activity({ caption: 'The partition was real.', step: stepOf({}) });
+    announce('2A was sold twice.');
+    await heard();
+    expect([announcements.polite.text, announcements.narration.text]).toEqual([
+      '2A was sold twice.',
+      'The partition was real.',
     ]);
   });
 

@@ -5,10 +5,13 @@ class Announcements {
   #count = 0;
   polite = $state.raw<Announcement>({ number: 0, text: '' });
   assertive = $state.raw<Announcement>({ number: 0, text: '' });
+  /** What the screen says. It comes a moment after the event that changed the screen, and must not replace its text. */
+  narration = $state.raw<Announcement>({ number: 0, text: '' });
 
-  say(text: string, how: 'polite' | 'assertive'): void {
+  say(text: string, how: 'polite' | 'assertive' | 'narration'): void {
     // Old announcements are removed: nobody who looks the page through should find that time still stands.
-    this.polite = this.assertive = { number: this.#count, text: '' };
+    if (how !== 'narration')
+      this.polite = this.assertive = this.narration = { number: this.#count, text: '' };
     this[how] = { number: ++this.#count, text };
   }
 }

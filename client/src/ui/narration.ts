@@ -1,4 +1,4 @@
-import { announce } from './announce.svelte.ts';
+import { announcements } from './announce.svelte.ts';
 
 /** A screen is made from several of the server's events and from parts that load later. Real milliseconds. */
 export const SETTLE_MS = 250;
@@ -45,7 +45,7 @@ export class Narration {
     const sentences = new Set(ordered.flatMap((narration) => narration.#takeUnsaid()));
     changed.clear();
     timer = undefined;
-    if (sentences.size > 0) announce(plainText([...sentences]));
+    if (sentences.size > 0) announcements.say(plainText([...sentences]), 'narration');
   }
 
   #takeUnsaid(): string[] {

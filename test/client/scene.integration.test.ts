@@ -1,5 +1,5 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import Embedded from '#client/src/entries/Embedded.svelte';
 import { openRecording } from '#client/src/pages/replay/run/open.ts';
 import Stage from '#client/src/diagrams/stage/Stage.svelte';
@@ -33,6 +33,9 @@ test('the text alternative tells what the picture shows', () => {
 });
 
 test('the picture follows its scene, and values stay text', async () => {
+  // With reduced motion, the last frame is drawn at once.
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  onTestFinished(() => void vi.unstubAllGlobals());
   const cluster = script();
   const { container, rerender } = render(Stage, { scene: cluster.at(3000) });
   expect(container.textContent).not.toContain('partition');

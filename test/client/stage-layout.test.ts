@@ -150,14 +150,14 @@ test.each([
   ['A', ['B', 'C'], []],
   ['B', ['A', 'C'], ['n2-n5: connected']],
   ['A', ['C'], ['n2-n5: partition']],
-])('with %s cut off from %j, cables say what the zigzags cannot', (group, others, cables) => {
+])('in live play with %s cut off from %j, cables say what the zigzags cannot', (group, others, cables) => {
   const scene = run({
     system: 'last-write-wins',
     nodes: 6,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4'], C: ['n5', 'n6'] },
     steps: others.map((other) => ({ at: 1000, do: 'cut', between: [group, other] })),
   }).at(2000);
-  expect(cablesIn(layOutScene(scene))).toEqual(cables);
+  expect(cablesIn(layOutScene(scene, { isLive: true }))).toEqual(cables);
 });
 
 test.each([

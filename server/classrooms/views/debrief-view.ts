@@ -1,4 +1,6 @@
+import { inRowOf } from '#shared/scene/row/plan.ts';
 import { isCareless, roundsOf, scoreLabelsOf, type Debrief } from '#shared/teaching/decisions/debrief.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import type { ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
 import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import type { SlideSpec } from '#shared/teaching/slide-spec.ts';
@@ -38,6 +40,7 @@ export function debriefContent(
   const { plan, position } = driver;
   const round = roundsOf(plan, position.shown).at(-1)?.index ?? -1;
   const { cluster, debrief, all, hasFailed } = feature(driver, round, chosen);
+  const rehearsed = driver.rehearsal?.stills[round]?.scenes.get(MAIN_RUN);
   const isPartial = driver.players.some((player) => driver.debriefs.hasFailed(player.cluster, round));
   const sum = (count: keyof ScoreLabels): number => all.reduce((total, { score }) => total + score[count], 0);
   return {
@@ -47,7 +50,11 @@ export function debriefContent(
     labels: scoreLabelsOf(plan),
     ...(spec.kind === 'seats' ? { seats: debrief?.seats ?? [] } : {}),
     ...(plan.slides[position.shown + 1]?.spec.kind === 'seats' ? { hidesScore: true } : {}),
-    report: debrief && { scene: debrief.scene, score: debrief.score, damage: debrief.damage },
+    report: debrief && {
+      scene: inRowOf(rehearsed, debrief.scene),
+      score: debrief.score,
+      damage: debrief.damage,
+    },
     ...(hasFailed ? { hasFailed } : {}),
     total: all.length > 1 && !isPartial ? { ok: sum('ok'), fail: sum('fail'), damage: sum('damage') } : null,
   };

@@ -90,11 +90,11 @@ export function hasCopy(scene: Scene, node: NodeId): boolean {
   );
 }
 
-/** A node that believes it leads, although its side has no majority or another leader has a later term. */
-export function isOutvoted({ ids, isLeader, term = Infinity }: SceneNode, scene: Scene): boolean {
+/** A node that believes it leads, although it or its side has no majority, or another leader has a later term. */
+export function isOutvoted({ ids, isLeader, meter: own, term = Infinity }: SceneNode, scene: Scene): boolean {
   if (!isLeader) return false;
   const { meter } = scene.groups.find(({ nodes }) => nodes.some((node) => node.ids[0] === ids[0])) ?? {};
-  const lacksMajority = meter?.kind === 'count' && meter.have < meter.need;
+  const lacksMajority = [own, meter].some((count) => count?.kind === 'count' && count.have < count.need);
   return lacksMajority || nodesOf(scene).some((other) => other.isLeader && (other.term ?? 0) > term);
 }
 

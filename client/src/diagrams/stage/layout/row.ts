@@ -9,7 +9,7 @@ const GAP = 1.5;
 /** Between a copy and the edge of its column. */
 const MARGIN = 0.45;
 const TITLE = 1.6;
-const MESSAGES = { none: 2.2, least: 3.4, usual: 4.4, most: 6 };
+const MESSAGES = { crown: 1, none: 2.2, least: 2.8, underTitles: 3.4, usual: 4.4, most: 6 };
 const COPY = { width: 13, least: 2.2, usual: 3.6, padding: 0.5, offset: 0.25 };
 /** A request is centred under its node, unless that makes it narrower than `least`. */
 const REQUEST_WIDTH = { least: 9, most: 12 };
@@ -84,7 +84,8 @@ export function placeRow(content: Content): Placement {
   const hasTitles = division.panels.some(({ title }) => title !== null);
   const titlesAreAside =
     panels.length <= 2 && panels.every((_, i) => sizeOf(`title ${i}`).width < column / 2 + 1.5);
-  const laneTop = hasTitles && !titlesAreAside ? clamp(lanes.messages - MESSAGES.least, 0, TITLE - 0.1) : 0;
+  const laneTop =
+    hasTitles && !titlesAreAside ? clamp(lanes.messages - MESSAGES.underTitles, 0, TITLE - 0.1) : 0;
   return {
     boxes,
     panels,
@@ -170,7 +171,8 @@ function laneHeights(
   const planned = row.hasMessages
     ? clamp(spare, MESSAGES.usual, MESSAGES.most)
     : clamp(spare / 2, MESSAGES.none, MESSAGES.most);
-  const least = hasArcs || division.cables.length > 0 ? MESSAGES.least : TITLE;
+  const bare = row.hasHeadings ? TITLE : MESSAGES.crown;
+  const least = hasArcs || division.cables.length > 0 ? MESSAGES.least : bare;
   const messages = clamp(room - nodes - needed, least, planned);
   const lines = Math.max(...row.columns.map(({ copyLines }) => copyLines));
   const reserved = Math.max(COPY.usual, COPY.padding + LINE * lines);

@@ -176,6 +176,9 @@
   .column {
     flex-direction: column;
   }
+  .value :global(.slip) {
+    white-space: normal;
+  }
   .seats {
     display: grid;
     grid-template-columns: auto auto;

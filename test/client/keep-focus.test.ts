@@ -41,7 +41,7 @@ test.each([
 });
 
 test('the focus follows from one screen to the next, also through one that is still loading', async () => {
-  expect(await focusAfter(() => (document.body.innerHTML = '<p>Loading…</p>'))).toBe('');
+  expect(await focusAfter(() => (document.body.innerHTML = '<h1 id="bar">n1</h1><p>Loading…</p>'))).toBe('');
   for (const id of ['first', 'second'])
     expect(await focusAfter(() => (document.body.innerHTML = `<main><h2 id="${id}">Task</h2></main>`))).toBe(
       id,

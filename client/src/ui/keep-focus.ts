@@ -1,5 +1,5 @@
-/** In order of preference. */
-const HEADINGS = ['dialog[open] :is(h1, h2)', 'main :is(h1, h2)', 'main', 'h1, h2'];
+/** In order of preference. While a screen is loading there is none, and the focus waits for it. */
+const HEADINGS = ['dialog[open] :is(h1, h2)', 'main :is(h1, h2)', 'main'];
 
 /**
  * Moves the focus to the screen's heading when the focused element is removed, hidden or disabled. Otherwise Tab would

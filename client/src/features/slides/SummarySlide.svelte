@@ -19,7 +19,7 @@
     {#if takeaway === null}
       <Card title={t('why')}><p dir="auto">{content.explanation}</p></Card>
     {:else if term !== null}
-      <Card title={term.name}><p dir="auto">{term.definition}</p></Card>
+      <p class="term" dir="auto"><dfn class="text-accent">{term.name}</dfn> {term.definition}</p>
     {/if}
   </Fitted>
   {#if shares.choices.length > 0}<VoteChart {...shares} />{/if}
@@ -36,5 +36,17 @@
     padding-bottom: 0.3em;
     font-size: var(--type-xl);
     line-height: 1.35;
+  }
+  .term {
+    padding-inline: 1em;
+    font-size: var(--type-2xl);
+    text-align: center;
+    text-wrap: balance;
+  }
+  dfn {
+    display: block;
+    font-size: var(--type-xl);
+    font-style: normal;
+    font-weight: 780;
   }
 </style>

@@ -32,7 +32,7 @@ export type ChartLayout = {
 };
 
 const PAD = 0.3;
-const LEVEL = { gap: 1.9, gapMax: 14, hop: 2, pause: 1.2, axis: 1.9 };
+const LEVEL = { gap: 1.9, gapMax: 14, hop: 2, pause: 0.8, axis: 1.9 };
 const UPRIGHT = { gap: 0, gapMax: Infinity, hop: 2, pause: 0.6, axis: 1 };
 const THIN = 0.45;
 /** The width of a pause's duration on the axis. */
@@ -93,8 +93,8 @@ class Chart {
   place(box: Size): ChartLayout {
     const [rows, spacing, measure] = [this.#rows, this.#spacing, this.#measure];
     const rooms = this.#rooms();
-    const left =
-      Math.max(...['axis', ...rows.map(({ id }) => `name ${id}`)].map((key) => measure(key).width)) + 2 * PAD;
+    const namesWidth = Math.max(...rows.map(({ id }) => measure(`name ${id}`).width));
+    const left = Math.max(namesWidth + 2 * PAD, measure('axis').width + (this.#isUpright ? 2 * PAD : 0));
     const solid = rows.reduce((sum, { above, below }) => sum + above + below, PAD + spacing.axis);
     const between = Math.max(1, rows.length - 1);
     const fit = Math.min(

@@ -86,6 +86,7 @@
     background: var(--ground);
   }
   .seat {
+    flex: none;
     max-width: 45%;
     padding: 0.1em 0.6em;
     overflow: hidden;

@@ -44,12 +44,12 @@
     width: 100%;
     border-collapse: separate;
     border-spacing: 0.25em;
-    font-size: var(--type-m);
+    font-size: var(--type-l);
     line-height: 1.15;
     overflow-wrap: normal;
   }
   .roomy {
-    font-size: var(--type-l);
+    font-size: var(--type-xl);
   }
   th,
   td {
@@ -58,7 +58,7 @@
     text-align: center;
   }
   tbody th {
-    height: 2.9em;
+    height: 3.4em;
     text-align: start;
   }
   td.who {
@@ -91,6 +91,9 @@
     .passes,
     .fails {
       white-space: normal;
+    }
+    tbody th {
+      height: 2.9em;
     }
     .who {
       display: none;

@@ -6,7 +6,7 @@ import { nodesLabel } from '../../diagrams/stage/live/nodes-label.ts';
 import { capitalize } from '../../text/format.ts';
 import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
 import { shortSystemTitle } from '../cluster-setup/short-system-title.ts';
-import type { FrameHeadlineText } from '../slides/FrameHeadline.svelte';
+import type { FrameHeadlineText } from '../slides/frame-headline.ts';
 import { t } from './messages.ts';
 
 /** Why there is no result: the edits' own problem, a stopped simulation, or a worker that failed. */

@@ -2,7 +2,8 @@
   import type { Snippet } from 'svelte';
   import { isSolo } from '../../ui/site.ts';
   import Fitted from './Fitted.svelte';
-  import FrameHeadline, { type FrameHeadlineText } from './FrameHeadline.svelte';
+  import type { FrameHeadlineText } from './frame-headline.ts';
+  import FrameHeadline from './FrameHeadline.svelte';
   import FrameJoin from './FrameJoin.svelte';
   import type { JoinDetails } from './join-details.ts';
 

@@ -1,5 +1,5 @@
 import type { Term } from '#shared/teaching/slide.ts';
-import type { FrameHeadlineText } from './FrameHeadline.svelte';
+import type { FrameHeadlineText } from './frame-headline.ts';
 import { sentencesOf } from './sentences.ts';
 
 /** About this many characters fit the headline's one line at its full size. */

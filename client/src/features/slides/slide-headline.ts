@@ -6,7 +6,7 @@ import { roundWords } from './by-hand/words.ts';
 import { captionHeadline, LINE_CHARACTERS } from './caption-headline.ts';
 import type { ContentOf } from './content.ts';
 import type { Display } from './display.ts';
-import type { FrameHeadlineText } from './FrameHeadline.svelte';
+import type { FrameHeadlineText } from './frame-headline.ts';
 import { t } from './messages.ts';
 import { sentencesOf } from './sentences.ts';
 

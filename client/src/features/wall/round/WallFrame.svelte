@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Frame from '../../slides/Frame.svelte';
-  import type { FrameHeadlineText } from '../../slides/FrameHeadline.svelte';
+  import type { FrameHeadlineText } from '../../slides/frame-headline.ts';
   import type { JoinDetails } from '../../slides/join-details.ts';
   import { clusterCountText } from '../clusters/shown-clusters.ts';
   import { t } from '../messages.ts';

@@ -3,7 +3,7 @@
   import { isCanvas } from '#shared/workloads/canvas.ts';
   import type { ViewChoice } from '../../../diagrams/stage/live/views.ts';
   import Frame from '../../../features/slides/Frame.svelte';
-  import type { FrameHeadlineText } from '../../../features/slides/FrameHeadline.svelte';
+  import type { FrameHeadlineText } from '../../../features/slides/frame-headline.ts';
   import type { Playback } from '../playback/playback.svelte.ts';
   import CanvasRun from './CanvasRun.svelte';
   import ClusterRun from './ClusterRun.svelte';

@@ -2,7 +2,7 @@ import type { ComponentProps } from 'svelte';
 import type { EventFeed } from '../../../diagrams/cluster/motion/message-sampler.ts';
 import type LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
 import type { Snippet } from 'svelte';
-import type { FrameHeadlineText } from '../../../features/slides/FrameHeadline.svelte';
+import type { FrameHeadlineText } from '../../../features/slides/frame-headline.ts';
 import type { PlayerChapter } from '../playback/chapters.ts';
 import type { ReplayRun, RunView } from '../run/replay-run.svelte.ts';
 

@@ -4,7 +4,7 @@
   import CompareSlide from '../../../features/slides/CompareSlide.svelte';
   import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
   import Frame from '../../../features/slides/Frame.svelte';
-  import type { FrameHeadlineText } from '../../../features/slides/FrameHeadline.svelte';
+  import type { FrameHeadlineText } from '../../../features/slides/frame-headline.ts';
   import PictureSlide from '../../../features/slides/PictureSlide.svelte';
   import QuestionChoices from '../../../features/slides/QuestionChoices.svelte';
   import QuestionSlide from '../../../features/slides/QuestionSlide.svelte';

@@ -19,5 +19,8 @@ export function sentencesOf(text: string): string[] {
 }
 
 function hasOpenBracket(text: string): boolean {
-  return /\([^)]*$|“[^”]*$/u.test(text.replace(/„[^“]*“/gu, ''));
+  const last = (mark: string): number => text.lastIndexOf(mark);
+  // In German, “ closes a quotation.
+  const isQuoting = text.includes('„') ? last('„') > last('“') : last('“') > last('”');
+  return isQuoting || last('(') > last(')');
 }

@@ -110,9 +110,6 @@
   .large .value > :global(.chip) {
     font-size: var(--type-l);
   }
-  .crashed .row:not(.facts) {
-    opacity: 0.75;
-  }
   .role {
     color: var(--ink-soft);
     font-weight: 600;

@@ -52,7 +52,11 @@ function missing(
     const count = put.kind === 'add' ? 1 : (expected.get(item) ?? 0) + 1;
     expected.set(item, count);
     if (count <= (shown.get(item) ?? 0)) continue;
-    const mayBeRemoved = changes.get(item)?.some(({ kind, call }) => kind === 'remove' && call <= read.ret);
+    // A remove that was over before an add began cannot undo it. In a list, it may have taken an equal item.
+    const since = put.kind === 'add' ? put.call : -Infinity;
+    const mayBeRemoved = changes
+      .get(item)
+      ?.some(({ kind, call, ret }) => kind === 'remove' && call <= read.ret && ret >= since);
     if (mayBeRemoved === true) continue;
     const story = `${nameOf(read)} read at ${seconds(read.ret)} and did not see ${show(put.line.value, put)}, which ${nameOf(put)} had added by ${seconds(put.ret)}.`;
     return [{ kind: 'stale read', operations: byCall([put, read]), story }];
@@ -88,19 +92,21 @@ function repeated(read: Operation, shown: ReadonlyMap<string, number>, changes: 
   return [];
 }
 
-/** Finds items whose removes returned true more often than they were added, such as a seat sold twice. */
+/** Finds items whose removes returned true more often than they had been added, such as a seat sold twice. */
 export function removedTooOften(part: readonly Operation[]): Anomaly[] {
-  const added = new Map<string, number>();
-  for (const { kind, value } of part) {
-    if (kind === 'add') added.set(canonicalText(value), (added.get(canonicalText(value)) ?? 0) + 1);
-  }
+  const adds = groupBy(
+    part.filter(({ kind }) => kind === 'add'),
+    ({ value }) => canonicalText(value),
+  );
   const taken = new Map<string, Operation[]>();
   return part.flatMap((remove): Anomaly[] => {
     if (remove.kind !== 'remove' || remove.out !== true || !hasReturned(remove)) return [];
     const item = canonicalText(remove.value);
     const takers = [...(taken.get(item) ?? []), remove];
     taken.set(item, takers);
-    if (takers.length <= (added.get(item) ?? 0)) return [];
+    const lastTakenAt = takers.reduce((time, { ret }) => Math.max(time, ret), -Infinity);
+    const added = (adds.get(item) ?? []).filter(({ call }) => call <= lastTakenAt);
+    if (takers.length <= added.length) return [];
     const story = `${takers.map(pastTense).join(', and ')}: the same item was taken ${takers.length} times.`;
     return [{ kind: 'oversold stock', operations: takers, story }];
   });

@@ -67,29 +67,33 @@ function registerAnomalies(part: readonly Operation[], failed: readonly Operatio
   return [
     ...reads.flatMap((read) => staleRead(read, overwrites, writers)),
     ...lostWrites(writes, reads, writers),
-    ...lostUpdates(part),
+    ...lostUpdates(part, writers),
     ...doubleClaims(part),
     ...reads.flatMap((read) => dirtyRead(read, writers, failed)),
     ...divergedReplicas(part),
   ];
 }
 
+/** The writes of each value, by its canonical text, in call order. */
+type Writers = ReadonlyMap<string, readonly Operation[]>;
+
+/** The writes of a value that an operation can have seen if it returned at `time`. A later one explains nothing. */
+function writersBy(writers: Writers, value: string, time: number): readonly Operation[] {
+  const all = writers.get(value) ?? [];
+  return all.filter(({ call }) => call <= time);
+}
+
 /**
  * Finds a read of a value that was overwritten before the read began: a stale read, or a resurrected delete
  * if the newer write was a delete.
  */
-function staleRead(
-  read: Operation,
-  overwrites: Overwrites,
-  writers: ReadonlyMap<string, readonly Operation[]>,
-): Anomaly[] {
+function staleRead(read: Operation, overwrites: Overwrites, writers: Writers): Anomaly[] {
   const value = valueSeenBy(read)[0] ?? '';
-  const sources = writers.get(value) ?? [];
-  // A value that nobody wrote is not stale, unless it is the initial value, null.
+  const sources = writersBy(writers, value, read.ret);
+  // A value that nobody had written is not stale, unless it is the initial value, null.
   if (sources.length === 0 && value !== 'null') return [];
   const newer = overwrites.latestBefore(read.call);
   if (newer === undefined || !sources.every(({ ret }) => ret < newer.call)) return [];
-  if (canonicalText(valueWritten(newer)) === value) return [];
   const isDeleted = valueShown(newer) === null;
   const what = isDeleted ? 'deletion' : `write of ${show(valueShown(newer), newer)}`;
   const story = `${pastTense(read)}, after the ${what} by ${nameOf(newer)} was acknowledged at ${seconds(newer.ret)}.`;
@@ -98,48 +102,39 @@ function staleRead(
 }
 
 /** Finds acknowledged writes that are lost: the final read returned an older value, and no read saw them in between. */
-function lostWrites(
-  writes: readonly Operation[],
-  reads: readonly Operation[],
-  writers: ReadonlyMap<string, readonly Operation[]>,
-): Anomaly[] {
+function lostWrites(writes: readonly Operation[], reads: readonly Operation[], writers: Writers): Anomaly[] {
   const last = reads.at(-1);
   if (last === undefined) return [];
   const value = valueSeenBy(last)[0] ?? '';
-  const sources = writers.get(value) ?? [];
-  const seen = new Set(
-    reads.filter(({ call }) => call >= (sources[0]?.call ?? -Infinity)).flatMap(valueSeenBy),
-  );
+  const sources = writersBy(writers, value, last.ret);
+  if (sources.length === 0 && value !== 'null') return [];
+  const lastSeenAt = new Map<string, number>();
+  for (const read of reads)
+    for (const seen of valueSeenBy(read))
+      lastSeenAt.set(seen, Math.max(read.ret, lastSeenAt.get(seen) ?? -Infinity));
   return writes.flatMap((write): Anomaly[] => {
     // The write must lie strictly between every write of the final value and the final read.
-    const isAcknowledged = write.ret < last.call && sources.every(({ ret }) => ret < write.call);
-    if (
-      !isAcknowledged ||
-      seen.has(canonicalText(valueWritten(write))) ||
-      (sources.length === 0 && value !== 'null')
-    )
-      return [];
+    const isBetween = write.ret < last.call && sources.every(({ ret }) => ret < write.call);
+    const seenAt = lastSeenAt.get(canonicalText(valueWritten(write)));
+    const mayHaveBeenRead = seenAt !== undefined && seenAt >= write.call;
+    if (!isBetween || mayHaveBeenRead) return [];
     const story = `${pastTense(write)} and it was acknowledged, but nobody ever read it: ${pastTense(last)}.`;
     return [{ kind: 'lost acknowledged write', operations: byCall([...sources, write, last]), story }];
   });
 }
 
-/** Finds two successful compare-and-sets that replaced the same value, which was written at most once. */
-function lostUpdates(part: readonly Operation[]): Anomaly[] {
+/** Finds two successful compare-and-sets that replaced the same value, which had been written at most once. */
+function lostUpdates(part: readonly Operation[], writers: Writers): Anomaly[] {
   const replaced = new Map<string, Operation>();
-  const writeCounts = new Map<string, number>();
-  for (const each of part.filter(isWrite)) {
-    const value = canonicalText(valueWritten(each));
-    writeCounts.set(value, (writeCounts.get(value) ?? 0) + 1);
-  }
   return part.flatMap((cas): Anomaly[] => {
     if (cas.line.op !== 'cas' || cas.out === false || !hasReturned(cas)) return [];
     const value = valueSeenBy(cas)[0] ?? '';
     const other = replaced.get(value);
     replaced.set(value, cas);
+    if (other === undefined) return [];
     // The initial value counts as one write of null.
-    const times = (writeCounts.get(value) ?? 0) + (value === 'null' ? 1 : 0);
-    if (other === undefined || times > 1) return [];
+    const times = writersBy(writers, value, Math.max(cas.ret, other.ret)).length + (value === 'null' ? 1 : 0);
+    if (times > 1) return [];
     const story = `${pastTense(other)}, and ${pastTense(cas)}: both replaced the same value, so one update was lost.`;
     return [{ kind: 'lost update', operations: [other, cas], story }];
   });
@@ -173,16 +168,16 @@ function isClaim({ line: { op } }: Operation): boolean {
   return op === 'reserve' || op === 'hold';
 }
 
-/** Finds a read of a value that only a failed write wrote. */
-function dirtyRead(
-  read: Operation,
-  writers: ReadonlyMap<string, readonly Operation[]>,
-  failed: readonly Operation[],
-): Anomaly[] {
+/** Finds a read of a value that only a failed write had written. */
+function dirtyRead(read: Operation, writers: Writers, failed: readonly Operation[]): Anomaly[] {
   const value = valueSeenBy(read)[0] ?? '';
-  if (writers.has(value) || read.out === null) return [];
+  const wasWritten = (writers.get(value)?.[0]?.call ?? Infinity) <= read.ret;
+  if (wasWritten || read.out === null) return [];
   const source = failed.find(
-    (each) => (each.kind === 'write' || each.kind === 'cas') && canonicalText(valueWritten(each)) === value,
+    (each) =>
+      (each.kind === 'write' || each.kind === 'cas') &&
+      each.call <= read.ret &&
+      canonicalText(valueWritten(each)) === value,
   );
   if (source === undefined) return [];
   const story = `${pastTense(read)}, although the write of ${show(read.out, read)} by ${nameOf(source)} had failed.`;

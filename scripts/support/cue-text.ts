@@ -13,7 +13,7 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   'slow-motion':
     'After a reveal, plays one of the round’s requests on the wall, in at most seven steps and 40 seconds. `request` is an operation’s ID. With `key` it is that key’s most telling request, and with neither the round’s most typical harm. It is acknowledged once the replay is done, and changes no phase. Refused before the reveal, and for a request that the round does not have.',
   'slow-motion-step':
-    'Goes to a step of the slow motion, counted from 0, and stops it from playing on by itself. With null, the wall returns to the result.',
+    'Goes to a step of the slow motion, counted from 0, and stops it from playing on by itself, unless `isPlaying` is true. With null, the wall returns to the result.',
   overflow:
     'Sets what happens to a student who finds no free node: they are refused (`refuse`), share a node (`share`) or get a new cluster (`grow`).',
   ask: 'Puts a poll or a goal on every screen. It replaces an earlier poll, but only covers a lesson’s question.',

@@ -34,3 +34,10 @@ export function accountsOf({ world, plan }: Pick<Simulation, 'world' | 'plan'>):
     return [{ key, node, opening, balance: typeof stored === 'number' ? stored : usual }];
   });
 }
+
+/** The numbers that go both up and down. One read of such a number does not show whether it is right. */
+export function twoWayKeys(operations: readonly OperationRecord[]): string[] {
+  return operations.flatMap(({ kind, key, to = key, value }) =>
+    kind === 'transfer' || (kind === 'increment' && Number(value) < 0) ? [key, to] : [],
+  );
+}

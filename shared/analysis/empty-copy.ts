@@ -7,7 +7,7 @@ import type { Workload } from '../workloads/workload.ts';
 /** Roles of nodes that keep no copy of anything. */
 const WITHOUT_COPIES = ['client', 'spare', 'arbiter', 'lock service'];
 
-export function keepsCopies({ role }: ReplicaView): boolean {
+export function keepsCopies({ role }: Pick<ReplicaView, 'role'>): boolean {
   return !WITHOUT_COPIES.includes(role);
 }
 

@@ -60,6 +60,13 @@ const PATTERNS: readonly (readonly [FailureCause, RegExp])[] = [
   ['server-error', /^(500 |InternalServerError)/],
 ];
 
+const UP_FRONT = /healthy=\d|^Not enough replica available|nodes up in preference|^NOREPLICAS/;
+
+/** The server took too many replicas for down, and refused without asking them. */
+export function isRefusedUpFront(error: string): boolean {
+  return UP_FRONT.test(error);
+}
+
 export function failureOf(error: string): Failure {
   const holder = TAKEN.exec(error)?.[1];
   if (holder !== undefined) return { cause: 'taken', holder };

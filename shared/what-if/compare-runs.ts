@@ -1,6 +1,8 @@
 import { isCut } from '../analysis/control/controls.ts';
 import { equal } from '../base/json.ts';
+import { keysOf } from '../base/table.ts';
 import { isFault, isRepair } from '../describe/fault-kinds.ts';
+import type { Simulation } from '../engine/api.ts';
 import type { Entry } from '../engine/command.ts';
 import { HeaderError } from '../engine/header.ts';
 import { writtenAfter, type Recording } from '../recording/recording.ts';
@@ -13,6 +15,7 @@ import {
   type Change,
 } from '../recording/what-if.ts';
 import type { RoundScope } from '../story/round-scope.ts';
+import { systemFor } from '../systems/system.ts';
 import { changeOf, type PlannedChange } from './change-of.ts';
 import { chapterOf, type ChangeSource, type Chapter } from './chapter.ts';
 import type { Counting, Totals } from './counters.ts';
@@ -22,7 +25,8 @@ import { ChapterRun, type Ending } from './chapter-run.ts';
 
 /** One of the two runs. `cuts`: the times within the outcome's `span` in which some link was cut. */
 export type RunOutcome = Totals & {
-  readonly system: { readonly id: string; readonly title: string };
+  /** `otherTitles`: the systems of the cluster's other stores, if it has any. */
+  readonly system: { readonly id: string; readonly title: string; readonly otherTitles?: readonly string[] };
   readonly cuts: readonly Span[];
 };
 
@@ -102,7 +106,7 @@ export class RunComparer {
     if (isTooLate(planned, original)) throw new EditError({ kind: 'too-late' });
     const wasRepaired = run.settleLike(original.ending);
 
-    const { now, plan } = run.simulation;
+    const { now } = run.simulation;
     const span = { from: Math.min(chapter.from, ...timesOfFaultsIn(change)), until: chapter.until };
     const { scope } = this.#source;
     return {
@@ -117,7 +121,7 @@ export class RunComparer {
       original: { ...original.totals, system: original.system, cuts: within(span, chapter.cuts) },
       changed: {
         ...run.count(),
-        system: { id: plan.system.id, title: plan.system.title },
+        system: systemOf(run.simulation),
         cuts: within(span, cutSpansOf({ header, entries: [...run.entries] })),
       },
       wasRepaired,
@@ -136,6 +140,11 @@ function countingOf({ scope, from, replay }: Chapter, change: Change): Counting 
   return { scope, since: Math.min(firstCut?.at ?? Infinity, ...timesOfFaultsIn(change)) };
 }
 
+function systemOf({ plan: { system }, header }: Simulation): RunOutcome['system'] {
+  const otherTitles = keysOf(header.stores ?? {}).map((store) => systemFor(system, `${store}/`).title);
+  return { id: system.id, title: system.title, ...(otherTitles.length > 0 && { otherTitles }) };
+}
+
 function timesOfFaultsIn({ moved, added = [] }: Change): number[] {
   return [...moved, ...added].map(({ at }) => at);
 }
@@ -144,12 +153,12 @@ function originalOf(chapter: Chapter, counting: Counting, progress: (share: numb
   const unchanged = { change: { ...NO_CHANGE, from: chapter.until }, additions: [], edits: [] };
   const run = new ChapterRun(chapter, unchanged, counting, progress);
   run.play();
-  const { world, plan } = run.simulation;
+  const { world } = run.simulation;
   const lastFault = run.entries.findLast(({ command }) => isFault(command) || isRepair(command));
   return {
     counting,
     totals: run.count(),
-    system: { id: plan.system.id, title: plan.system.title },
+    system: systemOf(run.simulation),
     ending: run.ending,
     lastEventAt: world.operations.reduce(
       (last, { returned }) => Math.max(last, returned ?? chapter.until),

@@ -17,8 +17,12 @@ export const SLOW_MOTION_CUES = [
     request: v.optional(OperationId),
     key: v.optional(Name),
   }),
-  /** Goes to a step, counted from 0, and stays there. Null returns to the result. */
-  v.strictObject({ kind: v.literal('slow-motion-step'), step: v.nullable(Count) }),
+  /** Goes to a step, counted from 0, and stays there, or with `isPlaying` plays on from there. Null returns to the result. */
+  v.strictObject({
+    kind: v.literal('slow-motion-step'),
+    step: v.nullable(Count),
+    isPlaying: v.optional(v.boolean()),
+  }),
 ] as const;
 export type SlowMotionCue = v.InferOutput<(typeof SLOW_MOTION_CUES)[number]>;
 
@@ -50,5 +54,5 @@ export const JOURNEY_REQUEST = {
     requests: uncheckedSchema<readonly OperationRecord[]>(),
   }),
   limit: { perSecond: 1, burst: 8 },
-  text: "After a reveal: the journey of a request at the student's node, by default the most telling one. `requests` lists those that they can ask for. Changes nothing.",
+  text: "After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists them; in free play they are those of the student's node. `request` may also name any other request of that node. Changes nothing.",
 } as const satisfies ClientEvent;

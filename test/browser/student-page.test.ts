@@ -7,11 +7,11 @@ import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
-const SCRIPTS_MAX = 155_000;
+const SCRIPTS_MAX = 158_000;
 /** In the shop, a phone runs two databases. */
-const SHOP_SCRIPTS_MAX = 164_000;
+const SHOP_SCRIPTS_MAX = 167_000;
 /** A phone that is not in English waits for its language's main file and its board's. The long pseudo-language must fit too. */
-const TRANSLATION_MAX = 24_000;
+const TRANSLATION_MAX = 24_500;
 const built = path.join(import.meta.dirname, '../../dist/client');
 
 /** The build does not compress very small files. */

@@ -162,14 +162,10 @@ async function watchInSlowMotion(live: LiveClass, reached: Checkpoint): Promise<
   const picker = live.console.locator('[data-cell-picker]');
   await stage.clock.request(() => picker.click());
   await live.shows(wall, 'Slow motion');
-  await live.press('Slow motion of any request…');
-  await stage.clock.request(() =>
-    live.console
-      .getByRole('dialog')
-      .getByRole('button', { name: /^n\d+:/ })
-      .first()
-      .click(),
-  );
+  const requests = live.console.getByRole('dialog').getByRole('button', { name: /^n\d+:/ });
+  await live.pressInAllControls('Slow motion of any request…', async () => {
+    await stage.clock.request(() => requests.first().click());
+  });
   await live.shows(wall, 'Slow motion');
   await stage.clock.request(() => live.press('Back to the result'));
 }

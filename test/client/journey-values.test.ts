@@ -13,7 +13,8 @@ test('a write that appears after the followed one is called a later one', () => 
   const looks = looksOf({
     requests: { own: { kind: 'write', key: 'colour', value: 'teal' } },
     versions: [version('red', false), version('teal', true), version('blue', false)],
-    steps: [0, 1, 2].map((copy) => ({ nodes: { n1: { copy } } })),
+    otherWritesFrom: 2,
+    steps: [0, 1, 2].map((copy) => ({ at: copy, nodes: { n1: { copy } } })),
   });
   expect(looks.flat().map(({ text }) => text)).toEqual(['an earlier write', 'teal', 'a later write']);
 });

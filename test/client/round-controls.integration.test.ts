@@ -98,7 +98,10 @@ test('a clicker leads a round in the chosen groups, one step for each press, and
     expect(steps).toBeLessThan(10);
     await press('Next step');
   }
-  for (const label of ['Back to the result', 'Next: Merging a conflict']) await press(label);
+  // The large button now leads back, and the small one that did so all along has stayed in its place.
+  expect(screen.getAllByRole('button', { name: 'Back to the result' })).toHaveLength(2);
+  await after(key('PageDown'));
+  await press('Next: Merging a conflict');
   expect([classroom.setup, sides()]).toEqual(['merge', ['ABCD']]);
 });
 

@@ -76,7 +76,7 @@ test('a request that waits behind its client’s attempt to connect names the se
   await cutOff('n1');
   await write('n6', 'blue', 2000);
   const { text } = await healAndFollow(await write('n6', 'gold', 60_000));
-  expect(text).toContain('It has to wait. It needs n1, which is out of reach.');
+  expect(text).toContain('It has to wait. It must first ask ZooKeeper, on n1, where the key’s region is.');
 });
 
 test('a client that asks all replicas is not blamed for choosing the wrong one', async () => {
@@ -84,7 +84,7 @@ test('a client that asks all replicas is not blamed for choosing the wrong one',
   const { owners } = new KeyProbe(simulation, KEY);
   await cutOff(owners[0], owners[2]);
   const { text } = await healAndFollow(await write(nodesBut(...owners)[0], 'gold', 15_000));
-  expect(text).toContain('It has to wait. It reaches 1 of the key’s 3 replicas.');
+  expect(text).toContain('needs answers from 2 of the key’s 3 replicas. Only 1 answered.');
 });
 
 test('a journey that begins with an election shows the old leader first', async () => {

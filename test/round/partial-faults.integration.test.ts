@@ -5,7 +5,7 @@ import {
   truthText,
   verdictHeadline,
 } from '#client/src/features/boards/plain/verdict-text.ts';
-import { whyParts } from '#client/src/features/boards/review/reason-text.ts';
+import { whyParts } from '#client/src/text/reasons/own-text.ts';
 import { NO_NARRATIVE } from '#shared/analysis/narrative/model.ts';
 import { assess } from '#shared/analysis/situation.ts';
 import { foregroundOf } from '#shared/teaching/foreground.ts';

@@ -3,7 +3,7 @@ import { headlineText } from '#client/src/features/boards/canvas/headline-text.t
 import { verdictOn } from '#client/src/features/boards/canvas/own-result/result-text.ts';
 import { verdictHeadline } from '#client/src/features/boards/plain/verdict-text.ts';
 import { ownHeadline, resultHeadline } from '#client/src/features/boards/reads/texts.ts';
-import { whyParts } from '#client/src/features/boards/review/reason-text.ts';
+import { whyParts } from '#client/src/text/reasons/own-text.ts';
 import { receiptHeadline } from '#client/src/features/boards/shop/receipt-text.ts';
 import { revealText } from '#client/src/features/boards/shop/reveal-text.ts';
 import { resultLines, worstOf } from '#client/src/pages/student/plain/result/own-result.ts';

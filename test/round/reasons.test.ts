@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
 import { verdictHeadline } from '#client/src/features/boards/plain/verdict-text.ts';
-import { whyParts } from '#client/src/features/boards/review/reason-text.ts';
+import { whyParts } from '#client/src/text/reasons/own-text.ts';
 import { blameText } from '#client/src/features/boards/shop/receipt-text.ts';
 import { revealText } from '#client/src/features/boards/shop/reveal-text.ts';
 import { assess } from '#shared/analysis/situation.ts';

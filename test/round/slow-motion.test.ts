@@ -49,7 +49,7 @@ test('the wall plays the lost stroke by itself, in less than 40 seconds', async 
   expect(sentencesOf(journey)).toEqual([
     expect.stringMatching(/^The network is cut between A and B\./),
     expect.stringMatching(
-      /^n1 paints the cell\. It is confirmed\. n1 answers without waiting for any other node\./,
+      /^n1 paints the cell\. It is confirmed\. n1 confirms a write as soon as its own copy has it/,
     ),
     expect.stringMatching(/^n4 paints the same cell\. It is confirmed\./),
     expect.stringMatching(/^The network heals\./),
@@ -89,6 +89,21 @@ test('a clicker takes over, and a repeated press goes nowhere else', async () =>
   ]);
 });
 
+test('the teacher pauses on the step in view, and plays on from there', async () => {
+  const faulty = await revealed();
+  await faulty.room.cue({ kind: 'slow-motion' });
+  await faulty.room.cue({ kind: 'slow-motion-step', step: 0 });
+  await faulty.room.pass(20_000);
+  await faulty.room.cue({ kind: 'slow-motion-step', step: 0, isPlaying: true });
+  await faulty.room.pass(3000);
+  expect(onWall(faulty).shown).toMatchObject({ step: 0, isPlaying: true });
+  await faulty.room.pass(3000);
+  expect(onWall(faulty).shown).toMatchObject({ step: 1, isPlaying: true });
+  await faulty.room.cue({ kind: 'slow-motion-step', step: 4, isPlaying: true });
+  await faulty.room.pass(6000);
+  expect(onWall(faulty).shown).toMatchObject({ step: 4, isPlaying: false });
+});
+
 test('the teacher chooses a cell or a request, and a program moves on without closing it', async () => {
   const faulty = await revealed();
   const show = (choice) => faulty.room.cue({ kind: 'slow-motion', ...choice });
@@ -126,6 +141,42 @@ test('a student gets their own requests, the same after a crash of the server, a
   expect(await ask(faulty, 'n3')).toMatchObject({ reason: 'unknown-request' });
   await faulty.room.restart('kill');
   expect(await ask(faulty, 'n1')).toEqual(reply);
+});
+
+test('a latecomer gets none of their node’s strokes, and their painter gets them at another node', async () => {
+  const faulty = await revealed();
+  const { room } = faulty;
+  const [painter, other] = [room.at('n1'), room.at('n6')];
+  for (const student of [painter, other]) student.disconnect();
+  await room.pass(20_000);
+  await room.settle(room.teacher.send('people', { kind: 'remove-offline' }));
+  const latecomer = await room.join();
+  await room.comeBack(painter);
+  expect([faulty.nodeOf(latecomer), faulty.nodeOf(painter)]).toEqual(['n1', 'n6']);
+  expect(await room.settle(latecomer.send('journey', {}))).toMatchObject({ reason: 'unknown-request' });
+  const { requests } = await room.settle(painter.send('journey', {}));
+  expect(requests.map(({ id }) => id)).toEqual(['n1-1', 'n1-2']);
+});
+
+test('the wall follows a student’s harmed stroke, although bots lost more', async () => {
+  const faulty = await FaultyClass.open({ system: 'last-write-wins', workload: 'canvas', nodes: 6 }, 2);
+  const { room } = faulty;
+  await faulty.give(cutBetween('A', 'B'));
+  await faulty.send(room.at('n1'), 'paint', CONTESTED);
+  const botStroke = (node: string, group: string, cell: number) => {
+    const operation = {
+      kind: 'reserve',
+      key: cellKey(faulty.round.picture, cell),
+      value: `${group} ${node}`,
+    };
+    return { kind: 'operate', node, operation };
+  };
+  for (const cell of [1, 2]) await faulty.give(botStroke('n2', 'A', cell));
+  for (const cell of [CONTESTED, 1, 2]) await faulty.give(botStroke('n5', 'B', cell));
+  await room.pass(4000);
+  await faulty.reveal();
+  await room.cue({ kind: 'slow-motion' });
+  expect(onWall(faulty).shown.journey.requests.own.id).toBe('n1-1');
 });
 
 test('the suggested slow motion is ready before the teacher asks for it', async () => {

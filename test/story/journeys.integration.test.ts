@@ -193,7 +193,7 @@ test('a round of reads ends before the next, although its reveal is not stored',
   await room.pass(2000);
   const served = await expectAsInClass(room, student, seen);
   const { journey } = (await ask(served, student.token, await firstChapter(served, student))).body;
-  expect(journey.steps.at(-1)).toMatchObject({ isCut: false, event: { ending: { kind: 'stale' } } });
+  expect(journey.steps.at(-1)).toMatchObject({ isCut: true, event: { ending: { kind: 'stale' } } });
   expect(journey.steps.at(-1).at).toBeLessThan(seen[1].journey.steps[0].at);
 });
 

@@ -30,7 +30,7 @@ const ROUTING_OPTIONS = [
 ];
 const [FAULT_AT, SECOND_FAULT_AT, HEAL_AT, UNTIL] = [6000, 26_000, 46_000, 60_000];
 
-class Dice {
+export class Dice {
   readonly #seed: number;
   #draws = 0;
 

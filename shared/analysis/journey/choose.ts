@@ -17,6 +17,16 @@ const REACTION_MS = 3000;
 /** A wait of this length does as much harm as an error. Virtual milliseconds. */
 const LONG_WAIT_MS = 10_000;
 
+const STORING_KINDS: readonly OperationRecord['kind'][] = [
+  'write',
+  'reserve',
+  'cas',
+  'add',
+  'append',
+  'post',
+  'send',
+];
+
 type Interest = 'lost' | 'conflicting' | 'outdated' | 'unserved' | 'none';
 
 export type RankedRequest = { readonly request: OperationRecord; readonly isHarmed: boolean };
@@ -40,6 +50,16 @@ export function isConfirmedWrite(request: OperationRecord): boolean {
     request.returned !== null &&
     request.result?.applied !== false
   );
+}
+
+/** Whether a write's `value` is what it stores, and not an amount or an item to remove. */
+export function storesItsValue({ kind }: OperationRecord): boolean {
+  return STORING_KINDS.includes(kind);
+}
+
+/** Whether a request reads or changes a key. A transfer changes two. */
+export function touches({ key, to }: OperationRecord, wanted: string): boolean {
+  return key === wanted || to === wanted;
 }
 
 /** Whether stored values show a write: as one of them, or as an item of a set or list. */
@@ -181,8 +201,21 @@ function missedWriteOf(
     one.invoked <= (read.returned ?? Infinity) &&
     (!isConfirmedWrite(one) || (one.returned ?? Infinity) >= last.invoked);
   const isCurrent =
-    showsWrite(values, last) || writes.some((one) => mayBeNewer(one) && showsWrite(values, one));
+    reflects(values, last) || writes.some((one) => mayBeNewer(one) && showsWrite(values, one));
   return isCurrent ? undefined : last;
+}
+
+/** Whether a read's values agree with a write, as far as the two alone can tell. */
+function reflects(values: readonly StoredValue[], write: OperationRecord): boolean {
+  const { kind, result } = write;
+  if (storesItsValue(write)) return showsWrite(values, write);
+  if (kind === 'remove') return !showsWrite(values, write);
+  if (kind === 'delete') return values.every((value) => value === null);
+  const [seen = null] = values;
+  const left = result?.value;
+  if (typeof left !== 'number') return true;
+  if (kind === 'like') return Number(seen) >= left;
+  return kind !== 'checkout' || (seen !== null && Number(seen) <= left);
 }
 
 /** The request to show beside one: that which decided its fate, or else a write that got through the same fault. */
@@ -193,17 +226,23 @@ export function rivalOf(
     readonly fates: Fates;
     readonly since: number;
     readonly fault: FaultSpan;
+    /** For a stale read: the ID of the write that it missed. */
+    readonly missed: string | undefined;
   },
 ): OperationRecord | null {
-  const { world, fates, since, fault } = context;
-  const others = world.operations.filter((one) => one.key === own.key && one !== own && one.invoked >= since);
-  const writes = others.filter(isConfirmedWrite);
+  const { world, fates, since, fault, missed } = context;
+  const others = world.operations.filter(
+    (one) =>
+      (touches(one, own.key) || touches(one, own.to ?? own.key)) && one !== own && one.invoked >= since,
+  );
+  const writes = others.filter((one) => isConfirmedWrite(one) && one.key === own.key);
   const { fate, cause } = fates.get(own.id) ?? {};
   const winner = others.find(({ id }) => id === cause);
   if (winner !== undefined && (fate === 'lost' || fate === 'conflicting')) return winner;
   const loser = writes.find(({ id }) => fates.get(id)?.cause === own.id && fates.get(id)?.fate === 'lost');
   if (loser !== undefined) return loser;
-  if (own.kind === 'read' && isServed(own) && !hasWaited(own)) return missedWriteOf(own, others) ?? null;
+  if (missed !== undefined) return others.find(({ id }) => id === missed) ?? null;
+  if (own.kind === 'read' && isServed(own) && !hasWaited(own)) return missedWriteOf(own, writes) ?? null;
   if (own.class === 'fail' && isServed(own))
     return writes.findLast(({ invoked }) => invoked <= own.invoked) ?? null;
 

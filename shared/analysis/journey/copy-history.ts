@@ -94,6 +94,8 @@ export class CopyHistory {
       this.#touch(event.node, 0)?.marks.add(event.mark.name);
       if (event.mark.name === 'repair') this.#repairedAt.set(event.node, event.at);
     } else if (event.kind === 'invoked' || event.kind === 'finished') this.#touch(event.node, 0);
+    // A timer may change the copy of a node that hears from nobody.
+    else if (event.kind === 'sent') this.#touch(event.flight.from, event.at + BACKGROUND_DELAY_MS);
     else if (event.kind === 'delivered' && this.#nodes.has(event.flight.to)) {
       const { from, to, body, sentAt } = event.flight;
       const { role, key } = labelMessage(this.#simulation.header, body);
@@ -112,7 +114,7 @@ export class CopyHistory {
       const whole = watched.holdings.size > SINGLE_VIEWS_MAX ? world.view(node) : undefined;
       for (const [watchedKey, before] of watched.holdings) {
         const { key, probe, changes } = watchedKey;
-        const after = holdingOf(this.#simulation, watchedKey, node, probe.view(node, whole));
+        const after = holdingOf(watchedKey, node, probe.view(node, whole));
         if (before !== null && isSame(before, after)) continue;
         watched.holdings.set(watchedKey, after);
         changes.push({ at: now, node, before, after, ...causeOf(watched, key) });
@@ -130,21 +132,18 @@ export class CopyHistory {
 
 const NOTHING: readonly StoredValue[] = [];
 
-function holdingOf(
-  simulation: Simulation,
-  { probe, key }: WatchedKey,
-  node: NodeId,
-  view: ReplicaView,
-): Holding {
-  const data = lookUp(view.data, key);
+function holdingOf({ probe, key }: WatchedKey, node: NodeId, view: ReplicaView): Holding {
+  const shown = lookUp(view.data, key);
+  // A lock on a key that was never written is no value.
+  const data = shown?.isLocked === true && shown.values[0] === null ? undefined : shown;
   const hint = view.hints?.findLast((one) => one.key === key)?.values ?? null;
-  const isOwner = probe.owners?.includes(node);
+  const isOwner = probe.holders?.includes(node);
   // Where the placement is unknown, only a copy shows that a node stores the key.
   const isExpected = isOwner ?? (probe.system.family !== 'owner' && keepsCopies(view));
   const isStandIn = hint !== null && isOwner === false;
   const values = isStandIn ? null : (data?.values ?? (isExpected ? NOTHING : null));
   const ids = data?.versions?.map(({ id }) => id) ?? (data === undefined ? [] : [data.version]);
-  const leads = leadsKey(simulation, probe, key, node, view);
+  const leads = leadsKey(probe, node, view);
   return { values, ids, revision: data?.revision, timestamp: data?.timestamp, hint, leads };
 }
 

@@ -7,8 +7,8 @@ import { disjointGroups } from '../sides.ts';
 import { isConfirmedWrite, showsWrite, WAIT_MS } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
-import type { Observations, SentMessage } from './observations.ts';
-import type { PlannedStep } from './plan-steps.ts';
+import { observationsByKey, type Observations, type SentMessage } from './observations.ts';
+import { SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
 import { recognise } from './write-trail.ts';
 
 /* Turns the planned steps into pictures: which nodes are shown, what each holds, and which messages travel. */
@@ -47,10 +47,18 @@ export function drawJourney(
     requests: { own, rival },
     groups,
     hubs,
-    owners: probe.owners,
+    owners: probe.holders,
+    otherWritesFrom: firstOtherWriteAt(observed, steps[0]?.at ?? own.invoked),
     versions: versions.all,
     steps,
   };
+}
+
+/** A write that got no confirmation may arrive at any time. */
+function firstOtherWriteAt({ own, rival, writes }: Observations, startAt: number): number | null {
+  const mayArrive = (write: OperationRecord): boolean =>
+    write.class === 'info' || (write.class === 'ok' && (write.returned ?? Infinity) >= startAt - SPREAD_MS);
+  return writes.find((write) => write !== own && write !== rival && mayArrive(write))?.invoked ?? null;
 }
 
 function involvedNodes(
@@ -58,7 +66,7 @@ function involvedNodes(
   planned: readonly PlannedStep[],
 ): NodeId[] {
   const named = planned.flatMap(({ event }) =>
-    'reason' in event ? [event.reason.leader, event.reason.server] : [],
+    'reason' in event ? [event.reason.leader, event.reason.server, event.reason.rule?.node] : [],
   );
   const special = changes.filter(({ after }) => after.leads || after.hint !== null).map(({ node }) => node);
   const owners = probe.owners !== null && probe.owners.length <= SAMPLE_SIZE ? probe.owners : [];
@@ -68,26 +76,32 @@ function involvedNodes(
 }
 
 function drawStep(
-  { changes, networks }: Observations,
+  observed: Observations,
   { event, shownAt, messages }: PlannedStep,
   shown: ReadonlySet<NodeId>,
   versions: VersionTable,
 ): JourneyStep {
+  const { networks } = observed;
   const {
     links = [],
     isCut = false,
     isolated = null,
     down = [],
   } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
-  const latest = new Map<NodeId, Change>();
-  for (const change of changes)
-    if (shown.has(change.node) && (change.at <= shownAt || change.before === null))
-      latest.set(change.node, change);
+  const [latest = [], atDestination] = observationsByKey(observed).map(({ changes }) => {
+    const past = changes.filter(
+      ({ at, node, before }) => shown.has(node) && (at <= shownAt || before === null),
+    );
+    return new Map(past.map((change) => [change.node, change]));
+  });
   const nodes: Table<NodeState> = {};
   for (const [node, change] of latest) {
     const { values, hint, leads } = change.after;
+    const credited = atDestination?.get(node)?.after.values ?? null;
     nodes[node] = {
       ...(values !== null && { copy: versions.ofCopy(change) }),
+      ...(versions.isFrom(observed.own, change) && { hasWrite: true }),
+      ...(credited !== null && { destinationCopy: versions.ofValues(credited) }),
       ...(hint !== null && { hint: versions.ofHint(change) }),
       ...(down.includes(node) ? { isDown: true } : leads && { leads }),
     };
@@ -131,12 +145,12 @@ class VersionTable {
   }
 
   ofCopy(change: Change): number {
-    const held = this.#followed.filter((write) => this.#isFrom(write, change));
+    const held = this.#followed.filter((write) => this.isFrom(write, change));
     return this.#indexOf(change.after.values ?? [], change.after.timestamp, held);
   }
 
   /** Once a node has lost a write, the same value there comes from another one, unless a retry has just been confirmed. */
-  #isFrom(write: OperationRecord, { at, node, after }: Change): boolean {
+  isFrom(write: OperationRecord, { at, node, after }: Change): boolean {
     const holds = recognise(this.#observed, write);
     if (at < write.invoked || !holds(after)) return false;
     const lastTryAt = isConfirmedWrite(write) ? (write.returned ?? 0) - WAIT_MS : 0;
@@ -146,6 +160,10 @@ class VersionTable {
     );
     const arrival = earlier.findIndex((one) => holds(one.after));
     return arrival === -1 || earlier.slice(arrival).every((one) => holds(one.after));
+  }
+
+  ofValues(values: readonly StoredValue[]): number {
+    return this.#indexOf(values, undefined, []);
   }
 
   /** A hint has no version, so only its value can tell whose it is. */

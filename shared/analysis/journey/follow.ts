@@ -6,9 +6,8 @@ import { isClassCommand, type Entry } from '../../engine/command.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { Replay } from '../../recording/replay.ts';
-import { isWrite, type NodeId, type OperationRecord } from '../../sim/operation.ts';
+import { isWrite, type NodeId, type OperationRecord, type OperationRequest } from '../../sim/operation.ts';
 import type { InFlightMessage } from '../../sim/timeline.ts';
-import { runOf } from '../analysed-run.ts';
 import {
   isRequest,
   playScript,
@@ -17,23 +16,22 @@ import {
   type RecordedRound,
   type RoundScript,
 } from '../control/script.ts';
-import { fatesOf } from '../fates/fates.ts';
+import { fateOnKey, fatesOf } from '../fates/fates.ts';
 import { hubsIn } from '../hubs.ts';
-import { findIn } from '../judge.ts';
 import { isPartitioned } from '../network/cuts.ts';
 import { linksOf } from '../network/links.ts';
 import { isRunning } from '../situation.ts';
-import { NOTHING_PROMISED } from '../targets.ts';
-import { rivalOf } from './choose.ts';
+import { rivalOf, touches } from './choose.ts';
 import { CopyHistory } from './copy-history.ts';
 import { drawJourney, sampleOf } from './draw.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
 import { faultSpanAt, type NetworkState, type Observations, type SentMessage } from './observations.ts';
 import { planSteps } from './plan-steps.ts';
+import { judgeReads } from './read-verdicts.ts';
 import { RequestTracer } from './request-tracer.ts';
 
-export type RequestToFollow = Pick<OperationRecord, 'id' | 'key'>;
+export type RequestToFollow = Pick<OperationRecord, 'id' | 'key' | 'to'>;
 
 /** How closely a change of a copy is dated. Virtual milliseconds. */
 const LOOK_EVERY_MS = 50;
@@ -47,7 +45,7 @@ export function followRequests(
   round: RecordedRound & { readonly requests: readonly RequestToFollow[] },
 ): Table<Journey> {
   const recording = recordingOf(round) ?? failInvariant('a round’s recording can be read');
-  const keys = new Set(round.requests.map(({ key }) => key));
+  const keys = new Set(round.requests.flatMap(({ key, to = key }) => [key, to]));
   const script = scriptFor(recording, round, keys);
   const { simulation } = script;
   const since = simulation.now;
@@ -56,20 +54,27 @@ export function followRequests(
   const { world } = simulation;
   const fates = fatesOf(simulation);
   const { trace } = tracer;
-  const operations = world.operations.filter(({ key }) => keys.has(key));
-  const { stale } = findIn({ ...runOf(simulation, []), operations }, NOTHING_PROMISED);
+  const operations = world.operations.filter((one) => concerns(one, keys));
+  const judgeRead = judgeReads(simulation, operations);
+  const observe = (key: string): Pick<Observations, 'probe' | 'writes' | 'changes'> => ({
+    probe: new KeyProbe(simulation, key),
+    writes: operations.filter((one) => touches(one, key) && isWrite(one)),
+    changes: copies.changesOf(key),
+  });
   const journeys: Table<Journey> = {};
   for (const { id } of round.requests) {
     const own = operations.find((one) => one.id === id);
     if (own === undefined) continue;
+    const { key, to = key } = own;
+    const { verdict, missed } = judgeRead(own);
     const observations: Observations = {
+      ...observe(key),
+      destination: to === key ? null : observe(to),
+      lostOn: [...new Set([key, to])].filter((changed) => fateOnKey(simulation, id, changed) === 'lost'),
       own,
-      rival: rivalOf(own, { world, fates, since, fault: faultSpanAt(networks, own.invoked) }),
-      writes: operations.filter((one) => one.key === own.key && isWrite(one)),
+      rival: rivalOf(own, { world, fates, since, fault: faultSpanAt(networks, own.invoked), missed }),
       fate: fates.get(id)?.fate ?? null,
-      isStale: stale.includes(id),
-      probe: new KeyProbe(simulation, own.key),
-      changes: copies.changesOf(own.key),
+      verdict,
       trace,
       networks,
       messages,
@@ -78,6 +83,13 @@ export function followRequests(
     journeys[id] = drawJourney(simulation, observations, planSteps(observations));
   }
   return journeys;
+}
+
+function concerns(
+  { key, to = key }: Pick<OperationRequest, 'key' | 'to'>,
+  keys: ReadonlySet<string>,
+): boolean {
+  return keys.has(key) || keys.has(to);
 }
 
 /** It starts from a checkpoint before the round's first fault, or its first request for one of the keys. */
@@ -90,7 +102,7 @@ function scriptFor(
     ({ at, command }) => at >= from && at <= until.now && !isClassCommand(command),
   );
   const matters = ({ command }: Entry): boolean =>
-    command.kind !== 'operate' || keys.has(command.operation.key);
+    command.kind !== 'operate' || concerns(command.operation, keys);
   const start = entries.find(matters)?.at ?? from;
   const simulation =
     start <= 0 ? createSimulation(recording.header) : new Replay(recording).seek(start - 1, Infinity);
@@ -116,7 +128,7 @@ function watch(
     new Map([...keys].map((key) => [key, nodesToWatch(script, key)])),
   );
   simulation.world.observe = (event) => {
-    if (event.kind === 'invoked' && keys.has(event.operation.key)) messages.set(event.operation.id, []);
+    if (event.kind === 'invoked' && concerns(event.operation, keys)) messages.set(event.operation.id, []);
     tracer.observe(event);
     copies.observe(event);
   };

@@ -6,17 +6,23 @@ import { partitionOf } from '../../systems/dynamodb/placement.ts';
 import { KeyProbe } from './key-probe.ts';
 
 /** Whether a node leads the key. A DynamoDB node leads some partitions and follows in others, so its role says nothing. */
-export function leadsKey(
-  { plan }: Simulation,
-  probe: KeyProbe,
-  key: string,
-  node: NodeId,
-  view: ReplicaView,
-): boolean {
-  if (plan.system.id !== 'dynamodb') return probe.leads(node, view);
-  const partition = `p${partitionOf(key, Number(plan.knobs['partitions']))}`;
+export function leadsKey(probe: KeyProbe, node: NodeId, view: ReplicaView): boolean {
+  if (probe.system.id !== 'dynamodb') return probe.leads(node, view);
+  const partition = `p${partitionOf(probe.key, Number(probe.knobs['partitions']))}`;
   const groups = view.facts.find(([label]) => label === 'leads')?.[1].split(', ') ?? [];
   return probe.isRunning(node) && groups.some((group) => group.split(' ')[0] === partition);
+}
+
+/** The DynamoDB replicas that serve the key for a client, and those of them that act as leaders. */
+export function replicationGroupOf(
+  probe: KeyProbe,
+  client: NodeId,
+): { readonly members: readonly NodeId[]; readonly leaders: readonly NodeId[] } {
+  const { system, nodes, knobs, owners } = probe;
+  const regions = knobs['mode'] === 'global-eventual' ? system.sites?.(nodes, knobs) : undefined;
+  const region = regions?.find((site) => site.includes(client));
+  const members = (owners ?? []).filter((node) => region?.includes(node) !== false);
+  return { members, leaders: members.filter((node) => leadsKey(probe, node, probe.view(node))) };
 }
 
 /** Whether the key has one copy, which moves to whichever node is in charge of it. */
@@ -30,9 +36,7 @@ export function ownerOf(simulation: Simulation, key: string): NodeId | null {
   if (probe.hasSingleLeader) return probe.leaders()[0] ?? null;
   const isInCharge = (node: NodeId): boolean => {
     const view = probe.view(node);
-    return hasMovingCopy(probe)
-      ? lookUp(view.data, key) !== undefined
-      : leadsKey(simulation, probe, key, node, view);
+    return hasMovingCopy(probe) ? lookUp(view.data, key) !== undefined : leadsKey(probe, node, view);
   };
   return (
     (probe.owners ?? simulation.world.nodes).find((node) => probe.isRunning(node) && isInCharge(node)) ?? null

@@ -5,7 +5,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { NO_KEY, type ReplicaView } from '../../sim/protocol.ts';
 import { hubsOf } from '../../systems/common/hubs/layout.ts';
 import { storeName } from '../../systems/stores/parts.ts';
-import { systemFor, type System } from '../../systems/system.ts';
+import { systemFor, type Knobs, type System } from '../../systems/system.ts';
+import { keepsCopies } from '../empty-copy.ts';
 import { upgradeView } from '../legacy-views.ts';
 import type { Votes } from '../review/model.ts';
 import { isRunning } from '../situation.ts';
@@ -28,8 +29,8 @@ export class KeyProbe {
   readonly system: System;
   /** The nodes on which the system places the key; null if it has no fixed ones. */
   readonly owners: readonly NodeId[] | null;
+  readonly key: string;
   readonly #simulation: Simulation;
-  readonly #key: string;
   /** The name of the key's store, in a cluster with several. */
   readonly #store: string;
   /** The store's hubs, if it has any. They never change, so most questions about a hall need no node's view. */
@@ -38,13 +39,42 @@ export class KeyProbe {
   constructor(simulation: Simulation, key: string) {
     const { plan, header } = simulation;
     this.#simulation = simulation;
-    this.#key = key;
+    this.key = key;
     const { stores = {} } = header;
     this.#store = storeName(stores, key);
     this.#hubs = hubsOf(header.nodes, (lookUp(stores, this.#store) ?? plan).knobs);
     this.system = systemFor(plan.system, key);
     const placed = plan.system.placement?.(key, header.nodes, plan.knobs) ?? null;
     this.owners = placed && [...new Set(placed)];
+  }
+
+  /** The same cluster from the point of view of another key. */
+  of(key: string): KeyProbe {
+    return key === this.key ? this : new KeyProbe(this.#simulation, key);
+  }
+
+  /** The initial members. */
+  get nodes(): readonly NodeId[] {
+    return membersOf(this.#simulation.header);
+  }
+
+  /** The settings of the key's store. */
+  get knobs(): Knobs {
+    const { header, plan } = this.#simulation;
+    const given = lookUp(header.stores ?? {}, this.#store)?.knobs;
+    if (given === undefined) return plan.knobs;
+    return Object.fromEntries(
+      this.system.knobs.map((knob) => [knob.name, lookUp(given, knob.name) ?? knob.default]),
+    );
+  }
+
+  /** The nodes that store the key, if they are fixed. Without a leader, nodes vote because they have a copy. */
+  get holders(): readonly NodeId[] | null {
+    return this.owners ?? (this.system.hasLeader ? null : this.initialVoters);
+  }
+
+  keepsCopies(node: NodeId): boolean {
+    return keepsCopies(this.#membershipOf(node));
   }
 
   /** Whether all requests go through one leader. Where keys have owners, a leader only says who owns which. */
@@ -59,7 +89,7 @@ export class KeyProbe {
   }
 
   /** A node's view of the key's store. Pass its `whole` view if you have it. */
-  view(node: NodeId, whole = this.#simulation.world.view(node, this.#key)): ReplicaView {
+  view(node: NodeId, whole = this.#simulation.world.view(node, this.key)): ReplicaView {
     const view = upgradeView(whole, node, this.#simulation);
     return lookUp(view.parts ?? {}, this.#store) ?? view;
   }
@@ -81,6 +111,11 @@ export class KeyProbe {
 
   isRunning(node: NodeId): boolean {
     return isRunning(this.#simulation.world, node);
+  }
+
+  /** A client may outlive its node's server. */
+  hasClient(node: NodeId): boolean {
+    return this.isRunning(node) || this.#simulation.world.node(node).hasClient === true;
   }
 
   /** Whether `from` can get an answer from `to`. */
@@ -117,11 +152,16 @@ export class KeyProbe {
     return leaders.length > 1 ? (leaders.at(-1)?.at ?? -Infinity) : -Infinity;
   }
 
+  /** The voters, as far as a node knows. */
+  votersAt(node: NodeId): readonly NodeId[] {
+    const known = this.#hubs.length > 0 ? this.#hubs : this.#membershipOf(node).members?.voters;
+    return known ?? this.initialVoters ?? this.nodes;
+  }
+
   /** How many voters a node reaches, itself included. */
   votesAt(node: NodeId): Votes {
     const { header } = this.#simulation;
-    const known = this.#hubs.length > 0 ? this.#hubs : this.#membershipOf(node).members?.voters;
-    const voters = known ?? this.initialVoters ?? membersOf(header);
+    const voters = this.votersAt(node);
     const here = voters.filter((voter) => this.reaches(node, voter)).length;
     return { here, of: voters.length, areAllNodes: voters.length === header.nodes.length };
   }

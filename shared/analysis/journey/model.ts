@@ -23,10 +23,14 @@ export type Version = {
   readonly timestamp?: number;
 };
 
-/** `copy` and `hint` are indexes into `Journey.versions`. A node that does not store the key has no `copy`. */
+/** Copies and hints are indexes into `Journey.versions`. A node that does not store the key has no `copy`. */
 export type NodeState = {
   readonly copy?: number;
   readonly hint?: number;
+  /** Its copy of the key that a transfer goes to. */
+  readonly destinationCopy?: number;
+  /** Its copy has the followed write. */
+  readonly hasWrite?: true;
   readonly leads?: true;
   readonly isDown?: true;
 };
@@ -43,20 +47,33 @@ export type Hop = {
 /** How a copy came to change. `catch-up`: by ordinary replication. */
 export type Transfer = 'rollback' | 'handoff' | 'read-repair' | 'anti-entropy' | 'catch-up';
 
+/** `unchecked`: one read of this key does not show whether it is right. */
+export type ReadVerdict = 'fresh' | 'stale' | 'siblings' | 'overcounted' | 'dirty' | 'unchecked';
+
+/**
+ * Why the copies that answered a stale read did not return the newer write: they `lacked` it, one `withheld` it because
+ * no majority had it, or it `arrived` while the answer was under way.
+ */
+export type StaleCause = 'lacked' | 'withheld' | 'arrived';
+
 /** How a journey ends: with a write's fate, or the verdict on a read. */
 export type Ending =
-  | { readonly kind: Exclude<Fate, 'lost'> | 'stale' | 'read' }
+  | { readonly kind: Exclude<Fate, 'lost'> }
+  | { readonly kind: 'read'; readonly verdict: ReadVerdict }
+  /** `sources`: the nodes whose copies gave the answer. */
+  | { readonly kind: 'stale'; readonly cause: StaleCause; readonly sources: readonly NodeId[] }
   /** It was not confirmed, and no copy was ever seen to have it. */
   | { readonly kind: 'never-stored' }
   /** It was not confirmed, and reached its first copy this long after its error. */
   | { readonly kind: 'late'; readonly delayMs: number }
   /** It is in conflict, and some copy holds it beside its rival. */
   | { readonly kind: 'siblings' }
-  /** `rule`: what decided against it. */
-  | { readonly kind: 'lost'; readonly rule: 'rollback' | 'other' }
+  /** `rule`: what decided against it. `keys`: those on which it is lost, if that is known. */
+  | { readonly kind: 'lost'; readonly rule: 'rollback' | 'other'; readonly keys: readonly string[] }
   | {
       readonly kind: 'lost';
       readonly rule: 'timestamp';
+      readonly keys: readonly string[];
       readonly timestamps: Readonly<Record<Role, number>>;
     };
 
@@ -78,7 +95,15 @@ export type StepEvent =
     }
   | { readonly kind: 'hints'; readonly holders: readonly NodeId[] }
   /** The faults end, or the copies meet, or both. */
-  | { readonly kind: 'recovery'; readonly isRepair: boolean; readonly transfer: Transfer | null }
+  | {
+      readonly kind: 'recovery';
+      readonly isRepair: boolean;
+      readonly transfer: Transfer | null;
+      /** A node has restarted without its data, and others have copied that. */
+      readonly isWipe?: true;
+      /** The write's hints were delivered this long after the step, if something else updated the copies. */
+      readonly handoffAfterMs?: number;
+    }
   | { readonly kind: 'ending'; readonly ending: Ending };
 
 export type JourneyStep = {
@@ -108,6 +133,8 @@ export type Journey = {
   readonly hubs: Hubs | null;
   /** The nodes on which the system places the key; null if it has no fixed ones. */
   readonly owners: readonly NodeId[] | null;
+  /** From when a write other than the two requests may show in the copies; null if there is none. */
+  readonly otherWritesFrom: number | null;
   readonly versions: readonly Version[];
   readonly steps: readonly JourneyStep[];
 };

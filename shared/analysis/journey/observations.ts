@@ -3,7 +3,7 @@ import type { Fate } from '../fates/model.ts';
 import type { FaultSpan } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import type { KeyProbe } from './key-probe.ts';
-import type { Hop, JourneyStep } from './model.ts';
+import type { Hop, JourneyStep, ReadVerdict } from './model.ts';
 import type { Trace } from './route.ts';
 
 /* What a replay has observed of one request, its key and the network. Times are virtual milliseconds. */
@@ -18,11 +18,12 @@ export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut' | 'isolate
 export type Observations = {
   readonly own: OperationRecord;
   readonly rival: OperationRecord | null;
-  /** All writes to the key. */
+  /** All writes to the key, transfers to it included. */
   readonly writes: readonly OperationRecord[];
   /** Null for a read. */
   readonly fate: Fate | null;
-  readonly isStale: boolean;
+  /** What the checker says of a read. */
+  readonly verdict: ReadVerdict;
   readonly probe: KeyProbe;
   readonly changes: readonly Change[];
   readonly trace: Trace;
@@ -30,7 +31,17 @@ export type Observations = {
   /** By request ID. */
   readonly messages: ReadonlyMap<string, readonly SentMessage[]>;
   readonly end: number;
+  /** The keys on which a lost write is lost, if that is known. */
+  readonly lostOn: readonly string[];
+  /** The key that a transfer goes to. */
+  readonly destination: Pick<Observations, 'probe' | 'writes' | 'changes'> | null;
 };
+
+/** The observations of each key that the request touches. */
+export function observationsByKey(observed: Observations): Observations[] {
+  const { destination } = observed;
+  return destination === null ? [observed] : [observed, { ...observed, ...destination, destination: null }];
+}
 
 export function isFaulty({ links, isCut, down }: NetworkState): boolean {
   return isCut || links.length > 0 || down.length > 0;

@@ -17,7 +17,7 @@ export function obstacleOf(
   request: Progress,
   takeovers: readonly Takeover[],
 ): Reason | null {
-  if (!probe.isRunning(request.client)) return { kind: 'down' };
+  if (!probe.hasClient(request.client)) return { kind: 'down' };
   const stops = [...request.stops.values()].filter(
     ({ from, peer, traffic }) => !probe.reaches(from, peer, traffic),
   );

@@ -1,16 +1,22 @@
 import type { Table } from '../../base/table.ts';
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
+import { isCorrectRefusal } from '../../describe/outcome.ts';
 import type { Simulation } from '../../engine/api.ts';
 import {
   isAdministration,
   isWrite,
   type NodeId,
   type OperationRecord,
+  type Options,
+  type Outcome,
   type Value,
 } from '../../sim/operation.ts';
 import type { MarkName } from '../../sim/protocol.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
 import { longestOf, type Reason, type ReasonSpan } from '../review/model.ts';
+import { decidingRule, explainsError, withRule } from '../rules/deciding-rule.ts';
+import type { Rule } from '../rules/model.ts';
+import { fanOutAfter, noteDelivery } from './fan-out.ts';
 import { KeyProbe } from './key-probe.ts';
 import { MessageOwners } from './message-owners.ts';
 import { obstacleOf } from './obstacle.ts';
@@ -25,8 +31,12 @@ const SLOW_MESSAGE_MS = 250;
 const ROUTES_MAX = 50_000;
 const TAKEOVERS_MAX = 200;
 
+const UNEXPLAINED: Reason = { kind: 'unexplained' };
+
 type Request = Pick<OperationRecord, 'id' | 'kind' | 'key' | 'node' | 'invoked'> & {
   readonly value?: Value | undefined;
+  readonly to?: string | undefined;
+  readonly options?: Options | null | undefined;
 };
 
 type Pending = Progress & {
@@ -38,6 +48,11 @@ type Pending = Progress & {
   /** What held it up once its first messages had had time to arrive. */
   firstObstacle: Reason | null;
   last: { readonly at: number; readonly reason: Reason | null } | null;
+  /** The rule that decided at the last look, and at the first. */
+  rule: Rule | null;
+  firstRule: Rule | null;
+  /** Null while it waits. */
+  outcome: Outcome | null;
   /** It ended when a timer ran out, not when a message arrived. */
   endedOnTimer: boolean;
   /** What happened to its messages, for a request that met no lasting obstacle. */
@@ -93,7 +108,7 @@ export class RequestTracer {
     else if (event.kind === 'sent') this.#sent(event.flight, event.at);
     else if (event.kind === 'delivered') this.#delivered(event.flight, event.at);
     else if (event.kind === 'waits' || event.kind === 'lost') this.#stopped(event.flight, event.at);
-    else if (event.kind === 'finished') this.#finish(event.id, event.at, event.outcome.class === 'ok');
+    else if (event.kind === 'finished') this.#finish(event.id, event.at, event.outcome);
     // A command is reported before it takes effect, so this is the last chance to see the network as it was.
     const changesNetwork = event.kind === 'command' && event.command.kind !== 'operate';
     if (event.at < this.#nextLookAt && !changesNetwork) return;
@@ -117,6 +132,11 @@ export class RequestTracer {
       reached: new Set(),
       stops: new Map(),
       usedStandIn: false,
+      preparedAt: new Set(),
+      fanOut: null,
+      rule: null,
+      firstRule: null,
+      outcome: null,
       lastSent: null,
       delays: new Map(),
       firstObstacle: null,
@@ -136,6 +156,7 @@ export class RequestTracer {
     }
     const request = this.#inputAt(node, at)?.request;
     if (name === 'hint' && request) request.usedStandIn = true;
+    if (name === 'prepare') request?.preparedAt.add(node);
   }
 
   #inputAt(node: NodeId, at: number): Input | null {
@@ -147,7 +168,9 @@ export class RequestTracer {
     const isFromClient = flight.body.kind === 'request';
     const pending = cause === null || isFromClient ? (this.#resumedBy(flight, cause) ?? cause) : cause;
     if (pending === null || !this.#pending.has(pending.request.id)) return;
-    if (isFromClient && flight.from === pending.client && this.#labelOf(flight).role !== 'background') {
+    const label = this.#labelOf(flight);
+    pending.fanOut = fanOutAfter(pending.fanOut, flight, label, !isWrite(pending.request));
+    if (isFromClient && flight.from === pending.client && label.role !== 'background') {
       if (pending.server !== flight.to) pending.leader = null;
       pending.server = flight.to;
     }
@@ -165,7 +188,7 @@ export class RequestTracer {
   #resumedBy(flight: InFlightMessage, cause: Pending | null): Pending | null {
     const waiting = this.#pendingAt.get(flight.from);
     if (waiting === undefined) return null;
-    const { role, key, values } = this.#labelOf(flight);
+    const { role, word, key, values } = this.#labelOf(flight);
     if (role === 'background' || (key === null && flight.body.kind !== 'request')) return null;
     const matching = [...waiting].filter(({ request, lastSent }) => {
       const hasKnownValue = request.kind === 'read' || request.kind === 'write';
@@ -173,7 +196,9 @@ export class RequestTracer {
       const hasJustSent = lastSent?.sentAt === flight.sentAt && lastSent.to === flight.to;
       return (key === null || key === request.key) && !carriesOther && !hasJustSent;
     });
-    return matching.find((one) => one === cause) ?? matching[0] ?? null;
+    const asksOneMore = ({ fanOut }: Pending): boolean =>
+      fanOut?.word === word && !fanOut.asked.has(flight.to);
+    return matching.find((one) => one === cause) ?? matching.find(asksOneMore) ?? matching[0] ?? null;
   }
 
   #delivered(flight: InFlightMessage, at: number): void {
@@ -184,6 +209,7 @@ export class RequestTracer {
     this.#owners.delete(flight);
     request.reached.add(to);
     request.stops.delete(to);
+    if (request.fanOut !== null) noteDelivery(request.fanOut, flight, this.#labelOf(flight));
     if (request.leader === null && request.reached.size <= HOPS_TO_LEADER && request.probe.leads(to))
       request.leader = to;
   }
@@ -197,16 +223,18 @@ export class RequestTracer {
     const isAnswer = flight.body.kind === 'reply' || role === 'ack' || flight.to === pending.client;
     const [from, peer] = isAnswer ? [flight.to, flight.from] : [flight.from, flight.to];
     const traffic = flight.body.kind === 'message' ? 'replicas' : 'clients';
-    pending.stops.set(peer, { from, peer, traffic, isAboutKey: isAnswer || key !== null });
+    pending.stops.set(peer, { from, peer, traffic, isAboutKey: isAnswer || key !== null, isReply: isAnswer });
     pending.mishap = 'interrupted';
     // Some systems are silent until the heal, when it is too late to look.
     if (pending.last === null) this.#look(pending, at);
   }
 
-  #finish(id: string, at: number, isConfirmed: boolean): void {
+  #finish(id: string, at: number, outcome: Outcome): void {
     const pending = this.#pending.get(id);
     if (pending === undefined) return;
-    if (!isConfirmed || pending.last !== null) this.#look(pending, at);
+    if (outcome.class === 'ok' && pending.last !== null) this.#look(pending, at);
+    pending.outcome = outcome;
+    if (outcome.class !== 'ok') this.#look(pending, at);
     pending.endedOnTimer = this.#inputAt(pending.client, at) === null;
     this.#routes.set(id, routeOf(pending, at));
     const [oldest] = this.#routes.keys();
@@ -225,7 +253,14 @@ export class RequestTracer {
         pending.delays.set(reason.kind, { reason, ms: ms + (pending.delays.get(reason.kind)?.ms ?? 0) });
     };
     if (pending.last !== null) charge(pending.last.reason, at - pending.last.at);
-    const reason = obstacleOf(pending.probe, pending, this.#takeovers) ?? this.#sharedObstacle(pending);
+    const obstacle = obstacleOf(pending.probe, pending, this.#takeovers) ?? this.#sharedObstacle(pending);
+    const rule = ruleOf(pending, obstacle, false);
+    // A lock holds a request up on a healthy network too.
+    const isLocked = rule?.kind === 'state' && rule.state === 'in-doubt';
+    const seen = obstacle ?? (isLocked ? UNEXPLAINED : null);
+    const reason = seen && withRule(seen, rule);
+    pending.rule = rule;
+    if (at - pending.invoked >= LOOK_EVERY_MS / 2) pending.firstRule ??= rule;
     pending.last = { at, reason };
     if (at - pending.invoked >= LOOK_EVERY_MS / 2) pending.firstObstacle ??= reason;
     charge(reason, 1);
@@ -249,18 +284,45 @@ export class RequestTracer {
   }
 }
 
+/** A client's messages to its own node are not seen, so it shows only in that the last other server did not serve it. */
+function wasServedLocally({ server, reached, stops, fanOut }: Pending): boolean {
+  return !reached.has(server) || stops.has(server) || fanOut?.refused.has(server) === true;
+}
+
+function ruleOf(pending: Pending, obstacle: Reason | null, isServed: boolean): Rule | null {
+  const { request, probe, outcome } = pending;
+  const options = request.options ?? {};
+  const progress = isServed && wasServedLocally(pending) ? { ...pending, server: pending.client } : pending;
+  return decidingRule({ request, options, progress, probe, outcome, isServed, obstacle });
+}
+
 function routeOf(pending: Pending, at: number): Route {
-  const { server, leader, delays, mishap } = pending;
-  // A request dies with its node, whatever held it up before.
-  const obstacle = delays.get('down')?.reason ?? longestOf([...delays.values()]);
-  const longest = obstacle ?? (mishap && { kind: mishap });
+  const { server, leader, outcome, fanOut, firstRule, mishap } = pending;
+  const isServed = outcome !== null && (outcome.class === 'ok' || isCorrectRefusal(outcome));
+  const rule = isServed ? ruleOf(pending, null, true) : null;
+  const obstacle = mainObstacleOf(pending, isServed);
   return {
     server,
     leader,
-    service: serviceOf(pending, at),
-    obstacle: longest,
-    firstObstacle: pending.firstObstacle ?? longest,
+    service: { ...serviceOf(pending, at), ...(rule !== null && { rule }) },
+    answeredBy: [...(fanOut?.agreed ?? [])],
+    obstacle,
+    firstObstacle:
+      pending.firstObstacle ??
+      (firstRule && withRule({ kind: mishap ?? UNEXPLAINED.kind }, firstRule)) ??
+      obstacle,
   };
+}
+
+function mainObstacleOf({ delays, mishap, rule }: Pending, isServed: boolean): Reason | null {
+  // A request dies with its node, whatever held it up before.
+  const longest = delays.get('down')?.reason ?? longestOf([...delays.values()]);
+  if (longest === null) {
+    const kind = mishap ?? (isServed ? null : UNEXPLAINED.kind);
+    return kind && withRule({ kind }, rule);
+  }
+  const isDecidedLast = !isServed && rule !== null && explainsError(rule) && longest.kind !== 'down';
+  return isDecidedLast ? withRule(longest, rule) : longest;
 }
 
 function serviceOf(pending: Pending, at: number): Reason {

@@ -1,6 +1,7 @@
 import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Reason } from '../review/model.ts';
+import type { FanOut } from './fan-out.ts';
 
 /** A message of a request that did not arrive. */
 export type Stop = {
@@ -10,6 +11,8 @@ export type Stop = {
   readonly traffic: 'replicas' | 'clients';
   /** False for a message that only prepares the request, such as a lookup. */
   readonly isAboutKey: boolean;
+  /** The request got to `peer`, whose answer was stopped. */
+  readonly isReply: boolean;
 };
 
 /** How far a request that is under way has got. */
@@ -28,12 +31,18 @@ export type Progress = {
   readonly stops: Map<NodeId, Stop>;
   /** A node that does not own the key stored it for one that does. */
   usedStandIn: boolean;
+  /** The nodes that have prepared it as a transaction. */
+  readonly preparedAt: Set<NodeId>;
+  /** The latest one. */
+  fanOut: FanOut | null;
 };
 
 /** What a request met on its way, as plain data. */
 export type Route = Pick<Progress, 'server' | 'leader'> & {
   /** How it got its answer. It means nothing for a request that failed. */
   readonly service: Reason;
+  /** The other nodes whose answers its last fan-out got. */
+  readonly answeredBy: readonly NodeId[];
   /** What held it up longest; null if nothing was seen to. */
   readonly obstacle: Reason | null;
   /** What held it up first. */

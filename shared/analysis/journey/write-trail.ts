@@ -1,6 +1,6 @@
 import { equal } from '../../base/json.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
-import { hasWaited, isConfirmedWrite, showsWrite, WAIT_MS } from './choose.ts';
+import { hasWaited, isConfirmedWrite, showsWrite, storesItsValue, WAIT_MS } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { Observations } from './observations.ts';
 
@@ -10,21 +10,22 @@ import type { Observations } from './observations.ts';
 const HINT_MS = 15_000;
 /** A change of a copy is dated at most this late. */
 const LOOK_DELAY_MS = 50;
-/** The requests whose `value` is what they store. */
-const STORING_KINDS: readonly OperationRecord['kind'][] = ['write', 'reserve', 'cas', 'add'];
 
 /** Returns a test of whether a copy has a write. Equal values from other writes do not count, as far as versions tell. */
 export function recognise(
   { writes, changes }: Observations,
   write: OperationRecord,
 ): (holding: Holding | null) => boolean {
-  if (!STORING_KINDS.includes(write.kind)) {
-    // What it stores cannot be read from the request, so it is known by the version that it made at its own node.
+  if (!writes.includes(write)) return () => false;
+  if (!storesItsValue(write)) {
+    // What it stores cannot be read from the request, so it is known by the version that appeared while it ran.
     const until = isConfirmedWrite(write) ? (write.returned ?? 0) + LOOK_DELAY_MS : -1;
-    const made = changes.find(
-      ({ at, node, before }) => node === write.node && before !== null && at >= write.invoked && at <= until,
+    const updates = changes.filter(
+      ({ at, before, after }) =>
+        before !== null && at >= write.invoked && at <= until && !isSameVersion(before, after),
     );
-    return (holding) => made !== undefined && holding !== null && equal(holding.ids, made.after.ids);
+    const made = updates.find(({ node }) => node === write.node) ?? updates.at(-1);
+    return (holding) => made !== undefined && holding !== null && isSameVersion(holding, made.after);
   }
   const alike = writes.filter(({ value }) => value === write.value);
   const foreign = versionsOfOthers(changes, write, alike);
@@ -39,6 +40,10 @@ export function recognise(
         showsWrite([value], write) && (value !== write.value || isAuthor(write) || !alike.some(isAuthor))
       );
     }) ?? false;
+}
+
+function isSameVersion(a: Holding, b: Holding): boolean {
+  return equal(a.ids, b.ids) && equal(a.values, b.values);
 }
 
 /**

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { LINK_STATES, OBSTACLES, PARTITION_KINDS } from '../network/kinds.ts';
+import { Rule } from '../rules/model.ts';
 
 /* What a reveal says about a round's faults. Classroom files store it, and every board's screens word it alike. */
 
@@ -60,6 +61,8 @@ export const Reason = v.strictObject({
   votes: v.optional(Votes),
   /** How many of the key's replicas were within reach. */
   replicas: v.optional(v.strictObject({ here: Count, of: Count })),
+  /** The rule that decided the answer. Reasons that 0.9.0 or an earlier release stored have none. */
+  rule: v.optional(Rule),
 });
 export type Reason = v.InferOutput<typeof Reason>;
 

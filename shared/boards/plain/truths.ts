@@ -1,5 +1,6 @@
 import { requestOf } from '../../analysis/review/witness.ts';
 import type { RunJudgement } from '../../analysis/judge.ts';
+import { twoWayKeys } from '../../analysis/balances.ts';
 import { isAnswered } from '../../analysis/trade-off.ts';
 import { valuesOf } from '../../describe/values.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
@@ -32,13 +33,6 @@ export function truthsIn(
     if (dirtyIds.has(id)) return { id, truth: 'dirty' };
     return { id, truth: kind !== 'read' || unchecked.has(key) ? 'unknown' : 'fresh' };
   };
-}
-
-/** The numbers that go both up and down. One read of such a number does not show whether it is right. */
-function twoWayKeys(operations: readonly OperationRecord[]): string[] {
-  return operations.flatMap(({ kind, key, to = key, value }) =>
-    kind === 'transfer' || (kind === 'increment' && Number(value) < 0) ? [key, to] : [],
-  );
 }
 
 /** The latest write that was confirmed before a read began, and that its answer does not show. */

@@ -39,7 +39,7 @@ export const dynamo: Labeller = {
     'put-ok': confirm,
     get: read,
     got: ({ key, versions }) => found(liveValues(versions), key),
-    forward: ({ put }) => labelPut(put),
+    forward: ({ put }) => ({ ...labelPut(put), isForwarded: true }),
     // Only a receipt: the outcome follows.
     taken: background('received'),
     outcome: ({ reply }) => labelReply(reply),

@@ -14,6 +14,8 @@ export type MessageLabel = {
   readonly key: string | null;
   /** What it carries, as users know it: several values for siblings, none if it carries nothing. */
   readonly values: readonly StoredValue[];
+  /** It hands a client's request over to the node that will coordinate it. */
+  readonly isForwarded?: true;
 };
 
 type Build = (word: string, key?: string | null, values?: readonly StoredValue[]) => MessageLabel;

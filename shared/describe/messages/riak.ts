@@ -66,7 +66,7 @@ const labelPeer: (message: Message) => MessageLabel = byKind<Message>({
   got: ({ entry }) => found(valuesIn(entry)),
   passed: ({ message }) => labelPeer(message),
   repair: ({ key, entry }) => reworded('repair', write(key, valuesIn(entry))),
-  forward: ({ put }) => labelPut(put),
+  forward: ({ put }) => ({ ...labelPut(put), isForwarded: true }),
   // Only a receipt: the outcome follows.
   taken: background('received'),
   outcome: ({ reply }) => labelReply(reply),

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
   import { formatList } from '../../text/lists.ts';
-  import { t as mapText } from '../map/messages.ts';
+  import { t as reasonLabel } from '../../text/reasons/labels/messages.ts';
   import type { Mechanism } from './group-state.ts';
   import { t } from './messages.ts';
 
@@ -20,7 +20,7 @@
     </div>
   {:else if mechanism.kind === 'obstacle'}
     {@const { only } = mechanism}
-    {@const reason = mapText(`reason.${mechanism.obstacle}`)}
+    {@const reason = reasonLabel(`reason.${mechanism.obstacle}`)}
     <span class="text-fail">
       {only === undefined ? reason : t('only', { count: only.length, node: only[0] ?? '', reason })}
     </span>

@@ -10,14 +10,21 @@
     /** What a copy without a value means. */
     readonly emptyText: string;
     readonly hints: number;
+    /** What they hold under a transfer's other key. */
+    readonly destination: string | null;
     /** Only some of the group's nodes are shown. */
     readonly isSample: boolean;
   };
-  const { versions, emptyText, hints, isSample }: Props = $props();
+  const { versions, emptyText, hints, destination, isSample }: Props = $props();
 
   const VERSIONS_MAX = 3;
 
   const copies = $derived(versions.reduce((sum, { count }) => sum + count, 0));
+  /** Siblings stand under each other, and a transfer's other key takes half of a version's room. */
+  const lines = $derived(
+    versions.slice(0, VERSIONS_MAX).reduce((sum, { looks }) => sum + 0.5 + Math.max(1, looks.length) / 2, 0) +
+      (destination === null ? 0 : 0.5),
+  );
   const isSingle = $derived(versions.length === 1 && versions[0]?.looks.length === 1);
 
   function countText(count: number): string {
@@ -27,7 +34,7 @@
 </script>
 
 <div class="room">
-  <div class="copies" style:--lines={Math.min(versions.length, VERSIONS_MAX)} data-copies>
+  <div class="copies" style:--lines={lines} data-copies>
     {#each versions.slice(0, VERSIONS_MAX) as { looks, timestamp, count }, i (i)}
       <div>
         <p class="values">
@@ -43,6 +50,7 @@
     {:else}
       <p class="note">{t('noCopy')}</p>
     {/each}
+    {#if destination !== null}<p class="destination truncate">{destination}</p>{/if}
     {#if hints > 0}<p class="hints">{t('hints', { count: hints })}</p>{/if}
   </div>
 </div>
@@ -77,6 +85,9 @@
     color: var(--ink-soft);
     font-size: var(--type-s);
     font-weight: 550;
+  }
+  .destination {
+    font-weight: 750;
   }
   .hints {
     justify-self: center;

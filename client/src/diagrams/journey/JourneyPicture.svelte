@@ -16,10 +16,11 @@
   import { hopPathsOf } from './hop-paths.ts';
   import Hops, { WAVE_MS } from './Hops.svelte';
   import { t } from './messages.ts';
-  import { requestStatesAt } from './request-states.ts';
+  import { requestStatesAt, ruleAt } from './request-states.ts';
   import RequestPills from './RequestPills.svelte';
+  import RuleBadge from './RuleBadge.svelte';
   import { shopValueText } from './shop-text.ts';
-  import { looksOf, versionsHeld } from './versions.ts';
+  import { looksOf, valueCounts, versionsHeld } from './versions.ts';
 
   /** One step of a journey, on the wall's cards and seats. Each node has the colour of its copy. It fills its box. */
   type Props = {
@@ -69,6 +70,7 @@
     new Map(seated.flatMap((own, group) => [...own.seats].map(([node, seat]) => [node, { ...seat, group }]))),
   );
   const requests = $derived(requestStatesAt(journey, settledIndex));
+  const rule = $derived(ruleAt(journey, index));
   const senders = $derived(requestStatesAt(journey, index).flatMap(({ node }) => seats.get(node) ?? []));
 
   function statesIn({ nodes }: JourneyStep): Map<NodeId, SeatedNode> {
@@ -82,6 +84,15 @@
     return links.filter(({ forward }) => isolated === null || forward.state !== 'partly-cut');
   }
 
+  /** What some nodes hold under the key that a transfer goes to. */
+  function destinationText(step: JourneyStep, nodes: readonly NodeId[]): string | null {
+    const values = valueCounts(journey, step, nodes, 'destinationCopy').map(({ value }) => value);
+    const key = journey.requests.own.to;
+    return key === undefined || values.length === 0
+      ? null
+      : t('destination', { key, values: values.join(' / ') });
+  }
+
   function fillsIn({ nodes }: JourneyStep): Map<NodeId, string[]> {
     const coloursAt = (node: NodeId): string[] =>
       (looks[nodes[node]?.copy ?? -1] ?? []).map(({ colour }) => colour);
@@ -90,6 +101,9 @@
 </script>
 
 <div class="journey" data-journey>
+  <div class={['rule', { isCompact }]}>
+    {#if rule !== undefined}<RuleBadge {rule} />{/if}
+  </div>
   <div class="field" bind:this={field}>
     {#if steps[index] !== undefined && steps[settledIndex] !== undefined}
       {@const [step, settled] = [steps[index], steps[settledIndex]]}
@@ -110,6 +124,7 @@
                   versions={versionsHeld(journey, looks, settled, nodes)}
                   emptyText={shopValueText(journey.requests.own, null) ?? t('empty')}
                   hints={nodes.filter((node) => settled.nodes[node]?.hint !== undefined).length}
+                  destination={destinationText(settled, nodes)}
                   isSample={nodes.length < nodeCount}
                 />
               {/if}
@@ -156,6 +171,11 @@
             <circle class="hint" cx={x} cy={y} r={radius + 0.1} style:stroke={hint[0]?.colour} data-hint />
           {/if}
         {/each}
+        {#each seats as [node, { x, y, radius }] (node)}
+          {#if journey.owners?.includes(node) && looks[settled.nodes[node]?.copy ?? -1]?.length === 0}
+            <circle class="empty" cx={x} cy={y} r={radius + 0.1} data-empty-replica />
+          {/if}
+        {/each}
         {#each [seats.get(step.isolated ?? '') ?? []].flat() as { x, y, radius }, i (i)}
           <circle class="isolated" cx={x} cy={y} r={radius + 0.48} data-isolated />
         {/each}
@@ -179,11 +199,22 @@
 <style>
   .journey {
     display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     width: 100%;
     height: 100%;
     color: var(--ink);
     line-height: 1.15;
     isolation: isolate;
+  }
+  /* It keeps its height without a rule, so that the nodes stay in place. */
+  .rule {
+    display: flex;
+    align-items: start;
+    justify-content: center;
+    height: 1.9em;
+  }
+  .rule.isCompact {
+    font-size: 0.85em;
   }
   .field {
     position: relative;
@@ -214,6 +245,10 @@
   .isolated {
     stroke: var(--fail);
     stroke-width: 0.24;
+  }
+  .empty {
+    stroke: var(--ink-soft);
+    stroke-width: 0.12;
   }
   .hint {
     stroke: var(--ink-soft);

@@ -12,13 +12,15 @@
   <svg viewBox="-6 -6 12 12" aria-hidden="true"
     ><path d={shapePath(shape, 4.8)} style:fill={look.colour} /></svg
   >
-  <bdi class="truncate" translate="no">{look.text}</bdi>
+  <bdi class={look.note === '' && look.isOther ? 'phrase' : 'truncate'} translate="no">{look.text}</bdi>
   {#if look.note !== ''}<small class="truncate">{look.note}</small>{/if}
 </span>
 
 <style>
   span {
     display: inline-flex;
+    flex-wrap: wrap;
+    justify-content: center;
     gap: 0.2em;
     align-items: center;
     min-width: 0;
@@ -38,6 +40,10 @@
   bdi,
   small {
     max-width: 100%;
+  }
+  .phrase {
+    font-size: 0.8em;
+    line-height: 1.1;
   }
   .isStacked {
     flex-direction: column;

@@ -28,4 +28,5 @@ export const t = defineMessages({
   'shop.euros': '€{amount, number}',
   'shop.items': '{count, number} in stock',
   'shop.coins': '{count, plural, one {# coin} other {# coins}}',
+  destination: '{key}: {values}',
 });

@@ -1,4 +1,5 @@
 import type { Journey } from '#shared/analysis/journey/model.ts';
+import type { Rule } from '#shared/analysis/rules/model.ts';
 import { isCorrectRefusal } from '#shared/describe/outcome.ts';
 import { isWrite, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
 
@@ -25,4 +26,14 @@ export function requestStatesAt({ requests, steps }: Journey, index: number): Re
     const isAnswered = sent.isAnswered || (request.returned ?? Infinity) <= at;
     return [{ node: request.node, state: isAnswered ? answerOf(request) : 'waiting' }];
   });
+}
+
+/** The rule that a step shows. A read ends on the moment of its answer, and so keeps its rule. */
+export function ruleAt({ steps }: Journey, index: number): Rule | undefined {
+  const event = steps[index]?.event;
+  const isEndOfRead =
+    event?.kind === 'ending' && (event.ending.kind === 'stale' || event.ending.kind === 'read');
+  const shown = isEndOfRead ? steps[index - 1]?.event : event;
+  const isRivalsRule = isEndOfRead && shown?.kind === 'request' && shown.of === 'rival';
+  return shown !== undefined && 'reason' in shown && !isRivalsRule ? shown.reason.rule : undefined;
 }

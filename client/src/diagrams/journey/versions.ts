@@ -1,6 +1,7 @@
+import { storesItsValue } from '#shared/analysis/journey/choose.ts';
 import type { Journey, JourneyStep } from '#shared/analysis/journey/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
-import { valueText } from '#shared/describe/values.ts';
+import { valuesText, valueText } from '#shared/describe/values.ts';
 import type { NodeId, StoredValue } from '#shared/sim/operation.ts';
 import { groupStyle } from '../../ui/groups.ts';
 import { coloursOf } from '../stage/parts/value-colours.ts';
@@ -28,7 +29,7 @@ export type HeldVersion = {
 };
 
 /** For each of a journey's versions, the look of each of its values. A stroke is named after its painter's node. */
-export function looksOf({ versions, requests, steps }: Journey): ValueLook[][] {
+export function looksOf({ versions, requests, steps, otherWritesFrom }: Journey): ValueLook[][] {
   const isStroke = parseKey(requests.own.key) !== null;
   const textOf = (value: StoredValue): string => shopValueText(requests.own, value) ?? valueText(value);
   const colours = coloursOf(versions.flatMap(({ values }) => values.map(textOf)));
@@ -46,8 +47,13 @@ export function looksOf({ versions, requests, steps }: Journey): ValueLook[][] {
       if (isStroke) return { text: by, note: '', colour: `var(--group-${groupStyle(group).hue})`, group };
       if (isFollowed[index] === true) return { text, note: by, colour: colours.get(text) ?? '', group: null };
       // Unless it is called a later one, it seems to undo a confirmed write.
-      const isLater = followedBy >= 0 && (firstSteps[version] ?? -1) > followedBy;
-      const age = isLater ? 'laterWrite' : firstSteps[version] === 0 ? 'earlierWrite' : 'otherWrite';
+      const firstStep = firstSteps[version] ?? -1;
+      const isLater = followedBy >= 0 && firstStep > followedBy;
+      // Without another write, a new version is one that a rollback has brought back, or the result of a sum.
+      const isNew = firstStep !== 0 && (steps[firstStep]?.at ?? Infinity) >= (otherWritesFrom ?? Infinity);
+      if (firstStep !== 0 && !isNew && !storesItsValue(requests.own))
+        return { text, note: '', colour: colours.get(text) ?? '', group: null };
+      const age = !isNew ? 'earlierWrite' : isLater ? 'laterWrite' : 'otherWrite';
       const other = { colour: OTHER_WRITES[age], group: null, isOther: true } as const;
       // Students choose among a few values, so another's would often look like the followed one.
       if (requests.own.kind === 'write' || followedValues.includes(value))
@@ -75,4 +81,21 @@ export function versionsHeld(
     held.set(id, { looks: own, timestamp, count: (held.get(id)?.count ?? 0) + 1 });
   }
   return [...held.values()].sort((a, b) => b.count - a.count);
+}
+
+/** The values in some nodes' copies of the request's key, or of a transfer's destination. The commonest come first. */
+export function valueCounts(
+  { versions, requests }: Journey,
+  step: JourneyStep,
+  nodes: readonly NodeId[],
+  place: 'copy' | 'destinationCopy',
+): { readonly value: string; readonly count: number }[] {
+  const counts = new Map<string, number>();
+  for (const node of nodes) {
+    const values = versions[step.nodes[node]?.[place] ?? -1]?.values;
+    if (values === undefined) continue;
+    const value = shopValueText(requests.own, values[0] ?? null) ?? valuesText(values);
+    counts.set(value, (counts.get(value) ?? 0) + 1);
+  }
+  return [...counts].map(([value, count]) => ({ value, count })).sort((a, b) => b.count - a.count);
 }

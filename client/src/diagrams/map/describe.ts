@@ -1,4 +1,5 @@
 import { formatList } from '../../text/lists.ts';
+import { t as reasonLabel } from '../../text/reasons/labels/messages.ts';
 import { groupStyle } from '../../ui/groups.ts';
 import { groupLabel } from '../base/group-label.ts';
 import { t } from './messages.ts';
@@ -16,7 +17,7 @@ export function describeGroup({ name, leaders, service, obstacle }: MapGroup): s
       groupLabel(name),
       ...leaders.map((node) => t('leader', { node })),
       ...(service === null ? [] : [t(`service.${service}`)]),
-      ...(obstacle === null ? [] : [t(`reason.${obstacle}`)]),
+      ...(obstacle === null ? [] : [reasonLabel(`reason.${obstacle}`)]),
     ],
     'commas',
   );

@@ -4,6 +4,7 @@ import { FIGURES, isHarm, type Figure, type HarmFigure } from '#shared/what-if/c
 import type { Edit, Link, Problem } from '#shared/what-if/edit.ts';
 import { nodesLabel } from '../../diagrams/stage/live/nodes-label.ts';
 import { capitalize } from '../../text/format.ts';
+import { formatList } from '../../text/lists.ts';
 import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
 import { shortSystemTitle } from '../cluster-setup/short-system-title.ts';
 import type { FrameHeadlineText } from '../slides/frame-headline.ts';
@@ -21,7 +22,8 @@ export function problemText(setback: Setback): string {
 }
 
 /** On the canvas, the class knows a system by its rule. */
-export function systemName({ id, title }: RunOutcome['system'], isCanvas: boolean): string {
+export function systemName({ id, title, otherTitles }: RunOutcome['system'], isCanvas: boolean): string {
+  if (otherTitles !== undefined) return formatList([title, ...otherTitles].map(shortSystemTitle));
   const isKnownByRule = isCanvas && id !== 'primary-replica';
   const name = shortSystemTitle(title);
   // A product's name, such as etcd, keeps its own spelling.

@@ -1,40 +1,30 @@
-import type {
-  Ending,
-  Journey,
-  JourneyStep,
-  Role,
-  StepEvent,
-  Version,
-} from '#shared/analysis/journey/model.ts';
-import type { Reason } from '#shared/analysis/review/model.ts';
+import { storesItsValue } from '#shared/analysis/journey/choose.ts';
+import type { Journey, JourneyStep, Role, StepEvent, Version } from '#shared/analysis/journey/model.ts';
+import { isServing, type Reason } from '#shared/analysis/review/model.ts';
+import { isUnmet } from '#shared/analysis/rules/model.ts';
+import { equal } from '#shared/base/json.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
-import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
+import { isWrite, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
 import { answerOf } from '../../diagrams/journey/request-states.ts';
 import { shopKeyText, shopRequestText, shopValueText } from '../../diagrams/journey/shop-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
-import { capitalize, exactTime } from '../../text/format.ts';
+import { capitalize } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 import { operationText, optionText } from '../../text/operations.ts';
+import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reason.ts';
 import type { HeadlineText } from '../round/headline.ts';
+import { endingText } from './ending-text.ts';
 import { t } from './messages.ts';
-import { reasonText, type ReasonText } from './reason-text.ts';
+import { join, NAMES_MAX, type Context } from './step-context.ts';
 import { systemTextOf } from './system-text.ts';
 
 /** `label`: a word or two for the track of steps. */
 export type StepText = HeadlineText & { readonly label: string };
 
-type Context = {
-  readonly journey: Journey;
-  readonly step: JourneyStep;
-  readonly before: JourneyStep | undefined;
-  readonly nameOf: (node: NodeId) => string;
-};
-
-/** More nodes are not named one by one. */
-const NAMES_MAX = 4;
 /** After this long, the system may have reacted to the fault, so the two requests are not alike. */
 const LONG_GAP_MS = 10_000;
+const HTTP_ACCEPTED = 202;
 
 /** What each step of a journey says. `reader`: the node of the student who is reading. */
 export function stepTextsOf(journey: Journey, reader: NodeId | null = null): StepText[] {
@@ -47,13 +37,22 @@ export function stepTextsOf(journey: Journey, reader: NodeId | null = null): Ste
 }
 
 /** Unless it is mentioned, a new value from a request that is not followed seems to come from nowhere. -1 if there is none. */
-function firstStepWithOtherWrite({ steps, versions }: Journey): number {
+function firstStepWithOtherWrite({ steps, versions, requests, otherWritesFrom }: Journey): number {
   const versionsIn = ({ nodes }: JourneyStep): Version[] =>
     Object.values(nodes).flatMap((node) => versions[node?.copy ?? -1] ?? []);
   const initial = steps.slice(0, 1).flatMap(versionsIn);
+  const followed = versions.filter(({ isFollowed }) => isFollowed.includes(true));
+  // A sum may have another version at each node.
+  const isFollowedSum = ({ values }: Version): boolean =>
+    !storesItsValue(requests.own) && followed.some((version) => equal(version.values, values));
   const isOther = (version: Version): boolean =>
-    version.values.length > 0 && !version.isFollowed.includes(true) && !initial.includes(version);
-  return steps.findIndex((step) => versionsIn(step).some(isOther));
+    version.values.length > 0 &&
+    !followed.includes(version) &&
+    !isFollowedSum(version) &&
+    !initial.includes(version);
+  return steps.findIndex(
+    (step) => step.at >= (otherWritesFrom ?? Infinity) && versionsIn(step).some(isOther),
+  );
 }
 
 /** What the journey is about, such as a cell. */
@@ -100,23 +99,23 @@ function textOf(event: StepEvent, context: Context): StepText {
       };
     }
     case 'recovery': {
-      const { isRepair, transfer } = event;
+      const { isRepair, handoffAfterMs } = event;
+      const transfer = event.isWipe ? 'wipe' : event.transfer;
       const isHeal = isRepair && before?.isCut === true && !step.isCut;
       return {
         label: t(isHeal ? 'label.heal' : 'label.repair'),
         text: t(isHeal ? 'recovery.heal' : isRepair ? 'recovery.repair' : 'recovery.meet'),
         tone: 'info',
         ...(transfer !== null && { term: t(`${transfer}.term`) }),
-        detail: transfer === null ? '' : t(`${transfer}.detail`),
+        detail: join(
+          transfer !== null && t(`${transfer}.detail`),
+          handoffAfterMs !== undefined && t('handoffAfter', { seconds: Math.round(handoffAfterMs / 1000) }),
+        ),
       };
     }
     case 'ending':
       return { label: t('label.ending'), ...endingText(event.ending, context) };
   }
-}
-
-function join(...sentences: readonly (string | false | undefined)[]): string {
-  return sentences.filter((sentence) => typeof sentence === 'string' && sentence !== '').join(' ');
 }
 
 function networkText({ links, isCut, isolated, nodes }: JourneyStep): {
@@ -174,19 +173,27 @@ function valueIn(request: OperationRecord): string {
   return valuesText(parseKey(key) === null ? values : values.map((value) => value && authorOf(value).group));
 }
 
-/** A reason, with the nodes that the picture shows and in the system's own words. */
-function explanationOf(
-  { node }: OperationRecord,
-  reason: Reason,
-  { journey, step, nameOf }: Context,
-): ReasonText {
+/** A reason in the system's own words, and what follows from a rule that a request was served without. */
+function explanationOf(request: OperationRecord, reason: Reason, { journey, nameOf }: Context): ReasonText {
   const { standIn } = systemTextOf(journey.system);
-  if (reason.kind === 'stand-in' && standIn !== undefined) return standIn;
-  const answerers = step.hops.flatMap(({ from, to, isStopped }) => (to === node && !isStopped ? from : []));
-  const isNamed = reason.kind === 'reached' && answerers.length > 0 && answerers.length <= NAMES_MAX;
-  return isNamed
-    ? { detail: t('answeredBy', { nodes: formatList(answerers) }) }
-    : reasonText(reason, nameOf(node));
+  const { kind, rule } = reason;
+  const isInOwnWords = kind === 'stand-in' && standIn !== undefined;
+  const text = reasonText(isInOwnWords && rule ? { kind: 'reached', rule } : reason, nameOf(request.node));
+  const isCount = rule?.kind === 'count';
+  return {
+    ...text,
+    detail: join(
+      isCount && rule.step === 'read' && isWrite(request) && t('readsFirst'),
+      text.detail,
+      isInOwnWords && standIn.detail,
+      isCount && isServing(kind) && isUnmet(rule) && shortfallText(request),
+    ),
+  };
+}
+
+function shortfallText({ result }: OperationRecord): string {
+  if (result?.replicas !== undefined) return t('waitReturned', { count: result.replicas });
+  return t(result?.status === HTTP_ACCEPTED ? 'accepted' : 'answeredAnyway');
 }
 
 function requestText(
@@ -239,80 +246,21 @@ function answerText(
   const answer = found === 'waiting' ? 'error' : found;
   const node = context.nameOf(request.node);
   const seconds = Math.round(((request.returned ?? request.invoked) - request.invoked) / 1000);
+  const { detail } = explanationOf(request, reason, context);
+  const isRepeated = context.journey.steps.some(
+    ({ event }) =>
+      event.kind === 'request' &&
+      event.of === 'own' &&
+      explanationOf(request, event.reason, context).detail === detail,
+  );
   return {
     label: t('label.answer'),
     text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
     tone: 'info',
     detail: join(
       isRetried ? t('retried') : missedNewLeader && t('missedNewLeader'),
-      answer === 'error'
-        ? t('error', { error: request.error ?? '' })
-        : explanationOf(request, reason, context).detail,
+      !isRepeated && detail,
+      answer === 'error' && t('error', { error: request.error ?? '' }),
     ),
   };
-}
-
-function endingText(ending: Ending, { journey, step, nameOf }: Context): HeadlineText {
-  const { own, rival } = journey.requests;
-  const node = nameOf(own.node);
-  const { kind } = ending;
-  switch (kind) {
-    case 'lost': {
-      const detail =
-        ending.rule === 'timestamp'
-          ? t('lost.timestamp', {
-              rival: nameOf(rival?.node ?? ''),
-              later: exactTime(ending.timestamps.rival),
-              earlier: exactTime(ending.timestamps.own),
-            })
-          : t(`lost.${ending.rule}`);
-      return { text: t('lost.text', { node }), tone: 'fail', term: t(`lost.term.${ending.rule}`), detail };
-    }
-    case 'late':
-      return {
-        text: t('lateWrite.text', { node }),
-        tone: 'info',
-        term: t('lateWrite.term'),
-        detail: t('lateWrite.detail', { seconds: Math.round(ending.delayMs / 1000) }),
-      };
-    case 'stale':
-    case 'siblings':
-      return {
-        text: t(`${kind}.text`, { node }),
-        tone: 'fail',
-        term: t(`${kind}.term`),
-        detail: t(`${kind}.detail`),
-        ...(kind === 'siblings' && systemTextOf(journey.system).siblings),
-      };
-    case 'replaced':
-    case 'unknown':
-      return { text: t(`${kind}.text`, { node }), tone: 'info', detail: t(`${kind}.detail`) };
-    case 'never-stored':
-      return { text: t(`${kind}.text`, { node }), tone: 'info', detail: t('unknown.detail') };
-    case 'read':
-      return {
-        text: t('read.text', { node, isServed: own.class === 'ok' && own.returned !== null }),
-        tone: 'info',
-        detail: '',
-      };
-    case 'conflicting': {
-      const isIn = (place: 'copy' | 'hint'): boolean =>
-        Object.values(step.nodes).some((state) =>
-          journey.versions[state?.[place] ?? -1]?.authors.includes(own.node),
-        );
-      if (isIn('copy') || !isIn('hint')) return { text: t('conflicting.text'), tone: 'info', detail: '' };
-      return {
-        text: t('hinted.text', { node }),
-        tone: 'info',
-        term: t('hints.term'),
-        detail: t('hinted.detail'),
-      };
-    }
-    case 'kept':
-      return own.class === 'ok'
-        ? { text: t('kept.text', { node }), tone: 'info', detail: '' }
-        : { text: t('kept.unconfirmed', { node }), tone: 'info', detail: t('unknown.detail') };
-    case 'not-applied':
-      return { text: t(`${kind}.text`, { node }), tone: 'info', detail: '' };
-  }
 }

@@ -1,5 +1,5 @@
 import type { Reason } from '#shared/analysis/review/model.ts';
-import { whyParts } from '../boards/review/reason-text.ts';
+import { whyParts } from '../../text/reasons/own-text.ts';
 import type { OwnPart, RoundChapter } from '#shared/story/model.ts';
 import type { MessagePart } from '../../text/message-types.ts';
 import { t } from './messages.ts';

@@ -101,6 +101,8 @@ export interface ServerBoard<B extends BoardId> {
   isCatchingUp(round: Round<B>): boolean;
   /** When the revealed round was played in a cluster, in virtual milliseconds. Without `until`, it lasts until now. */
   spanOf(round: Round<B>, cluster: Cluster): { readonly from: number; readonly until?: number | undefined };
+  /** Who sent the round's requests, by their IDs: a person, or a bot's node. Without it, they are their node's. Throws StoreError. */
+  sendersOf?(round: Round<B>, cluster: Cluster): Promise<ReadonlyMap<string, string>>;
   /** One of the teacher's moves. `ref`: the cue's request ID. */
   move?(round: Round<B>, move: Data[B]['move'], ref: string): Promise<RequestResult<object>>;
   /** A student's request, in any phase. */

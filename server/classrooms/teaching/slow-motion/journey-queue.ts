@@ -28,7 +28,10 @@ export class JourneyQueue {
   }
 
   /** Null if the replay does not have the request. Throws QueueFull, and whatever the replay throws. */
-  get({ id, key }: RequestToFollow, { isUrgent }: { readonly isUrgent: boolean }): Promise<Journey | null> {
+  get(
+    { id, key, to }: RequestToFollow,
+    { isUrgent }: { readonly isUrgent: boolean },
+  ): Promise<Journey | null> {
     const position = this.#waiting.findIndex(({ request }) => request.id === id);
     if (isUrgent && position > 0) this.#waiting.unshift(...this.#waiting.splice(position, 1));
     const known = this.#known.get(id);
@@ -36,7 +39,11 @@ export class JourneyQueue {
     if (!isUrgent && this.#waiting.length >= WAITING_MAX)
       return Promise.reject(new QueueFull('too many slow motions are waiting: try again in a moment'));
     const journey = new Promise<Journey | null>((resolve, reject) => {
-      this.#waiting[isUrgent ? 'unshift' : 'push']({ request: { id, key }, resolve, reject });
+      this.#waiting[isUrgent ? 'unshift' : 'push']({
+        request: { id, key, ...(to !== undefined && { to }) },
+        resolve,
+        reject,
+      });
     });
     this.#known.set(id, journey);
     if (!this.#isRunning) void this.#run();

@@ -62,12 +62,12 @@ export class SlowMotions {
 
   /** Throws StoreError. */
   async run(cue: SlowMotionCue): Promise<RequestResult<object>> {
-    if (cue.kind === 'slow-motion-step') return this.#goTo(cue.step);
+    if (cue.kind === 'slow-motion-step') return this.#goTo(cue.step, cue.isPlaying === true);
     const reveal = this.#currentReveal();
     if (reveal === null) return NOT_REVEALED;
-    const chosen = choose(reveal, cue);
-    if (chosen === null) return UNKNOWN_REQUEST;
     const [number, phase] = [++this.#cues, this.#phase];
+    const chosen = await choose(reveal, cue);
+    if (chosen === null) return UNKNOWN_REQUEST;
     const found = await this.#journeyOf(chosen.cluster, chosen.request, true);
     if (!found.ok || number !== this.#cues) return found;
     reveal.wasWatched = true;
@@ -98,21 +98,23 @@ export class SlowMotions {
     this.#deps.onChange();
   }
 
-  /** One journey of a student's node, and the requests that they can choose from. Throws StoreError. */
+  /** One of a student's own journeys, and the requests that they can choose from. Throws StoreError. */
   async ownJourney(
-    { cluster, node }: Student,
+    student: Student,
     id: string | undefined,
   ): Promise<RequestResult<{ journey: Journey; requests: OperationRecord[] }>> {
-    const revealed = this.#currentReveal()?.clusters.find((one) => one.cluster === cluster);
+    const revealed = this.#currentReveal()?.clusters.find((one) => one.cluster === student.cluster);
     if (revealed === undefined) return NOT_REVEALED;
-    const own = revealed.ranked.flatMap(({ request }) => (request.node === node ? request : []));
-    const request = own.find((one) => id === undefined || one.id === id);
+    const own = await revealed.requestsOf(student);
+    // A program may also name any other request of its node.
+    const atNode = revealed.requests.find((one) => one.id === id && one.node === student.node);
+    const request = own.find((one) => id === undefined || one.id === id) ?? atNode;
     if (request === undefined) return UNKNOWN_REQUEST;
     const found = await this.#journeyOf(revealed, request, false);
     return found.ok ? { ...found, requests: own.slice(0, OWN_REQUESTS_MAX) } : found;
   }
 
-  #goTo(step: number | null): RequestResult<object> {
+  #goTo(step: number | null, plays: boolean): RequestResult<object> {
     const showing = this.#currentShowing();
     if (step === null) this.stop();
     else if (showing === null) return NOT_SHOWN;
@@ -121,7 +123,10 @@ export class SlowMotions {
         'refused',
         `step: this slow motion has ${showing.journey.steps.length} steps, counted from 0`,
       );
-    else this.#showing = { ...showing, step, isPlaying: false };
+    else {
+      const isPlaying = plays && step < showing.journey.steps.length - 1;
+      this.#showing = { ...showing, step, isPlaying, stepAt: this.#deps.clock.now() };
+    }
     return { ok: true };
   }
 
@@ -159,7 +164,8 @@ export class SlowMotions {
     if (this.#reveal?.id === id) return this.#reveal;
     const clusters = act.clusters.map((cluster) => {
       const { from, until = cluster.sequencer.simulation.now } = rounds.board.spanOf(round, cluster);
-      return new RevealedCluster(this.#deps, cluster, { from, until });
+      const findSenders = async () => (await rounds.board.sendersOf?.(round, cluster)) ?? null;
+      return new RevealedCluster(this.#deps, cluster, { from, until }, findSenders);
     });
     this.#reveal = { id, clusters, wasWatched: false, prepareAt: this.#deps.clock.now() + PREPARE_AFTER_MS };
     return this.#reveal;
@@ -168,11 +174,12 @@ export class SlowMotions {
   /** A replay takes a second or more, so the suggested journey is found while the class looks at the result. */
   #prepare(reveal: Reveal): void {
     reveal.prepareAt = Infinity;
-    const chosen = hasHarm(reveal) ? choose(reveal, {}) : null;
-    if (chosen === null) return;
-    this.#journeyOf(chosen.cluster, chosen.request, false).catch((error: unknown) =>
-      this.#deps.log.warn(describeError(error), 'failed to prepare a slow motion'),
-    );
+    if (!hasHarm(reveal)) return;
+    choose(reveal, {})
+      .then((chosen) => chosen && this.#journeyOf(chosen.cluster, chosen.request, false))
+      .catch((error: unknown) =>
+        this.#deps.log.warn(describeError(error), 'failed to prepare a slow motion'),
+      );
   }
 }
 
@@ -180,18 +187,22 @@ function hasHarm({ clusters }: Reveal): boolean {
   return clusters.some((cluster) => cluster.hasHarm);
 }
 
-/** The most telling of the requests that match. Among several clusters, it prefers one with harm. */
-function choose(
+/** The most telling of the requests that match. Among several clusters, it prefers harm, above all a student's. Throws StoreError. */
+async function choose(
   { clusters }: Reveal,
   wanted: Omit<Extract<SlowMotionCue, { kind: 'slow-motion' }>, 'kind'>,
-): { readonly cluster: RevealedCluster; readonly request: OperationRecord } | null {
+): Promise<{ readonly cluster: RevealedCluster; readonly request: OperationRecord } | null> {
   const matches = ({ id, key }: OperationRecord): boolean =>
     id === (wanted.request ?? id) && key === (wanted.key ?? key);
-  const candidates = clusters
-    .filter(({ cluster: { id } }) => id === (wanted.cluster ?? id))
-    .flatMap((cluster) => {
-      const best = cluster.ranked.find(({ request }) => matches(request));
-      return best === undefined ? [] : { ...best, cluster };
-    });
-  return candidates.find(({ isHarmed }) => isHarmed) ?? candidates[0] ?? null;
+  const found = await Promise.all(
+    clusters
+      .filter(({ cluster: { id } }) => id === (wanted.cluster ?? id))
+      .map(async (cluster) => {
+        const best = await cluster.bestOf(matches);
+        return best === undefined ? [] : { ...best, cluster };
+      }),
+  );
+  const candidates = found.flat();
+  const harmed = candidates.filter(({ isHarmed }) => isHarmed);
+  return harmed.find(({ isByStudent }) => isByStudent) ?? harmed[0] ?? candidates[0] ?? null;
 }

@@ -1,11 +1,7 @@
-import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
 import { isServing, isSimplePartition, type Finding } from '#shared/analysis/review/model.ts';
-import { formatList } from '../../../text/lists.ts';
+import { groupsText } from '../../../text/reasons/groups/group-text.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
-
-/** A wall has room for this many reasons. */
-const REASONS_MAX = 2;
 
 /** Joins the sentences that are there. */
 export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
@@ -55,33 +51,4 @@ export function harmlessCutHeadline(finding: Finding | undefined): HeadlineText 
 /** A round of crashes alone has no heal, so this stands in for the headline of its catch-up. */
 export function checkingCrashesHeadline(): HeadlineText {
   return { text: t('checking'), tone: 'info', detail: '' };
-}
-
-/** What the wall can say of a group. The boards' own headlines tell of lost, stale and conflicting values. */
-const GROUP_REASONS = [
-  ...OBSTACLES,
-  'deposed-leader',
-  'old-leader',
-  'leader-not-found',
-  'uncovered-slots',
-  'other-replica',
-  'unreachable-server',
-  'interrupted',
-  'delayed',
-] as const;
-
-/** One sentence for each reason, those that harmed most requests first. */
-function groupsText(groups: Finding['groups']): string {
-  const named = groups
-    .filter(({ name }) => name !== '')
-    .map((group) => (group.reason === 'ignored-votes' ? { ...group, reason: 'no-route-to-leader' } : group));
-  const reasons = new Set(named.toSorted((a, b) => b.harmed - a.harmed).map(({ reason }) => reason));
-  return [...reasons]
-    .flatMap((reason) => GROUP_REASONS.filter((worded) => worded === reason))
-    .slice(0, REASONS_MAX)
-    .map((reason) => {
-      const names = named.filter((group) => group.reason === reason).map(({ name }) => name);
-      return t(`group.${reason}`, { groups: formatList(names) });
-    })
-    .join(' ');
 }

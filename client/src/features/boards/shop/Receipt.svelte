@@ -4,7 +4,7 @@
   import { isHarmed } from '#shared/boards/shop/receipts.ts';
   import type { Trip } from '#shared/boards/shop/trip.ts';
   import Sentence from '../../../ui/Sentence.svelte';
-  import { whyParts } from '../review/reason-text.ts';
+  import { whyParts } from '../../../text/reasons/own-text.ts';
   import FeatureTitle from './FeatureTitle.svelte';
   import { t } from './messages.ts';
   import { blameText, choiceTexts, toldText, truthText } from './receipt-text.ts';

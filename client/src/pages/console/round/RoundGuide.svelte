@@ -29,7 +29,7 @@
 {#if step.hint !== '' || options.length > 0}
   <SideSection title={t('next')}>
     {@render status?.()}
-    <p style:min-height={isSteady ? '6.5em' : null}>
+    <p style:min-height={isSteady || classroom.slowMotion?.shown ? '6.5em' : null}>
       {clusterConsole.class?.held === true ? t('paused') : step.hint}
     </p>
     {#if note !== null}<p class="text-s text-soft">{note}</p>{/if}

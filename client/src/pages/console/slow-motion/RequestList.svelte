@@ -1,13 +1,15 @@
 <script lang="ts">
+  import { fatesOf } from '#shared/analysis/fates/fates.ts';
   import { hasWaited, isServed } from '#shared/analysis/journey/choose.ts';
   import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
   import { shopKeyText } from '../../../diagrams/journey/shop-text.ts';
+  import { formatList } from '../../../text/lists.ts';
   import { answerText, operationText } from '../../../text/operations.ts';
   import Button from '../../../ui/Button.svelte';
   import type { ModeProps } from '../modes/mode.ts';
   import { t } from './messages.ts';
 
-  /** The revealed round's requests, errors and waits first. A press puts one on the wall. */
+  /** The revealed round's requests, the harmed ones first. A press puts one on the wall. */
   const { clusterConsole, onchosen }: ModeProps & { readonly onchosen: () => void } = $props();
 
   const LISTED_MAX = 40;
@@ -20,6 +22,7 @@
     const all = dataOperations(live.simulation?.world.operations ?? []);
     return all.filter(({ invoked }) => span !== undefined && invoked >= span.from && invoked <= span.until);
   });
+  const fates = $derived(requests.length > 0 && live.simulation ? fatesOf(live.simulation) : null);
   const senders = $derived(new Set(requests.map((request) => request.node)));
   const matching = $derived(
     requests.filter((request) => node === '' || request.node === node).sort((a, b) => rankOf(b) - rankOf(a)),
@@ -27,7 +30,18 @@
   const listed = $derived(node === '' ? matching.slice(0, LISTED_MAX) : matching);
 
   function rankOf(request: OperationRecord): number {
-    return Number(!isServed(request) || hasWaited(request));
+    const fate = fates?.get(request.id)?.fate;
+    return fate === 'lost' || fate === 'conflicting' ? 2 : Number(!isServed(request) || hasWaited(request));
+  }
+
+  /** What its sender was told, and what became of it. */
+  function outcomeOf(request: OperationRecord): string {
+    const fate = fates?.get(request.id)?.fate;
+    const isKnown = fate !== undefined && fate !== 'unknown' && fate !== 'not-applied';
+    return formatList(
+      [...(isKnown ? [t(`fate.${fate}`)] : []), answerText(request)].filter(Boolean),
+      'commas',
+    );
   }
 
   function choose({ id }: OperationRecord): void {
@@ -50,7 +64,7 @@
     <Button size="s" onclick={() => choose(request)}>
       <span class="truncate"
         >{request.node}: {shopKeyText(request) ?? operationText(request)}
-        <span class="text-soft">{answerText(request)}</span></span
+        <span class="text-soft">{outcomeOf(request)}</span></span
       >
     </Button>
   {/each}

@@ -32,11 +32,18 @@ function chooseMove(classroom: ConsoleClassroom): Move {
 }
 
 function stepThrough({ journey, step, isPlaying }: ShownJourney, classroom: ConsoleClassroom): RoundStep {
-  const { cues } = classroom;
+  const { cues, showsAllControls } = classroom;
   const close: Move = { label: t('close'), press: () => cues.slowMotionStep(null) };
   const back: Move = { label: t('back'), ...(step > 0 && { press: () => cues.slowMotionStep(step - 1) }) };
-  const hint = t(isPlaying ? 'playing' : 'stepping');
-  if (step === journey.steps.length - 1) return { ...close, hint, options: [back, chooseMove(classroom)] };
-  const next = (): unknown => cues.slowMotionStep(step + 1);
-  return { label: t('next'), hint, press: next, options: [back, close, chooseMove(classroom)] };
+  const isLast = step === journey.steps.length - 1;
+  const pause: Move = isPlaying
+    ? { label: t('pause'), press: () => cues.slowMotionStep(step) }
+    : { label: t('resume'), ...(!isLast && { press: () => cues.playSlowMotionFrom(step) }) };
+  const next: Move = isLast ? close : { label: t('next'), press: () => cues.slowMotionStep(step + 1) };
+  // It advances by itself, so the same moves must stand in the same places at every step.
+  return {
+    ...next,
+    hint: t(isPlaying ? 'playing' : 'stepping'),
+    options: [close, pause, back, ...(showsAllControls ? [chooseMove(classroom)] : [])],
+  };
 }

@@ -112,6 +112,10 @@ export class Cues extends ControlStatuses {
     return this.#send('round', { kind: 'slow-motion-step', step });
   }
 
+  playSlowMotionFrom(step: number): Promise<boolean> {
+    return this.#send('round', { kind: 'slow-motion-step', step, isPlaying: true });
+  }
+
   merge(cue: MergeCue): Promise<boolean> {
     return this.#send('merge', cue);
   }

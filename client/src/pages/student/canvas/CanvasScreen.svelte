@@ -27,7 +27,7 @@
   untrack(() => memoryOf(student, nodeView));
 </script>
 
-<RoundPage {student} {nodeView} {onnode} {view}>
+<RoundPage {student} {nodeView} {onnode} {view} hasRequests={(view?.results?.length ?? 0) > 0}>
   {#snippet overlay()}<LeadershipNotice role={(student.seat.nodeView ?? nodeView).work.role} />{/snippet}
   {#snippet vote(question)}<VoteScreen {question} voting={student.voting} />{/snippet}
   {#snippet screen(inside)}

@@ -24,7 +24,13 @@
 </script>
 
 {#if seat.changedAct && !student.ended}<NextAct {nodeView} onseen={() => seat.seeAct()} />{/if}
-<RoundPage {student} {nodeView} {onnode} view={view ?? { phase: 'warm-up' }}>
+<RoundPage
+  {student}
+  {nodeView}
+  {onnode}
+  view={view ?? { phase: 'warm-up' }}
+  hasRequests={nodeView.history.length > 0}
+>
   {#snippet screen(inside)}
     {#if merge !== null}
       {#await proposalForm() then { default: ProposalForm }}

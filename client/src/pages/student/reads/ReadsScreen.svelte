@@ -24,7 +24,7 @@
   }
 </script>
 
-<RoundPage {student} {nodeView} {onnode} {view}>
+<RoundPage {student} {nodeView} {onnode} {view} hasRequests={(view?.content.result?.reads.length ?? 0) > 0}>
   {#snippet screen(inside)}
     {#if view !== null}
       {@const { phase, number, content } = view}

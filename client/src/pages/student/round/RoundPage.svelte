@@ -14,13 +14,15 @@
   /** A round on a phone: its name and phase, and under them an open vote or else the board's screen. */
   type Props = Omit<ScreenProps, 'onclass'> & {
     readonly view: ComponentProps<typeof RoundLine>['view'] | null;
+    /** The student has sent requests in this round, from whichever node. */
+    readonly hasRequests: boolean;
     /** Lies over the page. */
     readonly overlay?: Snippet;
     readonly vote?: Snippet<[QuestionView]>;
     /** Gets the buttons that every board has, such as "Inside your node". */
     readonly screen: Snippet<[Snippet]>;
   };
-  const { student, nodeView, onnode, view, overlay, vote, screen }: Props = $props();
+  const { student, nodeView, onnode, view, hasRequests, overlay, vote, screen }: Props = $props();
 
   const phase = $derived(view?.phase ?? 'lobby');
   const question = $derived(student.foreground === 'poll' ? student.voting.question : null);
@@ -35,7 +37,7 @@
 </script>
 
 {#snippet inside()}
-  {#if phase === 'reveal' && nodeView.history.length > 0}<SlowMotionButton {student} />{/if}
+  {#if phase === 'reveal' && hasRequests}<SlowMotionButton {student} />{/if}
   <Button tone="quiet" onclick={onnode}>{t('inside')}</Button>
 {/snippet}
 

@@ -17,7 +17,7 @@
   const send = (request: object) => student.round.send(request);
 </script>
 
-<RoundPage {student} {nodeView} {onnode} {view}>
+<RoundPage {student} {nodeView} {onnode} {view} hasRequests={(view?.content.receipt?.length ?? 0) > 0}>
   {#snippet screen(inside)}
     {#if view !== null}
       {@const { phase, content } = view}

@@ -1,5 +1,6 @@
 import { assess } from '#shared/analysis/situation.ts';
 import type { CanvasBoardId } from '#shared/boards/boards.ts';
+import { authorOf } from '#shared/boards/canvas/picture.ts';
 import { findRegionsSetup, TASK_IDS } from '#shared/boards/canvas/regions/setups.ts';
 import { catchUpOf } from '#shared/boards/canvas/results.ts';
 import {
@@ -165,6 +166,13 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
 
   spanOf(round: StoredCanvas, cluster: Cluster): { readonly from: number } {
     return { from: this.#canvas.reviews.startOf(cluster, toCanvasRound(round).picture) };
+  }
+
+  sendersOf(round: StoredCanvas, cluster: Cluster): Promise<ReadonlyMap<string, string>> {
+    const strokes = strokesIn(cluster.sequencer.simulation.world.operations, toCanvasRound(round).picture);
+    return Promise.resolve(
+      new Map(strokes.map(({ operation: { id, value } }) => [id, authorOf(value).painter])),
+    );
   }
 
   view(round: StoredCanvas): CanvasView {

@@ -97,6 +97,13 @@ class ReadsBoard implements ServerBoard<'reads'> {
     };
   }
 
+  async sendersOf(round: ReadsRound, cluster: Cluster): Promise<ReadonlyMap<string, string>> {
+    const { store, clock } = this.#context;
+    const { log } = this.#partsOf(round, cluster);
+    await log.load(() => entriesOf(store, cluster, clock));
+    return new Map(log.all.flatMap(({ id, reader }) => (id === null ? [] : [[id, reader]])));
+  }
+
   async request(round: ReadsRound, student: Student, request: object): Promise<RequestResult<object>> {
     const parsed = v.safeParse(ReadsRequest, request);
     if (!parsed.success) return refusal('refused', formatIssues(parsed.issues));

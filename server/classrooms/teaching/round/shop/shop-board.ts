@@ -174,6 +174,13 @@ class ShopBoard implements ServerBoard<'shop'> {
     return { from: trip === undefined ? 0 : startOfTrip(cluster, trip, previousRevealOf(state, trip)) };
   }
 
+  async sendersOf({ state: { opened } }: ShopRound): Promise<ReadonlyMap<string, string>> {
+    if (opened === null) return new Map();
+    const { shoppers } = this.#partsOf(opened.trip);
+    await shoppers.load();
+    return new Map(shoppers.log.all.flatMap(({ attempts, shopper }) => attempts.map((id) => [id, shopper])));
+  }
+
   view(round: ShopRound): ShopView {
     const { opened, costs } = round.state;
     const parts = opened && this.#partsOf(opened.trip);

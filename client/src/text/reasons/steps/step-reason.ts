@@ -1,16 +1,43 @@
-import type { Reason } from '#shared/analysis/review/model.ts';
+import { isServing, type Reason } from '#shared/analysis/review/model.ts';
+import { isUnmet, majorityOf, type Rule } from '#shared/analysis/rules/model.ts';
+import { isVague, ruleSentences, wordingOf } from '../rule-text.ts';
 import { t } from './messages.ts';
 
 export type ReasonText = { readonly term?: string; readonly detail: string };
 
 /** Why a request is held up, or how it gets through. `client`: the name of its node. */
 export function reasonText(reason: Reason, client: string): ReasonText {
+  const { kind, rule } = reason;
+  const [byKind, wording] = [kindText(reason, client), wordingOf(reason)];
+  if (rule === undefined || wording === 'kind') return byKind;
+  const sentences = ruleSentences(rule, isServing(kind)).map((parts) =>
+    parts.map(({ text }) => text).join(''),
+  );
+  const detail = [...sentences, ...(wording === 'both' ? [byKind.detail] : [])].join(' ').trim();
+  const isOwner =
+    rule.kind === 'role' && ['only-copy', 'master', 'region-server', 'resource'].includes(rule.role);
+  const term = ruleTerm(rule) ?? (isOwner || !isVague(kind) ? byKind.term : undefined);
+  return { ...(term !== undefined && { term }), detail };
+}
+
+function ruleTerm(rule: Rule): string | undefined {
+  if (rule.kind === 'role') return undefined;
+  if (rule.kind === 'state')
+    return rule.state === 'in-doubt' ? t('term.in-doubt') : 'needed' in rule ? t('term.replicas') : undefined;
+  if (rule.step === 'prepare') return t('term.prepare');
+  if (!isUnmet(rule)) return undefined;
+  const lacksMajority =
+    rule.measure === 'reachable' && rule.step !== 'backups' && rule.needed === majorityOf(rule.of);
+  return t(lacksMajority ? 'term.no-majority' : 'term.replicas');
+}
+
+function kindText(reason: Reason, client: string): ReasonText {
   const { kind, votes, replicas } = reason;
   const [leader = '', server = ''] = [reason.leader, reason.server];
   const node = reason.server ?? client;
   switch (kind) {
     case 'no-majority': {
-      const counted = votes && t('why.no-majority', { ...votes, node, needed: Math.floor(votes.of / 2) + 1 });
+      const counted = votes && t('why.no-majority', { ...votes, node, needed: majorityOf(votes.of) });
       const unreached = reason.leader && t('why.leaderOutOfReach', { leader });
       return { term: t(`term.${kind}`), detail: [unreached ?? [], counted ?? []].flat().join(' ') };
     }

@@ -1,6 +1,8 @@
-import type { Reason } from '#shared/analysis/review/model.ts';
-import type { MessagePart } from '../../../text/message-types.ts';
+import { isServing, type Reason } from '#shared/analysis/review/model.ts';
+import { majorityOf } from '#shared/analysis/rules/model.ts';
+import type { MessagePart } from '../message-types.ts';
 import { t } from './messages.ts';
+import { ruleSentences, wordingOf } from './rule-text.ts';
 
 const SPACE: MessagePart = { text: ' ', isBold: false, isName: false };
 
@@ -18,10 +20,28 @@ export function whyParts(reasons: readonly Reason[]): MessagePart[] {
   ];
 }
 
-function sentencesOf({ kind, leader, server, votes, replicas, hasLed, isAlone }: Reason): MessagePart[][] {
+function sentencesOf(reason: Reason): MessagePart[][] {
+  const { kind, rule } = reason;
+  const wording = isToldInFull(reason) ? 'kind' : wordingOf(reason);
+  return [
+    ...(rule === undefined || wording === 'kind' ? [] : ruleSentences(rule, isServing(kind))),
+    ...(wording === 'rule' ? [] : kindSentences(reason)),
+  ];
+}
+
+/** Whether the student's own sentence for the kind already has the rule in it. */
+function isToldInFull({ kind, rule, votes }: Reason): boolean {
+  if (kind === 'alone' || kind === 'untouched') return true;
+  const isViaLeader = kind === 'led' || kind === 'followed';
+  if (rule?.kind === 'role') return isViaLeader && rule.role === 'first-copy';
+  if (rule?.kind !== 'count' || rule.needed !== majorityOf(rule.of)) return false;
+  return kind === 'followed' || (votes?.of === rule.of && (kind === 'led' || kind === 'no-majority'));
+}
+
+function kindSentences({ kind, leader, server, votes, replicas, hasLed, isAlone }: Reason): MessagePart[][] {
   switch (kind) {
     case 'no-majority': {
-      const counted = votes && { ...votes, needed: Math.floor(votes.of / 2) + 1 };
+      const counted = votes && { ...votes, needed: majorityOf(votes.of) };
       if (counted === undefined) return [t.parts('own.no-majority')];
       if (server !== undefined) return [t.parts('own.serverVotes', { ...counted, server })];
       return [...(hasLed ? [t.parts('own.hasLed')] : []), t.parts('own.votes', counted)];

@@ -1,0 +1,163 @@
+import { isConfirmedWrite, showsWrite, storesItsValue } from '#shared/analysis/journey/choose.ts';
+import type { Ending, NodeState } from '#shared/analysis/journey/model.ts';
+import { shopKeyText } from '../../diagrams/journey/shop-text.ts';
+import { valueCounts } from '../../diagrams/journey/versions.ts';
+import { exactTime } from '../../text/format.ts';
+import { formatList } from '../../text/lists.ts';
+import type { HeadlineText } from '../round/headline.ts';
+import { t } from './messages.ts';
+import { join, NAMES_MAX, type Context } from './step-context.ts';
+import { systemTextOf } from './system-text.ts';
+
+/* The last step's words. Whatever they say of the copies is counted in the picture that they stand above. */
+
+type EndingOf<Kind extends Ending['kind']> = Extract<Ending, { kind: Kind }>;
+
+export function endingText(ending: Ending, context: Context): HeadlineText {
+  const { journey, nameOf } = context;
+  const { own } = journey.requests;
+  const node = nameOf(own.node);
+  const copies = copiesText(context);
+  const { kind } = ending;
+  switch (kind) {
+    case 'lost':
+      return lostText(ending, context);
+    case 'stale':
+      return {
+        text: t('stale.text', { node }),
+        tone: 'fail',
+        term: t('stale.term'),
+        detail: staleText(ending, context),
+      };
+    case 'read':
+      return readText(ending, context);
+    case 'conflicting':
+      return conflictText(context);
+    case 'late': {
+      const detail = t('lateWrite.detail', { seconds: Math.round(ending.delayMs / 1000) });
+      return { text: t('lateWrite.text', { node }), tone: 'info', term: t('lateWrite.term'), detail };
+    }
+    case 'siblings': {
+      const general = { text: t('siblings.text'), term: t('siblings.term'), detail: t('siblings.detail') };
+      return { ...general, ...systemTextOf(journey.system).siblings, tone: 'fail' };
+    }
+    case 'replaced': {
+      const isGone = storesItsValue(own) && holdersIn(context).length === 0;
+      const detail = isGone
+        ? join(t('replaced.detail'), hasEqualValue(context) && t('sameValue'))
+        : join(copies, t('replaced.later'));
+      return { text: t('replaced.text', { node }), tone: 'info', detail };
+    }
+    case 'unknown':
+      return { text: t('unknown.text', { node }), tone: 'info', detail: join(t('unknown.detail'), copies) };
+    case 'never-stored': {
+      const detail = join(hasEqualValue(context) && t('sameValue'), t('unknown.detail'));
+      return { text: t('never-stored.text', { node }), tone: 'info', detail };
+    }
+    case 'kept':
+      return own.class === 'ok'
+        ? { text: t('kept.text', { node }), tone: 'info', detail: copies }
+        : { text: t('kept.unconfirmed', { node }), tone: 'info', detail: join(copies, t('unknown.detail')) };
+    case 'not-applied':
+      return { text: t('not-applied.text', { node }), tone: 'info', detail: '' };
+  }
+}
+
+function statesIn({ step }: Context): NodeState[] {
+  return Object.values(step.nodes).filter((state) => state !== undefined);
+}
+
+function holdersIn(context: Context): NodeState[] {
+  return statesIn(context).filter(({ hasWrite }) => hasWrite);
+}
+
+/** Whether some copy has the write's value, but is not known to have it from this write. */
+function hasEqualValue(context: Context): boolean {
+  const { versions, requests } = context.journey;
+  return statesIn(context).some(
+    ({ copy = -1, hasWrite }) => !hasWrite && showsWrite(versions[copy]?.values ?? null, requests.own),
+  );
+}
+
+/** How many copies have the write. If it only changes a value, what the copies of each of its keys hold. */
+function copiesText(context: Context): string {
+  const { journey, step } = context;
+  const { own } = journey.requests;
+  if (storesItsValue(own)) {
+    const of = statesIn(context).filter(({ copy }) => copy !== undefined).length;
+    const isSample = journey.groups.some(({ nodes, size }) => nodes.length < size);
+    // Without a confirmation, a write has no version by which to tell it from an equal one.
+    const isAmbiguous = !isConfirmedWrite(own) && hasEqualValue(context);
+    return of === 0 || isAmbiguous ? '' : t('copies.have', { have: holdersIn(context).length, of, isSample });
+  }
+  const keyText = (key: string, place: 'copy' | 'destinationCopy'): string => {
+    const counts = valueCounts(journey, step, Object.keys(step.nodes), place).slice(0, NAMES_MAX);
+    const values = formatList(counts.map((counted) => t('copies.value', counted)));
+    return counts.length === 0 ? '' : t('copies.key', { key, values });
+  };
+  return join(
+    keyText(shopKeyText(own) ?? own.key, 'copy'),
+    own.to !== undefined && keyText(own.to, 'destinationCopy'),
+  );
+}
+
+function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
+  const { journey, nameOf } = context;
+  const { own, rival } = journey.requests;
+  const isGone = storesItsValue(own) && holdersIn(context).length === 0;
+  const halves = own.to === undefined ? [] : ending.keys;
+  const causeText = (): string => {
+    if (ending.rule === 'rollback') return t('lost.rollback');
+    if (ending.rule !== 'timestamp')
+      return t(isGone ? 'lost.other' : storesItsValue(own) ? 'lost.remaining' : 'lost.update');
+    const [later, earlier] = [exactTime(ending.timestamps.rival), exactTime(ending.timestamps.own)];
+    return t('lost.timestamp', { rival: nameOf(rival?.node ?? ''), later, earlier });
+  };
+  return {
+    text: t('lost.text', { node: nameOf(own.node) }),
+    tone: 'fail',
+    term: t(`lost.term.${ending.rule}`),
+    detail: join(
+      ...halves.map((key) => t(key === own.key ? 'lost.debit' : 'lost.credit', { key })),
+      !isGone && copiesText(context),
+      causeText(),
+      isGone && own.kind === 'write' && hasEqualValue(context) && t('sameValue'),
+    ),
+  };
+}
+
+function staleText({ cause, sources }: EndingOf<'stale'>, { nameOf }: Context): string {
+  if (sources.length === 0) return t('stale.missed');
+  return t(`stale.${cause}`, { nodes: formatList(sources.slice(0, NAMES_MAX).map(nameOf)) });
+}
+
+function readText({ verdict }: EndingOf<'read'>, { journey, nameOf }: Context): HeadlineText {
+  const { own } = journey.requests;
+  const node = nameOf(own.node);
+  const isServed = own.class === 'ok' && own.returned !== null;
+  if (!isServed || verdict === 'fresh' || verdict === 'stale')
+    return {
+      text: t('read.text', { node, isServed }),
+      tone: 'info',
+      detail: isServed ? t('read.fresh') : '',
+    };
+  const text = t(`read.${verdict}`, { node });
+  if (verdict === 'unchecked') return { text, tone: 'info', detail: t('read.unchecked.detail') };
+  if (verdict === 'siblings')
+    return { text, tone: 'fail', term: t('siblings.term'), detail: t('siblings.detail') };
+  return { text, tone: 'fail', detail: verdict === 'overcounted' ? t('read.overcounted.detail') : '' };
+}
+
+function conflictText(context: Context): HeadlineText {
+  const { journey, nameOf } = context;
+  const { node } = journey.requests.own;
+  const isHinted = statesIn(context).some(({ hint = -1 }) => journey.versions[hint]?.authors.includes(node));
+  if (holdersIn(context).length > 0 || !isHinted)
+    return { text: t('conflicting.text'), tone: 'info', detail: copiesText(context) };
+  return {
+    text: t('hinted.text', { node: nameOf(node) }),
+    tone: 'info',
+    term: t('hints.term'),
+    detail: t('hinted.detail'),
+  };
+}

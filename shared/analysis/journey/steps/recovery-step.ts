@@ -1,0 +1,97 @@
+import { equal } from '../../../base/json.ts';
+import { isWrite, type OperationRecord } from '../../../sim/operation.ts';
+import { storesItsValue, WAIT_MS } from '../choose.ts';
+import type { Change } from '../copy-history.ts';
+import { hasMovingCopy } from '../key-owner.ts';
+import type { Transfer } from '../model.ts';
+import { isFaulty, isWorse, networkChanges, observationsByKey, type Observations } from '../observations.ts';
+import { hintsFor, recognise, removalsOf } from '../write-trail.ts';
+import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
+
+/** The most specific first. */
+const TRANSFERS: readonly Transfer[] = ['rollback', 'handoff', 'read-repair', 'anti-entropy', 'catch-up'];
+
+/** Whether a node's copy got other values. A copy that only moves to another node has not. */
+function isUpdate({ before, after }: Change): boolean {
+  return (
+    before !== null && before.values !== null && after.values !== null && !equal(before.values, after.values)
+  );
+}
+
+/** Whether a change only spreads a write that was sent after `since`, and has nothing to do with a repair. */
+function isFresh(observed: Observations, { at, after, transfer }: Change, since: number): boolean {
+  const isCause = (write: OperationRecord): boolean =>
+    write.invoked >= Math.max(since, at - WAIT_MS / 2) &&
+    write.invoked <= at &&
+    (!storesItsValue(write) || recognise(observed, write)(after));
+  // A key's only copy has no other to catch up with.
+  const hasOneCopy = hasMovingCopy(observed.probe) || observed.probe.holders?.length === 1;
+  return transfer === 'catch-up' && (hasOneCopy || observed.writes.some(isCause));
+}
+
+/** Whether copies only lose their values, although nobody has deleted them. */
+function isWipe({ writes }: Observations, changes: readonly Change[]): boolean {
+  const isEmptied = ({ after, transfer }: Change): boolean =>
+    transfer === 'catch-up' && after.values?.length === 0;
+  return changes.length > 0 && changes.every(isEmptied) && !writes.some(({ kind }) => kind === 'delete');
+}
+
+/** When the last of a write's hints was handed over, from `since` on. Undefined if one is left, or it had none. */
+function hintsDeliveredAt(observed: Observations, since: number): number | undefined {
+  const { own, changes } = observed;
+  const holders = isWrite(own) ? hintsFor(observed, own).map(({ node }) => node) : [];
+  const times = holders.map(
+    (holder) =>
+      changes.find(({ at, node, after }) => node === holder && at >= since && after.hint === null)?.at,
+  );
+  return times.length > 0 && times.every((at) => at !== undefined) ? Math.max(...times) : undefined;
+}
+
+/** The repair that followed the request, with the messages by which the copies then changed. */
+export function recoveryStep(observed: Observations, late: readonly Change[], since: number): PlannedStep[] {
+  const { own, fate } = observed;
+  const repair = networkChanges(observed).find(
+    ({ before, after }) => after.at > since && isWorse(before, after),
+  );
+  const metFault = repair !== undefined && isFaulty(repair.before);
+  const from = metFault ? repair.after.at : (own.returned ?? Infinity) + SPREAD_MS;
+  const keys = fate === 'not-applied' ? [observed] : observationsByKey(observed);
+  const moved = keys
+    .flatMap((key) =>
+      key.changes.filter((one) => one.at >= from && isUpdate(one) && !isFresh(key, one, from)),
+    )
+    .filter((one) => !late.includes(one))
+    .sort((a, b) => a.at - b.at);
+  const removals = keys.flatMap(removalsOf).filter(({ at }) => at >= from);
+  const decisive = fate === 'lost' && removals.length > 0 ? removals : moved;
+  const transfer = TRANSFERS.find((kind) => decisive.some((one) => one.transfer === kind)) ?? null;
+  const first = decisive.find((one) => one.transfer === transfer);
+
+  const isContested = fate === 'lost' || fate === 'conflicting';
+  const outlastsFault = (late[0]?.at ?? own.returned ?? Infinity) >= from;
+  const isAwaited = metFault && (outlastsFault || isContested);
+  const isRoutine = !metFault && transfer === 'catch-up';
+  if (first === undefined ? !isAwaited : isRoutine) return [];
+
+  const at = metFault ? from : (first?.at ?? from) - 1;
+  const burst = moved.filter((one) => Math.abs(one.at - (first?.at ?? Infinity)) <= 2 * SPREAD_MS);
+  const endsAt = burst.at(-1)?.at ?? at;
+  const isRestart = metFault && repair.after.down.length < repair.before.down.length;
+  const handoffAt = transfer === 'handoff' ? undefined : hintsDeliveredAt(observed, from);
+  return [
+    {
+      event: {
+        kind: 'recovery',
+        isRepair: metFault,
+        transfer,
+        ...(isRestart && isWipe(observed, decisive) && { isWipe: true }),
+        ...(handoffAt !== undefined && { handoffAfterMs: handoffAt - at }),
+      },
+      at,
+      // Where two writes meet, the last step shows what comes of it.
+      shownAt: isContested ? at : endsAt,
+      messages: messagesOf(burst),
+      endsAt,
+    },
+  ];
+}

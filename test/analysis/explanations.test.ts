@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
+import { whyParts } from '#client/src/text/reasons/own-text.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { rankRequests } from '#shared/analysis/journey/choose.ts';
+import { followRequests } from '#shared/analysis/journey/follow.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { playScenario } from '../support/fault-scenario.ts';
+import { record, textOf } from '../support/recordings.ts';
+
+function run(name: string) {
+  const script = JSON.parse(readFileSync(path.join(import.meta.dirname, 'scripts', `${name}.json`), 'utf8'));
+  const scenario = { ...compileScript(script), until: script.until };
+  return { ...scenario, simulation: playScenario(scenario, undefined, Infinity) };
+}
+
+/** The slow motion of the request that a script sends at a time. */
+function follow(name: string, at: number) {
+  const { header, entries, until, simulation } = run(name);
+  const request = simulation.world.operations.find(({ invoked }) => invoked === at);
+  const text = textOf(record(header, entries, until, Infinity));
+  const round = { text, from: 0, until: { seq: entries.length, now: until }, requests: [request] };
+  return followRequests(round)[request.id];
+}
+
+test.each([
+  ['riak-quorum', 12_000, /needs 2 of the key’s 3 replicas to store it\. Only 1 answered/],
+  ['redis-wait', 12_000, /needs 1 of 1 replica to confirm it\. None answered\. WAIT returns 0/],
+  ['cassandra-one-way', 12_000, /3 got it, but no answer came back/],
+  ['mongodb-w5', 12_000, /needs 5 of \d replicas to store it, itself included\. Only 4 were within reach/],
+  ['two-phase-lock', 14_000, /n\d has voted yes on another transaction, and is in doubt\. It holds the lock/],
+  ['stale-colour-again', 14_000, /out of date\. It came from n\d, where a write .* was missing\.$/],
+  ['mongodb-majority-read', 13_000, /has the newer write, but a majority read hides it/],
+  ['transfer-half-lost', 12_000, /The credit to “bob” is lost\. “alice” is \d+ in 6 copies\. “bob” is/],
+  ['couchdb-remove', 12_000, /kept side by side/],
+])('the slow motion of %s says what decided', (name, at, expected) => {
+  const steps = stepTextsOf(follow(name, at));
+  expect(steps.map(({ text, detail }) => `${text} ${detail}`).join('\n')).toMatch(expected);
+});
+
+test('a phone is told the rule, and not that no message was stopped', () => {
+  const reasons = follow('two-phase-lock', 14_000).steps.flatMap(({ event }) =>
+    event.kind === 'request' && event.of === 'own' ? event.reason : [],
+  );
+  const why = whyParts(reasons).map(({ text }) => text);
+  expect(why.join('')).toMatch(/^Why\? n\d has voted yes .* until it learns the outcome\.$/);
+});
+
+test('a failed transfer is more telling than a correct read of a balance', () => {
+  const { simulation } = run('bank-suggestion');
+  const [first] = rankRequests(simulation.world, fatesOf(simulation), simulation.world.operations);
+  expect(first.request).toMatchObject({ kind: 'transfer', class: expect.not.stringMatching('ok') });
+});

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { boxAt, contains, distance, grown, meets, overlap } from '#client/src/diagrams/base/geometry.ts';
+import { boxAt, contains, distance, grown, overlap } from '#client/src/diagrams/base/geometry.ts';
 import { arrangeCluster } from '#client/src/diagrams/cluster/layout.ts';
 import { placeName } from '#client/src/diagrams/cluster/motion/name-place.ts';
 import { isNumbered } from '#client/src/diagrams/cluster/node-art.ts';
 import { seatGroups } from '#client/src/diagrams/cluster/seats.ts';
+import { meets } from './meets.ts';
 
 /** In em: a wall, a wall with a card beside the groups, a 4:3 projector, and two phones. */
 const WALL = { width: 50.6, height: 23 };

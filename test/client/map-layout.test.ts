@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { distance, meets } from '#client/src/diagrams/base/geometry.ts';
+import { distance } from '#client/src/diagrams/base/geometry.ts';
 import { arrangeRing } from '#client/src/diagrams/map/ring.ts';
+import { meets } from './meets.ts';
 
 /** Of a control on a ring of five or six. */
 const CONTROL_DIAMETER = 1.66;

@@ -78,7 +78,10 @@ test('tracing a request that a relayed node answers itself reads no node', () =>
   shop.send('n7', { feature: 'review', stars: 4 });
   const views = vi.spyOn(shop.simulation.world, 'view');
   events.forEach(tracer.observe);
-  expect(tracer.trace.routes['n7-1'].service).toEqual({ kind: 'alone' });
+  expect(tracer.trace.routes['n7-1'].service).toEqual({
+    kind: 'alone',
+    rule: { kind: 'role', node: 'n7', role: 'first-copy' },
+  });
   expect(views).not.toHaveBeenCalled();
 });
 

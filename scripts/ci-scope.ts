@@ -4,7 +4,7 @@ import path from 'node:path';
 import { isAffectedSince } from './support/affected-tests.mjs';
 import { failedTests } from './support/failed-tests.mjs';
 import { listTestFiles } from './support/test-files.ts';
-import { lastRelease, readSources } from './support/working-tree.mjs';
+import { changedSince, lastRelease, readSources } from './support/working-tree.mjs';
 
 const USAGE = `Usage: node scripts/run.mjs scripts/ci-scope.ts QUESTION
 
@@ -22,8 +22,9 @@ function affectedComponents(commit: string): string[] {
   const client = [...readSources(root).keys()].filter((file) => file.startsWith('client/'));
   const components = client.filter((file) => file.endsWith('.svelte'));
   // Ambient declarations apply without being imported.
-  const sharedInputs = [TYPED_LINT_CONFIG, ...client.filter((file) => file.endsWith('.d.ts'))];
-  return sharedInputs.some(isAffected) ? components : components.filter(isAffected);
+  const hasNewDeclarations = client.filter((file) => file.endsWith('.d.ts')).some(isAffected);
+  const hasNewRules = changedSince(root, commit).includes(TYPED_LINT_CONFIG);
+  return hasNewDeclarations || hasNewRules ? components : components.filter(isAffected);
 }
 
 function leftOutTests(commit: string): string[] {

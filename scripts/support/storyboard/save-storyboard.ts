@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as v from 'valibot';
 import { Lesson } from '#shared/teaching/lesson.ts';
-import { planOf } from '#shared/teaching/planning/plan.ts';
+import { planOf, type LessonPlan } from '#shared/teaching/planning/plan.ts';
 import { FRAMES_PER_SHEET, type Camera, type CameraOptions, type Frame } from './camera.ts';
 import { nodeMinutes } from './check-phones.ts';
 import { giveLesson } from './give-lesson.ts';
@@ -30,7 +30,8 @@ export async function saveStoryboard(
   const folder = options.out === null ? null : path.join(options.out, job.name);
   if (folder !== null) clear(folder);
   const last = Math.max(...options.slides.map(([, to]) => to));
-  const plan = planOf(v.parse(Lesson, job.file));
+  // Parsed only after the server has accepted the file, because its refusal names the faulty field.
+  let plan: LessonPlan | undefined;
   const jumpCheck = new JumpCheck();
   const rows: Row[] = [];
   const stills: Frame[] = [];
@@ -41,6 +42,7 @@ export async function saveStoryboard(
     const label = id === content.kind ? stem : `${stem} ${id}`;
     await camera.catchUp(slide);
     const frames = options.hasMotion ? await camera.film() : [];
+    plan ??= planOf(v.parse(Lesson, job.file));
     const inspection = await camera.inspect();
     const jumps = jumpCheck.next(plan.slides[index]?.run ?? '', inspection.stage?.places ?? null);
     rows.push(rowOf(label, inspection, options.isPhone, { phoneProblems, jumps }));
@@ -56,7 +58,7 @@ export async function saveStoryboard(
     }
     if (index >= last) break;
   }
-  if (rows.length === 0) throw new Error('it has none of the slides in --slides');
+  if (plan === undefined) throw new Error('it has none of the slides in --slides');
   const { all, running } = nodeMinutes(plan);
   const share = `Nodes run in ${running} of ${all} minutes (${Math.round((100 * running) / all)}%)`;
   console.log([job.name, HEADING, ...rows.map(({ text }) => text), share].join('\n'));

@@ -22,7 +22,7 @@ test('homework plays the chosen branch, and keeps it through a reload', async ()
   await page.reload();
   await outcome.waitFor();
   await page.getByRole('button', { name: 'Retry until confirmed' }).click();
-  await player.playUntil(() => player.slide.getByText('Confirmed at last').isVisible());
+  await player.slide.getByText('Confirmed at last').waitFor();
   // test/upgrade/stored-homework.integration.test.ts finishes this lesson without a page.
   if (!IS_FULL_SWEEP) return;
   await player.finish();

@@ -32,7 +32,8 @@ describe('a class that cannot go on', () => {
     }
     await expectNow(newcomer.getByRole('button', { name: 'Join', exact: true }).count()).toBe(0);
     await newcomer.getByRole('link', { name: 'Watch the class' }).click();
-    await newcomer.getByText(/^The recording of this part is damaged/).waitFor();
+    const notice = 'The recording of this part is damaged, so some or all of it is missing.';
+    await newcomer.getByText(notice, { exact: true }).waitFor();
     await newcomer.getByRole('button', { name: 'Inspect' }).click();
     await newcomer.getByRole('alert').filter({ hasText: 'This recording is damaged.' }).waitFor();
     await newcomer.getByRole('slider').first().waitFor();

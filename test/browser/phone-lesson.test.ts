@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { teach } from '../support/browser-teacher.ts';
 import { latestOperation, operate, PHONE } from '../support/browser.ts';
@@ -6,6 +6,7 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 
 const stage = new SteppedStage();
+beforeEach(() => stage.keepNarration());
 
 test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', async () => {
   const room = await stage.open({ lesson: '05-both-said-yes' });

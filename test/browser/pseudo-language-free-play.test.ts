@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { currentEngine } from '#shared/engine/engines.ts';
 import { join, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
@@ -7,6 +7,7 @@ import { expectTranslatable, inPseudoLanguage, pseudo } from '../support/pseudo-
 import { cart } from '#shared/workloads/cart.ts';
 
 const stage = new SteppedStage();
+beforeEach(() => stage.keepNarration());
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 const WALL = { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' } as const;
 /** What people typed, and what the engine calls its systems, workloads, keys and requests. */

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import {
@@ -10,6 +10,7 @@ import {
 } from '../support/pseudo-language.ts';
 
 const stage = new SteppedStage();
+beforeEach(() => stage.keepNarration());
 const SMALL_PHONE = { viewport: { width: 320, height: 568 }, reducedMotion: 'reduce' } as const;
 const QUESTION = { text: 'Tea or coffee?', choices: [{ text: 'Tea' }, { text: 'Coffee' }] };
 const NAMES = ['Ada', 'Instructor', QUESTION.text, 'Tea', 'Coffee'];

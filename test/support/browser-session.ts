@@ -16,6 +16,12 @@ const skipGuards = (durations: readonly number[]): string => `{
   window.setTimeout = (task, ms, ...args) => setTimeout(task, guards.includes(ms) ? 0 : ms, ...args);
 }`;
 
+/** Narration repeats a screen's text a moment later, so a search for that text would find one element or two by chance. */
+const SILENCE_NARRATION = `new MutationObserver(() => {
+  const text = document.querySelector('[data-testid="live-narration"] p')?.firstChild;
+  if (text?.nodeValue) text.nodeValue = '';
+}).observe(document, { subtree: true, childList: true, characterData: true });`;
+
 /**
  * A browser for the tests of one file or suite. After each test it closes every page, and fails the test if one of them
  * threw, logged an error, violated the content security policy or asked another host.
@@ -27,6 +33,7 @@ export class BrowserSession {
   readonly errors: string[] = [];
   #browser: Browser | null = null;
   #keepsTapGuard = false;
+  #keepsNarration = false;
 
   constructor(browserArgs: readonly string[] = []) {
     beforeAll(async () => {
@@ -37,6 +44,7 @@ export class BrowserSession {
       if (task.result?.state === 'fail') for (const page of this.pages) console.error(await describe(page));
       for (const context of this.browser.contexts()) await context.close();
       this.#keepsTapGuard = false;
+      this.#keepsNarration = false;
       this.networkErrors.length = 0;
       expect(this.takeErrors()).toEqual([]);
     });
@@ -66,6 +74,11 @@ export class BrowserSession {
     this.#keepsTapGuard = true;
   }
 
+  /** The pages that this test opens from now on keep what they narrate to screen readers. */
+  keepNarration(): void {
+    this.#keepsNarration = true;
+  }
+
   /** For a test that provokes errors: returns them, so that they do not fail it. */
   takeErrors(): string[] {
     return this.errors.splice(0);
@@ -76,6 +89,7 @@ export class BrowserSession {
     void limitFrameRate(context);
     // On a busy machine any press may be late, and a test makes the next one sooner than a teacher could.
     void context.addInitScript(skipGuards([CHANGE_GUARD_MS, ...(this.#keepsTapGuard ? [] : [TAP_GUARD_MS])]));
+    if (!this.#keepsNarration) void context.addInitScript(SILENCE_NARRATION);
     context.on('weberror', (error) => this.errors.push(`${error.page()?.url()}: ${error.error().message}`));
     context.on('console', (message) => {
       if (message.type() !== 'error') return;

@@ -20,7 +20,7 @@ const SLACK = { place: 2, size: 0.2 };
 export class JumpCheck {
   readonly #seen = new Map<string, Places[]>();
 
-  /** The nodes that have jumped since the run's last picture of this size. */
+  /** Each node that has jumped since the run's last picture of this size, with its change of size or its distance. */
   next(run: string, places: Places | null): string[] {
     if (places === null) return [];
     const earlier = this.#seen.get(run) ?? [];
@@ -30,14 +30,14 @@ export class JumpCheck {
     );
     if (before === undefined) return [];
     const isReordered = orderOf(before, places) !== orderOf(places, before);
-    return places.nodes
-      .filter(({ id, x, y, size }) => {
-        const old = before.nodes.find((node) => node.id === id);
-        if (old === undefined) return false;
-        const hasMoved = Math.hypot(x - old.x, y - old.y) > SLACK.place;
-        return (hasMoved && !isReordered) || Math.abs(size - old.size) > SLACK.size;
-      })
-      .map(({ id }) => id);
+    return places.nodes.flatMap(({ id, x, y, size }) => {
+      const old = before.nodes.find((node) => node.id === id);
+      if (old === undefined) return [];
+      if (Math.abs(size - old.size) > SLACK.size)
+        return `${id} from ${old.size.toFixed(1)} to ${size.toFixed(1)} px`;
+      const distance = Math.hypot(x - old.x, y - old.y);
+      return distance > SLACK.place && !isReordered ? `${id} by ${Math.round(distance)} px` : [];
+    });
   }
 }
 

@@ -28,6 +28,9 @@
   };
   const { timeline, sequence, box, isUpright, onmotion }: Props = $props();
 
+  const STACKINGS = ['none', 'parts', 'lists'] as const;
+  type Stacking = (typeof STACKINGS)[number];
+
   let element = $state<HTMLElement>();
   let summary = $state<HTMLElement>();
   let layout = $state.raw<ChartLayout | null>(null);
@@ -44,8 +47,24 @@
   $effect(() => {
     if (element === undefined || summary === undefined) return;
     const height = Math.max(1, box.height - measureTexts(summary)('summary').height);
-    layout = layOutChart(timeline, sequence, measureTexts(element), { ...box, height }, isUpright);
+    layout = fittedLayout(element, { ...box, height });
   });
+
+  /** Before its text shrinks, a chart that is too long stacks what its nodes hold: first the parts, then the lists too. */
+  function fittedLayout(chart: HTMLElement, size: Size): ChartLayout {
+    const layOut = (stacking: Stacking): ChartLayout => {
+      // Set directly, because it must apply before the texts are measured.
+      chart.dataset['stacking'] = stacking;
+      return layOutChart(timeline, sequence, measureTexts(chart), size, isUpright);
+    };
+    let best: { stacking: Stacking; scale: number } = { stacking: 'none', scale: 0 };
+    for (const stacking of STACKINGS) {
+      const tried = layOut(stacking);
+      if (isUpright || tried.scale >= 1) return tried;
+      if (tried.scale > best.scale) best = { stacking, scale: tried.scale };
+    }
+    return layOut(best.stacking);
+  }
   $effect(() => onmotion(layout === null || sweep.isMoving));
 
   const HIDDEN = 'visibility:hidden';
@@ -84,7 +103,7 @@
         style={shape(layout?.strips.get(`state ${i}`))}
         style:--value={namedColour(holdings[0]?.values[0]?.text ?? '')}
       ></div>
-      <div class="text" class:locked={isLocked} {...text(`state ${i}`)}>
+      <div class="text held" class:locked={isLocked} {...text(`state ${i}`)}>
         {#each holdings as { label, values }, j (j)}
           {label}
           {#each values as value, k (k)}
@@ -253,6 +272,17 @@
   .chart:not(.upright) :global(.list:not(.chat) .item + .item) {
     padding-left: 0.4em;
     border-left: 0.06em solid var(--line-strong);
+  }
+  .chart:global(:not([data-stacking='none'])) .held {
+    flex-direction: column;
+    align-items: start;
+  }
+  .chart:global([data-stacking='lists']) .held :global(.chip.list) {
+    flex-direction: column;
+  }
+  .chart:global([data-stacking='lists']) .held :global(.list .item + .item) {
+    padding-left: 0;
+    border-left: 0;
   }
   @supports (color: color-mix(in srgb, red, red)) {
     .state {

@@ -146,11 +146,7 @@ class Chart {
       const place = placeLabel(measure(key), own, lines, obstacles, { x: 0, y: 0, width, height: axis.y });
       texts.set(key, { ...place, at: at ?? Math.min(...own.map(({ start, end }) => (start.x + end.x) / 2)) });
     };
-    for (const [i, fan] of fansOf(this.#sequence.arrows).entries())
-      label(
-        `fan ${i}`,
-        fan.flatMap((arrow) => lines[arrow] ?? []),
-      );
+    // A fault's label must stay on its line, so it is placed before those of the messages.
     const dividers = this.#timeline.bands.flatMap((band, i) => {
       if (!isNetworkBand(band)) return [];
       const { from, until } = bandSpan(band, this.#sequence, this.#moments);
@@ -159,6 +155,11 @@ class Chart {
       label(`band ${i}`, (levels.length > 0 ? levels : borders).map(along), x(from));
       return levels.map((y) => ({ kind: band.kind, x: x(from), width: x(until) - x(from), y, height: 0 }));
     });
+    for (const [i, fan] of fansOf(this.#sequence.arrows).entries())
+      label(
+        `fan ${i}`,
+        fan.flatMap((arrow) => lines[arrow] ?? []),
+      );
     const lanes = ys.map((y) => ({ ...axis, y }));
     return { scale, positions, texts, strips, lanes, dividers, lines, axis, breaks: this.#breaks(x) };
   }

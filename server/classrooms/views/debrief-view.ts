@@ -40,7 +40,10 @@ export function debriefContent(
   const { plan, position } = driver;
   const round = roundsOf(plan, position.shown).at(-1)?.index ?? -1;
   const { cluster, debrief, all, hasFailed } = feature(driver, round, chosen);
-  const rehearsed = driver.rehearsal?.stills[round]?.scenes.get(MAIN_RUN);
+  // A hidden round has no picture of its own, and all pictures of a run share one row.
+  const rehearsed = driver.rehearsal?.stills
+    .map(({ scenes }) => scenes.get(MAIN_RUN))
+    .find((scene) => scene?.row !== undefined);
   const isPartial = driver.players.some((player) => driver.debriefs.hasFailed(player.cluster, round));
   const sum = (count: keyof ScoreLabels): number => all.reduce((total, { score }) => total + score[count], 0);
   return {

@@ -54,9 +54,10 @@ export function slideHeadline(
         ...captionHeadline(display.content.caption),
         stress: roundWords.shown(display.content.cluster),
       };
+    case 'debrief':
+      return { ...captionHeadline(display.content.caption), stress: debriefOutcome(display.content) };
     case 'reveal':
     case 'round':
-    case 'debrief':
     case 'plot':
     case 'points':
       return captionHeadline(display.content.caption);
@@ -99,6 +100,16 @@ export function summaryHeadline(content: ContentOf<'summary'>): FrameHeadlineTex
   if (term === null || scene === null) return headline;
   const { text, detail = '' } = headline;
   return { text, term: term.name, detail: detail === '' ? term.definition : detail };
+}
+
+/** The round's first damage and the move behind it. */
+function debriefOutcome({ report, labels }: ContentOf<'debrief'>): string {
+  if (report === null) return '';
+  const [damage, ...others] = report.damage;
+  if (damage === undefined) return roundWords.noDamage(report.score, labels);
+  const cause = damage.move === null ? roundWords.byRule : roundWords.move(damage.move);
+  const more = others.length > 0 ? [roundWords.moreDamage(others.length)] : [];
+  return [describeDamage(damage), cause, ...more].join(' ');
 }
 
 function momentOutcome({ moment, side }: ContentOf<'moment'>): string {

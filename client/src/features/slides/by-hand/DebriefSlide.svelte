@@ -1,11 +1,10 @@
 <script lang="ts">
-  import { describeDamage } from '#shared/analysis/damage.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import Picture from '../Picture.svelte';
   import { roundWords as words } from './words.ts';
 
-  /** One cluster after a round: its network, its score, and the move behind its first damage. */
+  /** One cluster after a round: its network and its score. The frame's sentence names its damage. */
   const { content }: { readonly content: ContentOf<'debrief'> } = $props();
 
   const { report, labels, total } = $derived(content);
@@ -14,7 +13,6 @@
       ? (['damage'] as const)
       : (['ok', 'fail', 'damage'] as const),
   );
-  const [damage, ...moreDamage] = $derived(report?.damage ?? []);
 </script>
 
 <div class="debrief">
@@ -22,8 +20,9 @@
     <p class="loading" role="status">{content.hasFailed === true ? words.replayFailed : words.loading}</p>
   {:else}
     <Picture scene={report.scene} />
-    {#if content.hidesScore !== true}<Fitted maxHeight="calc(3.2 * var(--text-room, 1) * var(--unit))">
-        <div class="score">
+    <Fitted maxHeight="calc(3.2 * var(--text-room, 1) * var(--unit))">
+      <div class="score">
+        {#if content.hidesScore !== true}
           {#each counts as count (count)}
             <p class={['count text-strong', { bad: count === 'damage' && report.score.damage > 0 }]}>
               <bdi>{labels[count]}:</bdi>
@@ -31,22 +30,10 @@
               {#if total !== null}<small>{words.inClass(total[count])}</small>{/if}
             </p>
           {/each}
-        </div>
-      </Fitted>{/if}
-    <div class={['damage', { none: damage === undefined }]}>
-      <Fitted maxHeight="calc(2.9 * var(--text-room, 1) * var(--unit))">
-        <p class="line">
-          {#if damage === undefined}
-            {words.noDamage(report.score, labels)}
-          {:else}
-            <b>{describeDamage(damage)}</b>
-            {damage.move === null ? words.byRule : words.move(damage.move)}
-            {#if moreDamage.length > 0}<small>{words.moreDamage(moreDamage.length)}</small>{/if}
-          {/if}
-        </p>
-      </Fitted>
-      <p class="shown">{words.shown(content.cluster)}</p>
-    </div>
+        {/if}
+        <p class="shown">{words.shown(content.cluster)}</p>
+      </div>
+    </Fitted>
   {/if}
 </div>
 
@@ -64,7 +51,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 0 1.2em;
+    gap: 0 0.8em;
   }
   .shown,
   small {
@@ -73,32 +60,17 @@
     font-weight: 550;
   }
   .count b {
-    font-size: var(--type-xl);
+    font-size: var(--type-l);
     font-weight: 800;
   }
-  .bad b,
-  .line b {
+  .bad b {
     color: var(--fail);
   }
-  .damage {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    align-items: center;
-    gap: 0.6em;
-    padding: 0.25em 0.8em;
-    border-radius: 0.6em;
-    background: var(--fail-tint);
-  }
-  .none {
-    background: var(--sunken);
-  }
-  .line {
-    font-size: var(--type-m);
-    font-weight: 550;
+  .shown {
+    margin-inline-start: auto;
   }
   @container (orientation: portrait) and (max-width: 32rem) {
-    .count b,
-    .line {
+    .count b {
       font-size: 1em;
     }
   }

@@ -6,6 +6,8 @@ import type { Holding, Meter, Scene, SceneNode, SceneRequest, SceneValue } from 
 export const LETTERS = { copy: 15, narrow: 17, wide: 21, underList: 42, underRow: 90 };
 /** A box's padding and its distance from the next. */
 const FRAME = 0.7;
+/** The title, column heads and key of a table of vector clocks. */
+const TABLE_LINES = 3;
 /** Widths, in letters. */
 const DOT_LETTERS = 2;
 const ICON_LETTERS = 3;
@@ -40,7 +42,7 @@ function holdingLines({ values, label, pending, hint, removed, store, was }: Hol
   const isOneRow = sum(widths) + (label?.length ?? 0) <= LETTERS.copy;
   const isUncommitted = [...values, pending].some((value) => value?.state === 'uncommitted');
   const own = isOneRow ? Math.max(1, ...heights) : sum(heights);
-  return own + countOf(hint, removed, store) + Number(isUncommitted) + (was === null ? 0 : 0.5);
+  return own + countOf(hint, removed, store, was) + Number(isUncommitted);
 }
 
 export function copyLines({ holdings, log, role, term, notes, meter }: SceneNode): number {
@@ -86,7 +88,8 @@ export function footerLines(scene: Scene): number {
 /** What an upright picture has under its last node. */
 export function summaryLines(scene: Scene): number {
   const { sets = [], versions, meter } = scene;
-  const table = versions === null ? 0 : 1 + sum(versions.rows.map(({ value }) => valueLines(value)));
+  const table =
+    versions === null ? 0 : TABLE_LINES + sum(versions.rows.map(({ value }) => valueLines(value)));
   const texts = sum(summaryOf(scene).map((text) => wrapped(text, LETTERS.underList)));
   return texts + Math.min(1, sets.length) + Number(meter?.kind === 'bar') + table;
 }

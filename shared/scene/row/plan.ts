@@ -13,8 +13,8 @@ const COLUMNS_MAX = { abreast: 2, wide: 4 };
 
 const tenths = (lines: number): number => Math.round(10 * lines) / 10;
 
-/** Reserves the columns, gaps and heights that any of the scenes needs. */
-export function planRow(scenes: readonly Scene[]): RowPlan {
+/** Reserves the columns, gaps and heights that any of the scenes needs, and `spareLines` more in each copy. */
+export function planRow(scenes: readonly Scene[], spareLines = 0): RowPlan {
   const partitions = scenes.flatMap(networksOf).filter(isDivided).map(partsOf);
   const order = bySide(mergedOrder(scenes), partitions[0] ?? []);
   const groupings = scenes.map((scene) => regionsOf(scene).map(({ nodes }) => nodes.map(({ id }) => id)));
@@ -35,12 +35,12 @@ export function planRow(scenes: readonly Scene[]): RowPlan {
       return {
         id,
         label: nodes.find(({ ids }) => ids[0] === id)?.label ?? id,
-        copyLines: most((scene) => copyAt(scene, id)),
+        copyLines: most((scene) => copyAt(scene, id) + spareLines),
         requestLines: tenths(stacked / stretch.length),
       };
     }),
     gaps,
-    lines: most((scene) => linesUnderNodes(scene, order)),
+    lines: most((scene) => linesUnderNodes(scene, order) + spareLines),
     summaryLines: most(summaryLines),
     hasHeadings: scenes.some(({ groups }) =>
       groups.some(({ label, meter }) => label !== null || meter !== null),

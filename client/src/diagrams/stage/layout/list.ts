@@ -41,9 +41,12 @@ export function placeList(content: Content): Placement {
   const boxes = new Map<string, Box>();
   const floor = placeFooter(content, boxes, row.writers > 0);
   const lanes = lanesOf(content);
-  const { lines, needed } = linesOf(content, floor);
+  const { lines, end, needed } = linesOf(content, floor);
   for (const line of lines) placeNode(content, lanes, line, boxes);
-  for (const stretch of stretchesOf(content)) placeRequests(content, lanes, lines.slice(...stretch), boxes);
+  for (const [first, next] of stretchesOf(content)) {
+    const bottom = next === lines.length ? end : (lines[next - 1]?.bottom ?? 0);
+    placeRequests(content, lanes, lines.slice(first, next), bottom, boxes);
+  }
   const panels = division.panels.map(({ start, columns }, i) => {
     const top = lines[start]?.start ?? 0;
     const width = size.width - lanes.messages - MARGIN;
@@ -54,7 +57,8 @@ export function placeList(content: Content): Placement {
       boxAt(lanes.copyLeft, top + 0.1, size.width - MARGIN - lanes.copyLeft - title, headingOf(content, i)),
     );
     if (i > 0) boxes.set(`link ${i}`, boxAt(lanes.messages, top - GAP.reserved, width, GAP.reserved));
-    return boxAt(0, top, size.width, (lines[start + columns.length - 1]?.bottom ?? top) - top);
+    const last = start + columns.length - 1;
+    return boxAt(0, top, size.width, (last === lines.length - 1 ? end : (lines[last]?.bottom ?? top)) - top);
   });
   return {
     boxes,
@@ -115,18 +119,24 @@ function stackHeight({ sizeOf }: Content, columns: readonly Column[]): number {
   );
 }
 
-/** Each line gets its share of the height by the run's plan, and more only if its content needs that. */
-function linesOf(content: Content, floor: number): { lines: Line[]; needed: number } {
+/**
+ * Each line gets its share of the height by the run's plan, and more only if its content needs that. The last requests
+ * may reach into the room of a summary that this picture lacks, as far as `end`.
+ */
+function linesOf(content: Content, floor: number): { lines: Line[]; end: number; needed: number } {
   const { row, division, size, sizeOf } = content;
   const { order, panels } = division;
+  const summaryTop = size.height - LINE * row.summaryLines - MARGIN;
+  const spare = Math.max(0, floor - summaryTop);
   const parts = stretchesOf(content).flatMap(([start, end]) => {
     const columns = order.slice(start, end);
     const panel = panels.find((one) => one.start === start);
     const isWide = row.gaps.includes(start) || panel?.link != null;
     const planned = sum(columns.map((column) => plannedHeight(row, column)));
+    const stack = stackHeight(content, columns) - (end === order.length ? spare : 0);
     return columns.map((column, i) => {
       const wanted = plannedHeight(row, column);
-      const requests = (stackHeight(content, columns) * wanted) / planned;
+      const requests = (stack * wanted) / planned;
       const name = nameHeight(row, sizeOf(`node ${column.id}`).height);
       return {
         column,
@@ -140,8 +150,7 @@ function linesOf(content: Content, floor: number): { lines: Line[]; needed: numb
   });
   const borders = sum(parts.map(({ gap, heading }) => gap + heading));
   const needed = borders + sum(parts.map((part) => part.needed));
-  const plannedFloor = Math.max(needed, size.height - LINE * row.summaryLines - MARGIN);
-  const room = Math.min(floor, plannedFloor) - borders;
+  const room = Math.min(floor, Math.max(needed, summaryTop)) - borders;
   // If the plan does not fit, the requests give up their reserve first, because they can share their lane.
   const forCopies = sum(parts.map(({ forCopy }) => forCopy));
   const forRequests = sum(parts.map(({ wanted }) => wanted)) - forCopies;
@@ -159,7 +168,13 @@ function linesOf(content: Content, floor: number): { lines: Line[]; needed: numb
     bottom = start + heading + (heights[i] ?? 0);
     return { column, start, top: start + heading, bottom };
   });
-  return { lines, needed: needed + size.height - floor };
+  const [first = 0] = stretchesOf(content).at(-1) ?? [];
+  const requestsEnd = (lines[first]?.top ?? 0) + stackHeight(content, order.slice(first));
+  return {
+    lines,
+    end: Math.max(bottom, requestsEnd),
+    needed: Math.max(needed, requestsEnd) + size.height - floor,
+  };
 }
 
 function placeNode(
@@ -190,10 +205,10 @@ function placeRequests(
   content: Content,
   { requestsLeft }: Lanes,
   lines: readonly Line[],
+  end: number,
   boxes: Map<string, Box>,
 ): void {
   const width = Math.max(0, content.size.width - MARGIN - requestsLeft);
-  const end = lines.at(-1)?.bottom ?? 0;
   let free = lines[0]?.top ?? 0;
   for (const [i, { column }] of lines.entries()) {
     if (column.requests.length === 0) continue;

@@ -1,5 +1,6 @@
 <script lang="ts">
   import {
+    clamp,
     distance,
     heading,
     moved,
@@ -64,7 +65,7 @@
   );
   /** A fan's label travels on its longest arc. */
   const tokens = $derived(
-    (fans ?? []).flatMap((fan): { message: MessageStep; point: Point }[] => {
+    (fans ?? []).flatMap((fan): { message: MessageStep; place: string }[] => {
       const rays = frames.flatMap((frame) => {
         const message = fan.find(({ trail }) => trail === frame.arc.trail)?.message;
         const share = frame.moving.find(({ step }) => step === message)?.share ?? frame.drawn;
@@ -72,10 +73,13 @@
       });
       const [ray] = rays.sort((a, b) => b.arc.span * reachOf(b.arc) - a.arc.span * reachOf(a.arc));
       if (ray === undefined) return [];
-      // It stays behind the sign of a message that is stopped.
-      const last = ray.arc.trail.isStopped ? 0.6 * ray.arc.stop : LABEL_TRAVEL.to;
-      const share = Math.min(last, Math.max(LABEL_TRAVEL.from, ray.share));
-      return [{ message: ray.message, point: pointAt(ray.arc.path, share) }];
+      const { path, stop, trail } = ray.arc;
+      if (!trail.isStopped) {
+        const share = clamp(ray.share, LABEL_TRAVEL.from, LABEL_TRAVEL.to);
+        return [{ message: ray.message, place: at(pointAt(path, share)) }];
+      }
+      const share = clamp(ray.share, Math.min(LABEL_TRAVEL.from, stop), stop);
+      return [{ message: ray.message, place: behindSign(path, share, share / stop) }];
     }),
   );
   const signs = $derived.by(() => {
@@ -104,6 +108,17 @@
   }
 
   const at = ({ x, y }: Point): string => `calc(${x}em - 50%) calc(${y}em - 50%)`;
+
+  /** As `progress` nears 1, a label falls back by half its own size, so that even a long one ends before the stop sign. */
+  function behindSign(path: Path, share: number, progress: number): string {
+    const [start, end, point] = [pointAt(path, 0), pointAt(path, 1), pointAt(path, share)];
+    const along = layout.isUpright ? 'y' : 'x';
+    const offsetOn = (axis: 'x' | 'y'): string => {
+      const lag = axis === along ? progress * Math.sign(end[axis] - start[axis]) : 0;
+      return `calc(${point[axis] - 0.6 * STOP_SIGN * lag}em - ${50 + 50 * lag}%)`;
+    };
+    return `${offsetOn('x')} ${offsetOn('y')}`;
+  }
 </script>
 
 <svg
@@ -139,8 +154,8 @@
     <div class="packet" style:background={colour} style:translate={at(pointAt(arc.path, share))}></div>
   {/each}
 {/each}
-{#each tokens as { message, point } (message.id)}
-  <div class="token" style:translate={at(point)}><MessageLabel {message} /></div>
+{#each tokens as { message, place } (message.id)}
+  <div class="token" style:translate={place}><MessageLabel {message} /></div>
 {/each}
 {#each signs as { key, sign, point } (key)}
   <div

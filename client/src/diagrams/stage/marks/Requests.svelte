@@ -30,12 +30,12 @@
     {@const waitedMs = state?.waitedMs ?? null}
     {@const isAnswered = state !== null && waitedMs === null}
     {@const { icon, tone } = outcomeStyleOf(request)}
+    {@const isHarmed = request.anomaly !== null && showsVerdicts}
+    <!-- A write's tick is the promise that was broken. A wrong read has only its value to show. -->
+    {@const isWrongRead = isHarmed && request.isRead}
     {@const ms = request.timing?.ms ?? 0}
     <div
-      class={[
-        'request',
-        { open: !isAnswered || request.outcome === null, harmed: request.anomaly !== null && showsVerdicts },
-      ]}
+      class={['request', { open: !isAnswered || request.outcome === null, harmed: isHarmed }]}
       data-tone={tone}
       style:--tone={TONE_COLOURS[tone]}
       style:visibility={hiddenUnless(state !== null)}
@@ -60,7 +60,7 @@
             >{/if}
           {#if request.fate !== 'waiting'}
             <div class="answer" style:visibility={hiddenUnless(isAnswered)}>
-              <b style:color={TONE_COLOURS[tone]}
+              <b class:wrong={isWrongRead}
                 ><SceneIcon
                   name={icon}
                 />{request.outcome}{#if request.fate === 'unanswered' && ms >= LONG_MS && request.meter?.kind !== 'bar'}{words.after(
@@ -131,6 +131,16 @@
     gap: 0.1em 0.25em;
     align-items: center;
     justify-content: center;
+  }
+  .answer > b {
+    color: var(--tone);
+  }
+  .answer > .wrong {
+    color: var(--ink-soft);
+  }
+  /* It keeps its room, so that the verdict moves nothing. */
+  .wrong > :global(svg) {
+    visibility: hidden;
   }
   /* A long cart wraps like a sentence. */
   .answer :global(.chip.list) {

@@ -88,7 +88,7 @@
     </div>
   {/if}
   {#if node.notes.length > 0}
-    <div class={hasSeats ? 'seats' : 'value'}>
+    <div class={hasSeats ? 'seats' : 'value notes'}>
       {#each node.notes as note, i (i)}<NoteLine {note} />{/each}
     </div>
   {/if}
@@ -173,7 +173,8 @@
   .column {
     flex-direction: column;
   }
-  .value :global(.slip) {
+  .value :global(.slip),
+  .notes :global(.badge:not(.seat)) {
     white-space: normal;
   }
   .seats {

@@ -2,14 +2,18 @@
   import type { VersionTable } from '#shared/scene/model.ts';
   import NoteLine from './NoteLine.svelte';
   import ValueChip from './ValueChip.svelte';
+  import { partWords as words } from './words.ts';
 
   const { table }: { readonly table: VersionTable } = $props();
+
+  const hasAhead = $derived(table.rows.some(({ counters }) => counters.some(({ isAhead }) => isAhead)));
 </script>
 
 <table class="tabular">
+  <caption class="text-soft">{table.title}</caption>
   <thead class="text-soft">
     <tr>
-      <th class="title">{table.title}</th>
+      <td></td>
       {#each table.writers as { id, label } (id)}<th>{label}</th>{/each}
       <td></td>
     </tr>
@@ -27,6 +31,13 @@
       </tr>
     {/each}
   </tbody>
+  {#if hasAhead}
+    <tfoot class="text-soft">
+      <tr>
+        <td colspan={table.writers.length + 2}><span class="key ahead"></span>{words.seenOnlyHere}</td>
+      </tr>
+    </tfoot>
+  {/if}
 </table>
 
 <style>
@@ -45,8 +56,19 @@
   thead th {
     padding-inline: 0.15em;
   }
-  thead .title {
+  caption {
+    font-weight: 700;
     white-space: normal;
+  }
+  tfoot td {
+    padding-top: 0.2em;
+  }
+  .key {
+    display: inline-block;
+    width: 0.75em;
+    height: 0.75em;
+    margin-right: 0.3em;
+    border-radius: 0.2em;
   }
   .title {
     padding-right: 0.4em;

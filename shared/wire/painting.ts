@@ -1,11 +1,12 @@
 import * as v from 'valibot';
-import type { Reason } from '../analysis/review/model.ts';
+import type { Finding, Reason } from '../analysis/review/model.ts';
 import type { Fate } from '../analysis/fates/model.ts';
 import type { OwnComparison } from '../boards/canvas/comparison.ts';
 import type { OwnRegionsView } from '../boards/canvas/regions/model.ts';
 import { LINKS } from '../boards/canvas/regions/plans.ts';
 import type { CanvasRound } from '../boards/canvas/round.ts';
 import type { Answer } from '../boards/canvas/strokes.ts';
+import type { RoundVerdict } from '../boards/canvas/verdict.ts';
 import type { CanvasVote } from '../boards/canvas/votes.ts';
 import type { MergeTask, OwnMerge } from './cell-merge.ts';
 import { Count, uncheckedSchema, type Contract } from './event.ts';
@@ -31,6 +32,8 @@ export type PaintingView = Pick<CanvasRound, 'phase' | 'picture' | 'budget' | 'i
   readonly results: readonly OwnStroke[] | null;
   /** After the reveal, once the round's replays have ended: why the strokes fared as they did. */
   readonly reasons?: readonly Reason[];
+  /** In the phase `reveal`: how the round ended for the student's cluster, as the wall says it. */
+  readonly conclusion?: { readonly verdict: RoundVerdict; readonly finding?: Finding };
   readonly merge: MergeTask | null;
   /** Null unless the class is merging. */
   readonly cellMerge: OwnMerge | null;
@@ -84,7 +87,7 @@ export const PAINTING_EVENTS = {
     painting: {
       roles: ['student'],
       schema: v.strictObject({ act: Count, painting: uncheckedSchema<PaintingView>() }),
-      text: "In an act with the canvas: the round, after the reveal the fates of the student's own strokes, and in a merge their rival, the cell to choose for, and what the class's rule cost them.",
+      text: "In an act with the canvas: the round, after the reveal the fates of the student's own strokes and the class's `conclusion`, and in a merge their rival, the cell to choose for, and what the class's rule cost them.",
     },
   },
 } as const satisfies Contract;

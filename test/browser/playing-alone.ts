@@ -40,7 +40,7 @@ export class Visitor {
     const dialog = screen.getByRole('dialog', { name: 'Slow motion' });
     const steps = Number(/of (\d)/.exec(await dialog.getByText(/^Step 1 of/).innerText())[1]);
     // On a narrow screen, the story hides the guide.
-    const status = this.page.getByLabel('What to do next').locator('[role=status]');
+    const status = this.page.getByLabel('What to do next').getByTestId('prompt');
     const prompt = await status.textContent();
     for (let step = 1; step < steps; step++) {
       await stepSoloClock(this.page);

@@ -41,11 +41,11 @@ test('a button sends one read for a double tap, and shows the wait and then the 
   await rerender({ sent: ['n1-1'], nodeView: { ...nodeView(1000), history: [] } });
   expect(button.disabled).toBe(true);
   await rerender({ nodeView: nodeView(4200) });
-  expect(screen.getByRole('status').textContent).toContain('3.2 s');
+  expect(screen.getByTestId('answer').textContent).toContain('3.2 s');
   expect(button.disabled).toBe(true);
   Object.assign(read, { returned: 11_000, class: 'fail', error: 'context deadline exceeded' });
   await rerender({ nodeView: nodeView(11_000) });
-  expect(screen.getByRole('status').textContent).toMatch(
+  expect(screen.getByTestId('answer').textContent).toMatch(
     /Error\s*waited 10 s\s*just now\s*context deadline exceeded/,
   );
   expect(button.disabled).toBe(false);

@@ -73,6 +73,15 @@ export function narrate(element: HTMLElement): () => void {
   };
 }
 
+/** An attachment that announces sentences when its element appears, and again whenever they change. */
+export function speak(...sentences: Sentences): (element: Element) => () => void {
+  return (element) => {
+    const narration = new Narration(element);
+    narration.update(sentences);
+    return () => narration.stop();
+  };
+}
+
 /** Joins sentences, and ends each with a stop so that the voice pauses there. */
 export function plainText(sentences: Sentences): string {
   return sentences

@@ -11,6 +11,7 @@ import {
   plainResult,
   proposalForm,
   seatMenu,
+  spokenPicture,
   wallFigure,
 } from './node/cards.ts';
 import { loadLabels } from './node/message-labels.ts';
@@ -25,8 +26,8 @@ function systemLoad({ system, workload }: ClusterKind): Load {
 
 /** What a cue in each activity can make every phone load, in the order in which a class needs it. */
 const LOADS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
-  canvas: [loadLabels, ...CANVAS_SETUPS.map(systemLoad), closingScreens, myClass],
-  regions: [loadLabels, ...REGIONS_SETUPS.map(systemLoad), closingScreens, myClass],
+  canvas: [loadLabels, spokenPicture, ...CANVAS_SETUPS.map(systemLoad), closingScreens, myClass],
+  regions: [loadLabels, spokenPicture, ...REGIONS_SETUPS.map(systemLoad), closingScreens, myClass],
   challenge: [myClass],
   plain: [loadLabels, decisionScreen, plainResult, proposalForm, myClass],
   lesson: [loadLabels, wallFigure, decisionScreen, exerciseCard, myClass],

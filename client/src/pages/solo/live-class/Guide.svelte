@@ -5,6 +5,7 @@
   import { roundName } from '../../../features/round/round-title.ts';
   import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
+  import { speak } from '../../../ui/narration.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import { t as soloText } from '../messages.ts';
@@ -23,9 +24,10 @@
   };
   const { driver, isReady, onresults, children }: Props = $props();
 
-  const { round } = $derived(driver);
+  const { round, linkFailure } = $derived(driver);
   const step = $derived(isReady ? driver.step : null);
   const action = $derived(typeof step?.next === 'object' ? step.next : null);
+  const prompt = $derived(driver.hasEnded ? t('ended') : step?.prompt.map(({ text }) => text).join(''));
   const label = $derived.by(() => {
     if (action === null) return t(step?.next === 'player' ? 'yourTurn' : 'wait');
     return driver.hasFailed ? common('tryAgain') : action.label;
@@ -33,13 +35,13 @@
 </script>
 
 <section class="h-stack gap-4 tint-accent text-l" aria-label={t('guide')}>
-  <p role="status">
+  <p data-testid="prompt" {@attach speak(prompt)} {@attach speak(linkFailure)}>
     {#if driver.hasEnded}
       {t('ended')}
     {:else if step !== null}
       <Sentence parts={step.prompt} />
     {/if}
-    {#if driver.linkFailure !== null}<b class="text-fail">{driver.linkFailure}</b>{/if}
+    {#if linkFailure !== null}<b class="text-fail">{linkFailure}</b>{/if}
   </p>
   <div class="buttons">
     {@render children()}

@@ -1,9 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { cellsIn } from '#shared/boards/canvas/picture.ts';
+  import { t as common } from '../../../text/messages.ts';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import type { ScreenProps } from '../modes/mode.ts';
   import RoundPage from '../round/RoundPage.svelte';
+  import { spokenPicture } from '../node/cards.ts';
   import LeadershipNotice from './node/LeadershipNotice.svelte';
   import { memoryOf } from './node/round-memory.ts';
   import { screenOf } from './phase-screens.ts';
@@ -22,6 +24,7 @@
   const Screen = $derived(
     student.pastView.shown === null ? (taskScreen ?? screenOf(view?.phase ?? 'lobby')) : screenOf('paint'),
   );
+  const hasBegun = $derived(view !== null && view.phase !== 'lobby');
 
   // The node's memory starts now, even if the first screen is a vote.
   untrack(() => memoryOf(student, nodeView));
@@ -34,8 +37,16 @@
     {#if Screen === 'failed'}
       <LoadFailed />
     {:else if view !== null}
+      {@const cells = cellsIn([nodeView.view], view.picture)}
       {#key view.picture.number}
-        <Screen {student} {nodeView} {view} cells={cellsIn([nodeView.view], view.picture)} {inside} />
+        <Screen {student} {nodeView} {view} {cells} {inside} />
+        {#if hasBegun}
+          {#await spokenPicture() then { default: SpokenPicture }}
+            <SpokenPicture {student} {nodeView} {view} {cells} />
+          {:catch}
+            <p class="unseen">{common('loadFailed')}</p>
+          {/await}
+        {/if}
       {/key}
     {/if}
   {/snippet}

@@ -1,11 +1,10 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import { byStatus, coloursOf, statusOf } from '../../../diagrams/canvas/marks.ts';
   import { statusText, verdictOn } from '../../../features/boards/canvas/own-result/result-text.ts';
   import Why from '../../../features/boards/review/Why.svelte';
-  import { announce } from '../../../ui/announce.svelte.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import { t as roundText } from '../round/messages.ts';
@@ -39,14 +38,9 @@
     const { size } = view.picture;
     return roundText('undelivered.cell', { row: Math.floor(cell / size) + 1, column: (cell % size) + 1 });
   }
-
-  $effect(() => {
-    const text = heading;
-    untrack(() => announce(text));
-  });
 </script>
 
-<RoundFrame {heading} tone={verdict.tone} buttons={inside}>
+<RoundFrame {heading} tone={verdict.tone} buttons={inside} speaksStatus>
   {#snippet picture()}
     <CanvasGrid
       size={view.picture.size}

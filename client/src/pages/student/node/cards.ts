@@ -22,6 +22,9 @@ export const plainResult = () =>
 
 export const seatMenu = () => import('../frame/SeatMenu.svelte');
 
+export const spokenPicture = () =>
+  retryLoad(() => withTranslation('spoken', () => import('../canvas/spoken/SpokenPicture.svelte')));
+
 export const sharedBrowser = () => retryLoad(() => import('../join/shared-browser.ts'));
 
 export const proposalForm = () =>

@@ -5,6 +5,7 @@
   import type { SendFailure } from '../../../net/send-with-retry.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import Button from '../../../ui/Button.svelte';
+  import { plainText, speak } from '../../../ui/narration.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';
   import { t } from './messages.ts';
 
@@ -40,6 +41,13 @@
   );
   const ageMs = $derived(nodeView.now - (latest?.returned ?? nodeView.now));
   const canRead = $derived(isOpen && nodeView.up && !nodeView.paused && !isOnItsWay && !isBusy);
+  const spokenAnswer = $derived.by(() => {
+    if (failure !== null) return failureText(failure);
+    if (latest === undefined || latest.returned === null || isSending) return null;
+    const answer = latest.class === 'ok' ? priceText(priceToldBy(latest)) : t('error');
+    const wait = t('after', { wait: waitText(latest.returned - latest.invoked) });
+    return plainText([t(`ask.${choice}`), answer, wait]);
+  });
 
   async function read(): Promise<void> {
     if (!canRead) return;
@@ -51,7 +59,7 @@
 
 <section data-choice={choice}>
   <div class={['answer centered tabular', { 'tint-fail': typeof latest?.error === 'string' }]}>
-    <div role="status">
+    <div data-testid="answer" {@attach speak(spokenAnswer)}>
       {#if failure !== null}
         <p class="text-s text-fail">{failureText(failure)}</p>
       {:else if latest === undefined || isSending}

@@ -33,6 +33,7 @@
   heading={hasNoneArrived ? roundText('undelivered.heading') : own.text}
   tone={own.tone}
   buttons={inside}
+  speaksStatus
 >
   <UndeliveredNotice requests={undelivered.map(nameOf)} />
   {#if result.reads.length > 0}<OwnReads reads={result.reads} summary={result.summary} />{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { narrate, speak } from '../../../ui/narration.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
 
   /**
@@ -11,23 +12,36 @@
     readonly tone?: 'plain' | 'ok' | 'fail';
     /** Changes whenever a tap at the same place would mean something else. */
     readonly tapKey?: string | number;
+    /** The status is read aloud after the heading. Not for one that keeps changing. */
+    readonly speaksStatus?: boolean;
     /** Drawn in a square, which is its containing block. */
     readonly picture?: Snippet;
     /** The status. Keep its height fixed while the picture can be tapped. */
     readonly children?: Snippet;
     readonly buttons?: Snippet | undefined;
   };
-  const { heading, tone = 'plain', tapKey = '', picture, children, buttons }: Props = $props();
+  const {
+    heading,
+    tone = 'plain',
+    tapKey = '',
+    speaksStatus = false,
+    picture,
+    children,
+    buttons,
+  }: Props = $props();
+
+  // A parent may work out the same heading again with every frame.
+  const spokenHeading = $derived(heading);
 </script>
 
 <div class={['frame', { split: picture !== undefined }]}>
-  <h2 class={tone} aria-live="polite">{heading}</h2>
+  <h2 class={tone} {@attach speak(spokenHeading)}>{heading}</h2>
   {#if picture !== undefined}
     <div class="slot">
       <div class="fit centered"><div class="picture" use:guardTaps={tapKey}>{@render picture()}</div></div>
     </div>
   {/if}
-  <div class="status" use:guardTaps={tapKey}>{@render children?.()}</div>
+  <div class="status" use:guardTaps={tapKey} {@attach speaksStatus && narrate}>{@render children?.()}</div>
   {#if buttons !== undefined}<footer use:guardTaps={tapKey}>{@render buttons()}</footer>{/if}
 </div>
 

@@ -4,6 +4,7 @@
   import type { Phase } from '#shared/round/phases.ts';
   import { roundTitle } from '../../../features/round/round-title.ts';
   import { clockTime, paceText, shortTitle } from '../../../text/format.ts';
+  import { speak } from '../../../ui/narration.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import { t } from './messages.ts';
 
@@ -31,20 +32,23 @@
     if (view.isHidden === true) return t('notice.hidden');
     return pacePerMille === 1000 ? null : t('notice.pace', { pace: paceText(pacePerMille) });
   });
+  const title = $derived(setup === null ? shortTitle(system.title) : roundTitle(setup));
+  const phase = $derived(t(ownName ?? `phase.${view.phase}`));
+  /** A pause has an announcement of its own. */
+  const spokenNotice = $derived(student.seat.summary?.held === true ? null : notice);
 </script>
 
-<div class="text-soft text-strong" role="status">
+<div
+  class="text-soft text-strong"
+  {@attach speak(title)}
+  {@attach speak(phase)}
+  {@attach speak(spokenNotice)}
+>
   {#if notice !== null && !student.ended}
     <p class="notice truncate">{notice}</p>
   {:else}
-    {#if setup === null}
-      <p class="truncate" lang="en">{shortTitle(system.title)}</p>
-    {:else}
-      <p class="truncate">{roundTitle(setup)}</p>
-    {/if}
-    <p class={['phase truncate', view.phase]}>
-      {t(ownName ?? `phase.${view.phase}`)}
-    </p>
+    <p class="truncate" lang={setup === null ? 'en' : undefined}>{title}</p>
+    <p class={['phase truncate', view.phase]}>{phase}</p>
   {/if}
 </div>
 

@@ -9,6 +9,7 @@
   import { formatList } from '../../../text/lists.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { check, minus, x } from '../../../ui/icons.ts';
+  import { speak } from '../../../ui/narration.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import { t } from './messages.ts';
 
@@ -28,6 +29,10 @@
   const ICONS = { ok: check, refused: minus, failed: x, unknown: x };
 
   const answer = $derived(isSending ? 'waiting' : errand?.answer);
+  const told = $derived(
+    errand === null || answer === undefined ? null : answerText(errand.order, answer, errand.value ?? 0),
+  );
+  const spokenAnswer = $derived(answer === 'waiting' ? null : told);
   const title = $derived(
     t(`errand.${feature}`, {
       coins: CARD_COINS,
@@ -39,11 +44,11 @@
 
 <li data-errand={feature}>
   <FeatureTitle {feature} {choice} text={title} />
-  <div use:guardTaps={answer ?? ''} aria-live="polite">
+  <div use:guardTaps={answer ?? ''} {@attach speak(spokenAnswer)}>
     {#if answer !== undefined}
       <p class={answer}>
         {#if answer !== 'waiting'}<Icon path={ICONS[answer]} />{/if}
-        {errand === null ? shopText('answer.waiting') : answerText(errand.order, answer, errand.value ?? 0)}
+        {told ?? shopText('answer.waiting')}
       </p>
       {#if errand?.canRetry === true && !isSending && isOpen}
         <button type="button" class="retry" onclick={() => onorder(errand.order)}>{t('retry')}</button>

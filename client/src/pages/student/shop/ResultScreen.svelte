@@ -9,6 +9,7 @@
   import Receipt from '../../../features/boards/shop/Receipt.svelte';
   import { changeHeadline, ownScoreText } from '../../../features/boards/shop/shop-text.ts';
   import Button from '../../../ui/Button.svelte';
+  import { narrate } from '../../../ui/narration.ts';
   import { t as studentText } from '../messages.ts';
   import { t as roundText } from '../round/messages.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
@@ -46,11 +47,13 @@
   {@const change = changeHeadline(harms, costs)}
   <RoundFrame heading={change?.text ?? text} tone={change === null && tone === 'ok' ? tone : 'plain'}>
     <div class="comparison v-stack contained gap-1">
-      {#if change === null}<p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>{:else}<p>
-          <b class="text-accent">{change.detail}</b>
-          {text}
-          {detail}
-        </p>{/if}
+      <div {@attach narrate}>
+        {#if change === null}<p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>{:else}<p>
+            <b class="text-accent">{change.detail}</b>
+            {text}
+            {detail}
+          </p>{/if}
+      </div>
       <ComparisonBoard
         comparison={harms}
         {costs}
@@ -69,6 +72,7 @@
     heading={hasNoneArrived ? roundText('undelivered.heading') : text}
     tone={tone === 'info' ? 'plain' : tone}
     buttons={inside}
+    speaksStatus
   >
     <UndeliveredNotice requests={[...missedDesign, ...missedErrands]} />
     {#if !hasNoneArrived}<div><Receipt {receipt} {trip} reasons={content.reasons} /></div>{/if}

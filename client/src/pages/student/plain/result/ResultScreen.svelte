@@ -12,6 +12,7 @@
   import Why from '../../../../features/boards/review/Why.svelte';
   import { shortTitle } from '../../../../text/format.ts';
   import { operationText, outcomeText } from '../../../../text/operations.ts';
+  import { speak } from '../../../../ui/narration.ts';
   import type { ScreenProps } from '../../modes/mode.ts';
   import { t as roundText } from '../../round/messages.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';
@@ -34,6 +35,7 @@
       runs === null || runs === 'failed' ? runs : runs.map(({ verdict }) => verdict),
     ),
   );
+  const conclusion = $derived(`${headline.text} ${headline.detail}`);
   const atNode = $derived(resultLines(truths, nodeView.history, seat.fates));
   // Bots, the teacher and other students send requests to this node too.
   const own = $derived(atNode.filter(({ operation }) => seat.pendingRequests.sent.has(operation)));
@@ -76,7 +78,7 @@
     {buttons}
   >
     <UndeliveredNotice requests={undelivered.map(({ request }) => operationText(request))} />
-    {#if runs.length > 0}<p><b>{headline.text}</b> {headline.detail}</p>{/if}
+    {#if runs.length > 0}<p {@attach speak(conclusion)}><b>{headline.text}</b> {headline.detail}</p>{/if}
     {#if !hasNoneArrived}<Why {reasons} />{/if}
     {#each lines.toSorted((a, b) => Number(harmOf(b) !== null) - Number(harmOf(a) !== null)) as line (line.id)}
       {@const { operation } = line}

@@ -3,7 +3,9 @@ import type { PictureResult } from '#shared/boards/canvas/results.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import { isDelayed } from '#shared/boards/canvas/strokes.ts';
+import { verdictOn, type RoundVerdict } from '#shared/boards/canvas/verdict.ts';
 import { groupBy } from '#shared/checker/history.ts';
+import type { Simulation } from '#shared/engine/api.ts';
 import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { OwnStroke, PaintingView } from '#shared/wire/painting.ts';
 import type { CanvasParts } from '../canvas-parts.ts';
@@ -48,11 +50,24 @@ export function paintingView(canvas: CanvasParts, round: CanvasRound, student: S
   if (!isRevealed(phase)) return view;
   const { result } = canvas.pictureIn(cluster, round);
   const review = canvas.reviews.of(cluster.id, picture);
+  const { simulation } = cluster.sequencer;
   return {
     ...view,
+    ...(phase === 'reveal' && {
+      conclusion: { verdict: cachedVerdict(result, simulation), ...(review && { finding: review.finding }) },
+    }),
     ...(review && { reasons: reasonsFor(review, person, node) }),
-    results: strokesByPainter(result, cluster.sequencer.simulation.now).get(person) ?? [],
+    results: strokesByPainter(result, simulation.now).get(person) ?? [],
   };
+}
+
+const verdicts = new WeakMap<PictureResult, RoundVerdict>();
+
+/** Every phone of a cluster gets the same one. */
+function cachedVerdict(result: PictureResult, simulation: Simulation): RoundVerdict {
+  const verdict = verdicts.get(result) ?? verdictOn(result, simulation);
+  verdicts.set(result, verdict);
+  return verdict;
 }
 
 const indexes = new WeakMap<PictureResult, ReadonlyMap<string, readonly OwnStroke[]>>();

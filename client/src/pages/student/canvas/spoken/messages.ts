@@ -1,0 +1,25 @@
+import { defineMessages } from '../../../../text/define-messages.ts';
+
+/** The canvas in words, for a student who cannot see it. */
+export const t = defineMessages({
+  copy: 'Your node’s copy of the picture',
+  hidden: 'The picture is hidden.',
+  painted: '{painted, number} of {cells, number} cells are painted.',
+  byGroup: 'Group {group} has {count, plural, one {# cell} other {# cells}}.',
+  disputed: '{count, plural, one {# cell has} other {# cells have}} several versions.',
+  ownCells: 'Your cells',
+  ownCell: 'Row {row, number}, column {column, number}: {state}.',
+  'state.yours': 'confirmed',
+  'state.kept': 'kept',
+  'state.lost': 'confirmed, then lost',
+  'state.conflicting': 'confirmed, now disputed',
+  'state.error': 'got an error',
+  'state.waited': 'had to wait',
+  'state.waiting': 'waiting',
+  'state.taken': 'already taken',
+  'state.late': 'kept despite an error',
+  'state.unclear': 'confirmed, not found',
+  wholeClass: 'The whole class',
+  predictions: 'The class’s predictions',
+  votes: '{count, plural, one {# vote} other {# votes}}: {choice}',
+});

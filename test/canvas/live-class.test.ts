@@ -9,6 +9,7 @@ import { CUT, HEAL } from '../support/guided-run.ts';
 const NODES = 5;
 const CELL = 10;
 /** What each round does with two strokes on the same cell, the minority's first. */
+const CONCLUSIONS = { etcd: 'errors', 'last-write-wins': 'lost', 'vector-clock': 'disputed' };
 const RESULTS = {
   etcd: [{ answer: 'failed' }, { answer: 'yours', fate: 'kept' }],
   'last-write-wins': [
@@ -74,6 +75,10 @@ test('a class plays the three rounds over HTTP and WebSockets, while a phone rec
     await reach('reveal');
     expect(painters.map((painter) => viewOf(painter).results)).toMatchObject(
       RESULTS[form.system].map((result) => [{ cell: CELL, ...result }]),
+    );
+    // Those who did not paint are told how the class fared too.
+    expect(students.map((student) => viewOf(student).conclusion.verdict.kind)).toEqual(
+      students.map(() => CONCLUSIONS[form.system]),
     );
   }
 

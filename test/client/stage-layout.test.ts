@@ -129,6 +129,24 @@ describe.each([
   );
 });
 
+test('in a list, the last requests use the room of an absent summary instead of moving the nodes', () => {
+  const readers = ['n3', 'n4', 'n5'];
+  const cluster = run({
+    system: 'last-write-wins',
+    steps: readers.map((node) => ({ at: 2000, do: 'read', node, key: 'colour' })),
+  });
+  const [quiet, busy] = [cluster.at(1000, { since: 0 }), cluster.at(2500, { since: 2000 })];
+  const row = { ...planRow([quiet]), summaryLines: 4 };
+  const [before, after] = [quiet, busy].map((scene) =>
+    layOutScene({ ...scene, row }, { box: { width: 26, height: 27 }, requestHeight: 4.5 }),
+  );
+  const discsOf = ({ places }: Layout) => row.columns.map(({ id }) => places.get(`node ${id}`).y);
+  expect(discsOf(after)).toEqual(discsOf(before));
+  const [last, panel] = [after.places.get('requests n5'), after.panels.at(-1)];
+  expect(last.y + last.height / 2).toBeLessThanOrEqual(panel.y + panel.height / 2);
+  expect(panel.height).toBeGreaterThan(before.panels.at(-1).height);
+});
+
 test('in live play, a node that is cut off slides to its side, and a tap heals all of its links', () => {
   const cluster = run({ system: 'cassandra', steps: [{ at: 1000, do: 'isolate', node: 'n4' }] });
   const [before, after] = [1000, 2000].map((at) =>

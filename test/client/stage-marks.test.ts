@@ -72,3 +72,19 @@ test('a leader’s crown tilts once its side has no majority', () => {
     [1, 1],
   ]);
 });
+
+test('a stale read is not marked as a success, unlike a fresh one', () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  const reads = run({
+    system: 'last-write-wins',
+    steps: [
+      { at: 500, do: 'cut', between: ['A', 'B'] },
+      { at: 1000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+      ...['n2', 'n5'].map((node) => ({ at: 2000, do: 'read', node, key: 'colour' })),
+    ],
+  }).at(2500, { since: 2000 });
+  const stage = show(Stage, { scene: reads });
+  const isWrongAt = (node: string) =>
+    stage.querySelector(`[data-measure="requests ${node}"] .wrong`) !== null;
+  expect(['n2', 'n5'].map(isWrongAt)).toEqual([false, true]);
+});

@@ -10,7 +10,7 @@ export const PHONE = { width: 24, height: 32 };
 /** A scene's last frame, with the sizes that a browser typically measures. */
 export function layOutScene(
   scene: Scene,
-  { box = WALL, isLive = false, copy = { width: 4.5, height: 2.2 } } = {},
+  { box = WALL, isLive = false, copy = { width: 4.5, height: 2.2 }, requestHeight = 3 } = {},
 ): Layout {
   const all = elementsOf(scene);
   const elements = isCrowded(all, isLive) ? all : focusElements(all);
@@ -19,7 +19,7 @@ export function layOutScene(
     ...row.columns.flatMap(({ id, isAbsent, requests }) => [
       [`node ${id}`, { width: 2.3, height: 2.3 }] as const,
       ...(isAbsent ? [] : [[`copy ${id}`, copy] as const]),
-      ...(requests.length === 0 ? [] : [[`requests ${id}`, { width: 7, height: 3 }] as const]),
+      ...(requests.length === 0 ? [] : [[`requests ${id}`, { width: 7, height: requestHeight }] as const]),
     ]),
     ...elements.trails.flatMap(({ labels }) =>
       labels.map(({ key }) => [key, { width: 3, height: 1.3 }] as const),

@@ -35,7 +35,9 @@ async function debriefs(id, habits) {
     await room.until(() => room.teacher.notes.next.does === 'slide', 600_000);
     if (room.wall.slide.content.kind !== 'debrief') continue;
     await room.until(() => room.wall.slide.content.report !== null);
-    const { damage } = room.wall.slide.content.report;
+    const { damage, scene } = room.wall.slide.content.report;
+    // With the run's plan, the nodes stand where the other slides have them.
+    expect(scene.row.columns).toHaveLength(5);
     found.push(damage.map(({ kind, amount, move }) => [amount ?? kind, move.node, move.option].join(' ')));
   }
   expect(room.errors).toEqual([]);

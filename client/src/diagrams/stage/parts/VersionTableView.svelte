@@ -34,7 +34,7 @@
   {#if hasAhead}
     <tfoot class="text-soft">
       <tr>
-        <td colspan={table.writers.length + 2}><span class="key ahead"></span>{words.seenOnlyHere}</td>
+        <td colspan={table.writers.length + 2}><span class="key ahead"></span>{words.ahead}</td>
       </tr>
     </tfoot>
   {/if}

@@ -5,7 +5,7 @@ export const partWords = {
   notCommitted: 'not committed',
   noCopy: 'no copy',
   term: (term: number): string => `term ${term}`,
-  seenOnlyHere: 'seen by this version only',
+  ahead: 'ahead of the others',
   changed: 'changed',
   was: (value: string): string => `was ${value}`,
   holds: (what: string): string => `holds ${what}`,

@@ -2,7 +2,7 @@ import { namedSides } from '../../analysis/narrative/partition.ts';
 import { accountOf } from '../../analysis/network/account.ts';
 import { disjointGroups, sideName, type NamedGroup } from '../../analysis/sides.ts';
 import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
-import { isFlapping } from '../../analysis/network/cuts.ts';
+import { cutLayoutOf, isFlapping } from '../../analysis/network/cuts.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -37,9 +37,15 @@ function firstAndRest(groups: readonly NamedGroup[]): readonly NamedGroup[] {
 /** Whether nothing at all gets from one side to the other. */
 export function areSeparated(world: World, [a, b]: Sides): boolean {
   if (isFlapping(world)) return false;
-  const isBlocked = (from: NodeId, to: NodeId): boolean =>
-    world.isCut(from, to, 'replicas') && world.isCut(from, to, 'clients');
-  return a.nodes.every((one) => b.nodes.every((other) => isBlocked(one, other) && isBlocked(other, one)));
+  // The console asks with every update, and there are far fewer zones than nodes.
+  const { zoneOf, blockage } = cutLayoutOf(world);
+  const zonesOf = ({ nodes }: NamedGroup): number[] => [
+    ...new Set(nodes.map((node) => zoneOf.get(node) ?? 0)),
+  ];
+  const others = zonesOf(b);
+  return zonesOf(a).every((one) =>
+    others.every((other) => blockage(one, other) === 'cut' && blockage(other, one) === 'cut'),
+  );
 }
 
 export function votersOf({ header, plan, world }: Simulation): readonly NodeId[] {

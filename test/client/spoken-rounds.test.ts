@@ -6,7 +6,7 @@ import { MODES } from '#client/src/pages/student/modes/modes.ts';
 import ReadButton from '#client/src/pages/student/reads/ReadButton.svelte';
 import ErrandRow from '#client/src/pages/student/shop/ErrandRow.svelte';
 import Student from '#client/src/pages/student/Student.svelte';
-import { announcements } from '#client/src/ui/announce.svelte.ts';
+import { announce, announcements } from '#client/src/ui/announce.svelte.ts';
 import { SETTLE_MS } from '#client/src/ui/narration.ts';
 import { CanvasCluster } from './canvas-phone-support.ts';
 
@@ -91,4 +91,15 @@ test('an errand’s answer is heard without its buttons', async () => {
   const shown = document.querySelector('p.failed').textContent.trim();
   expect(await heard()).toEqual([expect.stringContaining(shown)]);
   expect(screen.getByRole('button', { name: 'Retry' })).toBeDefined();
+});
+
+test('an event does not remove a narration that has only just appeared', () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(1000);
+  announcements.say('The network is back.', 'narration');
+  now.mockReturnValue(1100);
+  announce('Others painted 2 of your cells too!');
+  expect(announcements.narration.text).toBe('The network is back.');
+  now.mockReturnValue(9000);
+  announce('All nodes are responding again.');
+  expect(announcements.narration.text).toBe('');
 });

@@ -1,8 +1,12 @@
 /** A text for the live region. The number lets the same text be announced again. */
 type Announcement = { readonly number: number; readonly text: string };
 
+/** A screen reader does not speak a text that is removed at once. Real milliseconds. */
+const NARRATION_KEPT_MS = 2000;
+
 class Announcements {
   #count = 0;
+  #narratedAt = -Infinity;
   polite = $state.raw<Announcement>({ number: 0, text: '' });
   assertive = $state.raw<Announcement>({ number: 0, text: '' });
   /** What the screen says. It comes a moment after the event that changed the screen, and must not replace its text. */
@@ -10,8 +14,10 @@ class Announcements {
 
   say(text: string, how: 'polite' | 'assertive' | 'narration'): void {
     // Old announcements are removed: nobody who looks the page through should find that time still stands.
-    if (how !== 'narration')
-      this.polite = this.assertive = this.narration = { number: this.#count, text: '' };
+    const removed = { number: this.#count, text: '' };
+    if (how === 'narration') this.#narratedAt = performance.now();
+    else this.polite = this.assertive = removed;
+    if (performance.now() - this.#narratedAt > NARRATION_KEPT_MS) this.narration = removed;
     this[how] = { number: ++this.#count, text };
   }
 }

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { StallDetector } from '#client/src/net/stall-detector.ts';
+import { PersonLimits } from '#server/sockets/limits.ts';
 
 const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 const NEVER = new Promise(() => undefined);
@@ -82,3 +83,19 @@ test('a server can turn pings and the notice off', async () => {
   await wait(20_000);
   expect(line).toMatchObject({ pings: 1, changes: [] });
 });
+
+test.each([1, 200])(
+  'with SLOW_AFTER_MS=%i, a wall’s pings stay within the server’s limits',
+  async (slowAfterMs) => {
+    const limits = new PersonLimits('screen');
+    const accepted: boolean[] = [];
+    const ping = () => {
+      accepted.push(limits.hear(Date.now()) && limits.take('ping', Date.now()));
+      return Promise.resolve({ ok: true, slowAfterMs } as const);
+    };
+    new StallDetector(ping, () => undefined).start();
+    await wait(60_000);
+    expect(new Set(accepted)).toEqual(new Set([true]));
+    expect(accepted.length).toBeGreaterThan(200);
+  },
+);

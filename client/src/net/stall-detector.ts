@@ -6,6 +6,8 @@ type Ping = () => Promise<ClientReply<'ping'> | null>;
 /** The server's `slowAfterMs` is divided into this many ticks: half before a ping, and half for its reply. */
 const TICKS = 8;
 const DEFAULT_SLOW_AFTER_MS = 2000;
+/** This gives at most four pings a second. The server disconnects a wall that sends more than five messages. */
+const SLOW_AFTER_MIN_MS = 500;
 
 /**
  * Notices that an open connection has stalled, long before it times out. Silence or an overdue acknowledgement only
@@ -58,7 +60,8 @@ export class StallDetector {
   }
 
   #scheduleTick(): void {
-    this.#timer = setTimeout(() => this.#tick(), (this.#slowAfterMs ?? DEFAULT_SLOW_AFTER_MS) / TICKS);
+    const slowAfterMs = Math.max(SLOW_AFTER_MIN_MS, this.#slowAfterMs ?? DEFAULT_SLOW_AFTER_MS);
+    this.#timer = setTimeout(() => this.#tick(), slowAfterMs / TICKS);
   }
 
   #tick(): void {

@@ -55,3 +55,29 @@ test('an update keeps translations and notes, and holds back those whose English
     { msgctxt: 'wall:added', msgid: 'Say "yes"', msgstr: [''] },
   ]);
 });
+
+const ACCENTED = 'msgctxt "wall:close"\nmsgid "Close"\nmsgstr "Schließen"\n';
+const withCharset = (charset: string) =>
+  `msgid ""\nmsgstr "Content-Type: text/plain; charset=${charset}\\n"\n\n${ACCENTED}`;
+
+function savedAs(bytes: Buffer): string {
+  const root = mkdtempSync(path.join(tmpdir(), 'quorum-call-translations-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const file = path.join(root, 'de.po');
+  writeFileSync(file, bytes);
+  return file;
+}
+
+test.each([
+  ['Windows-1252', Buffer.from(withCharset('utf-8'), 'latin1')],
+  ['ISO-8859-15', Buffer.from(withCharset('ISO-8859-15'), 'latin1')],
+  ['UTF-16', Buffer.from(`\uFEFF${ACCENTED}`, 'utf16le')],
+  ['UTF-16', Buffer.from(ACCENTED, 'utf16le').swap16()],
+])('a file in %s is refused, and the error names its encoding', (encoding, bytes) => {
+  expect(() => readTranslation(savedAs(bytes))).toThrow(`de.po seems to be saved as ${encoding}`);
+});
+
+test('UTF-8 is read with a byte order mark, and whatever the header declares', () => {
+  const file = savedAs(Buffer.from(`\uFEFF${withCharset('ISO-8859-1')}`));
+  expect(entriesOf(readTranslation(file)).map(({ msgstr }) => msgstr)).toEqual([['Schließen']]);
+});

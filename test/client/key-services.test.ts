@@ -1,6 +1,6 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import SituationStrip from '#client/src/diagrams/status/SituationStrip.svelte';
+import KeyServices from '#client/src/diagrams/status/KeyServices.svelte';
 import Sides from '#client/src/features/wall/plain/Sides.svelte';
 import { networkViewOf } from '#client/src/diagrams/status/network-view.ts';
 import { t } from '#client/src/diagrams/status/messages.ts';
@@ -43,9 +43,9 @@ test('two sides that write the same key are', () => {
   expect(situationText(situation)).toMatch(/^2 sides accept writes/);
 });
 
-test('what each side can do with which key is in words on the console and on the wall', () => {
+test('what each side can do with which key is in words on the wall', () => {
   const { situation, simulation } = halved('redis-cluster');
-  render(SituationStrip, { situation });
+  for (const { keys } of situation.sides) render(KeyServices, { keys, most: 4 });
   const services = [...new Set(situation.sides.flatMap(({ keys }) => Object.values(keys)))];
   for (const service of services) {
     expect(screen.getAllByText(t(`keyServices.${service}`)).length).toBeGreaterThan(0);

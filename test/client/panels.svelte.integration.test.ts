@@ -5,7 +5,7 @@ import GroupsPanel from '#client/src/pages/console/groups/GroupsPanel.svelte';
 import Inspector from '#client/src/pages/console/node/Inspector.svelte';
 import Absent from '#client/src/pages/console/people/Absent.svelte';
 import Roster from '#client/src/pages/console/people/Roster.svelte';
-import SituationStrip from '#client/src/diagrams/status/SituationStrip.svelte';
+import WhatIfSlide from '#client/src/features/wall/lesson/WhatIfSlide.svelte';
 import { controlsOf } from '#client/src/pages/console/controls/controls.ts';
 import { CUT_AB } from './console-support.ts';
 import { LocalConsole } from './local-console.ts';
@@ -185,16 +185,14 @@ test('groups are arranged in one press, and their links are cut and healed from 
   await vi.waitFor(() => expect(clusterConsole.run.simulation.world.faults).toEqual([]));
 });
 
-test('the situation is told in words: headline, sentence, every side', () => {
+test('a what-if has the wall’s headline, and says that it is a copy', async () => {
   const clusterConsole = new LocalConsole();
-  clusterConsole.run.give(CUT_AB).advance(12_000);
+  clusterConsole.run.advance(12_000);
   clusterConsole.show();
-  const { situation } = clusterConsole.state.live;
-  if (situation === null) throw new Error('there is no situation');
-  render(SituationStrip, { situation });
-  expect(screen.getAllByText('Quorum').length).toBeGreaterThan(0);
-  // The headline and the minority's side use the same name.
-  expect(screen.getAllByText('No quorum')).toHaveLength(2);
+  const { live } = clusterConsole.state;
+  render(WhatIfSlide, { live, steps: [CUT_AB], title: 'A lesson' });
+  await screen.findByText(/[AB] can write\./);
+  expect(document.body.textContent).toMatch(/What if\? \(on a copy\).*No quorum/s);
 });
 
 test('a pace pressed twice before the server answered goes two stops', async () => {

@@ -43,9 +43,6 @@ export const t = defineMessages({
   conflictCount: 'Conflicts: {conflicts}',
 
   'status.title': 'Cluster status',
-  'status.nodes': '{count, plural, one {# node} other {# nodes}}',
-  'status.leads': 'leader: {node}',
-  'status.more': 'and {count, plural, one {# more side} other {# more sides}}',
 
   keys: 'Keys',
 

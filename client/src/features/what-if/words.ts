@@ -1,7 +1,7 @@
 /** Text for trying faults on a copy of a lesson's cluster. */
 export const whatIfWords = {
   title: 'What if?',
-  onCopy: 'These faults reach only a copy of the lesson’s cluster.',
+  onCopy: 'What if? (on a copy)',
   preparing: 'Copying the cluster…',
   copy: 'This is a copy of the lesson’s cluster. The lesson, its votes and its grades stay as they are.',
   writes: 'After each fault, a client on each side tries to write.',

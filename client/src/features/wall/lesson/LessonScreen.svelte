@@ -1,5 +1,5 @@
 <script lang="ts">
-  import WhatIfSlide from '../../what-if/WhatIfSlide.svelte';
+  import WhatIfSlide from './WhatIfSlide.svelte';
   import PlainScreen from '../plain/PlainScreen.svelte';
   import type { WallModeProps } from '../modes/mode.ts';
   import { useGestures } from '../state/gestures.ts';

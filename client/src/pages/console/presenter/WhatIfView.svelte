@@ -12,6 +12,9 @@
   import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
   import { cutOff } from '../../../diagrams/stage/live/gesture-commands.ts';
   import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
+  import { t as statusText } from '../../../diagrams/status/messages.ts';
+  import Frame from '../../../features/slides/Frame.svelte';
+  import { whatIfHeadline } from '../../../features/wall/headline/what-if-headline.ts';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import { WhatIf } from '../../../features/what-if/what-if.svelte.ts';
   import WhatIfPicture from '../../../features/what-if/WhatIfPicture.svelte';
@@ -130,7 +133,9 @@
     {buttons}
     {mainButton}
   >
-    <WhatIfPicture {run} overlay={gestures} />
+    <Frame where={[words.onCopy]} headline={whatIfHeadline(run)} statusLabel={statusText('status.title')}>
+      <WhatIfPicture {run} overlay={gestures} />
+    </Frame>
   </Layout>
 {:else}
   <OneScreen {classroom} {wall} {gestures} {alerts} card={selected === null ? undefined : side}>

@@ -37,7 +37,11 @@ export function isRequest({ command }: Step): boolean {
 
 /** The recording up to the end of a round. Null if it cannot be read that far. */
 export function recordingOf({ text, until }: RecordedRound): Recording | null {
-  const { recording } = readRecording(text);
+  return recordingUntil(readRecording(text).recording, until);
+}
+
+/** Null if it does not reach that far. */
+export function recordingUntil(recording: Recording | null, until: RecordedRound['until']): Recording | null {
   if (recording === null || recording.entries.length < until.seq) return null;
   return {
     header: recording.header,

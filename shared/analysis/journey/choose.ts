@@ -64,7 +64,8 @@ export function touches({ key, to }: OperationRecord, wanted: string): boolean {
 
 /** Whether stored values show a write: as one of them, or as an item of a set or list. */
 export function showsWrite(values: readonly StoredValue[] | null, { value }: OperationRecord): boolean {
-  return value !== null && values !== null && values.flat().includes(value);
+  if (value === null || values === null) return false;
+  return values.some((stored) => (Array.isArray(stored) ? stored.includes(value) : stored === value));
 }
 
 /** From a fault to the next repair, in virtual milliseconds. */
@@ -223,6 +224,7 @@ export function rivalOf(
   own: OperationRecord,
   context: {
     readonly world: World;
+    readonly groupOf: ReadonlyMap<NodeId, string>;
     readonly fates: Fates;
     readonly since: number;
     readonly fault: FaultSpan;
@@ -230,7 +232,7 @@ export function rivalOf(
     readonly missed: string | undefined;
   },
 ): OperationRecord | null {
-  const { world, fates, since, fault, missed } = context;
+  const { world, groupOf, fates, since, fault, missed } = context;
   const others = world.operations.filter(
     (one) =>
       (touches(one, own.key) || touches(one, own.to ?? own.key)) && one !== own && one.invoked >= since,
@@ -246,7 +248,6 @@ export function rivalOf(
   if (own.class === 'fail' && isServed(own))
     return writes.findLast(({ invoked }) => invoked <= own.invoked) ?? null;
 
-  const groupOf = groupsByNode(world);
   const isNeighbour = ({ node }: OperationRecord): boolean => groupOf.get(node) === groupOf.get(own.node);
   const distanceOf = ({ invoked }: OperationRecord): number => Math.abs(invoked - own.invoked);
   const candidates = writes
@@ -258,6 +259,6 @@ export function rivalOf(
   return (wasHeldUp(own) ? retry : undefined) ?? candidates.find((one) => !isNeighbour(one)) ?? null;
 }
 
-function groupsByNode({ groups }: World): Map<NodeId, string> {
+export function groupsByNode({ groups }: World): Map<NodeId, string> {
   return new Map(keysOf(groups).flatMap((name) => (groups[name] ?? []).map((node) => [node, name] as const)));
 }

@@ -5,7 +5,10 @@ import type { Simulation } from '../../engine/api.ts';
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { MarkName, ReplicaView } from '../../sim/protocol.ts';
 import type { TimelineEvent } from '../../sim/timeline.ts';
+import { storeViews } from '../../systems/stores/parts.ts';
 import { keepsCopies } from '../empty-copy.ts';
+import { isRunning } from '../situation.ts';
+import { DataComparer } from './data-comparer.ts';
 import { leadsKey } from './key-owner.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Transfer } from './model.ts';
@@ -40,11 +43,19 @@ type Delivery = {
   readonly isRepair: boolean;
   readonly isFromClient: boolean;
 };
+/** One key at one node. */
+type WatchedCopy = { readonly of: WatchedKey; holding: Holding | null };
+/** All that a node's holdings depend on: the data of each of its stores, and the rest as `status`. */
+type Sight = { readonly tables: readonly ReplicaView['data'][]; readonly status: string };
 type WatchedNode = {
-  readonly holdings: Map<WatchedKey, Holding | null>;
+  /** By key. */
+  readonly copies: ReadonlyMap<string, WatchedCopy>;
+  readonly needsWholeView: boolean;
+  /** At the last look. Null if each copy has to be looked at. */
+  sight: Sight | null;
   /** Since the last look. */
   deliveries: Delivery[];
-  marks: Set<MarkName>;
+  readonly marks: Set<MarkName>;
   dueAt: number;
 };
 
@@ -52,6 +63,8 @@ type WatchedNode = {
 const BACKGROUND_DELAY_MS = 400;
 /** For more keys, one view of everything is cheaper than one of each. */
 const SINGLE_VIEWS_MAX = 3;
+/** For more keys, it is cheaper to compare whole tables, which other nodes may share. */
+const COMPARED_KEYS_MIN = 50;
 const MARKED_TRANSFERS = { rollback: 'rollback', handoff: 'handoff', repair: 'anti-entropy' } as const;
 
 /** Records how the copies of some keys change, and what changed them. */
@@ -59,26 +72,37 @@ export class CopyHistory {
   readonly #simulation: Simulation;
   readonly #keys = new Map<string, WatchedKey>();
   readonly #nodes = new Map<NodeId, WatchedNode>();
+  readonly #comparer = new DataComparer();
+  /** Where keys have owners, who stores and leads each one depends on more than a `Sight`. */
+  readonly #hasOwners: boolean;
   /** When each node last announced a repair. */
   readonly #repairedAt = new Map<NodeId, number>();
 
   /** `watched`: each key with the nodes at which to watch it. Pass the simulation's events to `observe`. */
   constructor(simulation: Simulation, watched: ReadonlyMap<string, readonly NodeId[]>) {
     this.#simulation = simulation;
+    // The nodes keep the cluster's order, so that a key's history does not depend on which other keys are watched.
+    const copiesAt = new Map(simulation.world.nodes.map((node) => [node, new Map<string, WatchedCopy>()]));
     for (const [key, nodes] of watched) {
       const watchedKey = { key, probe: new KeyProbe(simulation, key), changes: [] };
       this.#keys.set(key, watchedKey);
-      for (const node of nodes) {
-        const entry = this.#nodes.get(node) ?? {
-          holdings: new Map(),
-          deliveries: [],
-          marks: new Set(),
-          dueAt: 0,
-        };
-        this.#nodes.set(node, entry);
-        entry.holdings.set(watchedKey, null);
-      }
+      for (const node of nodes) copiesAt.get(node)?.set(key, { of: watchedKey, holding: null });
     }
+    for (const [node, copies] of copiesAt) {
+      const [first] = copies.values();
+      if (first === undefined) continue;
+      // The nodes of a hub share one view of all their data.
+      const needsWholeView = copies.size > SINGLE_VIEWS_MAX || first.of.probe.isAttached(node);
+      this.#nodes.set(node, {
+        copies,
+        needsWholeView,
+        sight: null,
+        deliveries: [],
+        marks: new Set(),
+        dueAt: 0,
+      });
+    }
+    this.#hasOwners = [...this.#keys.values()].some(({ probe }) => probe.owners !== null);
     this.look();
   }
 
@@ -108,19 +132,45 @@ export class CopyHistory {
 
   /** Looks at the nodes that may have changed. Call it often: it dates a change by the present time. */
   look(): void {
+    const { now } = this.#simulation;
+    for (const [node, watched] of this.#nodes) if (watched.dueAt <= now) this.#lookAt(node, watched);
+  }
+
+  #lookAt(node: NodeId, watched: WatchedNode): void {
     const { now, world } = this.#simulation;
-    for (const [node, watched] of this.#nodes) {
-      if (watched.dueAt > now) continue;
-      const whole = watched.holdings.size > SINGLE_VIEWS_MAX ? world.view(node) : undefined;
-      for (const [watchedKey, before] of watched.holdings) {
-        const { key, probe, changes } = watchedKey;
-        const after = holdingOf(watchedKey, node, probe.view(node, whole));
-        if (before !== null && isSame(before, after)) continue;
-        watched.holdings.set(watchedKey, after);
-        changes.push({ at: now, node, before, after, ...causeOf(watched, key) });
-      }
-      Object.assign(watched, { deliveries: [], marks: new Set(), dueAt: Infinity });
+    const whole = watched.needsWholeView ? world.view(node) : undefined;
+    const last = watched.sight;
+    watched.sight = whole === undefined || this.#hasOwners ? null : sightOf(this.#simulation, node, whole);
+    for (const copy of this.#mayHaveChanged(watched, last)) {
+      const { key, probe, changes } = copy.of;
+      const view = probe.view(node, whole);
+      const [before, seen] = [copy.holding, holdingOf(copy.of, node, view)];
+      if (before !== null && isSame(before, seen)) continue;
+      // A write reaches many nodes in a row, which then share one object.
+      const previous = changes.at(-1)?.after;
+      const after = previous !== undefined && equal(previous, seen) ? previous : seen;
+      copy.holding = after;
+      changes.push({ at: now, node, before, after, ...causeOf(watched, key) });
     }
+    watched.deliveries = [];
+    if (watched.marks.size > 0) watched.marks.clear();
+    watched.dueAt = Infinity;
+  }
+
+  /** A hall has over a thousand keys, and few of them change between two looks. */
+  #mayHaveChanged({ copies, sight }: WatchedNode, last: Sight | null): Iterable<WatchedCopy> {
+    if (sight === null || last?.status !== sight.status) return copies.values();
+    const due: WatchedCopy[] = [];
+    for (const [store, after] of sight.tables.entries()) {
+      const before = last.tables[store] ?? {};
+      const keys =
+        copies.size > COMPARED_KEYS_MIN ? this.#comparer.changedKeys(before, after) : copies.keys();
+      for (const key of keys) {
+        const copy = copies.get(key);
+        if (copy !== undefined && lookUp(before, key) !== lookUp(after, key)) due.push(copy);
+      }
+    }
+    return due;
   }
 
   #touch(node: NodeId, dueAt: number): WatchedNode | undefined {
@@ -128,6 +178,14 @@ export class CopyHistory {
     if (watched !== undefined) watched.dueAt = Math.min(watched.dueAt, dueAt);
     return watched;
   }
+}
+
+/** Null while the node has hints. */
+function sightOf({ world }: Simulation, node: NodeId, whole: ReplicaView): Sight | null {
+  const views = storeViews(whole);
+  if (views.some(({ hints }) => hints !== undefined && hints.length > 0)) return null;
+  const status = `${isRunning(world, node)} ${world.leaders.length} ${views.map(({ role }) => role).join()}`;
+  return { tables: views.map(({ data }) => data), status };
 }
 
 const NOTHING: readonly StoredValue[] = [];

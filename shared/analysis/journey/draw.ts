@@ -1,9 +1,10 @@
 import { canonical } from '../../base/json.ts';
+import { memoizeEach } from '../../base/memoize.ts';
 import type { Table } from '../../base/table.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
-import { hubsIn } from '../hubs.ts';
-import { disjointGroups } from '../sides.ts';
+import { hubsIn, type Hubs } from '../hubs.ts';
+import { disjointGroups, type NamedGroup } from '../sides.ts';
 import { isConfirmedWrite, showsWrite, WAIT_MS } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
@@ -28,18 +29,33 @@ export function sampleOf(world: World): NodeId[] {
   );
 }
 
+/** What all journeys of a round have in common. */
+type Layout = {
+  readonly groups: readonly NamedGroup[];
+  readonly hubs: Hubs | null;
+  readonly sample: readonly NodeId[];
+};
+
+export function layoutOf(simulation: Simulation): Layout {
+  const { world } = simulation;
+  return {
+    groups: disjointGroups(world.groups, world.nodes),
+    hubs: hubsIn(simulation),
+    sample: sampleOf(world),
+  };
+}
+
 export function drawJourney(
-  simulation: Simulation,
+  layout: Layout,
   observed: Observations,
   planned: readonly PlannedStep[],
 ): Journey {
-  const { world } = simulation;
   const { own, rival, probe } = observed;
-  const hubs = hubsIn(simulation);
-  const shown = new Set([...sampleOf(world), ...(hubs?.nodes ?? []), ...involvedNodes(observed, planned)]);
+  const { hubs, sample } = layout;
+  const shown = new Set([...sample, ...(hubs?.nodes ?? []), ...involvedNodes(observed, planned)]);
   const versions = new VersionTable(observed);
   const steps = planned.map((step) => drawStep(observed, step, shown, versions));
-  const groups = disjointGroups(world.groups, world.nodes).map(({ name, nodes }) => {
+  const groups = layout.groups.map(({ name, nodes }) => {
     return { name, size: nodes.length, nodes: nodes.filter((node) => shown.has(node)) };
   });
   return {
@@ -134,6 +150,8 @@ function hopsOf(messages: readonly SentMessage[]): Hop[] {
 class VersionTable {
   readonly all: Version[] = [];
   readonly #indexes = new Map<string, number>();
+  readonly #byChange = new Map<Change, number>();
+  readonly #recognise = memoizeEach((write: OperationRecord) => recognise(this.#observed, write));
   readonly #observed: Observations;
   readonly #followed: readonly OperationRecord[];
 
@@ -145,13 +163,17 @@ class VersionTable {
   }
 
   ofCopy(change: Change): number {
+    const known = this.#byChange.get(change);
+    if (known !== undefined) return known;
     const held = this.#followed.filter((write) => this.isFrom(write, change));
-    return this.#indexOf(change.after.values ?? [], change.after.timestamp, held);
+    const index = this.#indexOf(change.after.values ?? [], change.after.timestamp, held);
+    this.#byChange.set(change, index);
+    return index;
   }
 
   /** Once a node has lost a write, the same value there comes from another one, unless a retry has just been confirmed. */
   isFrom(write: OperationRecord, { at, node, after }: Change): boolean {
-    const holds = recognise(this.#observed, write);
+    const holds = this.#recognise(write);
     if (at < write.invoked || !holds(after)) return false;
     const lastTryAt = isConfirmedWrite(write) ? (write.returned ?? 0) - WAIT_MS : 0;
     const since = Math.max(write.invoked, at >= lastTryAt ? lastTryAt : 0);

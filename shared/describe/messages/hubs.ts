@@ -1,3 +1,4 @@
+import { memoizeEach } from '../../base/memoize.ts';
 import type { StoredValue } from '../../sim/operation.ts';
 import type { Batch, Row } from '../../systems/common/hubs/messages.ts';
 import { batch, CONNECT, HEARTBEAT, type MessageLabel, RENEW, write } from './label.ts';
@@ -13,7 +14,8 @@ export function hubRules(valuesIn: ValuesIn): {
   readonly batch: (message: Batch) => MessageLabel;
 } & Readonly<Record<'subscribe' | 'resubscribe' | 'unsubscribe' | 'probe' | 'offer', MessageLabel>> {
   return {
-    batch: ({ rows = [] }) => labelRows(rows, valuesIn),
+    // A hub sends the same batch to hundreds of nodes.
+    batch: memoizeEach(({ rows = [] }: Batch) => labelRows(rows, valuesIn)),
     subscribe: CONNECT,
     resubscribe: RENEW,
     unsubscribe: CONNECT,

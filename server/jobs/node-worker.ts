@@ -5,8 +5,10 @@ import type { JobRequest } from './thread.ts';
 
 /* The entry point of a worker thread. It is built as `job-worker.js`. */
 
+const memory = {};
+
 usePlatformSha256();
 parentPort?.on(
   'message',
-  (request: JobRequest) => void runJob(request, (event) => parentPort?.postMessage(event)),
+  (request: JobRequest) => void runJob(request, memory, (event) => parentPort?.postMessage(event)),
 );

@@ -13,7 +13,7 @@ export const JOB_LIMITS = {
   upload: { threads: 2, jobs: 32, jobsPerOwner: 4, seconds: CHECK_SECONDS_MAX },
 } as const;
 
-const THREADS_MAX = JOB_LIMITS.class.threads;
+export const THREADS_MAX = JOB_LIMITS.class.threads;
 /** After a job, its owner's next one gives way to other owners for this many times as long as it took. */
 const YIELD_FACTOR = 10;
 

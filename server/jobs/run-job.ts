@@ -3,21 +3,28 @@ import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import { loadEngine } from '../platform/load-engine.ts';
 import { StoreError } from '../stores/store.ts';
 import { TASKS } from './tasks/index.ts';
+import type { ThreadMemory } from './tasks/thread-memory.ts';
 import type { JobRequest, ThreadEvent } from './thread.ts';
 
 /** The work of a thread. Never throws: the outcome is reported, since errors lose their class between threads. */
 export async function runJob(
-  { task, input, engines }: JobRequest,
+  { task, input, engines, memory: use }: JobRequest,
+  memory: ThreadMemory,
   report: (event: ThreadEvent) => void,
 ): Promise<void> {
   let latest = '';
   const onPlace = (place: string): void => {
     if (place !== latest) report({ kind: 'place', place: (latest = place) });
   };
+  if (use === 'clear') memory.kept = undefined;
+  const run = TASKS[task] as (input: unknown, memory: ThreadMemory) => unknown;
   try {
     for (const engine of engines) await loadEngine({ engine });
     // Tasks set their own budgets.
-    report({ kind: 'done', output: withBudget(Infinity, () => TASKS[task](input as never), onPlace) });
+    report({
+      kind: 'done',
+      output: withBudget(Infinity, () => run(input, use === 'leave' ? {} : memory), onPlace),
+    });
   } catch (error) {
     report(eventOf(error));
   }

@@ -4,11 +4,13 @@ export type TaskName = keyof Tasks;
 export type InputOf<T extends TaskName> = Parameters<Tasks[T]>[0];
 export type OutputOf<T extends TaskName> = ReturnType<Tasks[T]>;
 
-/** `engines`: those that the task's runs need. The thread loads them first. */
 export type JobRequest = {
   readonly task: TaskName;
   readonly input: unknown;
+  /** Those that the task's runs need. The thread loads them first. */
   readonly engines: readonly number[];
+  /** `resume`: the task gets what its session has kept. `leave`: that belongs to another session. `clear`: to none. */
+  readonly memory: 'resume' | 'leave' | 'clear';
 };
 
 /** What a thread reports. Any number of `place` events are followed by one of the others. */

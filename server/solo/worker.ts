@@ -21,6 +21,7 @@ const log: Log = {
   error: console.error,
   fatal: console.error,
 };
+const jobMemory = {};
 let host: SoloHost | null = null;
 
 const scope = globalThis as unknown as Scope;
@@ -32,7 +33,7 @@ function serve({ data, ports: [port] }: Received): void {
 }
 
 function work({ data }: { readonly data: JobRequest }): void {
-  void runJob(data, (event) => scope.postMessage(event));
+  void runJob(data, jobMemory, (event) => scope.postMessage(event));
 }
 
 scope.onmessage = scope.name === JOB_WORKER ? work : serve;

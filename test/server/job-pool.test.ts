@@ -13,7 +13,10 @@ function openPool() {
   const pool = new JobPool((report) => {
     const thread = { report, input: null, isStopped: false };
     threads.push(thread);
-    return { run: ({ input }) => (thread.input = input), stop: () => (thread.isStopped = true) };
+    return {
+      run: ({ input, memory }) => Object.assign(thread, { input, memory }),
+      stop: () => (thread.isStopped = true),
+    };
   }, clock);
   const busy = () => threads.filter(({ input, isStopped }) => input !== null && !isStopped);
   return {
@@ -130,4 +133,45 @@ test('a thread that cannot be started fails its job and no other', async () => {
   const jobs = pool.jobsFor({ kind: 'class', id: 'a' });
   for (let i = 0; i <= JOB_LIMITS.class.jobsPerOwner; i++)
     await expect(jobs.run('checkFile', null)).rejects.toThrow('could not start a job: Error: EAGAIN');
+});
+
+test('a session keeps its thread, beside its class’s other jobs, until it is cancelled', async () => {
+  const { pool, threads, finish } = openPool();
+  const jobs = pool.jobsFor({ kind: 'class', id: 'a' });
+  const session = jobs.openSession('trace');
+  const placeOf = (group, name: string): string => {
+    void group.run('checkFile', name);
+    const index = threads.findIndex(({ input }) => input === name);
+    finish(name);
+    return `${index} ${threads[index].memory}`;
+  };
+  expect([placeOf(session, 's1'), placeOf(jobs, 'j1'), placeOf(session, 's2')]).toEqual([
+    '0 clear',
+    '1 clear',
+    '0 resume',
+  ]);
+  session.cancel();
+  expect(placeOf(jobs, 'j2')).toBe('0 clear');
+
+  const running = jobs.openSession('trace').run('checkFile', 's3');
+  jobs.cancel();
+  await expect(running).rejects.toThrow(Cancelled);
+  await expect(jobs.openSession('trace').run('checkFile', 's4')).rejects.toThrow(Cancelled);
+});
+
+test('many sessions share four threads, and none gets another’s work', () => {
+  const { pool, threads, finish, submit } = openPool();
+  const sessions = [...'abcde'].map((id) => pool.jobsFor({ kind: 'class', id }).openSession('trace'));
+  const memoryOf = (name: string): string => {
+    const { memory } = threads.find(({ input }) => input === name);
+    finish(name);
+    return memory;
+  };
+  const uses = [0, 1, 2, 3, 4, 1, 0].map((index) => {
+    void sessions[index].run('checkFile', 'job');
+    return memoryOf('job');
+  });
+  expect(uses).toEqual(['clear', 'clear', 'clear', 'clear', 'clear', 'resume', 'clear']);
+  void submit('class', 'other');
+  expect([memoryOf('other'), threads.length]).toEqual(['leave', 4]);
 });

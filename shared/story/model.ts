@@ -192,6 +192,7 @@ export type OwnPart = {
   readonly chapter: string;
   /** Of their own cluster, which need not be the one that the chapter shows. */
   readonly recording: string;
+  /** In a round, the node that sent their requests. Otherwise their last seat. */
   readonly node: NodeId;
   /** In a lesson or free play that shows another cluster: what this student sees instead. */
   readonly cluster?: Pick<

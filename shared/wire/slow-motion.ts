@@ -54,5 +54,5 @@ export const JOURNEY_REQUEST = {
     requests: uncheckedSchema<readonly OperationRecord[]>(),
   }),
   limit: { perSecond: 1, burst: 8 },
-  text: "After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists them; in free play they are those of the student's node. `request` may also name any other request of that node. Changes nothing.",
+  text: "After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists them, whichever node sent them. `request` may also name any other request of the student's node. Changes nothing.",
 } as const satisfies ClientEvent;

@@ -23,7 +23,7 @@ export class FaultyClass {
 
   private constructor(readonly room: VirtualClass) {}
 
-  /** The groups A, B, … get equal runs of the nodes, and n1 leads a cluster that runs etcd alone. The warm-up is open. */
+  /** Unless the form has groups, A, B, … get equal runs of the nodes. n1 leads a cluster that runs etcd alone. The warm-up is open. */
   static async open(form, groups: number): Promise<FaultyClass> {
     const nodes = Array.from({ length: form.nodes }, (_, index) => `n${index + 1}`);
     const members = groupBy(
@@ -31,7 +31,7 @@ export class FaultyClass {
       (node) => 'ABCDEF'[Math.floor((nodes.indexOf(node) * groups) / nodes.length)],
     );
     const room = await VirtualClass.open(
-      { form: { seed: 5, ...form, groups: Object.fromEntries(members) } },
+      { form: { seed: 5, groups: Object.fromEntries(members), ...form } },
       form.nodes - (form.knobs?.hubs ?? 0),
     );
     const faulty = new FaultyClass(room);

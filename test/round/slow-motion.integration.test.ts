@@ -156,6 +156,40 @@ test('a latecomer gets none of their node’s strokes, and their painter gets th
   expect(await room.settle(latecomer.send('journey', {}))).toMatchObject({ reason: 'unknown-request' });
   const { requests } = await room.settle(painter.send('journey', {}));
   expect(requests.map(({ id }) => id)).toEqual(['n1-1', 'n1-2']);
+  expect(faulty.story().partOf(painter).node).toBe('n1');
+});
+
+test('in free play, a request stays its sender’s, also after a restart', async () => {
+  const faulty = await FaultyClass.open({ system: 'last-write-wins', workload: 'key-value', nodes: 4 }, 2);
+  const { room } = faulty;
+  const [sender, other] = [room.at('n1'), room.at('n4')];
+  await faulty.give(cutBetween('A', 'B'));
+  await faulty.send(sender, 'operate', { kind: 'write', key: 'colour', value: 'red' });
+  for (const student of [sender, other]) student.disconnect();
+  await room.pass(20_000);
+  await room.settle(room.teacher.send('people', { kind: 'remove-offline' }));
+  const latecomer = await room.join();
+  await room.comeBack(sender);
+  expect([faulty.nodeOf(latecomer), faulty.nodeOf(sender)]).toEqual(['n1', 'n4']);
+  await faulty.reveal();
+  expect([sender, latecomer].map((student) => faulty.viewOf(student).hasRequests)).toEqual([true, false]);
+  await room.restart('kill');
+  expect(await room.settle(latecomer.send('journey', {}))).toMatchObject({ reason: 'unknown-request' });
+  expect((await room.settle(sender.send('journey', {}))).requests).toMatchObject([
+    { id: 'n1-1', value: 'red' },
+  ]);
+});
+
+test('in free play, a request from before a restart belongs to whoever sits at its node', async () => {
+  const faulty = await FaultyClass.open({ system: 'last-write-wins', workload: 'key-value', nodes: 4 }, 2);
+  const { room } = faulty;
+  await faulty.give(cutBetween('A', 'B'));
+  await faulty.send(room.at('n1'), 'operate', { kind: 'write', key: 'colour', value: 'red' });
+  await room.pass(2000);
+  await room.restart('kill');
+  await faulty.reveal();
+  expect(['n1', 'n2'].map((node) => faulty.viewOf(room.at(node)).hasRequests)).toEqual([true, false]);
+  expect((await ask(faulty, 'n1')).requests).toMatchObject([{ id: 'n1-1' }]);
 });
 
 test('the wall follows a student’s harmed stroke, although bots lost more', async () => {

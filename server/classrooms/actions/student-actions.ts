@@ -41,11 +41,17 @@ export class StudentActions {
     return { ok: true };
   }
 
-  operate(seat: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
+  async operate(seat: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
     const rounds = this.#deps.rounds();
     const refused = rounds?.board.refuseOperate?.(rounds.current, request, ref) ?? null;
-    if (refused !== null) return Promise.resolve(refused);
-    return this.#takePart(seat, this.#deps.lessons.operate(seat.seated.cluster, seat.node, ref, request));
+    if (refused !== null) return refused;
+    const student = studentAt(seat);
+    const result = await this.#takePart(
+      seat,
+      this.#deps.lessons.operate(student.cluster, student.node, ref, request),
+    );
+    if (result.ok && result.id !== null) rounds?.board.noteOperation?.(student, result.id);
+    return result;
   }
 
   async decide(seat: Seat, ref: string, decision: string, option: string): Promise<RequestResult<object>> {

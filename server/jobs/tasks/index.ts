@@ -11,6 +11,8 @@ import { decideQuestion } from './decide-question.ts';
 import { gradeClusters } from './grade.ts';
 import { checkFile, rehearseLesson } from './rehearse.ts';
 import { scoreTranscript } from './score-transcript.ts';
+import { traceAhead, tracedJourneys, traceToEnd } from './trace-round.ts';
+import { finishControl, playControlAhead } from './trip-control.ts';
 
 /** Everything that a thread can be asked to do. Inputs and outputs are plain data, and are copied between threads. */
 export const TASKS = {
@@ -26,8 +28,13 @@ export const TASKS = {
   scoreTranscript,
   watchRound,
   followRequests,
+  traceAhead,
+  traceToEnd,
+  tracedJourneys,
   replayStrokes,
   harmedStrokes,
+  playControlAhead,
+  finishControl,
   reviewRun,
   listRound,
   ...BOARD_JOBS,

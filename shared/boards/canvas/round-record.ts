@@ -5,6 +5,7 @@ import { FATES } from '../../analysis/fates/model.ts';
 import { disjointGroups, sideName } from '../../analysis/sides.ts';
 import { findSides, isRunning } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
+import { SenderNodes } from '../../round/sender-nodes.ts';
 import { quorumCountOf } from './drop-out.ts';
 import { authorOf, type Cells } from './picture.ts';
 import type { PictureResult } from './results.ts';
@@ -69,6 +70,8 @@ export const RoundRecord = v.strictObject({
   quorum: v.optional(RoundQuorum),
   /** Missing until the reveal. */
   result: v.optional(RoundResult),
+  /** Stored with the result. Release 0.9.0 did not store it. */
+  senderNodes: v.optional(SenderNodes),
   /** Missing until the replays after the reveal have ended. Release 0.7.0 did not store it. */
   review: v.optional(RoundReview),
   merge: v.optional(RoundMerge),

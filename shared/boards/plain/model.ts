@@ -92,11 +92,22 @@ export type JudgedRound = v.InferOutput<typeof JudgedRound>;
 /** A cluster at one moment: its last entry and its virtual time. */
 const Moment = v.strictObject({ seq: Count, now: Count });
 
+/** Who sent a cluster's requests in a round. A recording names nobody, so a restart forgets it until it is stored here. */
+const RoundSenders = v.strictObject({
+  /** Operation IDs. Bots are left out. */
+  byPerson: v.record(v.string(), v.array(v.string())),
+  /** The senders of earlier requests are unknown. Virtual milliseconds. */
+  knownFrom: Count,
+});
+export type RoundSenders = v.InferOutput<typeof RoundSenders>;
+
 /** Its records are by cluster. */
 const PlainState = v.strictObject({
   /** Where the last round was revealed, and where this one was. */
   from: v.record(v.string(), Moment),
   until: v.record(v.string(), Moment),
+  /** Stored at the reveal. Release 0.9.0 did not store it. */
+  senders: v.optional(v.record(v.string(), RoundSenders)),
   /** Null until the replays after the reveal have ended. */
   results: v.nullable(v.record(v.string(), JudgedRound)),
   /** One cluster's round on the system that it played, and then on the others. */
@@ -116,6 +127,8 @@ export type PlainData = {
   /** In `reveal`, the student's own cluster. `tally` is null where the class compares another. */
   readonly ownView: {
     readonly truths: readonly RequestTruth[];
+    /** The student sent some of the revealed requests, from whichever node. */
+    readonly hasRequests: boolean;
     /** Why the node's requests fared as they did. Missing until the reveal, and if it sent none. */
     readonly reasons?: readonly Reason[];
     readonly runs: Replayed<readonly { readonly verdict: Verdict; readonly tally: Tally | null }[]>;

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { SenderNodes } from '../../round/sender-nodes.ts';
 import { Finding, Reason } from '../../analysis/review/model.ts';
 import type { Phase } from '../../round/phases.ts';
 import type { Board, Setup } from '../board.ts';
@@ -101,6 +102,8 @@ const Result = v.strictObject({
   plot: v.optional(v.nullable(Plot)),
   /** By person. */
   reads: v.record(v.string(), v.array(JudgedRead)),
+  /** Release 0.9.0 did not store it. */
+  senderNodes: v.optional(SenderNodes),
   predictions: Predictions,
   /** By person, where the summary has a finding. */
   reasons: v.optional(v.record(v.string(), v.array(Reason))),

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { SenderNodes } from '../../round/sender-nodes.ts';
 import { RoundReview, type Finding, type Reason } from '../../analysis/review/model.ts';
 import type { Board, Setup } from '../board.ts';
 import { Cost, Costs, DesignHarms, HARM_KINDS, ShopComparison } from './costs.ts';
@@ -62,6 +63,8 @@ const ShopRecord = v.strictObject({
   revealedAt: v.optional(Whole),
   /** By person. */
   receipts: v.record(v.string(), v.array(ReceiptLine)),
+  /** Release 0.9.0 did not store it. */
+  senderNodes: v.optional(SenderNodes),
   /** Null if the replays failed. Errands are named by `errandId`. Release 0.7.0 stored only `comparison` and `harmedWithoutCut`. */
   replays: v.nullable(
     v.strictObject({

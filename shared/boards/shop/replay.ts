@@ -6,10 +6,10 @@ import {
   isRequest,
   PAUSE_MAX_MS,
   playScript,
-  timesIn,
   type Step,
 } from '../../analysis/control/script.ts';
 import type { Control } from '../../analysis/control/controls.ts';
+import type { Simulation } from '../../engine/api.ts';
 import { isClassCommand, type Command, type Entry } from '../../engine/command.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';
@@ -57,68 +57,117 @@ export function errandId({ shopper, feature }: Pick<Attempt, 'shopper' | 'featur
 }
 
 /** The faults, and the requests of some features. Features share no keys, so they can be replayed apart. */
-export function stepsOn(steps: readonly Step[], trip: Trip, isWanted: (feature: Feature) => boolean): Step[] {
+function stepsOn(steps: readonly Step[], trip: Trip, isWanted: (feature: Feature) => boolean): Step[] {
   return steps.filter((step) => {
     const feature = isRequest(step) ? featureOf(step, trip) : null;
     return feature === null || isWanted(feature);
   });
 }
 
-/** Plays the steps on one store alone. A retry is sent only if the errand needs one in this replay too. */
-export function replayErrands({
-  header,
-  trip: original,
-  choice,
-  steps,
-  control,
-}: ShopReplay): ShopReplayResult {
-  const { stores, ...cluster } = header;
-  const simulation = createSimulation({ ...cluster, ...(choice === 'ap' && stores?.['ap']) });
-  const { world } = simulation;
-  const trip = { ...original, design: byFeature(() => choice) };
-  const log = new ErrandLog(world.operations);
-  const unheard = new Set<string>();
-  let isDropDue = false;
+export function replayErrands({ steps, ...replay }: ShopReplay): ShopReplayResult {
+  return new ErrandPlayer(replay).finish(steps);
+}
 
-  const priceDrop = (): Command | null =>
-    isDropDue ? (nextPriceDrop(simulation, trip)?.command ?? null) : null;
-  const requestIn = ({ command, ref }: Step): Command | null => {
-    const sent = attemptOf(ref, trip);
+/** The steps of the features that a trip runs, or does not run, on one choice. None if they have no errands. */
+export function stepsOfChoice(
+  steps: readonly Step[],
+  trip: Trip,
+  choice: Choice,
+  which: 'chosen' | 'other',
+): Step[] {
+  const own = stepsOn(steps, trip, (feature) => (trip.design[feature] === choice) === (which === 'chosen'));
+  // A store without errands need not be simulated through the faults.
+  return own.some(isRequest) ? own : [];
+}
+
+/** Plays a trip's steps on one store alone. A retry is sent only if the errand needs one in this replay too. */
+export class ErrandPlayer {
+  readonly #simulation: Simulation;
+  readonly #header: Header;
+  readonly #trip: Trip;
+  readonly #control: Control | null;
+  readonly #log: ErrandLog;
+  readonly #unheard = new Set<string>();
+  #isDropDue = false;
+  #stepsPlayed = 0;
+  #nextCheckAt = 0;
+
+  constructor({ header, trip, choice, control }: Omit<ShopReplay, 'steps'>) {
+    const { stores, ...cluster } = header;
+    this.#simulation = createSimulation({ ...cluster, ...(choice === 'ap' && stores?.['ap']) });
+    this.#header = header;
+    this.#trip = { ...trip, design: byFeature(() => choice) };
+    this.#control = control;
+    this.#log = new ErrandLog(this.#simulation.world.operations);
+  }
+
+  /** Plays an unfinished trip until just before its latest errand, since later errands cannot change that part. */
+  playAhead(steps: readonly Step[]): void {
+    const settled = (steps.findLast(isRequest)?.at ?? 0) - 1;
+    const lastCheckAt = settled - (settled % DROP_CHECK_MS);
+    if (lastCheckAt > this.#simulation.now) this.#play(steps, lastCheckAt);
+  }
+
+  /** Plays the rest of the trip's steps. Call it once. */
+  finish(steps: readonly Step[]): ShopReplayResult {
+    const simulation = this.#simulation;
+    const end = steps.at(-1)?.at ?? 0;
+    this.#play(steps, end);
+    while (
+      simulation.now < end + PAUSE_MAX_MS &&
+      simulation.world.operations.some(({ returned }) => returned === null)
+    ) {
+      simulation.advance(simulation.now + DROP_CHECK_MS);
+      this.#retryDrop();
+    }
+    const { result, judged } = judgeErrands(simulation, this.#trip, this.#log.all, ({ id }) =>
+      this.#unheard.has(id),
+    );
+    const harmed: Table<ReceiptLine> = {};
+    for (const errand of judged) if (isHarmed(errand.line)) harmed[errandId(errand)] = errand.line;
+    return { totals: result.totals, harmed };
+  }
+
+  #play(all: readonly Step[], end: number): void {
+    const steps = all.slice(this.#stepsPlayed).filter(({ at }) => at <= end);
+    const times = new Set([end, ...steps.filter((step) => !isRequest(step)).map(({ at }) => at)]);
+    for (; this.#nextCheckAt <= end; this.#nextCheckAt += DROP_CHECK_MS) times.add(this.#nextCheckAt);
+    playScript(
+      { simulation: this.#simulation, steps, end },
+      {
+        control: this.#control,
+        requestFor: (step) => this.#requestIn(step),
+        sampling: { times: [...times].sort((a, b) => a - b), sample: () => this.#retryDrop() },
+      },
+    );
+    this.#stepsPlayed += steps.length;
+  }
+
+  #requestIn({ command, ref }: Step): Command | null {
+    const { world } = this.#simulation;
+    const sent = attemptOf(ref, this.#trip);
     if (sent === null || command.kind !== 'operate') {
-      isDropDue = true;
-      return priceDrop();
+      this.#isDropDue = true;
+      return this.#priceDrop();
     }
     const [{ shopper, feature }, { node }] = [sent, command];
-    if (!log.acceptsNext(shopper, feature)) return null;
+    if (!this.#log.acceptsNext(shopper, feature)) return null;
     const id = operationId(node, world.asked(node) + 1);
-    log.add({ shopper, feature, attempt: log.countAttempts(shopper, feature) + 1 }, id);
-    if (feature === 'review' && unheardNodesOf(world).includes(node)) unheard.add(id);
+    this.#log.add({ shopper, feature, attempt: this.#log.countAttempts(shopper, feature) + 1 }, id);
+    if (feature === 'review' && unheardNodesOf(world).includes(node)) this.#unheard.add(id);
     const order = orderOf(feature, command.operation);
-    return {
-      kind: 'operate',
-      node,
-      operation: requestFor(trip, order, shopper, cardsOf(header).byNode.get(node) ?? 0),
-    };
-  };
-  const retryDrop = (): void => {
-    const drop = priceDrop();
-    if (drop !== null) applyIfValid(simulation, drop);
-  };
-
-  const script = { simulation, steps, end: steps.at(-1)?.at ?? 0 };
-  const sampling = { times: timesIn(script, DROP_CHECK_MS), sample: retryDrop };
-  playScript(script, { control, requestFor: requestIn, sampling });
-  while (
-    simulation.now < script.end + PAUSE_MAX_MS &&
-    world.operations.some(({ returned }) => returned === null)
-  ) {
-    simulation.advance(simulation.now + DROP_CHECK_MS);
-    retryDrop();
+    const card = cardsOf(this.#header).byNode.get(node) ?? 0;
+    return { kind: 'operate', node, operation: requestFor(this.#trip, order, shopper, card) };
   }
-  const { result, judged } = judgeErrands(simulation, trip, log.all, ({ id }) => unheard.has(id));
-  const harmed: Table<ReceiptLine> = {};
-  for (const errand of judged) if (isHarmed(errand.line)) harmed[errandId(errand)] = errand.line;
-  return { totals: result.totals, harmed };
+
+  #priceDrop(): Command | null {
+    return this.#isDropDue ? (nextPriceDrop(this.#simulation, this.#trip)?.command ?? null) : null;
+  }
+
+  #retryDrop(): void {
+    const drop = this.#priceDrop();
+    if (drop !== null) applyIfValid(this.#simulation, drop);
+  }
 }
 
 /** `withoutCuts`: that control of the class's design, if the trip had cuts. */

@@ -1,3 +1,4 @@
+import type { Table } from '#shared/base/table.ts';
 import type { BoardId, Boards, CanvasBoardId, RoundBoardId, SetupId } from '#shared/boards/boards.ts';
 import type { Round } from '#shared/boards/stored-round.ts';
 import type { Phase, PhaseMove } from '#shared/round/phases.ts';
@@ -29,6 +30,9 @@ export function isBoardRef(ref: string): boolean {
 }
 
 export type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly node: NodeId };
+
+/** By operation ID: a person, or a bot's node. Null if that is not known, so that it belongs to whoever sits at its node. */
+export type Senders = ReadonlyMap<string, string | null>;
 
 export interface BoardDeps {
   readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions' | 'wall'>;
@@ -101,16 +105,20 @@ export interface ServerBoard<B extends BoardId> {
   isCatchingUp(round: Round<B>): boolean;
   /** When the revealed round was played in a cluster, in virtual milliseconds. Without `until`, it lasts until now. */
   spanOf(round: Round<B>, cluster: Cluster): { readonly from: number; readonly until?: number | undefined };
-  /** Who sent the round's requests, by their IDs: a person, or a bot's node. Without it, they are their node's. Throws StoreError. */
-  sendersOf?(round: Round<B>, cluster: Cluster): Promise<ReadonlyMap<string, string>>;
+  /** Who sent the revealed round's requests. Throws StoreError. */
+  sendersOf(round: Round<B>, cluster: Cluster): Promise<Senders>;
   /** One of the teacher's moves. `ref`: the cue's request ID. */
   move?(round: Round<B>, move: Data[B]['move'], ref: string): Promise<RequestResult<object>>;
   /** A student's request, in any phase. */
   request?(round: Round<B>, student: Student, request: Data[B]['request']): Promise<RequestResult<object>>;
   /** Without it, students may also send any `operate`. */
   refuseOperate?(round: Round<B>, request: OperationRequest, ref: string): Refusal | null;
+  /** A student's `operate` has been recorded as the operation `id`. */
+  noteOperation?(student: Student, id: string): void;
   /** For bots and replays: called on each tick of each cluster, also while an earlier call runs. Failures are logged. */
   tick?(round: Round<B>, cluster: Cluster): Promise<void>;
+  /** Another act has begun. */
+  close?(): void;
   /** Walls have no secret, so this is public. */
   view(round: Round<B>): Data[B]['view'];
   /** Called for each student at each update. Before the reveal, it tells nothing that their node cannot know. */
@@ -122,6 +130,8 @@ export interface BoardStory<B extends RoundBoardId> {
   chapters(round: Round<B>): readonly Boards[B]['chapter'][];
   /** `index`: among the chapters. */
   ownPart(round: Round<B>, index: number, person: PersonId, place: NodeAddress): Boards[B]['ownChapter'];
+  /** By person, the node that sent their requests in a chapter, if that was stored. */
+  senderNodes(round: Round<B>, index: number): Readonly<Table<NodeId>> | undefined;
   /** Which requests a chapter tells, for its slow motions. Null if there is no such chapter. */
   scopeOf(round: Round<B>, index: number): RoundScope | null;
 }

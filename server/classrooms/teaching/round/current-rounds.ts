@@ -13,6 +13,7 @@ export function currentRounds(deps: BoardDeps): CurrentRounds {
     const { number, current } = deps.stored.history;
     if (last?.act === number) return last.rounds;
     if (!current.clusters.includes(deps.act.first.cluster.id)) return null;
+    last?.rounds?.board.close?.();
     const headers = deps.act.clusters.map(({ sequencer }) => sequencer.simulation.header);
     const board = boardOf(current.setup, headers);
     last = { act: number, rounds: current.lesson === null ? new Rounds(deps, board, moduleOf(board)) : null };

@@ -5,6 +5,25 @@ import { engineOf, recordedRunOf } from '../../../clusters/cluster-recording.ts'
 import type { Cluster } from '../../../clusters/cluster.ts';
 import type { BoardDeps } from './board.ts';
 
+/** A smaller cluster's round is replayed in about a second, so it needs no session to work ahead. */
+const SESSION_NODES_MIN = 40;
+
+export function isSlowToReplay(cluster: Cluster): boolean {
+  return cluster.size >= SESSION_NODES_MIN;
+}
+
+/** A cluster's round from the virtual time `from`, as far as it has been played. Throws StoreError. */
+export async function recordedRoundOf(
+  store: BoardDeps['store'],
+  cluster: Cluster,
+  from: number,
+  until = Infinity,
+): Promise<RecordedRound> {
+  const { text, seq, now } = await recordedRunOf(store, cluster);
+  // A crash may have lost the last moments before `until`.
+  return { text, from, until: { seq, now: Math.min(now, until) } };
+}
+
 /** What was observed in a round, and what its board found in each control. */
 export type RoundReplays<T> = RoundEvidence & { readonly controls: Controls<T> };
 
@@ -19,8 +38,7 @@ export async function replayRound<T>(
   replayControl: (control: Control, round: RecordedRound) => Promise<T>,
 ): Promise<RoundReplays<T>> {
   const noted = cluster.faultLog?.roundSince(from);
-  const { text, seq, now } = await recordedRunOf(store, cluster);
-  const round = { text, from, until: { seq, now } };
+  const round = await recordedRoundOf(store, cluster, from);
   const evidence = noted ?? (await jobs.run('watchRound', round, [engineOf(cluster)]));
   const controls: Controls<T> = {};
   for (const control of controlsFor(evidence.log)) controls[control] = await replayControl(control, round);

@@ -1,3 +1,4 @@
+import { lookUp } from '#shared/base/table.ts';
 import type { RoundBoardId } from '#shared/boards/boards.ts';
 import { isRoundOn, type Round } from '#shared/boards/stored-round.ts';
 import { chapterBase, freePlayChapter } from '#shared/story/run-chapters.ts';
@@ -27,7 +28,11 @@ export function storedStory<B extends RoundBoardId>(board: B, story: BoardStory<
     hasResults: (act) => contentsOf(act).length > 0,
     ownParts({ act }, _chapter, index) {
       const round = roundOf(act);
-      return (person, place) => ({ content: round && story.ownPart(round, index, person, place) });
+      const senderNodes = (round && story.senderNodes(round, index)) ?? {};
+      return (person, place) => ({
+        node: lookUp(senderNodes, person) ?? place.node,
+        content: round && story.ownPart(round, index, person, place),
+      });
     },
   };
 }

@@ -18,13 +18,19 @@ type Waiting = {
 /** Finds journeys in one replay at a time. Those that are asked for meanwhile share the next replay. */
 export class JourneyQueue {
   readonly #replay: (requests: readonly RequestToFollow[]) => Promise<Table<Journey>>;
+  readonly #batchSize: () => number | undefined;
   /** By request ID, the oldest first. */
   readonly #known = new Map<string, Promise<Journey | null>>();
   readonly #waiting: Waiting[] = [];
   #isRunning = false;
 
-  constructor(replay: (requests: readonly RequestToFollow[]) => Promise<Table<Journey>>) {
+  /** `batchSize`: a smaller limit, where a batch needs no replay of its own. */
+  constructor(
+    replay: (requests: readonly RequestToFollow[]) => Promise<Table<Journey>>,
+    batchSize: () => number | undefined = () => undefined,
+  ) {
     this.#replay = replay;
+    this.#batchSize = batchSize;
   }
 
   /** Null if the replay does not have the request. Throws QueueFull, and whatever the replay throws. */
@@ -53,7 +59,7 @@ export class JourneyQueue {
   async #run(): Promise<void> {
     this.#isRunning = true;
     while (this.#waiting.length > 0) {
-      const batch = this.#waiting.splice(0, BATCH_MAX);
+      const batch = this.#waiting.splice(0, this.#batchSize() ?? BATCH_MAX);
       try {
         const journeys = await this.#replay(batch.map(({ request }) => request));
         for (const { request, resolve } of batch) resolve(lookUp(journeys, request.id) ?? null);

@@ -1,15 +1,18 @@
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { rankRequests, wasHeldUp, type RankedRequest } from '#shared/analysis/journey/choose.ts';
 import { lookUp } from '#shared/base/table.ts';
+import { groupBy } from '#shared/checker/history.ts';
 import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
 import type { RoundSpan } from '#shared/wire/slow-motion.ts';
-import { engineOf, recordedRunOf } from '../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
-import type { BoardDeps, Student } from '../round/board.ts';
+import type { Senders, Student } from '../round/board.ts';
 import { JourneyQueue } from './journey-queue.ts';
+import type { JourneySource } from './journey-source.ts';
 
-/** By request ID: a person, or a bot's node. Null where a request belongs to whoever sits at its node. */
-type Senders = ReadonlyMap<string, string> | null;
+/** Neither the teacher's request nor the event loop waits long for this many journeys from a trace. */
+const TRACED_BATCH_MAX = 100;
+
+type PlacedRequest = { readonly request: OperationRecord; readonly rank: number };
 
 /** One cluster's part of a revealed round: its requests, and their journeys. All of it follows from the recording. */
 export class RevealedCluster {
@@ -19,29 +22,23 @@ export class RevealedCluster {
   readonly requests: readonly OperationRecord[];
   readonly journeys: JourneyQueue;
   readonly #findSenders: () => Promise<Senders>;
-  #senders: Senders | undefined;
+  #senders: Promise<Senders> | undefined;
   #ranked: readonly RankedRequest[] | null = null;
+  #bySender: ReadonlyMap<string | null | undefined, readonly PlacedRequest[]> | undefined;
   #hasHarm: boolean | null = null;
 
-  constructor(
-    { store, jobs }: Pick<BoardDeps, 'store' | 'jobs'>,
-    cluster: Cluster,
-    span: RoundSpan,
-    findSenders: () => Promise<Senders>,
-  ) {
-    const { from, until } = span;
+  constructor(source: JourneySource, until: number, findSenders: () => Promise<Senders>) {
+    const { cluster, from } = source;
     this.cluster = cluster;
-    this.span = span;
+    this.span = { from, until };
     this.#findSenders = findSenders;
     this.requests = dataOperations(cluster.sequencer.simulation.world.operations).filter(
       ({ invoked }) => invoked >= from && invoked <= until,
     );
-    this.journeys = new JourneyQueue(async (requests) => {
-      const { text, seq, now } = await recordedRunOf(store, cluster);
-      // A crash may have lost the last moments before the reveal.
-      const input = { text, from, until: { seq, now: Math.min(now, until) }, requests };
-      return jobs.run('followRequests', input, [engineOf(cluster)]);
-    });
+    this.journeys = new JourneyQueue(
+      (requests) => source.find(requests, until),
+      () => (source.hasSession ? TRACED_BATCH_MAX : undefined),
+    );
   }
 
   /** The reveal waits for this, so it avoids ranking a hall's requests if it can. */
@@ -52,9 +49,13 @@ export class RevealedCluster {
   /** A student's requests, whichever node they sat at, the most telling first. Throws StoreError. */
   async requestsOf({ person, node }: Student): Promise<OperationRecord[]> {
     const senders = await this.#loadSenders();
-    const isOwn = (request: OperationRecord): boolean =>
-      senders === null ? request.node === node : senders.get(request.id) === person;
-    return this.ranked.map(({ request }) => request).filter(isOwn);
+    this.#bySender ??= groupBy(
+      this.ranked.map(({ request }, rank) => ({ request, rank })),
+      ({ request }) => senders.get(request.id),
+    );
+    const unattributed = this.#bySender.get(null)?.filter(({ request }) => request.node === node) ?? [];
+    const own = [...(this.#bySender.get(person) ?? []), ...unattributed];
+    return own.sort((a, b) => a.rank - b.rank).map(({ request }) => request);
   }
 
   /** The most telling of the requests that match. A student's harm comes before a bot's. Throws StoreError. */
@@ -64,15 +65,18 @@ export class RevealedCluster {
     const senders = await this.#loadSenders();
     const { seats } = this.cluster.sequencer.simulation.class;
     const isByStudent = ({ id, node }: OperationRecord): boolean =>
-      senders === null ? lookUp(seats, node)?.by === 'student' : (senders.get(id) ?? node) !== node;
+      senders.get(id) === null ? lookUp(seats, node)?.by === 'student' : (senders.get(id) ?? node) !== node;
     const matching = this.ranked.filter(({ request }) => matches(request));
     const best = matching.find(({ request, isHarmed }) => isHarmed && isByStudent(request)) ?? matching[0];
     return best && { ...best, isByStudent: isByStudent(best.request) };
   }
 
-  async #loadSenders(): Promise<Senders> {
-    if (this.#senders === undefined) this.#senders = await this.#findSenders();
-    return this.#senders;
+  /** A whole hall may ask at once. */
+  #loadSenders(): Promise<Senders> {
+    return (this.#senders ??= this.#findSenders().catch((error: unknown) => {
+      this.#senders = undefined;
+      throw error;
+    }));
   }
 
   /** The most telling first. */

@@ -2,18 +2,23 @@ import type { Journey } from '#shared/analysis/journey/model.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import type { ShownJourney, SlowMotionCue, SlowMotionView } from '#shared/wire/slow-motion.ts';
+import type { Cluster } from '../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
-import { isJobError, QueueFull } from '../../../jobs/errors.ts';
+import { Cancelled, isJobError, QueueFull } from '../../../jobs/errors.ts';
 import { describeError } from '../../../monitoring/log.ts';
 import type { BoardDeps, Student } from '../round/board.ts';
 import type { CurrentRounds } from '../round/current-rounds.ts';
 import { NOT_REVEALED } from '../round/refusals.ts';
+import { isSlowToReplay } from '../round/round-replays.ts';
+import type { Rounds } from '../round/rounds.ts';
+import { JourneySource } from './journey-source.ts';
 import { RevealedCluster } from './revealed-cluster.ts';
 
 /** Seven steps take less than 40 seconds. Real milliseconds. */
 const STEP_MS = 5500;
 /** The reveal reaches the phones before a replay competes with it. Real milliseconds. */
 const PREPARE_AFTER_MS = 1000;
+const TRACE_AFTER_MAX_MS = 4000;
 /** A phone offers this many of its requests. */
 const OWN_REQUESTS_MAX = 12;
 
@@ -25,12 +30,13 @@ type Deps = Pick<BoardDeps, 'act' | 'store' | 'jobs' | 'clock' | 'log' | 'onChan
   readonly rounds: CurrentRounds;
 };
 
-/** `id` names the act and the round. `prepareAt`: when to find its suggested journey; Infinity once that has begun. */
+/** `id` names the act and the round. `at`: real milliseconds. `isPrepared`: the search for its suggested journey has begun. */
 type Reveal = {
   readonly id: string;
   readonly clusters: readonly RevealedCluster[];
+  readonly at: number;
   wasWatched: boolean;
-  prepareAt: number;
+  isPrepared: boolean;
 };
 
 /** `stepAt`: when the step began, in real milliseconds. It belongs to one phase of one reveal. */
@@ -39,6 +45,8 @@ type Showing = ShownJourney & { readonly stepAt: number; readonly reveal: Reveal
 /** The slow motions of the revealed round, on the wall and on phones. They are a view, so nothing is stored. */
 export class SlowMotions {
   readonly #deps: Deps;
+  /** The source that has a session, and the ID of its round. */
+  #trace: { readonly id: string; readonly source: JourneySource } | null = null;
   #reveal: Reveal | null = null;
   #showing: Showing | null = null;
   /** Counts the cues, so that a slow replay cannot overtake a later one. */
@@ -89,8 +97,10 @@ export class SlowMotions {
 
   /** `now`: real milliseconds. */
   tick(now: number): void {
+    this.#updateTrace();
     const reveal = this.#currentReveal();
-    if (reveal !== null && now >= reveal.prepareAt) this.#prepare(reveal);
+    if (reveal !== null && !reveal.isPrepared && now >= reveal.at + this.#preparationDelay)
+      this.#prepare(reveal);
     const showing = this.#currentShowing();
     if (showing?.isPlaying !== true || now - showing.stepAt < STEP_MS) return;
     const step = showing.step + 1;
@@ -107,8 +117,9 @@ export class SlowMotions {
     if (revealed === undefined) return NOT_REVEALED;
     const own = await revealed.requestsOf(student);
     // A program may also name any other request of its node.
-    const atNode = revealed.requests.find((one) => one.id === id && one.node === student.node);
-    const request = own.find((one) => id === undefined || one.id === id) ?? atNode;
+    const request =
+      own.find((one) => id === undefined || one.id === id) ??
+      revealed.requests.find((one) => one.id === id && one.node === student.node);
     if (request === undefined) return UNKNOWN_REQUEST;
     const found = await this.#journeyOf(revealed, request, false);
     return found.ok ? { ...found, requests: own.slice(0, OWN_REQUESTS_MAX) } : found;
@@ -156,31 +167,87 @@ export class SlowMotions {
   }
 
   #currentReveal(): Reveal | null {
-    const { act, rounds: currentRounds } = this.#deps;
-    const rounds = currentRounds();
-    if (rounds === null || act.ended || !isRevealed(rounds.current.phase)) return (this.#reveal = null);
-    const round = rounds.current;
-    const id = `${rounds.act} ${round.number}`;
+    const rounds = this.#currentRounds();
+    if (rounds === null || !isRevealed(rounds.current.phase)) return (this.#reveal = null);
+    const [id, round] = [roundIdOf(rounds), rounds.current];
     if (this.#reveal?.id === id) return this.#reveal;
-    const clusters = act.clusters.map((cluster) => {
+    const clusters = this.#deps.act.clusters.map((cluster) => {
       const { from, until = cluster.sequencer.simulation.now } = rounds.board.spanOf(round, cluster);
-      const findSenders = async () => (await rounds.board.sendersOf?.(round, cluster)) ?? null;
-      return new RevealedCluster(this.#deps, cluster, { from, until }, findSenders);
+      const source = this.#sourceFor(id, cluster, from);
+      return new RevealedCluster(source, until, () => rounds.board.sendersOf(round, cluster));
     });
-    this.#reveal = { id, clusters, wasWatched: false, prepareAt: this.#deps.clock.now() + PREPARE_AFTER_MS };
+    this.#reveal = { id, clusters, at: this.#deps.clock.now(), wasWatched: false, isPrepared: false };
     return this.#reveal;
   }
 
-  /** A replay takes a second or more, so the suggested journey is found while the class looks at the result. */
+  #currentRounds(): Rounds | null {
+    return this.#deps.act.ended ? null : this.#deps.rounds();
+  }
+
+  /** A trace takes a thread, of which a class with several clusters would need too many. */
+  get #isWorthTracing(): boolean {
+    const { act } = this.#deps;
+    return act.clusters.length === 1 && isSlowToReplay(act.first.cluster);
+  }
+
+  #sourceFor(id: string, cluster: Cluster, from: number): JourneySource {
+    if (this.#trace?.id === id && this.#trace.source.cluster === cluster && this.#trace.source.from === from)
+      return this.#trace.source;
+    const hasSession = this.#isWorthTracing;
+    const source = new JourneySource(this.#deps, cluster, from, { hasSession });
+    if (hasSession) {
+      this.#closeTrace();
+      this.#trace = { id, source };
+    }
+    return source;
+  }
+
+  /** Traces a large class's round from the heal on, and frees that trace when the class moves on. */
+  #updateTrace(): void {
+    const rounds = this.#currentRounds();
+    if (rounds === null || !hasAllRequests(rounds)) return this.#closeTrace();
+    const [id, round] = [roundIdOf(rounds), rounds.current];
+    if (this.#trace?.id !== id) this.#closeTrace();
+    if (isRevealed(round.phase) || !this.#isWorthTracing) return;
+    const { cluster } = this.#deps.act.first;
+    const source =
+      this.#trace?.source ?? this.#sourceFor(id, cluster, rounds.board.spanOf(round, cluster).from);
+    source.traceAhead().catch(this.#logFailure);
+  }
+
+  #closeTrace(): void {
+    this.#trace?.source.close();
+    this.#trace = null;
+  }
+
+  /** A trace begins as soon as the reveal's own replays have ended, but does not wait for those of a comparison. */
+  get #preparationDelay(): number {
+    if (this.#trace === null) return PREPARE_AFTER_MS;
+    return this.#deps.jobs.isBusy() ? TRACE_AFTER_MAX_MS : 0;
+  }
+
+  /** The suggested journey is found while the class looks at the result. In a large class, that completes the trace. */
   #prepare(reveal: Reveal): void {
-    reveal.prepareAt = Infinity;
-    if (!hasHarm(reveal)) return;
+    reveal.isPrepared = true;
+    if (this.#trace === null && !hasHarm(reveal)) return;
     choose(reveal, {})
       .then((chosen) => chosen && this.#journeyOf(chosen.cluster, chosen.request, false))
-      .catch((error: unknown) =>
-        this.#deps.log.warn(describeError(error), 'failed to prepare a slow motion'),
-      );
+      .catch(this.#logFailure);
   }
+
+  readonly #logFailure = (error: unknown): void => {
+    if (!(error instanceof Cancelled))
+      this.#deps.log.warn(describeError(error), 'failed to prepare a slow motion');
+  };
+}
+
+function roundIdOf({ act, current }: Rounds): string {
+  return `${act} ${current.number}`;
+}
+
+/** In free play, requests go on until the reveal. */
+function hasAllRequests({ current: { phase }, board }: Rounds): boolean {
+  return isRevealed(phase) || (phase === 'catch-up' && board.refuseOperate !== undefined);
 }
 
 function hasHarm({ clusters }: Reveal): boolean {

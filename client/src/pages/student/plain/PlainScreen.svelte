@@ -29,7 +29,7 @@
   {nodeView}
   {onnode}
   view={view ?? { phase: 'warm-up' }}
-  hasRequests={nodeView.history.length > 0}
+  hasRequests={view?.content.hasRequests === true}
 >
   {#snippet screen(inside)}
     {#if merge !== null}

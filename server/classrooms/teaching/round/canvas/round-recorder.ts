@@ -11,6 +11,7 @@ import {
   type RoundResult,
 } from '#shared/boards/canvas/round-record.ts';
 import { isRevealed } from '#shared/round/phases.ts';
+import { senderNodesOf } from '#shared/round/sender-nodes.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { ActHistory } from '../../../state/act-history.ts';
@@ -85,8 +86,13 @@ export class RoundRecorder {
     if (!isRevealed(phase) || stored === undefined) return null;
     const result = this.#deps.resultIn(cluster, round);
     if (!this.#isNew(cluster, result)) return null;
-    if (phase === 'reveal' && !isUpToDate(stored.result, result))
-      return { ...stored, result: roundResultOf(result, simulation) };
+    if (phase === 'reveal' && !isUpToDate(stored.result, result)) {
+      const sent = result.strokes.map(({ painter, operation }) => ({
+        sender: painter,
+        node: operation.node,
+      }));
+      return { ...stored, result: roundResultOf(result, simulation), senderNodes: senderNodesOf(sent) };
+    }
     if (stored.result === undefined) return null;
     const merge = roundMergeOf(stored.result, result.cells, simulation.now);
     return merge === null || merge.winners.join() === stored.merge?.winners.join()

@@ -10,9 +10,10 @@ import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { Cancelled } from '../../../../jobs/errors.ts';
 import { StoreError } from '../../../../stores/store.ts';
-import type { BoardContext, BoardModule, Opening, ServerBoard, Student } from '../board.ts';
+import type { BoardContext, BoardModule, Opening, Senders, ServerBoard, Student } from '../board.ts';
 import { OTHER_STEP } from '../refusals.ts';
 import { plainStory } from './plain-story.ts';
+import { SenderLog, sendersIn, UNKNOWN_SENDERS } from './sender-log.ts';
 
 type PlainRound = Round<'plain'>;
 
@@ -32,11 +33,13 @@ class PlainBoard implements ServerBoard<'plain'> {
   readonly hidesNetwork = true;
   readonly revealsSlowLinks = true;
   readonly #context: BoardContext<'plain'>;
+  readonly #senderLog: SenderLog;
   /** The replays that were started last. */
   #attempt: { readonly task: string; hasFailed: boolean } | null = null;
 
   constructor(context: BoardContext<'plain'>) {
     this.#context = context;
+    this.#senderLog = new SenderLog(context.act.clusters);
   }
 
   open(): Opening<'plain'> {
@@ -54,7 +57,10 @@ class PlainBoard implements ServerBoard<'plain'> {
     const moments = this.#context.act.clusters.map(({ id, sequencer: { simulation } }) => {
       return [id, { seq: simulation.seq, now: simulation.now }] as const;
     });
-    return { ...state, until: Object.fromEntries(moments) };
+    const senders = this.#context.act.clusters.map(
+      (cluster) => [cluster.id, this.#senderLog.since(cluster, state.from[cluster.id]?.now ?? 0)] as const,
+    );
+    return { ...state, until: Object.fromEntries(moments), senders: Object.fromEntries(senders) };
   }
 
   isCatchingUp(): boolean {
@@ -91,21 +97,32 @@ class PlainBoard implements ServerBoard<'plain'> {
     return { from: state.from[id]?.now ?? 0, until: state.until[id]?.now };
   }
 
+  noteOperation(student: Student, id: string): void {
+    this.#senderLog.note(student, id);
+  }
+
+  sendersOf({ state }: PlainRound, cluster: Cluster): Promise<Senders> {
+    return Promise.resolve(sendersIn(cluster, state.senders?.[cluster.id] ?? UNKNOWN_SENDERS));
+  }
+
   view(round: PlainRound): PlainData['view'] {
     const { results, comparison } = round.state;
     const runs = round.phase === 'compare' ? comparison?.runs : results && Object.values(results);
     return { verdicts: runs ? bySystem(runs.map(({ verdict }) => verdict)) : this.#pending(round) };
   }
 
-  ownView(round: PlainRound, { cluster, node }: Student): PlainData['ownView'] {
-    const { results, comparison } = round.state;
+  ownView(round: PlainRound, { cluster, person, node }: Student): PlainData['ownView'] {
+    const { results, comparison, senders, from } = round.state;
     const own = results?.[cluster.id];
     const isCompared = round.phase === 'compare';
     const runs = isCompared ? comparison?.runs : results && (own === undefined ? [] : [own]);
     const isOwn = !isCompared || comparison?.cluster === cluster.id;
     const { truths = [], reasons } = own?.nodes[node] ?? {};
+    const { byPerson, knownFrom } = senders?.[cluster.id] ?? UNKNOWN_SENDERS;
+    const hasUnknownSenders = knownFrom > (from[cluster.id]?.now ?? 0);
     return {
       truths,
+      hasRequests: person in byPerson || (hasUnknownSenders && truths.length > 0),
       ...(reasons && { reasons }),
       runs:
         runs?.map(({ verdict, nodes }) => ({

@@ -41,6 +41,7 @@ const STARTUP_MS = 30_000;
 export const readsStory: BoardStory<'reads'> = {
   chapters: ({ state }) => state.results.map(({ summary }) => summary),
   ownPart: ({ state }, index, person) => ownResultOf(state.results[index], person),
+  senderNodes: ({ state }, index) => state.results[index]?.senderNodes,
   scopeOf({ state }, index) {
     const result = state.results[index];
     return result === undefined ? null : { board: 'reads', round: result.round, revealedAt: null };

@@ -17,6 +17,7 @@ import {
   outcomeOf,
   type Outcome,
 } from '#shared/boards/reads/results.ts';
+import { senderNodesOf } from '#shared/round/sender-nodes.ts';
 import type { ReadLog } from './read-log.ts';
 
 type Deps = Pick<BoardDeps, 'store' | 'jobs'>;
@@ -86,7 +87,17 @@ export async function judgeReads(
   }
   const summary = summarize(all, deps && control, Object.values(predictions));
   const finding = combineFindings(findings);
-  const result = { round, summary: { ...summary, ...(finding && { finding }) }, reads, predictions, reasons };
+  const senderNodes = senderNodesOf(
+    logs.flatMap((log) => log.all.map(({ reader, node }) => ({ sender: reader, node }))),
+  );
+  const result = {
+    round,
+    summary: { ...summary, ...(finding && { finding }) },
+    reads,
+    senderNodes,
+    predictions,
+    reasons,
+  };
   return { result, heldUp };
 }
 

@@ -25,6 +25,7 @@ import type { Errand } from '#shared/boards/shop/errands.ts';
 import type { Trip } from '#shared/boards/shop/trip.ts';
 import { lookUp, type Table } from '#shared/base/table.ts';
 import type { Simulation } from '#shared/engine/api.ts';
+import { senderNodesOf } from '#shared/round/sender-nodes.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
 import type { BoardStory } from '../board.ts';
 import { completedDesigns } from './designs.ts';
@@ -66,7 +67,10 @@ export function withRecord(
         (receipts[errand.shopper] ??= []).push(errand.line);
   const replays = replayed && explain(opened.trip.design, result, judged, replayed);
   const designs = completedDesigns(state);
-  const record = { ...opened, designs, result, revealedAt: simulation.now, receipts, replays };
+  const senderNodes = senderNodesOf(
+    judged.map(({ shopper, operation }) => ({ sender: shopper, node: operation.node })),
+  );
+  const record = { ...opened, designs, result, revealedAt: simulation.now, receipts, senderNodes, replays };
   return { ...state, records: [...records, record].slice(-RECORDS_MAX) };
 }
 
@@ -148,6 +152,7 @@ export const shopStory: BoardStory<'shop'> = {
     const record = state.records[index];
     return record === undefined ? { design: null, receipt: [] } : ownPartOf(record, person);
   },
+  senderNodes: ({ state }, index) => state.records[index]?.senderNodes,
   scopeOf({ state }, index) {
     const { trip, revealedAt = null } = state.records[index] ?? {};
     return trip === undefined ? null : { board: 'shop', trip, revealedAt };

@@ -140,9 +140,11 @@ class ShopBoard implements ServerBoard<'shop'> {
   async tick(round: ShopRound): Promise<void> {
     const { opened, records } = round.state;
     const unfinished = records.filter(lacksComparison);
-    for (const number of this.#replays.keys())
-      if (number !== opened?.trip.number && !unfinished.some(({ trip }) => trip.number === number))
-        this.#replays.delete(number);
+    for (const [number, replays] of this.#replays) {
+      if (number === opened?.trip.number || unfinished.some(({ trip }) => trip.number === number)) continue;
+      replays.close();
+      this.#replays.delete(number);
+    }
     await Promise.all([this.#runTrip(round), ...unfinished.map((record) => this.#compare(round, record))]);
   }
 
@@ -164,9 +166,15 @@ class ShopBoard implements ServerBoard<'shop'> {
     const { shoppers, bots } = this.#partsOf(state.opened.trip);
     if (!shoppers.isLoaded) return shoppers.load().then(this.#context.onChange);
     this.#publishAnswers();
+    const replays = this.#replaysOf(state, state.opened.trip);
+    const isCut = phase === 'paint';
     if (takesRequests(phase))
-      await Promise.all([phase === 'paint' && shoppers.dropPrice(), hasBots && bots.shop()]);
-    else if (phase === 'catch-up') await this.#replaysOf(state, state.opened.trip).prepare();
+      await Promise.all([
+        isCut && shoppers.dropPrice(),
+        hasBots && bots.shop(),
+        isCut && replays.playAhead(),
+      ]);
+    else if (phase === 'catch-up') await replays.prepare();
   }
 
   spanOf({ state }: ShopRound, cluster: Cluster): { readonly from: number } {
@@ -179,6 +187,10 @@ class ShopBoard implements ServerBoard<'shop'> {
     const { shoppers } = this.#partsOf(opened.trip);
     await shoppers.load();
     return new Map(shoppers.log.all.flatMap(({ attempts, shopper }) => attempts.map((id) => [id, shopper])));
+  }
+
+  close(): void {
+    for (const replays of this.#replays.values()) replays.close();
   }
 
   view(round: ShopRound): ShopView {

@@ -1,12 +1,13 @@
-import { replayRound, startOfRound, type RoundReplays } from '../round-replays.ts';
+import { isSlowToReplay, replayRound, startOfRound, type RoundReplays } from '../round-replays.ts';
 import { isCut, type Control } from '#shared/analysis/control/controls.ts';
-import { isRequest, type Step } from '#shared/analysis/control/script.ts';
+import type { Step } from '#shared/analysis/control/script.ts';
 import type { Choice } from '#shared/boards/shop/design.ts';
-import { shopStepsOf, stepsOn, type ByChoice } from '#shared/boards/shop/replay.ts';
+import { shopStepsOf, stepsOfChoice, type ByChoice } from '#shared/boards/shop/replay.ts';
 import { featureOfKey, type Trip } from '#shared/boards/shop/trip.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { BoardDeps } from '../board.ts';
+import { RunningControl } from './running-control.ts';
 
 /** What the reveal needs: the account of the network, and the controls of the class's own design. */
 export type DesignReplays = RoundReplays<ByChoice>;
@@ -31,6 +32,7 @@ export class TripReplays {
   readonly #trip: Trip;
   readonly #previousRevealAt: number;
   #finalOperations: number | null = null;
+  #runningControl: RunningControl | null = null;
 
   constructor(deps: BoardDeps, cluster: Cluster, trip: Trip, previousRevealAt: number) {
     this.#deps = deps;
@@ -47,15 +49,24 @@ export class TripReplays {
     return this.design.isPending || (this.design.result !== null && this.alternatives.isPending);
   }
 
+  /** Call it often during the partition. Throws StoreError, and what `Jobs.run` throws. */
+  async playAhead(): Promise<void> {
+    if (!isSlowToReplay(this.#cluster)) return;
+    this.#runningControl ??= new RunningControl(this.#deps, this.#cluster, this.#trip);
+    await this.#runningControl.playAhead();
+  }
+
   /** Starts the next replays before the reveal. Throws StoreError, and what `Jobs.run` throws. */
   async prepare(): Promise<void> {
     await this.design.start();
     if (this.design.result !== null) await this.alternatives.start();
   }
 
-  /** Call once the trip is revealed: the cluster's later operations belong to other trips. */
+  /** Call once the trip is revealed or abandoned: the cluster's later operations belong to other trips. */
   close(): void {
     this.#finalOperations ??= this.#operations;
+    this.#runningControl?.close();
+    this.#runningControl = null;
   }
 
   get #operations(): number {
@@ -63,9 +74,19 @@ export class TripReplays {
   }
 
   async #replayDesign(): Promise<DesignReplays> {
-    const steps = await this.#steps();
+    const running = this.#runningControl;
+    this.#runningControl = null;
     const from = startOfTrip(this.#cluster, this.#trip, this.#previousRevealAt);
-    return replayRound(this.#deps, this.#cluster, from, (control) => this.#replay(steps, 'chosen', control));
+    let steps: Step[] | undefined;
+    try {
+      return await replayRound(this.#deps, this.#cluster, from, async (control, round) =>
+        control === 'no-cuts' && running !== null
+          ? running.finish(round)
+          : this.#replay((steps ??= await this.#steps()), 'chosen', control),
+      );
+    } finally {
+      running?.close();
+    }
   }
 
   async #replayAlternatives(): Promise<AlternativeReplays> {
@@ -84,9 +105,7 @@ export class TripReplays {
   async #replay(all: readonly Step[], which: 'chosen' | 'other', control: Control | null): Promise<ByChoice> {
     const [{ header }, trip] = [this.#cluster.sequencer.simulation, this.#trip];
     const replayOn = (choice: Choice): Promise<ByChoice[Choice]> => {
-      const own = stepsOn(all, trip, (feature) => (trip.design[feature] === choice) === (which === 'chosen'));
-      // A store without errands need not be simulated through the faults.
-      const steps = own.some(isRequest) ? own : [];
+      const steps = stepsOfChoice(all, trip, choice, which);
       return this.#deps.jobs.run('replayErrands', { header, trip, choice, steps, control }, [header.engine]);
     };
     return { cp: await replayOn('cp'), ap: await replayOn('ap') };

@@ -21,9 +21,10 @@ function roundParts(sources: ActSources, chapter: Chapter): OwnParts {
   if (round === undefined) return NO_PARTS;
   const partOf = indexRound(round);
   const { plans = {} } = recordOf(sources.act.tasks, round.record.picture.number) ?? {};
-  return (person, { node }) => {
+  return (person, place) => {
+    const node = lookUp(round.record.senderNodes ?? {}, person) ?? place.node;
     const plan = lookUp(plans, person);
-    return { ...partOf(person, node), ...(plan !== undefined && { plan }) };
+    return { node, ...partOf(person, node), ...(plan !== undefined && { plan }) };
   };
 }
 

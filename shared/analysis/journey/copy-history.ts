@@ -7,11 +7,11 @@ import type { MarkName, ReplicaView } from '../../sim/protocol.ts';
 import type { TimelineEvent } from '../../sim/timeline.ts';
 import { storeViews } from '../../systems/stores/parts.ts';
 import { keepsCopies } from '../empty-copy.ts';
-import { isRunning } from '../situation.ts';
-import { DataComparer } from './data-comparer.ts';
 import { leadsKey } from './key-owner.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Transfer } from './model.ts';
+import { DataComparer } from './data-comparer.ts';
+import { isRunning } from '../situation.ts';
 
 /** What one node holds of a key. `values` is null if it does not store the key. */
 export type Holding = {
@@ -102,7 +102,9 @@ export class CopyHistory {
         dueAt: 0,
       });
     }
-    this.#hasOwners = [...this.#keys.values()].some(({ probe }) => probe.owners !== null);
+    this.#hasOwners = [...this.#keys.values()].some(
+      ({ probe }) => probe.owners !== null || probe.system.family === 'owner',
+    );
     this.look();
   }
 

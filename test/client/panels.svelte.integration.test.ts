@@ -185,14 +185,12 @@ test('groups are arranged in one press, and their links are cut and healed from 
   await vi.waitFor(() => expect(clusterConsole.run.simulation.world.faults).toEqual([]));
 });
 
-test('a what-if has the wall’s headline, and says that it is a copy', async () => {
+test('a what-if has the wall’s headline, and says that it is a copy', () => {
   const clusterConsole = new LocalConsole();
   clusterConsole.run.advance(12_000);
-  clusterConsole.show();
-  const { live } = clusterConsole.state;
+  const live = { simulation: clusterConsole.run.simulation, catchingUp: false };
   render(WhatIfSlide, { live, steps: [CUT_AB], title: 'A lesson' });
-  await screen.findByText(/[AB] can write\./);
-  expect(document.body.textContent).toMatch(/What if\? \(on a copy\).*No quorum/s);
+  expect(document.body.textContent).toMatch(/What if\? \(on a copy\).*[AB] can write\..*No quorum/s);
 });
 
 test('a pace pressed twice before the server answered goes two stops', async () => {

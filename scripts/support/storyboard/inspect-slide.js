@@ -7,9 +7,14 @@
   /** The share of a line's box that lies above or below its letters. */
   const LEADING = 0.2;
 
+  /** Of a slide's header, only the caption is the lesson's own. */
+  const isLessonChrome = (element) =>
+    element.closest('[data-slide] [data-slide-header]') !== null &&
+    element.closest('[data-caption]') === null;
   const isShown = (element) =>
-    (element.closest('[data-slide-header]') === null || element.closest('[data-caption]') !== null) &&
-    element.closest('.unseen, title, desc') === null &&
+    !isLessonChrome(element) &&
+    // A flash covers a node with a disc that repeats its number.
+    element.closest('.unseen, title, desc, [data-flash]') === null &&
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
   const nameOf = (node) => `"${node.textContent.trim().replace(/\s+/g, ' ').slice(0, 24)}"`;
 
@@ -112,8 +117,9 @@
 
   window.countArrows = () => Math.max(0, ...clusterStages().map((stage) => arrowsIn(stage).length));
 
-  window.inspectSlide = () => {
-    const root = document.querySelector('[data-slide]') ?? document.body;
+  const rootOf = () => document.querySelector('[data-slide]') ?? document.body;
+
+  function textsIn(root) {
     const texts = [];
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
@@ -121,6 +127,25 @@
       const rectangles = node.data.trim() !== '' && isShown(element) ? linesOf(node) : [];
       if (rectangles.length > 0) texts.push({ node, element, rectangles });
     }
+    return texts;
+  }
+
+  /** Words and numbers whose letters are on more than one line. */
+  window.findBrokenWords = () =>
+    textsIn(rootOf())
+      .filter(({ rectangles }) => rectangles.length > 1)
+      .flatMap(({ node }) =>
+        [...node.data.matchAll(/[\p{Script=Latin}\d]{2,}/gu)].flatMap(({ 0: word, index }) => {
+          const range = document.createRange();
+          range.setStart(node, index);
+          range.setEnd(node, index + word.length);
+          return range.getClientRects().length > 1 ? word : [];
+        }),
+      );
+
+  window.inspectSlide = () => {
+    const root = rootOf();
+    const texts = textsIn(root);
     const boxes = [...root.querySelectorAll('[data-box]')]
       .filter(isShown)
       .map((node) => ({ node, element: node, rectangles: [node.getBoundingClientRect()] }));

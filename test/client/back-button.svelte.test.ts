@@ -15,6 +15,7 @@ function openPage() {
       return entries.at(-1);
     },
     pushState,
+    replaceState: (state) => entries.splice(-1, 1, state),
     go,
   });
   const open = $state({ node: false, dialog: false });

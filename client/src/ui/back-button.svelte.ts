@@ -1,30 +1,32 @@
+import { currentEntry, pushEntry } from './history-entry.ts';
+
 /*
  * Each inner screen gets an entry in the browser's history as it opens. Adding one after Back instead, without a tap,
  * would make Chromium's own Back button skip the whole page. An entry stays when its screen is closed by its own button,
  * because `history.back()` is asynchronous and would race with the next screen or link. The next screen reuses it.
  */
 
+type Place = { readonly visit: number | undefined; readonly depth: number };
+
 /** What closes each open screen, the innermost last. */
 const closers = new Set<() => void>();
-/** The current entry. */
-let entry = { address: '', depth: 0 };
+/** The entry that the next press of Back leaves. */
+let latest: Place = { visit: undefined, depth: 0 };
 
-/** How many entries of inner screens lead up to the current one. */
-function currentDepth(): number {
-  const state: unknown = history.state;
-  const isInner = typeof state === 'object' && state !== null && 'innerScreens' in state;
-  return isInner ? Number(state.innerScreens) : 0;
+function currentPlace(): Place {
+  const { visit, innerScreens = 0 } = currentEntry();
+  return { visit, depth: innerScreens };
 }
 
 function addEntry(): void {
-  if (currentDepth() < closers.size) history.pushState({ innerScreens: currentDepth() + 1 }, '');
-  entry = { address: location.href, depth: currentDepth() };
+  const { depth } = currentPlace();
+  if (depth < closers.size) pushEntry({ innerScreens: depth + 1 });
 }
 
 function onPopState(): void {
-  const depth = currentDepth();
-  const hasGoneBack = entry.address === location.href && depth < entry.depth;
-  entry = { address: location.href, depth };
+  const { visit, depth } = currentPlace();
+  const hasGoneBack = visit === latest.visit && depth < latest.depth;
+  latest = { visit, depth };
   if (!hasGoneBack) return;
   // The press left an unused entry. It was meant for the innermost open screen, or else for the page itself.
   if (closers.size <= depth) return history.go(closers.size - 1 - depth);
@@ -38,10 +40,13 @@ function onPopState(): void {
 export function closeOnBack(isOpen: () => boolean, close: () => void): void {
   const isShown = $derived(isOpen());
   $effect(() => {
-    if (!isShown) return;
+    // After a reload, the current entry may be that of a screen which is no longer open.
     addEventListener('popstate', onPopState);
-    closers.add(close);
-    addEntry();
+    if (isShown) {
+      closers.add(close);
+      addEntry();
+    }
+    latest = currentPlace();
     return () => closers.delete(close);
   });
 }

@@ -1,3 +1,4 @@
+import { isEntryShown, markEntryShown, updateEntry } from './history-entry.ts';
 import { parseRoute, routePathIn, routeQueryIn, type Route } from './router.ts';
 
 /** Where the page is: follows the address bar, and links inside the product without loading the page anew. */
@@ -10,8 +11,10 @@ class Router {
 
   /** Listens until the page goes away. */
   start(): void {
+    markEntryShown();
     addEventListener('popstate', () => {
-      if (this.#onLeave === null) this.#follow();
+      // Between the entries of its inner screens, a screen stays, although it may have remembered other addresses.
+      if (this.#onLeave === null && !isEntryShown()) this.#follow();
     });
     document.addEventListener('click', (event) => this.#onClick(event));
   }
@@ -34,10 +37,11 @@ class Router {
 
   /** Records a place within the current screen in the address bar, so that a reload returns there. */
   remember(address: string): void {
-    if (this.#onLeave === null) history.replaceState(history.state, '', address);
+    if (this.#onLeave === null) updateEntry({}, address);
   }
 
   #follow(): void {
+    markEntryShown();
     this.#path = routePathIn(location);
     this.query = new URLSearchParams(routeQueryIn(location));
   }

@@ -18,8 +18,8 @@ const skipGuards = (durations: readonly number[]): string => `{
 
 /** Narration repeats a screen's text a moment later, so a search for that text would find one element or two by chance. */
 const SILENCE_NARRATION = `new MutationObserver(() => {
-  const text = document.querySelector('[data-testid="live-narration"] p')?.firstChild;
-  if (text?.nodeValue) text.nodeValue = '';
+  for (const { firstChild: text } of document.querySelectorAll('[data-testid="live-narration"] p'))
+    if (text?.nodeValue) text.nodeValue = '';
 }).observe(document, { subtree: true, childList: true, characterData: true });`;
 
 /**

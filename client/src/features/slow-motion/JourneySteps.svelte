@@ -7,14 +7,18 @@
   import ValueMark from '../../diagrams/journey/ValueMark.svelte';
   import { looksOf } from '../../diagrams/journey/versions.ts';
   import Button from '../../ui/Button.svelte';
+  import SpokenText from '../../ui/SpokenText.svelte';
   import { t } from './messages.ts';
   import { keyTextOf, stepTextsOf } from './step-text.ts';
 
   /** A journey that one person steps through, as on a phone. `reader`: their own node. */
-  type Props = { readonly journey: Journey; readonly reader: NodeId | null; readonly ondone: () => void };
-  const { journey, reader, ondone }: Props = $props();
-
-  let index = $state(0);
+  type Props = {
+    readonly journey: Journey;
+    readonly reader: NodeId | null;
+    index?: number;
+    readonly ondone: () => void;
+  };
+  let { journey, reader, index = $bindable(0), ondone }: Props = $props();
 
   const texts = $derived(stepTextsOf(journey, reader));
   const text = $derived(texts[index]);
@@ -37,7 +41,7 @@
     </p>
     <RequestPills requests={requestStatesAt(journey, index)} />
   </div>
-  <div class="text" aria-live="polite">
+  <div class="text">
     {#if text !== undefined}
       <p class="text-s text-soft">
         {t('stepOf', { number: index + 1, of: texts.length })} · {keyTextOf(journey)}
@@ -51,6 +55,9 @@
       </p>
     {/if}
   </div>
+  <SpokenText
+    sentences={[t('stepOf', { number: index + 1, of: texts.length }), text?.text, text?.term, text?.detail]}
+  />
   <div class="buttons">
     <Button disabled={index === 0} onclick={() => index--}>{t('back')}</Button>
     <Button tone="primary" onclick={() => (isLast ? ondone() : index++)}>{t(isLast ? 'done' : 'next')}</Button

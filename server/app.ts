@@ -148,7 +148,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
   const pages =
     deps.dev === true
       ? await sourcePages(deps.root, http)
-      : await builtPages(deps.root, base, sharing?.assets);
+      : await builtPages(deps.root, base, sharing?.assets, config.PUBLIC_URL);
   const monitor = {
     health() {
       const { problem } = service;

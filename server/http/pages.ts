@@ -51,8 +51,15 @@ export function securityHeaders(dev: boolean): RequestHandler {
  * The built pages: the student's, and for every other address the one that has all routes. `base`: the path that
  * browsers see them below, such as `/quorum`; else nothing. `shared`: where servers exchange their assets.
  */
-export async function builtPages(root: string, base = '', shared?: SharedAssets): Promise<Pages> {
-  const files = new BuiltFiles(path.join(root, 'dist/client'), (html) => movedBelow(base, html));
+export async function builtPages(
+  root: string,
+  base = '',
+  shared?: SharedAssets,
+  publicUrl?: string,
+): Promise<Pages> {
+  const files = new BuiltFiles(path.join(root, 'dist/client'), (html) =>
+    withPublicOrigin(publicUrl, movedBelow(base, html)),
+  );
   const earlier = new BuiltFiles(path.join(root, 'dist/earlier'));
   const router = Router();
   const [assets, others] = [files.serve(FOR_EVER), files.serve(REVALIDATE)];
@@ -103,6 +110,15 @@ function movedBelow(base: string, html: string): string {
   return html
     .replace(/ (src|href)="\//g, ` $1="${base}/`)
     .replace('<head>', `<head>\n    <meta name="server-path" content="${base}" />`);
+}
+
+/** Links that are copied at the server's own computer need it: `client/src/features/lesson-picker/own-address.ts`. */
+function withPublicOrigin(publicUrl: string | undefined, html: string): string {
+  if (publicUrl === undefined) return html;
+  return html.replace(
+    '<head>',
+    `<head>\n    <meta name="public-origin" content="${new URL(publicUrl).origin}" />`,
+  );
 }
 
 /** The names of assets change with their content. */

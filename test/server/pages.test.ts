@@ -11,14 +11,16 @@ import { temporaryFolder } from '../support/app.ts';
 const SCRIPT = 'export const greeting = "hello";';
 
 /** A build of one script, served; returns its address. */
-async function serve(root?: string): Promise<string> {
+async function serve(root?: string, publicUrl?: string): Promise<string> {
   root ??= await temporaryFolder();
   const assets = path.join(root, 'dist/client/assets');
   await mkdir(assets, { recursive: true });
   await writeFile(path.join(assets, 'page-1.js'), SCRIPT);
   await writeFile(path.join(assets, 'page-1.js.gz'), gzipSync(SCRIPT));
-  await writeFile(path.join(root, 'dist/client/index.html'), '<title>Quorum Call</title>');
-  const server = createServer(express().use((await builtPages(root)).router)).listen(0, '127.0.0.1');
+  await writeFile(path.join(root, 'dist/client/index.html'), '<head><title>Quorum Call</title>');
+  const server = createServer(
+    express().use((await builtPages(root, '', undefined, publicUrl)).router),
+  ).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   const address = server.address();
@@ -73,4 +75,13 @@ test('a script that has a compressed form is not read a second time', async () =
   const headers = { 'accept-encoding': 'identity' };
   const response = await fetch(`${await serve(root)}/assets/page-before.js`, { headers });
   expect(await response.text()).toBe(SCRIPT);
+});
+
+test('a page learns the origin that students use, if one is set', async () => {
+  const pageOf = async (publicUrl?: string) =>
+    (await fetch(`${await serve(undefined, publicUrl)}/replay`)).text();
+  expect(await pageOf('https://class.example/quorum')).toContain(
+    '<meta name="public-origin" content="https://class.example" />',
+  );
+  expect(await pageOf()).not.toContain('public-origin');
 });

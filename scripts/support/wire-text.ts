@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { GenericSchema } from 'valibot';
+import type { RoundBoardId } from '#shared/boards/boards.ts';
 import { Premise } from '#shared/boards/canvas/prediction.ts';
 import { CanvasRound } from '#shared/boards/canvas/round.ts';
 import { ReadsRequest } from '#shared/boards/reads/model.ts';
@@ -47,13 +48,25 @@ const NAMED = {
   Count,
 };
 
-/** The schemas that each board checks itself, by the event that carries them. */
+/** The schemas that each board checks itself. */
+const SCHEMAS_BY_BOARD: Readonly<Record<RoundBoardId, { request?: GenericSchema; move?: GenericSchema }>> = {
+  plain: {},
+  reads: { request: ReadsRequest },
+  shop: { request: ShopRequest, move: ShopMove },
+};
+
+function boardSchemas(field: 'request' | 'move', title: string): Record<string, GenericSchema> {
+  return Object.fromEntries(
+    Object.entries(SCHEMAS_BY_BOARD).flatMap(([board, { [field]: schema }]) =>
+      schema === undefined ? [] : [[`${title} on the board \`${board}\``, schema]],
+    ),
+  );
+}
+
+/** By the event that carries them. */
 const BOARD_SCHEMAS: Readonly<Record<string, Readonly<Record<string, GenericSchema>>>> = {
-  'round-request': {
-    '`request` on the board `reads`': ReadsRequest,
-    '`request` on the board `shop`': ShopRequest,
-  },
-  cue: { 'The object that is the `move` of a `round` cue on the board `shop`': ShopMove },
+  'round-request': boardSchemas('request', '`request`'),
+  cue: boardSchemas('move', 'The object that is the `move` of a `round` cue'),
 };
 
 const RETURNING_STUDENTS = [

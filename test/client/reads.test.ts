@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import ResultPlot from '#client/src/features/boards/reads/ResultPlot.svelte';
 import ResultTable from '#client/src/features/boards/reads/ResultTable.svelte';
 import { resultHeadline } from '#client/src/features/boards/reads/texts.ts';
-import { chapterSteps } from '#client/src/features/story/boards/reads/chapter.ts';
+import { readsPages } from '#client/src/features/story/boards/reads/pages.ts';
 import PredictScreen from '#client/src/pages/student/reads/PredictScreen.svelte';
 import ReadButton from '#client/src/pages/student/reads/ReadButton.svelte';
 import ResultScreen from '#client/src/pages/student/reads/ResultScreen.svelte';
@@ -74,7 +74,7 @@ test('the reveal tells a student what they were told and what was true, and so d
   expect(screen.getByRole('heading').textContent).toBe(heading);
   expect(rows()).toContain('Own copy · stale, cut off | €25 | €40 | 0 ms');
   expect(document.body.textContent).toContain('Your prediction was right.');
-  const { outcome } = chapterSteps({ content: summary } as never, { content: own } as never, []);
+  const { outcome } = readsPages.steps({ content: summary } as never, { content: own } as never, []);
   expect(outcome.map(({ text }) => text)).toEqual(['Own copy: 1 stale answer. Majority: 1 error.', heading]);
 });
 

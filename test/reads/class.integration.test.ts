@@ -143,7 +143,7 @@ test.each(sweepCases([4, 30, 130], (size) => size < 130))(
     );
 
     const stored = room.classroom.stored.history.current.round;
-    expect(readsStory.chapters(stored)).toEqual([summary]);
+    expect(readsStory.chapters(stored)).toEqual([{ ...summary, plot: auction.round().content.plot }]);
     for (const student of room.students)
       expect({ ...readsStory.ownPart(stored, 0, student.person, null), summary }).toEqual(
         ownOf(student).result,
@@ -188,11 +188,12 @@ test('requests are bounded and refused outside their step, and restarts lose and
   await room.restart('stop');
   await room.pass(1000);
   expect(auction.reads()).toHaveLength(READS_MAX + 3);
+  const { plot } = auction.round().content;
   expect(auction.round().content.summary).toEqual(summary);
   expect([student, latecomer].map((one) => ownOf(one).result.reads.length)).toEqual([READS_MAX + 2, 1]);
   await auction.move('warm-up');
   expect(ownOf(student)).toEqual({ sent: { own: [], majority: [] }, prediction: null, result: null });
-  expect(readsStory.chapters(room.classroom.stored.history.current.round)).toEqual([summary]);
+  expect(readsStory.chapters(room.classroom.stored.history.current.round)).toEqual([{ ...summary, plot }]);
 });
 
 test('without a majority anywhere the price stays, so bots get errors but no stale answer', async () => {

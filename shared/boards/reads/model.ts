@@ -145,11 +145,14 @@ export type OwnReadsView = {
   readonly result: (OwnResult & { readonly summary: Summary }) | null;
 };
 
+/** `plot`: as in the stored result. */
+export type ReadsChapter = Summary & Pick<Result, 'plot'>;
+
 export type ReadsData = {
   readonly state: v.InferOutput<typeof State>;
   readonly view: ReadsView;
   readonly ownView: OwnReadsView;
-  readonly chapter: Summary;
+  readonly chapter: ReadsChapter;
   readonly ownChapter: OwnResult;
 };
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { cellNumbers } from '#shared/boards/canvas/picture.ts';
   import { stencilCells } from '#shared/boards/canvas/stencils.ts';
   import type { LiveRound } from '#shared/lessons/courses.ts';
@@ -29,44 +30,51 @@
     { x: 83, y: 22 },
   ];
   const WARES = ['lamp', 'price', 'card'] as const;
+  const PICTURES: Readonly<Record<LiveRound['board'], Snippet>> = { canvas, regions, reads, shop };
 </script>
 
-<div aria-hidden="true">
-  {#if board === 'canvas'}
-    <CanvasGrid size={SIZE} {colours} />
-  {:else}
-    <svg viewBox="0 0 100 100">
-      {#if board === 'regions'}
-        <path class="cable" d="M24 28L50 76L76 28" />
-        <path class="cut" d="M53 12l-6 8 6 8-6 8 6 8" />
-        {#each REGIONS as { group, x, y, isLeader } (group)}
-          <g data-group={group} transform="translate({x} {y})">
-            <circle class="outlined" r="16" />
-            {#if isLeader}<path class="crown" d={crown} transform="translate(-9.6 -10) scale(0.8)" />{/if}
-          </g>
-        {/each}
-      {:else if board === 'reads'}
-        <path class="cable" d="M6 76H28V58H50V40H72V22H94" />
-        {#each READS as { x, y }, index (x)}
-          {#if index > 0}<rect data-group="b" x={x - 6} y={y - 6} width="12" height="12" rx="2" />{/if}
-          <circle data-group="a" cx={x} cy="76" r="6.5" />
-        {/each}
-      {:else}
-        {#each ['a', 'b'] as group, column (group)}
-          {#each WARES as ware, row (ware)}
-            <path
-              class="outlined"
-              data-group={group}
-              d={SHAPES[ware]}
-              transform="translate({11 + 54 * column} {8 + 30 * row})"
-            />
-          {/each}
-        {/each}
-        <path class="cut" d="M53 8l-6 14 6 14-6 14 6 14-6 14 6 14" />
-      {/if}
-    </svg>
-  {/if}
-</div>
+{#snippet canvas()}<CanvasGrid size={SIZE} {colours} />{/snippet}
+
+{#snippet regions()}
+  <svg viewBox="0 0 100 100">
+    <path class="cable" d="M24 28L50 76L76 28" />
+    <path class="cut" d="M53 12l-6 8 6 8-6 8 6 8" />
+    {#each REGIONS as { group, x, y, isLeader } (group)}
+      <g data-group={group} transform="translate({x} {y})">
+        <circle class="outlined" r="16" />
+        {#if isLeader}<path class="crown" d={crown} transform="translate(-9.6 -10) scale(0.8)" />{/if}
+      </g>
+    {/each}
+  </svg>
+{/snippet}
+
+{#snippet reads()}
+  <svg viewBox="0 0 100 100">
+    <path class="cable" d="M6 76H28V58H50V40H72V22H94" />
+    {#each READS as { x, y }, index (x)}
+      {#if index > 0}<rect data-group="b" x={x - 6} y={y - 6} width="12" height="12" rx="2" />{/if}
+      <circle data-group="a" cx={x} cy="76" r="6.5" />
+    {/each}
+  </svg>
+{/snippet}
+
+{#snippet shop()}
+  <svg viewBox="0 0 100 100">
+    {#each ['a', 'b'] as group, column (group)}
+      {#each WARES as ware, row (ware)}
+        <path
+          class="outlined"
+          data-group={group}
+          d={SHAPES[ware]}
+          transform="translate({11 + 54 * column} {8 + 30 * row})"
+        />
+      {/each}
+    {/each}
+    <path class="cut" d="M53 8l-6 14 6 14-6 14 6 14-6 14 6 14" />
+  </svg>
+{/snippet}
+
+<div aria-hidden="true">{@render PICTURES[board]()}</div>
 
 <style>
   div {

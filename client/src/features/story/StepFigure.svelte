@@ -22,5 +22,5 @@
 {:else if figure.kind === 'cut'}
   <CutFigure round={figure.round} own={figure.own} {isStill} />
 {:else}
-  <RoundFigure kind={figure.kind} round={figure.round} own={figure.own} {isWide} />
+  <RoundFigure kind={figure.kind} round={figure.round} own={figure.own} />
 {/if}

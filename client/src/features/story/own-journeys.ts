@@ -1,5 +1,6 @@
 import type { Chapter, OwnPart } from '#shared/story/model.ts';
 import { fetchJourney, type JourneyLoader } from '../../net/story.ts';
+import { pagesOf } from './boards/boards.ts';
 import type { LoadedStory } from './story-loader.svelte.ts';
 
 /** Loads the reader's requests of a chapter in slow motion. Null if they sent none, or nothing is revealed yet. */
@@ -19,6 +20,6 @@ function hasResults(chapter: Chapter, part: OwnPart, isOver: boolean): boolean {
     const { verdicts = [] } = cluster ?? chapter;
     return requests.length > 0 && (isOver || chapter.totals !== null || verdicts.length > 0);
   }
-  if (content === undefined) return strokes.length > 0;
-  return ('reads' in content ? content.reads : content.receipt).length > 0;
+  if (chapter.kind !== 'board') return strokes.length > 0;
+  return content !== undefined && pagesOf(chapter)?.hasRequests(content) === true;
 }

@@ -5,7 +5,7 @@ import { shortTitle } from '../../text/format.ts';
 import { conclusionOf, isOfRegions } from '../boards/canvas/comparison/comparison-text.ts';
 import { t as comparisonText } from '../boards/canvas/comparison/messages.ts';
 import { roundTitle } from '../round/round-title.ts';
-import { boardSteps } from './board-chapters.ts';
+import { pagesOf } from './boards/boards.ts';
 import { lessonSteps } from './lesson-steps.ts';
 import { t } from './messages.ts';
 import { questionsOf, scoreOf } from './questions.ts';
@@ -88,7 +88,7 @@ function stepsOf(
     case 'round':
       return roundSteps(chapter, own, questions);
     case 'board':
-      return boardSteps(chapter, own, questions);
+      return pagesOf(chapter)?.steps(chapter, own, questions) ?? { steps: [], outcome: [] };
     case 'lesson':
       return lessonSteps(chapter, own, questions);
     case 'free-play':

@@ -25,6 +25,8 @@ export type StoryStep = {
   /** Of the heading. */
   readonly lang?: Lang;
   readonly figure?: Figure;
+  /** The right answer to the heading, if only a board's own picture shows it. */
+  readonly answer?: string | undefined;
   /** The round's links, above the notes. */
   readonly map?: MapView | null;
   readonly notes: readonly Note[];

@@ -1,43 +1,31 @@
 <script lang="ts">
   import type { OwnPart, StoryRound } from '#shared/story/model.ts';
-  import CellPicker from '../../../diagrams/canvas/CellPicker.svelte';
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
   import { HARMFUL } from '../../../diagrams/canvas/side-marks.ts';
-  import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
   import { groupStyle } from '../../../ui/groups.ts';
   import { t } from '../messages.ts';
-  import { afterHeal, afterMerge, totalsOf } from '../round-pictures.ts';
+  import { totalsOf } from '../round-pictures.ts';
+  import RoundPicture from './RoundPicture.svelte';
 
-  /** A round's picture after the heal, with each side's figures, or after the merge. */
+  /** In a narrow column: a round's picture after the heal, with each side's figures, or after the merge. */
   type Props = {
     readonly kind: 'result' | 'merge';
     readonly round: StoryRound;
     readonly own: OwnPart | null;
-    readonly isWide: boolean;
   };
-  const { kind, round, own, isWide }: Props = $props();
+  const { kind, round, own }: Props = $props();
 
   const harm = $derived(round.verdict.kind);
+  const hasLegend = $derived(kind === 'result' && !round.isHidden);
 </script>
 
-<div class={['figure', { isWide }]}>
-  {#if round.isHidden}
-    <p class="hidden text-soft">{canvasText('hidden')}</p>
-  {:else}
-    <div class="picture">
-      <div class="grid">
-        <StampGrid
-          size={round.picture.size}
-          isFaded={(own?.strokes?.length ?? 0) > 0}
-          label={t(`${kind}.picture`)}
-          {...(kind === 'result' ? afterHeal : afterMerge)(round, own)}
-        /><CellPicker picture={round.picture} />
-      </div>
-      {#if kind === 'result' && (harm === 'lost' || harm === 'disputed' || harm === 'errors')}
-        <p class="legend">{t(`result.legend.${harm}`)}</p>
-      {/if}
-    </div>
-  {/if}
+<div class="figure">
+  <div class="picture">
+    <RoundPicture {kind} {round} {own} />
+    {#if hasLegend && (harm === 'lost' || harm === 'disputed' || harm === 'errors')}
+      <p class="legend">{t(`result.legend.${harm}`)}</p>
+    {/if}
+  </div>
   {#if kind === 'result'}
     <div class="totals">
       {#each totalsOf(round) as { group, count: strokes, totals } (group)}
@@ -69,9 +57,6 @@
     width: min(100% - 4px, var(--picture-size));
     margin: 2px;
   }
-  .grid {
-    position: relative;
-  }
   .totals {
     display: grid;
     grid-template-columns: repeat(2, auto);
@@ -80,15 +65,6 @@
     width: 100%;
     font-size: var(--type-xs);
     line-height: 1.25;
-  }
-  .isWide {
-    flex-direction: row;
-  }
-  .isWide .totals {
-    flex: 1 0 8em;
-    grid-template-columns: auto;
-    width: auto;
-    font-size: var(--type-s);
   }
   .legend {
     margin-top: 0.35em;

@@ -2,13 +2,14 @@
   import { untrack } from 'svelte';
   import type { StoredSeat } from '../../../net/seat-tokens.ts';
   import { withTranslation } from '../../../net/with-translation.ts';
+  import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import { saveText } from '../../../ui/download.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import { isComplete, loadComplete, type LoadedStory, type StoryRequest } from '../story-loader.svelte.ts';
   import { t } from './messages.ts';
-  import { SavedJourneys } from './saved-journeys.ts';
+  import type { SavedJourneys, storyFile } from './story-file.ts';
   import StoryLink from './StoryLink.svelte';
 
   /**
@@ -31,10 +32,12 @@
   let outcome = $state.raw<Outcome>({ kind: 'failed' });
   let seat = $state.raw<StoredSeat>();
 
-  const journeys = new SavedJourneys();
-  $effect(() => {
-    if (loaded !== null) void journeys.collect(loaded);
-  });
+  closeOnBack(
+    () => isOpen,
+    () => (isOpen = false),
+  );
+
+  let journeys: SavedJourneys | null = null;
 
   async function latestStory(): Promise<LoadedStory | null> {
     const complete = loaded !== null && isComplete(loaded) ? loaded : null;
@@ -43,14 +46,20 @@
     return typeof result === 'string' ? complete : result;
   }
 
-  const loadStoryFile = () => withTranslation('story', () => import('./story-file.ts'));
+  /** It has every board's pages, so it is not part of the screens that have this button. */
+  async function loadWriter(): Promise<{ storyFile: typeof storyFile; journeys: SavedJourneys }> {
+    const writer = await withTranslation('story', () => import('./story-file.ts'));
+    journeys ??= new writer.SavedJourneys();
+    return { storyFile: writer.storyFile, journeys };
+  }
 
   async function download(): Promise<Outcome> {
     const latest = await latestStory();
     seat = latest?.seat;
     if (latest === null) return { kind: 'failed' };
     if (latest.story.chapters.length === 0) return { kind: 'empty' };
-    const { name, html } = await (await loadStoryFile()).storyFile(latest, journeys);
+    const writer = await loadWriter();
+    const { name, html } = await writer.storyFile(latest, writer.journeys);
     saveText(name, 'text/html', html);
     return { kind: 'started', file: name };
   }
@@ -64,7 +73,14 @@
   }
 
   // While the server is still there.
-  if (untrack(() => loaded) !== null) void loadStoryFile().catch(() => undefined);
+  $effect(() => {
+    const known = loaded;
+    if (known === null) return;
+    untrack(loadWriter).then(
+      (writer) => writer.journeys.collect(known),
+      () => undefined,
+    );
+  });
 </script>
 
 <Button tone="primary" {size} wide aria-disabled={isSaving} onclick={() => void save()}>

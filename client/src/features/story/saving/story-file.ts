@@ -7,6 +7,8 @@ import { renderStatic } from './static-html.ts';
 import type { SavedJourneys } from './saved-journeys.ts';
 import type { LoadedStory } from '../story-loader.svelte.ts';
 
+export { SavedJourneys } from './saved-journeys.ts';
+
 const PAGE_STYLE = `
 @page { margin: 15mm; }
 main { max-width: 34rem; margin: 0 auto; padding: 1rem 0.75rem 3rem; }

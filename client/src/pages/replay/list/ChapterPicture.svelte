@@ -1,39 +1,50 @@
 <script lang="ts">
   import type { Chapter } from '#shared/story/model.ts';
-  import MomentFigure from '../../../features/story/figures/MomentFigure.svelte';
-  import { isOnBoard } from './chapter-text.ts';
+  import Fitted from '../../../features/slides/Fitted.svelte';
+  import { pagesOf } from '../../../features/story/boards/boards.ts';
+  import RoundPicture from '../../../features/story/figures/RoundPicture.svelte';
+  import type { Figure } from '../../../features/story/step.ts';
+  import StepFigure from '../../../features/story/StepFigure.svelte';
   import ClusterSymbol from './ClusterSymbol.svelte';
-  import ComparisonPicture from './ComparisonPicture.svelte';
-  import ReadsPicture from './ReadsPicture.svelte';
-  import RoundPicture from './RoundPicture.svelte';
-  import ShopPicture from './ShopPicture.svelte';
 
-  /** A chapter at a glance, from what its story has stored. */
+  /** A chapter at a glance: the story's picture of its result, in miniature. */
   let { chapter }: { readonly chapter: Chapter } = $props();
 
-  /** Runs begin and end on a healthy network, so the middle says most. */
-  const moment = $derived(
-    'moments' in chapter ? chapter.moments[Math.floor(chapter.moments.length / 2)] : undefined,
-  );
+  const figure = $derived.by((): Figure | null => {
+    if (chapter.kind === 'board') return pagesOf(chapter)?.result(chapter.content) ?? null;
+    if (chapter.kind === 'comparison') return { kind: 'comparison', chapter, own: null };
+    // Runs begin and end on a healthy network, so the middle says most.
+    const moment = 'moments' in chapter ? chapter.moments[Math.floor(chapter.moments.length / 2)] : undefined;
+    return moment === undefined ? null : { kind: 'moment', moment };
+  });
 </script>
 
 {#if chapter.kind === 'round' && chapter.round !== null}
-  <RoundPicture round={chapter.round} />
-{:else if chapter.kind === 'comparison'}
-  <ComparisonPicture {chapter} />
-{:else if isOnBoard(chapter, 'reads')}
-  <ReadsPicture summary={chapter.content} />
-{:else if isOnBoard(chapter, 'shop')}
-  <ShopPicture result={chapter.content.result} design={chapter.content.trip.design} />
-{:else if moment !== undefined}
-  <div class="scene"><MomentFigure {moment} isStill /></div>
-{:else}
+  <RoundPicture kind="result" round={chapter.round} own={null} />
+{:else if figure === null}
   <ClusterSymbol />
+{:else if figure.kind === 'moment'}
+  <div class="scene"><StepFigure {figure} isStill isWide={false} /></div>
+{:else}
+  <div class="figure">
+    <Fitted><div class="whole"><StepFigure {figure} isStill isWide={false} /></div></Fitted>
+  </div>
 {/if}
 
 <style>
   .scene {
     --scene-height: 100cqw;
     --scene-text: 4cqw;
+  }
+  .figure {
+    --picture-size: 20em;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100%;
+    font-size: 4.6cqw;
+  }
+  .whole {
+    align-self: center;
+    overflow-wrap: normal;
   }
 </style>

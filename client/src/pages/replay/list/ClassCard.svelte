@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ClassSummary } from '#shared/wire/class-list.ts';
+  import RoundPicture from '../../../features/story/figures/RoundPicture.svelte';
   import { storyPath } from '../../../features/story/story-path.ts';
   import { fetchCover } from '../../../net/classes.ts';
   import Button from '../../../ui/Button.svelte';
@@ -7,7 +8,6 @@
   import { className, factsText, subjectText } from './class-text.ts';
   import ClusterSymbol from './ClusterSymbol.svelte';
   import { t } from './messages.ts';
-  import RoundPicture from './RoundPicture.svelte';
   import Thumbnail from './Thumbnail.svelte';
 
   /** A class in the list. The whole card leads to its page. */
@@ -20,7 +20,7 @@
 <li class="card">
   <Thumbnail>
     {#await fetchCover(id).catch(() => null) then round}
-      {#if round === null}<ClusterSymbol />{:else}<RoundPicture {round} />{/if}
+      {#if round === null}<ClusterSymbol />{:else}<RoundPicture kind="result" {round} own={null} />{/if}
     {/await}
   </Thumbnail>
   <div class="v-stack contained gap-1 break-anywhere">

@@ -1,19 +1,11 @@
 import { solutionsOf } from '#shared/boards/canvas/regions/goals.ts';
-import { PREDICTIONS, rightPredictionOf } from '#shared/boards/reads/model.ts';
-import type { BoardChapter, Chapter, StoryRound } from '#shared/story/model.ts';
-import type { RoundBoardId } from '#shared/boards/boards.ts';
+import type { Chapter, StoryRound } from '#shared/story/model.ts';
 import { t as verdictMessage } from '../../../features/boards/canvas/verdict/messages.ts';
 import { verdictText } from '../../../features/boards/canvas/verdict/verdict-text.ts';
+import { pagesOf } from '../../../features/story/boards/boards.ts';
 import type { Note, Section } from '../../../features/story/step.ts';
 import { shortTitle } from '../../../text/format.ts';
 import { t } from './messages.ts';
-
-export function isOnBoard<B extends RoundBoardId>(
-  chapter: Chapter,
-  board: B,
-): chapter is Chapter & BoardChapter<B> {
-  return chapter.kind === 'board' && chapter.board === board;
-}
 
 /** What stands above a chapter's title. */
 export function labelOf({ kind, system }: Chapter): string {
@@ -44,10 +36,8 @@ export function predictionText(chapter: Chapter): string | null {
     const { id, outcomes, counts = [] } = chapter.task;
     return shareText('planned', counts, solutionsOf(id, outcomes));
   }
-  if (isOnBoard(chapter, 'reads')) {
-    const right = rightPredictionOf(chapter.content);
-    return right && shareText('predicted', chapter.content.votes, [PREDICTIONS.indexOf(right)]);
-  }
+  const stored = chapter.kind === 'board' ? pagesOf(chapter)?.predictions(chapter.content) : null;
+  if (stored != null) return shareText('predicted', stored.votes, stored.right);
   const question = chapter.questions.findLast(({ number, prediction }) =>
     chapter.kind === 'lesson' ? number === chapter.prediction : prediction !== undefined,
   );

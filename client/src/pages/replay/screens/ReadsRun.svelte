@@ -4,9 +4,9 @@
   import { t } from '../../../features/boards/reads/stage/messages.ts';
   import { priceText } from '../../../features/boards/reads/texts.ts';
   import { phaseAt } from './recorded-phase.ts';
-  import type { RunProps } from './run-props.ts';
+  import type { BoardRunProps } from './run-props.ts';
 
-  const { view, feed, frame, children, from }: RunProps & { readonly from: number } = $props();
+  const { view, feed, frame, children, from }: BoardRunProps<'reads'> = $props();
 
   const headline = $derived.by(() => {
     const { world } = view.simulation;

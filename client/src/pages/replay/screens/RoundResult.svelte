@@ -5,10 +5,10 @@
   import CellPicker from '../../../diagrams/canvas/CellPicker.svelte';
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
   import { HARMFUL } from '../../../diagrams/canvas/side-marks.ts';
-  import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
   import TotalSymbol from '../../../diagrams/canvas/TotalSymbol.svelte';
   import Counts from '../../../diagrams/cluster/Counts.svelte';
   import ResultView from '../../../diagrams/cluster/ResultView.svelte';
+  import RoundPicture from '../../../features/story/figures/RoundPicture.svelte';
   import { t as storyText } from '../../../features/story/messages.ts';
   import { afterHeal, afterMerge, revealedTotalsOf } from '../../../features/story/round-pictures.ts';
   import type { Question } from '../../../features/story/step.ts';
@@ -61,29 +61,17 @@
 {/snippet}
 
 <ResultView groups={sides.map(({ group }) => group)} {counts} aside={aside ?? (prediction && votes)}>
-  {#if round.isHidden}
-    <p class="centered">{canvasText('hidden')}</p>
+  {#if round.isHidden || grid.own.length > 0}
+    <RoundPicture kind={isMerge ? 'merge' : 'result'} {round} {own} />
   {:else}
-    {#if grid.own.length > 0}
-      <StampGrid size={round.picture.size} {label} isFaded {...grid} />
-    {:else}
-      <div role="img" aria-label={label}>
-        <CanvasGrid
-          size={round.picture.size}
-          colours={grid.colours}
-          marks={grid.marks}
-          isDimmed={grid.marks.length > 0}
-        />
-      </div>
-    {/if}
+    <div role="img" aria-label={label}>
+      <CanvasGrid
+        size={round.picture.size}
+        colours={grid.colours}
+        marks={grid.marks}
+        isDimmed={grid.marks.length > 0}
+      />
+    </div>
     <CellPicker picture={round.picture} />
   {/if}
 </ResultView>
-
-<style>
-  p {
-    height: 100%;
-    border-radius: 0.3em;
-    background: var(--sunken);
-  }
-</style>

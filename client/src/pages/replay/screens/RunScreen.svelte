@@ -5,11 +5,10 @@
   import Frame from '../../../features/slides/Frame.svelte';
   import type { FrameHeadlineText } from '../../../features/slides/frame-headline.ts';
   import type { Playback } from '../playback/playback.svelte.ts';
+  import { boardRunOf } from './board-runs.ts';
   import CanvasRun from './CanvasRun.svelte';
   import ClusterRun from './ClusterRun.svelte';
-  import ReadsRun from './ReadsRun.svelte';
   import type { RunProps } from './run-props.ts';
-  import ShopRun from './ShopRun.svelte';
 
   /** The wall at one time of a recording, on whichever board the class played. */
   type Props = Pick<RunProps, 'run' | 'view' | 'children'> & {
@@ -23,6 +22,7 @@
   const { chapter, opened, track } = $derived(playback);
   const scenes = $derived(opened?.scenes ?? []);
   const told = $derived(choice === null && chapter.chapter?.kind === 'board' ? chapter.chapter : null);
+  const BoardRun = $derived(told && boardRunOf(told));
   const common = $derived({
     run,
     view,
@@ -37,10 +37,8 @@
   <Frame where={[chapter.title]} {headline} isTall={!isWide && scenes.length > 0} children={stage} />
 {/snippet}
 
-{#if told !== null && 'trip' in told.content}
-  <ShopRun {...common} shop={told.content} />
-{:else if told !== null}
-  <ReadsRun {...common} from={track.footage?.from ?? 0} />
+{#if told !== null && BoardRun !== null}
+  <BoardRun {...common} content={told.content} from={track.footage?.from ?? 0} />
 {:else if choice === null && scenes.length === 0 && isCanvas(run.recording.header)}
   <CanvasRun {...common} />
 {:else}

@@ -1,14 +1,13 @@
 <script lang="ts">
   import { ErrandLog } from '#shared/boards/shop/errands.ts';
-  import type { ShopChapter } from '#shared/boards/shop/model.ts';
   import { featureOfKey } from '#shared/boards/shop/trip.ts';
   import { shoppingHeadlineOf, sidesOf } from '../../../features/boards/shop/stage/live-shop.ts';
   import { t } from '../../../features/boards/shop/stage/messages.ts';
   import ShopCluster from '../../../features/boards/shop/stage/ShopCluster.svelte';
   import { phaseAt } from './recorded-phase.ts';
-  import type { RunProps } from './run-props.ts';
+  import type { BoardRunProps } from './run-props.ts';
 
-  const { run, view, feed, frame, children, shop }: RunProps & { readonly shop: ShopChapter } = $props();
+  const { run, view, feed, frame, children, content: shop }: BoardRunProps<'shop'> = $props();
 
   const phase = $derived.by(() => {
     const { world } = view.simulation;

@@ -1,4 +1,5 @@
 import type { ComponentProps } from 'svelte';
+import type { Boards, RoundBoardId } from '#shared/boards/boards.ts';
 import type { EventFeed } from '../../../diagrams/cluster/motion/message-sampler.ts';
 import type LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
 import type { Snippet } from 'svelte';
@@ -15,4 +16,10 @@ export type RunProps = Pick<ComponentProps<typeof LiveStage>, 'children'> & {
   readonly feed: EventFeed | null;
   /** Puts a headline and a picture into the wall's frame. */
   readonly frame: Snippet<[FrameHeadlineText, Snippet]>;
+};
+
+/** What a board that tells its own story gets. `from`: the time at which its chapter begins. */
+export type BoardRunProps<B extends RoundBoardId> = RunProps & {
+  readonly content: Boards[B]['chapter'];
+  readonly from: number;
 };

@@ -39,7 +39,7 @@ const RESULTS_MAX = 3;
 const STARTUP_MS = 30_000;
 
 export const readsStory: BoardStory<'reads'> = {
-  chapters: ({ state }) => state.results.map(({ summary }) => summary),
+  chapters: ({ state }) => state.results.map(({ summary, plot = null }) => ({ ...summary, plot })),
   ownPart: ({ state }, index, person) => ownResultOf(state.results[index], person),
   senderNodes: ({ state }, index) => state.results[index]?.senderNodes,
   scopeOf({ state }, index) {

@@ -1,6 +1,7 @@
 import { findingMapOf } from '../../../../diagrams/map/map-view.ts';
 import { shopServiceOf } from '../../../boards/shop/service.ts';
-import { scoresOf } from '#shared/boards/shop/costs.ts';
+import { scoresOf, type DesignHarms } from '#shared/boards/shop/costs.ts';
+import type { ShopChapter } from '#shared/boards/shop/model.ts';
 import ComparisonBoard from '../../../boards/shop/ComparisonBoard.svelte';
 import DesignBoard from '../../../boards/shop/DesignBoard.svelte';
 import { t } from '../../../boards/shop/messages.ts';
@@ -9,17 +10,16 @@ import Receipt from '../../../boards/shop/Receipt.svelte';
 import ResultBoard from '../../../boards/shop/ResultBoard.svelte';
 import { revealText } from '../../../boards/shop/reveal-text.ts';
 import { choicesText, comparisonHeadline, ownScoreText } from '../../../boards/shop/shop-text.ts';
-import type { ChapterSteps } from '../chapter-steps.ts';
-import { boardFigure, plain, type Note, type StoryStep } from '../../step.ts';
+import type { BoardPages } from '../board-pages.ts';
+import { boardFigure, plain, type Figure, type Note, type StoryStep } from '../../step.ts';
 
 const ownNote = (text: string): Note => ({ kind: 'own', text });
 
 /** The class's design, what the cut did to it, the reader's receipt, and what each choice would have cost. */
-export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) => {
+const chapterSteps: BoardPages<'shop'>['steps'] = ({ content }, own, questions) => {
   const { trip, tally, result, comparison, costs, finding } = content;
   const { design = null, receipt = [], reasons } = own?.content ?? {};
-  const harms = comparison ?? content.designHarms ?? null;
-  const revealed = revealText(result, trip.design, harms, finding);
+  const revealed = revealText(result, trip.design, harmsOf(content), finding);
   const steps: StoryStep[] = [
     {
       key: 'design',
@@ -38,7 +38,7 @@ export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) 
       entrance: 'result',
       heading: revealed.text,
       tone: revealed.tone,
-      figure: boardFigure(ResultBoard, { result, design: trip.design, comparison: harms }),
+      figure: resultFigure(content),
       map: findingMapOf(finding, shopServiceOf(trip)),
       notes: revealed.detail === '' ? [] : [plain(revealed.detail)],
       questions,
@@ -77,4 +77,20 @@ export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) 
     outcome.push(plain(`${best.text} ${best.detail}`));
   }
   return { steps, outcome };
+};
+
+function harmsOf({ comparison, designHarms }: ShopChapter): DesignHarms | null {
+  return comparison ?? designHarms ?? null;
+}
+
+function resultFigure(content: ShopChapter): Figure {
+  const { result, trip } = content;
+  return boardFigure(ResultBoard, { result, design: trip.design, comparison: harmsOf(content) });
+}
+
+export const shopPages: BoardPages<'shop'> = {
+  steps: chapterSteps,
+  result: resultFigure,
+  predictions: () => null,
+  hasRequests: ({ receipt }) => receipt.length > 0,
 };

@@ -1,15 +1,15 @@
 import { reasonNotes } from '../../node-notes.ts';
-import { rightPredictionOf } from '#shared/boards/reads/model.ts';
+import { PREDICTIONS, rightPredictionOf, type ReadsChapter } from '#shared/boards/reads/model.ts';
 import { findingMapOf } from '../../../../diagrams/map/map-view.ts';
 import { t } from '../../../boards/reads/messages.ts';
 import OwnReads from '../../../boards/reads/OwnReads.svelte';
 import PredictionChart from '../../../boards/reads/PredictionChart.svelte';
-import ResultTable from '../../../boards/reads/ResultTable.svelte';
 import { ownHeadline, resultHeadline } from '../../../boards/reads/texts.ts';
-import type { ChapterSteps } from '../chapter-steps.ts';
-import { boardFigure, plain, type Note, type StoryStep } from '../../step.ts';
+import type { BoardPages } from '../board-pages.ts';
+import { boardFigure, plain, type Figure, type Note, type StoryStep } from '../../step.ts';
+import ResultFigure from './ResultFigure.svelte';
 
-export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, questions) => {
+const chapterSteps: BoardPages<'reads'>['steps'] = ({ content: summary }, own, questions) => {
   const { text, tone, term, detail } = resultHeadline(summary);
   const { reads = [], prediction = null, reasons = [] } = own?.content ?? {};
   const steps: StoryStep[] = [
@@ -19,7 +19,7 @@ export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, q
       ...(term !== undefined && { label: term }),
       heading: text,
       tone,
-      figure: boardFigure(ResultTable, { summary }),
+      figure: resultFigure(summary),
       map: findingMapOf(summary.finding, 'partly'),
       notes: [plain(t('story.setting')), plain(detail), { kind: 'takeaway', text: t('takeaway') }],
       questions,
@@ -27,13 +27,15 @@ export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, q
   ];
   const outcome: Note[] = [plain(text)];
   if (summary.votes.some((count) => count > 0)) {
-    const chart = { votes: summary.votes, right: rightPredictionOf(summary), own: prediction };
+    const right = rightPredictionOf(summary);
+    const chart = { votes: summary.votes, right, own: prediction };
     const figure = boardFigure(PredictionChart, chart);
     steps.push({
       key: 'prediction',
       entrance: 'answer',
       label: t('predicted'),
       heading: t('predict.headline'),
+      answer: right === null ? undefined : t(`prediction.${right}`),
       figure,
       notes: [],
     });
@@ -53,4 +55,18 @@ export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, q
     outcome.push({ kind: 'own', text: headline.text });
   }
   return { steps, outcome };
+};
+
+function resultFigure(summary: ReadsChapter): Figure {
+  return boardFigure(ResultFigure, { summary, plot: summary.plot ?? null });
+}
+
+export const readsPages: BoardPages<'reads'> = {
+  steps: chapterSteps,
+  result: resultFigure,
+  predictions(summary) {
+    const right = rightPredictionOf(summary);
+    return right && { votes: summary.votes, right: [PREDICTIONS.indexOf(right)] };
+  },
+  hasRequests: ({ reads }) => reads.length > 0,
 };

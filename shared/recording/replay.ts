@@ -82,6 +82,12 @@ export class Replay {
     return this.#play(at, eventsMax);
   }
 
+  /** Continues from a state that a replay of the same recording has saved. */
+  resume(state: State): void {
+    this.#simulation = createSimulation(this.recording.header, state);
+    this.#passed = this.states.indexBefore(this.#simulation.now) + 1;
+  }
+
   /** A separate simulation at a virtual time, leaving the seek position unchanged. Throws as `seek` does. */
   simulationAt(at: number): Simulation {
     const [simulation, passed] = [this.#simulation, this.#passed];

@@ -189,9 +189,11 @@ describe('the controls', () => {
     expect(centre + width / 2).toBeCloseTo(right.x - right.width / 2);
   });
 
-  test('each cable of three groups has a button', async () => {
+  test('the cables of three groups share one button', async () => {
     const cables = ['01', '02', '12'].map(([a, b]) => ({ a: +a, b: +b, mark: { x: 0, y: 0 } }));
     const { onedit } = show(ONE_LINK, 9000, cables);
+    expect(screen.queryByRole('button', { name: /now/ })).toBeNull();
+    await press('Cut or heal a link');
     await press('Heal now: A–C');
     expect(onedit).toHaveBeenCalledWith({ kind: 'heal', at: 9000, link: link('A', 'C') });
   });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { render, screen, within } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
+import { readAddress } from '#client/src/pages/replay/playback/address.ts';
 import { chaptersOf } from '#client/src/pages/replay/playback/chapters.ts';
 import StoryPlayer from '#client/src/pages/replay/sources/StoryPlayer.svelte';
 import { storyOf } from '../story-fixture.ts';
@@ -10,7 +11,7 @@ const COMPARISONS = SAMPLE.chapters.filter(({ kind }) => kind === 'comparison');
 
 function play(chapters: object[], students: number) {
   const loaded = { story: { ...storyOf(chapters), students }, own: null };
-  const request = { start: { step: '' }, inspects: false, node: null, change: null };
+  const request = readAddress(loaded.story.id, new URLSearchParams());
   return render(StoryPlayer, { loaded, chapters: chaptersOf(loaded), request, reload: async () => loaded });
 }
 

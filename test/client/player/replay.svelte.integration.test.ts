@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { plainChapter } from '#client/src/pages/replay/playback/chapters.ts';
 import { Playback } from '#client/src/pages/replay/playback/playback.svelte.ts';
 import { sourceOf } from '#client/src/pages/replay/playback/stored-recordings.svelte.ts';
@@ -17,6 +17,7 @@ import {
   headerLine,
   type Recording,
 } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
 
 const HEADER: Header = {
   format: 'quorum-call',
@@ -123,6 +124,25 @@ test('any moment shows the same, whichever way it was reached', () => {
     run.show(at);
     expect(run.view.simulation.digest(), `at ${at}`).toBe(digestAt(at));
   }
+});
+
+test('a hall seeks from its snapshots, and shows the same as a replay from the start', () => {
+  const nodes = Array.from({ length: 101 }, (_, i) => `n${i + 1}`);
+  const groups = { A: nodes.slice(0, 50), B: nodes.slice(50) };
+  const header = { ...HEADER, system: 'last-write-wins', nodes, groups };
+  const entries = RECORDING.entries.map((entry) => ({ ...entry, at: entry.at / 10 }));
+  const recording = { header, entries, checkpoints: [] };
+  const run = new ReplayRun(recording);
+  run.workInBackground(() => false, { from: 0, until: run.end });
+
+  const resume = vi.spyOn(Replay.prototype, 'resume');
+  onTestFinished(() => resume.mockRestore());
+  for (const at of [2600, 1000, 1200, 3999]) {
+    run.show(at);
+    expect(run.view.simulation.digest(), `at ${at}`).toBe(new Replay(recording).seek(at).digest());
+  }
+  // The third seek goes on from the second.
+  expect(resume).toHaveBeenCalledTimes(3);
 });
 
 test('a moment beyond either end is that end', () => {

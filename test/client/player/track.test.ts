@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { ActiveTime } from '#client/src/pages/replay/playback/active-time.ts';
-import { addressOf, readAddress } from '#client/src/pages/replay/playback/address.ts';
 import { plainChapter } from '#client/src/pages/replay/playback/chapters.ts';
 import { Track } from '#client/src/pages/replay/playback/track.ts';
 import { CUT, HEAL, request } from '../../support/guided-run.ts';
@@ -69,32 +68,4 @@ describe('a chapter’s track', () => {
     const again = entriesOf([3000, CUT], [3000, HEAL], [3000, CUT]);
     expect(new Track(round, { ...footage, entries: again }).outages).toHaveLength(2);
   });
-});
-
-describe('addresses', () => {
-  const ID = '2026-01-01-abcdefgh';
-  const read = (recording, query) => readAddress(recording, new URLSearchParams(query));
-
-  test.each([
-    [ID, '', { start: { step: '1' }, inspects: false }],
-    [ID, 'step=2-1-3/result', { start: { step: '2-1-3/result' }, inspects: false }],
-    [`${ID}-3-2`, 'tools', { start: { step: '3-2' }, inspects: true }],
-    [ID, 'tools&at=4500&back=1-1/cut', { start: { recording: ID, at: 4500 }, inspects: true }],
-    [ID, 'node=n4', { start: { recording: ID, at: Number.MAX_SAFE_INTEGER }, inspects: true, node: 'n4' }],
-    [ID, 'at=-5', { start: { at: 0 } }],
-    [ID, 'at=soon', { start: { step: '1' } }],
-  ])('%s?%s opens where it did', (recording, query, expected) => {
-    expect(read(recording, query)).toMatchObject(expected);
-  });
-
-  test.each([{ step: '2-1-3/result' }, { recording: `${ID}-2-1`, at: 7000 }])(
-    'a copied link leads back to its position and its change: %o',
-    (position) => {
-      const { pathname, search } = new URL(addressOf(ID, position, 'heal~5000'), 'http://localhost');
-      expect(read(pathname.split('/').at(-1), search)).toMatchObject({
-        start: position,
-        change: 'heal~5000',
-      });
-    },
-  );
 });

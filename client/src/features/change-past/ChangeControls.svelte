@@ -10,7 +10,6 @@
   import ChoiceMenu, { type Menu } from './ChoiceMenu.svelte';
   import {
     groupLinksOf,
-    placeOfLink,
     placeOfLinkMenu,
     placeOfOnlyLink,
     type ButtonPlace,
@@ -32,9 +31,6 @@
   };
   const { layout, simulation, networkView, at, onedit, onseenby, onmenu }: Props = $props();
 
-  /** More buttons would cover each other. */
-  const PLACED_LINKS_MAX = 3;
-
   let menu = $state.raw<Menu | null>(null);
 
   // A simulation advances in place, so the view's key says when its links may have changed.
@@ -43,12 +39,6 @@
     void key;
     return { links: groupLinksOf(simulation.world, groups), isCut: isPartitioned(simulation.world) };
   });
-  const placed = $derived(
-    links.flatMap((link) => {
-      const place = placeOfLink(layout, link);
-      return place === null ? [] : { link, place };
-    }),
-  );
 
   function linkLabel({ link, isUp }: GroupLink): string {
     return t(isUp ? 'cutLink' : 'healLink', linkNames(link));
@@ -88,10 +78,9 @@
   }
 </script>
 
-{#snippet pill({ x, y, gap }: ButtonPlace, text: string, label: string, act: () => void)}
+{#snippet pill({ x, y, gap }: ButtonPlace, text: string, act: () => void)}
   <button
     type="button"
-    aria-label={label}
     class={{ inGap: gap !== undefined }}
     style:width={gap === undefined ? null : `${gap}em`}
     style:left="{x}em"
@@ -108,16 +97,11 @@
   {@const [link] = links}
   {#if isCut || link !== undefined}
     {@const text = t(isCut ? 'healNow' : 'cutNow')}
-    {@render pill(placeOfOnlyLink(layout), text, text, () =>
-      onedit(isCut || !link ? healAll() : linkEdit(link)),
-    )}
+    {@render pill(placeOfOnlyLink(layout), text, () => onedit(isCut || !link ? healAll() : linkEdit(link)))}
   {/if}
-{:else if links.length <= PLACED_LINKS_MAX && placed.length === links.length}
-  {#each placed as { link, place }, i (i)}
-    {@render pill(place, t(link.isUp ? 'cutNow' : 'healNow'), linkLabel(link), () => onedit(linkEdit(link)))}
-  {/each}
 {:else}
-  {@render pill(placeOfLinkMenu(layout), t('links'), t('links'), openLinks)}
+  <!-- A button on each cable would cover the others. -->
+  {@render pill(placeOfLinkMenu(layout), t('links'), openLinks)}
 {/if}
 <ChoiceMenu bind:menu />
 

@@ -4,8 +4,10 @@
   import { isCanvas } from '#shared/workloads/canvas.ts';
   import Button from '../../ui/Button.svelte';
   import { saveText } from '../../ui/download.ts';
+  import SpokenText from '../../ui/SpokenText.svelte';
   import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
   import Frame from '../slides/Frame.svelte';
+  import type { FrameHeadlineText } from '../slides/frame-headline.ts';
   import { headlineOf, shownFigures, systemName } from './change-text.ts';
   import type { ChangedRun } from './changed-run.svelte.ts';
   import ChoiceMenu, { type Menu } from './ChoiceMenu.svelte';
@@ -25,7 +27,7 @@
 
   const { result, problem, progress } = $derived(changed);
   const { header } = $derived(changed.source.recording);
-  const headline = $derived.by(() => {
+  const headline = $derived.by((): FrameHeadlineText => {
     if (result !== null) return headlineOf(result);
     return { text: problem === null ? t('simulating') : t('noResult') };
   });
@@ -54,11 +56,7 @@
   }
 </script>
 
-<Frame
-  where={[t('whatIf'), t(isCanvas(header) ? 'sameStrokes' : 'sameRequests')]}
-  {headline}
-  statusLabel={t('whatIf')}
->
+<Frame where={[t('whatIf'), t(isCanvas(header) ? 'sameStrokes' : 'sameRequests')]} {headline}>
   <div class={['screen', { hasResult: result !== null }]}>
     {#if result !== null}
       {@const common = { span: result.span, figures: shownFigures(result), hiddenPictures }}
@@ -83,6 +81,7 @@
       <Button onclick={({ detail }) => detail <= 1 && changed.undo()}>{t('undo')}</Button>
     </div>
     <ChoiceMenu bind:menu />
+    <SpokenText sentences={[headline.text, headline.term, headline.detail]} />
   </div>
 </Frame>
 

@@ -6,11 +6,14 @@
 </script>
 
 <script lang="ts">
+  import { closeOnBack } from '../../ui/back-button.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
 
   /** A few choices in a dialog, which is open while there is a `menu`. */
   let { menu = $bindable() }: { menu: Menu | null } = $props();
+
+  closeOnBack(() => menu !== null, close);
 
   function close(): void {
     menu = null;

@@ -149,6 +149,11 @@
     grid-template-columns: subgrid;
     align-items: baseline;
   }
+  @supports not (grid-template-columns: subgrid) {
+    li {
+      grid-template-columns: inherit;
+    }
+  }
   b {
     font-size: min(2.6em, 0.85 * var(--row));
     font-weight: 780;
@@ -159,7 +164,7 @@
     font-size: max(min(1em, 0.6 * var(--row)), 0.75rem);
     font-weight: 550;
   }
-  @media (orientation: landscape) and (min-height: 30rem) {
+  @media (orientation: landscape) {
     .hasPicture li {
       grid-template-columns: minmax(0, 1fr);
     }

@@ -8,7 +8,6 @@ import type { GroupView } from '../../diagrams/status/groups.ts';
 
 /** All links between two groups. `isUp`: none of them is cut. */
 export type GroupLink = {
-  readonly names: readonly [string, string];
   readonly link: Link;
   readonly isUp: boolean;
 };
@@ -17,7 +16,6 @@ export type GroupLink = {
 export type ButtonPlace = Point & { readonly gap?: number };
 
 /** A button's distances, so that a cable's mark stays visible. In em. */
-const BELOW_MARK = 1.7;
 const ABOVE_MARK = 1;
 const BELOW_TOP = 1.2;
 
@@ -25,17 +23,9 @@ export function groupLinksOf(world: World, groups: readonly GroupView[]): GroupL
   return groups.flatMap(({ name: a }, i) =>
     groups.slice(i + 1).map(({ name: b }) => {
       const link: Link = [sideNamed(a, world), sideNamed(b, world)];
-      return { names: [a, b], link, isUp: linkStateOf(world, link) === 'up' };
+      return { link, isUp: linkStateOf(world, link) === 'up' };
     }),
   );
-}
-
-/** Null if the picture has no cable for it. */
-export function placeOfLink({ cables = [], regionNames }: GestureLayout, { names }: GroupLink): Point | null {
-  const cable = cables.find(({ a, b }) =>
-    [a, b].every((region) => names.includes(regionNames[region] ?? '')),
-  );
-  return cable === undefined ? null : { x: cable.mark.x, y: cable.mark.y + BELOW_MARK };
 }
 
 /** In a picture of at most two groups. Without a cable, the button keeps to an edge, where there are no nodes. */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { closeOnBack } from '../../ui/back-button.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { fromRunWords as words } from './words.ts';
@@ -11,6 +12,11 @@
   let { load }: Props = $props();
 
   let open = $state(false);
+
+  closeOnBack(
+    () => open,
+    () => (open = false),
+  );
 
   /** Called each time the dialog opens. The run is a snapshot, so later entries must not reload it. */
   const prepare = () => Promise.all([import('./RunSummary.svelte'), untrack(load)]);

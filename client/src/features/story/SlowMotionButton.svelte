@@ -8,7 +8,7 @@
   import { t } from './messages.ts';
 
   /** Opens the reader's own requests of one chapter in slow motion. */
-  const { load }: { readonly load: JourneyLoader } = $props();
+  const { load, onopen }: { readonly load: JourneyLoader; readonly onopen?: () => void } = $props();
 
   const loadScreen = () => withTranslation('slow-motion', () => import('../slow-motion/OwnJourneys.svelte'));
   let isOpen = $state(false);
@@ -17,9 +17,14 @@
     () => isOpen,
     () => (isOpen = false),
   );
+
+  function open(): void {
+    isOpen = true;
+    onopen?.();
+  }
 </script>
 
-<div><Button onclick={() => (isOpen = true)}>{t('slowMotion')}</Button></div>
+<div><Button onclick={open}>{t('slowMotion')}</Button></div>
 {#if isOpen}
   <Dialog bind:open={isOpen} title={t('slowMotion')} wide>
     {#await loadScreen()}

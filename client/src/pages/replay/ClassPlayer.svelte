@@ -18,7 +18,8 @@
   import { t } from './messages.ts';
   import { addressOf, type PlayerRequest } from './playback/address.ts';
   import type { PlayerChapter } from './playback/chapters.ts';
-  import { Playback, type RecordingSource } from './playback/playback.svelte.ts';
+  import { Playback } from './playback/playback.svelte.ts';
+  import type { RecordingSource } from './playback/stored-recordings.svelte.ts';
   import Player from './Player.svelte';
   import PlayerBar from './PlayerBar.svelte';
   import PlayerLayout from './PlayerLayout.svelte';
@@ -39,27 +40,44 @@
     readonly hiddenPictures: readonly number[];
     /** Takes the place of Copy link and Inspect. */
     readonly buttons?: Snippet | undefined;
+    /** Stands above every step. */
+    readonly notice?: Snippet | undefined;
     readonly extraFor?: (step: StoryStep) => Snippet | undefined;
   };
-  const { title, chapters, recordings, request, id, loaded, hiddenPictures, buttons, extraFor }: Props =
-    $props();
+  const {
+    title,
+    chapters,
+    recordings,
+    request,
+    id,
+    loaded,
+    hiddenPictures,
+    buttons,
+    notice,
+    extraFor,
+  }: Props = $props();
 
   const loadToolPanel = () => retryLoad(() => import('./tools/ToolPanel.svelte'));
 
   // The page makes another player for another address.
-  const { start, plays, inspects, node, change } = untrack(() => request);
+  const opening = untrack(() => request);
   const original = new Playback(
     () => chapters,
     untrack(() => recordings),
-    start,
+    opening.position,
   );
-  if (plays && !prefersStillness()) original.toggle();
-  const tools = new PlayerTools(original, change);
+  if (opening.plays && !prefersStillness()) original.toggle();
+  const tools = new PlayerTools(original, opening);
   const inspection = new Inspection();
-  if (inspects && untrack(() => buttons) === undefined)
-    inspection.openOn(node, node === null ? 'events' : 'verdicts');
+  if (opening.inspect !== null && untrack(() => buttons) === undefined) inspection.open(opening.inspect);
 
   const { playback, parts, changed, slowMotion } = $derived(tools);
+  const view = $derived({
+    ...tools.open,
+    position: original.position,
+    inspect: inspection.shown,
+    isSingle: loaded === null,
+  });
   const isStudent = $derived(loaded?.own != null);
   const students = $derived(loaded?.story.students ?? 0);
   const back = $derived(
@@ -75,29 +93,39 @@
   }));
   const pickKey = (key: string): void => tools.follow({ key });
   provideKeyPicker(() => (playback.chapter.recording === null || tools.isComparing ? undefined : pickKey));
+
+  // A link can open all of these at once, so the innermost comes last.
+  closeOnBack(
+    () => inspection.isOpen,
+    () => inspection.close(),
+  );
+  closeOnBack(
+    () => tools.hasChanges,
+    () => tools.discardChanges(),
+  );
+  closeOnBack(
+    () => tools.version !== null,
+    () => tools.compare(),
+  );
   closeOnBack(
     () => slowMotion !== null,
     () => tools.closeSlowMotion(),
   );
-  $effect(() => {
-    // There is nothing to follow in a recording that failed to load.
-    if (playback.opened?.run === null) tools.closeSlowMotion();
-  });
 </script>
 
 <svelte:head><title>{title} · {PRODUCT_NAME}</title></svelte:head>
 
 {#snippet controls(layout: GestureLayout)}
-  {@const view = playback.run?.view ?? null}
-  {#if parts !== null && view !== null}
+  {@const cluster = playback.run?.view ?? null}
+  {#if parts !== null && cluster !== null}
     <parts.ChangeControls
       {layout}
-      simulation={view.simulation}
-      networkView={view.networkView}
-      at={view.at}
+      simulation={cluster.simulation}
+      networkView={cluster.networkView}
+      at={cluster.at}
       onedit={(edit) => tools.edit(edit)}
       onmenu={() => playback.pause()}
-      onseenby={(chosen) => inspection.openOn(chosen)}
+      onseenby={(chosen) => inspection.open({ seenBy: chosen })}
     />
   {/if}
 {/snippet}
@@ -130,10 +158,13 @@
         : t(isSample(id ?? '') ? 'sample.text' : 'students', { count: students })}
       {playback}
       inspection={buttons === undefined ? inspection : null}
+      hasTimeline={slowMotion === null && !tools.isComparing}
+      canInspect={slowMotion === null}
     >
       {#if id !== null}
         <AddressButton
-          address={addressOf(id, original.position, tools.changeText)}
+          address={addressOf(id, view)}
+          isPlaying={playback.isPlaying}
           isShown={buttons === undefined && !isSolo}
         />
       {/if}
@@ -143,9 +174,11 @@
       <LoadFailed />
     {:else if slowMotion !== null && parts !== null && playback.run !== null}
       <parts.SlowMotionScreen
-        {...slowMotion}
+        view={slowMotion}
+        scope={playback.chapter.scope}
         run={playback.run}
         {isWide}
+        onstep={(step) => tools.showStep(step)}
         onclose={() => tools.closeSlowMotion()}
       />
     {:else}
@@ -157,7 +190,8 @@
           {controls}
           {extraFor}
           {actions}
-          cover={tools.isComparing ? comparison : undefined}
+          {notice}
+          cover={tools.isComparing ? { screen: comparison, close: () => tools.discardChanges() } : undefined}
           tools={{ panel, follow: (chosen) => tools.follow({ request: chosen }) }}
         />
       {/key}

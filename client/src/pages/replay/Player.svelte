@@ -3,7 +3,6 @@
   import type { StoryStep } from '../../features/story/step.ts';
   import { retryLoad } from '../../net/retry-load.ts';
   import { everyFrame } from '../../ui/frames.ts';
-  import { keepFocus } from '../../ui/keep-focus.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { announceMoments } from './announce-moments.svelte.ts';
   import type { Inspection } from './inspect/inspection.svelte.ts';
@@ -13,12 +12,14 @@
   import { followsFootage } from './playback/moments.ts';
   import type { Playback } from './playback/playback.svelte.ts';
   import RecordingNotice from './RecordingNotice.svelte';
+  import ScreenFooter from './ScreenFooter.svelte';
   import type { RunProps } from './screens/run-props.ts';
   import type RunScreenComponent from './screens/RunScreen.svelte';
+  import StepPage from './screens/StepPage.svelte';
   import StepScreen from './screens/StepScreen.svelte';
   import Timeline from './timeline/Timeline.svelte';
 
-  /** The wall with a timeline under it, and Inspect beside it. These are two rows of its parent's grid. */
+  /** The wall with a timeline under it, and Inspect beside it. These are two rows of `PlayerLayout`. */
   type Props = Pick<ComponentProps<typeof Inspector>, 'tools'> & {
     readonly playback: Playback;
     readonly inspection: Inspection;
@@ -29,10 +30,12 @@
     readonly extraFor?: ((step: StoryStep) => Snippet | undefined) | undefined;
     /** What a reader can do here, in a line under the picture. */
     readonly actions?: Snippet;
-    /** Takes the picture's place. */
-    readonly cover?: Snippet | undefined;
+    /** Stands above the picture. */
+    readonly notice?: Snippet | undefined;
+    /** Takes the place of the picture, the timeline and its keys. */
+    readonly cover?: { readonly screen: Snippet; readonly close: () => void } | undefined;
   };
-  const { playback, inspection, isWide, controls, extraFor, actions, cover, tools }: Props = $props();
+  const { playback, inspection, isWide, controls, extraFor, actions, notice, cover, tools }: Props = $props();
 
   let RunScreen = $state.raw<typeof RunScreenComponent | 'failed'>();
   const loadInspect = () => retryLoad(() => import('./inspect/parts.ts'));
@@ -50,11 +53,14 @@
       () => (RunScreen = 'failed'),
     );
   });
-  $effect(keepFocus);
-  announceMoments(() => playback);
+  announceMoments(() => (cover === undefined ? playback : null));
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (cover === undefined && steer(playback, event)) event.preventDefault();
+  }
 </script>
 
-<svelte:window onkeydown={(event) => steer(playback, event) && event.preventDefault()} />
+<svelte:window {onkeydown} />
 
 {#snippet screen()}
   {#if view !== null && run !== null && RunScreen !== 'failed' && RunScreen !== undefined}
@@ -67,10 +73,10 @@
         children={controls}
       />{/key}
   {:else if step !== null}
-    {#key `${chapter.id}/${step.key}`}<StepScreen
+    {@const Step = isWide ? StepScreen : StepPage}
+    {#key `${chapter.id}/${step.key}`}<Step
         {chapter}
         {step}
-        {isWide}
         isStill={playback.isPlaying && run !== null && followsFootage(step)}
         children={extraFor?.(step)}
       />{/key}
@@ -86,9 +92,10 @@
     {#if opened !== null}
       <RecordingNotice {opened} onretry={() => playback.reload()} />
     {/if}
+    {@render notice?.()}
     <div class="screen">
       {#if cover !== undefined}
-        {@render cover()}
+        {@render cover.screen()}
       {:else if isInspecting && run !== null}
         {#await loadInspect() then { InspectedStage }}
           {#key run}<InspectedStage {playback} {run} {inspection} children={screen} />{/key}
@@ -109,7 +116,7 @@
     {/await}
   {/if}
 </main>
-<Timeline {playback} />
+{#if cover === undefined}<Timeline {playback} />{:else}<ScreenFooter onclose={cover.close} />{/if}
 
 <style>
   main {
@@ -133,5 +140,17 @@
     flex: 1;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     min-height: 0;
+  }
+  /* The page scrolls here, so text takes the height that it needs, and a picture that of a small wall. */
+  :global([data-layout='low']) .isInspecting {
+    grid-template-rows: auto auto;
+    overflow: visible;
+  }
+  :global([data-layout='low']) .screen {
+    /* A narrow picture stacks its cards. */
+    flex: 1 0 clamp(25rem, 60rem - 100vw, 36rem);
+  }
+  :global([data-layout='low']) .screen:has(:global([data-reflows])) {
+    flex-basis: auto;
   }
 </style>

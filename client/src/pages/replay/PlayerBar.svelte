@@ -12,14 +12,19 @@
     readonly playback: Playback;
     /** Null for a reader who may not open the recordings. */
     readonly inspection: Inspection | null;
+    /** False under a screen that does not play. */
+    readonly hasTimeline?: boolean;
+    /** False under a screen that hides Inspect too. */
+    readonly canInspect?: boolean;
   };
-  const { playback, inspection, children, ...bar }: Props = $props();
+  const { playback, inspection, hasTimeline = true, canInspect = true, children, ...bar }: Props = $props();
 </script>
 
 <WorkspaceBar {...bar}>
   <select
     aria-label={t('speed')}
     value={playback.speed}
+    disabled={!hasTimeline}
     onchange={({ currentTarget }) => playback.setSpeed(Number(currentTarget.value))}
   >
     {#each SPEEDS as speed (speed)}<option value={speed}>{paceText(speed * 1000)}</option>{/each}
@@ -29,8 +34,8 @@
     <Button
       tone={inspection.isOpen ? 'primary' : 'plain'}
       aria-expanded={inspection.isOpen}
-      disabled={playback.chapter.recording === null && !inspection.isOpen}
-      onclick={() => inspection.toggle()}>{t('inspect')}</Button
+      disabled={!canInspect || (playback.chapter.recording === null && !inspection.isOpen)}
+      onclick={() => (inspection.isOpen ? inspection.close() : inspection.open())}>{t('inspect')}</Button
     >
   {/if}
 </WorkspaceBar>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { storyKeyIn } from '../../features/story/story-path.ts';
   import { retryLoad } from '../../net/retry-load.ts';
+  import { currentEntry, updateEntry } from '../../ui/history-entry.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { router } from '../../ui/router.svelte.ts';
   import { takeHandedOver } from './handed.ts';
@@ -12,7 +13,6 @@
   /** `/replay/ID` plays a class, from the place that its query names. `/replay` plays a file. */
   const { id }: { readonly id: string | null } = $props();
 
-  const LINKED = 'story-link';
   const loadList = () => retryLoad(() => import('./list/Recordings.svelte'));
 
   /** Every link that is followed makes a new query, and so a new player. */
@@ -23,11 +23,11 @@
   let storyKey = $state(takeStoryKey());
 
   /** All that a reload knows of the link. */
-  const wasLinked = (): boolean => history.state === LINKED;
+  const wasLinked = (): boolean => currentEntry().isLinked === true;
 
   function takeStoryKey(): string | null {
     const key = storyKeyIn(location.hash);
-    if (key !== null) history.replaceState(LINKED, '', location.pathname + location.search);
+    if (key !== null) updateEntry({ isLinked: true }, location.pathname + location.search);
     return key;
   }
 </script>

@@ -6,11 +6,19 @@ import { announce } from '../../ui/announce.svelte.ts';
 import { plainText } from '../../ui/narration.ts';
 import type { Playback } from './playback/playback.svelte.ts';
 
-/** Announces each moment once when the player reaches it, playing or not. It ends with the calling component. */
-export function announceMoments(readPlayback: () => Playback): void {
+/**
+ * Announces each moment once when the player reaches it, playing or not. The playback is null while another screen covers
+ * it. It ends with the calling component.
+ */
+export function announceMoments(readPlayback: () => Playback | null): void {
   let announced: { readonly chapter: string; readonly moment: string } | null = null;
   $effect(() => {
-    const { chapter, track, place } = readPlayback();
+    const playback = readPlayback();
+    if (playback === null) {
+      announced = null;
+      return;
+    }
+    const { chapter, track, place } = playback;
     const { step = null, label = null, at } = track.latestMoment(place) ?? {};
     if (step === null && label === null) return;
     const moment = step?.key ?? `${at} ${label}`;
@@ -23,7 +31,7 @@ export function announceMoments(readPlayback: () => Playback): void {
 }
 
 function sentencesOf(step: StoryStep): (string | null | undefined)[] {
-  const { label, heading, term, figure, notes, questions = [] } = step;
+  const { label, heading, term, figure, answer, notes, questions = [] } = step;
   const answered = figure?.kind === 'votes' && figure.showsAnswer ? figure.question : null;
   const rule = figure?.kind === 'votes' && !figure.showsAnswer ? figure.question.rule : [];
   return [
@@ -32,6 +40,7 @@ function sentencesOf(step: StoryStep): (string | null | undefined)[] {
     term,
     ...rule,
     answered && answerTo(answered),
+    answer && answerText(answer),
     ...notes.map(({ text }) => textOf(text)),
     ...questions.flatMap((question) => [question.text, answerTo(question)]),
   ];
@@ -39,7 +48,11 @@ function sentencesOf(step: StoryStep): (string | null | undefined)[] {
 
 function answerTo(question: Question): string | null {
   const answer = happenedIn(question);
-  return answer === null ? null : textOf(storyText.parts('question.answer', { answer }));
+  return answer === null ? null : answerText(answer);
+}
+
+function answerText(answer: string): string {
+  return textOf(storyText.parts('question.answer', { answer }));
 }
 
 function textOf(text: Note['text']): string {

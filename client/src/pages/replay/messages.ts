@@ -9,6 +9,9 @@ export const t = defineMessages({
   speed: 'Speed',
   copyLink: 'Copy link',
   copied: 'The link to this moment has been copied.',
+  'copied.local':
+    'The copied link works only on this computer. Open this page at an address that students can reach, and copy it there.',
+  'copied.temporary': 'The copied link works only until sharing stops.',
   copyFailed: 'Couldn’t copy the link. Copy it from the address bar.',
   inspect: 'Inspect',
   loading: 'Loading the recording…',
@@ -45,6 +48,8 @@ export const t = defineMessages({
   close: 'Back to the class',
   yourVersion: 'Your version',
   backToComparison: 'Compare',
+  discarded: 'Your changes were discarded.',
+  restore: 'Restore',
 
   cannotPlay: 'This recording can’t be played',
   'problem.none': 'There is no recording with this name on this server.',

@@ -51,6 +51,10 @@
     grid-auto-rows: minmax(0, 1fr);
     grid-template-columns: minmax(0, 1fr);
   }
+  /* Two pictures share the height of one. */
+  .pictures {
+    --unit-min: 0.625rem;
+  }
   .diagram {
     padding: var(--space-2) var(--space-3);
     overflow: auto;

@@ -1,9 +1,14 @@
 import type { ViewChoice } from '../../../diagrams/stage/live/views.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 
+export const INSPECT_TABS = ['events', 'requests', 'verdicts', 'what-if', 'files'] as const;
+
 /** The tabs that need a worker, which a saved report does not have. */
-export type ToolTab = 'verdicts' | 'what-if' | 'files';
-export type InspectTab = 'events' | 'requests' | ToolTab;
+export type ToolTab = Exclude<InspectTab, 'events' | 'requests'>;
+export type InspectTab = (typeof INSPECT_TABS)[number];
+
+/** What a link keeps of Inspect. */
+export type InspectView = Readonly<Pick<Inspection, 'tab' | 'picture' | 'seenBy'>>;
 
 /** What an expert has chosen in Inspect. It outlives the chapter. */
 export class Inspection {
@@ -16,19 +21,25 @@ export class Inspection {
   /** Null for the picture that suits the cluster best. */
   view: ViewChoice | null = $state(null);
 
-  /** Closing returns to the wall as the class saw it. */
-  toggle(): void {
-    this.isOpen = !this.isOpen;
-    if (!this.isOpen) this.seenBy = this.view = null;
+  /** Null while it is closed. */
+  get shown(): InspectView | null {
+    const { isOpen, tab, picture, seenBy } = this;
+    return isOpen ? { tab, picture, seenBy } : null;
+  }
+
+  open(view: Partial<InspectView> = {}): void {
+    this.isOpen = true;
+    this.choose(view);
+  }
+
+  /** Returns to the wall as the class saw it. */
+  close(): void {
+    this.isOpen = false;
+    this.seenBy = null;
+    this.view = null;
   }
 
   choose(choices: Partial<Pick<Inspection, 'tab' | 'picture' | 'seenBy' | 'showsTruth' | 'view'>>): void {
     Object.assign(this, choices);
-  }
-
-  openOn(node: NodeId | null, tab: InspectTab = this.tab): void {
-    this.isOpen = true;
-    this.seenBy = node;
-    this.tab = tab;
   }
 }

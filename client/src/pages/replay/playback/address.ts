@@ -1,39 +1,98 @@
-import { classroomOf, locationOf } from '#shared/classroom/recording-id.ts';
-import { storyPath } from '../../../features/story/story-path.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
+import type { RequestChoice } from '#shared/story/list-round.ts';
 import { pathOf } from '../../../ui/router.ts';
-import type { Position } from './playback.svelte.ts';
+import { INSPECT_TABS, type InspectView } from '../inspect/inspection.svelte.ts';
+import type { Position } from './position.ts';
 
-/** What an address asks of the player. */
-export type PlayerRequest = {
-  readonly start: Position;
-  /** Starts playing at once. */
-  readonly plays: boolean;
-  /** Opens Inspect. */
-  readonly inspects: boolean;
-  /** Opens it on what this node knew. */
-  readonly node: string | null;
+/** `step` counts from 0. */
+export type SlowMotionView = { readonly choice: RequestChoice; readonly step: number };
+
+/** The screens that are open over the player. */
+export type OpenTools = {
   /** Changes to the past, as `parseEdits` reads them. */
   readonly change: string | null;
+  /** The time at which the changed run is being watched; null on its comparison. */
+  readonly versionAt: number | null;
+  readonly slowMotion: SlowMotionView | null;
+};
+
+/** Everything that is in view. */
+export type PlayerView = OpenTools & {
+  readonly position: Position;
+  readonly inspect: InspectView | null;
+  /** A recording is shown without its class. */
+  readonly isSingle: boolean;
+};
+
+/** What an address asks of the player. */
+export type PlayerRequest = PlayerView & {
+  /** Starts playing at once. */
+  readonly plays: boolean;
+  /** It asks for this very recording, even if the class's story does not have it. */
+  readonly namesRecording: boolean;
 };
 
 /** `tools` and `back` were the addresses of Analyse up to release 0.8.0, and `node` those of phones up to 0.5.0. */
 export function readAddress(recording: string, query: URLSearchParams): PlayerRequest {
   const node = query.get('node');
-  const inspects = query.has('tools') || node !== null;
-  const at = node === null ? parseInt(query.get('at') ?? '') : Number.MAX_SAFE_INTEGER;
+  const asksForTools = query.has('tools') || node !== null;
+  const at = node === null ? numberIn(query, 'at') : Number.MAX_SAFE_INTEGER;
   const { act, cluster } = locationOf(recording);
-  const step = query.get('step') ?? query.get('back') ?? (inspects ? `${act}-${cluster}` : String(act));
-  const start = Number.isNaN(at) ? { step } : { recording, at: Math.max(0, at) };
-  return { start, plays: query.has('play'), inspects, node, change: query.get('change') };
+  const step = query.get('step') ?? query.get('back') ?? (asksForTools ? `${act}-${cluster}` : String(act));
+  return {
+    position: at === null ? { step } : { recording, at },
+    plays: query.has('play'),
+    namesRecording: asksForTools || at !== null,
+    isSingle: query.has('single'),
+    inspect: asksForTools
+      ? { tab: node === null ? 'events' : 'verdicts', picture: 'cluster', seenBy: node }
+      : inspectViewIn(query),
+    change: query.get('change'),
+    versionAt: numberIn(query, 'version'),
+    slowMotion: slowMotionIn(query),
+  };
 }
 
-/** `id`: of the class, or of a recording that has no chapter in it. */
-export function addressOf(id: string, position: Position, change: string | null): string {
-  const path =
-    'at' in position
-      ? `${pathOf({ name: 'replay', id: position.recording })}?at=${position.at}`
-      : id === classroomOf(id)
-        ? storyPath(id, position.step)
-        : `${pathOf({ name: 'replay', id })}?tools`;
-  return change === null ? path : `${path}&change=${encodeURIComponent(change)}`;
+/** `id`: of the class, or of the single recording. */
+export function addressOf(id: string, view: PlayerView): string {
+  const { position, isSingle, inspect, change, versionAt, slowMotion } = view;
+  const fields = {
+    ...('at' in position ? { at: position.at } : { step: position.step, single: isSingle ? 1 : null }),
+    inspect: inspect?.tab,
+    picture: inspect?.picture === 'diagram' ? inspect.picture : null,
+    'seen-by': inspect?.seenBy,
+    change,
+    version: versionAt,
+    'slow-motion': slowMotion && slowMotion.step + 1,
+    request: slowMotion?.choice.request,
+    key: slowMotion?.choice.key,
+  };
+  const query = Object.entries(fields).flatMap(([name, value]) =>
+    value == null ? [] : `${name}=${encodeURIComponent(value)}`,
+  );
+  return `${pathOf({ name: 'replay', id: 'at' in position ? position.recording : id })}?${query.join('&')}`;
+}
+
+function inspectViewIn(query: URLSearchParams): InspectView | null {
+  if (!query.has('inspect')) return null;
+  return {
+    tab: INSPECT_TABS.find((tab) => tab === query.get('inspect')) ?? 'events',
+    picture: query.get('picture') === 'diagram' ? 'diagram' : 'cluster',
+    seenBy: query.get('seen-by'),
+  };
+}
+
+function slowMotionIn(query: URLSearchParams): SlowMotionView | null {
+  if (!query.has('slow-motion')) return null;
+  const [request, key] = [query.get('request'), query.get('key')];
+  return {
+    choice: { ...(request !== null && { request }), ...(key !== null && { key }) },
+    step: Math.max(1, numberIn(query, 'slow-motion') ?? 1) - 1,
+  };
+}
+
+/** Never negative. Null if the field is missing or is no number. */
+function numberIn(query: URLSearchParams, name: string): number | null {
+  const number = parseInt(query.get(name) ?? '');
+  return Number.isNaN(number) ? null : Math.max(0, number);
 }

@@ -8,10 +8,9 @@ const SKIP_MS = 1000;
 export function steer(playback: Playback, event: KeyboardEvent): boolean {
   const isWithin = (selector: string): boolean =>
     event.target instanceof Element && event.target.closest(selector) !== null;
-  const isTyping = isWithin('select, textarea, input:not([type=range])');
+  const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
   const isCovered = document.querySelector('dialog[open]') !== null;
-  if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented || isTyping || isCovered)
-    return false;
+  if (hasModifier || isCovered || event.defaultPrevented || isWithin(ownersOf(event.key))) return false;
   const { run, track, offset } = playback;
   const at = track.timeOf(playback.place);
   switch (event.key) {
@@ -27,7 +26,6 @@ export function steer(playback: Playback, event: KeyboardEvent): boolean {
       else playback[direction === 1 ? 'next' : 'previous']();
       return true;
     }
-    // A presenter's clicker sends these, or the arrows.
     case 'PageDown':
       playback.next();
       return true;
@@ -48,4 +46,11 @@ export function steer(playback: Playback, event: KeyboardEvent): boolean {
     default:
       return false;
   }
+}
+
+/** The controls that keep a key for themselves. A clicker must work even while a list, such as the speed, has the focus. */
+function ownersOf(key: string): string {
+  if (key === 'PageDown' || key === 'PageUp') return 'textarea';
+  const fields = 'textarea, input:not([type=range])';
+  return key === 'ArrowLeft' || key === 'ArrowRight' ? fields : `${fields}, select`;
 }

@@ -1,24 +1,16 @@
 import { untrack } from 'svelte';
 import { clamp } from '../../../diagrams/base/geometry.ts';
 import type { StoryStep } from '../../../features/story/step.ts';
-import { UPDATE_EVERY_MS, WORK_MS } from '../../../ui/frames.ts';
+import { WORK_MS } from '../../../ui/frames.ts';
 import type { OpenedRecording } from '../run/open.ts';
 import type { ReplayRun } from '../run/replay-run.svelte.ts';
-import { spansOf, type PlayerChapter } from './chapters.ts';
+import { ChapterList } from './chapter-list.ts';
+import type { PlayerChapter } from './chapters.ts';
 import { isOfCluster } from './moments.ts';
-import { Track, type Place } from './track.ts';
-
-/** `step`: a chapter's ID or an act's number, perhaps with a step's key, as in `2-1-3/result`. */
-export type Position = { readonly step: string } | { readonly recording: string; readonly at: number };
-
-/** Where a player gets its recordings. */
-export interface RecordingSource {
-  /** Undefined until it has been loaded. Reactive. */
-  get(id: string): OpenedRecording | undefined;
-  load(id: string): void;
-  /** Tries again after a failure. */
-  reload?(id: string): void;
-}
+import { parseStep, type Position } from './position.ts';
+import { StepTimer } from './step-timer.svelte.ts';
+import type { RecordingSource } from './stored-recordings.svelte.ts';
+import type { Place, Track } from './track.ts';
 
 /** Virtual milliseconds for each real one. */
 export const SPEEDS: readonly number[] = [0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10];
@@ -32,29 +24,27 @@ export class Playback {
 
   readonly #readChapters: () => readonly PlayerChapter[];
   readonly #recordings: RecordingSource;
+  readonly #stepTimer = new StepTimer();
   #position: Position = $state.raw({ step: '' });
-  /** How long the current step has been playing. */
-  #heldMs = $state(0);
   #hasAskedForFootage = $state(false);
   /** The cluster is wanted even at a step that has a picture of its own. */
   #showsCluster = $state(false);
   #wantsOutage = false;
   #lastTick: number | null = null;
-  #lastUpdate = -Infinity;
-  #unshownMs = 0;
 
-  readonly chapters: readonly PlayerChapter[] = $derived.by(() => this.#readChapters());
-  readonly chapter: PlayerChapter = $derived.by(() => this.#chapterAt(this.#position));
-  readonly opened: OpenedRecording | null = $derived.by(() => this.#openedFor(this.chapter));
+  readonly #list = $derived.by(() => new ChapterList(this.#readChapters(), this.#recordings));
+  readonly chapters: readonly PlayerChapter[] = $derived(this.#list.all);
+  readonly chapter: PlayerChapter = $derived(this.#list.chapterAt(this.#position));
+  readonly opened: OpenedRecording | null = $derived(this.#list.recordingOf(this.chapter));
   readonly run: ReplayRun | null = $derived(this.opened?.run ?? null);
-  readonly track: Track = $derived.by(() => this.#trackOf(this.chapter));
+  readonly track: Track = $derived(this.#list.trackOf(this.chapter));
 
   readonly place: Place = $derived.by(() => {
     const position = this.#position;
     if ('at' in position) return this.run === null ? this.track.opening : { at: position.at };
-    const [id, key = ''] = position.step.split('/');
-    const isKnown = id === this.chapter.id && this.track.momentAt({ key }) !== undefined;
-    return isKnown ? { key } : this.track.opening;
+    const { chapterId, key } = parseStep(position.step);
+    if (key === null || chapterId !== this.chapter.id) return this.track.opening;
+    return this.track.momentAt({ key }) === undefined ? this.track.opening : { key };
   });
 
   readonly step: StoryStep | null = $derived(this.track.momentAt(this.place)?.step ?? null);
@@ -64,15 +54,17 @@ export class Playback {
     const { run, step, chapter } = this;
     if (run === null) return null;
     // Only the stored picture rings a student's own strokes.
-    const isReplaced = step === null || (isOfCluster(step) && chapter.own?.strokes === undefined);
-    return isReplaced || this.#showsCluster ? clamp(this.track.timeOf(this.place), 0, run.end) : null;
+    const hasOwnStrokes = chapter.own?.strokes !== undefined;
+    const showsStoredPicture = step !== null && (!isOfCluster(step) || hasOwnStrokes);
+    if (showsStoredPicture && !this.#showsCluster) return null;
+    return clamp(this.track.timeOf(this.place), 0, run.end);
   });
 
   /** A student who only reads their results never downloads a recording. */
-  readonly needsRecording: boolean = $derived.by(
-    () =>
-      this.#hasAskedForFootage || this.#showsCluster || this.chapter.own === null || 'at' in this.#position,
-  );
+  readonly needsRecording: boolean = $derived.by(() => {
+    const isReadingResults = this.chapter.own !== null && 'step' in this.#position;
+    return !isReadingResults || this.#hasAskedForFootage || this.#showsCluster;
+  });
 
   /** `chapters` must not be empty. */
   constructor(chapters: () => readonly PlayerChapter[], recordings: RecordingSource, start: Position) {
@@ -87,7 +79,7 @@ export class Playback {
 
   /** From the chapter's beginning, in milliseconds of playing. */
   get offset(): number {
-    return Math.min(this.track.length, this.track.offsetOf(this.place) + this.#heldMs);
+    return Math.min(this.track.length, this.track.offsetOf(this.place) + this.#stepTimer.shownMs);
   }
 
   /** The position as an address should keep it. */
@@ -134,15 +126,21 @@ export class Playback {
     this.#wantsOutage = true;
   }
 
+  goTo(position: Position): void {
+    this.#position = position;
+    this.#wantsOutage = false;
+    this.#stepTimer.set(0);
+  }
+
   openChapter(id: string): void {
-    this.#goTo({ step: id });
+    this.goTo({ step: id });
   }
 
   /** Drags to an offset in the chapter. */
   scrubTo(offset: number): void {
     const { place, heldMs } = this.track.placeAt(clamp(offset, 0, this.track.length));
     this.#goToPlace(place);
-    this.#heldMs = heldMs;
+    this.#stepTimer.set(heldMs);
   }
 
   /** Pauses at a time of the chapter's recording, even if that lies in another chapter. */
@@ -173,24 +171,19 @@ export class Playback {
     this.#lastTick = realNow;
     if (this.#wantsOutage && this.run !== null) this.#goToPlace({ at: this.track.middleOfOutage });
     if (this.isPlaying && !this.isLoading) {
-      if ('step' in this.#position && !this.#position.step.includes('/'))
-        this.#goToPlace(this.track.beginning);
+      const hasJustOpened = 'step' in this.#position && parseStep(this.#position.step).key === null;
+      if (hasJustOpened) this.#goToPlace(this.track.beginning);
       if ('key' in this.place) this.#hold(elapsed * this.speed, realNow);
       else this.#playFootage(elapsed * this.speed, realNow, clock, isOutOfTime);
     }
-    this.run?.workInBackground(isOutOfTime);
+    this.run?.workInBackground(isOutOfTime, this.track.footage);
   }
 
   #hold(ms: number, realNow: number): void {
     const moment = this.track.momentAt(this.place);
     if (moment === undefined) return;
-    this.#unshownMs += ms;
-    if (this.#heldMs + this.#unshownMs >= moment.holdMs)
-      return this.#playOn(this.track.continuationOf(moment));
-    if (realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
-    this.#lastUpdate = realNow;
-    this.#heldMs += this.#unshownMs;
-    this.#unshownMs = 0;
+    const isOver = this.#stepTimer.add(ms, realNow) >= moment.holdMs;
+    if (isOver) this.#playOn(this.track.continuationOf(moment));
   }
 
   #playFootage(ms: number, realNow: number, clock: () => number, isOutOfTime: () => boolean): void {
@@ -209,26 +202,23 @@ export class Playback {
   }
 
   #playOn(place: Place | null): void {
-    if (place === null && this.#neighbour(1) === undefined) {
-      this.isPlaying = false;
-      this.scrubTo(this.track.length);
-    } else this.#goToPlace(place);
+    const isFinished = place === null && this.#neighbour(1) === undefined;
+    if (!isFinished) return this.#goToPlace(place);
+    this.pause();
+    this.scrubTo(this.track.length);
   }
 
   /** Null stands for the next chapter, if there is one. */
   #goToPlace(place: Place | null): void {
     const { id, recording } = this.chapter;
-    const following = this.#neighbour(1);
-    if (place === null) {
-      if (following !== undefined) this.openChapter(following.id);
-    } else if ('key' in place) this.#goTo({ step: `${id}/${place.key}` });
-    else if (recording !== null) this.#goTo({ recording, at: place.at });
+    if (place === null) return this.#openNextChapter();
+    if ('key' in place) this.goTo({ step: `${id}/${place.key}` });
+    else if (recording !== null) this.goTo({ recording, at: place.at });
   }
 
-  #goTo(position: Position): void {
-    this.#position = position;
-    this.#wantsOutage = false;
-    this.#heldMs = this.#unshownMs = 0;
+  #openNextChapter(): void {
+    const following = this.#neighbour(1);
+    if (following !== undefined) this.openChapter(following.id);
   }
 
   #isAtEnd(): boolean {
@@ -236,43 +226,6 @@ export class Playback {
   }
 
   #neighbour(direction: 1 | -1): PlayerChapter | undefined {
-    return this.chapters[this.chapters.indexOf(this.chapter) + direction];
-  }
-
-  /** A chapter's ID and steps change when its replay arrives, so an unknown one stands for the first of its act. */
-  #chapterAt(position: Position): PlayerChapter {
-    const { chapters } = this;
-    const [first] = chapters;
-    if (first === undefined) throw new Error('a player needs a chapter');
-    if ('step' in position) {
-      const [id = ''] = position.step.split('/');
-      const isFromAct = ({ chapter }: PlayerChapter): boolean => (chapter?.act ?? 0) >= parseInt(id);
-      const isMeant = (chapter: PlayerChapter): boolean => `${chapter.id}-`.startsWith(`${id}-`);
-      return chapters.find(isMeant) ?? chapters.find(isFromAct) ?? first;
-    }
-    const sharing = chapters.filter(({ recording }) => recording === position.recording);
-    const endsAfter = (chapter: PlayerChapter): boolean =>
-      position.at <= (this.#trackOf(chapter).footage?.until ?? Infinity);
-    return sharing.find(endsAfter) ?? sharing.at(-1) ?? first;
-  }
-
-  #openedFor({ recording }: PlayerChapter): OpenedRecording | null {
-    return recording === null ? null : (this.#recordings.get(recording) ?? null);
-  }
-
-  /** Playing asks for these in every frame. */
-  readonly #tracks = new WeakMap<PlayerChapter, { readonly run: ReplayRun | null; readonly track: Track }>();
-
-  #trackOf(chapter: PlayerChapter): Track {
-    const { run = null, scenes = [] } = this.#openedFor(chapter) ?? {};
-    const known = this.#tracks.get(chapter);
-    if (known?.run === run) return known.track;
-    const sharing = this.chapters.filter(({ recording }) => recording === chapter.recording);
-    const { entries = [] } = run?.recording ?? {};
-    const span = run === null ? undefined : spansOf(sharing, entries, run.end)[sharing.indexOf(chapter)];
-    const sceneEnds = scenes.map(({ lastAt }) => lastAt);
-    const track = new Track(chapter, span === undefined ? null : { ...span, entries, sceneEnds });
-    this.#tracks.set(chapter, { run, track });
-    return track;
+    return this.#list.neighbourOf(this.chapter, direction);
   }
 }

@@ -1,7 +1,15 @@
 import { untrack } from 'svelte';
 import { retryLoad } from '../../../net/retry-load.ts';
 import type { OpenedRecording } from '../run/open.ts';
-import type { RecordingSource } from './playback.svelte.ts';
+
+/** Where a player gets its recordings. */
+export interface RecordingSource {
+  /** Undefined until it has been loaded. Reactive. */
+  get(id: string): OpenedRecording | undefined;
+  load(id: string): void;
+  /** Tries again after a failure. */
+  reload?(id: string): void;
+}
 
 /** A hall's replay holds tens of megabytes. */
 const KEPT_MAX = 3;

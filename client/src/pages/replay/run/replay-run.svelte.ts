@@ -1,4 +1,5 @@
 import type { Line } from '#shared/analysis/narrative/model.ts';
+import { liveReader } from '#shared/analysis/node-reader.ts';
 import { assess, type ClusterStatus } from '#shared/analysis/situation.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { Recording } from '#shared/recording/recording.ts';
@@ -18,8 +19,10 @@ import {
 } from '../../../moments/key-moments.ts';
 import { CostThrottle } from '../../../ui/cost-limits.ts';
 import { UPDATE_EVERY_MS } from '../../../ui/frames.ts';
+import type { Span } from '../playback/active-time.ts';
 import { Hearing, startOfRunUp } from './hearing.ts';
 import { knowledgeOf, type Knowledge } from './knowledge.ts';
+import { Snapshots } from './snapshots.ts';
 import { Survey } from './survey.ts';
 
 /* Times are virtual milliseconds, unless they are called real. */
@@ -29,6 +32,8 @@ const EVENT_WITHIN_MS = 60_000;
 const SLICE = 20;
 /** A seek in a small cluster traces this much of the run before its target, divided by the number of nodes. */
 const TRACED_MS = 75_000;
+/** Up to this many nodes, a seek from the last checkpoint is quick enough. */
+const WITHOUT_SNAPSHOTS_MAX = 100;
 
 /** The cluster at one time. The simulation advances in place, but every update makes a new view. */
 export type RunView = {
@@ -61,6 +66,7 @@ export class ReplayRun {
   readonly #throttle = new CostThrottle(0.12, 600);
   #seenBy: NodeId | null = null;
   #survey: Survey | null = null;
+  #snapshots: Snapshots | null = null;
   #trace: Trace | null = null;
   #subscribers: Parameters<EventFeed>[0][] = [];
   #isPrepared = false;
@@ -152,12 +158,31 @@ export class ReplayRun {
     this.#survey ??= new Survey(this.recording);
   }
 
-  /** Makes every time quick to reach, and then goes on with the survey. */
-  workInBackground(isOutOfTime: () => boolean): void {
+  /** Makes every time quick to reach, above all those of the chapter in view, and then goes on with the survey. */
+  workInBackground(isOutOfTime: () => boolean, chapter: Span | null = null): void {
     while (!this.#isPrepared && !isOutOfTime()) this.#isPrepared = !this.#replay.prepare();
+    if (chapter !== null && !isOutOfTime()) this.#snapshotsOf(chapter)?.work(isOutOfTime);
     if (this.#survey === null || this.surveyed === 1 || isOutOfTime()) return;
     if (this.history === null) this.#readLedger();
     else this.#continueSurvey(this.#survey, isOutOfTime);
+  }
+
+  #snapshotsOf({ from, until }: Span): Snapshots | null {
+    if (this.recording.header.nodes.length <= WITHOUT_SNAPSHOTS_MAX) return null;
+    const known = this.#snapshots?.span;
+    if (known?.from !== from || known.until !== until)
+      this.#snapshots = new Snapshots(this.#replay, { from, until });
+    return this.#snapshots;
+  }
+
+  /** Uses a snapshot if that is nearer to `at` than the replay and the last checkpoint. */
+  #skipTowards(at: number): void {
+    const snapshot = this.#snapshots?.latestBy(at);
+    if (snapshot === undefined) return;
+    const { simulation, states } = this.#replay;
+    const checkpointAt = this.recording.checkpoints[states.indexBefore(at)]?.at ?? 0;
+    const isReplayNearer = simulation.now >= snapshot.at && simulation.now <= at;
+    if (!isReplayNearer && snapshot.at > checkpointAt) this.#replay.resume(snapshot.state);
   }
 
   #readLedger(): void {
@@ -187,6 +212,7 @@ export class ReplayRun {
     const start = Math.min(tracedFrom, this.#seenBy === null ? target : startOfRunUp(checkpoints, target));
     this.#replay.simulation.world.observe = null;
     const hasArrived = this.#attempt(() => {
+      this.#skipTowards(start);
       const simulation = this.#replay.seek(start);
       this.#hearing.startAt(start);
       this.#trace = isTraced ? new Trace(simulation) : null;
@@ -226,11 +252,12 @@ export class ReplayRun {
     const { simulation, disagreement } = this.#replay;
     this.#shown = simulation.now;
     this.disagreement ??= disagreement;
+    const reader = liveReader(simulation);
     this.view = {
       at: simulation.now,
       simulation,
-      networkView: networkViewOf(simulation, this.view?.networkView ?? null),
-      situation: assess(simulation),
+      networkView: networkViewOf(simulation, this.view?.networkView ?? null, reader),
+      situation: assess(simulation, reader),
       trace: this.#trace,
       knowledge: this.#seenBy === null ? null : knowledgeOf(simulation, this.#seenBy, this.#hearing),
     };

@@ -11,25 +11,24 @@
   import RoundResult from './RoundResult.svelte';
   import { splitStep } from './step-headline.ts';
 
-  /** A step in the wall's frame, drawn from stored results. Upright, it scrolls instead of shrinking. */
+  /** A step in the wall's frame, drawn from stored results. */
   type Props = {
     readonly chapter: PlayerChapter;
     readonly step: StoryStep;
-    readonly isWide: boolean;
     /** Its motion has just been seen in the recording. */
     readonly isStill: boolean;
     /** Buttons and links under the text. */
     readonly children?: Snippet | undefined;
   };
-  const { chapter, step, isWide, isStill, children }: Props = $props();
+  const { chapter, step, isStill, children }: Props = $props();
 
   /** A longer heading gets a taller header. */
-  const HEADING_MAX = { wide: 110, upright: 60 };
+  const HEADING_MAX = 110;
 
   const { figure } = $derived(step);
-  const { headline, rest } = $derived(splitStep(step, isWide));
+  const { headline, rest } = $derived(splitStep(step));
   const where = $derived([chapter.title, step.label ?? '']);
-  const isTall = $derived(step.heading.length > HEADING_MAX[isWide ? 'wide' : 'upright']);
+  const isTall = $derived(step.heading.length > HEADING_MAX);
   /** As the wall showed it. A student gets the chart that marks their own vote. */
   const prediction = $derived(
     step.key === 'predict' && figure?.kind === 'votes' && !figure.question.isOwn ? figure.question : null,
@@ -43,18 +42,11 @@
 
 {#snippet fittedText()}<div class="large"><Fitted>{@render text()}</Fitted></div>{/snippet}
 
-{#if isWide && figure?.kind === 'comparison' && (figure.own?.outcomes?.length ?? 0) === 0}
+{#if figure?.kind === 'comparison' && (figure.own?.outcomes?.length ?? 0) === 0}
   <ComparisonBoard comparison={figure.chapter.comparison} isHidden={figure.chapter.isHidden} />
 {:else}
   <Frame {where} {headline} {isTall}>
-    {#if !isWide}
-      <!-- A part that scrolls must be reachable by keyboard. -->
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="upright" tabindex="0">
-        {#if figure !== undefined}<div><StepFigure {figure} {isStill} {isWide} /></div>{/if}
-        {#if hasSide}{@render text()}{/if}
-      </div>
-    {:else if prediction !== null}
+    {#if prediction !== null}
       <PredictionBoard
         rule={prediction.rule}
         choices={prediction.choices}
@@ -65,10 +57,10 @@
     {:else}
       <div class={['wide', figure?.kind ?? 'none', { hasSide }]}>
         {#if figure?.kind === 'moment'}
-          <div class="scene"><StepFigure {figure} {isStill} {isWide} /></div>
+          <div class="scene"><StepFigure {figure} {isStill} isWide /></div>
         {:else if figure !== undefined}
           <div class="panel">
-            <Fitted><div class="figure"><StepFigure {figure} {isStill} {isWide} /></div></Fitted>
+            <Fitted><div class="figure"><StepFigure {figure} {isStill} isWide /></div></Fitted>
           </div>
         {/if}
         {#if hasSide}<div class="panel">{@render fittedText()}</div>{/if}
@@ -78,25 +70,11 @@
 {/if}
 
 <style>
-  .text,
-  .upright {
+  .text {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 0.6em;
-  }
-  .text {
     align-self: center;
-  }
-  .upright {
-    --picture-size: min(40dvh, 22rem);
-    --scene-height: min(48dvh, 105cqw);
-    --scene-text: 1em;
-    align-content: start;
-    padding-bottom: 1em;
-    overflow-y: auto;
-    font-size: 1rem;
-    /* Text that goes on below fades out instead of being sliced. */
-    mask-image: linear-gradient(to top, transparent, black 1em);
   }
   .wide {
     --picture-size: 18em;
@@ -135,6 +113,8 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-content: center;
+    /* A word that does not fit shrinks the picture instead of breaking. */
+    overflow-wrap: normal;
   }
   .scene {
     --scene-height: 100cqh;

@@ -5,15 +5,15 @@ import type { StoryStep } from '../../../features/story/step.ts';
 const SENTENCE_MAX = 170;
 
 /** Moves a step's heading into the frame, and the note that explains it. `rest` is what remains for the picture's side. */
-export function splitStep(
-  step: StoryStep,
-  isWide: boolean,
-): { readonly headline: FrameHeadlineText; readonly rest: StoryStep } {
+export function splitStep(step: StoryStep): {
+  readonly headline: FrameHeadlineText;
+  readonly rest: StoryStep;
+} {
   const { heading, tone = 'info', term, notes, figure } = step;
   const [note, ...others] = notes;
   const text = typeof note?.text === 'string' && note.lang === step.lang ? note.text : '';
   const isItsSentence = figure !== undefined && (others.length === 0 || term !== undefined);
-  const detail = isWide && isItsSentence && text.length <= SENTENCE_MAX ? text : '';
+  const detail = isItsSentence && text.length <= SENTENCE_MAX ? text : '';
   return {
     headline: {
       text: heading,

@@ -19,7 +19,7 @@
   let isRevoked = $state(false);
 </script>
 
-{#snippet notice()}<RevokeLink {id} {storyKey} onrevoked={() => (isRevoked = true)} />{/snippet}
+{#snippet revoke()}<RevokeLink {id} {storyKey} onrevoked={() => (isRevoked = true)} />{/snippet}
 
 {#if isRevoked}
   <Page title={t('myClass')}><p role="status">{savingText('revoke.done')}</p></Page>
@@ -29,13 +29,13 @@
     chapters={chaptersOf(loaded)}
     request={readAddress(id, router.query)}
     reload={request}
-    {notice}
+    extra={revoke}
   />
 {:else}
   <Page title={t('myClass')}>
     {#if loaded !== null}
       <p>{t('empty')}</p>
-      {@render notice()}
+      {@render revoke()}
     {:else if failure === 'private' || failure === 'none'}
       <p role="alert">{savingText('link.invalid')}</p>
     {:else}

@@ -25,8 +25,8 @@
   const chapters = $derived(loaded === null ? [] : chaptersOf(loaded));
   const isAlone = $derived.by(() => {
     if (loaded === null) return failure === 'none';
-    const namesRecording = request.inspects || 'at' in request.start;
-    return !chapters.some((chapter) => !namesRecording || chapter.recording === recording);
+    if (request.isSingle) return true;
+    return !chapters.some((chapter) => !request.namesRecording || chapter.recording === recording);
   });
   const hasLostLink = $derived(wasLinked && !loaded?.own);
 </script>

@@ -18,10 +18,12 @@
     readonly chapters: readonly PlayerChapter[];
     readonly request: PlayerRequest;
     readonly reload: StoryRequest;
-    /** Shown on the first and the last step. */
+    /** Stands above every step. */
     readonly notice?: Snippet | undefined;
+    /** Shown under the text of the first and the last step. */
+    readonly extra?: Snippet | undefined;
   };
-  const { loaded, chapters, request, reload, notice }: Props = $props();
+  const { loaded, chapters, request, reload, notice, extra }: Props = $props();
 
   const recordings = new StoredRecordings();
 
@@ -31,7 +33,7 @@
 
   function extraFor(step: StoryStep): Snippet | undefined {
     if (step.key === 'ending') return ending;
-    return step === chapters[0]?.steps[0] ? notice : undefined;
+    return step === chapters[0]?.steps[0] ? extra : undefined;
   }
 </script>
 
@@ -42,7 +44,7 @@
     {#if !isLinked}{@render save()}{/if}
     <a href={pathOf({ name: 'revision' })}>{t('revision')}</a>
   </div>
-  {@render notice?.()}
+  {@render extra?.()}
 {/snippet}
 
 <ClassPlayer
@@ -56,6 +58,7 @@
   {chapters}
   {recordings}
   {request}
+  {notice}
   {extraFor}
 />
 

@@ -104,7 +104,7 @@
   .isSmall p {
     padding-right: 0;
   }
-  @media (max-height: 29.99rem) and (orientation: landscape) {
+  @media (max-height: 29.99rem) and (min-width: 32rem) {
     .isSmall {
       grid-template: 'buttons slider clock chapters' auto / auto minmax(0, 1fr) auto fit-content(11rem);
       padding-top: 2px;

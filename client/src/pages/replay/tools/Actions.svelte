@@ -36,7 +36,7 @@
       <Button size="s" onclick={() => playback.goToOutage()}>{t('changePast')}</Button>
     {/if}
     {#if loadOwn !== null}
-      <SlowMotionButton load={loadOwn} />
+      <SlowMotionButton load={loadOwn} onopen={() => playback.pause()} />
     {:else if hasRecording}
       <Button size="s" onclick={() => tools.follow()}>{t('slowMotion')}</Button>
     {/if}

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { isTunnelUrl } from '#shared/wire/tunnel.ts';
+  import { isLocalUrl, studentsOrigin } from '../../../features/lesson-picker/own-address.ts';
   import Button from '../../../ui/Button.svelte';
   import { copyText } from '../../../ui/copy.ts';
   import Icon from '../../../ui/Icon.svelte';
@@ -7,25 +9,37 @@
   import { toasts } from '../../../ui/toast-list.svelte.ts';
   import { t } from '../messages.ts';
 
-  /** Keeps the address bar at the player's position, and copies that address. */
-  const { address, isShown }: { readonly address: string; readonly isShown: boolean } = $props();
+  /** Keeps what is in view in the address bar, and copies its link. */
+  type Props = { readonly address: string; readonly isPlaying: boolean; readonly isShown: boolean };
+  const { address, isPlaying, isShown }: Props = $props();
 
-  /** Safari throws after 100 changes of the address in 30 seconds. */
-  const REMEMBER_EVERY_MS = 400;
+  /** A drag must come to rest first. Safari also throws after 100 changes of the address in 30 seconds. */
+  const REST_MS = 400;
 
+  /** Back and Forward bring the address of another entry, and leave the player where it is. */
+  let traversals = $state(0);
+
+  // Browsers list every address in their history, so playing writes none.
   $effect(() => {
-    let remembered: string | null = null;
-    const timer = setInterval(() => {
-      if (address !== remembered) router.remember((remembered = address));
-    }, REMEMBER_EVERY_MS);
-    return () => clearInterval(timer);
+    if (isPlaying) return;
+    void traversals;
+    const resting = address;
+    const timer = setTimeout(() => router.remember(resting), REST_MS);
+    return () => clearTimeout(timer);
   });
 
   async function copyLink(): Promise<void> {
-    if (await copyText(location.origin + address)) toasts.show(t('copied'));
-    else toasts.show(t('copyFailed'), 'fail');
+    const link = studentsOrigin() + address;
+    if (!(await copyText(link))) {
+      router.remember(address);
+      toasts.show(t('copyFailed'), 'fail');
+    } else if (isLocalUrl(link)) toasts.show(t('copied.local'), 'info');
+    else if (isTunnelUrl(link)) toasts.show(t('copied.temporary'), 'info');
+    else toasts.show(t('copied'));
   }
 </script>
+
+<svelte:window onpopstate={() => traversals++} />
 
 {#if isShown}
   <Button aria-label={t('copyLink')} onclick={() => void copyLink()}>

@@ -11,28 +11,41 @@
   import { t as slowMotionText } from '../../../features/slow-motion/messages.ts';
   import SlowMotionStage from '../../../features/slow-motion/SlowMotionStage.svelte';
   import Button from '../../../ui/Button.svelte';
+  import SpokenText from '../../../ui/SpokenText.svelte';
   import { t } from '../messages.ts';
+  import type { SlowMotionView } from '../playback/address.ts';
   import type { ReplayRun } from '../run/replay-run.svelte.ts';
+  import ScreenFooter from '../ScreenFooter.svelte';
+  import { scopeFor } from './slow-motion-scope.ts';
 
   /** One request of a recording, step by step. It takes the place of the stage and the timeline. */
   type Props = {
     readonly run: ReplayRun;
-    readonly scope: RoundScope;
-    readonly choice: RequestChoice;
+    /** Of the chapter in view. */
+    readonly scope: RoundScope | null;
+    readonly view: SlowMotionView;
     readonly isWide: boolean;
+    readonly onstep: (step: number) => void;
     readonly onclose: () => void;
   };
-  const { run, scope, choice, isWide, onclose }: Props = $props();
+  const { run, scope, view, isWide, onstep, onclose }: Props = $props();
 
   let found = $state.raw<Journey | null | 'failed' | 'loading'>('loading');
-  let step = $state(0);
 
   const journey = $derived(typeof found === 'string' ? null : found);
-  const isLast = $derived(step >= (journey?.steps.length ?? 0) - 1);
+  const stepCount = $derived(journey?.steps.length ?? 1);
+  /** A link may name any step. */
+  const step = $derived(Math.min(view.step, stepCount - 1));
+  const isLast = $derived(step === stepCount - 1);
+  /** A link opens the slow motion before the recording has been shown. */
+  const simulation = $derived(run.view?.simulation ?? run.simulationAt(0));
+  /** Another step, or an equal chapter, needs no new replay. */
+  const orderJson = $derived(JSON.stringify({ scope: scopeFor(view.choice, scope), choice: view.choice }));
 
   $effect(() => {
     const work = new AbortController();
-    void followRequest({ text: recordingText(run.recording), scope, choice }, work.signal).then(
+    const order = JSON.parse(orderJson) as { scope: RoundScope; choice: RequestChoice };
+    void followRequest({ text: recordingText(run.recording), ...order }, work.signal).then(
       (answer) => (found = answer),
     );
     return () => work.abort();
@@ -40,14 +53,15 @@
 
   function next(): void {
     if (isLast) onclose();
-    else step++;
+    else onstep(step + 1);
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    const move = event.key === ' ' || !isWide || journey === null ? undefined : clickerMoveOf(event);
+    const isForPage = event.key === ' ' || (!isWide && ['ArrowUp', 'ArrowDown'].includes(event.key));
+    const move = isForPage || journey === null ? undefined : clickerMoveOf(event);
     if (event.key === 'Escape') onclose();
     else if (move === 'next') next();
-    else if (move === 'back') step = Math.max(0, step - 1);
+    else if (move === 'back') onstep(Math.max(0, step - 1));
     else return;
     event.preventDefault();
   }
@@ -57,29 +71,28 @@
 
 <main class={{ isWide }} data-step="slow-motion">
   {#if journey === null}
-    <p class="centered text-l" role="status">
+    <h2 class="centered text-l" aria-live="polite">
       {t(
         found === 'loading' ? 'slowMotion.loading' : found === null ? 'slowMotion.none' : 'slowMotion.failed',
       )}
-    </p>
+    </h2>
   {:else if isWide}
     {@const shown = { journey, step, isPlaying: false }}
-    <Frame {...frameOf(shown, run.view?.simulation ?? null)} statusLabel={slowMotionText('title')}>
-      <SlowMotionStage {shown} onstep={(chosen) => (step = chosen)} />
-    </Frame>
+    {@const { where, headline } = frameOf(shown, simulation)}
+    {@const position = slowMotionText('stepOf', { number: step + 1, of: stepCount })}
+    <Frame {where} {headline}><SlowMotionStage {shown} {onstep} /></Frame>
+    <SpokenText sentences={[position, headline.text, headline.term, headline.detail]} />
   {:else}
     <h2 class="unseen">{slowMotionText('title')}</h2>
-    <JourneySteps {journey} reader={null} ondone={onclose} />
+    <JourneySteps {journey} reader={null} bind:index={() => step, onstep} ondone={onclose} />
   {/if}
 </main>
-<footer class="h-stack">
-  <Button onclick={onclose}>{t('close')}</Button>
+<ScreenFooter {onclose}>
   {#if isWide && journey !== null}
-    <span></span>
-    <Button disabled={step === 0} onclick={() => step--}>{slowMotionText('back')}</Button>
+    <Button disabled={step === 0} onclick={() => onstep(step - 1)}>{slowMotionText('back')}</Button>
     <Button tone="primary" onclick={next}>{slowMotionText(isLast ? 'done' : 'next')}</Button>
   {/if}
-</footer>
+</ScreenFooter>
 
 <style>
   main {
@@ -90,20 +103,16 @@
     overflow-y: auto;
     background: var(--surface);
   }
+  :global([data-layout='low']) main {
+    overflow: visible;
+  }
   .isWide {
     align-items: stretch;
     padding: 0;
     background: none;
   }
-  p {
+  h2 {
     align-self: center;
-  }
-  footer {
-    padding: var(--space-2) var(--space-4) max(var(--space-2), env(safe-area-inset-bottom));
-    border-top: 1px solid var(--line);
-    background: var(--surface);
-  }
-  span {
-    flex: 1;
+    font-weight: normal;
   }
 </style>

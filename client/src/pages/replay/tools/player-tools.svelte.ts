@@ -1,23 +1,18 @@
 import { untrack } from 'svelte';
-import { parseKey } from '#shared/boards/canvas/picture.ts';
+import { equal } from '#shared/base/json.ts';
 import type { RequestChoice } from '#shared/story/list-round.ts';
 import type { RoundScope } from '#shared/story/round-scope.ts';
 import type { Edit } from '#shared/what-if/edit.ts';
 import type { ChangedRun } from '../../../features/change-past/changed-run.svelte.ts';
 import { retryLoad } from '../../../net/retry-load.ts';
+import { toasts } from '../../../ui/toast-list.svelte.ts';
 import { t } from '../messages.ts';
-import type { PlayerChapter } from '../playback/chapters.ts';
-import { Playback } from '../playback/playback.svelte.ts';
-import { sourceOf } from '../playback/stored-recordings.svelte.ts';
+import type { OpenTools, SlowMotionView } from '../playback/address.ts';
+import type { Playback } from '../playback/playback.svelte.ts';
+import type { Position } from '../playback/position.ts';
 import type * as toolParts from './parts.ts';
 
 type Parts = typeof toolParts;
-
-export type SlowMotionRequest = { readonly scope: RoundScope; readonly choice: RequestChoice };
-
-const WHOLE_RUN: RoundScope = { board: 'plain', revealedAt: null };
-/** A changed run starts to play this long before its first change. Virtual milliseconds. */
-const LEAD_MS = 2000;
 
 /** Asking why and changing the past, in the chapter that a playback shows. Create it while a component initialises. */
 export class PlayerTools {
@@ -27,46 +22,28 @@ export class PlayerTools {
   changed: ChangedRun | null = $state.raw(null);
   /** The changed run, while it is being watched. */
   version: Playback | null = $state.raw(null);
-  slowMotion: SlowMotionRequest | null = $state.raw(null);
+  slowMotion: SlowMotionView | null = $state.raw(null);
 
   readonly #original: Playback;
+  /** What a link asks for, until the recording and the changed run are ready for it. */
+  #pending: OpenTools | null = $state.raw(null);
 
-  /** `change`: the edits in the page's address. */
-  constructor(original: Playback, change: string | null) {
+  constructor(original: Playback, linked: OpenTools) {
     this.#original = original;
-    let linked = change;
-    if (change !== null) original.askForFootage();
-
-    const isNeeded = $derived(original.needsRecording && original.chapter.recording !== null);
+    this.#request(linked);
+    this.#loadParts();
+    // In this order: a move must find the edits that it discards, and pending edits the run of their chapter.
+    this.#leaveChangesOnMove();
+    this.#followChapter();
+    $effect(() => this.#openPending());
     $effect(() => {
-      if (!isNeeded) return;
-      retryLoad(() => import('./parts.ts')).then(
-        (parts) => (this.parts = parts),
-        () => (this.hasFailed = true),
-      );
+      if (this.hasChanges || this.slowMotion !== null) original.pause();
     });
-
-    // A story that is loaded again has equal chapters, and must not discard the edits.
-    const scopeJson = $derived(JSON.stringify(original.chapter.scope));
     $effect(() => {
-      const [{ parts }, { run }] = [this, original];
-      if (parts === null || run === null) return;
-      const scope = JSON.parse(scopeJson) as RoundScope | null;
-      const changed = new parts.ChangedRun({ recording: run.recording, scope });
-      this.changed = changed;
-      untrack(() => linked !== null && changed.open(linked));
-      linked = null;
-      return () => {
-        changed.close();
-        this.changed = this.version = null;
-      };
-    });
-
-    // Moving on in the original leaves a comparison.
-    const whereabouts = $derived(original.isPlaying ? null : JSON.stringify(original.position));
-    $effect(() => {
-      const isAtRest = whereabouts !== null;
-      return () => isAtRest && untrack(() => this.discardChanges());
+      const hasNothingToFollow = original.chapter.recording === null || original.opened?.run === null;
+      if (!hasNothingToFollow) return;
+      this.#pending = null;
+      this.closeSlowMotion();
     });
   }
 
@@ -75,15 +52,21 @@ export class PlayerTools {
     return this.version ?? this.#original;
   }
 
-  /** The edits, as an address keeps them; null if there are none. */
-  get changeText(): string | null {
-    const { edits = [] } = this.changed ?? {};
-    return edits.length === 0 ? null : (this.parts?.editsText(edits) ?? null);
+  /** As an address keeps them. */
+  get open(): OpenTools {
+    const { version, slowMotion } = this;
+    const change = this.#changeText;
+    if (this.#pending !== null) return { ...this.#pending, change: this.#pending.change ?? change };
+    return { change, versionAt: version?.track.timeOf(version.place) ?? null, slowMotion };
+  }
+
+  get hasChanges(): boolean {
+    const { changed } = this;
+    return changed !== null && (changed.edits.length > 0 || changed.problem !== null);
   }
 
   get isComparing(): boolean {
-    const { changed, version } = this;
-    return changed !== null && version === null && (changed.edits.length > 0 || changed.problem !== null);
+    return this.hasChanges && this.version === null;
   }
 
   edit(edit: Edit): void {
@@ -96,52 +79,115 @@ export class PlayerTools {
     this.version = null;
   }
 
-  discardChanges(): void {
+  /** Returns to the class, and offers to bring the changes back. `position`: where they were made. */
+  discardChanges(position: Position = this.#original.position): void {
+    const change = this.#changeText;
     this.version = null;
     this.changed?.set([]);
+    if (change === null) return;
+    const restore = (): void => {
+      this.#original.goTo(position);
+      this.#request({ change, versionAt: null, slowMotion: null });
+    };
+    toasts.show(t('discarded'), 'plain', { label: t('restore'), run: restore });
   }
 
   watchVersion(): void {
-    const { recording = null, from = 0 } = this.changed?.result ?? {};
-    if (recording === null || this.parts === null) return;
-    const { chapter, track } = this.#original;
-    const opened = this.parts.openRecording(recording, null);
-    const span = { from: track.footage?.from ?? 0, until: opened.run?.end ?? 0 };
-    const chapters: PlayerChapter[] = [
-      {
-        ...chapter,
-        title: `${t('yourVersion')} · ${chapter.title}`,
-        steps: [],
-        own: null,
-        // A round's stored findings do not hold for it, but a shop's design does.
-        chapter: chapter.chapter?.kind === 'board' ? chapter.chapter : null,
-        scope: chapter.scope && { ...chapter.scope, revealedAt: null },
-        span,
-      },
-    ];
-    const start = { recording: chapter.recording ?? '', at: Math.max(span.from, from - LEAD_MS) };
-    this.version = new Playback(() => chapters, sourceOf(opened), start);
-    this.version.toggle();
+    this.#openVersion(null);
+    this.version?.toggle();
   }
 
   /** Without a choice, it follows the chapter's most telling request. */
   follow(choice: RequestChoice = {}): void {
-    const { playback } = this;
-    playback.pause();
-    playback.askForFootage();
-    this.slowMotion = { scope: scopeFor(choice, playback.chapter.scope), choice };
+    this.playback.pause();
+    this.playback.askForFootage();
+    this.slowMotion = { choice, step: 0 };
+  }
+
+  showStep(step: number): void {
+    this.slowMotion &&= { ...this.slowMotion, step };
   }
 
   closeSlowMotion(): void {
     this.slowMotion = null;
   }
-}
 
-/** A request from the list, or a cell of the warm-up, may lie outside the chapter's round. */
-function scopeFor({ request, key = '' }: RequestChoice, scope: RoundScope | null): RoundScope {
-  const cell = parseKey(key);
-  if (request !== undefined) return WHOLE_RUN;
-  if (cell === null || (scope?.board === 'canvas' && scope.picture.number === cell.number))
-    return scope ?? WHOLE_RUN;
-  return { board: 'canvas', picture: { number: cell.number, size: cell.size }, revealedAt: null };
+  #request({ change, versionAt, slowMotion }: OpenTools): void {
+    if (change === null && slowMotion === null) return;
+    this.#original.askForFootage();
+    if (change === null) this.slowMotion = slowMotion;
+    else this.#pending = { change, versionAt, slowMotion };
+  }
+
+  /** For an effect: first the edits, and once they are simulated, the screens over their comparison. */
+  #openPending(): void {
+    const { changed } = this;
+    if (this.#pending === null || changed === null) return;
+    const { change, versionAt, slowMotion } = this.#pending;
+    if (change !== null) {
+      untrack(() => changed.open(change));
+      this.#pending = { change: null, versionAt, slowMotion };
+      return;
+    }
+    if (versionAt !== null && changed.progress !== null) return;
+    this.#pending = null;
+    if (versionAt !== null) this.#openVersion(versionAt);
+    if (versionAt === null || this.version !== null) this.slowMotion = slowMotion;
+  }
+
+  #openVersion(at: number | null): void {
+    const result = this.changed?.result ?? null;
+    if (result !== null) this.version = this.parts?.versionOf(this.#original, result, at) ?? null;
+  }
+
+  #loadParts(): void {
+    const original = this.#original;
+    const isNeeded = $derived(original.needsRecording && original.chapter.recording !== null);
+    $effect(() => {
+      if (!isNeeded) return;
+      retryLoad(() => import('./parts.ts')).then(
+        (parts) => (this.parts = parts),
+        () => (this.hasFailed = true),
+      );
+    });
+  }
+
+  /** The comparison has no timeline, but Inspect can seek behind it. */
+  #leaveChangesOnMove(): void {
+    let previous: Position | null = null;
+    $effect(() => {
+      const { position } = this.#original;
+      const left = previous;
+      previous = position;
+      if (left !== null && !equal(left, position)) untrack(() => this.discardChanges(left));
+    });
+  }
+
+  /** Keeps `changed` on the chapter's run. */
+  #followChapter(): void {
+    // A story that is loaded again has equal chapters, which need no new simulation.
+    const scopeJson = $derived(JSON.stringify(this.#original.chapter.scope));
+    let previous: ChangedRun | null = null;
+    $effect(() => {
+      const [{ parts }, { run }] = [this, this.#original];
+      if (parts === null || run === null) return;
+      const scope = JSON.parse(scopeJson) as RoundScope | null;
+      const changed = new parts.ChangedRun({ recording: run.recording, scope });
+      // A single recording gets its chapters late, perhaps after the first edit.
+      untrack(() => changed.set(previous?.edits ?? []));
+      previous = changed;
+      this.changed = changed;
+      return () => {
+        changed.close();
+        this.changed = null;
+        this.version = null;
+      };
+    });
+  }
+
+  /** Null without edits. */
+  get #changeText(): string | null {
+    const edits = this.changed?.edits ?? [];
+    return edits.length === 0 ? null : (this.parts?.editsText(edits) ?? null);
+  }
 }

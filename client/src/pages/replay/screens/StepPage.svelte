@@ -27,7 +27,8 @@
 <div class={['page', figure?.kind]} tabindex="0" data-reflows>
   <hgroup>
     <p class="text-accent text-s text-strong">
-      <bdi>{chapter.title}</bdi>{#if label !== undefined}{' · '}<bdi>{label}</bdi>{/if}
+      <bdi>{chapter.title}</bdi>
+      {#if label !== undefined}· <bdi>{label}</bdi>{/if}
     </p>
     <h2 dir="auto" {lang}>{heading}</h2>
     {#if term}<p class={['text-strong', tone === 'fail' ? 'text-fail' : 'text-accent']} {lang}>{term}</p>{/if}

@@ -3,13 +3,17 @@ import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { PHONE, Stage } from '../support/browser.ts';
+import { addStoryboardChecks, expectSoundPlayer, smallestText } from './player-sweep.ts';
 
 const stage = new Stage();
 const ROUND = 'Round 2: Split brain';
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const spoken = (page: Page) => page.getByTestId('live-narration').allInnerTexts();
+const headline = (page: Page) => page.getByRole('main').getByRole('heading').first();
 
 async function open(path: string, options = { viewport: { width: 1280, height: 720 } }): Promise<Page> {
   const page = await stage.newPage(options);
+  await addStoryboardChecks(page);
   await page.goto(`http://127.0.0.1:${stage.server.port}${path}`);
   return page;
 }
@@ -31,14 +35,14 @@ test('on a phone, a visitor finds out why a stroke was lost, heals earlier, and 
   await button(page, 'Change the past').click();
   await button(page, 'Heal now').dblclick();
   const outcome = page.getByRole('heading', { name: /^Healing \d+ s earlier loses/ });
-  const headline = await outcome.innerText();
-  const [, now, before] = /loses (\d+) strokes? instead of (\d+)/.exec(headline).map(Number);
+  const result = await outcome.innerText();
+  const [, now, before] = /loses (\d+) strokes? instead of (\d+)/.exec(result).map(Number);
   expect([now < before, before]).toEqual([true, lost]);
   await expectAccessible(page);
 
   await page.waitForURL(/change=/);
   await page.reload();
-  await expectNow(outcome.innerText()).toBe(headline);
+  await expectNow(outcome.innerText()).toBe(result);
   await button(page, 'Undo').click();
   await page.waitForURL((url) => !url.searchParams.has('change'));
 
@@ -114,4 +118,115 @@ test('every chapter of the sample plays its recording, and the address follows',
   }
   expect(played).toContain(ROUND);
   expect(played.length).toBeGreaterThan(2);
+});
+
+test('Back closes one screen at a time, a link opens them all, and no key discards a changed past', async () => {
+  stage.keepNarration();
+  const page = await open('/recordings');
+  await page.getByRole('link', { name: 'Watch: Sample class' }).click();
+  await button(page, 'Split brain').click();
+  await button(page, 'Change the past').click();
+  await page.waitForURL(/sample-2-1\?at=\d+$/);
+  const start = page.url();
+
+  await button(page, 'Heal now').press('Enter');
+  const comparison = page.getByRole('heading', { name: /^Healing \d+ s earlier loses/ });
+  await expect.poll(() => spoken(page)).toContainEqual(expect.stringMatching(/^Healing .* differently\.$/));
+  await expectNow(page.evaluate(() => document.activeElement.tagName)).toBe('H2');
+  for (const key of ['Space', 'PageDown', 'PageUp', 'ArrowRight', 'End', 'Escape'])
+    await page.keyboard.press(key);
+  await button(page, 'Watch it').click();
+  await button(page, 'Slow motion').click();
+  await button(page, 'Next').click();
+  const step = await headline(page).innerText();
+  await expect.poll(() => spoken(page)).toContainEqual(expect.stringMatching(/^Step 2 of \d\. /));
+  await page.waitForURL(/slow-motion=2/);
+
+  const linked = await open(page.url().slice(new URL(page.url()).origin.length));
+  await linked.getByRole('heading', { name: step }).waitFor();
+  await button(linked, 'Back to the class').click();
+  await linked.getByText(`Your version · ${ROUND}`, { exact: true }).waitFor();
+  await linked.close();
+
+  await page.goBack();
+  await button(page, 'Compare').waitFor();
+  await page.goBack();
+  await comparison.waitFor();
+  await page.goBack();
+  await button(page, 'Restore').click();
+  await comparison.waitFor();
+  await page.goBack();
+  await button(page, 'Inspect').click();
+  await page.waitForURL(`${start}&inspect=events`);
+  await page.goBack();
+  await page.getByRole('complementary').waitFor({ state: 'detached' });
+  await page.waitForURL(start);
+  await page.goBack();
+  await page.getByRole('heading', { name: 'Recordings', level: 1 }).waitFor();
+});
+
+test('playing writes no address, and a clicker works after a speed was chosen', async () => {
+  const page = await open('/replay/sample');
+  await page.waitForURL(/step=/);
+  const addresses: string[] = [];
+  page.on('framenavigated', (frame) => addresses.push(frame.url()));
+  const speed = page.getByRole('combobox', { name: 'Speed' });
+  await speed.selectOption('5');
+  await button(page, 'Play').click();
+  await page.locator('main[data-step=result]').waitFor();
+  expect(addresses).toEqual([]);
+
+  await speed.press('PageDown');
+  await page.waitForURL(/step=.*answer/);
+  await expectNow(speed.inputValue()).toBe('5');
+});
+
+test('every state of the sample is legible at every size, and keeps the focus', async () => {
+  const page = await open('/replay/sample');
+  const main = page.getByRole('main');
+  const stateOf = async () =>
+    `${await page.locator('footer [aria-current], footer :checked').textContent()}: ${await main.getAttribute('data-step')}`;
+  const isLoaded = () => page.locator('footer .outage').first().waitFor({ state: 'attached' });
+  await button(page, 'Next moment').focus();
+  const states: string[] = [];
+  while (!states.at(-1)?.endsWith('ending')) {
+    if (await button(page, 'Inspect').isEnabled()) await isLoaded();
+    await headline(page).waitFor();
+    states.push(await stateOf());
+    await expectSoundPlayer(page, states.at(-1));
+    await page.keyboard.press('PageDown');
+  }
+  expect(states.length).toBeGreaterThan(30);
+
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await button(page, 'Split brain').click();
+  for (const [control, shown] of [
+    ['Change the past', 'Heal now'],
+    ['Slow motion', 'Next'],
+    ['Back to the class', 'Heal now'],
+    ['Heal now', 'Watch it'],
+    ['Watch it', 'Compare'],
+  ]) {
+    await button(page, control).press('Enter');
+    await button(page, shown).first().waitFor();
+    // The changed run plays, and a clicker pauses it.
+    if (control === 'Watch it') await page.keyboard.press('PageDown');
+    await expectSoundPlayer(page, `after ${control}`);
+  }
+});
+
+test.each([
+  ['a laptop at 200%', { width: 683, height: 330 }],
+  ['a phone held sideways', { width: 844, height: 340 }],
+])('on %s, text keeps its size and Play stays in view', async (_, viewport) => {
+  const page = await open('/replay/sample?step=2-1-2%2Fresult', { viewport });
+  for (const step of ['result', 'cut']) {
+    await page.locator(`main[data-step=${step}]`).waitFor();
+    if (step === 'cut') await button(page, 'Heal now').waitFor();
+    await expect.poll(() => smallestText(page)).toBeGreaterThanOrEqual(11);
+    const play = await button(page, 'Play').boundingBox();
+    expect(play.y + play.height).toBeLessThanOrEqual(viewport.height);
+    await expectNow(page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+    await page.keyboard.press('PageUp');
+  }
 });

@@ -5,7 +5,7 @@ import type { SlideCue } from '#shared/wire/slides.ts';
 const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   act: 'Ends the current clusters and starts the next act with the same students, with a cluster for each of `forms`. With `grow`, the forms are repeated until every student has a node.',
   'ready-setup':
-    'Like `act`, with a ready set-up in a cluster that the server sizes for the class. The canvas’s set-ups take `groups`; the default is two. Above 100 students, it has five hubs, or with more groups one for each.',
+    'Like `act`, with a ready set-up in a cluster that the server sizes for the class. The canvas’s set-ups take `groups`; the default is two. Above 100 students, it has five hubs, or with more groups one for each. With `lobby`, it waits in the lobby, as a class’s first act does.',
   groups:
     'Starts the next act with the same system, settings and students, divided evenly into `count` groups. Two groups are a minority and a majority. A canvas stays in its lobby or warm-up. It has no effect if there are that many groups already, and is refused in a lesson, in the reads round and the shop, and between a cut and its reveal.',
   'skip-wait':
@@ -50,6 +50,7 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
     'Sets a [programming challenge](challenges.md#in-class) and the nodes that its partition cuts off, and dismisses any poll. A change empties the plot. Null ends it, as does the next act. Refused in a lesson.',
   'challenge-run':
     'Has walls and consoles play the run behind a point of the plot: one `step`, counted from 0, or all. A null `run` returns to the plot.',
+  motion: 'Stops or restarts all animations on the wall, on every board.',
   language: 'Sets the [language](../teaching/languages.md) of the wall and console. Each phone has its own.',
   podium:
     'Shows or hides the podium on the wall’s ending screen. It is the only cue accepted after the class has ended.',

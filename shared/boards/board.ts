@@ -19,7 +19,7 @@ export type BoardData = {
 
 /** A board that is stored in `act.round`, and published in the events `round` and `own-round`. */
 export type Board<Data extends BoardData> = {
-  /** In order. Only a class's first act opens in `lobby`. */
+  /** In order. A later act skips `lobby`, unless its cue asks for one. */
   readonly phases: readonly [Phase, ...Phase[]];
   readonly State: v.GenericSchema<unknown, Data['state']>;
   /** The votes that students can still change in a phase, each by person. */

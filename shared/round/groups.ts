@@ -6,6 +6,9 @@ import { HUBS } from './class-size.ts';
 export const GROUP_COUNTS = [2, 3, 4, 5, 6] as const;
 export type GroupCount = (typeof GROUP_COUNTS)[number];
 
+/** Of two groups in a ready set-up, A has about this share of the nodes. */
+export const MINORITY_SHARE = 0.4;
+
 /**
  * The hubs of a large class. Two groups divide five into a minority and a majority. More groups have one each, so that
  * they are of equal size, have equal votes, and keep their hub in any cut between groups.

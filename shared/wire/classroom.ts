@@ -48,8 +48,13 @@ export const Cue = v.variant('kind', [
     forms: v.pipe(v.array(ClusterSetup), v.minLength(1), v.maxLength(FORMS_MAX)),
     overflow: Overflow,
   }),
-  /** Like `act`, with a ready set-up in a cluster of the class's size. */
-  v.strictObject({ kind: v.literal('ready-setup'), setup: SetupIdSchema, groups: v.optional(GroupCount) }),
+  /** Like `act`, with a ready set-up in a cluster of the class's size. `lobby`: it waits for students first. */
+  v.strictObject({
+    kind: v.literal('ready-setup'),
+    setup: SetupIdSchema,
+    groups: v.optional(GroupCount),
+    lobby: v.optional(v.boolean()),
+  }),
   /** Restarts the canvas or free play with the same people, in this many groups. */
   v.strictObject({ kind: v.literal('groups'), count: GroupCount }),
   /** After a heal: runs simulated time faster until the copies have caught up. */
@@ -83,6 +88,8 @@ export const Cue = v.variant('kind', [
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),
   /** The language of the wall and console. Each phone has its own. */
   v.strictObject({ kind: v.literal('language'), language: LanguageTag }),
+  /** Stops or restarts all animations on the wall. */
+  v.strictObject({ kind: v.literal('motion'), skipped: v.boolean() }),
   /** The clusters that the wall enlarges. If empty, it shows all of them, as space allows. */
   v.strictObject({ kind: v.literal('wall'), clusters: v.pipe(v.array(RecordingId), v.maxLength(2)) }),
 ]);
@@ -200,6 +207,8 @@ const CLASSROOM_EVENTS = {
         clusters: v.array(ActClusterSummary),
         /** The clusters that the instructor has chosen for the wall; none: all of them. */
         wall: v.array(RecordingId),
+        /** The instructor has turned the wall's animations off. */
+        skipsMotion: v.optional(v.literal(true)),
         /** The cluster that this connection is shown. */
         looksAt: RecordingId,
         students: Count,

@@ -174,7 +174,7 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   const { phone, wall, students, stage } = live;
   await live.press('Next: Merging a conflict');
   await predictCutAndPaint(live, reached, 3);
-  await live.shows(wall, 'Neither clock includes the other');
+  await live.shows(wall, 'neither clock includes the other');
   await live.heading(wall, 'neither stroke saw the other');
   await reached('partition 3');
   // Long enough for strokes to time out when the comparison replays this round on etcd.

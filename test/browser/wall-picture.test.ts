@@ -138,13 +138,22 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
   }
 });
 
-test('a hidden picture stays hidden when looking back, and a key skips the reveal', async () => {
+test('messages stop on request, a hidden picture stays hidden when looking back, and a key skips the reveal', async () => {
   const room = await WallClass.open(stage, 'last-write-wins', NAMES);
   const { wall } = room;
   await room.move('clear');
   const flash = wall.locator('[data-flash]').first();
   await wall.getByRole('img', { name: /^A’s copy of the picture: / }).waitFor();
   await Promise.all([flash.waitFor({ state: 'attached' }), room.paint(1)]);
+  const messages = wall.locator('[data-layer=messages]');
+  for (const setStill of [
+    (isStill: boolean) => wall.emulateMedia({ reducedMotion: isStill ? 'reduce' : 'no-preference' }),
+    (skipped: boolean) => room.cue({ kind: 'motion', skipped }),
+  ])
+    for (const isStill of [true, false]) {
+      await setStill(isStill);
+      await messages.waitFor({ state: isStill ? 'detached' : 'attached' });
+    }
   const at = room.teacher.all('clock').at(-1).now;
   await room.move('hide');
   await room.move('clear');

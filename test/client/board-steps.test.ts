@@ -1,6 +1,9 @@
 import { expect, test, vi } from 'vitest';
+import { regionsStepOf } from '#client/src/pages/console/canvas/regions/regions-step.ts';
+import { roundStepOf } from '#client/src/pages/console/canvas/round-step.ts';
 import { readsStepOf } from '#client/src/pages/console/reads/reads-step.ts';
 import { shopStepOf } from '#client/src/pages/console/shop/shop-step.ts';
+import { Played } from './wall-support.ts';
 import { byFeature } from '#shared/boards/shop/design.ts';
 import { tripFor } from '#shared/boards/shop/trip.ts';
 
@@ -58,3 +61,33 @@ test('the shop’s reveal is offered once the replays have ended', () => {
     shopStepOf(consoleAt('shop', 'catch-up', 2, { ...content, isReplaying }) as never).label;
   expect([true, false].map(labelOf)).toEqual(['Replaying…', 'Reveal']);
 });
+
+const REGIONS = { setup: 'regions', nextTask: 'stop-all', outcomes: null };
+
+test.each([
+  ['Three regions', regionsStepOf, { task: { id: 'stop-one' }, regions: REGIONS }, 'Check the plans'],
+  ['the canvas', roundStepOf, {}, 'Next: Split brain'],
+  ['the reads', readsStepOf, {}, 'Choose a lesson'],
+])(
+  '%s: after one repeat of a round in which nobody acted, the large button leads on',
+  async (_, stepOf, more, onward) => {
+    const isAccepted = vi.fn(() => Promise.resolve(false));
+    const classroom = {
+      summary: { students: 2 },
+      repeated: new Set(),
+      course: { next: null },
+      canvas: { phase: 'reveal', picture: { number: 1, size: 7 }, cellMerge: null, ...more },
+      roundOn: () => ({ phase: 'reveal', content: { summary: { blamed: { stale: 0, errors: 0 } } } }),
+      cues: { canvas: isAccepted },
+      startSetup: isAccepted,
+    };
+    const live = { simulation: new Played('etcd', 'canvas').simulation, situation: {} };
+    const step = () => stepOf({ classroom, live, groups: [] } as never);
+    const again = step().label;
+    await step().press();
+    expect(step().label, 'a refused press is no repeat').toBe(again);
+    isAccepted.mockResolvedValue(true);
+    await step().press();
+    expect([step().label, step().options[0].label]).toEqual([onward, again]);
+  },
+);

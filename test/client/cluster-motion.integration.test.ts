@@ -212,6 +212,18 @@ test('after a heal, a copy fills only as the slowed backlog reaches it', () => {
   expect(new Set(shownAt).size).toBeGreaterThan(1);
 });
 
+test('a group’s counts wait until its slowed request has reached its copy', () => {
+  const { sampler, frames, play, simulation } = watch('etcd', [4, 5]);
+  play([write('n1')], 200);
+  const [arrival] = sampler.requestArrivals(0);
+  expect(arrival).toBeGreaterThan(simulation.now);
+  expect(sampler.requestArrivals(1)).toEqual([]);
+  play([], arrival - simulation.now - 2 * FRAME_MS);
+  expect(frames.at(-1)).toContainEqual(expect.objectContaining({ is: 'cover' }));
+  play([], 3 * FRAME_MS);
+  expect(sampler.requestArrivals(0)).toEqual([]);
+});
+
 test('an election is drawn although the class never stops tapping', () => {
   const { world, members, hops, play } = watch('etcd', [4, 4, 4]);
   const others = members.flat().filter((node) => node !== world.leader);

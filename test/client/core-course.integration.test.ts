@@ -88,6 +88,7 @@ class Teacher {
       // Longer than a double click.
       await this.pass(2 * STEP_MS);
       await this.pass(PAUSE_MS[this.classroom.phase ?? this.classroom.lessonControls.nextAction] ?? 0);
+      if (label.startsWith('Start class')) expect(this.classroom.phase, label).toBe('lobby');
       shown.set(this.classroom.currentPart, this.classroom.slide?.count);
       expect(this.classroom.overlay, `after “${label}”`).toBeNull();
       label = await this.pressUnless(stop);

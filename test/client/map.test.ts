@@ -138,6 +138,30 @@ describe('the picture', () => {
     expect(all('[data-queued]')).toHaveLength(3);
   });
 
+  test('draws members without a vote small, and says so once', () => {
+    const { unmount } = show(clusterOf(3, { system: 'mongodb' }));
+    const widthOf = (node: string) => Number(all(`[data-node=${node}] rect`)[0].getAttribute('width'));
+    expect(all('[data-non-voters]').map(({ textContent }) => textContent)).toEqual([
+      'The 2 small nodes have no vote.',
+    ]);
+    expect(widthOf('n8')).toBeLessThan(0.75 * widthOf('n7'));
+    unmount();
+    show(clusterOf(3));
+    expect(all('[data-non-voters]')).toEqual([]);
+  });
+
+  test('labels the parts of a divided group as headlines name them, and draws queued upkeep unlike data', () => {
+    const groups = { A: ['n1', 'n2', 'n3', 'n4'], B: ['n5', 'n6', 'n7', 'n8', 'n9'] };
+    const [from, to] = [{ nodes: ['n5', 'n6'] }, { nodes: [...groups.A, 'n7', 'n8', 'n9'] }];
+    const simulation = give(clusterOf(3, { groups }), [{ kind: 'cut', from, to, oneWay: false }], 6000);
+    show(simulation);
+    expect(accountOf(simulation).sides.map(({ parts }) => parts)).toEqual([['A', 'B2'], ['B1']]);
+    expect(all('[data-part]').map(({ textContent }) => textContent)).toEqual(['B2', 'B1']);
+    expect(new Set(all('[data-queued]').map((token) => token.classList.contains('upkeep')))).toEqual(
+      new Set([true]),
+    );
+  });
+
   test('crosses out a node that is down, but not one whose phone is offline', () => {
     const simulation = give(clusterOf(3), [
       { kind: 'seat', node: 'n1', by: 'student' },

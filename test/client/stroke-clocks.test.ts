@@ -1,6 +1,7 @@
 import { cleanup, render } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import StrokeClocks from '#client/src/features/wall/canvas/vector-clocks/StrokeClocks.svelte';
+import { concurrentStrokes } from '#client/src/features/wall/canvas/vector-clocks/concurrent-strokes.ts';
+import StrokeClock from '#client/src/features/wall/canvas/vector-clocks/StrokeClock.svelte';
 import { cellKey, strokeValue } from '#shared/boards/canvas/picture.ts';
 import { Played, SIDES } from './wall-support.ts';
 
@@ -15,14 +16,15 @@ function paint(...strokes: [node: string, cell: number][]) {
     played.request(node, { kind: 'reserve', key: cellKey(picture, cell), value }, 0);
   }
   played.simulation.advance(played.simulation.now + 1000);
-  const { container } = render(StrokeClocks, { live: { simulation: played.simulation } as never, picture });
-  return { container, world: played.simulation.world };
+  const { world } = played.simulation;
+  return { rivals: concurrentStrokes(world, picture), world };
 }
 
 test('the wall shows the clocks that the store gave to the first two rivals across the cut', () => {
-  const { container, world } = paint(['n4', 3], ['n4', 9], ['n2', 9], ['n1', 3]);
-  expect(container.textContent).toContain('row 2, column 3');
-  const shown = [...container.querySelectorAll('.clock')].map(({ textContent }) =>
+  const { rivals, world } = paint(['n4', 3], ['n4', 9], ['n2', 9], ['n1', 3]);
+  expect(rivals.map(({ cell }) => cell)).toEqual([9, 9]);
+  for (const stroke of rivals) render(StrokeClock, { stroke, rivals });
+  const shown = [...document.querySelectorAll('.clock')].map(({ textContent }) =>
     textContent.match(/n\d:\d/g),
   );
   expect(shown).toEqual([
@@ -34,7 +36,7 @@ test('the wall shows the clocks that the store gave to the first two rivals acro
 });
 
 test('rivals on one side are no example of what the cut does', () => {
-  expect(paint(['n3', 3], ['n4', 3]).container.textContent).toContain('Waiting for both sides');
+  expect(paint(['n3', 3], ['n4', 3]).rivals).toBeNull();
 });
 
 test('a partial cut has rivals too, although a third node connects their sides', () => {
@@ -48,6 +50,5 @@ test('a partial cut has rivals too, although a third node connects their sides',
   ])
     played.request(node, { kind: 'reserve', key: cellKey(picture, 9), value: strokeValue(group, node) }, 0);
   simulation.advance(simulation.now + 1000);
-  const { container } = render(StrokeClocks, { live: { simulation } as never, picture });
-  expect(container.textContent).toContain('row 2, column 3');
+  expect(concurrentStrokes(simulation.world, picture).map(({ cell }) => cell)).toEqual([9, 9]);
 });

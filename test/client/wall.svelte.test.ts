@@ -8,6 +8,7 @@ import { Wall } from '#client/src/features/wall/state/wall-state.svelte.ts';
 import { Sight } from '#client/src/features/wall/state/sight.svelte.ts';
 import { systemName } from '#client/src/features/wall/names.ts';
 import { LiveCluster } from '#client/src/live/live-cluster.svelte.ts';
+import { READS_SETUP } from '#shared/boards/reads/model.ts';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import type { Header } from '#shared/engine/header.ts';
 import type { ActClusterSummary } from '#shared/wire/classroom.ts';
@@ -310,4 +311,32 @@ test('the wall’s keys do nothing while the teacher types', async () => {
 
 test('a product’s name keeps its spelling', () => {
   expect(['etcd', 'vector-clock'].map(systemName)).toEqual(['etcd', 'Vector clocks']);
+});
+
+test('a ready set-up opens with its lobby, although its slow links arrive first, and so does the next class', () => {
+  const { wall, lines } = open();
+  const { connection } = lines[0];
+  const say = (act: number, phase: string) => {
+    connection.say('round', { act, round: { board: 'reads', setup: 'reads', number: 1, phase } } as never);
+    draw(wall);
+    return wall.view;
+  };
+  const opened = recording(ID);
+  const entries = [{ seq: 1, at: 0, ref: null, command: READS_SETUP.commands[2] }];
+  connection.say('recording', { ...opened, header: { ...opened.header, setup: 'reads' }, entries });
+  draw(wall);
+  expect(wall.live.simulation.world.faults).toHaveLength(1);
+  expect(wall.view).toBe('join');
+  connection.say('classroom', classroom({}));
+  expect([say(1, 'lobby'), say(1, 'warm-up')]).toEqual(['join', 'one']);
+
+  const startAct = (act: number) => {
+    const next = cluster(1, {}, act);
+    connection.say('classroom', classroom({ act, clusters: [next] }));
+    connection.say('recording', recording(next.id));
+  };
+  startAct(2);
+  expect(say(2, 'warm-up'), 'another round keeps the cards').toBe('one');
+  startAct(3);
+  expect(say(3, 'lobby')).toBe('join');
 });

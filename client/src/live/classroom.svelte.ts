@@ -78,6 +78,11 @@ export class ClassroomState {
     return named ?? (others.every((other) => other === first) ? (first?.id ?? null) : null);
   });
 
+  /** The canvas has moves of its own for this, which earlier releases stored with its round. */
+  readonly skipsMotion: boolean = $derived(
+    this.summary?.skipsMotion === true || this.canvas?.skipsMotion === true,
+  );
+
   /** Lessons and challenges are not translated. */
   readonly isEnglishOnly: boolean = $derived(
     (this.slide !== null || this.challengePlot !== null) && this.summary?.ended !== true,

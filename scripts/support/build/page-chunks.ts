@@ -18,7 +18,8 @@ const PAGES = {
   shell: [SHELL],
   home: [SHELL, HOME],
   lessons: [SHELL, /\/pages\/home\/LessonsPage\.svelte$/, /\/lesson-picker\/catalogue\.ts$/],
-  wall: [SHELL, WALL],
+  // The lobby draws its cluster with the cards' parts, and every round needs the rest.
+  wall: [SHELL, WALL, /\/cluster\/ClusterView\.svelte$/],
   'wall-canvas': [SHELL, WALL, /\/wall\/modes\/canvas\.ts$/],
   'wall-modes': [SHELL, WALL, /\/wall\/(modes\/(?!challenge)|ending\/Ending\.svelte$)/],
   console: [SHELL, /\/pages\/console\/(Console\.svelte$|modes\/(?!challenge))/],

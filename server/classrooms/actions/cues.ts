@@ -83,6 +83,9 @@ export class Cues {
       case 'language':
         await stored.wall.set({ language: cue.language });
         return { ok: true };
+      case 'motion':
+        await stored.wall.set({ skipsMotion: cue.skipped });
+        return { ok: true };
       case 'podium':
         screenSessions.setPodiumShown(cue.shown);
         return { ok: true };
@@ -107,14 +110,15 @@ export class Cues {
   }
 
   async #startReadySetup(
-    { setup: id, groups }: CueOf<'ready-setup'>,
+    { setup: id, groups, lobby }: CueOf<'ready-setup'>,
     ref: string,
   ): Promise<RequestResult<object>> {
     const { stored, acts, joinService, nodesMax } = this.#deps;
     const setup = setupOf(id);
     if (isNamedSetup(setup) && groups !== undefined && groups !== 2) return FIXED_GROUPS;
     const students = stored.roster.size + joinService.waiting;
-    return acts.start({ forms: [setupForm(setup, students, nodesMax, groups)], overflow: 'share' }, ref);
+    const forms = [setupForm(setup, students, nodesMax, groups)];
+    return acts.start({ forms, overflow: 'share', opensIn: lobby === true ? 'lobby' : undefined }, ref);
   }
 
   async #regroup(count: GroupCount, ref: string): Promise<RequestResult<object>> {

@@ -64,6 +64,7 @@ function scopeOfCue(cue: Cue): PressScope {
     case 'overflow':
     case 'wall':
     case 'language':
+    case 'motion':
     case 'podium':
     case 'decision-limit':
     case 'accept-address':

@@ -1,9 +1,9 @@
+import { MINORITY_SHARE } from '#shared/round/groups.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 
 /** How many students are already in A and in B. */
 export type GroupSizes = readonly [a: number, b: number];
 
-const MINORITY_SHARE = 0.4;
 /** However many of its students have left, A keeps this share of the nodes. */
 const MINORITY_SHARE_MIN = 1 / 3;
 

@@ -130,6 +130,8 @@ export type ClassroomState = {
   readonly usedOrigin?: string;
   /** Of the wall and console, if the instructor has chosen one. */
   readonly language?: string;
+  /** The instructor has turned the wall's animations off. */
+  readonly skipsMotion?: boolean;
   /** Time for a decision by hand, if the instructor has changed it; null for no limit. */
   readonly decisionSeconds?: number | null;
   /** The last one is the current one. */

@@ -1,7 +1,7 @@
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
 
-type Settings = Pick<ClassroomState, 'namesShown' | 'joinUrl' | 'language' | 'usedOrigin'>;
+type Settings = Pick<ClassroomState, 'namesShown' | 'joinUrl' | 'language' | 'skipsMotion' | 'usedOrigin'>;
 
 /** What the instructor has chosen for the wall. */
 export class WallSettings {

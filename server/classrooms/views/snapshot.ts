@@ -129,6 +129,7 @@ export class Snapshot {
       overflow: history.current.overflow,
       clusters: act.seated.map((seated) => tallies.summaryOf(seated)),
       wall: [...onWall],
+      ...(stored.wall.current.skipsMotion === true && { skipsMotion: true }),
       students: roster.size,
       waiting: waiting(),
       past: history.results.map((results) => [...results]),

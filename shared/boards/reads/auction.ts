@@ -7,11 +7,17 @@ export const PRICE_KEY = 'price';
 /** Virtual milliseconds. */
 export const BID_EVERY_MS = 3000;
 const OPENING_PRICE = 20;
-const BID_STEP = 5;
+export const BID_STEP = 5;
 
 export function readRequest(choice: Choice): OperationRequest {
   const consistency = choice === 'own' ? 'serializable' : 'linearizable';
   return { kind: 'read', key: PRICE_KEY, options: { consistency } };
+}
+
+/** Null for any request but a read of the price. */
+export function choiceOf({ kind, key, options }: OperationRecord): Choice | null {
+  if (kind !== 'read' || key !== PRICE_KEY) return null;
+  return options?.['consistency'] === 'serializable' ? 'own' : 'majority';
 }
 
 /** Null for an error, and for a copy that has no price yet. */
@@ -34,6 +40,12 @@ export function isConfirmedBid(operation: OperationRecord): boolean {
 
 export function currentPrice({ operations }: World): number | null {
   const price = operations.findLast(isConfirmedBid)?.value;
+  return typeof price === 'number' ? price : null;
+}
+
+/** What a node's copy holds. Null before the first bid has reached it. */
+export function priceAt(world: World, node: NodeId): number | null {
+  const [price] = lookUp(world.view(node, PRICE_KEY).data, PRICE_KEY)?.values ?? [];
   return typeof price === 'number' ? price : null;
 }
 

@@ -126,7 +126,9 @@ export type OwnResult = {
 
 export type ReadsView = {
   readonly price: number | null;
-  /** This stage so far. Which answers are stale is kept for the reveal. */
+  /** By cluster: the virtual time of this stage's first read. Missing until there is one. */
+  readonly firstReadAt: Readonly<Record<string, number>>;
+  /** This stage so far. */
   readonly progress: Readonly<Record<Choice, { answers: number; errors: number; medianMs: number }>>;
   /** How many students have read in this stage, and how many have predicted. */
   readonly readers: number;

@@ -18,6 +18,8 @@ export type ShopSide = {
   /** Otherwise its CP features give no answers, whatever its copy holds: it has no majority, or no route to the leader. */
   readonly isServed: boolean;
   readonly price: number;
+  /** How many of its shoppers were shown the price that its copy holds now. */
+  readonly sawPrice: number;
   /** How many reviews in its copy have one star, two stars, and so on. */
   readonly reviews: readonly number[];
   /** Summed over all shelves. `left` is in its copy, and `sold` was confirmed to its shoppers. */
@@ -48,6 +50,7 @@ export function shopSidesOf(
     );
     const copy = copyAt(simulation, witnessAmong(simulation, nodes));
     const stars = [...index.reviewKeys].map(copy);
+    const price = priceOf(copy(keyOf(trip, 'price')));
     const reached = status.sides.filter((side) => side.nodes.some((node) => members.has(node)));
     return {
       name,
@@ -56,7 +59,9 @@ export function shopSidesOf(
       isServed:
         shares.some(({ expected }) => expected !== 'cannot') &&
         !shares.some(({ obstacle }) => obstacle === 'no-majority'),
-      price: priceOf(copy(keyOf(trip, 'price'))),
+      price,
+      sawPrice: own.price.filter((one) => answerTo(one) === 'ok' && priceOf(one.result?.value) === price)
+        .length,
       reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
       ...countersIn(copy, index, [...own.stock, ...own.card]),
       errands: byFeature((feature) => countAnswers(own[feature])),

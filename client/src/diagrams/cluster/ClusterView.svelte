@@ -20,7 +20,7 @@
   import type { NetworkView } from '../status/network-view.ts';
   import type { CopyShape } from './card-layout.ts';
   import { gestureLayoutOf } from './gesture-layout.ts';
-  import { groupStatesOf } from './group-state.ts';
+  import { groupStatesOf, nonVotersOf } from './group-state.ts';
   import GroupCard from './GroupCard.svelte';
   import Hall from './Hall.svelte';
   import { arrangeCluster } from './layout.ts';
@@ -32,6 +32,7 @@
   import { NodeFlashes } from './motion/node-flashes.ts';
   import type { LandingFinder } from './motion/sprites.ts';
   import { MessageSampler, type EventFeed, type HopKind } from './motion/message-sampler.ts';
+  import PartNames from './PartNames.svelte';
   import { seatGroups } from './seats.ts';
 
   /** A cluster at work: a card for each group, its nodes, the cables and the messages on them. It fills its box. */
@@ -51,14 +52,14 @@
     /** The service that any running node gives on this board. */
     readonly leastService?: Service;
     readonly copyShape: CopyShape;
-    /** These take the group's index in the account. A copy also learns when a backlog's messages will reach it. */
+    /** These take the group's index in the account. They also learn when the slowed-down messages will reach them. */
     readonly copy?: Snippet<[group: number, backlogArrivals: () => readonly number[]]>;
-    readonly counts?: Snippet<[number]>;
+    readonly counts?: Snippet<[group: number, answerArrivals: () => readonly number[]]>;
+    /** Takes the place of the line under a group's nodes. */
+    readonly note?: Snippet<[group: number]> | undefined;
     readonly findLanding?: LandingFinder | undefined;
     /** The colours of the values that nodes hold. */
     readonly fills?: ReadonlyMap<NodeId, readonly string[]> | undefined;
-    /** Nodes that stay lit, in a picture in which nothing moves. */
-    readonly highlighted?: readonly NodeId[];
     /** Drawn on top, such as controls. */
     readonly children?: Snippet<[GestureLayout]> | undefined;
   };
@@ -74,9 +75,9 @@
     copyShape,
     copy: copyOf,
     counts: countsOf,
+    note: noteOf,
     findLanding,
     fills,
-    highlighted = [],
     children,
   }: Props = $props();
 
@@ -102,6 +103,8 @@
   const membersJson = $derived(JSON.stringify(account.groups.map(({ name, nodes }) => ({ name, nodes }))));
   const partsJson = $derived(JSON.stringify(states.map(({ parts }) => parts)));
   const leadersJson = $derived(JSON.stringify(account.leaders));
+  const nonVotersJson = $derived(JSON.stringify(nonVotersOf(simulation, account)));
+  const nonVoters = $derived(JSON.parse(nonVotersJson) as NodeId[]);
   const groups = $derived(JSON.parse(membersJson) as NamedGroup[]);
   const leaders = $derived(JSON.parse(leadersJson) as NodeId[]);
 
@@ -113,7 +116,7 @@
       const [group, parts] = [groups[i], allParts[i]];
       return group === undefined || parts === undefined ? [] : { ...group, parts, card, hall: card.hall };
     });
-    return seatGroups(placed, hubs?.nodes ?? []);
+    return seatGroups(placed, hubs?.nodes ?? [], nonVoters);
   });
   const seats = $derived(
     new Map(seated.flatMap((own, group) => [...own.seats].map(([node, seat]) => [node, { ...seat, group }]))),
@@ -141,9 +144,6 @@
   const drawnKinds = new SvelteSet<HopKind>();
 
   const activity = $derived(events === null ? null : new NodeFlashes(world));
-  const flashes = $derived(
-    activity?.flashes ?? new Map(highlighted.map((node) => [node, 'active'] as const)),
-  );
   $effect(() => {
     const current = activity;
     return current === null ? undefined : everyFrame((realNow) => current.update(realNow));
@@ -156,15 +156,17 @@
       {@const group = map.groups[i]}
       {@const status = account.groups[i]}
       {#if group !== undefined && status !== undefined}
+        {#snippet note()}{@render noteOf?.(i)}{/snippet}
         <GroupCard
           {group}
           nodeCount={members.length}
           status={group.service === null ? unknownText : statusText(group.service, status)}
-          mechanism={copyShape === 'none' ? null : (states[i]?.mechanism ?? null)}
+          mechanism={states[i]?.mechanism ?? null}
           layout={card}
+          note={noteOf && note}
         >
           {#snippet copy()}{@render copyOf?.(i, arrivalsIn(i))}{/snippet}
-          {#snippet counts()}{@render countsOf?.(i)}{/snippet}
+          {#snippet counts()}{@render countsOf?.(i, () => sampler?.requestArrivals(i) ?? [])}{/snippet}
         </GroupCard>
       {/if}
     {/each}
@@ -182,11 +184,16 @@
               {hubs}
               fills={shownFills}
               queued={states[i]?.queued ?? 0}
+              queuesUpkeep={simulation.plan.system.hasLeader}
             />{/snippet}</AfterBacklog
         >
       {/each}
     </svg>
-    {#if flashes.size > 0 || activity !== null}
+    {#each seated as group (group.name)}
+      {#if group.parts.length > 1}<PartNames {group} down={account.down} />{/if}
+    {/each}
+    {#if activity !== null}
+      {@const { flashes } = activity}
       <!-- A layer of its own, so that a flash does not repaint the halls. -->
       <svg class="flashes" viewBox="0 0 {size.width} {size.height}" aria-hidden="true">
         {#each seated as group (group.name)}
@@ -214,7 +221,13 @@
       </div>
     {/if}
   </div>
-  {#if sampler !== null}<MessageKey kinds={drawnKinds} groups={groups.map(({ name }) => name)} />{/if}
+  {#if sampler !== null || nonVoters.length > 0}
+    <MessageKey
+      kinds={sampler === null ? new Set() : drawnKinds}
+      groups={groups.map(({ name }) => name)}
+      nonVoters={nonVoters.length}
+    />
+  {/if}
 </div>
 
 <style>

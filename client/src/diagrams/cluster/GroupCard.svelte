@@ -19,10 +19,12 @@
     readonly status: string | null;
     readonly mechanism: GroupState['mechanism'];
     readonly layout: CardLayout;
-    readonly copy: Snippet;
-    readonly counts: Snippet;
+    readonly copy?: Snippet;
+    readonly counts?: Snippet;
+    /** Takes the mechanism's place. */
+    readonly note?: Snippet | undefined;
   };
-  const { group, nodeCount, status, mechanism, layout, copy, counts }: Props = $props();
+  const { group, nodeCount, status, mechanism, layout, copy, counts, note }: Props = $props();
 
   /** In em: the group's shape, the gaps, and the name's larger type. */
   const HEADER_EXTRAS = 3.5;
@@ -50,13 +52,17 @@
         >{/if}
     </header>
   </div>
-  <div style={boxStyle(layout.copy)}><div class="part" style:font-size={fontSize}>{@render copy()}</div></div>
-  <div style={boxStyle(layout.counts)} style:--counts-side={layout.hall.facing === 'left' ? 'end' : null}>
-    <div class="part" style:font-size={fontSize}>{@render counts()}</div>
+  <div style={boxStyle(layout.copy)}>
+    <div class="part" style:font-size={fontSize}>{@render copy?.()}</div>
   </div>
-  {#if mechanism !== null}
+  <div style={boxStyle(layout.counts)} style:--counts-side={layout.hall.facing === 'left' ? 'end' : null}>
+    <div class="part" style:font-size={fontSize}>{@render counts?.()}</div>
+  </div>
+  {#if note !== undefined || mechanism !== null}
     <div style={boxStyle(layout.mechanism)}>
-      <div class="part mechanism" style:font-size={fontSize}><Mechanism {mechanism} /></div>
+      <div class="part mechanism" style:font-size={fontSize}>
+        {#if note !== undefined}{@render note()}{:else if mechanism !== null}<Mechanism {mechanism} />{/if}
+      </div>
     </div>
   {/if}
 </div>
@@ -111,7 +117,7 @@
   .mechanism {
     display: grid;
     align-content: center;
-    container-type: inline-size;
+    container-type: size;
     overflow: clip;
     text-align: center;
   }

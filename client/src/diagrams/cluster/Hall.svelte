@@ -22,8 +22,10 @@
     readonly fills: ReadonlyMap<NodeId, readonly string[]> | undefined;
     /** How many messages wait at the port. */
     readonly queued: number;
+    /** They are mostly heartbeats and calls for votes, so they must not look like data. */
+    readonly queuesUpkeep?: boolean;
   };
-  const { name, hall, seating, nodes, leaders, hubs, fills, queued }: Props = $props();
+  const { name, hall, seating, nodes, leaders, hubs, fills, queued, queuesUpkeep = false }: Props = $props();
 
   const { port } = $derived(hall);
   const seated = $derived(
@@ -62,7 +64,7 @@
       hubs,
     ),
   );
-  const token = $derived(shapePath(groupStyle(name).shape, 0.24));
+  const token = $derived(queuesUpkeep ? shapePath('circle', 0.17) : shapePath(groupStyle(name).shape, 0.24));
 </script>
 
 <g role="img" aria-label={label} data-group={groupStyle(name).hue}>
@@ -80,7 +82,7 @@
   {/each}
   <circle class="port" cx={port.x} cy={port.y} r="0.34" />
   {#each pileAt(hall, queued) as { x, y }, i (i)}
-    <path class="queued" d={token} transform="translate({x} {y})" data-queued />
+    <path class={['queued', { upkeep: queuesUpkeep }]} d={token} transform="translate({x} {y})" data-queued />
   {/each}
   {#each discs as { node, seat, isLeader, isHub } (node.id)}
     <HallNode {node} {seat} {isLeader} {isHub} fills={fills && (fills.get(node.id) ?? [])} />
@@ -116,5 +118,8 @@
     fill: var(--group);
     stroke: var(--surface);
     stroke-width: 0.05;
+  }
+  .upkeep {
+    fill: var(--line-strong);
   }
 </style>

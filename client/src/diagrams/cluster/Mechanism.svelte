@@ -42,7 +42,7 @@
 <style>
   [data-mechanism] {
     color: var(--ink-soft);
-    font-size: clamp(0.75em, 13.5cqw, var(--type-s));
+    font-size: clamp(0.65em, 13.5cqw, var(--type-s));
     font-variant-numeric: tabular-nums;
     font-weight: 650;
     line-height: 1.12;
@@ -93,5 +93,12 @@
   }
   .crown :global(svg) {
     fill: currentColor;
+  }
+
+  /* A low box has no room for a fourth line. */
+  @container (max-height: 3.5em) {
+    [data-mechanism] {
+      font-size: clamp(0.65em, 11.5cqw, var(--type-s));
+    }
   }
 </style>

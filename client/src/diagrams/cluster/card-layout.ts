@@ -34,14 +34,21 @@ const HEADER = { line: 2.3, lowLine: 1.9, twoLines: 3.3, widthMin: 17 };
 const FOOTER = 4.3;
 /** A lower card has its counts beside the copy. */
 const TALL_MIN = 15;
-const HALL_SHARE = 0.3;
+/** The least share of a card's width that its nodes get. A copy without counts has more to say than they have. */
+const HALL_SHARE = { usual: 0.3, full: 0.26 };
+/** A card that is narrower for its height has no room for the nodes beside the copy. */
+const SIDE_BY_SIDE_ASPECT_MIN = 0.6;
+/** A low card that is this high, and this much wider than high, gives a square copy all its height. */
+const LONG = { heightMin: 9.5, aspectMin: 1.8 };
 /** In an upright card: the most that a wide copy's height is of its width, and the lines around a hall of full width. */
 const UPRIGHT = { copyAspectMax: 1.2, counts: 3.8, mechanism: 3.2 };
 
 export function arrangeCard(frame: Box, facing: Facing, shape: CopyShape): CardLayout {
   const { width, height } = frame;
-  const isUpright = width < 0.8 * height;
-  const arrange = facing === 'up' ? belowPort : isUpright ? stacked : height < TALL_MIN ? low : tall;
+  const isUpright = width < SIDE_BY_SIDE_ASPECT_MIN * height;
+  const isLong = height >= LONG.heightMin && width >= LONG.aspectMin * height;
+  const flat = shape === 'square' && isLong ? long : low;
+  const arrange = facing === 'up' ? belowPort : isUpright ? stacked : height < TALL_MIN ? flat : tall;
   const { port, radius, ...parts } =
     shape === 'none' ? nodesOnly(width, height, facing) : arrange(width, height, shape);
   const [left, top] = [frame.x - width / 2, frame.y - height / 2];
@@ -71,7 +78,8 @@ function tall(width: number, height: number, shape: CopyShape): Parts {
   const footer = FOOTER * scale;
   const room = height - header.height - footer;
   const copyMax = shape === 'square' ? room : Infinity;
-  const radius = Math.min(room / 2, Math.max(HALL_SHARE * width, width - PADDING - GAP - copyMax));
+  const share = shape === 'full' ? HALL_SHARE.full : HALL_SHARE.usual;
+  const radius = Math.min(room / 2, Math.max(share * width, width - PADDING - GAP - copyMax));
   const column = width - PADDING - GAP - radius;
   const body = shape === 'square' ? Math.min(room, Math.max(column, 2 * radius) + 1) : room;
   const top = header.height + (room - body) / 2;
@@ -111,9 +119,30 @@ function low(width: number, height: number, shape: CopyShape): Parts {
   };
 }
 
+/** A square copy of the card's full height. Beside it, the header is above the counts and the nodes. */
+function long(width: number, height: number): Parts {
+  const copy = height - 2 * GAP;
+  const left = copy + 2 * GAP;
+  const header = HEADER.twoLines;
+  const body = height - header - GAP / 2;
+  const radius = Math.min(body / 2, 0.36 * (width - left));
+  const column = width - left - radius;
+  const mechanism = 0.42 * body;
+  return {
+    header: boxAt(left, 0, width - left - GAP, header),
+    copy: boxAt(GAP, GAP, copy, copy),
+    counts: boxAt(left, header, column, body - mechanism),
+    mechanism: boxAt(left, header + body - mechanism, column, mechanism),
+    port: { x: width, y: header + body / 2 },
+    radius,
+    scale: 1,
+    isNarrow: true,
+  };
+}
+
 /** The copy above the nodes. The counts and the mechanism are beside them, or in a long card above and below them. */
 function stacked(width: number, height: number, shape: CopyShape): Parts {
-  const { header, scale, isNarrow } = headerOf(width, clamp(width / 17, 0.7, 1));
+  const { header, scale, isNarrow } = headerOf(width, clamp(width / 16, 0.7, 1));
   const inner = width - 2 * PADDING;
   const body = height - header.height - PADDING;
   const aspectMax = shape === 'square' ? 1 : shape === 'wide' ? UPRIGHT.copyAspectMax : Infinity;
@@ -148,10 +177,10 @@ function belowPort(width: number, height: number, shape: CopyShape): Parts {
   const radius = Math.min(0.15 * width, height - 3.6 * scale);
   const column = width / 2 - radius - PADDING - GAP;
   const header = HEADER.twoLines * scale;
-  const copy = shape === 'square' ? Math.min(column, height - 2 * PADDING) : column;
+  const copy = shape === 'square' ? Math.min(column, height - 2 * GAP) : column;
   return {
     header: boxAt(PADDING, 0.2, column, header),
-    copy: boxAt(width - PADDING - copy, PADDING, copy, height - 2 * PADDING),
+    copy: boxAt(width - GAP - copy, GAP, copy, height - 2 * GAP),
     counts: boxAt(PADDING, header + GAP, column, height - header - GAP - PADDING),
     mechanism: boxAt(width / 2 - radius, radius, 2 * radius, height - radius - PADDING),
     port: { x: width / 2, y: 0 },

@@ -2,7 +2,10 @@ import { hubsIn, type Hubs } from '#shared/analysis/hubs.ts';
 import type { GroupAccount, NetworkAccount } from '#shared/analysis/network/account.ts';
 import { findSides, votesAmong, type Votes } from '#shared/analysis/situation.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
+import { membersOf } from '#shared/sim/members.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
+import { NO_KEY } from '#shared/sim/protocol.ts';
+import { latestVoters } from '#shared/systems/system.ts';
 
 /** What explains a group's state, under its nodes. */
 export type Mechanism =
@@ -39,6 +42,19 @@ export function groupStatesOf(simulation: Simulation, account: NetworkAccount): 
     const mechanism = mechanismOf(simulation, account, group, parts.length, queue);
     return { parts, queued: queue.count, mechanism };
   });
+}
+
+/** The nodes without a vote, where only some vote, as in a large MongoDB replica set. Hubs are marked by their shape. */
+export function nonVotersOf(simulation: Simulation, { leaders, sides }: NetworkAccount): NodeId[] {
+  const { header, plan, world } = simulation;
+  const initial = plan.system.voters?.(membersOf(header), plan.knobs);
+  if (initial === undefined || plan.system.family !== 'majority' || hubsIn(simulation) !== null) return [];
+  const witnesses = [...leaders, ...sides.flatMap(({ nodes }) => nodes.slice(0, 1))];
+  const voters = latestVoters(
+    witnesses.map((node) => ({ node, view: world.view(node, NO_KEY) })),
+    initial,
+  );
+  return world.nodes.filter((node) => !voters.includes(node));
 }
 
 /** Nodes that are down are on no side, and sit with the largest part. */

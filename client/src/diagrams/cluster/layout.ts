@@ -40,7 +40,8 @@ function cabledPlaces(groups: number, { width, height }: Size): Place[] {
     const single = Math.min(width - 1, SINGLE_WIDTH_MAX);
     return [{ frame: boxAt((width - single) / 2, 0, single, height), facing: 'right' }];
   }
-  const middle = groups === 2 ? clamp(0.07 * width, 2.6, 3.6) : clamp(0.18 * width, 5, 10);
+  const middle =
+    groups === 2 ? clamp(0.07 * width, 2.6, 3.6) : clamp((groups === 3 ? 0.15 : 0.18) * width, 5, 10);
   const across = (width - middle) / 2;
   const down = groups === 2 ? height : (height - (groups === 3 ? GAP : 1.9)) / 2;
   const left = (top: number): Place => ({ frame: boxAt(0, top, across, down), facing: 'right' });

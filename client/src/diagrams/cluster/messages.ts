@@ -14,6 +14,7 @@ export const t = defineMessages({
   'queued.cut': '{count, plural, one {# message waits} other {# messages wait}} at the cut',
   'queued.retry': '{count, plural, one {# message waits} other {# messages wait}} for a retry',
   innerCut: 'links cut inside the group',
+  nonVoters: '{count, plural, one {The small node has} other {The # small nodes have}} no vote.',
   voteRequest: 'vote?',
   'key.data': 'message with data',
   'key.query': 'question',

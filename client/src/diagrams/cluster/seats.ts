@@ -27,6 +27,7 @@ const READABLE_RADIUS = 0.64;
 /** Between a seat and the edge of its card, or a partition. */
 const CLEARANCE = 0.25;
 const HUB_RADIUS_MAX = 0.7;
+const NON_VOTER_SCALE = 0.66;
 /** In radii of a seat: from one seat's centre to the next in its row, and to the next row. */
 const PITCH = { seat: 2.2, row: 2.35 };
 /** A part of a divided group gets at least this share of an equal part's angle. */
@@ -35,14 +36,23 @@ const SECTOR_SHARE_MIN = 0.45;
 /** `parts`: its nodes, by the sides of a partition that divides it. */
 type Group = { readonly parts: readonly (readonly NodeId[])[]; readonly hall: Hall };
 
-/** Hubs take the inner rows. All other nodes are equally large, whatever the size of their group. */
-export function seatGroups<T extends Group>(groups: readonly T[], hubs: readonly NodeId[]): (T & Seating)[] {
+/** Hubs take the inner rows. All other nodes are equally large, whatever the size of their group, unless they have no vote. */
+export function seatGroups<T extends Group>(
+  groups: readonly T[],
+  hubs: readonly NodeId[],
+  nonVoters: readonly NodeId[] = [],
+): (T & Seating)[] {
   const seatAll = (sizeMax: number): (T & Seating)[] =>
     groups.map((group) => ({ ...group, ...seatGroup(group, hubs, sizeMax) }));
   const sizes = seatAll(SEAT_RADIUS_MAX).flatMap(({ seats }) =>
     [...seats].flatMap(([node, { radius }]) => (hubs.includes(node) ? [] : radius)),
   );
-  return seatAll(sizes.reduce((least, size) => Math.min(least, size), SEAT_RADIUS_MAX));
+  const seated = seatAll(sizes.reduce((least, size) => Math.min(least, size), SEAT_RADIUS_MAX));
+  const resize = ([node, seat]: [NodeId, Seat]): [NodeId, Seat] => [
+    node,
+    nonVoters.includes(node) ? { ...seat, radius: NON_VOTER_SCALE * seat.radius } : seat,
+  ];
+  return seated.map((group) => ({ ...group, seats: new Map([...group.seats].map(resize)) }));
 }
 
 function seatGroup({ parts, hall }: Group, hubs: readonly NodeId[], sizeMax: number): Seating {

@@ -39,7 +39,7 @@
     () => field,
     () => null,
   );
-  const isMoving = !prefersStillness();
+  const isMoving = $derived(!prefersStillness());
 
   const { groups, hubs, steps } = $derived(journey);
   /** Views are sent again and again, and must not restart the motion. */

@@ -22,9 +22,9 @@ export const PICTURE: Picture = { number: 1, size: 9 };
 
 const NODES = Array.from({ length: 16 }, (_, i) => `n${i + 1}`);
 const GROUPS = { A: NODES.slice(0, 7), B: NODES.slice(7) };
-/** In milliseconds. The animation starts by itself, so it must stop within five seconds. */
+/** In milliseconds. The animation starts by itself, so it must stop within five seconds, its slowed messages too. */
 const CUT_AT = 500;
-const PAINTING = { from: 1200, length: 3000 };
+const PAINTING = { from: 1200, length: 2200 };
 const SETTLE_MS = 200;
 
 type Step = { readonly at: number; readonly command: Command };

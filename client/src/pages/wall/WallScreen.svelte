@@ -5,6 +5,7 @@
   import { connectWall } from '../../features/wall/state/connect-wall.svelte.ts';
   import WallView from '../../features/wall/WallView.svelte';
   import { followClassLanguage } from '../../live/class-language.svelte.ts';
+  import { keepFocus } from '../../ui/keep-focus.ts';
   import { isSolo } from '../../ui/site.ts';
   import WallClicker from './WallClicker.svelte';
 
@@ -16,6 +17,8 @@
   const { wall } = $derived(connected);
 
   followClassLanguage(() => wall?.classroom);
+  // A wall that is played alone is a frame, whose page looks after the focus.
+  $effect(() => (isSolo ? undefined : keepFocus()));
 </script>
 
 <svelte:head><title>{t('title', { code: room === null ? '' : formatRoomCode(room) })}</title></svelte:head>

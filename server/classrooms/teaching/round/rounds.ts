@@ -53,10 +53,11 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
         }),
     });
     const [first = 'lobby', second = first] = isRoundBoard(id) ? ROUND_BOARDS[id].phases : [];
+    const skipsLobby = this.act > 1 && history.current.opensIn !== 'lobby';
     this.#opening = {
       board: id,
       number: 1,
-      phase: first === 'lobby' && this.act > 1 ? second : first,
+      phase: first === 'lobby' && skipsLobby ? second : first,
       // In a large class, the empty nodes are only a reserve for latecomers.
       hasBots: roster.size <= FULL_MEMBERS_MAX,
       ...this.board.open(),

@@ -1,7 +1,7 @@
 <script lang="ts" generics="T">
   import { untrack, type Snippet } from 'svelte';
 
-  /** Shows a change only when the next of the slowed-down messages that cross after a heal has arrived. */
+  /** Shows a change only when the next of some slowed-down messages has arrived, such as those that cross after a heal. */
   type Props = {
     readonly value: T;
     /** When they will arrive, the earliest first. Real milliseconds. */

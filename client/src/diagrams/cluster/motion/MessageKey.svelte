@@ -5,18 +5,24 @@
   import { isOfGroup, TOKENS } from './tokens.ts';
 
   /** Names the kinds of message that have been drawn so far. It keeps its line while it is empty. */
-  const { kinds, groups }: { readonly kinds: ReadonlySet<HopKind>; readonly groups: readonly string[] } =
-    $props();
+  type Props = {
+    readonly kinds: ReadonlySet<HopKind>;
+    readonly groups: readonly string[];
+    /** How many nodes are drawn small because they have no vote. */
+    readonly nonVoters: number;
+  };
+  const { kinds, groups, nonVoters }: Props = $props();
 
   /** A call for votes has its own caption. */
   const KEYED = ['data', 'query', 'ack', 'refusal', 'vote', 'background'] as const;
   const SAMPLES_MAX = 2;
 </script>
 
-<p class="text-soft" aria-hidden="true">
+<p class="text-soft">
+  {#if nonVoters > 0}<b data-non-voters>{t('nonVoters', { count: nonVoters })}</b>{/if}
   {#each KEYED.filter((kind) => kinds.has(kind)) as kind (kind)}
     {@const token = TOKENS[kind]}
-    <span data-token={kind}>
+    <span data-token={kind} aria-hidden="true">
       {#each isOfGroup(token) ? groups.slice(0, SAMPLES_MAX) : [''] as group (group)}
         {@const { hue, shape } = groupStyle(group)}
         <svg
@@ -46,6 +52,9 @@
     font-size: var(--type-xs);
     font-weight: 600;
     line-height: 1.2;
+  }
+  b {
+    color: var(--ink);
   }
   span {
     display: flex;

@@ -23,6 +23,7 @@
   let canvas = $state<HTMLCanvasElement>();
   let clientWidth = $state(0);
   let clientHeight = $state(0);
+  let pixelRatio = $state(devicePixelRatio);
 
   /** Each paint copies and blends the whole canvas, so it is no larger than it has to be. */
   const area = $derived(motionArea(places));
@@ -40,6 +41,8 @@
     let paintedAt = -Infinity;
     const stop = everyFrame((realNow) => {
       sampler.advance(realNow);
+      // It changes without a resize when the window moves to a projector.
+      pixelRatio = devicePixelRatio;
       if (realNow < paintedAt + paintEveryMs) return;
       paintedAt = realNow;
       const sprites = spritesAt(sampler, places, realNow);
@@ -56,8 +59,8 @@
 <div style={boxStyle(area)} bind:clientWidth bind:clientHeight aria-hidden="true">
   <canvas
     bind:this={canvas}
-    width={Math.round(clientWidth * devicePixelRatio)}
-    height={Math.round(clientHeight * devicePixelRatio)}
+    width={Math.round(clientWidth * pixelRatio)}
+    height={Math.round(clientHeight * pixelRatio)}
     data-layer="messages"
   ></canvas>
 </div>

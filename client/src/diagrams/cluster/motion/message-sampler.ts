@@ -94,6 +94,18 @@ export class MessageSampler {
       .sort((a, b) => a - b);
   }
 
+  /** When the requests that are drawn from a group will have reached its copy, the earliest first. */
+  requestArrivals(group: number): number[] {
+    const isInGroup = (node: NodeId): boolean => this.#groupOf.get(node) === group;
+    const isArrival = ({ kind, fate, flight }: Hop): boolean =>
+      kind === 'data' && fate === 'delivered' && isInGroup(flight.to);
+    return this.chains
+      .filter(({ request, origin }) => request !== null && isInGroup(origin))
+      .flatMap(({ hops }) => hops.findLast(isArrival)?.endsAt ?? [])
+      .filter((endsAt) => endsAt > this.#now)
+      .sort((a, b) => a - b);
+  }
+
   /** Call in every frame. Later events are drawn from this time on. */
   advance(realNow: number): void {
     this.#now = realNow;

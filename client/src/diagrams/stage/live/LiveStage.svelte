@@ -35,6 +35,8 @@
     /** For the messages between groups' cards, in the present of a live class. */
     readonly feed?: EventFeed | null;
     readonly statusText?: ComponentProps<typeof ValueCluster>['statusText'];
+    /** False once a round is over, so that no group says that it has no result yet. */
+    readonly awaitsResults?: boolean;
     readonly view?: ViewChoice | null;
     /** What a lesson says about this moment. */
     readonly staging?: Partial<SceneOptions> | null;
@@ -42,7 +44,14 @@
     readonly names?: Readonly<Record<string, string>>;
     readonly children?: Snippet<[GestureLayout]> | undefined;
   };
-  const { children, feed = null, networkView = null, statusText, ...props }: Props = $props();
+  const {
+    children,
+    feed = null,
+    networkView = null,
+    statusText,
+    awaitsResults = true,
+    ...props
+  }: Props = $props();
 
   // Derived, so that a change of another prop does not read the position again.
   const { simulation: latestSimulation, revision } = $derived(props);
@@ -113,6 +122,7 @@
     network={networkView ?? networkViewOf(simulation)}
     {feed}
     {statusText}
+    {awaitsResults}
     names={labels}
     {children}
   />

@@ -18,8 +18,15 @@
   type Props = Pick<ViewProps, 'simulation' | 'account' | 'network' | 'feed' | 'names' | 'children'> & {
     readonly scene: Scene;
     readonly statusText?: ViewProps['statusText'] | undefined;
+    /** Whether a group whose requests have shown nothing says so. */
+    readonly awaitsResults: boolean;
   };
-  const { scene, statusText = (_, group) => groupStatusText(group), ...view }: Props = $props();
+  const {
+    scene,
+    awaitsResults,
+    statusText = (_, group) => groupStatusText(group),
+    ...view
+  }: Props = $props();
 
   /** A value keeps its colour while it is on screen. */
   let shownSwatches: Swatches = new Map();
@@ -40,7 +47,7 @@
 <ClusterView
   {...view}
   {statusText}
-  unknownText={t('status.unknown')}
+  unknownText={awaitsResults ? t('status.unknown') : null}
   {fills}
   leastService={leastServiceOf(simulation)}
   copyShape="wide"
@@ -51,11 +58,15 @@
       {#snippet children(shown)}<ValueCopy {...shown} />{/snippet}
     </AfterBacklog>
   {/snippet}
-  {#snippet counts(group)}
-    {@const figures = (['answered', 'failed', 'waiting'] as const).map((kind) => {
-      const count = requests[group]?.[kind] ?? 0;
-      return { kind, count, label: t(`count.${kind}`, { count }), isHarm: kind !== 'answered' };
-    })}
-    <Counts group={account.groups[group]?.name ?? ''} counts={figures.filter(({ count }) => count > 0)} />
+  {#snippet counts(group, arrivals)}
+    <AfterBacklog value={requests[group]} {arrivals}>
+      {#snippet children(shown)}
+        {@const figures = (['answered', 'failed', 'waiting'] as const).map((kind) => {
+          const count = shown?.[kind] ?? 0;
+          return { kind, count, label: t(`count.${kind}`, { count }), isHarm: kind !== 'answered' };
+        })}
+        <Counts group={account.groups[group]?.name ?? ''} counts={figures.filter(({ count }) => count > 0)} />
+      {/snippet}
+    </AfterBacklog>
   {/snippet}
 </ClusterView>

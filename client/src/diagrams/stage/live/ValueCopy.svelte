@@ -82,7 +82,7 @@
   }
   .copy {
     display: grid;
-    grid-template: minmax(0, 1fr) minmax(0, 1.15fr) / minmax(0, 1fr);
+    grid-template: minmax(0, 1.5fr) minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.35em;
     height: 100%;
   }
@@ -121,7 +121,7 @@
     text-align: center;
   }
   .large .value {
-    font-size: min(var(--type-4xl), 17cqw, 22cqh);
+    font-size: min(var(--type-5xl), 19cqw, 28cqh);
   }
   i {
     width: 0.7em;

@@ -15,12 +15,16 @@
   import TotalSymbol from '../../canvas/TotalSymbol.svelte';
   import ClusterView from '../../cluster/ClusterView.svelte';
   import Counts from '../../cluster/Counts.svelte';
+  import AfterBacklog from '../../cluster/motion/AfterBacklog.svelte';
   import type { LandingFinder } from '../../cluster/motion/sprites.ts';
   import ResultView from '../../cluster/ResultView.svelte';
   import { networkViewOf, type NetworkView } from '../../status/network-view.ts';
 
   /** A cluster that paints: a copy of the picture in each group's card, and at last the result. It fills its box. */
-  type Props = Pick<ComponentProps<typeof ClusterView>, 'simulation' | 'feed' | 'names' | 'children'> & {
+  type Props = Pick<
+    ComponentProps<typeof ClusterView>,
+    'simulation' | 'feed' | 'names' | 'note' | 'children'
+  > & {
     readonly picture: Picture;
     /** A simulation advances in place, so something else has to change whenever the totals are worth another look. */
     readonly revision: unknown;
@@ -105,22 +109,25 @@
   {/if}
 {/snippet}
 
-{#snippet counts(group: number)}
-  {@const own = copies[group]}
-  {#if own !== undefined}
-    {@const { panel, totals, rival } = own}
-    <Counts
-      group={panel.name}
-      counts={totals.map(({ kind, count }) => ({
-        kind,
-        count,
-        label: t(`total.${kind}`),
-        isHarm: HARMFUL.includes(kind),
-      }))}
-    >
-      {#snippet symbol({ kind })}<TotalSymbol {kind} {panel} {rival} />{/snippet}
-    </Counts>
-  {/if}
+{#snippet counts(group: number, answerArrivals: () => readonly number[] = () => [])}
+  <AfterBacklog value={copies[group]} arrivals={answerArrivals}>
+    {#snippet children(own)}
+      {#if own !== undefined}
+        {@const { panel, totals, rival } = own}
+        <Counts
+          group={panel.name}
+          counts={totals.map(({ kind, count }) => ({
+            kind,
+            count,
+            label: t(`total.${kind}`),
+            isHarm: HARMFUL.includes(kind),
+          }))}
+        >
+          {#snippet symbol({ kind })}<TotalSymbol {kind} {panel} {rival} />{/snippet}
+        </Counts>
+      {/if}
+    {/snippet}
+  </AfterBacklog>
 {/snippet}
 
 {#if pictures.isResult}

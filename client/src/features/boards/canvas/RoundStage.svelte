@@ -9,7 +9,7 @@
   /** A class's picture as it is now, or at the past moment that the teacher shows. */
   type Props = Pick<
     ComponentProps<typeof PictureStage>,
-    'names' | 'aside' | 'showsCounts' | 'counted' | 'children'
+    'names' | 'aside' | 'note' | 'showsCounts' | 'counted' | 'children'
   > & {
     readonly live: LiveCluster;
     readonly round: CanvasRound;

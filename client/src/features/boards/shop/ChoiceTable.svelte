@@ -38,6 +38,9 @@
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: 0.15em 0.4em;
   }
+  .head {
+    align-content: end;
+  }
   .head b {
     padding: 0.15em 0.3em;
     border: 0.1em solid var(--accent);

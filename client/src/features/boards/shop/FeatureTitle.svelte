@@ -8,12 +8,13 @@
     readonly choice?: Choice | undefined;
     /** Takes the place of the feature's name. */
     readonly text?: string;
+    readonly hasIcon?: boolean;
   };
-  const { feature, choice, text }: Props = $props();
+  const { feature, choice, text, hasIcon = true }: Props = $props();
 </script>
 
 <span class="title">
-  <ShopIcon shape={feature} />
+  {#if hasIcon}<ShopIcon shape={feature} />{/if}
   <b>{text ?? t(`feature.${feature}`)}</b>
   {#if choice !== undefined}<b class={['choice', choice]} translate="no">{choice.toUpperCase()}</b>{/if}
 </span>

@@ -1,14 +1,12 @@
 <script lang="ts">
   import { euros } from './shop-text.ts';
 
-  /** `before` is struck out. */
-  type Props = { readonly price: number; readonly before?: number; readonly isStale?: boolean };
-  const { price, before = price, isStale = false }: Props = $props();
+  type Props = { readonly price: number; readonly isStale?: boolean };
+  const { price, isStale = false }: Props = $props();
 </script>
 
 <span class={{ isStale }}>
   <b>{euros(price)}</b>
-  {#if before !== price}<s>{euros(before)}</s>{/if}
 </span>
 
 <style>

@@ -8,10 +8,10 @@
 
   /** The picture, as large as it can be, under a phase's headline. */
   type Props = PhaseProps &
-    Pick<ComponentProps<typeof RoundStage>, 'aside' | 'counted' | 'showsCounts'> & {
+    Pick<ComponentProps<typeof RoundStage>, 'aside' | 'note' | 'counted' | 'showsCounts'> & {
       readonly headline: HeadlineText;
     };
-  const { wall, canvas, join, headline, aside, showsCounts = true, counted = null }: Props = $props();
+  const { wall, canvas, join, headline, aside, note, showsCounts = true, counted = null }: Props = $props();
 
   const gestures = useGestures();
 </script>
@@ -22,6 +22,7 @@
     round={canvas}
     names={wall.live.names}
     {aside}
+    {note}
     {showsCounts}
     {counted}
     children={gestures()}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { canvasHeadline, type CanvasHeadline } from '#shared/boards/canvas/headline.ts';
+  import { positionOf } from '#shared/boards/canvas/picture.ts';
   import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
   import { isRevealed } from '#shared/round/phases.ts';
   import { findingMapOf } from '../../../diagrams/map/map-view.ts';
@@ -14,7 +15,8 @@
   import PredictionResult from './prediction/PredictionResult.svelte';
   import { RevealPlayer } from './reveal-player.svelte.ts';
   import { SOUND_KEY, sounds } from '../round/sound/sounds.svelte.ts';
-  import StrokeClocks from './vector-clocks/StrokeClocks.svelte';
+  import { concurrentStrokes } from './vector-clocks/concurrent-strokes.ts';
+  import StrokeClock from './vector-clocks/StrokeClock.svelte';
 
   /** A round from the warm-up to the reveal. A click or a key skips the reveal's motion. */
   const { wall, canvas, join, taskHeadline = null }: PhaseProps = $props();
@@ -32,10 +34,21 @@
   const isLookingBack = $derived(wall.live.pastView !== null);
   const counted = $derived(isLookingBack ? null : reveal.moment.counted);
   const isAnswerShown = $derived(reveal.moment.isAnswerShown);
+  /** What is new in the round with vector clocks, shown on the first cell that both sides have painted. */
+  const rivals = $derived.by(() => {
+    const { simulation } = wall.live;
+    if (simulation === null || fact.kind !== 'promised-twice' || isLookingBack) return null;
+    const hasClocks = canvasSetupOf(simulation.header)?.system === 'vector-clock';
+    return hasClocks ? concurrentStrokes(simulation.world, canvas.picture) : null;
+  });
   const headline = $derived.by((): HeadlineText => {
     // A wall that is still replaying the partition would state a verdict that no longer holds.
     if (wall.live.catchingUp && isRevealed(canvas.phase))
       return { text: common('loading'), tone: 'info', detail: '' };
+    if (rivals !== null) {
+      const { row, column } = positionOf(rivals[0].cell, canvas.picture.size);
+      return { ...headlineText(fact), detail: t('clocks.concurrent', { row: row + 1, column: column + 1 }) };
+    }
     if (counted === null) return taskHeadline ?? headlineText(fact);
     if (counted === 0) return { text: t('suspense'), tone: 'info', detail: '' };
     const { text, tone } = headlineText(
@@ -62,13 +75,6 @@
     return map !== null && map.groups.length > 2 ? map : null;
   });
 
-  /** From the round's start to its reveal, so that neither the cut nor the heal moves the groups' cards. */
-  const showsClocks = $derived.by(() => {
-    const { simulation } = wall.live;
-    if (simulation === null || isRevealed(canvas.phase) || isLookingBack) return false;
-    return canvasSetupOf(simulation.header)?.system === 'vector-clock';
-  });
-
   $effect(() => {
     if (counted !== null && counted > 0) sounds.play('drop');
   });
@@ -87,8 +93,13 @@
 
 <svelte:window onclick={skip} onkeydowncapture={skip} />
 
+{#snippet clock(group: number)}
+  {@const nodes = wall.live.networkView?.groups[group]?.nodes ?? []}
+  {@const stroke = rivals?.find(({ operation }) => nodes.includes(operation.node))}
+  {#if rivals !== null && stroke !== undefined}<StrokeClock {stroke} {rivals} />{/if}
+{/snippet}
+
 {#snippet aside()}
-  {#if showsClocks}<StrokeClocks live={wall.live} picture={canvas.picture} />{/if}
   {#if prediction !== null}<PredictionResult question={prediction} {isAnswerShown} />{/if}
   {#if cutMap !== null}<CutResult map={cutMap} />{/if}
 {/snippet}
@@ -99,5 +110,6 @@
   {join}
   {headline}
   {counted}
-  aside={showsClocks || prediction !== null || cutMap !== null ? aside : undefined}
+  note={rivals === null ? undefined : clock}
+  aside={prediction !== null || cutMap !== null ? aside : undefined}
 />

@@ -8,10 +8,7 @@ export const t = defineMessages({
   rule: 'The system’s rule',
   predictions: 'Your predictions',
   wereRight: '{count} of {voters} predicted it.',
-  'clocks.title': 'New: vector clocks',
-  'clocks.waiting':
-    'A stroke’s clock says what its node had seen. Waiting for both sides to paint the same cell…',
-  'clocks.cell': 'Both sides painted row {row}, column {column}:',
-  'clocks.stroke': '{node} had seen only its own stroke.',
-  'clocks.concurrent': 'Neither clock includes the other, so neither stroke counts as later.',
+  'clocks.stroke': '{node}’s vector clock',
+  'clocks.concurrent':
+    'Row {row}, column {column}: neither clock includes the other, so neither stroke counts as later.',
 });

@@ -32,10 +32,8 @@ export class RevealPlayer {
   }
 
   get isPlaying(): boolean {
-    const { phase, picture, skipsMotion } = this.#round();
-    return (
-      phase === 'reveal' && picture.number === this.#awaited && skipsMotion !== true && !prefersStillness()
-    );
+    const { phase, picture } = this.#round();
+    return phase === 'reveal' && picture.number === this.#awaited && !prefersStillness();
   }
 
   get moment(): RevealMoment {

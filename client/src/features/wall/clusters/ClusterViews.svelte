@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
   import type { Simulation } from '#shared/engine/api.ts';
+  import { retryLoad } from '../../../net/retry-load.ts';
+  import { t as common } from '../../../text/messages.ts';
+  import LoadFailed from '../../../ui/LoadFailed.svelte';
   import MergeBoard from '../../merge/MergeBoard.svelte';
   import PollView from '../../slides/PollView.svelte';
-  import { outcomesHeadline } from './cluster-outcomes.ts';
-  import Clusters from './Clusters.svelte';
   import { t } from '../messages.ts';
   import type { WallModeProps } from '../modes/mode.ts';
   import Notice from '../notices/Notice.svelte';
-  import WallFrame from '../round/WallFrame.svelte';
   import { useGestures } from '../state/gestures.ts';
-  import Pair from './Pair.svelte';
+  import type Pair from './Pair.svelte';
 
   /** One, two or many clusters as an activity draws them, unless the teacher's poll or merge covers them. */
   type Props = WallModeProps &
@@ -22,7 +22,8 @@
 
   const { view, classroom, live } = $derived(wall);
   const gestures = useGestures();
-  const open = (cluster: string): void => wall.enlarge(cluster);
+  /** Most classes have one cluster. */
+  const loadSeveral = () => retryLoad(() => import('./SeveralClusters.svelte'));
 </script>
 
 {#if live.simulation === null}
@@ -32,20 +33,13 @@
 {:else if view === 'merge' && classroom.merge !== null}
   <MergeBoard merge={classroom.merge} {join} isPage />
 {:else if view === 'two' || view === 'many'}
-  {@const clusters = classroom.onWall}
-  <WallFrame {wall} {join} headline={{ text: outcomesHeadline(clusters) }}>
-    {#if view === 'many'}
-      <Clusters {clusters} onopen={open} />
-    {:else}
-      <Pair
-        {clusters}
-        liveClusterOf={(cluster) => wall.liveClusterOf(cluster)}
-        {headlineOf}
-        {picture}
-        onopen={open}
-      />
-    {/if}
-  </WallFrame>
+  {#await loadSeveral()}
+    <Notice><p>{common('loading')}</p></Notice>
+  {:then { default: SeveralClusters }}
+    <SeveralClusters {wall} {join} {headlineOf} {picture} />
+  {:catch}
+    <LoadFailed />
+  {/await}
 {:else}
   {@render alone(live.simulation)}
   {#if wall.isLarge}

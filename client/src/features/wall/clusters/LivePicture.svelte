@@ -4,8 +4,12 @@
   import { useGestures } from '../state/gestures.ts';
 
   /** A cluster as it runs, or at the past moment that the instructor shows. */
-  const { live, showsMessages = true }: { readonly live: LiveCluster; readonly showsMessages?: boolean } =
-    $props();
+  type Props = {
+    readonly live: LiveCluster;
+    readonly showsMessages?: boolean;
+    readonly awaitsResults?: boolean;
+  };
+  const { live, showsMessages = true, awaitsResults = true }: Props = $props();
 
   const gestures = useGestures();
   const simulation = $derived(live.pastView?.simulation ?? live.simulation);
@@ -19,6 +23,7 @@
     situation={(live.pastView ?? live).situation}
     feed={live.pastView === null ? live.feed : null}
     networkView={(live.pastView ?? live).networkView}
+    {awaitsResults}
     names={live.names}
     children={gestures()}
   />

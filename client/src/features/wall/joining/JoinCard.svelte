@@ -1,17 +1,19 @@
 <script lang="ts">
+  import { retryLoad } from '../../../net/retry-load.ts';
   import Fitted from '../../slides/Fitted.svelte';
   import JoinPanel from '../../slides/JoinPanel.svelte';
   import { t as slideText } from '../../slides/messages.ts';
   import { t } from '../messages.ts';
   import type { WallModeProps } from '../modes/mode.ts';
   import WallFrame from '../round/WallFrame.svelte';
-  import LobbyCluster from './LobbyCluster.svelte';
 
   /** How to join, and beside it the names of those who have, or else their nodes. */
   const { wall, join }: WallModeProps = $props();
 
   /** More could not be read from the last row. */
   const CHIPS_MAX = 30;
+  /** Somebody who plays alone has no lobby. */
+  const loadCluster = () => retryLoad(() => import('./LobbyCluster.svelte'));
   const byNode = $derived(Object.values(wall.live.names));
   /** Students who share a node come as one list. */
   const names = $derived(
@@ -37,7 +39,14 @@
         </ul>
       </Fitted>
     {:else if showsCluster}
-      <LobbyCluster live={wall.live} />
+      <!-- The class can join without the picture, so its place stays empty until it has loaded. -->
+      {#await loadCluster()}
+        <div></div>
+      {:then { default: LobbyCluster }}
+        <LobbyCluster {wall} />
+      {:catch}
+        <div></div>
+      {/await}
     {/if}
   </div>
 </WallFrame>

@@ -1,21 +1,18 @@
 <script lang="ts">
-  import { accountOf } from '#shared/analysis/network/account.ts';
-  import ClusterView from '../../../diagrams/cluster/ClusterView.svelte';
-  import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+  import { findSetup } from '#shared/boards/setups.ts';
+  import SeatingPlan from '../../../diagrams/cluster/SeatingPlan.svelte';
+  import type { Wall } from '../state/wall-state.svelte.ts';
+  import { lobbyPlanOf } from './lobby-plan.ts';
 
-  /** The cluster that the class is joining. A node lights up when a student takes it. */
-  const { live }: { readonly live: LiveCluster } = $props();
+  /** The cluster that the class is joining. A node lights up, or appears, for each student. */
+  const { wall }: { readonly wall: Wall } = $props();
 
-  const { simulation, situation, networkView } = $derived(live);
+  const { simulation, networkView } = $derived(wall.live);
+  const { students } = $derived(wall);
+  /** A round that has begun does not grow. */
+  const setup = $derived(wall.classroom.phase === 'lobby' ? findSetup(wall.classroom.setup) : null);
 </script>
 
-{#if simulation !== null && situation !== null && networkView !== null}
-  <ClusterView
-    {simulation}
-    account={accountOf(simulation, situation)}
-    network={networkView}
-    highlighted={networkView.nodes.flatMap(({ id, seat }) => (seat === 'bot' ? [] : id))}
-    statusText={() => null}
-    copyShape="none"
-  />
+{#if simulation !== null && networkView !== null}
+  <SeatingPlan {...lobbyPlanOf(simulation, networkView.groups, setup, students)} />
 {/if}

@@ -16,6 +16,8 @@ export function hasActivityStarted(
   if (isElsewhere === true) return true;
   if (simulation === null) return (summary?.act ?? 1) > 1;
   const { world, header } = simulation;
+  // The recording arrives before the round, and a ready set-up's slow links are no sign that it has begun.
+  if (header.setup !== undefined) return false;
   // Choosing the groups restarts an unused cluster, and must not take the room code off the wall.
   const isRestart = (results: readonly ActResult[]): boolean =>
     isIdleAct(results) &&

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { takesRequests } from '#shared/round/phases.ts';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import type { HeadlineText } from '../../round/headline.ts';
   import LivePicture from '../clusters/LivePicture.svelte';
@@ -18,7 +19,10 @@
   const { classroom, live, view } = $derived(wall);
   const round = $derived(classroom.roundOn('plain'));
   const verdicts = $derived(round?.content.verdicts ?? null);
+  /** While the round is checked, the last picture stays. */
+  const hasVerdicts = $derived(verdicts !== null && verdicts !== 'failed');
   const result = $derived(revealedHeadline(classroom, live));
+  const awaitsResults = $derived(round === null || takesRequests(round.phase));
   const cut = $derived(revealedCutOf(classroom, live));
   const isSeveral = $derived(view === 'comparison' || view === 'two' || view === 'many');
   /** A class's verdicts cover all its clusters, so one of several keeps its own headline. */
@@ -35,10 +39,10 @@
     {#snippet picture(cluster)}<LivePicture live={cluster} />{/snippet}
     {#if cut !== null}<CutReveal {...cut} />{:else}
       <div>
-        <LivePicture {live} showsMessages={showsMessages(classroom, live)} />
+        <LivePicture {live} showsMessages={showsMessages(classroom, live)} {awaitsResults} />
         <Sides {live} />
       </div>
-      {#if showsResult}<div class="aside"><Verdicts {verdicts} /></div>{/if}
+      {#if showsResult && hasVerdicts}<div class="aside"><Verdicts {verdicts} /></div>{/if}
     {/if}
   </BoardScreen>
 {/if}

@@ -1,6 +1,7 @@
 import { untrack } from 'svelte';
 import { openConnection } from '../../../net/connection.ts';
 import { isSolo } from '../../../ui/site.ts';
+import { keepStill } from '../../../ui/stillness.ts';
 import { theme } from '../../../ui/theme.svelte.ts';
 import { ScreenWakeLock } from '../../../ui/wake-lock.svelte.ts';
 import type { PageReplay } from './sight.svelte.ts';
@@ -34,10 +35,13 @@ export function connectWall(
     document.documentElement.dataset.theme = 'light';
     return () => (document.documentElement.dataset.theme = theme.shown);
   });
+  const skipsMotion = $derived(wall?.classroom.skipsMotion === true);
+  $effect(() => (skipsMotion ? keepStill() : undefined));
   $effect(() => {
     void wall?.live.now;
     void wall?.live.networkView;
     void wall?.classroom.summary;
+    void wall?.classroom.phase;
     wall?.notice();
   });
 

@@ -1,4 +1,5 @@
 import { untrack } from 'svelte';
+import type { BoardId } from '#shared/boards/boards.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import type { Foreground } from '#shared/teaching/foreground.ts';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
@@ -17,6 +18,7 @@ import { wallKeyOf } from './wall-key.ts';
 const CURSOR_MS = 3000;
 /** How long the wall has nothing but the name of the system that is played from now on. */
 const ACT_MS = 4000;
+const UNANNOUNCED_BOARDS: readonly BoardId[] = ['reads', 'shop'];
 
 /** What the wall shows: an activity, how to join, the next act, one, two or many clusters, or the final results. */
 type View =
@@ -38,7 +40,7 @@ export class Wall {
   #large: string | null = $state(null);
   /** True while J has turned the join card round: on while the class runs, off in the lobby. */
   #turned = $state(false);
-  /** Latched: a class that has begun does not go back to its lobby when all is healed. */
+  /** Latched: a class that has begun does not go back to its lobby when all is healed, only for its next meeting. */
   #hasStarted = $state(false);
   #isActStarting = $state(false);
   /** The other one of two clusters side by side. */
@@ -72,8 +74,9 @@ export class Wall {
     }
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
     const shown = this.live.simulation?.header.id;
-    // Choosing the groups in the lobby begins no round.
-    const isAnnouncing = this.#isActStarting && this.classroom.phase !== 'lobby';
+    // Choosing the groups in the lobby begins no round, and the reads and the shop are not about their system.
+    const { phase, roundMode } = this.classroom;
+    const isAnnouncing = this.#isActStarting && phase !== 'lobby' && !UNANNOUNCED_BOARDS.includes(roundMode);
     if (isAnnouncing || (shown !== undefined && isEarlier(shown, summary?.clusters[0]?.id))) return 'act';
     // A poll has its own join code, and can be asked in the lobby.
     if (foreground === 'poll') return 'poll';
@@ -145,8 +148,10 @@ export class Wall {
 
   /** Call after every update. Ends the lobby, and opens a second socket when the wall shows a second cluster. */
   notice(): void {
-    if (!this.#hasStarted && hasActivityStarted(this.classroom, this.live)) {
-      this.#hasStarted = true;
+    const isLobby = this.classroom.phase === 'lobby';
+    const hasStarted = !isLobby && (this.#hasStarted || hasActivityStarted(this.classroom, this.live));
+    if (hasStarted !== this.#hasStarted) {
+      this.#hasStarted = hasStarted;
       this.#turned = false;
     }
     const { summary, onWall } = this.classroom;

@@ -13,7 +13,6 @@
   const { canvas, cues } = $derived(clusterConsole.classroom);
   const phase = $derived(canvas?.phase ?? 'lobby');
   const isHidden = $derived(canvas?.isHidden === true);
-  const skipsMotion = $derived(canvas?.skipsMotion === true);
   const isRoundAtStake = $derived(phase === 'paint' || phase === 'catch-up' || isRevealed(phase));
   const controls = controlsOf(() => clusterConsole);
 
@@ -46,11 +45,4 @@
   {:else if phase !== 'predict' && phase !== 'lobby'}
     <Button size="s" onclick={(event) => send('clear', event)}>{t('clear')}</Button>
   {/if}
-  <label class="h-stack text-s">
-    <input
-      type="checkbox"
-      bind:checked={() => skipsMotion, (skips: boolean) => send(skips ? 'skip-motion' : 'play-motion')}
-    />
-    {t('skipMotion')}
-  </label>
 </div>

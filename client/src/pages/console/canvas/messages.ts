@@ -55,7 +55,6 @@ export const t = defineMessages({
     'The class can then no longer reveal, merge or compare this round. To take it off the screens instead, use Hide picture.',
   'clear.cancel': 'Keep the round',
   'clear.confirm': 'Clear it',
-  skipMotion: 'Skip animations on the wall',
   showNames: 'Show names on the wall',
   hideNames: 'Hide names on the wall',
   'alone.title': 'No class today?',

@@ -7,7 +7,15 @@ import { groupsMove } from '../groups/group-count.ts';
 import { t as guideText } from '../guidance/messages.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
-import { growCluster, lessonStep, loadingStep, networkStep, retryStep, revealStep } from '../round/steps.ts';
+import {
+  growCluster,
+  lessonStep,
+  loadingStep,
+  networkStep,
+  repeatOnce,
+  retryStep,
+  revealStep,
+} from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { mergeStepOf } from './merge/merge-step.ts';
 import { t } from './messages.ts';
@@ -62,8 +70,13 @@ function classStepOf(context: CanvasContext): RoundStep {
     case 'catching-up':
     case 'reveal':
       return revealStep(clusterConsole, step, t('step.reveal.hint'));
-    case 'again':
-      return { label: roundText('again'), hint: t('step.again.hint'), press: step.perform };
+    case 'again': {
+      const again = { label: roundText('again'), hint: t('step.again.hint'), perform: step.perform };
+      const nextRound = nextRoundAction(context);
+      // The comparison needs strokes, so the last round leads on to the lesson.
+      const onward = nextRound === null ? lessonStep(clusterConsole, '') : nextRoundStep(nextRound);
+      return repeatOnce(clusterConsole, context.simulation.header.system, again, onward);
+    }
     case 'merge':
     case 'vote-rule':
     case 'auto-merge':

@@ -9,6 +9,7 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import JoinCode from './JoinCode.svelte';
   import { t } from './messages.ts';
+  import MotionSwitch from './MotionSwitch.svelte';
 
   /** The column beside the picture while no drawer is open. */
   type Props = {
@@ -40,6 +41,7 @@
   <mode.Guide {clusterConsole} {joinUrl} />
   {#if classroom.showsAllControls}
     <mode.Controls {clusterConsole} />
+    <MotionSwitch {classroom} />
     <GestureHints />
   {/if}
 </section>

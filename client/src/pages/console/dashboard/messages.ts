@@ -19,4 +19,5 @@ export const t = defineMessages({
   'ended.text': 'The class’s page has its rounds, marks, downloads and settings.',
 
   attendance: '{here} of {seats} here',
+  skipMotion: 'Skip animations on the wall',
 });

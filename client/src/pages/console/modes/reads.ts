@@ -6,9 +6,9 @@ import BotsSwitch from '../round/BotsSwitch.svelte';
 import type { ConsoleMode } from './mode.ts';
 
 export const mode: ConsoleMode = {
-  headlineOf({ classroom }) {
+  headlineOf({ classroom, live }) {
     const round = classroom.roundOn('reads');
-    return round && headlineOf(round);
+    return round && headlineOf(live, round);
   },
   Picture: ConsolePicture,
   Guide: ReadsGuide,

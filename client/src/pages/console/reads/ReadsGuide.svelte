@@ -29,7 +29,7 @@
   </RoundGuide>
   {#if round.phase === 'lobby'}
     <LobbyHint {classroom} {joinUrl} />
-  {:else if round.phase !== 'reveal' && votes !== null && voters > 0}
+  {:else if round.phase === 'predict' || (round.phase !== 'reveal' && votes !== null && voters > 0)}
     <div class="text-s"><PredictionChart {votes} /></div>
   {/if}
 {/if}

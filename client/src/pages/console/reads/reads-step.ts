@@ -2,7 +2,7 @@ import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import type { RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
 import { healAction, sequenceContextOf } from '../round/sequence.ts';
-import { growCluster, lessonStep, loadingStep, networkStep, revealStep } from '../round/steps.ts';
+import { growCluster, lessonStep, loadingStep, networkStep, repeatOnce, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 import { againAction, readsSequence } from './sequence.ts';
@@ -34,7 +34,12 @@ export function readsStepOf(clusterConsole: ClusterConsole): RoundStep {
     case 'reveal':
       return revealStep(clusterConsole, step, t('reveal.hint'));
     case 'again':
-      return { ...again, options: [lessonStep(clusterConsole, t('lesson.hint'))] };
+      return repeatOnce(
+        clusterConsole,
+        'reads',
+        { ...again, perform: step.perform },
+        lessonStep(clusterConsole, t('lesson.hint')),
+      );
     case 'finished':
       return { ...lessonStep(clusterConsole, t('lesson.hint')), options: [again] };
   }

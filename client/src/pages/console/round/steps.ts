@@ -48,6 +48,25 @@ export function withUncutReveal(step: RoundStep, { classroom }: ClusterConsole):
   };
 }
 
+/**
+ * Offers a round that showed too little again, but only once: a clicker presses nothing but the large button, and must
+ * be able to go on. `topic` names the round or task. The step that is not offered comes first among the options.
+ */
+export function repeatOnce(
+  { classroom: { repeated } }: ClusterConsole,
+  topic: string,
+  again: Omit<RoundStep, 'press'> & Pick<Action, 'perform'>,
+  onward: RoundStep,
+): RoundStep {
+  const { label, hint, perform, options = [] } = again;
+  async function press(): Promise<void> {
+    if (await perform()) repeated.add(topic);
+  }
+  return repeated.has(topic)
+    ? { ...onward, options: [{ label, press }, ...options] }
+    : { label, hint, press, options: [onward, ...options] };
+}
+
 export function retryStep(press: Move['press']): RoundStep {
   return { label: t('retry'), hint: t('retry.hint'), press };
 }

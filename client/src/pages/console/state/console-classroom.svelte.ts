@@ -1,3 +1,4 @@
+import { SvelteSet } from 'svelte/reactivity';
 import type { ReadySetup } from '#shared/boards/boards.ts';
 import { liveRoundOf, roundBefore } from '#shared/lessons/courses.ts';
 import type { GroupCount } from '#shared/round/groups.ts';
@@ -44,6 +45,8 @@ export class ConsoleClassroom extends ClassroomState {
   readonly course: CourseProgress;
   readonly lessonControls: LessonControls;
   readonly drawer = new Drawer();
+  /** The rounds and tasks that the large button has repeated. It does not insist on them again. */
+  readonly repeated = new SvelteSet<string>();
   overlay: Overlay | null = $state(null);
   /** Whether the teacher has opened the controls that most classes do not need. */
   showsAllControls = $state(false);
@@ -133,9 +136,11 @@ export class ConsoleClassroom extends ClassroomState {
     if (this.cues.isPending('act') || !(await this.lessonControls.confirmDiscard('another'))) return;
     if (!('setup' in part)) {
       if (await this.course.giveNext(part.id)) this.showLesson();
-    } else if (await this.startSetup({ id: part.setup })) {
-      this.setOverlay('lessons', false);
+      return;
     }
+    const opensClass = !('replaces' in part);
+    if (await (opensClass ? this.cues.openClass(part.setup) : this.startSetup({ id: part.setup })))
+      this.setOverlay('lessons', false);
   }
 
   /** Leaves the dashboard for a lesson that has just started. A mirrored screen stays mirrored. */

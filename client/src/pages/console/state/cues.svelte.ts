@@ -41,6 +41,11 @@ export class Cues extends ControlStatuses {
     return this.#send('act', { kind: 'ready-setup', setup, ...(groups > 2 && { groups }) });
   }
 
+  /** Starts a ready set-up in its lobby, for a class that has yet to join. */
+  openClass(setup: ReadySetup['id']): Promise<boolean> {
+    return this.#send('act', { kind: 'ready-setup', setup, lobby: true });
+  }
+
   /** Restarts the canvas or free play in this many groups. */
   groups(count: GroupCount): Promise<boolean> {
     return this.#send('act', { kind: 'groups', count });
@@ -63,6 +68,11 @@ export class Cues extends ControlStatuses {
   /** Sets the language of the wall and console. */
   language(language: string): Promise<boolean> {
     return this.#send('language', { kind: 'language', language });
+  }
+
+  /** Stops or restarts the wall's animations. */
+  motion(skipped: boolean): Promise<boolean> {
+    return this.#send('motion', { kind: 'motion', skipped });
   }
 
   /** Moves through the lesson, or out of it. */

@@ -33,7 +33,9 @@
   const word = $derived(connection.word);
   const part = $derived(student.seat.part);
   const node = $derived(student.seat.nodeView?.id ?? '');
-  const others = $derived(part?.sharing ?? 0);
+  /** A class that shares nodes in the lobby gets a larger cluster for its round. */
+  const isLobby = $derived((student.painting.view ?? student.round.view)?.phase === 'lobby');
+  const others = $derived(isLobby ? 0 : (part?.sharing ?? 0));
   const group = $derived(student.group);
   const activity = $derived(student.lesson.activity);
   const place = $derived(activity?.role ?? (group === null ? null : groupName(group)));

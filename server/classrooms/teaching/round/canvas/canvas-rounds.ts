@@ -158,8 +158,9 @@ export class CanvasRounds {
     const { all, current } = this.#context.stored.history;
     const earlier = all.slice(0, -1).map(canvasOf);
     if (earlier.length === 0) return LOBBY;
-    if (current.opensIn === 'lobby') return earlier.at(-1) ?? LOBBY;
-    const hasPainted = (earlier.at(-1) ?? LOBBY).phase !== 'lobby';
+    const last = earlier.at(-1) ?? LOBBY;
+    if (current.opensIn === 'lobby' && last.phase === 'lobby') return last;
+    const hasPainted = last.phase !== 'lobby';
     const {
       picture,
       hasBots,

@@ -162,6 +162,7 @@ class ReadsBoard implements ServerBoard<'reads'> {
     );
     return {
       price: currentPrice(this.#context.act.first.cluster.sequencer.simulation.world),
+      firstReadAt: this.#firstReadTimes(round),
       progress: { own: progressOf('own'), majority: progressOf('majority') },
       readers: new Set(reads.flatMap(({ read }) => (read.reader === read.node ? [] : read.reader))).size,
       voters: predictions.length,
@@ -182,6 +183,15 @@ class ReadsBoard implements ServerBoard<'reads'> {
       prediction: round.state.predictions[person] ?? null,
       result: result === undefined ? null : { ...ownResultOf(result, person), summary: result.summary },
     };
+  }
+
+  #firstReadTimes(round: ReadsRound): ReadsView['firstReadAt'] {
+    const times = this.#logsOf(round).flatMap((log) => {
+      const reads = log.all.filter(({ stage }) => stage === stageOf(round.phase));
+      const first = reads.reduce((at, read) => Math.min(at, log.operationOf(read)?.invoked ?? at), Infinity);
+      return first === Infinity ? [] : [[log.cluster.id, first] as const];
+    });
+    return Object.fromEntries(times);
   }
 
   #countedPredictions({ predictions }: State): State['predictions'] {

@@ -46,7 +46,8 @@
 <style>
   ul {
     display: flex;
-    gap: 1em;
+    flex-wrap: wrap;
+    gap: 0 1em;
     justify-content: space-between;
     padding: 0 0.3em;
   }

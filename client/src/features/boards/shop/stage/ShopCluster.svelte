@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import { accountOf } from '#shared/analysis/network/account.ts';
-  import { FEATURES } from '#shared/boards/shop/design.ts';
+  import { FEATURES, type Feature } from '#shared/boards/shop/design.ts';
   import type { Trip } from '#shared/boards/shop/trip.ts';
   import type { Phase } from '#shared/round/phases.ts';
   import ClusterView from '../../../../diagrams/cluster/ClusterView.svelte';
   import AfterBacklog from '../../../../diagrams/cluster/motion/AfterBacklog.svelte';
   import { shopServiceOf } from '../service.ts';
-  import FeatureTitle from '../FeatureTitle.svelte';
   import { t as shopText } from '../messages.ts';
+  import FeatureRow from './FeatureRow.svelte';
   import { sidesOf, type Shopping, type ShownCluster } from './live-shop.ts';
   import { t } from './messages.ts';
-  import SideCell from './SideCell.svelte';
+  import { reviewCountOf, toldIn, valueIn } from './row-text.ts';
 
   /** The shop as each group believes it to be. */
   type Props = Pick<ComponentProps<typeof ClusterView>, 'names' | 'children'> & {
@@ -25,9 +25,16 @@
   const isNow = $derived(live.pastView === null);
   const { design, shelves } = $derived(trip);
   const sides = $derived(sidesOf(live, round.content));
-  const reviews = $derived(sides.map((side) => side.reviews.reduce((sum, count) => sum + count, 0)));
+  const isCut = $derived((situation?.zones.length ?? 0) > 1);
   /** Between the heal and the reveal, the sum of all answers would give the result away. */
   const showsAnswers = $derived(round.phase === 'warm-up' || round.phase === 'paint' || !isNow);
+
+  function noteOn(feature: Feature): string {
+    const { decidedBy, cp, ap } = round.content.tally[feature];
+    if (feature === 'stock' && shelves > 1) return t('warehouses', { count: shelves });
+    if (decidedBy === 'majority') return t('votes', { count: Math.max(cp, ap), total: cp + ap });
+    return decidedBy === 'no-designs' ? '' : shopText(`decided.${decidedBy}`);
+  }
 </script>
 
 {#if simulation !== null && situation !== null && networkView !== null}
@@ -46,28 +53,17 @@
       <AfterBacklog value={sides[group]} {arrivals}
         >{#snippet children(side)}
           {#if side !== undefined}
-            <section aria-label={side.name} data-side={side.name} data-reviews={reviews[group]}>
+            <section aria-label={side.name} data-side={side.name} data-reviews={reviewCountOf(side)}>
               <div>
                 {#each FEATURES as feature (feature)}
-                  {@const isBlocked = design[feature] === 'cp' && !side.isServed}
-                  {@const { decidedBy, cp, ap } = round.content.tally[feature]}
-                  <SideCell {side} {feature} {isBlocked} {showsAnswers} reviewsMax={Math.max(...reviews)}>
-                    {#snippet title()}
-                      <FeatureTitle {feature} choice={design[feature]} />
-                      <!-- These hold for all groups, so they are said once. -->
-                      {#if group === 0}
-                        <small class="text-soft truncate">
-                          {#if feature === 'stock' && shelves > 1}
-                            {t('warehouses', { count: shelves })}
-                          {:else if decidedBy === 'majority'}
-                            {t('votes', { count: Math.max(cp, ap), total: cp + ap })}
-                          {:else if decidedBy !== 'no-designs'}
-                            {shopText(`decided.${decidedBy}`)}
-                          {/if}
-                        </small>
-                      {/if}
-                    {/snippet}
-                  </SideCell>
+                  {@const choice = design[feature]}
+                  <FeatureRow
+                    {feature}
+                    {choice}
+                    value={choice === 'cp' && !side.isServed ? null : valueIn(side, feature)}
+                    told={showsAnswers ? toldIn(side, sides, feature, choice === 'ap' && isCut) : []}
+                    note={showsAnswers ? noteOn(feature) : ''}
+                  />
                 {/each}
               </div>
             </section>
@@ -84,19 +80,16 @@
   }
   div {
     display: grid;
-    grid-template: repeat(2, minmax(0, 4fr)) minmax(0, 5.6fr) minmax(0, 4.6fr) / minmax(0, 1fr);
-    gap: 0.3em;
+    grid-template: repeat(4, minmax(0, 1fr)) / minmax(0, 1fr);
+    gap: 0.4em;
     height: 100%;
-    font-size: min(4.5cqh, 5.8cqw);
-  }
-  small {
-    font-size: var(--type-xs);
+    font-size: min(5.2cqh, 6.1cqw);
   }
 
-  @container (aspect-ratio > 1.1) {
+  @container (aspect-ratio > 1.8) {
     div {
-      grid-template: minmax(0, 4fr) minmax(0, 5.6fr) / repeat(2, minmax(0, 1fr));
-      font-size: min(8.6cqh, 3.5cqw);
+      grid-template: repeat(2, minmax(0, 1fr)) / repeat(2, minmax(0, 1fr));
+      font-size: min(10.4cqh, 2.95cqw);
     }
   }
 </style>

@@ -23,20 +23,23 @@
   const { trip, tally, result, costs, designCounts } = $derived(content);
   const comparison = $derived(content.comparison === 'failed' ? null : content.comparison);
   const hasVotes = $derived(Object.values(tally).some(({ cp, ap }) => cp + ap > 0));
+  let boxWidth = $state(0);
+  let boxHeight = $state(0);
+  const isWide = $derived(boxWidth >= boxHeight);
   const isDesigning = $derived(trip === null || phase === 'design');
 </script>
 
 {#if trip !== null && !isDesigning && (result === null || live.pastView !== null)}
   <ShopCluster {live} {round} {trip} {names} {children} />
 {:else}
-  <div class="box">
-    <div class="stage">
+  <div class="box" bind:clientWidth={boxWidth} bind:clientHeight={boxHeight}>
+    <div class={['stage', { isWide }]}>
       {#if trip === null || isDesigning || result === null}
-        <Fitted><DesignBoard {tally} showsVotes={showsVotes && hasVotes} isWide /></Fitted>
+        <Fitted><DesignBoard {tally} showsVotes={showsVotes && hasVotes} {isWide} /></Fitted>
       {:else if phase === 'compare' && comparison !== null}
         <Fitted>
           <div class="comparison">
-            <ComparisonBoard {comparison} {costs} design={trip.design} owner="class" isWide />
+            <ComparisonBoard {comparison} {costs} design={trip.design} owner="class" {isWide} />
             <DesignTotals scores={scoresOf(comparison, costs)} design={trip.design} {designCounts} />
           </div>
         </Fitted>
@@ -46,7 +49,7 @@
             {result}
             design={trip.design}
             comparison={comparison ?? content.designHarms ?? null}
-            isWide
+            {isWide}
           /></Fitted
         >
       {/if}
@@ -63,6 +66,8 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     height: 100%;
+  }
+  .isWide {
     max-height: 34em;
     font-size: min(1.9cqw, 3.95cqh);
   }

@@ -1,7 +1,7 @@
-import { checkingCrashesHeadline } from '../../review/finding-text.ts';
+import { checkingCrashesHeadline, joinSentences } from '../../review/finding-text.ts';
 import type { Design } from '#shared/boards/shop/design.ts';
 import type { Phase } from '#shared/round/phases.ts';
-import { shoppingHeadline } from '#shared/boards/shop/headline.ts';
+import { shoppingHeadline, type ShoppingHeadline } from '#shared/boards/shop/headline.ts';
 import type { ShopView } from '#shared/boards/shop/model.ts';
 import { shopSidesOf, type ShopSide } from '#shared/boards/shop/sides.ts';
 import type { RoundView } from '#shared/wire/round.ts';
@@ -10,7 +10,7 @@ import { formatList } from '../../../../text/lists.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
 import { t as shopText } from '../messages.ts';
 import { revealText } from '../reveal-text.ts';
-import { comparisonHeadline, featureList } from '../shop-text.ts';
+import { comparisonHeadline } from '../shop-text.ts';
 import { t } from './messages.ts';
 
 /** What the shop's picture needs of a cluster, be it live or replayed. */
@@ -71,13 +71,27 @@ export function shoppingHeadlineOf(sides: readonly ShopSide[], design: Design, p
     return {
       text: fact.sides > 1 ? t('blocked', { sides: formatList(fact.blocked) }) : t('blocked.all'),
       tone: 'fail',
-      detail: t(fact.lacksMajority ? 'blocked.detail' : 'blocked.noRoute', {
-        features: featureList(fact.features),
-      }),
+      detail: blockedDetail(fact, design),
     };
   const detail = t('errands', { count: fact.kind === 'serving' ? fact.errands : 0 });
   if (phase === 'warm-up') return { text: t('open'), tone: 'ok', detail };
   return fact.kind === 'open' ? info(t('cut'), t('cut.detail')) : info(t('serving'), detail);
+}
+
+function blockedDetail(fact: ShoppingHeadline & { kind: 'blocked' }, design: Design): string {
+  const { features, blocked, lacksMajority } = fact;
+  const values = {
+    features: formatList(features.map((feature) => shopText(`feature.${feature}`))),
+    // Some features' names are plurals, so the verb depends on which it is.
+    only: (features.length === 1 ? features[0] : undefined) ?? 'several',
+    sides: formatList(blocked),
+    count: blocked.length,
+  };
+  const reason = !lacksMajority ? 'noRoute' : fact.sides > 1 ? 'detail' : 'tooFew';
+  return joinSentences(
+    t(`blocked.${reason}`, values),
+    Object.values(design).includes('ap') && t('blocked.ap'),
+  );
 }
 
 function info(text: string, detail = ''): HeadlineText {

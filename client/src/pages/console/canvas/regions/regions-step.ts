@@ -11,6 +11,7 @@ import {
   lessonStep,
   loadingStep,
   networkStep,
+  repeatOnce,
   retryStep,
   revealStep,
 } from '../../round/steps.ts';
@@ -58,11 +59,12 @@ export function regionsStepOf(clusterConsole: ClusterConsole): RoundStep {
       return checkStep(context, step);
     case 'again':
       return (
-        retryPlansStep(context) ?? {
-          ...againMove(context),
-          hint: t('again.hint'),
-          options: [onwardMove(onwardAction(context)), freeMove(context)],
-        }
+        retryPlansStep(context) ??
+        repeatTask(
+          context,
+          { hint: t('again.hint'), options: [freeMove(context)] },
+          { ...onwardMove(onwardAction(context)), hint: t('ask.two-leaders') },
+        )
       );
     case 'comparing':
       return { label: roundText('comparing'), hint: canvasText('step.comparing.hint') };
@@ -110,7 +112,12 @@ function checkStep(context: RegionsContext, { perform }: Action): RoundStep {
   const check = { label: t('check'), hint: t('check.hint'), press: perform };
   return strokesIn(simulation.world.operations, canvas.picture).length > 0
     ? check
-    : { ...againMove(context), hint: canvasText('step.again.hint'), options: [check] };
+    : repeatTask(context, { hint: canvasText('step.again.hint') }, check);
+}
+
+function repeatTask(context: RegionsContext, why: Omit<RoundStep, 'label'>, onward: RoundStep): RoundStep {
+  const again = { ...why, label: t('again'), perform: againAction(context).perform };
+  return repeatOnce(context.clusterConsole, context.canvas.task?.id ?? '', again, onward);
 }
 
 function checkedStep(

@@ -1,0 +1,41 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import { accountOf } from '#shared/analysis/network/account.ts';
+  import ClusterView from '../../../../diagrams/cluster/ClusterView.svelte';
+  import AfterBacklog from '../../../../diagrams/cluster/motion/AfterBacklog.svelte';
+  import { sidesOf, type ShownAuction } from './live-reads.ts';
+  import { t } from './messages.ts';
+  import SideReads from './SideReads.svelte';
+
+  /** Each group's copy of the price, and what its two kinds of read were told. It fills its box. */
+  type Props = Pick<ComponentProps<typeof ClusterView>, 'names' | 'children'> & {
+    readonly live: ShownAuction;
+    /** The virtual time from which reads are counted. */
+    readonly since: number;
+  };
+  const { live, since, names, children }: Props = $props();
+
+  const { simulation, situation, networkView } = $derived(live.pastView ?? live);
+  const sides = $derived(sidesOf(live, since));
+</script>
+
+{#if simulation !== null && situation !== null && networkView !== null}
+  <ClusterView
+    {simulation}
+    account={accountOf(simulation, situation)}
+    network={networkView}
+    feed={live.pastView === null ? live.feed : null}
+    {names}
+    statusText={(service, { obstacle }) =>
+      t(service === 'partly' && obstacle === 'no-majority' ? 'status.noMajority' : `status.${service}`)}
+    leastService="partly"
+    copyShape="full"
+    {children}
+  >
+    {#snippet copy(group, arrivals)}
+      <AfterBacklog value={sides[group]} {arrivals}>
+        {#snippet children(side)}{#if side !== undefined}<SideReads {side} />{/if}{/snippet}
+      </AfterBacklog>
+    {/snippet}
+  </ClusterView>
+{/if}

@@ -1,0 +1,76 @@
+import type { NetworkAccount } from '../../analysis/network/account.ts';
+import type { World } from '../../engine/api.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
+import { BID_STEP, choiceOf, currentPrice, priceAt } from './auction.ts';
+import type { Choice } from './model.ts';
+import { judgeOf, median, outcomeOf, type Judgement } from './results.ts';
+
+/** What became of one group's reads of one kind. Every read counts once. */
+export type ReadCounts = {
+  readonly answers: number;
+  /** Prices that were out of date for longer than a bid takes to reach every copy. */
+  readonly oldPrices: number;
+  readonly errors: number;
+  readonly waiting: number;
+  /** Of the reads that have ended, with an answer or an error. Null without any. */
+  readonly medianMs: number | null;
+};
+
+/** One group: its copy of the price, and what its readers were told. */
+export type ReadsSide = {
+  readonly name: string;
+  /** Null if no bid has reached it, or none of its nodes is running. */
+  readonly price: number | null;
+  readonly bidsBehind: number;
+  readonly lacksMajority: boolean;
+  readonly reads: Readonly<Record<Choice, ReadCounts>>;
+};
+
+/** Every read is unanswered for an instant, which would make its count flicker. Virtual milliseconds. */
+const WAITING_MIN_MS = 1000;
+
+/** One for each group. `since`: the virtual time from which reads count. */
+export function readsSidesOf(world: World, { groups }: NetworkAccount, since: number): ReadsSide[] {
+  const { operations, now } = world;
+  const truth = currentPrice(world);
+  const judge = judgeOf(operations, now);
+  const recent = operations.filter(({ invoked }) => invoked >= since);
+  return groups.map(({ name, nodes, down, obstacle }) => {
+    const members = new Set(nodes);
+    const own = recent.filter(({ node }) => members.has(node));
+    const count = (choice: Choice): ReadCounts =>
+      countReads(
+        own.filter((read) => choiceOf(read) === choice),
+        judge,
+        now,
+      );
+    const witness = nodes.find((node) => !down.includes(node));
+    const price = witness === undefined ? null : priceAt(world, witness);
+    return {
+      name,
+      price,
+      bidsBehind: price === null || truth === null ? 0 : Math.max(0, Math.round((truth - price) / BID_STEP)),
+      lacksMajority: obstacle === 'no-majority',
+      reads: { own: count('own'), majority: count('majority') },
+    };
+  });
+}
+
+function countReads(
+  reads: readonly OperationRecord[],
+  judge: (read: OperationRecord) => Judgement,
+  now: number,
+): ReadCounts {
+  const ended = reads.filter(({ returned }) => returned !== null).map(judge);
+  const outcomes = ended.map(outcomeOf);
+  const oldPrices = outcomes.filter((outcome) => outcome === 'stale').length;
+  const errors = outcomes.filter((outcome) => outcome === 'error').length;
+  return {
+    answers: ended.length - oldPrices - errors,
+    oldPrices,
+    errors,
+    waiting: reads.filter(({ invoked, returned }) => returned === null && now - invoked >= WAITING_MIN_MS)
+      .length,
+    medianMs: ended.length === 0 ? null : median(ended.map(({ waitMs }) => waitMs)),
+  };
+}

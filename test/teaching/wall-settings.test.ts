@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { VirtualClass } from './virtual-class.ts';
+
+test('the teacher’s language reaches the wall, and outlasts the next act and a crash of the server', async () => {
+  const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);
+  expect(room.wall.latest['language']).toEqual({ language: null });
+  await room.cue({ kind: 'language', language: 'zh-Hans' });
+  await room.cue({ kind: 'ready-setup', setup: 'split-brain' });
+  delete room.wall.latest['language'];
+  await room.restart('kill');
+  expect(room.wall.latest['language']).toEqual({ language: 'zh-Hans' });
+});
+
+test('the wall’s animations stay off in the next act and after a crash, until the teacher turns them on', async () => {
+  const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);
+  await room.cue({ kind: 'motion', skipped: true });
+  await room.cue({ kind: 'ready-setup', setup: 'shop' });
+  delete room.wall.latest['classroom'];
+  await room.restart('kill');
+  expect(room.wall.latest['classroom'].skipsMotion).toBe(true);
+  await room.cue({ kind: 'motion', skipped: false });
+  expect(room.wall.latest['classroom']).not.toHaveProperty('skipsMotion');
+});
+
+test('a later set-up opens in the lobby only if its cue asks for that', async () => {
+  const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);
+  await room.cue({ kind: 'ready-setup', setup: 'reads' });
+  expect(room.wall.latest['round'].round.phase).toBe('warm-up');
+  await room.cue({ kind: 'ready-setup', setup: 'shop', lobby: true });
+  await room.restart('kill');
+  expect(room.wall.latest['round'].round.phase).toBe('lobby');
+  await room.cue({ kind: 'ready-setup', setup: 'split-brain' });
+  await room.cue({ kind: 'ready-setup', setup: 'quorum-loss', lobby: true });
+  expect(room.wall.latest['canvas'].canvas.phase).toBe('lobby');
+});

@@ -198,8 +198,11 @@ function holdingOf({ probe, key }: WatchedKey, node: NodeId, view: ReplicaView):
   const data = shown?.isLocked === true && shown.values[0] === null ? undefined : shown;
   const hint = view.hints?.findLast((one) => one.key === key)?.values ?? null;
   const isOwner = probe.holders?.includes(node);
+  // A Redis replica may migrate to another master.
+  const hasMigrated =
+    probe.system.family === 'owner' && probe.holders?.includes(view.leader ?? node) === false;
   // Where the placement is unknown, only a copy shows that a node stores the key.
-  const isExpected = isOwner ?? (probe.system.family !== 'owner' && keepsCopies(view));
+  const isExpected = !hasMigrated && (isOwner ?? (probe.system.family !== 'owner' && keepsCopies(view)));
   const isStandIn = hint !== null && isOwner === false;
   const values = isStandIn ? null : (data?.values ?? (isExpected ? NOTHING : null));
   const ids = data?.versions?.map(({ id }) => id) ?? (data === undefined ? [] : [data.version]);

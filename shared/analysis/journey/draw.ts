@@ -7,6 +7,7 @@ import { hubsIn, type Hubs } from '../hubs.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
 import { isConfirmedWrite, showsWrite, WAIT_MS } from './choose.ts';
 import type { Change } from './copy-history.ts';
+import { regionsOf } from './key-owner.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
 import { observationsByKey, type Observations, type SentMessage } from './observations.ts';
 import { SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
@@ -58,12 +59,14 @@ export function drawJourney(
   const groups = layout.groups.map(({ name, nodes }) => {
     return { name, size: nodes.length, nodes: nodes.filter((node) => shown.has(node)) };
   });
+  const regions = regionsOf(probe)?.map((nodes) => nodes.filter((node) => probe.owners?.includes(node)));
   return {
     system: probe.system.id,
     requests: { own, rival },
     groups,
     hubs,
     owners: probe.holders,
+    ...(regions !== undefined && { regions }),
     otherWritesFrom: firstOtherWriteAt(observed, steps[0]?.at ?? own.invoked),
     versions: versions.all,
     steps,
@@ -82,12 +85,13 @@ function involvedNodes(
   planned: readonly PlannedStep[],
 ): NodeId[] {
   const named = planned.flatMap(({ event }) =>
-    'reason' in event ? [event.reason.leader, event.reason.server, event.reason.rule?.node] : [],
+    'reason' in event ? [event.reason?.leader, event.reason?.server, event.reason?.rule?.node] : [],
   );
   const special = changes.filter(({ after }) => after.leads || after.hint !== null).map(({ node }) => node);
   const owners = probe.owners !== null && probe.owners.length <= SAMPLE_SIZE ? probe.owners : [];
-  const isolated = networks.flatMap((network) => network.isolated ?? []);
-  const unique = [...new Set([own.node, ...isolated, rival?.node, ...named, ...owners, ...special])];
+  const isolated = networks.flatMap((network) => network.isolated);
+  const down = networks.flatMap((network) => network.down);
+  const unique = [...new Set([own.node, ...isolated, rival?.node, ...named, ...owners, ...special, ...down])];
   return unique.filter((node) => node !== undefined).slice(0, ALL_NODES_MAX);
 }
 
@@ -101,7 +105,7 @@ function drawStep(
   const {
     links = [],
     isCut = false,
-    isolated = null,
+    isolated = [],
     down = [],
   } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
   const [latest = [], atDestination] = observationsByKey(observed).map(({ changes }) => {
@@ -120,14 +124,18 @@ function drawStep(
       ...(credited !== null && { destinationCopy: versions.ofValues(credited) }),
       ...(hint !== null && { hint: versions.ofHint(change) }),
       ...(down.includes(node) ? { isDown: true } : leads && { leads }),
+      ...(isolated.includes(node) && { isIsolated: true }),
     };
   }
   // A request that is answered after the repair is shown then, when nothing stops its messages any more.
   const canStop = isCut || down.length > 0;
   const hops = hopsOf(
-    messages.filter(({ from, to, isStopped }) => shown.has(from) && shown.has(to) && (canStop || !isStopped)),
+    messages.filter(
+      ({ from, to, isStopped, isStalled = false }) =>
+        shown.has(from) && shown.has(to) && (canStop || isStalled || !isStopped),
+    ),
   );
-  return { event, at: shownAt, links, isCut, isolated, nodes, hops };
+  return { event, at: shownAt, links, isCut, isolated: isolated[0] ?? null, nodes, hops };
 }
 
 /** Retransmissions and later rounds fold into the first message on each link. */

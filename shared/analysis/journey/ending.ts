@@ -6,7 +6,7 @@ import { isConfirmedWrite, showsWrite, storesItsValue, WAIT_MS } from './choose.
 import type { Change, Holding } from './copy-history.ts';
 import type { Ending } from './model.ts';
 import { observationsByKey, type Observations } from './observations.ts';
-import { arrivalsOf, hintsFor, recognise, removalsOf } from './write-trail.ts';
+import { arrivalsOf, hintsFor, isSurelyFrom, receiversOf, recognise, removalsOf } from './write-trail.ts';
 
 /** The changes by which a write took effect, if no node had stored it by the time of its error, not even as a hint. */
 export function lateArrivalsOf(observed: Observations): Change[] {
@@ -19,7 +19,7 @@ export function lateArrivalsOf(observed: Observations): Change[] {
 /** When the copies first show how a write ended. Later writes would hide it, so this is as early as it can be. */
 export function settledAt(observed: Observations, late: readonly Change[]): number {
   const { own, fate, end } = observed;
-  if (fate === 'conflicting') return end;
+  if (fate === 'conflicting' || own.returned === null) return end;
   if (fate === 'lost') return Math.max(...lossesOf(observed).map((key) => removalsOf(key).at(-1)?.at ?? end));
   const firstArrival = fate === 'kept' ? arrivalsOf(observed, own)[0] : undefined;
   return (late.at(-1) ?? firstArrival)?.at ?? 0;
@@ -33,7 +33,7 @@ function lossesOf(observed: Observations): Observations[] {
 
 /** What became of the request, as the copies at `at` show it. `late`: the result of `lateArrivalsOf`. */
 export function endingOf(observed: Observations, late: readonly Change[], at: number): Ending {
-  const { own, fate, verdict, changes } = observed;
+  const { own, fate, verdict } = observed;
   if (fate === null) return verdict === 'stale' ? staleEnding(observed, at) : { kind: 'read', verdict };
   if (fate === 'lost') return lostEnding(observed);
   const holdsOwn = recognise(observed, own);
@@ -41,15 +41,62 @@ export function endingOf(observed: Observations, late: readonly Change[], at: nu
     (holding.values?.length ?? 0) > 1 && (holdsOwn(holding) || !storesItsValue(own));
   const holdings = observationsByKey(observed).flatMap((key) => [...holdingsAt(key, at).values()]);
   if (fate === 'conflicting' && holdings.some(isAmongSiblings)) return { kind: 'siblings' };
-  const wouldShow = own.kind === 'write' || own.kind === 'reserve';
-  const wasShown = changes.some(
-    (one) => one.at >= own.invoked && (holdsOwn(one.after) || showsWrite(one.after.hint, own)),
-  );
-  if (fate === 'unknown' && wouldShow && !wasShown) return { kind: 'never-stored' };
-  // Its client saw an error, and whether it was stored for a while makes no difference now.
-  if (fate === 'replaced' && !isConfirmedWrite(own)) return { kind: 'unknown' };
+  if (!isConfirmedWrite(own) && (fate === 'unknown' || fate === 'replaced'))
+    return unconfirmedEnding(observed, at);
   const [arrival] = late;
   return arrival === undefined ? { kind: fate } : { kind: 'late', delayMs: arrival.at - (own.returned ?? 0) };
+}
+
+/** What the copies show of a write whose client saw an error, or nothing. */
+function unconfirmedEnding(observed: Observations, at: number): Ending {
+  const { own, fate } = observed;
+  if (own.kind !== 'write' && own.kind !== 'reserve') return { kind: 'unknown' };
+  if (fate === 'unknown' && !mayHaveBeenStored(observed)) return { kind: 'never-stored' };
+  const holdsOwn = recognise(observed, own);
+  const arrivals = arrivalsOf(observed, own).filter(
+    (one) => one.at <= at && isSurelyFrom(observed, own, one),
+  );
+  const removals = arrivals.map((arrival) => removalAfter(observed, arrival));
+  const isGone =
+    removals.every((one) => one !== undefined && one.at <= at) &&
+    ![...holdingsAt(observed, at).values()].some(holdsOwn);
+  if (arrivals.length === 0 || !isGone) return { kind: 'unknown' };
+  const holders = [...new Set(arrivals.map(({ node }) => node))];
+  if (removals.every((one) => one?.transfer === 'rollback'))
+    return { kind: 'undone', by: 'rollback', holders };
+  const isOverwritten = arrivals.every((arrival) => isOverwrittenAfter(observed, arrival));
+  return isOverwritten ? { kind: 'undone', by: 'overwrite', holders } : { kind: 'unknown' };
+}
+
+/** A node that already has a write's value may store it without any visible change. */
+function mayHaveBeenStored(observed: Observations): boolean {
+  const { own, changes, messages } = observed;
+  const holdsOwn = recognise(observed, own);
+  const later = changes.filter(({ at }) => at >= own.invoked);
+  if (later.some(({ after }) => holdsOwn(after) || showsWrite(after.hint, own))) return true;
+  const reached = [own.node, ...receiversOf(observed, own)];
+  const isResent = messages.get(own.id)?.some((one) => one.isResent) === true;
+  const until = isResent ? Infinity : (own.returned ?? Infinity);
+  const holdings = [
+    ...holdingsAt(observed, own.invoked),
+    ...later.filter(({ at }) => at <= until).map(({ node, after }) => [node, after] as const),
+  ];
+  return holdings.some(([node, { values }]) => reached.includes(node) && showsWrite(values, own));
+}
+
+/** The change by which a node lost the followed write again. */
+function removalAfter(observed: Observations, { at, node }: Change): Change | undefined {
+  const holdsOwn = recognise(observed, observed.own);
+  return observed.changes.find((one) => one.node === node && one.at > at && !holdsOwn(one.after));
+}
+
+/** Whether another write took its place there, and neither a rollback nor a crash removed it. */
+function isOverwrittenAfter(observed: Observations, arrival: Change): boolean {
+  const removal = removalAfter(observed, arrival);
+  if (removal === undefined || removal.transfer === 'rollback' || !removal.after.values?.length) return false;
+  return !observed.networks.some(
+    ({ at, down }) => at >= arrival.at && at <= removal.at && down.includes(arrival.node),
+  );
 }
 
 function holdingsAt({ changes }: Observations, at: number): Map<NodeId, Holding> {
@@ -68,7 +115,17 @@ function lostEnding(observed: Observations): Ending {
   const timestamps = { own: timestampOf(own) ?? Infinity, rival: (rival && timestampOf(rival)) ?? -Infinity };
   return timestamps.own < timestamps.rival
     ? { kind: 'lost', rule: 'timestamp', keys, timestamps }
-    : { kind: 'lost', rule: 'other', keys };
+    : { kind: 'lost', rule: 'other', keys, ...overwritingOf(lost) };
+}
+
+function overwritingOf(observed: Observations): { overwrittenOn?: NodeId[]; isByOlder?: true } {
+  const { own, rival } = observed;
+  const arrivals = own.kind === 'write' ? arrivalsOf(observed, own) : [];
+  const certain = arrivals.filter((one) => isSurelyFrom(observed, own, one));
+  if (certain.length === 0 || !certain.every((one) => isOverwrittenAfter(observed, one))) return {};
+  const holdsOlder = rival !== null && rival.invoked < own.invoked ? recognise(observed, rival) : () => false;
+  const isByOlder = certain.every((one) => holdsOlder(removalAfter(observed, one)?.after ?? null));
+  return { overwrittenOn: [...new Set(certain.map(({ node }) => node))], ...(isByOlder && { isByOlder }) };
 }
 
 function staleEnding(observed: Observations, at: number): Ending {

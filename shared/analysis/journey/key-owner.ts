@@ -13,15 +13,22 @@ export function leadsKey(probe: KeyProbe, node: NodeId, view: ReplicaView): bool
   return probe.isRunning(node) && groups.some((group) => group.split(' ')[0] === partition);
 }
 
+/** The nodes of each region, if regions replicate the key independently of each other. */
+export function regionsOf({ system, nodes, knobs }: KeyProbe): readonly (readonly NodeId[])[] | undefined {
+  return knobs['mode'] === 'global-eventual' ? system.sites?.(nodes, knobs) : undefined;
+}
+
+export function areInOneRegion(probe: KeyProbe, one: NodeId, other: NodeId): boolean {
+  const region = regionsOf(probe)?.find((nodes) => nodes.includes(one));
+  return region?.includes(other) !== false;
+}
+
 /** The DynamoDB replicas that serve the key for a client, and those of them that act as leaders. */
 export function replicationGroupOf(
   probe: KeyProbe,
   client: NodeId,
 ): { readonly members: readonly NodeId[]; readonly leaders: readonly NodeId[] } {
-  const { system, nodes, knobs, owners } = probe;
-  const regions = knobs['mode'] === 'global-eventual' ? system.sites?.(nodes, knobs) : undefined;
-  const region = regions?.find((site) => site.includes(client));
-  const members = (owners ?? []).filter((node) => region?.includes(node) !== false);
+  const members = (probe.owners ?? []).filter((node) => areInOneRegion(probe, client, node));
   return { members, leaders: members.filter((node) => leadsKey(probe, node, probe.view(node))) };
 }
 

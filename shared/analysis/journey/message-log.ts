@@ -1,6 +1,6 @@
-import { labelMessage } from '../../describe/messages/index.ts';
+import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
 import type { Simulation } from '../../engine/api.ts';
-import type { OperationRecord } from '../../sim/operation.ts';
+import type { Operation } from '../../sim/operation.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
 import { isRunning } from '../situation.ts';
 import type { SentMessage } from './observations.ts';
@@ -8,45 +8,70 @@ import type { SentMessage } from './observations.ts';
 /** Later messages of a request repeat the earlier ones. */
 const MESSAGES_MAX = 400;
 
-/** Notes the messages that some requests send until their answers. */
+type Entry = { -readonly [Field in keyof SentMessage]: SentMessage[Field] };
+
+/** The messages of some requests, and what became of those that did not get through at once. */
 export class MessageLog {
   /** By request ID. */
-  readonly messages = new Map<string, SentMessage[]>();
+  readonly messages = new Map<string, Entry[]>();
   readonly #simulation: Simulation;
-  /** The lists of the requests that still wait. */
-  readonly #open = new Map<string, SentMessage[]>();
+  readonly #requests = new Map<string, Operation>();
+  /** The messages that wait in a stalled stream, by sender and number. */
+  readonly #queued = new Map<string, Entry>();
+  #latest: { readonly flight: InFlightMessage; readonly entry: Entry } | null = null;
 
   /** Pass the simulation's events to `observe`. */
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
   }
 
-  follow({ id }: Pick<OperationRecord, 'id'>): void {
-    const sent: SentMessage[] = [];
-    this.messages.set(id, sent);
-    this.#open.set(id, sent);
+  follow(request: Operation): void {
+    this.#requests.set(request.id, request);
+    this.messages.set(request.id, []);
   }
 
+  /** Notes a message that is being sent on behalf of a request. */
   add(id: string, flight: InFlightMessage): void {
-    const sent = this.#open.get(id);
-    if (sent !== undefined && sent.length < MESSAGES_MAX)
-      sent.push(...sentMessageOf(this.#simulation, flight));
+    const [request, entries] = [this.#requests.get(id), this.messages.get(id)];
+    if (request === undefined || entries === undefined || entries.length >= MESSAGES_MAX) return;
+    const { header, world } = this.#simulation;
+    const { from, to, sentAt, body } = flight;
+    const label = labelMessage(header, body);
+    const { role } = label;
+    const isStopped =
+      world.isCut(from, to, body.kind === 'message' ? 'replicas' : 'clients') || !isRunning(world, to);
+    const isFailedConnection = isStopped && body.kind === 'request';
+    if ((role === 'background' && !isFailedConnection) || isForAnother(label, request)) return;
+    const kind = role === 'refusal' ? role : role === 'ack' || body.kind === 'reply' ? 'answer' : 'data';
+    const entry: Entry = { at: sentAt, from, to, kind, isStopped };
+    entries.push(entry);
+    this.#latest = { flight, entry };
   }
 
   observe(event: TimelineEvent): void {
-    if (event.kind === 'finished') this.#open.delete(event.id);
+    if (event.kind !== 'waits' && event.kind !== 'lost' && event.kind !== 'resent') return;
+    const { from, number } = event.flight;
+    if (event.kind === 'waits') {
+      const latest = this.#latest;
+      if (latest?.flight.from !== from || latest.flight.number !== number) return;
+      const { entry } = latest;
+      if (!entry.isStopped) entry.isStalled = true;
+      entry.isStopped = true;
+      entry.queuedUntil = Infinity;
+      this.#queued.set(`${from} ${number}`, entry);
+      return;
+    }
+    const entry = this.#queued.size === 0 ? undefined : this.#queued.get(`${from} ${number}`);
+    if (entry === undefined) return;
+    this.#queued.delete(`${from} ${number}`);
+    entry.queuedUntil = event.at;
+    if (event.kind === 'resent') entry.isResent = true;
   }
 }
 
-/** Nothing for upkeep, unless it is the client's failed attempt to connect. */
-function sentMessageOf(
-  { header, world }: Simulation,
-  { from, to, sentAt, body }: InFlightMessage,
-): SentMessage[] {
-  const { role } = labelMessage(header, body);
-  const kind = role === 'refusal' ? role : role === 'ack' || body.kind === 'reply' ? 'answer' : 'data';
-  const isStopped =
-    world.isCut(from, to, body.kind === 'message' ? 'replicas' : 'clients') || !isRunning(world, to);
-  if (role === 'background' && !(isStopped && body.kind === 'request')) return [];
-  return [{ at: sentAt, from, to, kind, isStopped }];
+/** A node that handles one request's message may take the occasion to send another's. */
+function isForAnother({ key, word, values }: MessageLabel, request: Operation): boolean {
+  if (key !== null && key !== request.key && key !== request.to) return true;
+  const isPlainWrite = request.kind === 'write' && word === 'write' && values.length > 0;
+  return isPlainWrite && !values.includes(request.value ?? null);
 }

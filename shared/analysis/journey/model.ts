@@ -33,6 +33,8 @@ export type NodeState = {
   readonly hasWrite?: true;
   readonly leads?: true;
   readonly isDown?: true;
+  /** It is cut off from all others, also in its own group. */
+  readonly isIsolated?: true;
 };
 
 /** A message. Those of one `wave` were sent at about the same time. */
@@ -43,6 +45,8 @@ export type Hop = {
   readonly isStopped: boolean;
   readonly wave: number;
 };
+
+export type Connection = Pick<Hop, 'from' | 'to'>;
 
 /** How a copy came to change. `catch-up`: by ordinary replication. */
 export type Transfer = 'rollback' | 'handoff' | 'read-repair' | 'anti-entropy' | 'catch-up';
@@ -66,10 +70,20 @@ export type Ending =
   | { readonly kind: 'never-stored' }
   /** It was not confirmed, and reached its first copy this long after its error. */
   | { readonly kind: 'late'; readonly delayMs: number }
+  /** It was not confirmed. The `holders` stored it all the same, and none has it any more. */
+  | { readonly kind: 'undone'; readonly by: 'rollback' | 'overwrite'; readonly holders: readonly NodeId[] }
   /** It is in conflict, and some copy holds it beside its rival. */
   | { readonly kind: 'siblings' }
   /** `rule`: what decided against it. `keys`: those on which it is lost, if that is known. */
-  | { readonly kind: 'lost'; readonly rule: 'rollback' | 'other'; readonly keys: readonly string[] }
+  | {
+      readonly kind: 'lost';
+      readonly rule: 'rollback' | 'other';
+      readonly keys: readonly string[];
+      /** The nodes that stored it, if other writes overwrote it on all of them. */
+      readonly overwrittenOn?: readonly NodeId[];
+      /** The rival, which was sent first, arrived later and overwrote it. */
+      readonly isByOlder?: true;
+    }
   | {
       readonly kind: 'lost';
       readonly rule: 'timestamp';
@@ -77,28 +91,45 @@ export type Ending =
       readonly timestamps: Readonly<Record<Role, number>>;
     };
 
+/** How a request got past a node that its message did not reach: by turning to `next`, which may be the same node again. */
+export type Detour = { readonly silent: NodeId; readonly next: NodeId };
+
 export type StepEvent =
   /** The cluster before the request. */
   | { readonly kind: 'start' }
-  /** The network or a node fails after the request was sent. */
-  | { readonly kind: 'fault' }
+  /** The network or a node fails after the request was sent. `reason`: what holds the request up from then on. */
+  | { readonly kind: 'fault'; readonly reason?: Reason }
   /** `promotion`: a replica makes itself the leader, in a system that may do so without an election. */
   | { readonly kind: 'takeover'; readonly by: Takeover['kind'] | 'promotion'; readonly node: NodeId }
   /** A request is sent. If it is answered at once, the step includes the answer. */
-  | { readonly kind: 'request'; readonly of: Role; readonly isAnswered: boolean; readonly reason: Reason }
+  | {
+      readonly kind: 'request';
+      readonly of: Role;
+      readonly isAnswered: boolean;
+      readonly reason: Reason;
+      /** The link of one of its messages is up, but their connection has not yet recovered. */
+      readonly stalled?: Connection;
+    }
   /** A request that had to wait is answered. `isRetried`: it is confirmed although a first attempt was rolled back. */
   | {
       readonly kind: 'answer';
       readonly reason: Reason;
       readonly missedNewLeader: boolean;
       readonly isRetried: boolean;
+      readonly detour?: Detour;
     }
-  | { readonly kind: 'hints'; readonly holders: readonly NodeId[] }
+  | { readonly kind: 'hints'; readonly of: Role; readonly holders: readonly NodeId[] }
   /** The faults end, or the copies meet, or both. */
   | {
       readonly kind: 'recovery';
       readonly isRepair: boolean;
       readonly transfer: Transfer | null;
+      /** The nodes whose copies the transfer has changed in this step's picture. */
+      readonly updated: readonly NodeId[];
+      /** The transfer began this long after the repair. */
+      readonly afterMs: number;
+      /** The request goes on waiting, because this connection has not yet recovered. */
+      readonly stalled?: Connection;
       /** A node has restarted without its data, and others have copied that. */
       readonly isWipe?: true;
       /** The write's hints were delivered this long after the step, if something else updated the copies. */
@@ -110,11 +141,11 @@ export type JourneyStep = {
   readonly event: StepEvent;
   /** The moment that it shows, in virtual milliseconds. */
   readonly at: number;
-  /** The links that are not healthy. */
+  /** The links that are not healthy, apart from those of isolated nodes. */
   readonly links: readonly GroupLink[];
   /** A cut is in force, if only inside a group. */
   readonly isCut: boolean;
-  /** A node that is cut off from all others. */
+  /** The first of the isolated nodes. */
   readonly isolated: NodeId | null;
   readonly nodes: Readonly<Table<NodeState>>;
   readonly hops: readonly Hop[];
@@ -133,6 +164,8 @@ export type Journey = {
   readonly hubs: Hubs | null;
   /** The nodes on which the system places the key; null if it has no fixed ones. */
   readonly owners: readonly NodeId[] | null;
+  /** Where each region replicates the key by itself: the replicas in each. */
+  readonly regions?: readonly (readonly NodeId[])[];
   /** From when a write other than the two requests may show in the copies; null if there is none. */
   readonly otherWritesFrom: number | null;
   readonly versions: readonly Version[];

@@ -8,10 +8,18 @@ import type { Trace } from './route.ts';
 
 /* What a replay has observed of one request, its key and the network. Times are virtual milliseconds. */
 
-export type SentMessage = Omit<Hop, 'wave'> & { readonly at: number };
+export type SentMessage = Omit<Hop, 'wave'> & {
+  readonly at: number;
+  /** It waited in a stalled stream until then, when it was resent or dropped. */
+  readonly queuedUntil?: number;
+  readonly isResent?: true;
+  /** Its link was up, but the stream had not yet recovered from an earlier fault. */
+  readonly isStalled?: true;
+};
 
 /** The network from `at` on. */
-export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut' | 'isolated'> & {
+export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut'> & {
+  readonly isolated: readonly NodeId[];
   readonly down: readonly NodeId[];
 };
 
@@ -51,9 +59,24 @@ export function isFaulty({ links, isCut, down }: NetworkState): boolean {
 export function isWorse(after: NetworkState, before: NetworkState): boolean {
   return (
     (after.isCut && !before.isCut) ||
-    after.links.length > before.links.length ||
+    severityOf(after) > severityOf(before) ||
+    after.isolated.length > before.isolated.length ||
     after.down.length > before.down.length
   );
+}
+
+/** Counts the directions of the links that are faulty, and those that are cut once more. */
+function severityOf({ links }: NetworkState): number {
+  const states = links.flatMap(({ forward, backward }) => [forward.state, backward.state]);
+  return states.filter((state) => state !== 'up').length + states.filter((state) => state === 'cut').length;
+}
+
+/** When the network next changes for better or worse. Infinity if it never does. */
+export function nextChangeAfter(observed: Pick<Observations, 'networks'>, at: number): number {
+  const change = networkChanges(observed).find(
+    ({ before, after }) => after.at > at && (isWorse(after, before) || isWorse(before, after)),
+  );
+  return change?.after.at ?? Infinity;
 }
 
 export function networkChanges({

@@ -1,11 +1,12 @@
-import { isServed } from './choose.ts';
+import { lookUp } from '../../base/table.ts';
+import { hasWaited, isServed } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import { endingOf, lateArrivalsOf, settledAt } from './ending.ts';
 import { STEPS_MAX, type StepEvent } from './model.ts';
 import { isWorse, networkChanges, type Observations } from './observations.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
 import { recoveryStep } from './steps/recovery-step.ts';
-import { requestSteps } from './steps/request-steps.ts';
+import { obstacleFor, requestSteps } from './steps/request-steps.ts';
 import { takeoverStep } from './steps/takeover-step.ts';
 import { hintsFor } from './write-trail.ts';
 
@@ -21,7 +22,7 @@ import { hintsFor } from './write-trail.ts';
  */
 
 /** If there are too many steps, these are left out, in this order. */
-const OPTIONAL_STEPS: readonly StepEvent['kind'][] = ['answer', 'hints', 'fault'];
+const OPTIONAL_STEPS: readonly StepEvent['kind'][] = ['fault', 'answer', 'hints'];
 
 export function planSteps(observed: Observations): PlannedStep[] {
   const late = lateArrivalsOf(observed);
@@ -35,7 +36,7 @@ export function planSteps(observed: Observations): PlannedStep[] {
   const at = Math.max(readAt(observed) ?? Math.max(overAt, settledAt(observed, late)), steps.at(-1)?.at ?? 0);
   const ending: StepEvent = { kind: 'ending', ending: endingOf(observed, late, at) };
   return shortened([
-    startStep(observed, steps[0]),
+    startStep(observed, steps),
     ...steps.map((step) => ({ ...step, shownAt: Math.min(step.shownAt, at) })),
     { event: ending, at, shownAt: at, messages: messagesOf(late) },
   ]);
@@ -55,23 +56,24 @@ function middleSteps(observed: Observations, late: readonly Change[]): PlannedSt
   ];
   const firstAt = Math.min(own.invoked, rival?.invoked ?? Infinity);
   const fault = laterFault(observed, firstAt);
-  const recovery = recoveryStep(observed, late, Math.max(own.invoked, fault[0]?.at ?? 0));
-  const lastAt = readAt(observed) ?? Math.max(...[...requests, ...recovery].map(({ shownAt }) => shownAt));
+  const recovery = recoveryStep(observed, late, Math.max(own.invoked, fault[0]?.at ?? 0), requests);
+  const lastAt =
+    readAt(observed) ?? Math.max(...requests.map(({ shownAt }) => shownAt), ...recovery.map(({ at }) => at));
   const surroundings = [
     ...fault,
     ...takeoverStep(observed, firstAt, lastAt),
-    ...hintsStep(observed),
+    ...hintsStep(observed, requests),
     ...recovery,
   ];
   const until = readAt(observed) ?? Infinity;
   return [...requests, ...surroundings].filter(({ at }) => at <= until).sort((a, b) => a.at - b.at);
 }
 
-function startStep({ own, networks }: Observations, next: PlannedStep | undefined): PlannedStep {
-  const justBefore = (next?.at ?? own.invoked) - 1;
+function startStep({ own, networks }: Observations, steps: readonly PlannedStep[]): PlannedStep {
+  const justBefore = Math.min(own.invoked, ...steps.map(({ at, beginsAt = at }) => beginsAt)) - 1;
   // Just before a takeover, the old leader may have stepped down already.
   const faultAt = networks.findLast(({ at }) => at <= justBefore)?.at ?? justBefore;
-  const at = next?.event.kind === 'takeover' ? faultAt : justBefore;
+  const at = steps[0]?.event.kind === 'takeover' ? faultAt : justBefore;
   return { event: { kind: 'start' }, at, shownAt: at, messages: [] };
 }
 
@@ -83,7 +85,7 @@ function shortened(steps: readonly PlannedStep[]): PlannedStep[] {
 
 /** The first fault that came after the first request, if the followed one can have met it. */
 function laterFault(observed: Observations, firstAt: number): PlannedStep[] {
-  const { own, rival, fate } = observed;
+  const { own, rival, fate, trace } = observed;
   const isUndone = fate === 'lost' || fate === 'conflicting';
   const until = isUndone ? Infinity : Math.max(own.returned ?? Infinity, rival?.invoked ?? 0);
   const found = networkChanges(observed).find(
@@ -91,16 +93,24 @@ function laterFault(observed: Observations, firstAt: number): PlannedStep[] {
   );
   if (found === undefined) return [];
   const { at } = found.after;
-  return [{ event: { kind: 'fault' }, at, shownAt: at, messages: [] }];
+  const { obstacle, firstObstacle } = lookUp(trace.routes, own.id) ?? {};
+  const isHit = own.invoked < at && hasWaited(own) && at < (own.returned ?? Infinity);
+  const isNewObstacle = isHit && firstObstacle?.kind === 'unexplained' && obstacle?.kind !== 'unexplained';
+  const reason = isNewObstacle && obstacle ? { reason: obstacleFor(observed, own, obstacle) } : {};
+  return [{ event: { kind: 'fault', ...reason }, at, shownAt: at, messages: [] }];
 }
 
-function hintsStep(observed: Observations): PlannedStep[] {
-  const writes = [observed.own, observed.rival].filter((one) => one !== null);
-  const [first, ...others] =
-    writes.map((write) => hintsFor(observed, write)).find(({ length }) => length > 0) ?? [];
-  if (first === undefined) return [];
-  const stored = [first, ...others.filter(({ at }) => at <= first.at + SPREAD_MS)];
-  const at = stored.at(-1)?.at ?? first.at;
-  const holders = [...new Set(stored.map(({ node }) => node))];
-  return [{ event: { kind: 'hints', holders }, at, shownAt: at, messages: [] }];
+/** The hints of the followed write, or else of its rival. They are shown after that write's own step. */
+function hintsStep(observed: Observations, requests: readonly PlannedStep[]): PlannedStep[] {
+  for (const of of ['own', 'rival'] as const) {
+    const write = observed[of];
+    const [first, ...others] = write === null ? [] : hintsFor(observed, write);
+    if (first === undefined) continue;
+    const stored = [first, ...others.filter(({ at }) => at <= first.at + SPREAD_MS)];
+    const sent = requests.find(({ event }) => event.kind === 'request' && event.of === of);
+    const at = Math.max(stored.at(-1)?.at ?? first.at, sent?.at ?? 0);
+    const holders = [...new Set(stored.map(({ node }) => node))];
+    return [{ event: { kind: 'hints', of, holders }, at, shownAt: at, messages: [] }];
+  }
+  return [];
 }

@@ -113,8 +113,12 @@ export class RequestTracer {
     const changesNetwork = event.kind === 'command' && event.command.kind !== 'operate';
     if (event.at < this.#nextLookAt && !changesNetwork) return;
     this.#nextLookAt = event.at + LOOK_EVERY_MS;
-    for (const pending of this.#pending.values())
+    for (const pending of this.#pending.values()) {
       if (changesNetwork || event.at - pending.invoked >= LOOK_EVERY_MS / 2) this.#look(pending, event.at);
+      // What a later fault does to a request must not be told of the time before it.
+      if (changesNetwork)
+        pending.firstObstacle ??= pending.last?.reason ?? reasonUnder(pending, pending.rule);
+    }
   };
 
   #begin(request: Request): Pending | null {
@@ -194,7 +198,8 @@ export class RequestTracer {
       const hasKnownValue = request.kind === 'read' || request.kind === 'write';
       const carriesOther = hasKnownValue && values.length > 0 && !values.includes(request.value ?? null);
       const hasJustSent = lastSent?.sentAt === flight.sentAt && lastSent.to === flight.to;
-      return (key === null || key === request.key) && !carriesOther && !hasJustSent;
+      const isItsSecondKey = request === cause?.request && key === request.to;
+      return (key === null || key === request.key || isItsSecondKey) && !carriesOther && !hasJustSent;
     });
     const asksOneMore = ({ fanOut }: Pending): boolean =>
       fanOut?.word === word && !fanOut.asked.has(flight.to);
@@ -297,7 +302,7 @@ function ruleOf(pending: Pending, obstacle: Reason | null, isServed: boolean): R
 }
 
 function routeOf(pending: Pending, at: number): Route {
-  const { server, leader, outcome, fanOut, firstRule, mishap } = pending;
+  const { server, leader, outcome, fanOut, firstRule } = pending;
   const isServed = outcome !== null && (outcome.class === 'ok' || isCorrectRefusal(outcome));
   const rule = isServed ? ruleOf(pending, null, true) : null;
   const obstacle = mainObstacleOf(pending, isServed);
@@ -307,11 +312,13 @@ function routeOf(pending: Pending, at: number): Route {
     service: { ...serviceOf(pending, at), ...(rule !== null && { rule }) },
     answeredBy: [...(fanOut?.agreed ?? [])],
     obstacle,
-    firstObstacle:
-      pending.firstObstacle ??
-      (firstRule && withRule({ kind: mishap ?? UNEXPLAINED.kind }, firstRule)) ??
-      obstacle,
+    firstObstacle: pending.firstObstacle ?? reasonUnder(pending, firstRule) ?? obstacle,
   };
+}
+
+/** The reason of a request that waits under a rule, with nothing lasting in its way. */
+function reasonUnder({ mishap }: Pending, rule: Rule | null): Reason | null {
+  return rule && withRule({ kind: mishap ?? UNEXPLAINED.kind }, rule);
 }
 
 function mainObstacleOf({ delays, mishap, rule }: Pending, isServed: boolean): Reason | null {

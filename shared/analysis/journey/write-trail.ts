@@ -1,5 +1,5 @@
 import { equal } from '../../base/json.ts';
-import type { OperationRecord } from '../../sim/operation.ts';
+import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { hasWaited, isConfirmedWrite, showsWrite, storesItsValue, WAIT_MS } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { Observations } from './observations.ts';
@@ -9,7 +9,7 @@ import type { Observations } from './observations.ts';
 /** A hint is stored at the latest when the message to the replica has timed out. */
 const HINT_MS = 15_000;
 /** A change of a copy is dated at most this late. */
-const LOOK_DELAY_MS = 50;
+export const LOOK_DELAY_MS = 50;
 
 /** Returns a test of whether a copy has a write. Equal values from other writes do not count, as far as versions tell. */
 export function recognise(
@@ -98,29 +98,51 @@ export function removalsOf(observed: Observations): Change[] {
   return changes.filter(({ at, before, after }) => at >= own.invoked && holdsOwn(before) && !holdsOwn(after));
 }
 
+/** The other writes with the same value that may have taken effect. */
+function writesAlike({ writes }: Observations, write: OperationRecord): OperationRecord[] {
+  return writes.filter((one) => one !== write && one.class !== 'fail' && equal(one.value, write.value));
+}
+
+/** The nodes that a request's messages got to, at once or later. */
+export function receiversOf({ messages }: Observations, { id }: OperationRecord): NodeId[] {
+  const arrived = messages
+    .get(id)
+    ?.filter(({ kind, isStopped, isResent }) => kind === 'data' && (isResent ?? !isStopped));
+  return [...new Set(arrived?.map(({ to }) => to))];
+}
+
+/** Whether a copy's new value comes from this write beyond doubt, and not from another with the same value. */
+export function isSurelyFrom(observed: Observations, write: OperationRecord, { at }: Change): boolean {
+  const earlier = writesAlike(observed, write).filter(({ invoked }) => invoked <= at);
+  return earlier.length === 0 || (isActiveAt(write, at) && !earlier.some((one) => isActiveAt(one, at)));
+}
+
 /** Where and when a write was stored as a hint. A hint has no version, so only its value and time identify it. */
-export function hintsFor(
-  { changes, writes, messages }: Observations,
-  write: OperationRecord,
-): Pick<Change, 'at' | 'node'>[] {
+export function hintsFor(observed: Observations, write: OperationRecord): Pick<Change, 'at' | 'node'>[] {
+  const { changes, writes } = observed;
   const next = writes.find(
     (one) => one.invoked > write.invoked && one.class === 'ok' && equal(one.value, write.value),
   );
   const until = Math.min(write.invoked + HINT_MS, next?.invoked ?? Infinity);
-  const stored = changes.filter(
-    ({ at, before, after }) =>
-      at >= write.invoked &&
-      at <= until &&
-      showsWrite(after.hint, write) &&
-      !showsWrite(before?.hint ?? null, write),
-  );
+  const receivers = receiversOf(observed, write);
+  const mayBeAnothers = (at: number): boolean =>
+    writesAlike(observed, write).some(({ invoked }) => invoked <= at && at <= invoked + HINT_MS);
+  // A write's hint is kept by its coordinator, or by a stand-in to which it was sent.
+  const isOwn = ({ at, node, after }: Change): boolean =>
+    node === write.node || (receivers.includes(node) && after.values === null) || !mayBeAnothers(at);
+  const stored = changes
+    .filter(
+      ({ at, before, after }) =>
+        at >= write.invoked &&
+        at <= until &&
+        showsWrite(after.hint, write) &&
+        !showsWrite(before?.hint ?? null, write),
+    )
+    .filter(isOwn);
   if (stored.length > 0 || !isConfirmedWrite(write)) return stored;
   // A stand-in that already has a hint with this value shows no change.
   const at = write.returned ?? write.invoked;
-  const receivers = (messages.get(write.id) ?? []).flatMap(({ to, kind, isStopped }) =>
-    kind === 'data' && !isStopped ? to : [],
-  );
-  return [...new Set(receivers)].flatMap((node) => {
+  return receivers.flatMap((node) => {
     const holding = changes.findLast((one) => one.node === node && one.at <= at)?.after;
     return holding?.values === null && showsWrite(holding.hint, write) ? { at, node } : [];
   });

@@ -26,8 +26,12 @@ export type GroupLink = {
 };
 
 /** The link of each pair of groups. It is the same array until a fault or a group changes. */
-export const linksOf = cachedByFaults((world): readonly GroupLink[] => {
-  const groups = disjointGroups(world.groups, world.nodes).map((group) => sampleOf(group, world));
+export const linksOf = cachedByFaults((world): readonly GroupLink[] =>
+  linksBetween(disjointGroups(world.groups, world.nodes), world),
+);
+
+export function linksBetween(named: readonly NamedGroup[], world: World): GroupLink[] {
+  const groups = named.map((group) => sampleOf(group, world));
   return groups.flatMap((from, index) =>
     groups.slice(index + 1).map((to) => ({
       from: from.name,
@@ -36,7 +40,7 @@ export const linksOf = cachedByFaults((world): readonly GroupLink[] => {
       backward: directionOf(to, from, world),
     })),
   );
-});
+}
 
 /** Whether any link is slower or less reliable than the cluster's usual one. */
 export const hasSlowLinks = cachedByFaults((world): boolean => {

@@ -1,4 +1,5 @@
 import { isRefusedUpFront } from '../../describe/failure.ts';
+import { regionOf } from '../../systems/hbase/regions.ts';
 import { replicationGroupOf } from '../journey/key-owner.ts';
 import {
   actingLeader,
@@ -163,6 +164,16 @@ function waitRule(attempt: Attempt): Rule | null {
   return { ...count, node, have: outcome.result.replicas ?? count.have };
 }
 
+function isRegionOpen({ probe }: Attempt): boolean {
+  const region = regionOf(probe.key);
+  const regionsOn = (node: string): string[] =>
+    probe
+      .status(node)
+      .facts.find(([label]) => label === 'regions')?.[1]
+      .split(' ') ?? [];
+  return probe.nodes.some((node) => probe.isRunning(node) && regionsOn(node).includes(region));
+}
+
 export const hbase: RuleFinder = (attempt) => {
   const { obstacle, options, progress, isServed } = attempt;
   const { client, server, fanOut, stops } = progress;
@@ -173,7 +184,8 @@ export const hbase: RuleFinder = (attempt) => {
   const logStop = [...stops.values()].find(({ traffic, isAboutKey }) => traffic === 'replicas' && isAboutKey);
   if (!isServed && logStop !== undefined) return roleRule(attempt, 'log-writer', logStop.peer);
   const isLocated = isServed || (fanOut !== null && !fanOut.refused.has(server));
-  if (!isLocated) return { kind: 'state', state: 'not-located', node: client };
+  if (!isLocated)
+    return { kind: 'state', state: isRegionOpen(attempt) ? 'not-located' : 'unassigned', node: client };
   return roleRule(
     attempt,
     isWriting(attempt) && !stops.has(server) ? 'logging-server' : 'region-server',

@@ -53,6 +53,7 @@ const STATES = [
   'out-of-touch',
   'misrouted',
   'not-located',
+  'unassigned',
   'replicas-differ',
 ] as const;
 

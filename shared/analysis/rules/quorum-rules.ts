@@ -92,18 +92,27 @@ export const voldemort: RuleFinder = (attempt) => {
 };
 
 export const textbookQuorum: RuleFinder = (attempt) => {
-  const majority = majorityOf(replicasOf(attempt).length);
-  return clientRule(attempt, { read: majority, write: majority });
+  const { client, fanOut } = attempt.progress;
+  const replicas = replicasOf(attempt);
+  const majority = majorityOf(replicas.length);
+  // It asks the replicas in turn, its own among them.
+  const hasAskedItself =
+    attempt.outcome !== null || replicas.indexOf(client) < replicas.indexOf(fanOut?.lastAsked ?? '');
+  return clientRule(attempt, { read: majority, write: majority }, hasAskedItself);
 };
 
 /** The client is the coordinator. */
-function clientRule(attempt: Attempt, needs: Parameters<typeof replicaQuorum>[1]): Rule {
+function clientRule(
+  attempt: Attempt,
+  needs: Parameters<typeof replicaQuorum>[1],
+  hasAskedItself = true,
+): Rule {
   const { progress, probe } = attempt;
   const own = { ...attempt, progress: { ...progress, server: progress.client } };
   const quorum = replicaQuorum(own, needs);
   return quorumRule(own, {
     ...quorum,
-    countsItself: quorum.countsItself && probe.isRunning(progress.client),
+    countsItself: quorum.countsItself && hasAskedItself && probe.isRunning(progress.client),
   });
 }
 

@@ -79,11 +79,6 @@
     );
   }
 
-  /** An isolated node has its own mark. Its links would make the whole cable look partly cut. */
-  function drawnLinks({ links, isolated }: JourneyStep): JourneyStep['links'] {
-    return links.filter(({ forward }) => isolated === null || forward.state !== 'partly-cut');
-  }
-
   /** What some nodes hold under the key that a transfer goes to. */
   function destinationText(step: JourneyStep, nodes: readonly NodeId[]): string | null {
     const values = valueCounts(journey, step, nodes, 'destinationCopy').map(({ value }) => value);
@@ -110,7 +105,7 @@
       {@const names = groups.map(({ name }) => name)}
       {@const map = {
         groups: names.map((name) => ({ name, leaders: [], obstacle: null, service: null })),
-        links: mapLinksOf(names, drawnLinks(step)),
+        links: mapLinksOf(names, step.links),
       }}
       {@const isTorn = groups.length === 2 && map.links[0]?.state === 'cut'}
       {@const [states, fills] = [statesIn(step), fillsIn(settled)]}
@@ -176,8 +171,10 @@
             <circle class="empty" cx={x} cy={y} r={radius + 0.1} data-empty-replica />
           {/if}
         {/each}
-        {#each [seats.get(step.isolated ?? '') ?? []].flat() as { x, y, radius }, i (i)}
-          <circle class="isolated" cx={x} cy={y} r={radius + 0.48} data-isolated />
+        {#each seats as [node, { x, y, radius }] (node)}
+          {#if step.nodes[node]?.isIsolated}
+            <circle class="isolated" cx={x} cy={y} r={radius + 0.48} data-isolated />
+          {/if}
         {/each}
         {#each senders as { x, y, radius }, i (i)}<circle
             class="sender"

@@ -6,7 +6,7 @@ import { exactTime } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
-import { join, NAMES_MAX, type Context } from './step-context.ts';
+import { copiesDiffer, join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
 import { systemTextOf } from './system-text.ts';
 
 /* The last step's words. Whatever they say of the copies is counted in the picture that they stand above. */
@@ -19,6 +19,7 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
   const node = nameOf(own.node);
   const copies = copiesText(context);
   const { kind } = ending;
+  const doubt = own.returned === null ? unansweredText(context) : t('unknown.detail');
   switch (kind) {
     case 'lost':
       return lostText(ending, context);
@@ -49,18 +50,40 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
       return { text: t('replaced.text', { node }), tone: 'info', detail };
     }
     case 'unknown':
-      return { text: t('unknown.text', { node }), tone: 'info', detail: join(t('unknown.detail'), copies) };
+      return {
+        text: t('unknown.text', { node }),
+        tone: 'info',
+        detail: join(doubt, unconfirmedCopiesText(context)),
+      };
+    case 'undone': {
+      const nodes = nodesText(ending.holders, context);
+      const detail = join(t(`undone.${ending.by}`, { nodes }), doubt);
+      return { text: t('unknown.text', { node }), tone: 'info', detail };
+    }
     case 'never-stored': {
-      const detail = join(hasEqualValue(context) && t('sameValue'), t('unknown.detail'));
+      const detail = join(hasEqualValue(context) && t('sameValue'), doubt);
       return { text: t('never-stored.text', { node }), tone: 'info', detail };
     }
     case 'kept':
+      // A sum that other copies have not seen may yet be overwritten by theirs.
+      if (own.class === 'ok' && !storesItsValue(own) && copiesDiffer(context))
+        return { text: t('replaced.text', { node }), tone: 'info', detail: copies };
       return own.class === 'ok'
         ? { text: t('kept.text', { node }), tone: 'info', detail: copies }
-        : { text: t('kept.unconfirmed', { node }), tone: 'info', detail: join(copies, t('unknown.detail')) };
+        : { text: t('kept.unconfirmed', { node }), tone: 'info', detail: join(copies, doubt) };
     case 'not-applied':
       return { text: t('not-applied.text', { node }), tone: 'info', detail: '' };
   }
+}
+
+function unansweredText({ journey, step }: Context): string {
+  return t('unanswered', { seconds: Math.round((step.at - journey.requests.own.invoked) / 1000) });
+}
+
+/** That no copy has a write now would suggest that none ever had it. */
+function unconfirmedCopiesText(context: Context): string {
+  const isAbsent = storesItsValue(context.journey.requests.own) && holdersIn(context).length === 0;
+  return isAbsent ? '' : copiesText(context);
 }
 
 function statesIn({ step }: Context): NodeState[] {
@@ -108,6 +131,11 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
   const halves = own.to === undefined ? [] : ending.keys;
   const causeText = (): string => {
     if (ending.rule === 'rollback') return t('lost.rollback');
+    if (ending.rule === 'other' && isGone && ending.overwrittenOn !== undefined) {
+      const nodes = nodesText(ending.overwrittenOn, context);
+      const isByOlder = ending.isByOlder === true;
+      return t('lost.overwritten', { nodes, isByOlder, rival: nameOf(rival?.node ?? '') });
+    }
     if (ending.rule !== 'timestamp')
       return t(isGone ? 'lost.other' : storesItsValue(own) ? 'lost.remaining' : 'lost.update');
     const [later, earlier] = [exactTime(ending.timestamps.rival), exactTime(ending.timestamps.own)];
@@ -131,10 +159,12 @@ function staleText({ cause, sources }: EndingOf<'stale'>, { nameOf }: Context): 
   return t(`stale.${cause}`, { nodes: formatList(sources.slice(0, NAMES_MAX).map(nameOf)) });
 }
 
-function readText({ verdict }: EndingOf<'read'>, { journey, nameOf }: Context): HeadlineText {
-  const { own } = journey.requests;
-  const node = nameOf(own.node);
-  const isServed = own.class === 'ok' && own.returned !== null;
+function readText({ verdict }: EndingOf<'read'>, context: Context): HeadlineText {
+  const { own } = context.journey.requests;
+  const node = context.nameOf(own.node);
+  if (own.returned === null)
+    return { text: t('read.text', { node, isServed: false }), tone: 'info', detail: unansweredText(context) };
+  const isServed = own.class === 'ok';
   if (!isServed || verdict === 'fresh' || verdict === 'stale')
     return {
       text: t('read.text', { node, isServed }),

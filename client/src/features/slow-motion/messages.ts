@@ -11,6 +11,7 @@ export const t = defineMessages({
   request: 'Request',
   retry: 'Try again',
   you: '{node} (you)',
+  nodes: '{count, plural, one {# node} other {# nodes}}',
 
   'label.start': 'Before',
   'label.cut': 'The cut',
@@ -27,13 +28,25 @@ export const t = defineMessages({
 
   'network.cut': 'The network is cut between {a} and {b}.',
   'network.cuts': 'The links {links} are cut.',
-  'network.isolated': '{node} is cut off from all other nodes.',
+  'network.isolated':
+    '{count, plural, one {{nodes} is} other {{nodes} are each}} cut off from all other nodes.',
+  'network.oneWay': 'The link from {a} to {b} is cut one way.',
+  'network.flapping':
+    '{count, plural, one {The link {links} keeps} other {The links {links} keep}} going down and up.',
+  'network.partly': '{count, plural, one {The link {links} is} other {The links {links} are}} partly cut.',
   'network.inner': 'Some links are cut.',
-  'network.slow': 'Messages between groups are slow, or get lost.',
-  'network.down': '{count, plural, one {{node} is down.} other {# nodes are down.}}',
+  'network.slow': '{count, plural, one {The link {links} is} other {The links {links} are}} slow.',
+  'network.lossy': '{count, plural, one {The link {links} loses} other {The links {links} lose}} messages.',
+  'network.down': '{count, plural, one {{nodes} is down.} other {{nodes} are down.}}',
+  'network.now': 'The faults have changed. {faults}',
+  'network.over': 'The faults have ended by now.',
   'network.healthy': 'The network is healthy.',
   'stored.everywhere': 'Every node has its own copy.',
   'stored.on': 'The key is stored on {nodes}.',
+  'stored.belongs': 'The key belongs on {nodes}.',
+  'stored.regions':
+    'Each region has its own replicas ({regions}). It confirms a write alone, and passes it on afterwards.',
+  'stored.leaders': '{nodes} each act as a leader.',
   'stored.leader': 'The leader is {node}.',
   'stored.owner': 'The key’s master is {node}.',
 
@@ -57,6 +70,17 @@ export const t = defineMessages({
   retried: 'Its first attempt was rolled back, and its client has retried it.',
   otherWrites: 'Other writes have arrived meanwhile.',
   stopped: 'Some of its messages are stopped.',
+  stalled:
+    'The connection from {from} to {to} is still stalled: after a fault, TCP retries only now and then.',
+  ownCopy: 'That includes its own copy.',
+  heldUp: 'This holds the request up.',
+  'detour.retry': 'A later attempt got through to {next}.',
+  'detour.other': 'It waited in vain for {silent}, and then turned to {next}.',
+  'waits.leaderRead': 'This read needs the leader too, because another copy may be out of date.',
+  'waits.zookeeper':
+    'Even a read waits: behind its client’s earlier requests, and while its server looks for a quorum.',
+  'waits.hbase': 'No other server may answer until the master has reassigned the region.',
+  'waits.quorum': 'It asks all replicas in turn, and waits for each until a timeout.',
 
   'election.label': 'Election',
   'election.text': '{node} is elected leader.',
@@ -70,30 +94,36 @@ export const t = defineMessages({
   'promotion.text': '{node} takes over as leader.',
   'promotion.term': 'Failover',
   'promotion.detail': 'It no longer hears from the old leader, and takes it for dead.',
-  'hints.text': '{count, plural, one {{nodes} keeps a hint.} other {{nodes} keep hints.}}',
+  'hints.text':
+    '{count, plural, one {{nodes} keeps a hint} other {{nodes} keep hints}} for the write from {node}.',
   'hints.term': 'Hinted handoff',
   'hints.detail': 'A hint is a write that waits until its replica is within reach again.',
 
   'recovery.heal': 'The network heals.',
+  'recovery.restart': '{count, plural, one {{nodes} is back.} other {{nodes} are back.}}',
+  'recovery.after': 'That happens {seconds, number} s after the fault ended.',
   'recovery.repair': 'A fault ends.',
   'recovery.meet': 'The copies meet.',
   'rollback.term': 'Rollback',
   'rollback.detail': 'The old leader finds that it was replaced, and discards what its successor lacks.',
   'handoff.term': 'Hinted handoff',
-  'handoff.detail': 'The hints are delivered to the replicas that they were kept for.',
+  'handoff.detail':
+    '{count, plural, =0 {Hints are delivered to the replicas that they were kept for.} other {Hints are delivered to {nodes}.}}',
   'read-repair.term': 'Read repair',
   'read-repair.detail': 'A read finds an outdated copy, and updates it.',
   'anti-entropy.term': 'Anti-entropy',
   'anti-entropy.detail': 'Replicas compare their data in the background, and fix the differences.',
   'catch-up.term': 'Catch-up',
-  'catch-up.detail': 'Copies that missed writes get them now.',
+  'catch-up.detail':
+    '{count, plural, =0 {Nodes send each other the writes that they missed.} one {{nodes} gets writes that it missed.} other {{nodes} get writes that they missed.}}',
 
   'kept.text': 'The write from {node} is kept.',
   'replaced.text': 'The write from {node} took effect.',
   'replaced.detail': 'Newer writes have replaced it since, as they should.',
   'siblings.text': 'The conflicting writes are kept side by side.',
   'siblings.term': 'Siblings',
-  'siblings.detail': 'Neither had seen the other, so somebody has to merge them.',
+  'siblings.detail':
+    'A write replaces only the versions that its writer had seen, so somebody has to merge these.',
   'conflicting.text': 'It is not yet settled which write will stay.',
   'hinted.text': 'The write from {node} now exists only as a hint.',
   'hinted.detail': 'It has not been delivered yet. When it is, it will conflict with what the replicas hold.',
@@ -103,9 +133,12 @@ export const t = defineMessages({
   'lateWrite.detail':
     'Nothing had cancelled it. It was still under way, and is stored {seconds, number} s after the error.',
   'not-applied.text': 'The request from {node} changed nothing.',
-  'never-stored.text': 'No copy ever got the write from {node}.',
+  'never-stored.text': 'No copy ever applied the write from {node}.',
   'unknown.text': 'The write from {node} was never confirmed.',
   'unknown.detail': 'Its client cannot tell whether it took effect.',
+  unanswered: 'When the round ended, it had waited {seconds, number} s without an answer.',
+  'undone.overwrite': 'It was stored on {nodes} all the same, until another write overwrote it.',
+  'undone.rollback': 'It was stored on {nodes} all the same, until it was rolled back.',
   'stale.text': 'The answer that {node} got was out of date.',
   'stale.term': 'Stale read',
   'read.text':
@@ -117,6 +150,8 @@ export const t = defineMessages({
   'lost.term.rollback': 'Rollback',
   'lost.rollback': 'Only the old leader’s side had it. Nobody gets an error.',
   'lost.term.other': 'Lost write',
+  'lost.overwritten':
+    'It was stored on {nodes}, until {isByOlder, select, true {the older write from {rival} arrived late and} other {another write}} overwrote it. Nobody gets an error.',
   'lost.other': 'No copy has it any more. Nobody gets an error.',
 
   'design.etcd': 'Raft commits a write once a majority has it in its log.',
@@ -153,7 +188,8 @@ export const t = defineMessages({
   answeredAnyway: 'No more answers can come, so it answers with what it has.',
   'wipe.term': 'Data loss',
   'wipe.detail': 'A node has restarted without its data, and its replicas copy that empty state.',
-  handoffAfter: 'The hints are delivered {seconds, number} s later.',
+  handoffAfter: 'Its hints are handed over within {seconds, number} s.',
+  'copies.differ': 'The copies still differ.',
   'copies.have':
     '{have, plural, =0 {No copy} one {# copy} other {# copies}} out of {of, number}{isSample, select, true { shown} other {}} {have, plural, =0 {has} one {has} other {have}} it.',
   'copies.key': '“{key}” is {values}.',

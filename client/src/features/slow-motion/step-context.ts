@@ -1,5 +1,8 @@
 import type { Journey, JourneyStep } from '#shared/analysis/journey/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
+import { valueCounts } from '../../diagrams/journey/versions.ts';
+import { formatList } from '../../text/lists.ts';
+import { t } from './messages.ts';
 
 /** What is needed to put one step into words. */
 export type Context = {
@@ -11,6 +14,18 @@ export type Context = {
 
 /** More nodes are not named one by one. */
 export const NAMES_MAX = 4;
+
+/** The nodes' names, or their number if there are many. */
+export function nodesText(nodes: readonly NodeId[], { nameOf }: Context): string {
+  return nodes.length > NAMES_MAX ? t('nodes', { count: nodes.length }) : formatList(nodes.map(nameOf));
+}
+
+/** Whether the step's picture has copies with different values, under any key of the request. */
+export function copiesDiffer({ journey, step }: Context): boolean {
+  return (['copy', 'destinationCopy'] as const).some(
+    (place) => valueCounts(journey, step, Object.keys(step.nodes), place).length > 1,
+  );
+}
 
 /** Joins the sentences that are there. */
 export function join(...sentences: readonly (string | false | undefined)[]): string {

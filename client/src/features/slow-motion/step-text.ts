@@ -12,12 +12,15 @@ import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 import { operationText, optionText } from '../../text/operations.ts';
+import { isVote } from '../../text/reasons/rule-text.ts';
 import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reason.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { endingText } from './ending-text.ts';
 import { t } from './messages.ts';
-import { join, NAMES_MAX, type Context } from './step-context.ts';
-import { systemTextOf } from './system-text.ts';
+import { faultSentences } from './network-text.ts';
+import { recoveryText } from './recovery-text.ts';
+import { join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
+import { leaderReadText, systemTextOf } from './system-text.ts';
 
 /** `label`: a word or two for the track of steps. */
 export type StepText = HeadlineText & { readonly label: string };
@@ -25,34 +28,48 @@ export type StepText = HeadlineText & { readonly label: string };
 /** After this long, the system may have reacted to the fault, so the two requests are not alike. */
 const LONG_GAP_MS = 10_000;
 const HTTP_ACCEPTED = 202;
+/** Further faults are named below the headline. */
+const HEADLINE_FAULTS_MAX = 2;
 
 /** What each step of a journey says. `reader`: the node of the student who is reading. */
 export function stepTextsOf(journey: Journey, reader: NodeId | null = null): StepText[] {
   const nameOf = (node: NodeId): string => (node === reader ? t('you', { node }) : node);
   const otherWriteAt = firstStepWithOtherWrite(journey);
   return journey.steps.map((step, index) => {
-    const text = textOf(step.event, { journey, step, before: journey.steps[index - 1], nameOf });
-    return index === otherWriteAt ? { ...text, detail: join(text.detail, t('otherWrites')) } : text;
+    const context = { journey, step, before: journey.steps[index - 1], nameOf };
+    const text = textOf(step.event, context);
+    return {
+      ...text,
+      detail: join(networkNews(context), text.detail, index === otherWriteAt && t('otherWrites')),
+    };
   });
+}
+
+/** What has changed in the network since the step before, unless the step itself is about that. */
+function networkNews({ step, before = step }: Context): string {
+  const { event } = step;
+  const isAboutNetwork = event.kind === 'fault' || (event.kind === 'recovery' && event.isRepair);
+  const faults = join(...faultSentences(step));
+  if (isAboutNetwork || event.kind === 'ending' || faults === join(...faultSentences(before))) return '';
+  return faults === '' ? t('network.over') : t('network.now', { faults });
 }
 
 /** Unless it is mentioned, a new value from a request that is not followed seems to come from nowhere. -1 if there is none. */
 function firstStepWithOtherWrite({ steps, versions, requests, otherWritesFrom }: Journey): number {
-  const versionsIn = ({ nodes }: JourneyStep): Version[] =>
-    Object.values(nodes).flatMap((node) => versions[node?.copy ?? -1] ?? []);
-  const initial = steps.slice(0, 1).flatMap(versionsIn);
+  const versionsIn = (step: JourneyStep | undefined): Version[] =>
+    Object.values(step?.nodes ?? {}).flatMap((node) => versions[node?.copy ?? -1] ?? []);
   const followed = versions.filter(({ isFollowed }) => isFollowed.includes(true));
   // A sum may have another version at each node.
   const isFollowedSum = ({ values }: Version): boolean =>
     !storesItsValue(requests.own) && followed.some((version) => equal(version.values, values));
   const isOther = (version: Version): boolean =>
-    version.values.length > 0 &&
-    !followed.includes(version) &&
-    !isFollowedSum(version) &&
-    !initial.includes(version);
-  return steps.findIndex(
-    (step) => step.at >= (otherWritesFrom ?? Infinity) && versionsIn(step).some(isOther),
-  );
+    version.values.length > 0 && !followed.includes(version) && !isFollowedSum(version);
+  return steps.findIndex((step, index) => {
+    const known = versionsIn(steps[index - 1]);
+    const isRollback = step.event.kind === 'recovery' && step.event.transfer === 'rollback';
+    const mayHaveOthers = index > 0 && !isRollback && step.at >= (otherWritesFrom ?? Infinity);
+    return mayHaveOthers && versionsIn(step).some((version) => isOther(version) && !known.includes(version));
+  });
 }
 
 /** What the journey is about, such as a cell. */
@@ -62,14 +79,11 @@ export function keyTextOf({ requests: { own } }: Journey): string {
 }
 
 function textOf(event: StepEvent, context: Context): StepText {
-  const { journey, step, before, nameOf } = context;
+  const { journey, nameOf } = context;
   switch (event.kind) {
     case 'start':
-    case 'fault': {
-      const { text, isFaulty } = networkText(step);
-      const label = t(step.isCut ? 'label.cut' : isFaulty ? 'label.fault' : 'label.start');
-      return { label, text, tone: 'info', detail: event.kind === 'start' ? placementText(context) : '' };
-    }
+    case 'fault':
+      return networkText(event, context);
     case 'takeover': {
       const { by } = event;
       const text = t(`${by}.text`, { node: nameOf(event.node) });
@@ -87,76 +101,76 @@ function textOf(event: StepEvent, context: Context): StepText {
     case 'answer':
       return answerText(journey.requests.own, event, context);
     case 'hints': {
-      const nodes = formatList(event.holders.slice(0, NAMES_MAX).map(nameOf));
-      const text = t('hints.text', { count: event.holders.length, nodes });
+      const { holders, of } = event;
+      const { node } = journey.requests[of] ?? journey.requests.own;
       return {
         label: t('label.hints'),
-        text,
+        text: t('hints.text', {
+          count: holders.length,
+          nodes: nodesText(holders, context),
+          node: nameOf(node),
+        }),
         tone: 'info',
         term: t('hints.term'),
         detail: t('hints.detail'),
         ...systemTextOf(journey.system).hints,
       };
     }
-    case 'recovery': {
-      const { isRepair, handoffAfterMs } = event;
-      const transfer = event.isWipe ? 'wipe' : event.transfer;
-      const isHeal = isRepair && before?.isCut === true && !step.isCut;
-      return {
-        label: t(isHeal ? 'label.heal' : 'label.repair'),
-        text: t(isHeal ? 'recovery.heal' : isRepair ? 'recovery.repair' : 'recovery.meet'),
-        tone: 'info',
-        ...(transfer !== null && { term: t(`${transfer}.term`) }),
-        detail: join(
-          transfer !== null && t(`${transfer}.detail`),
-          handoffAfterMs !== undefined && t('handoffAfter', { seconds: Math.round(handoffAfterMs / 1000) }),
-        ),
-      };
-    }
+    case 'recovery':
+      return recoveryText(event, context);
     case 'ending':
       return { label: t('label.ending'), ...endingText(event.ending, context) };
   }
 }
 
-function networkText({ links, isCut, isolated, nodes }: JourneyStep): {
-  readonly text: string;
-  readonly isFaulty: boolean;
-} {
-  const cuts = links.filter((link) =>
-    [link.forward, link.backward].some(({ state }) => state === 'cut' || state === 'flapping'),
-  );
-  const down = Object.keys(nodes).filter((node) => nodes[node]?.isDown);
-  const [first] = cuts;
-  const cutText = (): string => {
-    if (first === undefined)
-      return isolated === null ? t('network.inner') : t('network.isolated', { node: isolated });
-    if (cuts.length === 1) return t('network.cut', { a: first.from, b: first.to });
-    return t('network.cuts', { links: formatList(cuts.map(({ from, to }) => `${from}–${to}`)) });
+/** The faults in force. The new ones come first. */
+function networkText(event: Extract<StepEvent, { kind: 'start' | 'fault' }>, context: Context): StepText {
+  const { journey, step, before } = context;
+  const known = before === undefined ? [] : faultSentences(before);
+  const faults = faultSentences(step);
+  const added = faults.filter((sentence) => !known.includes(sentence));
+  const headline = (added.length > 0 ? added : faults).slice(0, HEADLINE_FAULTS_MAX);
+  const reason = event.kind === 'fault' ? event.reason : undefined;
+  return {
+    label: t(step.isCut ? 'label.cut' : faults.length > 0 ? 'label.fault' : 'label.start'),
+    text: faults.length === 0 ? t('network.healthy') : join(...headline),
+    tone: 'info',
+    detail: join(
+      ...faults.filter((sentence) => !headline.includes(sentence)),
+      event.kind === 'start' && placementText(context),
+      reason !== undefined && join(t('heldUp'), explanationOf(journey.requests.own, reason, context).detail),
+    ),
   };
-  const text = join(
-    isCut ? cutText() : links.length > 0 && t('network.slow'),
-    down.length > 0 && t('network.down', { count: down.length, node: down[0] ?? '' }),
-  );
-  return { text: text === '' ? t('network.healthy') : text, isFaulty: text !== '' };
 }
 
 /** Where the key is stored, who leads, and how the system works. */
-function placementText({ journey, step, nameOf }: Context): string {
+function placementText(context: Context): string {
+  const { journey, step, nameOf } = context;
   const shown = journey.groups.flatMap(({ nodes }) => nodes);
-  const holders = journey.owners ?? shown.filter((node) => step.nodes[node]?.copy !== undefined);
   const leaders = shown.filter((node) => step.nodes[node]?.leads);
-  const isNamed = holders.length > 0 && holders.length <= NAMES_MAX && holders.length < shown.length;
-  const isEverywhere = journey.owners === null && holders.length === shown.length;
+  const [leader = ''] = leaders.map(nameOf);
   return join(
-    isNamed
-      ? t('stored.on', { nodes: formatList(holders.map(nameOf)) })
-      : isEverywhere && t('stored.everywhere'),
+    replicasText(shown, context),
     leaders.length === 1 &&
-      t(journey.system === 'redis-cluster' ? 'stored.owner' : 'stored.leader', {
-        node: nameOf(leaders[0] ?? ''),
-      }),
+      t(journey.system === 'redis-cluster' ? 'stored.owner' : 'stored.leader', { node: leader }),
+    leaders.length > 1 && t('stored.leaders', { nodes: nodesText(leaders, context) }),
     systemTextOf(journey.system).design,
   );
+}
+
+function replicasText(shown: readonly NodeId[], context: Context): string {
+  const { journey, step } = context;
+  const { regions, owners, versions } = journey;
+  if (regions !== undefined)
+    return t('stored.regions', { regions: regions.map((nodes) => nodesText(nodes, context)).join('; ') });
+  const holders = [...new Set([...(owners ?? []), ...shown])].filter(
+    (node) => step.nodes[node]?.copy !== undefined,
+  );
+  if (holders.length === shown.length) return t('stored.everywhere');
+  const isCounted = holders.length <= NAMES_MAX || holders.length === owners?.length;
+  if (holders.length === 0 || !isCounted) return '';
+  const hasEmpty = holders.some((node) => versions[step.nodes[node]?.copy ?? -1]?.values.length === 0);
+  return t(hasEmpty ? 'stored.belongs' : 'stored.on', { nodes: nodesText(holders, context) });
 }
 
 function verbOf({ kind, key }: OperationRecord): 'paint' | 'write' | 'read' | 'other' {
@@ -175,7 +189,7 @@ function valueIn(request: OperationRecord): string {
 
 /** A reason in the system's own words, and what follows from a rule that a request was served without. */
 function explanationOf(request: OperationRecord, reason: Reason, { journey, nameOf }: Context): ReasonText {
-  const { standIn } = systemTextOf(journey.system);
+  const { standIn, waits } = systemTextOf(journey.system);
   const { kind, rule } = reason;
   const isInOwnWords = kind === 'stand-in' && standIn !== undefined;
   const text = reasonText(isInOwnWords && rule ? { kind: 'reached', rule } : reason, nameOf(request.node));
@@ -186,6 +200,7 @@ function explanationOf(request: OperationRecord, reason: Reason, { journey, name
       isCount && rule.step === 'read' && isWrite(request) && t('readsFirst'),
       text.detail,
       isInOwnWords && standIn.detail,
+      rule !== undefined && !isServing(kind) && (waits?.(rule, request) ?? leaderReadText(rule, request)),
       isCount && isServing(kind) && isUnmet(rule) && shortfallText(request),
     ),
   };
@@ -196,8 +211,18 @@ function shortfallText({ result }: OperationRecord): string {
   return t(result?.status === HTTP_ACCEPTED ? 'accepted' : 'answeredAnyway');
 }
 
+/** Whether a count that falls short has one more than the answers that are drawn, because its node is a replica itself. */
+function countsOwnCopy({ rule }: Reason, { nodes, hops }: JourneyStep): boolean {
+  if (rule?.kind !== 'count' || rule.measure !== 'answered' || isVote(rule) || rule.step === 'backups')
+    return false;
+  const answers = hops.filter(
+    ({ to, kind, isStopped }) => to === rule.node && kind === 'answer' && !isStopped,
+  );
+  return rule.key === undefined && nodes[rule.node]?.copy !== undefined && rule.have === answers.length + 1;
+}
+
 function requestText(
-  { of, isAnswered, reason }: Extract<StepEvent, { kind: 'request' }>,
+  { of, isAnswered, reason, stalled }: Extract<StepEvent, { kind: 'request' }>,
   context: Context,
 ): StepText {
   const { journey, step, nameOf } = context;
@@ -231,7 +256,9 @@ function requestText(
       gapMs >= LONG_GAP_MS && t('later', { seconds: Math.round(gapMs / 1000), node: nameOf(own.node) }),
       options.length > 0 && t('options', { options: formatList(options) }),
       detail,
+      countsOwnCopy(reason, step) && t('ownCopy'),
       hasStopped && t('stopped'),
+      stalled !== undefined && t('stalled', stalled),
       answer === 'error' && t('error', { error: request.error ?? '' }),
     ),
   };
@@ -239,13 +266,14 @@ function requestText(
 
 function answerText(
   request: OperationRecord,
-  { reason, missedNewLeader, isRetried }: Extract<StepEvent, { kind: 'answer' }>,
+  { reason, missedNewLeader, isRetried, detour }: Extract<StepEvent, { kind: 'answer' }>,
   context: Context,
 ): StepText {
   const found = answerOf(request);
   const answer = found === 'waiting' ? 'error' : found;
   const node = context.nameOf(request.node);
-  const seconds = Math.round(((request.returned ?? request.invoked) - request.invoked) / 1000);
+  const waitedMs = (request.returned ?? request.invoked) - request.invoked;
+  const seconds = waitedMs < 1000 ? Math.ceil(waitedMs / 100) / 10 : Math.round(waitedMs / 1000);
   const { detail } = explanationOf(request, reason, context);
   const isRepeated = context.journey.steps.some(
     ({ event }) =>
@@ -259,6 +287,7 @@ function answerText(
     tone: 'info',
     detail: join(
       isRetried ? t('retried') : missedNewLeader && t('missedNewLeader'),
+      detour !== undefined && t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour),
       !isRepeated && detail,
       answer === 'error' && t('error', { error: request.error ?? '' }),
     ),

@@ -1,4 +1,6 @@
+import type { Rule } from '#shared/analysis/rules/model.ts';
 import { lookUp, type Table } from '#shared/base/table.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { t } from './messages.ts';
 
 type Explanation = { readonly term?: string; readonly detail: string };
@@ -10,7 +12,20 @@ export type SystemText = {
   readonly standIn?: Explanation;
   readonly hints?: Explanation;
   readonly siblings?: Explanation;
+  /** Why the system makes a request wait under a rule. Empty if the rule says it all. */
+  readonly waits?: (rule: Rule, request: OperationRecord) => string;
 };
+
+function isReadWithoutLeader(rule: Rule, { kind }: OperationRecord): boolean {
+  if (kind !== 'read') return false;
+  if (rule.kind === 'count') return rule.step === 'majority';
+  return rule.kind === 'role' ? rule.role === 'leader' : rule.state === 'out-of-touch';
+}
+
+/** Without it, a read seems to wait for nothing, because its own node has a copy. */
+export function leaderReadText(rule: Rule, request: OperationRecord): string {
+  return isReadWithoutLeader(rule, request) ? t('waits.leaderRead') : '';
+}
 
 const withTakeover =
   (system: 'etcd' | 'zookeeper' | 'mongodb' | 'dynamodb' | 'redis-cluster' | 'hbase') => (): SystemText => ({
@@ -31,11 +46,19 @@ const withHints = (system: 'cassandra' | 'voldemort') => (): SystemText => ({
 
 const SYSTEM_TEXTS: Table<() => SystemText> = {
   etcd: withTakeover('etcd'),
-  zookeeper: withTakeover('zookeeper'),
+  zookeeper: () => ({
+    ...withTakeover('zookeeper')(),
+    waits: (rule, request) => (isReadWithoutLeader(rule, request) ? t('waits.zookeeper') : ''),
+  }),
   mongodb: withTakeover('mongodb'),
   dynamodb: withTakeover('dynamodb'),
   'redis-cluster': withTakeover('redis-cluster'),
-  hbase: withTakeover('hbase'),
+  hbase: () => ({
+    ...withTakeover('hbase')(),
+    waits: (rule) =>
+      rule.kind === 'role' && rule.role === 'region-server' && rule.stopped ? t('waits.hbase') : '',
+  }),
+  quorum: () => ({ waits: (rule) => (rule.kind === 'count' ? t('waits.quorum') : '') }),
   dynamo: withSloppyQuorum('dynamo'),
   riak: withSloppyQuorum('riak'),
   cassandra: withHints('cassandra'),
@@ -46,7 +69,7 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
   }),
 };
 
-/** Empty for a textbook system, which the general words fit. */
+/** Empty for most textbook systems, which the general words fit. */
 export function systemTextOf(system: string): SystemText {
   return lookUp(SYSTEM_TEXTS, system)?.() ?? {};
 }

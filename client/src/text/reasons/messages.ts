@@ -99,12 +99,14 @@ export const t = defineMessages({
     'It needs the leader, but is sent to <name>{node}</name>, which does not lead and is out of reach.',
   'state.not-located':
     'Only the server of the key’s region can serve it, and <name>{node}</name> has not found one.',
+  'state.unassigned':
+    'The key’s region is not open on any server. <name>{node}</name> must wait until the master has assigned it.',
   'state.replicas-differ':
     'Enough replicas have answered, but they differ, so <name>{node}</name> waits for more answers.',
   'state.too-few-up':
     '<name>{node}</name> needs {needed, plural, one {# replica} other {# replicas}}. It believes that fewer are up, so it refuses without trying.',
   'state.too-few-members':
-    'It asks for {needed, number} copies, but the cluster has fewer nodes that store data.',
+    'It asks for {needed, number} copies, but the cluster has fewer nodes that store data. The error does not undo the write.',
   'state.timed-out':
     '<name>{node}</name> needs {needed, plural, one {# replica} other {# replicas}} to finish it, and they did not do so in time.',
   'role.own-copy': '<name>{node}</name> answers from its own copy, without asking another replica.',

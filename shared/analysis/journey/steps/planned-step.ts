@@ -8,6 +8,8 @@ export type PlannedStep = {
   readonly at: number;
   readonly shownAt: number;
   readonly messages: readonly SentMessage[];
+  /** When what it tells began, if that was before `at`. */
+  readonly beginsAt?: number;
   /** When the changes that it starts are over. */
   readonly endsAt?: number;
 };

@@ -3,8 +3,15 @@ import { isWrite, type OperationRecord } from '../../../sim/operation.ts';
 import { storesItsValue, WAIT_MS } from '../choose.ts';
 import type { Change } from '../copy-history.ts';
 import { hasMovingCopy } from '../key-owner.ts';
-import type { Transfer } from '../model.ts';
-import { isFaulty, isWorse, networkChanges, observationsByKey, type Observations } from '../observations.ts';
+import type { Connection, Transfer } from '../model.ts';
+import {
+  isFaulty,
+  isWorse,
+  networkChanges,
+  observationsByKey,
+  type NetworkState,
+  type Observations,
+} from '../observations.ts';
 import { hintsFor, recognise, removalsOf } from '../write-trail.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
 
@@ -47,29 +54,70 @@ function hintsDeliveredAt(observed: Observations, since: number): number | undef
   return times.length > 0 && times.every((at) => at !== undefined) ? Math.max(...times) : undefined;
 }
 
-/** The repair that followed the request, with the messages by which the copies then changed. */
-export function recoveryStep(observed: Observations, late: readonly Change[], since: number): PlannedStep[] {
+/** Whether a change tells something about the request: it adds or removes its write, or settles a contest over it. */
+function relevanceFor(observed: Observations): (change: Change) => boolean {
+  const { own, fate } = observed;
+  if (fate === null || fate === 'not-applied') return () => false;
+  if (isContested(observed) || hintsFor(observed, own).length > 0) return () => true;
+  const holds = recognise(observed, own);
+  return ({ before, after }) => holds(before) !== holds(after);
+}
+
+function isContested({ fate }: Observations): boolean {
+  return fate === 'lost' || fate === 'conflicting';
+}
+
+/** A connection in which one of the request's messages still waits well after a repair. */
+function stalledAfter(
+  { own, messages }: Observations,
+  { at, isCut, down }: NetworkState,
+): Connection | undefined {
+  const later = at + WAIT_MS;
+  if (isCut || (own.returned ?? Infinity) <= later) return undefined;
+  const found = messages
+    .get(own.id)
+    ?.find((one) => one.at <= at && (one.queuedUntil ?? 0) > later && !down.includes(one.to));
+  return found && { from: found.from, to: found.to };
+}
+
+/**
+ * The repair that followed the request, with the messages by which the copies then changed. `requests`: the steps of the
+ * requests, whose own changes are not the repair's.
+ */
+export function recoveryStep(
+  observed: Observations,
+  late: readonly Change[],
+  since: number,
+  requests: readonly PlannedStep[],
+): PlannedStep[] {
   const { own, fate } = observed;
   const repair = networkChanges(observed).find(
     ({ before, after }) => after.at > since && isWorse(before, after),
   );
   const metFault = repair !== undefined && isFaulty(repair.before);
   const from = metFault ? repair.after.at : (own.returned ?? Infinity) + SPREAD_MS;
-  const keys = fate === 'not-applied' ? [observed] : observationsByKey(observed);
+  const nextAt = isContested(observed)
+    ? Infinity
+    : Math.min(...requests.map(({ at }) => at).filter((at) => at >= from));
+  const keys = observationsByKey(observed);
   const moved = keys
     .flatMap((key) =>
-      key.changes.filter((one) => one.at >= from && isUpdate(one) && !isFresh(key, one, from)),
+      key.changes
+        .filter((one) => one.at >= from && isUpdate(one) && !isFresh(key, one, from))
+        .filter(relevanceFor(key)),
     )
-    .filter((one) => !late.includes(one))
+    .filter(
+      (one) => !late.includes(one) && one.at < (one.transfer === 'catch-up' ? nextAt - WAIT_MS : nextAt),
+    )
     .sort((a, b) => a.at - b.at);
   const removals = keys.flatMap(removalsOf).filter(({ at }) => at >= from);
   const decisive = fate === 'lost' && removals.length > 0 ? removals : moved;
   const transfer = TRANSFERS.find((kind) => decisive.some((one) => one.transfer === kind)) ?? null;
   const first = decisive.find((one) => one.transfer === transfer);
 
-  const isContested = fate === 'lost' || fate === 'conflicting';
+  const handoffAt = transfer === 'handoff' ? undefined : hintsDeliveredAt(observed, from);
   const outlastsFault = (late[0]?.at ?? own.returned ?? Infinity) >= from;
-  const isAwaited = metFault && (outlastsFault || isContested);
+  const isAwaited = metFault && (outlastsFault || isContested(observed) || handoffAt !== undefined);
   const isRoutine = !metFault && transfer === 'catch-up';
   if (first === undefined ? !isAwaited : isRoutine) return [];
 
@@ -77,19 +125,23 @@ export function recoveryStep(observed: Observations, late: readonly Change[], si
   const burst = moved.filter((one) => Math.abs(one.at - (first?.at ?? Infinity)) <= 2 * SPREAD_MS);
   const endsAt = burst.at(-1)?.at ?? at;
   const isRestart = metFault && repair.after.down.length < repair.before.down.length;
-  const handoffAt = transfer === 'handoff' ? undefined : hintsDeliveredAt(observed, from);
+  const stalled = metFault ? stalledAfter(observed, repair.after) : undefined;
+  // Where two writes meet, the last step shows what comes of it.
+  const shown = isContested(observed) ? [] : burst.filter((one) => one.transfer === transfer);
   return [
     {
       event: {
         kind: 'recovery',
         isRepair: metFault,
         transfer,
+        updated: [...new Set(shown.map(({ node }) => node))],
+        afterMs: (first?.at ?? at) - at,
+        ...(stalled && { stalled }),
         ...(isRestart && isWipe(observed, decisive) && { isWipe: true }),
-        ...(handoffAt !== undefined && { handoffAfterMs: handoffAt - at }),
+        ...(handoffAt !== undefined && handoffAt < nextAt && { handoffAfterMs: handoffAt - at }),
       },
       at,
-      // Where two writes meet, the last step shows what comes of it.
-      shownAt: isContested ? at : endsAt,
+      shownAt: isContested(observed) ? at : endsAt,
       messages: messagesOf(burst),
       endsAt,
     },

@@ -1,15 +1,24 @@
 import { lookUp } from '../../../base/table.ts';
-import type { OperationRecord } from '../../../sim/operation.ts';
+import { isWrite, type OperationRecord } from '../../../sim/operation.ts';
 import type { Reason } from '../../review/model.ts';
 import { hasWaited, isConfirmedWrite, isServed, WAIT_MS } from '../choose.ts';
-import type { Role } from '../model.ts';
-import { faultSpanAt, type Observations } from '../observations.ts';
-import { arrivalsOf, removalsOf } from '../write-trail.ts';
+import type { Connection, Detour, Role } from '../model.ts';
+import {
+  faultSpanAt,
+  nextChangeAfter,
+  observationsByKey,
+  type Observations,
+  type SentMessage,
+} from '../observations.ts';
+import { arrivalsOf, LOOK_DELAY_MS, removalsOf } from '../write-trail.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
 import { isInCharge, ownerChanges } from './takeover-step.ts';
 
+/** No client gives up on a node sooner. Virtual milliseconds. */
+const SHORTEST_TIMEOUT_MS = 250;
+
 /** What held a request up, in the light of what the copies and its answer show. */
-function obstacleFor(
+export function obstacleFor(
   observed: Observations,
   request: OperationRecord,
   traced: Reason | null | undefined,
@@ -50,6 +59,22 @@ function whenSent({ trace, probe }: Observations, { invoked }: OperationRecord, 
   return isElectedLater ? { kind: 'electing', leader, rule: { kind: 'role', role: 'leader' } } : obstacle;
 }
 
+/** What a request did after the first of its messages that was stopped. Undefined if it only waited. */
+function detourOf(messages: readonly SentMessage[], returned: number): Detour | undefined {
+  const questions = messages.filter(({ kind }) => kind === 'data');
+  const resent = questions.find(
+    ({ isResent, queuedUntil = 0 }) =>
+      isResent && queuedUntil <= returned && queuedUntil > returned - WAIT_MS,
+  );
+  if (resent !== undefined) return { silent: resent.to, next: resent.to };
+  const first = questions.find(({ isStopped }) => isStopped);
+  if (first === undefined) return undefined;
+  const next = questions.find(
+    ({ at, from, isStopped }) => from === first.from && !isStopped && at >= first.at + SHORTEST_TIMEOUT_MS,
+  );
+  return next && { silent: first.to, next: next.to };
+}
+
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
 export function requestSteps(observed: Observations, request: OperationRecord, of: Role): PlannedStep[] {
   const { invoked, returned } = request;
@@ -59,30 +84,43 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
   const answeredAt = returned ?? invoked;
   // Another request may write the same value, so only changes around the answer count.
   const spread = isConfirmedWrite(request)
-    ? arrivalsOf(observed, request).filter(({ at }) => Math.abs(at - answeredAt) <= SPREAD_MS)
+    ? observationsByKey(observed)
+        .flatMap((key) => arrivalsOf(key, request))
+        .filter(({ at }) => Math.abs(at - answeredAt) <= SPREAD_MS)
     : [];
-  const messages = [...(observed.messages.get(request.id) ?? []), ...messagesOf(spread)];
-  const shownAt = Math.max(answeredAt, spread.at(-1)?.at ?? 0);
+  const sent = observed.messages.get(request.id) ?? [];
+  const messages = [...sent, ...messagesOf(spread)];
+  const shownAt = Math.max(
+    answeredAt + (isWrite(request) ? LOOK_DELAY_MS : 0),
+    ...spread.map(({ at }) => at),
+  );
   const reason = isServed(request) ? service : obstacle;
+  const changeAt = nextChangeAfter(observed, invoked);
   const isQuick = !hasWaited(request) || (isServed(request) && service.kind === 'stand-in');
-  if (isQuick || (of === 'rival' && returned !== null)) {
-    const at = isQuick ? invoked : answeredAt;
-    return [{ event: { kind: 'request', of, isAnswered: true, reason }, at, shownAt, messages }];
+  const stalledIn = (some: readonly SentMessage[]): { stalled?: Connection } => {
+    const found = some.find(({ isStalled }) => isStalled);
+    return found === undefined ? {} : { stalled: { from: found.from, to: found.to } };
+  };
+  if ((isQuick && answeredAt < changeAt) || (of === 'rival' && returned !== null)) {
+    const event = { kind: 'request', of, isAnswered: true, reason, ...stalledIn(messages) } as const;
+    return [{ event, beginsAt: invoked, at: answeredAt, shownAt, messages }];
   }
 
   const lastTryAt = isServed(request) ? (returned ?? Infinity) - WAIT_MS : Infinity;
-  // The picture of the wait has the fault, which the messages after its repair would seem to cross.
-  const waitsUntil = Math.min(lastTryAt, faultSpanAt(observed.networks, invoked).until);
+  // The picture of the wait has the network of that time, which later messages would contradict.
+  const waitsUntil = Math.min(changeAt, Math.max(lastTryAt, invoked + WAIT_MS / 2));
+  const firstTry = messages.filter(({ at }) => at < waitsUntil);
   const waiting: PlannedStep = {
     event: {
       kind: 'request',
       of,
       isAnswered: false,
       reason: whenSent(observed, request, obstacleFor(observed, request, route?.firstObstacle)),
+      ...stalledIn(firstTry),
     },
     at: invoked,
-    shownAt: invoked + WAIT_MS / 2,
-    messages: messages.filter(({ at }) => at < Math.max(waitsUntil, invoked + WAIT_MS / 2)),
+    shownAt: Math.min(invoked + WAIT_MS / 2, changeAt - 1),
+    messages: firstTry,
   };
   if (returned === null) return [waiting];
   const lastTry = messages.filter((message) => !waiting.messages.includes(message));
@@ -90,10 +128,11 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
   const isRetried =
     isConfirmedWrite(request) &&
     removalsOf(observed).some(({ at, transfer }) => transfer === 'rollback' && at < returned);
+  const detour = isServed(request) && hasWaited(request) ? detourOf(sent, returned) : undefined;
   return [
     waiting,
     {
-      event: { kind: 'answer', reason, missedNewLeader, isRetried },
+      event: { kind: 'answer', reason, missedNewLeader, isRetried, ...(detour && { detour }) },
       at: returned,
       shownAt,
       messages: lastTry,

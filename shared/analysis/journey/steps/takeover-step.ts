@@ -1,7 +1,7 @@
 import { lookUp } from '../../../base/table.ts';
 import { WAIT_MS } from '../choose.ts';
 import type { Holding } from '../copy-history.ts';
-import { hasMovingCopy } from '../key-owner.ts';
+import { areInOneRegion, hasMovingCopy } from '../key-owner.ts';
 import { faultSpanAt, isFaulty, type Observations } from '../observations.ts';
 import type { Takeover } from '../route.ts';
 import type { PlannedStep } from './planned-step.ts';
@@ -11,7 +11,9 @@ export function takeoverStep(observed: Observations, firstAt: number, until: num
   const { trace, probe, networks, own } = observed;
   const { from } = faultSpanAt(networks, firstAt);
   const takeovers = probe.hasSingleLeader ? leaderChanges(observed) : ownerChanges(observed);
-  const takeover = takeovers.findLast(({ at }) => at >= from && at <= until);
+  const takeover = takeovers.findLast(
+    ({ at, node }) => at >= from && at <= until && areInOneRegion(probe, own.node, node),
+  );
   if (takeover === undefined) return [];
   const { at, node, kind } = takeover;
   const hasStayed = lookUp(trace.routes, own.id)?.leader === node && at > (own.returned ?? Infinity);
@@ -38,7 +40,11 @@ export function ownerChanges(observed: Observations): Takeover[] {
     if (before === null || isInCharge(observed, before) || !isInCharge(observed, after)) return [];
     const network = networks.findLast((one) => one.at <= at);
     const hadOtherOwner = changes.some(
-      (one) => one.at < at && one.node !== node && isInCharge(observed, one.after),
+      (one) =>
+        one.at < at &&
+        one.node !== node &&
+        isInCharge(observed, one.after) &&
+        areInOneRegion(probe, node, one.node),
     );
     return hadOtherOwner && network !== undefined && isFaulty(network) ? [{ at, node, kind }] : [];
   });

@@ -14,6 +14,7 @@ const STATE_BADGES = {
   'out-of-touch': 'searching',
   misrouted: 'misrouted',
   'not-located': 'searching',
+  unassigned: 'searching',
   'replicas-differ': 'replicas-differ',
   'too-few-up': 'shortage',
   'too-few-members': 'shortage',

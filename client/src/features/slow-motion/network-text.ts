@@ -1,0 +1,73 @@
+import type { JourneyStep } from '#shared/analysis/journey/model.ts';
+import type { GroupLink, LinkState } from '#shared/analysis/network/links.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { formatList } from '../../text/lists.ts';
+import { t } from './messages.ts';
+import { NAMES_MAX } from './step-context.ts';
+
+export function downNodesIn({ nodes }: JourneyStep): NodeId[] {
+  return Object.keys(nodes).filter((node) => nodes[node]?.isDown);
+}
+
+export function hasFaultyLinks({ isCut, links }: JourneyStep): boolean {
+  return isCut || links.length > 0;
+}
+
+/** A sentence for each kind of fault that is in force in a step. Empty if there is none. */
+export function faultSentences(step: JourneyStep): string[] {
+  const { links, nodes, isCut } = step;
+  const having = (state: LinkState): GroupLink[] =>
+    links.filter(({ forward, backward }) => forward.state === state || backward.state === state);
+  const severed = links.filter(
+    ({ forward, backward }) => forward.state === 'cut' && backward.state === 'cut',
+  );
+  const oneWay = having('cut').filter((link) => !severed.includes(link));
+  const slow = links.filter(
+    (link) => !severed.includes(link) && (link.forward.delayMs ?? link.backward.delayMs) !== null,
+  );
+  const cuts = [
+    ...cutSentences(severed),
+    ...nodeSentences(
+      'isolated',
+      Object.keys(nodes).filter((node) => nodes[node]?.isIsolated),
+    ),
+    ...oneWay.map(({ from, to, forward }) =>
+      t('network.oneWay', forward.state === 'cut' ? { a: from, b: to } : { a: to, b: from }),
+    ),
+    ...linkSentences('flapping', having('flapping')),
+    ...linkSentences('partly', having('partly-cut')),
+  ];
+  return [
+    ...(isCut && cuts.length === 0 ? [t('network.inner')] : cuts),
+    ...nodeSentences('down', downNodesIn(step)),
+    ...linkSentences('slow', slow),
+    ...linkSentences('lossy', having('lossy')),
+  ];
+}
+
+function namesOf(links: readonly GroupLink[]): string {
+  return formatList(links.map(({ from, to }) => `${from}–${to}`));
+}
+
+function cutSentences(links: readonly GroupLink[]): string[] {
+  const [first] = links;
+  if (first === undefined) return [];
+  return [
+    links.length === 1
+      ? t('network.cut', { a: first.from, b: first.to })
+      : t('network.cuts', { links: namesOf(links) }),
+  ];
+}
+
+function linkSentences(
+  kind: 'flapping' | 'partly' | 'slow' | 'lossy',
+  links: readonly GroupLink[],
+): string[] {
+  return links.length === 0 ? [] : [t(`network.${kind}`, { count: links.length, links: namesOf(links) })];
+}
+
+function nodeSentences(kind: 'isolated' | 'down', nodes: readonly NodeId[]): string[] {
+  const { length: count } = nodes;
+  const names = count > NAMES_MAX ? t('nodes', { count }) : formatList(nodes);
+  return count === 0 ? [] : [t(`network.${kind}`, { count, nodes: names })];
+}

@@ -1,0 +1,40 @@
+import type { StepEvent } from '#shared/analysis/journey/model.ts';
+import type { HeadlineText } from '../round/headline.ts';
+import { t } from './messages.ts';
+import { downNodesIn, faultSentences, hasFaultyLinks } from './network-text.ts';
+import { copiesDiffer, join, nodesText, type Context } from './step-context.ts';
+
+type Recovery = Extract<StepEvent, { kind: 'recovery' }>;
+
+/** A shorter delay is not worth a sentence. */
+const NOTABLE_DELAY_MS = 1500;
+
+/** Which faults have ended, and what that has done to the copies in the picture. */
+export function recoveryText(event: Recovery, context: Context): HeadlineText & { readonly label: string } {
+  const { step, before = step } = context;
+  const { isRepair, afterMs, handoffAfterMs, stalled, updated } = event;
+  const transfer = event.isWipe ? 'wipe' : event.transfer;
+  const isHeal = isRepair && hasFaultyLinks(before) && !hasFaultyLinks(step);
+  const restarted = isRepair ? downNodesIn(before).filter((node) => !step.nodes[node]?.isDown) : [];
+  const repairs = join(
+    isHeal && t('recovery.heal'),
+    restarted.length > 0 &&
+      t('recovery.restart', { count: restarted.length, nodes: nodesText(restarted, context) }),
+  );
+  const nodes = nodesText(updated, context);
+  return {
+    label: t(isHeal ? 'label.heal' : 'label.repair'),
+    text: repairs === '' ? t(isRepair ? 'recovery.repair' : 'recovery.meet') : repairs,
+    tone: 'info',
+    ...(transfer !== null && { term: t(`${transfer}.term`) }),
+    detail: join(
+      transfer !== null && t(`${transfer}.detail`, { count: updated.length, nodes }),
+      afterMs >= NOTABLE_DELAY_MS && t('recovery.after', { seconds: Math.round(afterMs / 1000) }),
+      updated.length > 0 && copiesDiffer(context) && t('copies.differ'),
+      handoffAfterMs !== undefined &&
+        t('handoffAfter', { seconds: Math.max(1, Math.round(handoffAfterMs / 1000)) }),
+      stalled !== undefined && t('stalled', stalled),
+      ...(isRepair ? faultSentences(step) : []),
+    ),
+  };
+}

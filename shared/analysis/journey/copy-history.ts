@@ -7,7 +7,7 @@ import type { MarkName, ReplicaView } from '../../sim/protocol.ts';
 import type { TimelineEvent } from '../../sim/timeline.ts';
 import { storeViews } from '../../systems/stores/parts.ts';
 import { keepsCopies } from '../empty-copy.ts';
-import { leadsKey } from './key-owner.ts';
+import { leadsKey, servesRegion } from './key-owner.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Transfer } from './model.ts';
 import { DataComparer } from './data-comparer.ts';
@@ -202,7 +202,9 @@ function holdingOf({ probe, key }: WatchedKey, node: NodeId, view: ReplicaView):
   const hasMigrated =
     probe.system.family === 'owner' && probe.holders?.includes(view.leader ?? node) === false;
   // Where the placement is unknown, only a copy shows that a node stores the key.
-  const isExpected = !hasMigrated && (isOwner ?? (probe.system.family !== 'owner' && keepsCopies(view)));
+  const isExpected =
+    !hasMigrated &&
+    (isOwner ?? (probe.system.family === 'owner' ? servesRegion(probe, view) : keepsCopies(view)));
   const isStandIn = hint !== null && isOwner === false;
   const values = isStandIn ? null : (data?.values ?? (isExpected ? NOTHING : null));
   const ids = data?.versions?.map(({ id }) => id) ?? (data === undefined ? [] : [data.version]);

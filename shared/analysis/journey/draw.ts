@@ -11,7 +11,7 @@ import { regionsOf } from './key-owner.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
 import { observationsByKey, type Observations, type SentMessage } from './observations.ts';
 import { SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
-import { recognise } from './write-trail.ts';
+import { isUnchangedBy, recognise } from './write-trail.ts';
 
 /* Turns the planned steps into pictures: which nodes are shown, what each holds, and which messages travel. */
 
@@ -55,7 +55,12 @@ export function drawJourney(
   const { hubs, sample } = layout;
   const shown = new Set([...sample, ...(hubs?.nodes ?? []), ...involvedNodes(observed, planned)]);
   const versions = new VersionTable(observed);
-  const steps = planned.map((step) => drawStep(observed, step, shown, versions));
+  const steps = planned.map((step, index) => ({
+    ...drawStep(observed, step, shown, versions),
+    ...(hasOtherWrites(observed, planned[index - 1]?.shownAt ?? Infinity, step.shownAt) && {
+      hasOtherWrites: true as const,
+    }),
+  }));
   const groups = layout.groups.map(({ name, nodes }) => {
     return { name, size: nodes.length, nodes: nodes.filter((node) => shown.has(node)) };
   });
@@ -71,6 +76,13 @@ export function drawJourney(
     versions: versions.all,
     steps,
   };
+}
+
+function hasOtherWrites(observed: Observations, after: number, until: number): boolean {
+  return observationsByKey(observed)
+    .flatMap(({ writes }) => writes)
+    .filter((write) => write !== observed.own && write !== observed.rival && isConfirmedWrite(write))
+    .some(({ invoked, returned }) => invoked > after && (returned ?? Infinity) <= until);
 }
 
 /** A write that got no confirmation may arrive at any time. */
@@ -119,8 +131,8 @@ function drawStep(
     const { values, hint, leads } = change.after;
     const credited = atDestination?.get(node)?.after.values ?? null;
     nodes[node] = {
-      ...(values !== null && { copy: versions.ofCopy(change) }),
-      ...(versions.isFrom(observed.own, change) && { hasWrite: true }),
+      ...(values !== null && { copy: versions.ofCopy(change, shownAt) }),
+      ...(versions.isFrom(observed.own, change, shownAt) && { hasWrite: true }),
       ...(credited !== null && { destinationCopy: versions.ofValues(credited) }),
       ...(hint !== null && { hint: versions.ofHint(change) }),
       ...(down.includes(node) ? { isDown: true } : leads && { leads }),
@@ -131,8 +143,8 @@ function drawStep(
   const canStop = isCut || down.length > 0;
   const hops = hopsOf(
     messages.filter(
-      ({ from, to, isStopped, isStalled = false }) =>
-        shown.has(from) && shown.has(to) && (canStop || isStalled || !isStopped),
+      ({ from, to, isStopped, stall }) =>
+        shown.has(from) && shown.has(to) && (canStop || stall !== undefined || !isStopped),
     ),
   );
   return { event, at: shownAt, links, isCut, isolated: isolated[0] ?? null, nodes, hops };
@@ -158,7 +170,6 @@ function hopsOf(messages: readonly SentMessage[]): Hop[] {
 class VersionTable {
   readonly all: Version[] = [];
   readonly #indexes = new Map<string, number>();
-  readonly #byChange = new Map<Change, number>();
   readonly #recognise = memoizeEach((write: OperationRecord) => recognise(this.#observed, write));
   readonly #observed: Observations;
   readonly #followed: readonly OperationRecord[];
@@ -170,17 +181,15 @@ class VersionTable {
     );
   }
 
-  ofCopy(change: Change): number {
-    const known = this.#byChange.get(change);
-    if (known !== undefined) return known;
-    const held = this.#followed.filter((write) => this.isFrom(write, change));
-    const index = this.#indexOf(change.after.values ?? [], change.after.timestamp, held);
-    this.#byChange.set(change, index);
-    return index;
+  ofCopy(change: Change, shownAt: number): number {
+    const held = this.#followed.filter((write) => this.isFrom(write, change, shownAt));
+    return this.#indexOf(change.after.values ?? [], change.after.timestamp, held);
   }
 
   /** Once a node has lost a write, the same value there comes from another one, unless a retry has just been confirmed. */
-  isFrom(write: OperationRecord, { at, node, after }: Change): boolean {
+  isFrom(write: OperationRecord, change: Change, shownAt: number): boolean {
+    if (isUnchangedBy(this.#observed, write, change, shownAt)) return true;
+    const { at, node, after } = change;
     const holds = this.#recognise(write);
     if (at < write.invoked || !holds(after)) return false;
     const lastTryAt = isConfirmedWrite(write) ? (write.returned ?? 0) - WAIT_MS : 0;

@@ -3,6 +3,7 @@ import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
 import { partitionOf } from '../../systems/dynamodb/placement.ts';
+import { regionOf } from '../../systems/hbase/regions.ts';
 import { KeyProbe } from './key-probe.ts';
 
 /** Whether a node leads the key. A DynamoDB node leads some partitions and follows in others, so its role says nothing. */
@@ -30,6 +31,17 @@ export function replicationGroupOf(
 ): { readonly members: readonly NodeId[]; readonly leaders: readonly NodeId[] } {
   const members = (probe.owners ?? []).filter((node) => areInOneRegion(probe, client, node));
   return { members, leaders: members.filter((node) => leadsKey(probe, node, probe.view(node))) };
+}
+
+/** Whether an HBase node has the key's region open. It may hold no row yet. */
+export function servesRegion({ system, key }: KeyProbe, { facts }: Pick<ReplicaView, 'facts'>): boolean {
+  if (system.id !== 'hbase') return false;
+  return (
+    facts
+      .find(([label]) => label === 'regions')?.[1]
+      .split(' ')
+      .includes(regionOf(key)) === true
+  );
 }
 
 /** Whether the key has one copy, which moves to whichever node is in charge of it. */

@@ -50,12 +50,12 @@ export class MessageLog {
 
   observe(event: TimelineEvent): void {
     if (event.kind !== 'waits' && event.kind !== 'lost' && event.kind !== 'resent') return;
-    const { from, number } = event.flight;
+    const { from, to, number } = event.flight;
     if (event.kind === 'waits') {
       const latest = this.#latest;
       if (latest?.flight.from !== from || latest.flight.number !== number) return;
       const { entry } = latest;
-      if (!entry.isStopped) entry.isStalled = true;
+      if (!entry.isStopped) entry.stall = { from, to, isOneWay: this.#simulation.world.isCut(to, from) };
       entry.isStopped = true;
       entry.queuedUntil = Infinity;
       this.#queued.set(`${from} ${number}`, entry);

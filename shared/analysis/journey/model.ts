@@ -46,7 +46,8 @@ export type Hop = {
   readonly wave: number;
 };
 
-export type Connection = Pick<Hop, 'from' | 'to'>;
+/** A TCP connection that carries nothing although its link is up. `isOneWay`: the way back is cut. */
+export type Stall = Pick<Hop, 'from' | 'to'> & { readonly isOneWay: boolean };
 
 /** How a copy came to change. `catch-up`: by ordinary replication. */
 export type Transfer = 'rollback' | 'handoff' | 'read-repair' | 'anti-entropy' | 'catch-up';
@@ -107,8 +108,7 @@ export type StepEvent =
       readonly of: Role;
       readonly isAnswered: boolean;
       readonly reason: Reason;
-      /** The link of one of its messages is up, but their connection has not yet recovered. */
-      readonly stalled?: Connection;
+      readonly stalled?: Stall;
     }
   /** A request that had to wait is answered. `isRetried`: it is confirmed although a first attempt was rolled back. */
   | {
@@ -117,6 +117,8 @@ export type StepEvent =
       readonly missedNewLeader: boolean;
       readonly isRetried: boolean;
       readonly detour?: Detour;
+      /** What held it up longest, if it was served in the end. */
+      readonly obstacle?: Reason;
     }
   | { readonly kind: 'hints'; readonly of: Role; readonly holders: readonly NodeId[] }
   /** The faults end, or the copies meet, or both. */
@@ -129,7 +131,7 @@ export type StepEvent =
       /** The transfer began this long after the repair. */
       readonly afterMs: number;
       /** The request goes on waiting, because this connection has not yet recovered. */
-      readonly stalled?: Connection;
+      readonly stalled?: Stall;
       /** A node has restarted without its data, and others have copied that. */
       readonly isWipe?: true;
       /** The write's hints were delivered this long after the step, if something else updated the copies. */
@@ -147,6 +149,8 @@ export type JourneyStep = {
   readonly isCut: boolean;
   /** The first of the isolated nodes. */
   readonly isolated: NodeId | null;
+  /** A write other than the two requests has been confirmed since the step before. */
+  readonly hasOtherWrites?: true;
   readonly nodes: Readonly<Table<NodeState>>;
   readonly hops: readonly Hop[];
 };

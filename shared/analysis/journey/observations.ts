@@ -3,7 +3,7 @@ import type { Fate } from '../fates/model.ts';
 import type { FaultSpan } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import type { KeyProbe } from './key-probe.ts';
-import type { Hop, JourneyStep, ReadVerdict } from './model.ts';
+import type { Hop, JourneyStep, ReadVerdict, Stall } from './model.ts';
 import type { Trace } from './route.ts';
 
 /* What a replay has observed of one request, its key and the network. Times are virtual milliseconds. */
@@ -13,8 +13,8 @@ export type SentMessage = Omit<Hop, 'wave'> & {
   /** It waited in a stalled stream until then, when it was resent or dropped. */
   readonly queuedUntil?: number;
   readonly isResent?: true;
-  /** Its link was up, but the stream had not yet recovered from an earlier fault. */
-  readonly isStalled?: true;
+  /** Its link was up, but its stream was stalled. */
+  readonly stall?: Stall;
 };
 
 /** The network from `at` on. */

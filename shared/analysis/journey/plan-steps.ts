@@ -8,7 +8,7 @@ import { messagesOf, SPREAD_MS, type PlannedStep } from './steps/planned-step.ts
 import { recoveryStep } from './steps/recovery-step.ts';
 import { obstacleFor, requestSteps } from './steps/request-steps.ts';
 import { takeoverStep } from './steps/takeover-step.ts';
-import { hintsFor } from './write-trail.ts';
+import { hintsFor, LOOK_DELAY_MS } from './write-trail.ts';
 
 /*
  * Chooses the few moments that explain a request, from all that a replay has observed. Times are virtual milliseconds.
@@ -57,8 +57,13 @@ function middleSteps(observed: Observations, late: readonly Change[]): PlannedSt
   const firstAt = Math.min(own.invoked, rival?.invoked ?? Infinity);
   const fault = laterFault(observed, firstAt);
   const recovery = recoveryStep(observed, late, Math.max(own.invoked, fault[0]?.at ?? 0), requests);
+  // A takeover after the repair matters only where it decides between two writes, which the last step shows.
   const lastAt =
-    readAt(observed) ?? Math.max(...requests.map(({ shownAt }) => shownAt), ...recovery.map(({ at }) => at));
+    readAt(observed) ??
+    Math.max(
+      ...requests.map(({ shownAt }) => shownAt),
+      ...recovery.map(({ at, shownAt, endsAt = at }) => (shownAt > at ? at : endsAt)),
+    );
   const surroundings = [
     ...fault,
     ...takeoverStep(observed, firstAt, lastAt),
@@ -107,8 +112,11 @@ function hintsStep(observed: Observations, requests: readonly PlannedStep[]): Pl
     const [first, ...others] = write === null ? [] : hintsFor(observed, write);
     if (first === undefined) continue;
     const stored = [first, ...others.filter(({ at }) => at <= first.at + SPREAD_MS)];
-    const sent = requests.find(({ event }) => event.kind === 'request' && event.of === of);
-    const at = Math.max(stored.at(-1)?.at ?? first.at, sent?.at ?? 0);
+    const storedAt = stored.at(-1)?.at ?? first.at;
+    const earlier = requests.filter(({ event, at }) =>
+      event.kind === 'request' ? event.of === of : of === 'own' && at <= storedAt,
+    );
+    const at = Math.max(storedAt, ...earlier.map((step) => step.at + LOOK_DELAY_MS + 1));
     const holders = [...new Set(stored.map(({ node }) => node))];
     return [{ event: { kind: 'hints', of, holders }, at, shownAt: at, messages: [] }];
   }

@@ -117,7 +117,10 @@ export class RequestTracer {
       if (changesNetwork || event.at - pending.invoked >= LOOK_EVERY_MS / 2) this.#look(pending, event.at);
       // What a later fault does to a request must not be told of the time before it.
       if (changesNetwork)
-        pending.firstObstacle ??= pending.last?.reason ?? reasonUnder(pending, pending.rule);
+        pending.firstObstacle ??=
+          reasonUnder(pending, pending.firstRule) ??
+          pending.last?.reason ??
+          reasonUnder(pending, pending.rule);
     }
   };
 

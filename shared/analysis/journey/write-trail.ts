@@ -42,7 +42,7 @@ export function recognise(
     }) ?? false;
 }
 
-function isSameVersion(a: Holding, b: Holding): boolean {
+export function isSameVersion(a: Holding, b: Holding): boolean {
   return equal(a.ids, b.ids) && equal(a.values, b.values);
 }
 

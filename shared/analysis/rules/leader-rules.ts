@@ -1,6 +1,5 @@
 import { isRefusedUpFront } from '../../describe/failure.ts';
-import { regionOf } from '../../systems/hbase/regions.ts';
-import { replicationGroupOf } from '../journey/key-owner.ts';
+import { replicationGroupOf, servesRegion } from '../journey/key-owner.ts';
 import {
   actingLeader,
   answerCount,
@@ -165,13 +164,7 @@ function waitRule(attempt: Attempt): Rule | null {
 }
 
 function isRegionOpen({ probe }: Attempt): boolean {
-  const region = regionOf(probe.key);
-  const regionsOn = (node: string): string[] =>
-    probe
-      .status(node)
-      .facts.find(([label]) => label === 'regions')?.[1]
-      .split(' ') ?? [];
-  return probe.nodes.some((node) => probe.isRunning(node) && regionsOn(node).includes(region));
+  return probe.nodes.some((node) => probe.isRunning(node) && servesRegion(probe, probe.status(node)));
 }
 
 export const hbase: RuleFinder = (attempt) => {

@@ -78,8 +78,10 @@ export const cassandra: RuleFinder = (attempt) => {
   const quorum = replicaQuorum(attempt, { read: needed, write: needed });
   const isConditional = isAtWrite(attempt) && (CONDITIONAL_KINDS.includes(request.kind) || 'if' in options);
   const word = progress.fanOut?.word ?? '';
-  const usesPaxos = isConditional || isSerial(level) || word === 'prepare' || word === 'propose';
-  const isCommitting = !attempt.isServed && word === 'write';
+  const lacksPaxosQuorum = /consistency (LOCAL_)?SERIAL/.test(errorOf(attempt));
+  const usesPaxos =
+    isConditional || isSerial(level) || lacksPaxosQuorum || word === 'prepare' || word === 'propose';
+  const isCommitting = !attempt.isServed && !lacksPaxosQuorum && word === 'write';
   if (usesPaxos && !isCommitting)
     return quorumRule(attempt, { ...quorum, step: 'paxos', needed: majorityOf(length) });
   return orDisagreement(attempt, quorumRule(attempt, quorum));

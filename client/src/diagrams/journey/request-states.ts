@@ -35,5 +35,12 @@ export function ruleAt({ steps }: Journey, index: number): Rule | undefined {
     event?.kind === 'ending' && (event.ending.kind === 'stale' || event.ending.kind === 'read');
   const shown = isEndOfRead ? steps[index - 1]?.event : event;
   const isRivalsRule = isEndOfRead && shown?.kind === 'request' && shown.of === 'rival';
-  return shown !== undefined && 'reason' in shown && !isRivalsRule ? shown.reason.rule : undefined;
+  const rule = shown !== undefined && 'reason' in shown && !isRivalsRule ? shown.reason?.rule : undefined;
+  // Who was within reach no longer fits the picture once a fault has been repaired.
+  const isOutdated =
+    rule?.kind === 'count' &&
+    rule.measure === 'reachable' &&
+    shown?.kind === 'answer' &&
+    steps.slice(0, index).some((step) => step.event.kind === 'recovery' && step.event.isRepair);
+  return isOutdated ? undefined : rule;
 }

@@ -50,6 +50,12 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
       return { text: t('replaced.text', { node }), tone: 'info', detail };
     }
     case 'unknown':
+      if (isConfirmedWrite(own))
+        return {
+          text: t('unsettled.text', { node }),
+          tone: 'info',
+          detail: join(copies, t('unsettled.detail')),
+        };
       return {
         text: t('unknown.text', { node }),
         tone: 'info',
@@ -90,6 +96,10 @@ function statesIn({ step }: Context): NodeState[] {
   return Object.values(step.nodes).filter((state) => state !== undefined);
 }
 
+function isKept({ step: { event } }: Context): boolean {
+  return event.kind === 'ending' && event.ending.kind === 'kept';
+}
+
 function holdersIn(context: Context): NodeState[] {
   return statesIn(context).filter(({ hasWrite }) => hasWrite);
 }
@@ -111,6 +121,9 @@ function copiesText(context: Context): string {
     const isSample = journey.groups.some(({ nodes, size }) => nodes.length < size);
     // Without a confirmation, a write has no version by which to tell it from an equal one.
     const isAmbiguous = !isConfirmedWrite(own) && hasEqualValue(context);
+    // A write of the value that is already there may change nothing.
+    if (holdersIn(context).length === 0 && hasEqualValue(context) && isKept(context))
+      return t('copies.sameValue');
     return of === 0 || isAmbiguous ? '' : t('copies.have', { have: holdersIn(context).length, of, isSample });
   }
   const keyText = (key: string, place: 'copy' | 'destinationCopy'): string => {

@@ -72,6 +72,10 @@ export const t = defineMessages({
   stopped: 'Some of its messages are stopped.',
   stalled:
     'The connection from {from} to {to} is still stalled: after a fault, TCP retries only now and then.',
+  'stalled.oneWay':
+    'Nothing gets from {from} to {to} either, because TCP needs acknowledgements to come back.',
+  longest: 'This held it up longest: {reason} Then it gets through.',
+  tooLate: 'The repair came too late for it.',
   ownCopy: 'That includes its own copy.',
   heldUp: 'This holds the request up.',
   'detour.retry': 'A later attempt got through to {next}.',
@@ -94,12 +98,14 @@ export const t = defineMessages({
   'promotion.text': '{node} takes over as leader.',
   'promotion.term': 'Failover',
   'promotion.detail': 'It no longer hears from the old leader, and takes it for dead.',
-  'hints.text':
+  'hints.text': '{count, plural, one {{nodes} keeps a hint.} other {{nodes} keep hints.}}',
+  'hints.rival':
     '{count, plural, one {{nodes} keeps a hint} other {{nodes} keep hints}} for the write from {node}.',
   'hints.term': 'Hinted handoff',
   'hints.detail': 'A hint is a write that waits until its replica is within reach again.',
 
   'recovery.heal': 'The network heals.',
+  'recovery.uncut': 'The cut ends.',
   'recovery.restart': '{count, plural, one {{nodes} is back.} other {{nodes} are back.}}',
   'recovery.after': 'That happens {seconds, number} s after the fault ended.',
   'recovery.repair': 'A fault ends.',
@@ -189,6 +195,9 @@ export const t = defineMessages({
   'wipe.term': 'Data loss',
   'wipe.detail': 'A node has restarted without its data, and its replicas copy that empty state.',
   handoffAfter: 'Its hints are handed over within {seconds, number} s.',
+  'copies.sameValue': 'Its value is in the picture, and other writes have had the same one.',
+  'unsettled.text': 'The write from {node} was confirmed.',
+  'unsettled.detail': 'The copies do not show whether it lasts.',
   'copies.differ': 'The copies still differ.',
   'copies.have':
     '{have, plural, =0 {No copy} one {# copy} other {# copies}} out of {of, number}{isSample, select, true { shown} other {}} {have, plural, =0 {has} one {has} other {have}} it.',

@@ -1,4 +1,4 @@
-import type { JourneyStep } from '#shared/analysis/journey/model.ts';
+import type { JourneyStep, Stall } from '#shared/analysis/journey/model.ts';
 import type { GroupLink, LinkState } from '#shared/analysis/network/links.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { formatList } from '../../text/lists.ts';
@@ -43,6 +43,10 @@ export function faultSentences(step: JourneyStep): string[] {
     ...linkSentences('slow', slow),
     ...linkSentences('lossy', having('lossy')),
   ];
+}
+
+export function stallText({ from, to, isOneWay }: Stall): string {
+  return t(isOneWay ? 'stalled.oneWay' : 'stalled', { from, to });
 }
 
 function namesOf(links: readonly GroupLink[]): string {

@@ -1,7 +1,7 @@
 import type { StepEvent } from '#shared/analysis/journey/model.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
-import { downNodesIn, faultSentences, hasFaultyLinks } from './network-text.ts';
+import { downNodesIn, faultSentences, hasFaultyLinks, stallText } from './network-text.ts';
 import { copiesDiffer, join, nodesText, type Context } from './step-context.ts';
 
 type Recovery = Extract<StepEvent, { kind: 'recovery' }>;
@@ -17,7 +17,7 @@ export function recoveryText(event: Recovery, context: Context): HeadlineText & 
   const isHeal = isRepair && hasFaultyLinks(before) && !hasFaultyLinks(step);
   const restarted = isRepair ? downNodesIn(before).filter((node) => !step.nodes[node]?.isDown) : [];
   const repairs = join(
-    isHeal && t('recovery.heal'),
+    isHeal ? t('recovery.heal') : isRepair && before.isCut && !step.isCut && t('recovery.uncut'),
     restarted.length > 0 &&
       t('recovery.restart', { count: restarted.length, nodes: nodesText(restarted, context) }),
   );
@@ -33,7 +33,7 @@ export function recoveryText(event: Recovery, context: Context): HeadlineText & 
       updated.length > 0 && copiesDiffer(context) && t('copies.differ'),
       handoffAfterMs !== undefined &&
         t('handoffAfter', { seconds: Math.max(1, Math.round(handoffAfterMs / 1000)) }),
-      stalled !== undefined && t('stalled', stalled),
+      stalled !== undefined && stallText(stalled),
       ...(isRepair ? faultSentences(step) : []),
     ),
   };

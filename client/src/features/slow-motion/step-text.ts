@@ -1,8 +1,6 @@
-import { storesItsValue } from '#shared/analysis/journey/choose.ts';
-import type { Journey, JourneyStep, Role, StepEvent, Version } from '#shared/analysis/journey/model.ts';
+import type { Journey, JourneyStep, Role, StepEvent } from '#shared/analysis/journey/model.ts';
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { isUnmet } from '#shared/analysis/rules/model.ts';
-import { equal } from '#shared/base/json.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
 import { isWrite, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
@@ -17,7 +15,8 @@ import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reaso
 import type { HeadlineText } from '../round/headline.ts';
 import { endingText } from './ending-text.ts';
 import { t } from './messages.ts';
-import { faultSentences } from './network-text.ts';
+import { faultSentences, stallText } from './network-text.ts';
+import { firstStepWithOtherWrite } from './other-writes.ts';
 import { recoveryText } from './recovery-text.ts';
 import { join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
 import { leaderReadText, systemTextOf } from './system-text.ts';
@@ -54,24 +53,6 @@ function networkNews({ step, before = step }: Context): string {
   return faults === '' ? t('network.over') : t('network.now', { faults });
 }
 
-/** Unless it is mentioned, a new value from a request that is not followed seems to come from nowhere. -1 if there is none. */
-function firstStepWithOtherWrite({ steps, versions, requests, otherWritesFrom }: Journey): number {
-  const versionsIn = (step: JourneyStep | undefined): Version[] =>
-    Object.values(step?.nodes ?? {}).flatMap((node) => versions[node?.copy ?? -1] ?? []);
-  const followed = versions.filter(({ isFollowed }) => isFollowed.includes(true));
-  // A sum may have another version at each node.
-  const isFollowedSum = ({ values }: Version): boolean =>
-    !storesItsValue(requests.own) && followed.some((version) => equal(version.values, values));
-  const isOther = (version: Version): boolean =>
-    version.values.length > 0 && !followed.includes(version) && !isFollowedSum(version);
-  return steps.findIndex((step, index) => {
-    const known = versionsIn(steps[index - 1]);
-    const isRollback = step.event.kind === 'recovery' && step.event.transfer === 'rollback';
-    const mayHaveOthers = index > 0 && !isRollback && step.at >= (otherWritesFrom ?? Infinity);
-    return mayHaveOthers && versionsIn(step).some((version) => isOther(version) && !known.includes(version));
-  });
-}
-
 /** What the journey is about, such as a cell. */
 export function keyTextOf({ requests: { own } }: Journey): string {
   const name = shopKeyText(own) ?? keyName(own.key);
@@ -105,7 +86,7 @@ function textOf(event: StepEvent, context: Context): StepText {
       const { node } = journey.requests[of] ?? journey.requests.own;
       return {
         label: t('label.hints'),
-        text: t('hints.text', {
+        text: t(of === 'own' ? 'hints.text' : 'hints.rival', {
           count: holders.length,
           nodes: nodesText(holders, context),
           node: nameOf(node),
@@ -194,10 +175,13 @@ function explanationOf(request: OperationRecord, reason: Reason, { journey, name
   const isInOwnWords = kind === 'stand-in' && standIn !== undefined;
   const text = reasonText(isInOwnWords && rule ? { kind: 'reached', rule } : reason, nameOf(request.node));
   const isCount = rule?.kind === 'count';
+  const isAtRead = isCount
+    ? rule.step === 'read'
+    : rule?.kind === 'state' && rule.state === 'replicas-differ';
   return {
     ...text,
     detail: join(
-      isCount && rule.step === 'read' && isWrite(request) && t('readsFirst'),
+      isAtRead && isWrite(request) && t('readsFirst'),
       text.detail,
       isInOwnWords && standIn.detail,
       rule !== undefined && !isServing(kind) && (waits?.(rule, request) ?? leaderReadText(rule, request)),
@@ -258,7 +242,7 @@ function requestText(
       detail,
       countsOwnCopy(reason, step) && t('ownCopy'),
       hasStopped && t('stopped'),
-      stalled !== undefined && t('stalled', stalled),
+      stalled !== undefined && stallText(stalled),
       answer === 'error' && t('error', { error: request.error ?? '' }),
     ),
   };
@@ -266,7 +250,7 @@ function requestText(
 
 function answerText(
   request: OperationRecord,
-  { reason, missedNewLeader, isRetried, detour }: Extract<StepEvent, { kind: 'answer' }>,
+  { reason, missedNewLeader, isRetried, detour, obstacle }: Extract<StepEvent, { kind: 'answer' }>,
   context: Context,
 ): StepText {
   const found = answerOf(request);
@@ -275,20 +259,26 @@ function answerText(
   const waitedMs = (request.returned ?? request.invoked) - request.invoked;
   const seconds = waitedMs < 1000 ? Math.ceil(waitedMs / 100) / 10 : Math.round(waitedMs / 1000);
   const { detail } = explanationOf(request, reason, context);
-  const isRepeated = context.journey.steps.some(
-    ({ event }) =>
-      event.kind === 'request' &&
-      event.of === 'own' &&
-      explanationOf(request, event.reason, context).detail === detail,
-  );
+  const earlier = context.journey.steps.slice(0, context.journey.steps.indexOf(context.step));
+  const told = earlier.flatMap(({ event }) => {
+    const isOwn = event.kind === 'fault' || (event.kind === 'request' && event.of === 'own');
+    return isOwn && event.reason !== undefined ? explanationOf(request, event.reason, context).detail : [];
+  });
+  const longest = obstacle && explanationOf(request, obstacle, context).detail;
+  const delay =
+    longest !== undefined && !told.includes(longest)
+      ? t('longest', { reason: longest })
+      : detour && t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour);
+  const isAfterRepair = earlier.some(({ event }) => event.kind === 'recovery' && event.isRepair);
   return {
     label: t('label.answer'),
     text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
     tone: 'info',
     detail: join(
       isRetried ? t('retried') : missedNewLeader && t('missedNewLeader'),
-      detour !== undefined && t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour),
-      !isRepeated && detail,
+      delay,
+      !told.includes(detail) && detail,
+      answer === 'error' && isAfterRepair && t('tooLate'),
       answer === 'error' && t('error', { error: request.error ?? '' }),
     ),
   };

@@ -3,7 +3,7 @@ import { isWrite, type OperationRecord } from '../../../sim/operation.ts';
 import { storesItsValue, WAIT_MS } from '../choose.ts';
 import type { Change } from '../copy-history.ts';
 import { hasMovingCopy } from '../key-owner.ts';
-import type { Connection, Transfer } from '../model.ts';
+import type { Stall, Transfer } from '../model.ts';
 import {
   isFaulty,
   isWorse,
@@ -12,7 +12,7 @@ import {
   type NetworkState,
   type Observations,
 } from '../observations.ts';
-import { hintsFor, recognise, removalsOf } from '../write-trail.ts';
+import { hintsFor, isSameVersion, recognise, removalsOf } from '../write-trail.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
 
 /** The most specific first. */
@@ -55,12 +55,20 @@ function hintsDeliveredAt(observed: Observations, since: number): number | undef
 }
 
 /** Whether a change tells something about the request: it adds or removes its write, or settles a contest over it. */
-function relevanceFor(observed: Observations): (change: Change) => boolean {
+function relevanceFor(observed: Observations, repairedAt: number): (change: Change) => boolean {
   const { own, fate } = observed;
   if (fate === null || fate === 'not-applied') return () => false;
-  if (isContested(observed) || hintsFor(observed, own).length > 0) return () => true;
+  if (isContested(observed)) return () => true;
   const holds = recognise(observed, own);
-  return ({ before, after }) => holds(before) !== holds(after);
+  const isHinted = hintsFor(observed, own).length > 0;
+  // A version that no node had before the repair comes from a request that has only now got through.
+  const wasMissed = ({ after }: Change): boolean =>
+    observed.changes.some((one) => one.at < repairedAt && isSameVersion(one.after, after));
+  return (change) => {
+    const { before, after, transfer } = change;
+    if (holds(before) === holds(after)) return isHinted && transfer === 'handoff';
+    return transfer !== 'catch-up' || wasMissed(change);
+  };
 }
 
 function isContested({ fate }: Observations): boolean {
@@ -68,16 +76,13 @@ function isContested({ fate }: Observations): boolean {
 }
 
 /** A connection in which one of the request's messages still waits well after a repair. */
-function stalledAfter(
-  { own, messages }: Observations,
-  { at, isCut, down }: NetworkState,
-): Connection | undefined {
+function stalledAfter({ own, messages }: Observations, { at, isCut, down }: NetworkState): Stall | undefined {
   const later = at + WAIT_MS;
   if (isCut || (own.returned ?? Infinity) <= later) return undefined;
   const found = messages
     .get(own.id)
     ?.find((one) => one.at <= at && (one.queuedUntil ?? 0) > later && !down.includes(one.to));
-  return found && { from: found.from, to: found.to };
+  return found && { from: found.from, to: found.to, isOneWay: false };
 }
 
 /**
@@ -104,7 +109,7 @@ export function recoveryStep(
     .flatMap((key) =>
       key.changes
         .filter((one) => one.at >= from && isUpdate(one) && !isFresh(key, one, from))
-        .filter(relevanceFor(key)),
+        .filter(relevanceFor(key, from)),
     )
     .filter(
       (one) => !late.includes(one) && one.at < (one.transfer === 'catch-up' ? nextAt - WAIT_MS : nextAt),

@@ -1,8 +1,9 @@
 import { lookUp } from '../../../base/table.ts';
 import { isWrite, type OperationRecord } from '../../../sim/operation.ts';
 import type { Reason } from '../../review/model.ts';
+import { isUnmet } from '../../rules/model.ts';
 import { hasWaited, isConfirmedWrite, isServed, WAIT_MS } from '../choose.ts';
-import type { Connection, Detour, Role } from '../model.ts';
+import type { Detour, Role, Stall } from '../model.ts';
 import {
   faultSpanAt,
   nextChangeAfter,
@@ -60,7 +61,7 @@ function whenSent({ trace, probe }: Observations, { invoked }: OperationRecord, 
 }
 
 /** What a request did after the first of its messages that was stopped. Undefined if it only waited. */
-function detourOf(messages: readonly SentMessage[], returned: number): Detour | undefined {
+function detourOf(messages: readonly SentMessage[], returned: number, { rule }: Reason): Detour | undefined {
   const questions = messages.filter(({ kind }) => kind === 'data');
   const resent = questions.find(
     ({ isResent, queuedUntil = 0 }) =>
@@ -68,11 +69,19 @@ function detourOf(messages: readonly SentMessage[], returned: number): Detour | 
   );
   if (resent !== undefined) return { silent: resent.to, next: resent.to };
   const first = questions.find(({ isStopped }) => isStopped);
-  if (first === undefined) return undefined;
+  // A node that has become the leader replicates the request, and no longer looks for somebody to take it.
+  const hasTakenOver =
+    rule !== undefined && rule.node === first?.from && (rule.kind !== 'count' || rule.step === 'commit');
+  if (first === undefined || hasTakenOver) return undefined;
   const next = questions.find(
     ({ at, from, isStopped }) => from === first.from && !isStopped && at >= first.at + SHORTEST_TIMEOUT_MS,
   );
   return next && { silent: first.to, next: next.to };
+}
+
+function stalledIn(messages: readonly SentMessage[]): { stalled?: Stall } {
+  const stalled = messages.find(({ stall }) => stall !== undefined)?.stall;
+  return stalled === undefined ? {} : { stalled };
 }
 
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
@@ -97,10 +106,6 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
   const reason = isServed(request) ? service : obstacle;
   const changeAt = nextChangeAfter(observed, invoked);
   const isQuick = !hasWaited(request) || (isServed(request) && service.kind === 'stand-in');
-  const stalledIn = (some: readonly SentMessage[]): { stalled?: Connection } => {
-    const found = some.find(({ isStalled }) => isStalled);
-    return found === undefined ? {} : { stalled: { from: found.from, to: found.to } };
-  };
   if ((isQuick && answeredAt < changeAt) || (of === 'rival' && returned !== null)) {
     const event = { kind: 'request', of, isAnswered: true, reason, ...stalledIn(messages) } as const;
     return [{ event, beginsAt: invoked, at: answeredAt, shownAt, messages }];
@@ -128,11 +133,20 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
   const isRetried =
     isConfirmedWrite(request) &&
     removalsOf(observed).some(({ at, transfer }) => transfer === 'rollback' && at < returned);
-  const detour = isServed(request) && hasWaited(request) ? detourOf(sent, returned) : undefined;
+  const wasDelayed = isServed(request) && hasWaited(request);
+  const detour = wasDelayed ? detourOf(sent, returned, service) : undefined;
+  const isNotable = wasDelayed && !missedNewLeader && obstacle.rule !== undefined && isUnmet(obstacle.rule);
   return [
     waiting,
     {
-      event: { kind: 'answer', reason, missedNewLeader, isRetried, ...(detour && { detour }) },
+      event: {
+        kind: 'answer',
+        reason,
+        missedNewLeader,
+        isRetried,
+        ...(detour && { detour }),
+        ...(isNotable && { obstacle }),
+      },
       at: returned,
       shownAt,
       messages: lastTry,

@@ -35,6 +35,15 @@ test.each([
   ['mongodb-majority-read', 13_000, /has the newer write, but a majority read hides it/],
   ['transfer-half-lost', 12_000, /The credit to “bob” is lost\. “alice” is \d+ in 6 copies\. “bob” is/],
   ['couchdb-remove', 12_000, /kept side by side/],
+  ['redis-restart', 12_000, /n2 is back\. A node has restarted without its data.*\n.*confirmed, and is lost/],
+  [
+    'cassandra-hint',
+    12_000,
+    /n2 keeps a hint.*\n.*Hints are delivered to n4 and n6\. That happens 3 s after/,
+  ],
+  ['riak-late-handoff', 90_000, /Replicas compare their data.*Its hints are handed over within 50 s/],
+  ['riak-double-count', 80_000, /It gets 10\..*\n.*counts a change twice/],
+  ['zookeeper-killed-server', 12_000, /It gets an error\. n1 reaches only 1 of 3 nodes\. A majority is 2/],
 ])('the slow motion of %s says what decided', (name, at, expected) => {
   const steps = stepTextsOf(follow(name, at));
   expect(steps.map(({ text, detail }) => `${text} ${detail}`).join('\n')).toMatch(expected);

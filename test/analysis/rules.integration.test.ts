@@ -1,17 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
 import { followRequests } from '#shared/analysis/journey/follow.ts';
+import { labelMessage } from '#shared/describe/messages/index.ts';
 import { createSimulation } from '#shared/engine/engines.ts';
 import { playScenario, SYSTEM_IDS } from '../support/fault-scenario.ts';
 import { record, textOf } from '../support/recordings.ts';
 import { drawRound } from '../support/varied-round.ts';
+import { between, LAG_MS, SAMPLE_MS, stepClaims } from './step-claims.ts';
 
 /* Checks slow motions against the raw run, without the analysis's own code. */
 
 const SEEDS = [1, 2, 6];
-const SAMPLE_MS = 50;
-/** A heartbeat's effect on a copy is drawn up to this late. */
-const LAG_MS = 450;
+/** In this round, replicas store a write whose answers are stopped. */
+const PINNED_SEEDS = { quorum: [8] };
 
 /** What the real clients' errors say was needed, and what they got. */
 const COUNTS_IN_ERRORS = [
@@ -30,24 +31,34 @@ const OUTCOMES = [
   ],
   ...['state down', 'state in-doubt', 'state too-few-up', 'role served', 'role stopped'],
   ...['kept', 'replaced', 'lost', 'siblings', 'unknown', 'never-stored', 'not-applied', 'read', 'stale'],
-  ...['stale, and its value is written again', 'transfer'],
+  ...['stale, and its value is written again', 'transfer', 'undone by overwrite', 'overwritten and lost'],
+  ...['isolated', 'one-way', 'flapping', 'slow', 'crashed', 'stalled', 'detour', 'retry', 'hints'],
+  ...['catch-up', 'late catch-up', 'copies still differ', 'state unassigned'],
 ];
 
 /** Plays a round, and keeps every message, and each node's copies and links twenty times a second and at `times`. */
 function play({ header, entries, until }, times: number[]) {
   const simulation = createSimulation(header);
   const { world } = simulation;
-  const [messages, moments] = [[], []];
-  world.observe = ({ kind, at, flight }) => {
-    if (flight !== undefined && kind !== 'sent')
-      messages.push({ kind, at, from: flight.from, to: flight.to });
+  const [messages, moments, rollbacks] = [[], [], []];
+  world.observe = ({ kind, at, flight, node, mark }) => {
+    if (mark?.name === 'rollback') rollbacks.push({ at, node });
+    if (flight === undefined || kind === 'sent') return;
+    const { from, to, sentAt, body } = flight;
+    const { key, role } = labelMessage(header, body);
+    messages.push({ kind, at, from, to, sentAt, key });
+    // A picture may show a value that lasts for less than a sample.
+    if (role === 'data' && kind === 'delivered' && times.some((time) => at <= time && at > time - SAMPLE_MS))
+      note();
   };
   const note = () => {
     const up = world.nodes.filter((node) => world.node(node).up);
     const reach = (a) => up.filter((b) => a === b || !(world.isCut(a, b) || world.isCut(b, a))).length;
     const perNode = (find) => Object.fromEntries(world.nodes.map((node) => [node, find(node)]));
-    const copies = perNode((node) => structuredClone(world.view(node).data));
-    moments.push({ at: world.now, up, reach: perNode(reach), copies });
+    const views = perNode((node) => world.view(node));
+    const copies = perNode((node) => structuredClone(views[node].data));
+    const hints = perNode((node) => structuredClone(views[node].hints ?? []));
+    moments.push({ at: world.now, up, reach: perNode(reach), copies, hints });
   };
   const stops = [...entries, ...[...new Set(times), until].map((at) => ({ at }))].sort((a, b) => a.at - b.at);
   for (const entry of stops) {
@@ -60,10 +71,9 @@ function play({ header, entries, until }, times: number[]) {
     if (entry.command !== undefined) simulation.apply(entry);
     note();
   }
-  return { world, messages, moments };
+  return { world, messages, moments, rollbacks };
 }
 
-const between = (items, from, until) => items.filter(({ at }) => at >= from && at <= (until ?? Infinity));
 const isConfirmed = (one) => one.class === 'ok' && one.returned !== null;
 
 /** Each claim of a rule, with whether the raw run bears it out. */
@@ -77,6 +87,12 @@ function ruleClaims(rule, request, isAnswer, { world, messages, moments }, seen:
     return {
       'the node was down': rule.state !== 'down' || states.some(({ up }) => !up.includes(rule.node)),
       'the key was locked there': rule.state !== 'in-doubt' || states.some(isLocked),
+      'no server had the key':
+        rule.state !== 'unassigned' ||
+        states.some(({ up, copies }) => up.every((node) => copies[node][request.key] === undefined)),
+      'the error needs as many':
+        rule.state !== 'too-few-up' ||
+        rule.needed === +(/(\d+) required but only/.exec(request.error)?.[1] ?? rule.needed),
       'it was refused': rule.state !== 'too-few-up' || request.class !== 'ok',
     };
   }
@@ -174,6 +190,15 @@ function endingClaims(journey, { world, moments }, seen: Set<string>) {
       own.kind !== 'transfer' ||
       event.ending.kind !== 'lost' ||
       [own.key, own.to].every((key) => detail.includes(key)),
+    'a confirmed write is not called unconfirmed': !isConfirmed(own) || !text.includes('never confirmed'),
+    'a write that is kept is on some copy': !text.includes('is kept') || holders !== 0,
+    'a write is discarded only where it was':
+      event.ending.cause !== 'discarded' ||
+      event.ending.sources.every((node) =>
+        between(moments, 0, at).some(({ copies }) =>
+          copies[node][own.key]?.values.includes(journey.requests.rival.value),
+        ),
+      ),
     'a stale read is called one': !isStale || (event.ending.kind === 'stale' && !text.includes('not stale')),
     'a stale read missed a write':
       event.ending.kind !== 'stale' || updates.some((one) => isConfirmed(one) && one.returned < own.invoked),
@@ -189,9 +214,9 @@ function endingClaims(journey, { world, moments }, seen: Set<string>) {
 describe('slow motions of random rounds', () => {
   const seen = new Set<string>();
 
-  test.each(SYSTEM_IDS)('on %s, every rule and ending agrees with the raw messages and copies', (system) => {
+  test.each(SYSTEM_IDS)('on %s, every step agrees with the raw messages and copies', (system) => {
     const faults = [];
-    for (const seed of SEEDS) {
+    for (const seed of [...SEEDS, ...(PINNED_SEEDS[system] ?? [])]) {
       const round = drawRound(system, seed);
       const { header, entries, until } = round;
       const requests = playScenario(round, undefined, Infinity).world.operations;
@@ -206,7 +231,7 @@ describe('slow motions of random rounds', () => {
       const raw = play(round, endings);
       for (const request of requests) {
         const journey = journeys[request.id];
-        const claims = [endingClaims(journey, raw, seen)];
+        const claims = [endingClaims(journey, raw, seen), ...stepClaims(journey, round, raw, seen)];
         for (const { event } of journey.steps) {
           if (event.kind !== 'answer' && !(event.kind === 'request' && event.of === 'own')) continue;
           const { rule } = event.reason;

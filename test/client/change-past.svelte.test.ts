@@ -93,6 +93,14 @@ describe('the result', () => {
       .getAllByRole('listitem')
       .map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
 
+  test('a cluster with two stores is named by both', async () => {
+    const { changed, work } = changedRun({ ...ONE_LINK, stores: { ap: { system: 'last-write-wins' } } });
+    changed.open('heal~9000');
+    render(ChangeResult, { changed, hiddenPictures: [], onwatch: vi.fn() });
+    await work();
+    within(await card('Your version')).getByText(/^etcd and last write wins, cut for 4 s$/);
+  });
+
   test('both outcomes stand side by side, and the changed run can be watched, saved and undone', async () => {
     const { changed, work, onwatch } = await show('heal~9000');
     await work();

@@ -101,6 +101,14 @@ test('a clicker leads a round in the chosen groups, one step for each press, and
   // The large button now leads back, and the small one that did so all along has stayed in its place.
   expect(screen.getAllByRole('button', { name: 'Back to the result' })).toHaveLength(2);
   await after(key('PageDown'));
+
+  classroom.setOverlay('slow-motion', true);
+  await pass();
+  const listed = await screen.findAllByRole('button', { name: /^n\d+:/ });
+  expect(listed[0].textContent).toMatch(/ lost, /);
+  expect(listed.some(({ textContent }) => textContent.includes(' kept, '))).toBe(true);
+  classroom.setOverlay('slow-motion', false);
+  await pass();
   await press('Next: Merging a conflict');
   expect([classroom.setup, sides()]).toEqual(['merge', ['ABCD']]);
 });

@@ -62,13 +62,13 @@ test('a write that takes effect after its timeout says so, and appears only then
 
 test('a failed write is not credited with an equal value that another student wrote', async () => {
   const { owner, nodesBut, cutOff, write, healAndFollow } = await open('redis-cluster', 6);
-  const [first, second] = nodesBut(owner, 'n1');
   await cutOff(owner);
-  const failed = await write(first, 'gold', 30_000);
-  await write(second, 'gold', 12_000);
+  const failed = await write(nodesBut(owner, 'n1')[0], 'gold', 2000);
+  await write(owner, 'gold', 30_000);
   const { text, holders } = await healAndFollow(failed);
   expect(text).toMatch(/gets an error[^]*Other writes have arrived meanwhile/);
-  expect(holders.flat().filter((node) => node !== owner)).toEqual([]);
+  expect(text).toContain('The same value in the picture comes from another write.');
+  expect(holders.flat()).toEqual([]);
 });
 
 test('a request that waits behind its client’s attempt to connect names the server', async () => {

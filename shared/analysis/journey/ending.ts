@@ -43,6 +43,13 @@ export function endingOf(observed: Observations, late: readonly Change[], at: nu
   if (fate === 'conflicting' && holdings.some(isAmongSiblings)) return { kind: 'siblings' };
   if (!isConfirmedWrite(own) && (fate === 'unknown' || fate === 'replaced'))
     return unconfirmedEnding(observed, at);
+  // A write counts as kept if its value is there at the end, which may be long after this picture.
+  const isOverwritten = holdings.every(
+    ({ values, hint }) => values?.length !== 0 && !showsWrite(values, own) && !showsWrite(hint, own),
+  );
+  const hasCopies = holdings.some(({ values }) => values !== null);
+  if (fate === 'kept' && own.kind === 'write' && isConfirmedWrite(own) && hasCopies && isOverwritten)
+    return { kind: 'replaced' };
   const [arrival] = late;
   return arrival === undefined ? { kind: fate } : { kind: 'late', delayMs: arrival.at - (own.returned ?? 0) };
 }
@@ -147,6 +154,13 @@ function staleEnding(observed: Observations, at: number): Ending {
   const differs = valuesText(holdings.get(responder)?.values ?? []) !== valuesText(answer);
   if (rule?.kind === 'role' && rule.role === 'committed-copy' && differs)
     return { kind: 'stale', cause: 'withheld', sources: sources.filter(showsNewer) };
+  const hadNewer = (node: NodeId): boolean =>
+    observed.changes.some(
+      (one) => one.node === node && one.at <= at && holdsNewer(one.after) && one.at >= (rival?.invoked ?? 0),
+    );
+  const isDiscarded = (node: NodeId): boolean => hadNewer(node) && !holdsNewer(holdings.get(node) ?? null);
+  if (lacking.length > 0 && lacking.every(isDiscarded))
+    return { kind: 'stale', cause: 'discarded', sources: lacking };
   return lacking.length > 0 || sources.length === 0
     ? { kind: 'stale', cause: 'lacked', sources: lacking }
     : { kind: 'stale', cause: 'arrived', sources };

@@ -43,7 +43,7 @@ export class MessageLog {
     const isFailedConnection = isStopped && body.kind === 'request';
     if ((role === 'background' && !isFailedConnection) || isForAnother(label, request)) return;
     const kind = role === 'refusal' ? role : role === 'ack' || body.kind === 'reply' ? 'answer' : 'data';
-    const entry: Entry = { at: sentAt, from, to, kind, isStopped };
+    const entry: Entry = { at: sentAt, arrivesAt: flight.at, from, to, kind, isStopped };
     entries.push(entry);
     this.#latest = { flight, entry };
   }
@@ -65,7 +65,7 @@ export class MessageLog {
     if (entry === undefined) return;
     this.#queued.delete(`${from} ${number}`);
     entry.queuedUntil = event.at;
-    if (event.kind === 'resent') entry.isResent = true;
+    if (event.kind === 'resent') Object.assign(entry, { isResent: true, arrivesAt: event.flight.at });
   }
 }
 

@@ -57,9 +57,9 @@ export type ReadVerdict = 'fresh' | 'stale' | 'siblings' | 'overcounted' | 'dirt
 
 /**
  * Why the copies that answered a stale read did not return the newer write: they `lacked` it, one `withheld` it because
- * no majority had it, or it `arrived` while the answer was under way.
+ * no majority had it, it `arrived` while the answer was under way, or they had stored it and `discarded` it since.
  */
-export type StaleCause = 'lacked' | 'withheld' | 'arrived';
+export type StaleCause = 'lacked' | 'withheld' | 'arrived' | 'discarded';
 
 /** How a journey ends: with a write's fate, or the verdict on a read. */
 export type Ending =
@@ -109,6 +109,8 @@ export type StepEvent =
       readonly isAnswered: boolean;
       readonly reason: Reason;
       readonly stalled?: Stall;
+      /** Some of its messages are still on a slow link. */
+      readonly isUnderWay?: true;
     }
   /** A request that had to wait is answered. `isRetried`: it is confirmed although a first attempt was rolled back. */
   | {
@@ -119,6 +121,8 @@ export type StepEvent =
       readonly detour?: Detour;
       /** What held it up longest, if it was served in the end. */
       readonly obstacle?: Reason;
+      /** It failed after a repair, since which none of its messages was sent. */
+      readonly isNotResent?: true;
     }
   | { readonly kind: 'hints'; readonly of: Role; readonly holders: readonly NodeId[] }
   /** The faults end, or the copies meet, or both. */
@@ -137,7 +141,8 @@ export type StepEvent =
       /** The write's hints were delivered this long after the step, if something else updated the copies. */
       readonly handoffAfterMs?: number;
     }
-  | { readonly kind: 'ending'; readonly ending: Ending };
+  /** `reason`: what a request that never got an answer was waiting for at the end. */
+  | { readonly kind: 'ending'; readonly ending: Ending; readonly reason?: Reason };
 
 export type JourneyStep = {
   readonly event: StepEvent;

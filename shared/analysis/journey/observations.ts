@@ -10,6 +10,8 @@ import type { Trace } from './route.ts';
 
 export type SentMessage = Omit<Hop, 'wave'> & {
   readonly at: number;
+  /** When it is due. Missing for a message that is known only by its effect. */
+  readonly arrivesAt?: number;
   /** It waited in a stalled stream until then, when it was resent or dropped. */
   readonly queuedUntil?: number;
   readonly isResent?: true;

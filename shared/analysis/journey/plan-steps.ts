@@ -24,7 +24,11 @@ import { hintsFor, LOOK_DELAY_MS } from './write-trail.ts';
 /** If there are too many steps, these are left out, in this order. */
 const OPTIONAL_STEPS: readonly StepEvent['kind'][] = ['fault', 'answer', 'hints'];
 
-export function planSteps(observed: Observations): PlannedStep[] {
+export function planSteps(all: Observations): PlannedStep[] {
+  const { own, trace } = all;
+  const { obstacle, lastObstacle } = lookUp(trace.routes, own.id) ?? {};
+  // A request that dies with its node has competed with none.
+  const observed = obstacle?.kind === 'down' && all.fate === 'not-applied' ? { ...all, rival: null } : all;
   const late = lateArrivalsOf(observed);
   const found = middleSteps(observed, late);
   // A picture must not run ahead of the next step. A late arrival belongs to the last one.
@@ -34,7 +38,11 @@ export function planSteps(observed: Observations): PlannedStep[] {
   });
   const overAt = Math.max(...found.map(({ shownAt, endsAt = 0 }) => Math.max(shownAt, endsAt)));
   const at = Math.max(readAt(observed) ?? Math.max(overAt, settledAt(observed, late)), steps.at(-1)?.at ?? 0);
-  const ending: StepEvent = { kind: 'ending', ending: endingOf(observed, late, at) };
+  const ending: StepEvent = {
+    kind: 'ending',
+    ending: endingOf(observed, late, at),
+    ...(own.returned === null && lastObstacle && { reason: lastObstacle }),
+  };
   return shortened([
     startStep(observed, steps),
     ...steps.map((step) => ({ ...step, shownAt: Math.min(step.shownAt, at) })),
@@ -90,9 +98,9 @@ function shortened(steps: readonly PlannedStep[]): PlannedStep[] {
 
 /** The first fault that came after the first request, if the followed one can have met it. */
 function laterFault(observed: Observations, firstAt: number): PlannedStep[] {
-  const { own, rival, fate, trace } = observed;
+  const { own, fate, trace } = observed;
   const isUndone = fate === 'lost' || fate === 'conflicting';
-  const until = isUndone ? Infinity : Math.max(own.returned ?? Infinity, rival?.invoked ?? 0);
+  const until = isUndone ? Infinity : (own.returned ?? Infinity);
   const found = networkChanges(observed).find(
     ({ before, after }) => after.at > firstAt && after.at <= until && isWorse(after, before),
   );

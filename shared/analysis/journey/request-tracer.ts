@@ -20,14 +20,12 @@ import { fanOutAfter, noteDelivery } from './fan-out.ts';
 import { KeyProbe } from './key-probe.ts';
 import { MessageOwners } from './message-owners.ts';
 import { obstacleOf } from './obstacle.ts';
-import type { Progress, Route, Takeover, Trace } from './route.ts';
+import { SLOW_MESSAGE_MS, type Progress, type Route, type Takeover, type Trace } from './route.ts';
 
 /** Waiting requests are looked at this often. It is shorter than an election. Virtual milliseconds. */
 const LOOK_EVERY_MS = 500;
 /** A request passes a leader within this many nodes, or not at all. */
 const HOPS_TO_LEADER = 3;
-/** No message takes this long on a healthy link. */
-const SLOW_MESSAGE_MS = 250;
 const ROUTES_MAX = 50_000;
 const TAKEOVERS_MAX = 200;
 
@@ -39,6 +37,9 @@ type Request = Pick<OperationRecord, 'id' | 'kind' | 'key' | 'node' | 'invoked'>
   readonly options?: Options | null | undefined;
 };
 
+/** What a request was seen to wait for, and when. */
+type Sighting = { readonly at: number; readonly reason: Reason };
+
 type Pending = Progress & {
   readonly request: Request;
   readonly probe: KeyProbe;
@@ -46,11 +47,12 @@ type Pending = Progress & {
   /** What has held it up, by kind. */
   readonly delays: Map<Reason['kind'], ReasonSpan>;
   /** What held it up once its first messages had had time to arrive. */
-  firstObstacle: Reason | null;
+  firstObstacle: Sighting | null;
   last: { readonly at: number; readonly reason: Reason | null } | null;
-  /** The rule that decided at the last look, and at the first. */
+  /** The rule that decided at the last look. */
   rule: Rule | null;
-  firstRule: Rule | null;
+  /** The rule that it waited under at the first look, whether or not anything was in its way. */
+  firstRule: Sighting | null;
   /** Null while it waits. */
   outcome: Outcome | null;
   /** It ended when a timer ran out, not when a message arrived. */
@@ -116,11 +118,7 @@ export class RequestTracer {
     for (const pending of this.#pending.values()) {
       if (changesNetwork || event.at - pending.invoked >= LOOK_EVERY_MS / 2) this.#look(pending, event.at);
       // What a later fault does to a request must not be told of the time before it.
-      if (changesNetwork)
-        pending.firstObstacle ??=
-          reasonUnder(pending, pending.firstRule) ??
-          pending.last?.reason ??
-          reasonUnder(pending, pending.rule);
+      if (changesNetwork) pending.firstObstacle ??= pending.firstRule ?? sightingOf(pending, event.at);
     }
   };
 
@@ -268,9 +266,11 @@ export class RequestTracer {
     const seen = obstacle ?? (isLocked ? UNEXPLAINED : null);
     const reason = seen && withRule(seen, rule);
     pending.rule = rule;
-    if (at - pending.invoked >= LOOK_EVERY_MS / 2) pending.firstRule ??= rule;
     pending.last = { at, reason };
-    if (at - pending.invoked >= LOOK_EVERY_MS / 2) pending.firstObstacle ??= reason;
+    if (at - pending.invoked >= LOOK_EVERY_MS / 2) {
+      pending.firstRule ??= sightingOf(pending, at);
+      pending.firstObstacle ??= reason && { at, reason };
+    }
     charge(reason, 1);
   }
 
@@ -305,7 +305,8 @@ function ruleOf(pending: Pending, obstacle: Reason | null, isServed: boolean): R
 }
 
 function routeOf(pending: Pending, at: number): Route {
-  const { server, leader, outcome, fanOut, firstRule } = pending;
+  const { server, leader, outcome, fanOut } = pending;
+  const first = pending.firstObstacle ?? pending.firstRule;
   const isServed = outcome !== null && (outcome.class === 'ok' || isCorrectRefusal(outcome));
   const rule = isServed ? ruleOf(pending, null, true) : null;
   const obstacle = mainObstacleOf(pending, isServed);
@@ -315,13 +316,16 @@ function routeOf(pending: Pending, at: number): Route {
     service: { ...serviceOf(pending, at), ...(rule !== null && { rule }) },
     answeredBy: [...(fanOut?.agreed ?? [])],
     obstacle,
-    firstObstacle: pending.firstObstacle ?? reasonUnder(pending, firstRule) ?? obstacle,
+    firstObstacle: first?.reason ?? obstacle,
+    firstSeenAt: first?.at ?? at,
+    lastObstacle: sightingOf(pending, at)?.reason ?? null,
   };
 }
 
-/** The reason of a request that waits under a rule, with nothing lasting in its way. */
-function reasonUnder({ mishap }: Pending, rule: Rule | null): Reason | null {
-  return rule && withRule({ kind: mishap ?? UNEXPLAINED.kind }, rule);
+/** The obstacle at the last look, or else the rule that the request waited under. */
+function sightingOf({ last, rule, mishap }: Pending, at: number): Sighting | null {
+  const reason = last?.reason ?? (rule && withRule({ kind: mishap ?? UNEXPLAINED.kind }, rule));
+  return reason && { at, reason };
 }
 
 function mainObstacleOf({ delays, mishap, rule }: Pending, isServed: boolean): Reason | null {

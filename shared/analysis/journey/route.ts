@@ -3,6 +3,9 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Reason } from '../review/model.ts';
 import type { FanOut } from './fan-out.ts';
 
+/** No message takes this long on a healthy link. Virtual milliseconds. */
+export const SLOW_MESSAGE_MS = 250;
+
 /** A message of a request that did not arrive. */
 export type Stop = {
   readonly from: NodeId;
@@ -47,6 +50,10 @@ export type Route = Pick<Progress, 'server' | 'leader'> & {
   readonly obstacle: Reason | null;
   /** What held it up first. */
   readonly firstObstacle: Reason | null;
+  /** When that was seen, in virtual milliseconds. */
+  readonly firstSeenAt: number;
+  /** What held it up at the last look. */
+  readonly lastObstacle: Reason | null;
 };
 
 /** A node has won an election, or taken over another's data. `at`: virtual milliseconds. */

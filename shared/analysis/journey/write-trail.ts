@@ -111,6 +111,26 @@ export function receiversOf({ messages }: Observations, { id }: OperationRecord)
   return [...new Set(arrived?.map(({ to }) => to))];
 }
 
+/** Whether a copy had a confirmed write's value already, and has got the write by `at` without showing a change. */
+export function isUnchangedBy(
+  observed: Observations,
+  write: OperationRecord,
+  change: Change,
+  at: number,
+): boolean {
+  const { node, after } = change;
+  const isOlder =
+    change.at < write.invoked && after.timestamp === undefined && equal(after.values, [write.value]);
+  if (!isOlder || write.kind !== 'write' || !isConfirmedWrite(write) || at < (write.returned ?? 0))
+    return false;
+  const sent = (observed.messages.get(write.id) ?? []).filter(
+    ({ to, kind }) => to === node && kind === 'data',
+  );
+  return (
+    sent.length > 0 && sent.every(({ isStopped, arrivesAt = Infinity }) => !isStopped && arrivesAt <= at)
+  );
+}
+
 /** Whether a copy's new value comes from this write beyond doubt, and not from another with the same value. */
 export function isSurelyFrom(observed: Observations, write: OperationRecord, { at }: Change): boolean {
   const earlier = writesAlike(observed, write).filter(({ invoked }) => invoked <= at);

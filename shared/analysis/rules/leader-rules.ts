@@ -31,6 +31,12 @@ export const zookeeper: RuleFinder = (attempt) => {
   const { server, leader, fanOut } = progress;
   if (errorOf(attempt).includes('Not a read-only call'))
     return { kind: 'state', state: 'read-only', node: server };
+  // With a leader in reach, only a client without a connection sends nothing.
+  const isReconnecting =
+    !isServed &&
+    attempt.obstacle?.kind === 'leader-not-found' &&
+    attempt.probe.status(server).leader !== null;
+  if (isReconnecting) return { kind: 'state', state: 'reconnecting', node: progress.client };
   if (isWriting(attempt) || fanOut?.word === 'write') return consensusRule(attempt);
   if (!isServed) return leaderlessRule(attempt);
   if (options['sync'] === true || request.kind === 'sync')
@@ -154,6 +160,8 @@ function waitRule(attempt: Attempt): Rule | null {
   const needed = typeof wait === 'object' ? Number(wait?.['replicas'] ?? 0) : 0;
   const { leader: node } = progress;
   if (needed === 0 || node === null || !isWriting(attempt)) return null;
+  // The client sends WAIT only once it has the master's reply.
+  if (outcome?.class !== 'ok' && !probe.reaches(progress.client, node, 'clients')) return null;
   const replicas = (probe.owners ?? []).filter((owner) => owner !== node);
   if (outcome?.class !== 'ok') {
     const rule = logRule(attempt, { step: 'backups', node, needed }, replicas);

@@ -51,6 +51,7 @@ const STATES = [
   'read-only',
   'uncovered-slots',
   'out-of-touch',
+  'reconnecting',
   'misrouted',
   'not-located',
   'unassigned',

@@ -1,3 +1,4 @@
+import { isRefusedUpFront } from '../../describe/failure.ts';
 import type { OperationKind } from '../../sim/operation.ts';
 import { blockFor, CONSISTENCY_LEVELS, isSerial } from '../../systems/cassandra/consistency.ts';
 import {
@@ -82,7 +83,9 @@ export const cassandra: RuleFinder = (attempt) => {
   const usesPaxos =
     isConditional || isSerial(level) || lacksPaxosQuorum || word === 'prepare' || word === 'propose';
   const isCommitting = !attempt.isServed && !lacksPaxosQuorum && word === 'write';
-  if (usesPaxos && !isCommitting)
+  // A transfer that is refused at another level has not got past its read.
+  const isRefusedBeforePaxos = isRefusedUpFront(errorOf(attempt)) && !lacksPaxosQuorum;
+  if (usesPaxos && !isCommitting && !isRefusedBeforePaxos)
     return quorumRule(attempt, { ...quorum, step: 'paxos', needed: majorityOf(length) });
   return orDisagreement(attempt, quorumRule(attempt, quorum));
 };

@@ -89,13 +89,17 @@ export function valueCounts(
   step: JourneyStep,
   nodes: readonly NodeId[],
   place: 'copy' | 'destinationCopy',
-): { readonly value: string; readonly count: number }[] {
-  const counts = new Map<string, number>();
+): { readonly value: string; readonly count: number; readonly isEmpty: boolean }[] {
+  const counts = new Map<string, { count: number; isEmpty: boolean }>();
   for (const node of nodes) {
     const values = versions[step.nodes[node]?.[place] ?? -1]?.values;
     if (values === undefined) continue;
-    const value = shopValueText(requests.own, values[0] ?? null) ?? valuesText(values);
-    counts.set(value, (counts.get(value) ?? 0) + 1);
+    const inShop = shopValueText(requests.own, values[0] ?? null);
+    const value = inShop ?? valuesText(values);
+    counts.set(value, {
+      count: (counts.get(value)?.count ?? 0) + 1,
+      isEmpty: inShop === null && values.length === 0,
+    });
   }
-  return [...counts].map(([value, count]) => ({ value, count })).sort((a, b) => b.count - a.count);
+  return [...counts].map(([value, counted]) => ({ value, ...counted })).sort((a, b) => b.count - a.count);
 }

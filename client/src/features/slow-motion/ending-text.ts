@@ -24,6 +24,13 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
     case 'lost':
       return lostText(ending, context);
     case 'stale':
+      if (ending.cause === 'discarded')
+        return {
+          text: t('discarded.text', { node }),
+          tone: 'fail',
+          term: t('lost.term.other'),
+          detail: staleText(ending, context),
+        };
       return {
         text: t('stale.text', { node }),
         tone: 'fail',
@@ -96,10 +103,6 @@ function statesIn({ step }: Context): NodeState[] {
   return Object.values(step.nodes).filter((state) => state !== undefined);
 }
 
-function isKept({ step: { event } }: Context): boolean {
-  return event.kind === 'ending' && event.ending.kind === 'kept';
-}
-
 function holdersIn(context: Context): NodeState[] {
   return statesIn(context).filter(({ hasWrite }) => hasWrite);
 }
@@ -119,16 +122,15 @@ function copiesText(context: Context): string {
   if (storesItsValue(own)) {
     const of = statesIn(context).filter(({ copy }) => copy !== undefined).length;
     const isSample = journey.groups.some(({ nodes, size }) => nodes.length < size);
-    // Without a confirmation, a write has no version by which to tell it from an equal one.
-    const isAmbiguous = !isConfirmedWrite(own) && hasEqualValue(context);
-    // A write of the value that is already there may change nothing.
-    if (holdersIn(context).length === 0 && hasEqualValue(context) && isKept(context))
-      return t('copies.sameValue');
+    // An equal value may be this write's, stored without a change or not yet applied.
+    const isAmbiguous = hasEqualValue(context);
     return of === 0 || isAmbiguous ? '' : t('copies.have', { have: holdersIn(context).length, of, isSample });
   }
   const keyText = (key: string, place: 'copy' | 'destinationCopy'): string => {
     const counts = valueCounts(journey, step, Object.keys(step.nodes), place).slice(0, NAMES_MAX);
-    const values = formatList(counts.map((counted) => t('copies.value', counted)));
+    const values = formatList(
+      counts.map((counted) => t(counted.isEmpty ? 'copies.unwritten' : 'copies.value', counted)),
+    );
     return counts.length === 0 ? '' : t('copies.key', { key, values });
   };
   return join(

@@ -75,8 +75,10 @@ export const t = defineMessages({
   'stalled.oneWay':
     'Nothing gets from {from} to {to} either, because TCP needs acknowledgements to come back.',
   longest: 'This held it up longest: {reason} Then it gets through.',
-  tooLate: 'The repair came too late for it.',
-  ownCopy: 'That includes its own copy.',
+  notResent: 'Its message was lost, and nothing sent it again after the repair.',
+  underWay: 'Some of its messages are still on a slow link.',
+  atEnd: 'At the end: {reason}',
+  ownCopy: 'It counts itself.',
   heldUp: 'This holds the request up.',
   'detour.retry': 'A later attempt got through to {next}.',
   'detour.other': 'It waited in vain for {silent}, and then turned to {next}.',
@@ -84,7 +86,7 @@ export const t = defineMessages({
   'waits.zookeeper':
     'Even a read waits: behind its client’s earlier requests, and while its server looks for a quorum.',
   'waits.hbase': 'No other server may answer until the master has reassigned the region.',
-  'waits.quorum': 'It asks all replicas in turn, and waits for each until a timeout.',
+  'waits.quorum': 'It asks them one after another, and waits for each until a timeout.',
 
   'election.label': 'Election',
   'election.text': '{node} is elected leader.',
@@ -171,6 +173,7 @@ export const t = defineMessages({
   'design.riak': 'The ring assigns each key to its primary vnodes.',
   'design.cassandra': 'A coordinator waits for as many replicas as the consistency level requires.',
   'design.voldemort': 'The client contacts the replicas itself, and gets their versions before it writes.',
+  'design.quorum': 'The client asks every replica, and only then counts the answers.',
   'design.couchdb': 'Each write adds a revision to the document.',
   'takeover.etcd': 'The leader’s heartbeats stopped, so a majority has voted in a new term.',
   'takeover.zookeeper': 'A quorum has chosen the server with the newest history, which begins a new epoch.',
@@ -195,7 +198,7 @@ export const t = defineMessages({
   'wipe.term': 'Data loss',
   'wipe.detail': 'A node has restarted without its data, and its replicas copy that empty state.',
   handoffAfter: 'Its hints are handed over within {seconds, number} s.',
-  'copies.sameValue': 'Its value is in the picture, and other writes have had the same one.',
+  'copies.unwritten': 'not yet written in {count, plural, one {# copy} other {# copies}}',
   'unsettled.text': 'The write from {node} was confirmed.',
   'unsettled.detail': 'The copies do not show whether it lasts.',
   'copies.differ': 'The copies still differ.',
@@ -209,6 +212,9 @@ export const t = defineMessages({
   'stale.withheld':
     '{nodes} has the newer write, but a majority read hides it until a majority is known to have it.',
   'stale.arrived': 'It came from {nodes}, where the newer write arrived only after the answer had left.',
+  'discarded.text': 'The answer that {node} got misses a confirmed write.',
+  'stale.discarded':
+    'It came from {nodes}, which had stored that write, and lost it again to a conflicting version.',
   'stale.missed': 'It misses a write that had already been confirmed.',
   'read.fresh': 'It misses no write that had been confirmed before it was sent.',
   'read.unchecked': '{node} got its answer.',

@@ -1,43 +1,46 @@
 import { storesItsValue } from '#shared/analysis/journey/choose.ts';
 import type { Journey, JourneyStep, Version } from '#shared/analysis/journey/model.ts';
+import type { Context } from './step-context.ts';
 
-function versionsIn(
-  { versions }: Journey,
-  step: JourneyStep,
-  places: readonly ('copy' | 'destinationCopy')[],
-): Version[] {
-  return Object.values(step.nodes).flatMap((node) =>
-    places.flatMap((place) => versions[node?.[place] ?? -1] ?? []),
+type Place = 'copy' | 'destinationCopy';
+
+function versionsIn({ versions }: Journey, { nodes }: JourneyStep, place: Place): Version[] {
+  return Object.values(nodes).flatMap((node) => versions[node?.[place] ?? -1] ?? []);
+}
+
+/** The versions that nodes have got since the step before. */
+function arrivalsIn({ journey, step, before = step }: Context, place: Place): Version[] {
+  return Object.entries(step.nodes).flatMap(([node, state]) =>
+    state?.[place] === before.nodes[node]?.[place] ? [] : (journey.versions[state?.[place] ?? -1] ?? []),
   );
 }
 
-/** Whether a new version has a value that none of the followed requests explains. */
-function isOther(
+/** Whether a version has a value that neither the followed requests nor the `known` versions explain. */
+function isUnexplained(
   { versions, requests }: Journey,
-  { values, isFollowed }: Version,
+  version: Version,
   known: readonly Version[],
 ): boolean {
-  if (storesItsValue(requests.own)) return values.length > 0 && !isFollowed.includes(true);
+  if (known.includes(version)) return false;
+  if (storesItsValue(requests.own)) return version.values.length > 0 && !version.isFollowed.includes(true);
   // A sum may have another version at each node, and stand beside an older one.
-  const followed = versions.filter((version) => version.isFollowed.includes(true));
-  const explained = [...followed, ...known].flatMap((version) => version.values);
-  return values.some((value) => !explained.includes(value));
+  const followed = versions.filter(({ isFollowed }) => isFollowed.includes(true));
+  const explained = [...followed, ...known].flatMap(({ values }) => values);
+  return version.values.some((value) => !explained.includes(value));
 }
 
-/** Unless it is mentioned, a new value from a request that is not followed seems to come from nowhere. -1 if there is none. */
-export function firstStepWithOtherWrite(journey: Journey): number {
-  const { steps, otherWritesFrom } = journey;
-  return steps.findIndex((step, index) => {
-    const before = steps[index - 1];
-    if (before === undefined) return false;
-    const known = versionsIn(journey, before, ['copy', 'destinationCopy']);
-    const isNew = (version: Version): boolean => !known.includes(version);
-    if (step.hasOtherWrites) return versionsIn(journey, step, ['copy', 'destinationCopy']).some(isNew);
-    // A write that was never confirmed shows only in the copies.
-    const isRollback = step.event.kind === 'recovery' && step.event.transfer === 'rollback';
-    if (isRollback || step.at < (otherWritesFrom ?? Infinity)) return false;
-    return versionsIn(journey, step, ['copy']).some(
-      (version) => isNew(version) && isOther(journey, version, known),
-    );
-  });
+/** Unless it is mentioned, a new value from a request that is not followed seems to come from nowhere. */
+export function showsOtherWrite(context: Context): boolean {
+  const { journey, step, before = step } = context;
+  const arrivals = arrivalsIn(context, 'copy');
+  if (step.hasOtherWrites) {
+    const isSum = !storesItsValue(journey.requests.own);
+    const changed = [...arrivals, ...arrivalsIn(context, 'destinationCopy')];
+    return changed.some(({ isFollowed }) => isSum || isFollowed.includes(false));
+  }
+  // A write that was never confirmed shows only in the copies.
+  const isRollback = step.event.kind === 'recovery' && step.event.transfer === 'rollback';
+  if (isRollback || step.at < (journey.otherWritesFrom ?? Infinity)) return false;
+  const known = versionsIn(journey, before, 'copy');
+  return arrivals.some((version) => isUnexplained(journey, version, known));
 }

@@ -10,13 +10,12 @@ import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 import { operationText, optionText } from '../../text/operations.ts';
-import { isVote } from '../../text/reasons/rule-text.ts';
 import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reason.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { endingText } from './ending-text.ts';
 import { t } from './messages.ts';
 import { faultSentences, stallText } from './network-text.ts';
-import { firstStepWithOtherWrite } from './other-writes.ts';
+import { showsOtherWrite } from './other-writes.ts';
 import { recoveryText } from './recovery-text.ts';
 import { join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
 import { leaderReadText, systemTextOf } from './system-text.ts';
@@ -33,13 +32,12 @@ const HEADLINE_FAULTS_MAX = 2;
 /** What each step of a journey says. `reader`: the node of the student who is reading. */
 export function stepTextsOf(journey: Journey, reader: NodeId | null = null): StepText[] {
   const nameOf = (node: NodeId): string => (node === reader ? t('you', { node }) : node);
-  const otherWriteAt = firstStepWithOtherWrite(journey);
   return journey.steps.map((step, index) => {
     const context = { journey, step, before: journey.steps[index - 1], nameOf };
     const text = textOf(step.event, context);
     return {
       ...text,
-      detail: join(networkNews(context), text.detail, index === otherWriteAt && t('otherWrites')),
+      detail: join(networkNews(context), text.detail, showsOtherWrite(context) && t('otherWrites')),
     };
   });
 }
@@ -99,8 +97,15 @@ function textOf(event: StepEvent, context: Context): StepText {
     }
     case 'recovery':
       return recoveryText(event, context);
-    case 'ending':
-      return { label: t('label.ending'), ...endingText(event.ending, context) };
+    case 'ending': {
+      const text = endingText(event.ending, context);
+      const reason = untoldText(event.reason, context);
+      return {
+        label: t('label.ending'),
+        ...text,
+        detail: join(text.detail, reason !== '' && t('atEnd', { reason })),
+      };
+    }
   }
 }
 
@@ -197,7 +202,12 @@ function shortfallText({ result }: OperationRecord): string {
 
 /** Whether a count that falls short has one more than the answers that are drawn, because its node is a replica itself. */
 function countsOwnCopy({ rule }: Reason, { nodes, hops }: JourneyStep): boolean {
-  if (rule?.kind !== 'count' || rule.measure !== 'answered' || isVote(rule) || rule.step === 'backups')
+  if (
+    rule?.kind !== 'count' ||
+    rule.measure !== 'answered' ||
+    rule.step === 'prepare' ||
+    rule.step === 'backups'
+  )
     return false;
   const answers = hops.filter(
     ({ to, kind, isStopped }) => to === rule.node && kind === 'answer' && !isStopped,
@@ -206,7 +216,7 @@ function countsOwnCopy({ rule }: Reason, { nodes, hops }: JourneyStep): boolean 
 }
 
 function requestText(
-  { of, isAnswered, reason, stalled }: Extract<StepEvent, { kind: 'request' }>,
+  { of, isAnswered, reason, stalled, isUnderWay }: Extract<StepEvent, { kind: 'request' }>,
   context: Context,
 ): StepText {
   const { journey, step, nameOf } = context;
@@ -242,15 +252,35 @@ function requestText(
       detail,
       countsOwnCopy(reason, step) && t('ownCopy'),
       hasStopped && t('stopped'),
+      isUnderWay && reason.kind !== 'delayed' && t('underWay'),
       stalled !== undefined && stallText(stalled),
       answer === 'error' && t('error', { error: request.error ?? '' }),
     ),
   };
 }
 
+/** A reason of the followed request, unless an earlier step has given it. */
+function untoldText(reason: Reason | undefined, context: Context): string {
+  if (reason === undefined) return '';
+  const { steps, requests } = context.journey;
+  const textFor = (one: Reason): string => explanationOf(requests.own, one, context).detail;
+  const told = steps.slice(0, steps.indexOf(context.step)).flatMap(({ event }) => {
+    const isOwn = event.kind === 'fault' || (event.kind === 'request' && event.of === 'own');
+    return isOwn && event.reason !== undefined ? textFor(event.reason) : [];
+  });
+  return told.includes(textFor(reason)) ? '' : textFor(reason);
+}
+
 function answerText(
   request: OperationRecord,
-  { reason, missedNewLeader, isRetried, detour, obstacle }: Extract<StepEvent, { kind: 'answer' }>,
+  {
+    reason,
+    missedNewLeader,
+    isRetried,
+    detour,
+    obstacle,
+    isNotResent,
+  }: Extract<StepEvent, { kind: 'answer' }>,
   context: Context,
 ): StepText {
   const found = answerOf(request);
@@ -258,18 +288,9 @@ function answerText(
   const node = context.nameOf(request.node);
   const waitedMs = (request.returned ?? request.invoked) - request.invoked;
   const seconds = waitedMs < 1000 ? Math.ceil(waitedMs / 100) / 10 : Math.round(waitedMs / 1000);
-  const { detail } = explanationOf(request, reason, context);
-  const earlier = context.journey.steps.slice(0, context.journey.steps.indexOf(context.step));
-  const told = earlier.flatMap(({ event }) => {
-    const isOwn = event.kind === 'fault' || (event.kind === 'request' && event.of === 'own');
-    return isOwn && event.reason !== undefined ? explanationOf(request, event.reason, context).detail : [];
-  });
-  const longest = obstacle && explanationOf(request, obstacle, context).detail;
-  const delay =
-    longest !== undefined && !told.includes(longest)
-      ? t('longest', { reason: longest })
-      : detour && t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour);
-  const isAfterRepair = earlier.some(({ event }) => event.kind === 'recovery' && event.isRepair);
+  const longest = untoldText(obstacle, context);
+  const detourText = detour && t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour);
+  const delay = longest === '' ? detourText : t('longest', { reason: longest });
   return {
     label: t('label.answer'),
     text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
@@ -277,8 +298,8 @@ function answerText(
     detail: join(
       isRetried ? t('retried') : missedNewLeader && t('missedNewLeader'),
       delay,
-      !told.includes(detail) && detail,
-      answer === 'error' && isAfterRepair && t('tooLate'),
+      untoldText(reason, context),
+      isNotResent && t('notResent'),
       answer === 'error' && t('error', { error: request.error ?? '' }),
     ),
   };

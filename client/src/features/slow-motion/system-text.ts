@@ -58,7 +58,10 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
     waits: (rule) =>
       rule.kind === 'role' && rule.role === 'region-server' && rule.stopped ? t('waits.hbase') : '',
   }),
-  quorum: () => ({ waits: (rule) => (rule.kind === 'count' ? t('waits.quorum') : '') }),
+  quorum: () => ({
+    design: t('design.quorum'),
+    waits: (rule) => (rule.kind === 'count' ? t('waits.quorum') : ''),
+  }),
   dynamo: withSloppyQuorum('dynamo'),
   riak: withSloppyQuorum('riak'),
   cassandra: withHints('cassandra'),

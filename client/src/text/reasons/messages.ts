@@ -75,8 +75,8 @@ export const t = defineMessages({
     '<name>{node}</name> asks {of, plural, one {the one participant} other {# participants}} to prepare, and commits only if all vote yes.',
   'count.hold':
     '<name>{node}</name> asks all {of, number} nodes to hold the seat, and needs {needed, number} to agree.',
-  'tally.enough': '{have, number} answered, which is enough.',
-  'tally.committed': 'That many have it.',
+  'tally.enough': 'At least that many answered.',
+  'tally.committed': 'At least that many have logged it.',
   'tally.answered': '{have, plural, =0 {None} other {Only #}} answered.',
   'tally.stored':
     '{stored, number} got it, but {have, plural, =0 {no answer} one {only # answer} other {only # answers}} came back.',
@@ -95,6 +95,8 @@ export const t = defineMessages({
     '<name>{node}</name> refuses every request while some keys have no working master.',
   'state.out-of-touch':
     '<name>{node}</name> needs the leader, but has lost touch with it and not yet rejoined.',
+  'state.reconnecting':
+    'The client on <name>{node}</name> is still reconnecting. It tries one server after another, even those out of reach.',
   'state.misrouted':
     'It needs the leader, but is sent to <name>{node}</name>, which does not lead and is out of reach.',
   'state.not-located':

@@ -25,7 +25,8 @@ export function wordingOf({ kind, rule }: Reason): 'kind' | 'rule' | 'both' {
   if (rule.kind === 'role') return kind === 'delayed' ? 'both' : 'kind';
   if (rule.kind === 'state') {
     if (rule.state === kind) return 'kind';
-    return kind === 'leader-not-found' ? 'rule' : 'both';
+    // With too few members, the request fails whatever the network has done to it.
+    return kind === 'leader-not-found' || rule.state === 'too-few-members' ? 'rule' : 'both';
   }
   if (kind !== 'no-majority') return 'both';
   return rule.step === 'majority' ? 'kind' : 'rule';
@@ -69,7 +70,7 @@ function tallyOf(rule: CountRule): MessagePart[] {
   const { have, stored, measure } = rule;
   if (isVote(rule)) return t.parts('tally.yes', { have });
   if (isCommitted(rule)) return t.parts('tally.committed');
-  if (measure === 'enough' || !isUnmet(rule)) return t.parts('tally.enough', { have });
+  if (measure === 'enough' || !isUnmet(rule)) return t.parts('tally.enough');
   return stored === undefined
     ? t.parts(`tally.${measure}`, { have })
     : t.parts('tally.stored', { have, stored });

@@ -1,6 +1,6 @@
 import { equal } from '../../../base/json.ts';
 import { isWrite, type OperationRecord } from '../../../sim/operation.ts';
-import { storesItsValue, WAIT_MS } from '../choose.ts';
+import { isConfirmedWrite, storesItsValue, WAIT_MS } from '../choose.ts';
 import type { Change } from '../copy-history.ts';
 import { hasMovingCopy } from '../key-owner.ts';
 import type { Stall, Transfer } from '../model.ts';
@@ -67,6 +67,9 @@ function relevanceFor(observed: Observations, repairedAt: number): (change: Chan
   return (change) => {
     const { before, after, transfer } = change;
     if (holds(before) === holds(after)) return isHinted && transfer === 'handoff';
+    if (transfer === 'rollback') return holds(before);
+    // Newer writes are expected to replace a confirmed one.
+    if (holds(before) && isConfirmedWrite(own)) return false;
     return transfer !== 'catch-up' || wasMissed(change);
   };
 }

@@ -11,6 +11,7 @@ import {
   type Observations,
   type SentMessage,
 } from '../observations.ts';
+import { SLOW_MESSAGE_MS } from '../route.ts';
 import { arrivalsOf, LOOK_DELAY_MS, removalsOf } from '../write-trail.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
 import { isInCharge, ownerChanges } from './takeover-step.ts';
@@ -53,11 +54,13 @@ export function obstacleFor(
 /** The tracer first looks a moment after a request is sent, when a new leader may have been elected. */
 function whenSent({ trace, probe }: Observations, { invoked }: OperationRecord, obstacle: Reason): Reason {
   const { kind, leader, server } = obstacle;
-  if (kind !== 'old-leader' || leader === undefined || !probe.hasSingleLeader) return obstacle;
+  if (!probe.hasSingleLeader || (kind !== 'old-leader' && kind !== 'leader-not-found')) return obstacle;
+  const successor = kind === 'old-leader' ? server : leader;
   const isElectedLater = trace.takeovers.some(
-    ({ at, node }) => node === server && at > invoked && at <= invoked + WAIT_MS,
+    ({ at, node }) => node === successor && at > invoked && at <= invoked + WAIT_MS,
   );
-  return isElectedLater ? { kind: 'electing', leader, rule: { kind: 'role', role: 'leader' } } : obstacle;
+  const old = kind === 'old-leader' && leader !== undefined && { leader };
+  return isElectedLater ? { kind: 'electing', ...old, rule: { kind: 'role', role: 'leader' } } : obstacle;
 }
 
 /** What a request did after the first of its messages that was stopped. Undefined if it only waited. */
@@ -79,9 +82,44 @@ function detourOf(messages: readonly SentMessage[], returned: number, { rule }: 
   return next && { silent: first.to, next: next.to };
 }
 
-function stalledIn(messages: readonly SentMessage[]): { stalled?: Stall } {
-  const stalled = messages.find(({ stall }) => stall !== undefined)?.stall;
-  return stalled === undefined ? {} : { stalled };
+/** The messages that a picture of a moment shows: those sent by then, but answers only once they have arrived. */
+function sentBy(messages: readonly SentMessage[], until: number): SentMessage[] {
+  return messages.filter(
+    ({ at, arrivesAt = at, kind, isStopped }) => (kind === 'data' || isStopped ? at : arrivesAt) <= until,
+  );
+}
+
+/** What keeps messages from arriving by some time, although their links are up. */
+function delaysIn(messages: readonly SentMessage[], until: number): { stalled?: Stall; isUnderWay?: true } {
+  const sent = messages.filter(({ at }) => at <= until);
+  const stalled = sent.find(({ stall }) => stall !== undefined)?.stall;
+  const isUnderWay = sent.some(
+    ({ at, arrivesAt = at, isStopped }) =>
+      !isStopped && arrivesAt > until && arrivesAt - at >= SLOW_MESSAGE_MS,
+  );
+  return { ...(stalled && { stalled }), ...(isUnderWay && { isUnderWay }) };
+}
+
+/** On a link where a message got through in the end, the attempts before it are left out. */
+function lastAttempts(messages: readonly SentMessage[], until: number): SentMessage[] {
+  const attempts = messages.map((one) =>
+    one.isResent && (one.queuedUntil ?? 0) <= until ? { ...one, isStopped: false } : one,
+  );
+  const getsThrough = ({ from, to, at }: SentMessage): boolean =>
+    attempts.some((one) => one.from === from && one.to === to && one.at >= at && !one.isStopped);
+  return attempts.filter((one) => !one.isStopped || !getsThrough(one));
+}
+
+/** Whether a request's message was stopped, and nothing was sent for it after the repair that came before its error. */
+function isNotResent(
+  { networks }: Observations,
+  request: OperationRecord,
+  messages: readonly SentMessage[],
+): boolean {
+  const repairedAt = faultSpanAt(networks, request.invoked).until;
+  const hadTime = !isServed(request) && repairedAt + WAIT_MS < (request.returned ?? 0);
+  const isOver = ({ at, queuedUntil = at }: SentMessage): boolean => queuedUntil < repairedAt;
+  return hadTime && messages.some(({ isStopped }) => isStopped) && messages.every(isOver);
 }
 
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
@@ -107,29 +145,38 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
   const changeAt = nextChangeAfter(observed, invoked);
   const isQuick = !hasWaited(request) || (isServed(request) && service.kind === 'stand-in');
   if ((isQuick && answeredAt < changeAt) || (of === 'rival' && returned !== null)) {
-    const event = { kind: 'request', of, isAnswered: true, reason, ...stalledIn(messages) } as const;
-    return [{ event, beginsAt: invoked, at: answeredAt, shownAt, messages }];
+    const event = { kind: 'request', of, isAnswered: true, reason, ...delaysIn(sent, shownAt) } as const;
+    return [{ event, beginsAt: invoked, at: answeredAt, shownAt, messages: sentBy(messages, shownAt) }];
   }
 
-  const lastTryAt = isServed(request) ? (returned ?? Infinity) - WAIT_MS : Infinity;
-  // The picture of the wait has the network of that time, which later messages would contradict.
-  const waitsUntil = Math.min(changeAt, Math.max(lastTryAt, invoked + WAIT_MS / 2));
-  const firstTry = messages.filter(({ at }) => at < waitsUntil);
+  // The wait is shown as the tracer saw it, so that its count and its arrows agree.
+  const seenAt = Math.min(
+    route?.firstSeenAt ?? Infinity,
+    (returned ?? Infinity) - 1,
+    changeAt - 1,
+    observed.end,
+  );
+  const firstTry = sentBy(sent, seenAt);
   const waiting: PlannedStep = {
     event: {
       kind: 'request',
       of,
       isAnswered: false,
       reason: whenSent(observed, request, obstacleFor(observed, request, route?.firstObstacle)),
-      ...stalledIn(firstTry),
+      ...delaysIn(sent, seenAt),
     },
     at: invoked,
-    shownAt: Math.min(invoked + WAIT_MS / 2, changeAt - 1),
+    shownAt: seenAt,
     messages: firstTry,
   };
   if (returned === null) return [waiting];
-  const lastTry = messages.filter((message) => !waiting.messages.includes(message));
-  const missedNewLeader = obstacle.kind === 'old-leader' || obstacle.kind === 'leader-not-found';
+  const lastTry = lastAttempts(
+    sentBy(messages, shownAt).filter((one) => !firstTry.includes(one) || one.isResent),
+    returned,
+  );
+  const missedNewLeader =
+    obstacle.kind === 'old-leader' ||
+    (obstacle.kind === 'leader-not-found' && obstacle.rule?.kind !== 'state');
   const isRetried =
     isConfirmedWrite(request) &&
     removalsOf(observed).some(({ at, transfer }) => transfer === 'rollback' && at < returned);
@@ -146,6 +193,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
         isRetried,
         ...(detour && { detour }),
         ...(isNotable && { obstacle }),
+        ...(isNotResent(observed, request, sent) && { isNotResent: true }),
       },
       at: returned,
       shownAt,

@@ -12,6 +12,7 @@ const STATE_BADGES = {
   'read-only': 'read-only',
   'uncovered-slots': 'refuses',
   'out-of-touch': 'searching',
+  reconnecting: 'searching',
   misrouted: 'misrouted',
   'not-located': 'searching',
   unassigned: 'searching',
@@ -53,6 +54,7 @@ export function badgeText(rule: Rule): string {
   const { needed, have, stored, measure } = rule;
   if (isVote(rule)) return t('badge.yes', { needed, have });
   if (isCommitted(rule)) return t('badge.committed', { needed, have });
+  if (measure === 'enough') return t('badge.enough', { needed });
   if (stored !== undefined) return t('badge.stored', { needed, have, stored });
   return t(measure === 'reachable' ? 'badge.reachable' : 'badge.answered', { needed, have });
 }

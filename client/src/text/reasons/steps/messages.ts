@@ -38,6 +38,7 @@ export const t = defineMessages({
   'term.replicas': 'Replica quorum',
 
   'badge.answered': '{needed, number} needed, {have, number} answered',
+  'badge.enough': '{needed, number} needed, enough answered',
   'badge.committed': '{needed, number} needed, {have, number} have it',
   'badge.stored': '{needed, number} needed, {stored, number} got it, {have, number} answered',
   'badge.reachable': '{needed, number} needed, {have, number} within reach',

@@ -11,8 +11,8 @@ import { between, LAG_MS, SAMPLE_MS, stepClaims } from './step-claims.ts';
 /* Checks slow motions against the raw run, without the analysis's own code. */
 
 const SEEDS = [1, 2, 6];
-/** In this round, replicas store a write whose answers are stopped. */
-const PINNED_SEEDS = { quorum: [8] };
+/** Rare cases: stopped answers to a stored write, a retry from a replica's node, and a vote that is narrowly lost. */
+const PINNED_SEEDS = { quorum: [8], 'redis-cluster': [71], 'box-office': [70] };
 
 /** What the real clients' errors say was needed, and what they got. */
 const COUNTS_IN_ERRORS = [
@@ -58,7 +58,8 @@ function play({ header, entries, until }, times: number[]) {
     const views = perNode((node) => world.view(node));
     const copies = perNode((node) => structuredClone(views[node].data));
     const hints = perNode((node) => structuredClone(views[node].hints ?? []));
-    moments.push({ at: world.now, up, reach: perNode(reach), copies, hints });
+    const roles = perNode((node) => views[node].role);
+    moments.push({ at: world.now, up, reach: perNode(reach), copies, hints, roles });
   };
   const stops = [...entries, ...[...new Set(times), until].map((at) => ({ at }))].sort((a, b) => a.at - b.at);
   for (const entry of stops) {
@@ -108,6 +109,11 @@ function ruleClaims(rule, request, isAnswer, { world, messages, moments }, seen:
       rule.node === request.node || sent.some(({ kind, to }) => kind === 'delivered' && to === rule.node);
     return {
       'that message was stopped': rule.stopped === undefined || wasStopped,
+      'it was a master':
+        rule.role !== 'master' ||
+        !isAnswer ||
+        !isConfirmed(request) ||
+        states.some(({ roles }) => roles[rule.node] === 'master'),
       'the node had the request': !isAnswer || !isConfirmed(request) || wasAsked,
     };
   }

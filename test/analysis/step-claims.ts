@@ -71,6 +71,7 @@ function requestClaims({ step: { event, at, hops }, journey, raw, seen }) {
   const { detour, stalled } = event;
   const { rule } = event.reason;
   const isCountingReads = event.isAnswered === false && rule?.step === 'read' && rule.key === undefined;
+  const isCountingVotes = rule?.step === 'hold' && rule.measure === 'answered';
   const answers = hops.filter(
     ({ to, kind, isStopped }) => to === rule?.node && kind === 'answer' && !isStopped,
   );
@@ -78,7 +79,8 @@ function requestClaims({ step: { event, at, hops }, journey, raw, seen }) {
   if (stalled !== undefined) seen.add('stalled');
   return {
     'an answer is shown once it has come': event.isAnswered === false || at >= request.returned,
-    'no more answers are drawn than are counted': !isCountingReads || answers.length <= rule.have,
+    'no more answers are drawn than are counted':
+      !(isCountingReads || isCountingVotes) || answers.length <= rule.have,
     'each arrow is a message about its key': hops.every((hop) => along(hop).length > 0),
     'that connection was stalled':
       stalled === undefined || along(stalled).some(({ kind }) => kind === 'waits'),

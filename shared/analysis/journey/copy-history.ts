@@ -61,6 +61,8 @@ type WatchedNode = {
 
 /** A heartbeat seldom changes a copy, so its receiver is looked at later. Virtual milliseconds. */
 const BACKGROUND_DELAY_MS = 400;
+/** Up to this many nodes, all are looked at when a request begins or ends, because a step shows that moment. */
+const SMALL_CLUSTER_MAX = 12;
 /** For more keys, one view of everything is cheaper than one of each. */
 const SINGLE_VIEWS_MAX = 3;
 /** For more keys, it is cheaper to compare whole tables, which other nodes may share. */
@@ -119,7 +121,10 @@ export class CopyHistory {
     else if (event.kind === 'mark') {
       this.#touch(event.node, 0)?.marks.add(event.mark.name);
       if (event.mark.name === 'repair') this.#repairedAt.set(event.node, event.at);
-    } else if (event.kind === 'invoked' || event.kind === 'finished') this.#touch(event.node, 0);
+    } else if (event.kind === 'invoked' || event.kind === 'finished') {
+      const nodes = this.#nodes.size <= SMALL_CLUSTER_MAX ? this.#nodes.keys() : [event.node];
+      for (const node of nodes) this.#touch(node, 0);
+    }
     // A timer may change the copy of a node that hears from nobody.
     else if (event.kind === 'sent') this.#touch(event.flight.from, event.at + BACKGROUND_DELAY_MS);
     else if (event.kind === 'delivered' && this.#nodes.has(event.flight.to)) {

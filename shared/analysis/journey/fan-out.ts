@@ -22,7 +22,7 @@ export type FanOut = {
 };
 
 /** These travel beside a request, which does not wait for them. */
-const ASIDES = ['repair', 'handoff', 'digest'];
+const ASIDES = ['repair', 'handoff', 'digest', 'release'];
 
 /** The latest fan-out, given that a message of the request has just been sent. */
 export function fanOutAfter(

@@ -113,6 +113,13 @@ export class KeyProbe {
     return isRunning(this.#simulation.world, node);
   }
 
+  /** Whether a node's client was still waiting for an earlier request at some time. */
+  wasBusy(node: NodeId, at: number): boolean {
+    return this.#simulation.world.operations.some(
+      (one) => one.node === node && one.invoked < at && (one.returned ?? Infinity) > at,
+    );
+  }
+
   /** A client may outlive its node's server. */
   hasClient(node: NodeId): boolean {
     return this.isRunning(node) || this.#simulation.world.node(node).hasClient === true;

@@ -1,4 +1,5 @@
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
+import { isFinding } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Operation } from '../../sim/operation.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
@@ -42,7 +43,8 @@ export class MessageLog {
       world.isCut(from, to, body.kind === 'message' ? 'replicas' : 'clients') || !isRunning(world, to);
     const isFailedConnection = isStopped && body.kind === 'request';
     if ((role === 'background' && !isFailedConnection) || isForAnother(label, request)) return;
-    const kind = role === 'refusal' ? role : role === 'ack' || body.kind === 'reply' ? 'answer' : 'data';
+    const isAnswer = role === 'ack' || body.kind === 'reply' || isFinding(label);
+    const kind = role === 'refusal' ? role : isAnswer ? 'answer' : 'data';
     const entry: Entry = { at: sentAt, arrivesAt: flight.at, from, to, kind, isStopped };
     entries.push(entry);
     this.#latest = { flight, entry };

@@ -47,7 +47,11 @@ export type Hop = {
 };
 
 /** A TCP connection that carries nothing although its link is up. `isOneWay`: the way back is cut. */
-export type Stall = Pick<Hop, 'from' | 'to'> & { readonly isOneWay: boolean };
+export type Stall = Pick<Hop, 'from' | 'to'> & {
+  readonly isOneWay: boolean;
+  /** How many more of the request's connections are stalled. */
+  readonly others?: number;
+};
 
 /** How a copy came to change. `catch-up`: by ordinary replication. */
 export type Transfer = 'rollback' | 'handoff' | 'read-repair' | 'anti-entropy' | 'catch-up';
@@ -111,6 +115,8 @@ export type StepEvent =
       readonly stalled?: Stall;
       /** Some of its messages are still on a slow link. */
       readonly isUnderWay?: true;
+      /** It has sent nothing, and its client is still waiting for an earlier request. */
+      readonly isBehindAnother?: true;
     }
   /** A request that had to wait is answered. `isRetried`: it is confirmed although a first attempt was rolled back. */
   | {
@@ -142,7 +148,12 @@ export type StepEvent =
       readonly handoffAfterMs?: number;
     }
   /** `reason`: what a request that never got an answer was waiting for at the end. */
-  | { readonly kind: 'ending'; readonly ending: Ending; readonly reason?: Reason };
+  | {
+      readonly kind: 'ending';
+      readonly ending: Ending;
+      readonly reason?: Reason;
+      readonly isNotResent?: true;
+    };
 
 export type JourneyStep = {
   readonly event: StepEvent;

@@ -6,7 +6,7 @@ import { STEPS_MAX, type StepEvent } from './model.ts';
 import { isWorse, networkChanges, type Observations } from './observations.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
 import { recoveryStep } from './steps/recovery-step.ts';
-import { obstacleFor, requestSteps } from './steps/request-steps.ts';
+import { isNotResent, obstacleFor, requestSteps } from './steps/request-steps.ts';
 import { takeoverStep } from './steps/takeover-step.ts';
 import { hintsFor, LOOK_DELAY_MS } from './write-trail.ts';
 
@@ -28,7 +28,7 @@ export function planSteps(all: Observations): PlannedStep[] {
   const { own, trace } = all;
   const { obstacle, lastObstacle } = lookUp(trace.routes, own.id) ?? {};
   // A request that dies with its node has competed with none.
-  const observed = obstacle?.kind === 'down' && all.fate === 'not-applied' ? { ...all, rival: null } : all;
+  const observed = obstacle?.kind === 'down' && own.class === 'fail' ? { ...all, rival: null } : all;
   const late = lateArrivalsOf(observed);
   const found = middleSteps(observed, late);
   // A picture must not run ahead of the next step. A late arrival belongs to the last one.
@@ -42,6 +42,7 @@ export function planSteps(all: Observations): PlannedStep[] {
     kind: 'ending',
     ending: endingOf(observed, late, at),
     ...(own.returned === null && lastObstacle && { reason: lastObstacle }),
+    ...(own.returned === null && isNotResent(observed, own) && { isNotResent: true }),
   };
   return shortened([
     startStep(observed, steps),

@@ -13,16 +13,21 @@ export const LOOK_DELAY_MS = 50;
 
 /** Returns a test of whether a copy has a write. Equal values from other writes do not count, as far as versions tell. */
 export function recognise(
-  { writes, changes }: Observations,
+  { writes, changes, messages }: Observations,
   write: OperationRecord,
 ): (holding: Holding | null) => boolean {
   if (!writes.includes(write)) return () => false;
   if (!storesItsValue(write)) {
     // What it stores cannot be read from the request, so it is known by the version that appeared while it ran.
     const until = isConfirmedWrite(write) ? (write.returned ?? 0) + LOOK_DELAY_MS : -1;
+    // A request that waited cannot have changed anything before a message of it got through.
+    const firstThrough = messages.get(write.id)?.find(({ isStopped, isResent }) => isResent ?? !isStopped);
+    const since = hasWaited(write)
+      ? (firstThrough?.queuedUntil ?? firstThrough?.at ?? write.invoked)
+      : write.invoked;
     const updates = changes.filter(
       ({ at, before, after }) =>
-        before !== null && at >= write.invoked && at <= until && !isSameVersion(before, after),
+        before !== null && at >= since && at <= until && !isSameVersion(before, after),
     );
     const made = updates.find(({ node }) => node === write.node) ?? updates.at(-1);
     return (holding) => made !== undefined && holding !== null && isSameVersion(holding, made.after);

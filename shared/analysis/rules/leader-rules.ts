@@ -144,7 +144,8 @@ export const redisCluster: RuleFinder = (attempt) => {
     };
   if (!isWriting(attempt) && options['readonly'] === true) return roleRule(attempt, 'own-copy', server);
   if (obstacle?.kind === 'old-leader') return roleRule(attempt, 'master', obstacle.server);
-  return waitRule(attempt) ?? roleRule(attempt, 'master', isServed ? server : keyServerOf(attempt));
+  const master = probe.leads(server) ? server : (progress.leader ?? server);
+  return waitRule(attempt) ?? roleRule(attempt, 'master', isServed ? master : keyServerOf(attempt));
 };
 
 /** The node to which the request's command went last. A client also asks other nodes where the key is. */

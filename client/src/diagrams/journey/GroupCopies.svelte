@@ -26,6 +26,8 @@
       (destination === null ? 0 : 0.5),
   );
   const isSingle = $derived(versions.length === 1 && versions[0]?.looks.length === 1);
+  /** A single value has a large mark, which leaves no room for a timestamp in a low card. */
+  const extraLines = $derived(isSingle && versions[0]?.timestamp !== undefined ? 0.75 : 0);
 
   function countText(count: number): string {
     if (isSample) return t('shownOnly', { count });
@@ -34,7 +36,7 @@
 </script>
 
 <div class="room">
-  <div class="copies" style:--lines={lines} data-copies>
+  <div class="copies" style:--lines={lines + extraLines} data-copies>
     {#each versions.slice(0, VERSIONS_MAX) as { looks, timestamp, count }, i (i)}
       <div>
         <p class="values">

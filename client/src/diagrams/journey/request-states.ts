@@ -32,7 +32,9 @@ export function requestStatesAt({ requests, steps }: Journey, index: number): Re
 export function ruleAt({ steps }: Journey, index: number): Rule | undefined {
   const event = steps[index]?.event;
   const isEndOfRead =
-    event?.kind === 'ending' && (event.ending.kind === 'stale' || event.ending.kind === 'read');
+    event?.kind === 'ending' &&
+    event.reason === undefined &&
+    (event.ending.kind === 'stale' || event.ending.kind === 'read');
   const shown = isEndOfRead ? steps[index - 1]?.event : event;
   const isRivalsRule = isEndOfRead && shown?.kind === 'request' && shown.of === 'rival';
   const rule = shown !== undefined && 'reason' in shown && !isRivalsRule ? shown.reason?.rule : undefined;

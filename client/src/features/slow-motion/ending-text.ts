@@ -47,7 +47,12 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
     }
     case 'siblings': {
       const general = { text: t('siblings.text'), term: t('siblings.term'), detail: t('siblings.detail') };
-      return { ...general, ...systemTextOf(journey.system).siblings, tone: 'fail' };
+      const text = { ...general, ...systemTextOf(journey.system).siblings };
+      return {
+        ...text,
+        tone: 'fail',
+        detail: join(text.detail, hasUnshownSibling(context) && t('siblings.unshown')),
+      };
     }
     case 'replaced': {
       const isGone = storesItsValue(own) && holdersIn(context).length === 0;
@@ -96,11 +101,22 @@ function unansweredText({ journey, step }: Context): string {
 /** That no copy has a write now would suggest that none ever had it. */
 function unconfirmedCopiesText(context: Context): string {
   const isAbsent = storesItsValue(context.journey.requests.own) && holdersIn(context).length === 0;
-  return isAbsent ? '' : copiesText(context);
+  if (!isAbsent) return copiesText(context);
+  return hasEqualValue(context) ? t('sameValue.maybe') : '';
 }
 
 function statesIn({ step }: Context): NodeState[] {
   return Object.values(step.nodes).filter((state) => state !== undefined);
+}
+
+/** Whether the write stands only beside values that neither of the journey's requests wrote. */
+function hasUnshownSibling(context: Context): boolean {
+  const { versions, requests } = context.journey;
+  const siblings = holdersIn(context)
+    .map(({ copy = -1 }) => versions[copy]?.isFollowed ?? [])
+    .filter(({ length }) => length > 1);
+  const isAlone = (isFollowed: readonly boolean[]): boolean => isFollowed.filter(Boolean).length === 1;
+  return requests.own.kind === 'write' && siblings.length > 0 && siblings.every(isAlone);
 }
 
 function holdersIn(context: Context): NodeState[] {

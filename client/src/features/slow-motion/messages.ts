@@ -78,13 +78,17 @@ export const t = defineMessages({
   notResent: 'Its message was lost, and nothing sent it again after the repair.',
   underWay: 'Some of its messages are still on a slow link.',
   atEnd: 'At the end: {reason}',
+  saidNo: '{count, plural, one {{nodes} says no.} other {{nodes} say no.}}',
+  'queue.zookeeper':
+    'An earlier request of its client is still open, and a session’s requests are handled in order.',
+  'stalled.others': 'The same goes for {count, plural, one {# more connection} other {# more connections}}.',
+  whichRequest: 'This is about its {isFirst, select, true {first} other {second}} request.',
   ownCopy: 'It counts itself.',
   heldUp: 'This holds the request up.',
   'detour.retry': 'A later attempt got through to {next}.',
   'detour.other': 'It waited in vain for {silent}, and then turned to {next}.',
   'waits.leaderRead': 'This read needs the leader too, because another copy may be out of date.',
-  'waits.zookeeper':
-    'Even a read waits: behind its client’s earlier requests, and while its server looks for a quorum.',
+  'waits.zookeeper': 'A server that is looking for a quorum answers no reads either.',
   'waits.hbase': 'No other server may answer until the master has reassigned the region.',
   'waits.quorum': 'It asks them one after another, and waits for each until a timeout.',
 
@@ -207,6 +211,8 @@ export const t = defineMessages({
   'copies.key': '“{key}” is {values}.',
   'copies.value': '{value} in {count, plural, one {# copy} other {# copies}}',
   sameValue: 'The same value in the picture comes from another write.',
+  'sameValue.maybe': 'The same value in the picture may come from another write.',
+  'siblings.unshown': 'What stands beside it comes from writes that are not shown here.',
   'replaced.later': 'Newer writes replace it afterwards, as they should.',
   'stale.lacked': 'It came from {nodes}, where a write that had already been confirmed was missing.',
   'stale.withheld':

@@ -3,7 +3,7 @@ import type { GroupLink, LinkState } from '#shared/analysis/network/links.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { formatList } from '../../text/lists.ts';
 import { t } from './messages.ts';
-import { NAMES_MAX } from './step-context.ts';
+import { join, NAMES_MAX } from './step-context.ts';
 
 export function downNodesIn({ nodes }: JourneyStep): NodeId[] {
   return Object.keys(nodes).filter((node) => nodes[node]?.isDown);
@@ -45,8 +45,11 @@ export function faultSentences(step: JourneyStep): string[] {
   ];
 }
 
-export function stallText({ from, to, isOneWay }: Stall): string {
-  return t(isOneWay ? 'stalled.oneWay' : 'stalled', { from, to });
+export function stallText({ from, to, isOneWay, others = 0 }: Stall): string {
+  return join(
+    t(isOneWay ? 'stalled.oneWay' : 'stalled', { from, to }),
+    others > 0 && t('stalled.others', { count: others }),
+  );
 }
 
 function namesOf(links: readonly GroupLink[]): string {

@@ -10,6 +10,7 @@ import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 import { operationText, optionText } from '../../text/operations.ts';
+import { isVote } from '../../text/reasons/rule-text.ts';
 import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reason.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { endingText } from './ending-text.ts';
@@ -103,10 +104,23 @@ function textOf(event: StepEvent, context: Context): StepText {
       return {
         label: t('label.ending'),
         ...text,
-        detail: join(text.detail, reason !== '' && t('atEnd', { reason })),
+        detail: join(
+          whichRequestText(context),
+          text.detail,
+          event.isNotResent && t('notResent'),
+          reason !== '' && t('atEnd', { reason }),
+        ),
       };
     }
   }
+}
+
+/** Where one node has sent both requests, its name does not say which is meant. */
+function whichRequestText({ journey: { requests, steps } }: Context): string {
+  const { own, rival } = requests;
+  const isShown = steps.some(({ event }) => event.kind === 'request' && event.of === 'rival');
+  if (!isShown || rival?.node !== own.node || !isWrite(own)) return '';
+  return t('whichRequest', { isFirst: own.invoked < rival.invoked });
 }
 
 /** The faults in force. The new ones come first. */
@@ -215,8 +229,17 @@ function countsOwnCopy({ rule }: Reason, { nodes, hops }: JourneyStep): boolean 
   return rule.key === undefined && nodes[rule.node]?.copy !== undefined && rule.have === answers.length + 1;
 }
 
+/** The nodes in the picture that have voted against a request. */
+function refusalsText({ rule }: Reason, context: Context): string {
+  if (rule?.kind !== 'count' || !isVote(rule) || !isUnmet(rule)) return '';
+  const nodes = context.step.hops.flatMap(({ from, to, kind, isStopped }) =>
+    kind === 'refusal' && to === rule.node && !isStopped ? from : [],
+  );
+  return nodes.length === 0 ? '' : t('saidNo', { count: nodes.length, nodes: nodesText(nodes, context) });
+}
+
 function requestText(
-  { of, isAnswered, reason, stalled, isUnderWay }: Extract<StepEvent, { kind: 'request' }>,
+  { of, isAnswered, reason, stalled, isUnderWay, isBehindAnother }: Extract<StepEvent, { kind: 'request' }>,
   context: Context,
 ): StepText {
   const { journey, step, nameOf } = context;
@@ -251,6 +274,8 @@ function requestText(
       options.length > 0 && t('options', { options: formatList(options) }),
       detail,
       countsOwnCopy(reason, step) && t('ownCopy'),
+      refusalsText(reason, context),
+      isBehindAnother && systemTextOf(journey.system).queue,
       hasStopped && t('stopped'),
       isUnderWay && reason.kind !== 'delayed' && t('underWay'),
       stalled !== undefined && stallText(stalled),

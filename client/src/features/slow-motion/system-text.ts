@@ -12,6 +12,8 @@ export type SystemText = {
   readonly standIn?: Explanation;
   readonly hints?: Explanation;
   readonly siblings?: Explanation;
+  /** Why a request waits for an earlier one of its client, in a system where it must. */
+  readonly queue?: string;
   /** Why the system makes a request wait under a rule. Empty if the rule says it all. */
   readonly waits?: (rule: Rule, request: OperationRecord) => string;
 };
@@ -48,6 +50,7 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
   etcd: withTakeover('etcd'),
   zookeeper: () => ({
     ...withTakeover('zookeeper')(),
+    queue: t('queue.zookeeper'),
     waits: (rule, request) => (isReadWithoutLeader(rule, request) ? t('waits.zookeeper') : ''),
   }),
   mongodb: withTakeover('mongodb'),

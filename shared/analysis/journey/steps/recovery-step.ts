@@ -58,7 +58,8 @@ function hintsDeliveredAt(observed: Observations, since: number): number | undef
 function relevanceFor(observed: Observations, repairedAt: number): (change: Change) => boolean {
   const { own, fate } = observed;
   if (fate === null || fate === 'not-applied') return () => false;
-  if (isContested(observed)) return () => true;
+  if (fate === 'lost') return (change) => !isNewValue(observed, change, repairedAt);
+  if (fate === 'conflicting') return () => true;
   const holds = recognise(observed, own);
   const isHinted = hintsFor(observed, own).length > 0;
   // A version that no node had before the repair comes from a request that has only now got through.
@@ -72,6 +73,15 @@ function relevanceFor(observed: Observations, repairedAt: number): (change: Chan
     if (holds(before) && isConfirmedWrite(own)) return false;
     return transfer !== 'catch-up' || wasMissed(change);
   };
+}
+
+/** Whether a copy got a value that none had at the repair, so that a later request wrote it. */
+function isNewValue({ changes }: Observations, { after, transfer }: Change, repairedAt: number): boolean {
+  if (transfer !== 'catch-up' || after.values?.length !== 1) return false;
+  const held = new Map(
+    changes.filter(({ at }) => at < repairedAt).map((one) => [one.node, one.after.values]),
+  );
+  return ![...held.values()].some((values) => equal(values, after.values));
 }
 
 function isContested({ fate }: Observations): boolean {
@@ -118,7 +128,9 @@ export function recoveryStep(
       (one) => !late.includes(one) && one.at < (one.transfer === 'catch-up' ? nextAt - WAIT_MS : nextAt),
     )
     .sort((a, b) => a.at - b.at);
-  const removals = keys.flatMap(removalsOf).filter(({ at }) => at >= from);
+  const removals = keys.flatMap((key) =>
+    removalsOf(key).filter((one) => one.at >= from && !isNewValue(key, one, from)),
+  );
   const decisive = fate === 'lost' && removals.length > 0 ? removals : moved;
   const transfer = TRANSFERS.find((kind) => decisive.some((one) => one.transfer === kind)) ?? null;
   const first = decisive.find((one) => one.transfer === transfer);

@@ -12,7 +12,7 @@ import {
   type SentMessage,
 } from '../observations.ts';
 import { SLOW_MESSAGE_MS } from '../route.ts';
-import { arrivalsOf, LOOK_DELAY_MS, removalsOf } from '../write-trail.ts';
+import { arrivalsOf, LOOK_DELAY_MS, receiversOf, recognise, removalsOf } from '../write-trail.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
 import { isInCharge, ownerChanges } from './takeover-step.ts';
 
@@ -92,7 +92,10 @@ function sentBy(messages: readonly SentMessage[], until: number): SentMessage[] 
 /** What keeps messages from arriving by some time, although their links are up. */
 function delaysIn(messages: readonly SentMessage[], until: number): { stalled?: Stall; isUnderWay?: true } {
   const sent = messages.filter(({ at }) => at <= until);
-  const stalled = sent.find(({ stall }) => stall !== undefined)?.stall;
+  const stalls = sent.flatMap(({ stall }) => stall ?? []);
+  const [first] = stalls;
+  const others = new Set(stalls.map(({ from, to }) => `${from} ${to}`)).size - 1;
+  const stalled = first && { ...first, others };
   const isUnderWay = sent.some(
     ({ at, arrivesAt = at, isStopped }) =>
       !isStopped && arrivesAt > until && arrivesAt - at >= SLOW_MESSAGE_MS,
@@ -110,16 +113,13 @@ function lastAttempts(messages: readonly SentMessage[], until: number): SentMess
   return attempts.filter((one) => !one.isStopped || !getsThrough(one));
 }
 
-/** Whether a request's message was stopped, and nothing was sent for it after the repair that came before its error. */
-function isNotResent(
-  { networks }: Observations,
-  request: OperationRecord,
-  messages: readonly SentMessage[],
-): boolean {
+/** Whether a request's message was stopped, and nothing was sent for it after a repair that it outlasted. */
+export function isNotResent({ networks, messages, end }: Observations, request: OperationRecord): boolean {
+  const sent = messages.get(request.id) ?? [];
   const repairedAt = faultSpanAt(networks, request.invoked).until;
-  const hadTime = !isServed(request) && repairedAt + WAIT_MS < (request.returned ?? 0);
+  const hadTime = !isServed(request) && repairedAt + WAIT_MS < (request.returned ?? end);
   const isOver = ({ at, queuedUntil = at }: SentMessage): boolean => queuedUntil < repairedAt;
-  return hadTime && messages.some(({ isStopped }) => isStopped) && messages.every(isOver);
+  return hadTime && sent.some(({ isStopped }) => isStopped) && sent.every(isOver);
 }
 
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
@@ -130,13 +130,22 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
   const obstacle = obstacleFor(observed, request, route?.obstacle);
   const answeredAt = returned ?? invoked;
   // Another request may write the same value, so only changes around the answer count.
-  const spread = isConfirmedWrite(request)
+  const arrivals = isConfirmedWrite(request)
     ? observationsByKey(observed)
         .flatMap((key) => arrivalsOf(key, request))
         .filter(({ at }) => Math.abs(at - answeredAt) <= SPREAD_MS)
     : [];
   const sent = observed.messages.get(request.id) ?? [];
-  const messages = [...sent, ...messagesOf(spread)];
+  // The picture of a confirmation ends before the network changes, or another write replaces this one.
+  const holds = recognise(observed, request);
+  const replaced = observed.changes.find(
+    ({ at, before, after }) => at > answeredAt && holds(before) && !holds(after),
+  );
+  const spreadsUntil = Math.min(nextChangeAfter(observed, answeredAt), replaced?.at ?? Infinity);
+  const spread = arrivals.filter(({ at, transfer }) => transfer === 'catch-up' && at < spreadsUntil);
+  // Only a node that has the write can have passed it on.
+  const carriers = [request.node, ...receiversOf(observed, request), ...spread.map(({ node }) => node)];
+  const messages = [...sent, ...messagesOf(spread).filter(({ from }) => carriers.includes(from))];
   const shownAt = Math.max(
     answeredAt + (isWrite(request) ? LOOK_DELAY_MS : 0),
     ...spread.map(({ at }) => at),
@@ -164,6 +173,8 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
       isAnswered: false,
       reason: whenSent(observed, request, obstacleFor(observed, request, route?.firstObstacle)),
       ...delaysIn(sent, seenAt),
+      ...(firstTry.length === 0 &&
+        observed.probe.wasBusy(request.node, invoked) && { isBehindAnother: true }),
     },
     at: invoked,
     shownAt: seenAt,
@@ -193,7 +204,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
         isRetried,
         ...(detour && { detour }),
         ...(isNotable && { obstacle }),
-        ...(isNotResent(observed, request, sent) && { isNotResent: true }),
+        ...(isNotResent(observed, request) && { isNotResent: true }),
       },
       at: returned,
       shownAt,

@@ -1,6 +1,6 @@
 import type { Table } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
+import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import type { Meter, Note, RowPlan, SceneGroup, SceneLink, SceneRegion, VersionTable } from './parts.ts';
 import type { NodeSet, MessageSequence } from './message-sequence/model.ts';
 import type { Timeline } from './timeline/model.ts';
@@ -35,8 +35,6 @@ export type SceneOptions = {
   readonly isQuestion?: boolean;
   /** Outside a lesson: the picture follows the latest few of the students' requests, and samples the other messages. */
   readonly isLive?: boolean;
-  /** Names the sender of a request that is not from whoever sits at its node; null for the others. */
-  readonly outsideSender?: (operation: OperationRecord) => string | null;
   /** The pictures of this run so far, oldest first. A cluster has no memory of what it held or could reach before. */
   readonly earlier?: readonly Scene[];
 };

@@ -145,8 +145,6 @@ export type SceneOutcome = 'planned' | 'waiting' | 'ok' | 'refused' | 'unanswere
 export type SceneRequest = {
   readonly id: string;
   readonly sender: string;
-  /** Present if the sender is not whoever sits at the node, so that the picture must name them. */
-  readonly isFromOutside?: true;
   readonly label: string;
   /** Its place among the requests in the picture, from 1; null where it is the only one. */
   readonly order: number | null;

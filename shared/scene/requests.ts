@@ -107,11 +107,9 @@ export function pastRequests(subject: SceneContext, overlay: Overlay): Sent[] {
       return [];
     const text = outcomeText(operation, outcome, detail.meter?.kind === 'bar');
     const isPlain = anomaly === null && detail.anomaly == null;
-    const outsider = options.outsideSender?.(operation) ?? null;
     const request: SceneRequest = {
       id,
-      sender: outsider ?? subject.label(node),
-      ...(outsider === null ? {} : { isFromOutside: true }),
+      sender: subject.label(node),
       label: story?.label ?? detail.label ?? defaultLabel(subject, operation),
       order: null,
       isRead: kind === 'read',

@@ -29,11 +29,6 @@ export function isBid({ kind, key }: OperationRecord): boolean {
   return key === PRICE_KEY && (kind === 'cas' || kind === 'write');
 }
 
-/** Bids go through the leader's node, but its student does not send them. The picture's labels are in English. */
-export function bidderOf(operation: OperationRecord): string | null {
-  return isBid(operation) ? 'Another bidder' : null;
-}
-
 export function isConfirmedBid(operation: OperationRecord): boolean {
   return isBid(operation) && operation.class === 'ok' && operation.result?.applied !== false;
 }

@@ -42,7 +42,7 @@
     >
       <b>
         {#if request.order !== null}<span class="order">{words.ordinal(request.order)}</span>{/if}
-        {#if isNamed || request.isFromOutside}<bdi class="order">{request.sender}:</bdi>{/if}
+        {#if isNamed}<bdi class="order">{request.sender}:</bdi>{/if}
         <bdi>{request.label}</bdi>
       </b>
       <div class="details" style:visibility={hiddenUnless(isAnswered || (state !== null && showsVerdicts))}>

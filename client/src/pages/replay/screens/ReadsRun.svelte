@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { bidderOf, currentPrice } from '#shared/boards/reads/auction.ts';
-  import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
+  import { currentPrice } from '#shared/boards/reads/auction.ts';
   import { t } from '../../../features/boards/reads/stage/messages.ts';
+  import ReadsCluster from '../../../features/boards/reads/stage/ReadsCluster.svelte';
   import { priceText } from '../../../features/boards/reads/texts.ts';
   import { phaseAt } from './recorded-phase.ts';
   import type { BoardRunProps } from './run-props.ts';
 
-  const { view, feed, frame, children, from }: BoardRunProps<'reads'> = $props();
+  const { run, view, feed, frame, children, from }: BoardRunProps<'reads'> = $props();
 
   const headline = $derived.by(() => {
     const { world } = view.simulation;
@@ -20,20 +20,13 @@
       ...(price !== null && { term: `${t('currentPrice')}: ${priceText(price)}` }),
     };
   });
+  const cutAt = $derived(
+    run.recording.entries.find(({ at, command }) => at >= from && command.kind === 'cut')?.at ?? Infinity,
+  );
+  const live = $derived({ ...view, pastView: null, feed });
 </script>
 
-{#snippet stage()}
-  <LiveStage
-    simulation={view.simulation}
-    situation={view.situation}
-    networkView={view.networkView}
-    trace={view.trace}
-    revision={view}
-    staging={{ outsideSender: bidderOf }}
-    statusText={(service) => t(`status.${service}`)}
-    {feed}
-    {children}
-  />
-{/snippet}
+<!-- As on the wall, the cards count afresh from the cut. -->
+{#snippet stage()}<ReadsCluster {live} since={view.at >= cutAt ? cutAt : from} {children} />{/snippet}
 
 {@render frame(headline, stage)}

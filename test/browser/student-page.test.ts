@@ -11,7 +11,7 @@ const SCRIPTS_MAX = 158_000;
 /** In the shop, a phone runs two databases. */
 const SHOP_SCRIPTS_MAX = 167_000;
 /** A phone that is not in English waits for its language's main file and its board's. The long pseudo-language must fit too. */
-const TRANSLATION_MAX = 24_500;
+const TRANSLATION_MAX = 24_000;
 const built = path.join(import.meta.dirname, '../../dist/client');
 
 /** The build does not compress very small files. */

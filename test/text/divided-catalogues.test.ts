@@ -65,3 +65,8 @@ test('a glob import is followed', () => {
   const page = "import.meta.glob<Steps<Board>>('./*/messages.ts', { eager: true });";
   expect(divide({ page, unused: uses('reads', 'shop') })).toEqual({ main: ['reads', 'shop'] });
 });
+
+test('a part’s name may have a hyphen', () => {
+  const divided = divide({ page: part('slow-motion'), 'slow-motion': uses('steps') });
+  expect(divided).toEqual({ main: [], 'slow-motion': [['steps']] });
+});

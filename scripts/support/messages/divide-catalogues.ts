@@ -14,7 +14,7 @@ type Reference = { readonly target: string; readonly part: string | undefined };
 
 /** A page's script, or a static, glob or lazy import of a module or component. Types are imported with `import type`. */
 const REFERENCE =
-  /(?:src=|^\s*import |^\s*(?:import|export) (?!type )[^;]*? from |import\.meta\.glob[^(]*\(\s*|(?:withTranslation\(\s*'(\w+)',\s*\(\) =>\s*)?import\()["']([./][^"']+\.(?:ts|svelte))["']/gm;
+  /(?:src=|^\s*import |^\s*(?:import|export) (?!type )[^;]*? from |import\.meta\.glob[^(]*\(\s*|(?:withTranslation\(\s*'([\w-]+)',\s*\(\) =>\s*)?import\()["']([./][^"']+\.(?:ts|svelte))["']/gm;
 
 /**
  * Divides the catalogues that this entry file can load, now or later. One that only `withTranslation` leads to goes in

@@ -26,7 +26,7 @@ const RUNTIME = normalizePath(path.join(import.meta.dirname, '../../../client/sr
 const CATALOGUE_ID = /\/client\/src\/(?:.+\/)?messages\.ts$/;
 const LANGUAGES_ID = /\/client\/src\/text\/languages\.ts$/;
 /** A virtual module with a language's main file, or with that of a part. Its name becomes that of its chunk. */
-const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)(?:\.(\w+))?\.compiled$/;
+const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)(?:\.([\w-]+))?\.compiled$/;
 
 /** The bundles of a build share most catalogues. These spare the later ones the work. */
 const parsedCatalogues: FileCache<Messages> = new Map();

@@ -9,6 +9,7 @@ import { followRequests } from '#shared/analysis/journey/follow.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
 import { playScenario } from '../support/fault-scenario.ts';
 import { record, textOf } from '../support/recordings.ts';
+import { drawRound } from '../support/varied-round.ts';
 
 function run(name: string) {
   const script = JSON.parse(readFileSync(path.join(import.meta.dirname, 'scripts', `${name}.json`), 'utf8'));
@@ -61,4 +62,19 @@ test('a failed transfer is more telling than a correct read of a balance', () =>
   const { simulation } = run('bank-suggestion');
   const [first] = rankRequests(simulation.world, fatesOf(simulation), simulation.world.operations);
   expect(first.request).toMatchObject({ kind: 'transfer', class: expect.not.stringMatching('ok') });
+});
+
+test.each([
+  ['dynamo', 91, 'n3-6', /It gets red\..* n3 is no replica, but stands in for one/],
+  ['primary-replica', 90, 'n5-4', /It is told no\..*“insufficient funds: alice has 15”/],
+  ['riak', 91, 'n1-15', /“alice” is 10 \| 60 in 3 copies\. The conflicting writes are kept side by side/],
+  ['etcd', 90, 'n5-7', /took effect\. Newer writes replace it on each copy/],
+])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
+  const scenario = drawRound(system, seed);
+  const { header, entries, until } = scenario;
+  const request = playScenario(scenario, undefined, Infinity).world.operations.find((one) => one.id === id);
+  const text = textOf(record(header, entries, until, Infinity));
+  const round = { text, from: 0, until: { seq: entries.length, now: until }, requests: [request] };
+  const steps = stepTextsOf(followRequests(round)[id]);
+  expect(steps.map((step) => `${step.text} ${step.detail}`).join('\n')).toMatch(expected);
 });

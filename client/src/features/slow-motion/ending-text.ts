@@ -58,7 +58,8 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
       const isGone = storesItsValue(own) && holdersIn(context).length === 0;
       const detail = isGone
         ? join(t('replaced.detail'), hasEqualValue(context) && t('sameValue'))
-        : join(copies, t('replaced.later'));
+        : // A copy without the write may be behind it or already past it, so a count would mislead.
+          join(!storesItsValue(own) && copies, t('replaced.later'));
       return { text: t('replaced.text', { node }), tone: 'info', detail };
     }
     case 'unknown':
@@ -66,7 +67,7 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
         return {
           text: t('unsettled.text', { node }),
           tone: 'info',
-          detail: join(copies, t('unsettled.detail')),
+          detail: join(copies, hasSiblings(context) && t('siblings.text'), t('unsettled.detail')),
         };
       return {
         text: t('unknown.text', { node }),
@@ -107,6 +108,11 @@ function unconfirmedCopiesText(context: Context): string {
 
 function statesIn({ step }: Context): NodeState[] {
   return Object.values(step.nodes).filter((state) => state !== undefined);
+}
+
+function hasSiblings(context: Context): boolean {
+  const { versions } = context.journey;
+  return statesIn(context).some(({ copy = -1 }) => (versions[copy]?.values.length ?? 0) > 1);
 }
 
 /** Whether the write stands only beside values that neither of the journey's requests wrote. */

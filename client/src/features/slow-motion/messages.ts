@@ -83,6 +83,7 @@ export const t = defineMessages({
     'An earlier request of its client is still open, and a session’s requests are handled in order.',
   'stalled.others': 'The same goes for {count, plural, one {# more connection} other {# more connections}}.',
   whichRequest: 'This is about its {isFirst, select, true {first} other {second}} request.',
+  ownHints: '{node} is no replica, but stands in for one: the hints that it keeps count as an answer.',
   ownCopy: 'It counts itself.',
   heldUp: 'This holds the request up.',
   'detour.retry': 'A later attempt got through to {next}.',
@@ -213,7 +214,7 @@ export const t = defineMessages({
   sameValue: 'The same value in the picture comes from another write.',
   'sameValue.maybe': 'The same value in the picture may come from another write.',
   'siblings.unshown': 'What stands beside it comes from writes that are not shown here.',
-  'replaced.later': 'Newer writes replace it afterwards, as they should.',
+  'replaced.later': 'Newer writes replace it on each copy, as they should.',
   'stale.lacked': 'It came from {nodes}, where a write that had already been confirmed was missing.',
   'stale.withheld':
     '{nodes} has the newer write, but a majority read hides it until a majority is known to have it.',

@@ -229,6 +229,24 @@ function countsOwnCopy({ rule }: Reason, { nodes, hops }: JourneyStep): boolean 
   return rule.key === undefined && nodes[rule.node]?.copy !== undefined && rule.have === answers.length + 1;
 }
 
+/** Names a node that has served a read from its own hints, because too few others had answered. */
+function ownHintsText({ rule }: Reason, { step, journey, nameOf }: Context): string {
+  if (rule?.kind !== 'count' || rule.step !== 'read' || isUnmet(rule)) return '';
+  const { copy, hint } = step.nodes[rule.node] ?? {};
+  const answers = step.hops.filter(
+    ({ to, kind, isStopped }) => to === rule.node && kind === 'answer' && !isStopped,
+  );
+  const isStandIn =
+    systemTextOf(journey.system).standIn !== undefined && copy === undefined && hint !== undefined;
+  return isStandIn && answers.length < rule.needed ? t('ownHints', { node: nameOf(rule.node) }) : '';
+}
+
+/** The database's own words for an error or a refusal. */
+function errorText({ error }: OperationRecord, answer: ReturnType<typeof answerOf>): string {
+  const hasFailed = answer === 'error' || (answer === 'refused' && error !== null);
+  return hasFailed ? t('error', { error: error ?? '' }) : '';
+}
+
 /** The nodes in the picture that have voted against a request. */
 function refusalsText({ rule }: Reason, context: Context): string {
   if (rule?.kind !== 'count' || !isVote(rule) || !isUnmet(rule)) return '';
@@ -274,12 +292,13 @@ function requestText(
       options.length > 0 && t('options', { options: formatList(options) }),
       detail,
       countsOwnCopy(reason, step) && t('ownCopy'),
+      answer === 'answered' && ownHintsText(reason, context),
       refusalsText(reason, context),
       isBehindAnother && systemTextOf(journey.system).queue,
       hasStopped && t('stopped'),
       isUnderWay && reason.kind !== 'delayed' && t('underWay'),
       stalled !== undefined && stallText(stalled),
-      answer === 'error' && t('error', { error: request.error ?? '' }),
+      errorText(request, answer),
     ),
   };
 }
@@ -325,7 +344,7 @@ function answerText(
       delay,
       untoldText(reason, context),
       isNotResent && t('notResent'),
-      answer === 'error' && t('error', { error: request.error ?? '' }),
+      errorText(request, answer),
     ),
   };
 }

@@ -1,4 +1,4 @@
-import { findingMapOf } from '../../../../diagrams/map/map-view.ts';
+import { findingMapOf, type MapView } from '../../../../diagrams/map/map-view.ts';
 import { shopServiceOf } from '../../../boards/shop/service.ts';
 import { scoresOf, type DesignHarms } from '#shared/boards/shop/costs.ts';
 import type { ShopChapter } from '#shared/boards/shop/model.ts';
@@ -39,7 +39,7 @@ const chapterSteps: BoardPages<'shop'>['steps'] = ({ content }, own, questions) 
       heading: revealed.text,
       tone: revealed.tone,
       figure: resultFigure(content),
-      map: findingMapOf(finding, shopServiceOf(trip)),
+      map: unusualMapOf(findingMapOf(finding, shopServiceOf(trip))),
       notes: revealed.detail === '' ? [] : [plain(revealed.detail)],
       questions,
     },
@@ -94,3 +94,8 @@ export const shopPages: BoardPages<'shop'> = {
   predictions: () => null,
   hasRequests: ({ receipt }) => receipt.length > 0,
 };
+
+/** With two groups, the text says all that the map would, and the result needs its room. */
+function unusualMapOf(map: MapView | null): MapView | null {
+  return map !== null && map.groups.length > 2 ? map : null;
+}

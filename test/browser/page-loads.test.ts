@@ -10,7 +10,7 @@ const stage = new Stage();
 // scripts/support/build/page-chunks.ts decides which files a page needs.
 test.each([
   ['start page', 30, 684],
-  ['console', 31, 1000],
+  ['console', 30, 1000],
   ['wall', 30, 557],
   ['Play alone', 50, 1600],
 ] as const)('%s opens with at most %i requests and %i kB', async (name, maxRequests, maxKb) => {

@@ -11,7 +11,7 @@ import { pageChunks } from './page-chunks.ts';
 import { PHONE_CHUNKS } from './phone-chunks.ts';
 import { phoneFiles } from './phone-files.ts';
 import { translationHook } from './translation-hook.ts';
-import { withoutDocs } from './without-docs.ts';
+import { withoutEventDocs, withoutSettingDocs } from './without-docs.ts';
 
 const BROWSERS = ['chrome107', 'firefox104', 'safari16'];
 /** On a slow computer, the bundler would warn about how long its plugins took. */
@@ -34,7 +34,7 @@ export function pagesConfig(svelte: PluginOption): UserConfig {
 /** The student's page is built apart, so that a phone gets nothing that only a console uses, not even of a library. */
 export function phoneConfig(svelte: PluginOption): UserConfig {
   return mergeConfig(clientConfig(svelte), {
-    plugins: [withoutDocs()],
+    plugins: [withoutSettingDocs()],
     build: {
       copyPublicDir: false,
       rolldownOptions: { input: 'client/join.html', output: { codeSplitting: { groups: PHONE_CHUNKS } } },
@@ -51,7 +51,15 @@ export function phoneConfig(svelte: PluginOption): UserConfig {
 function clientConfig(svelte: PluginOption): UserConfig {
   return {
     root: 'client',
-    plugins: [svelte, loaders(), messages(), translationHook(), chunkImports(), phoneFiles()],
+    plugins: [
+      svelte,
+      loaders(),
+      messages(),
+      translationHook(),
+      chunkImports(),
+      phoneFiles(),
+      withoutEventDocs(),
+    ],
     build: {
       outDir: '../dist/client',
       // Three bundles share it.
@@ -62,7 +70,11 @@ function clientConfig(svelte: PluginOption): UserConfig {
       reportCompressedSize: false,
       rolldownOptions: { checks },
     },
-    worker: { format: 'es', plugins: () => [messages({ englishOnly: true })], rolldownOptions: { checks } },
+    worker: {
+      format: 'es',
+      plugins: () => [messages({ englishOnly: true }), withoutEventDocs()],
+      rolldownOptions: { checks },
+    },
     experimental: {
       // The server may serve them below a path: scripts and styles find their files beside themselves, and the server
       // knows how to change the pages.

@@ -1,21 +1,23 @@
 import type { CanvasPhase } from '#shared/boards/canvas/round.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import { closingScreens } from '../node/cards.ts';
-import DropOutScreen from './drop-out/DropOutScreen.svelte';
 import PaintScreen from './PaintScreen.svelte';
 import ResultScreen from './ResultScreen.svelte';
 import type { PhaseScreen } from './screen.ts';
 
-const CLOSING_SCREENS = new LazyTable<'merge' | 'comparison', PhaseScreen>({
+type ClosingScreen = 'drop-out' | 'merge' | 'comparison';
+
+const CLOSING_SCREENS = new LazyTable<ClosingScreen, PhaseScreen>({
+  'drop-out': async () => (await closingScreens()).DropOutScreen,
   merge: async () => (await closingScreens()).MergeScreen,
   comparison: async () => (await closingScreens()).ComparisonScreen,
 });
 
 /** Phases that share a screen keep it mounted. */
-const PHASE_SCREENS: Readonly<Record<CanvasPhase, PhaseScreen | 'merge' | 'comparison'>> = {
+const PHASE_SCREENS: Readonly<Record<CanvasPhase, PhaseScreen | ClosingScreen>> = {
   lobby: PaintScreen,
   'warm-up': PaintScreen,
-  'drop-out': DropOutScreen,
+  'drop-out': 'drop-out',
   predict: PaintScreen,
   paint: PaintScreen,
   'catch-up': PaintScreen,
@@ -25,8 +27,9 @@ const PHASE_SCREENS: Readonly<Record<CanvasPhase, PhaseScreen | 'merge' | 'compa
   compare: 'comparison',
 };
 
-/** The round's result stays until a later screen has loaded. Reactive. */
+/** The plain picture, or the round's result, stands in until a later screen has loaded. Reactive. */
 export function screenOf(phase: CanvasPhase): PhaseScreen | 'failed' {
   const screen = PHASE_SCREENS[phase];
-  return typeof screen === 'string' ? (CLOSING_SCREENS.get(screen) ?? ResultScreen) : screen;
+  if (typeof screen !== 'string') return screen;
+  return CLOSING_SCREENS.get(screen) ?? (screen === 'drop-out' ? PaintScreen : ResultScreen);
 }

@@ -11,6 +11,8 @@ import { SweptClass } from './swept-class.ts';
 const stage = new SteppedStage();
 /** CI's class is a little larger than the cluster that a lobby opens with. */
 const CLASS_SIZES = sweepRow([14, 5, 30, 130], 0);
+/** In a larger class only five members vote, so it has no step that switches nodes off. */
+const VOTING_NODES_MAX = 100;
 /** Longer than a request waits for its answer, and than a message waits for its retransmission. */
 const TIMEOUT_MS = 11_000;
 /** Longer than etcd takes to notice a cut, and to elect a leader. */
@@ -49,8 +51,10 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await room.check('healed', 'One picture again.');
     await room.moveCanvas('reveal');
     await room.check('reveal', 'predicted it.');
-    await room.moveCanvas('drop-out');
-    await room.check('drop-out', 'How many nodes can we switch off?');
+    if (size <= VOTING_NODES_MAX) {
+      await room.moveCanvas('drop-out');
+      await room.check('drop-out', 'How many nodes can we switch off?');
+    }
 
     await room.startSetup('merge');
     await room.teacher.command(CUT);

@@ -1,4 +1,5 @@
-import { findingMapOf, type MapView } from '../../../../diagrams/map/map-view.ts';
+import { findingMapOf } from '../../../../diagrams/map/map-view.ts';
+import type { MapView } from '../../../../diagrams/map/model.ts';
 import { shopServiceOf } from '../../../boards/shop/service.ts';
 import { scoresOf, type DesignHarms } from '#shared/boards/shop/costs.ts';
 import type { ShopChapter } from '#shared/boards/shop/model.ts';

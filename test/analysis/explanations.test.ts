@@ -68,6 +68,8 @@ test.each([
   ['dynamo', 91, 'n3-6', /It gets red\..* n3 is no replica, but stands in for one/],
   ['primary-replica', 90, 'n5-4', /It is told no\..*“insufficient funds: alice has 15”/],
   ['riak', 91, 'n1-15', /“alice” is 10 \| 60 in 3 copies\. The conflicting writes are kept side by side/],
+  ['vector-clock', 120, 'n3-6', /took effect\. The conflicting writes are kept side by side\.$/],
+  ['voldemort', 121, 'n5-3', /but only 2 succeeded”\n/],
   ['etcd', 90, 'n5-7', /took effect\. Newer writes replace it on each copy/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const scenario = drawRound(system, seed);

@@ -59,7 +59,7 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
       const detail = isGone
         ? join(t('replaced.detail'), hasEqualValue(context) && t('sameValue'))
         : // A copy without the write may be behind it or already past it, so a count would mislead.
-          join(!storesItsValue(own) && copies, t('replaced.later'));
+          join(!storesItsValue(own) && copies, t(hasSiblings(context) ? 'siblings.text' : 'replaced.later'));
       return { text: t('replaced.text', { node }), tone: 'info', detail };
     }
     case 'unknown':

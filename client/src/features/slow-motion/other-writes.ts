@@ -1,5 +1,6 @@
 import { storesItsValue } from '#shared/analysis/journey/choose.ts';
 import type { Journey, JourneyStep, Version } from '#shared/analysis/journey/model.ts';
+import { isWrite } from '#shared/sim/operation.ts';
 import type { Context } from './step-context.ts';
 
 type Place = 'copy' | 'destinationCopy';
@@ -41,6 +42,9 @@ export function showsOtherWrite(context: Context): boolean {
   // A write that was never confirmed shows only in the copies.
   const isRollback = step.event.kind === 'recovery' && step.event.transfer === 'rollback';
   if (isRollback || step.at < (journey.otherWritesFrom ?? Infinity)) return false;
+  // What an unconfirmed change of a sum has done cannot be told from another's.
+  const { own } = journey.requests;
+  if (isWrite(own) && !storesItsValue(own) && own.class !== 'ok') return false;
   const known = versionsIn(journey, before, 'copy');
   return arrivals.some((version) => isUnexplained(journey, version, known));
 }

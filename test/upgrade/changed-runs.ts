@@ -17,9 +17,9 @@ export async function expectSameChangedRuns(url: string, room: Room, links: obje
     const { pathname, searchParams } = new URL(link, url);
     const route = parseRoute(pathname);
     expect(route.name, link).toBe('replay');
-    const { start, change } = readAddress(route.id, searchParams);
-    const chapter = story.chapters.find(({ recording }) => recording === start.recording);
-    const response = await get(`${url}/api/recordings/${start.recording}`, room.secret);
+    const { position, change } = readAddress(route.id, searchParams);
+    const chapter = story.chapters.find(({ recording }) => recording === position.recording);
+    const response = await get(`${url}/api/recordings/${position.recording}`, room.secret);
     const { recording } = readRecording(await response.text());
     await loadEngine(recording.header);
     const comparer = new RunComparer({ recording, scope: scopeOfChapter(chapter) });

@@ -320,6 +320,8 @@ test.each([
 ])('at %o slides with one idea have no text under %i px', async (size, minimum) => {
   await page.setViewportSize(size);
   await page.addScriptTag({ path: 'scripts/support/storyboard/inspect-slide.js' });
+  // As on the wall. The inspection then leaves out the header's line that says where the class is.
+  await page.evaluate(() => document.body.setAttribute('data-slide', '1'));
   for (const [name, shown] of Object.entries(SINGLE)) {
     await show(shown);
     await page.evaluate(() => document.querySelector('[data-stage]')?.remove());

@@ -59,11 +59,7 @@
   const row = $derived(columnsOf(scene, elements, isLive));
   const beat = $derived(isLive ? liveBeats.next(scene.story, playhead.beat) : playhead.beat);
   const { cards, network } = $derived(stateAt(elements, scene.story, beat));
-  /** The same for all pictures of a run, so that text which had to shrink for one of them keeps that size. */
-  const subject = $derived.by(() => {
-    if (isLive) return [row.columns.length, row.isCrowd, row.writers].join();
-    return scene.row === undefined ? scene : JSON.stringify(scene.row);
-  });
+  const subject = $derived(isLive ? [row.columns.length, row.isCrowd, row.writers].join() : scene);
   const fitted = new FittedLayout(
     () => field,
     () => ({ elements, row, network }),

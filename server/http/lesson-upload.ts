@@ -11,7 +11,7 @@ import { ApiError, type RouteRequest } from './route.ts';
 export async function loadLesson(
   { library, pool }: ApiDeps,
   { address, signal }: RouteRequest,
-  given: unknown,
+  given: { readonly lesson?: unknown; readonly language?: string | undefined },
   classClosed?: AbortSignal,
 ): Promise<Lesson> {
   const jobs = pool.jobsFor({ kind: 'upload', id: address });
@@ -20,7 +20,7 @@ export async function loadLesson(
   for (const one of signals) one.addEventListener('abort', cancel);
   if (signals.some(({ aborted }) => aborted)) cancel();
   try {
-    return await library.load(given, jobs);
+    return await library.load(given.lesson, jobs, given.language);
   } catch (error) {
     if (error instanceof LessonError) throw new ApiError(400, 'refused', error.message);
     if (error instanceof QueueFull) throw new ApiError(503, 'overloaded', error.message);

@@ -1,4 +1,5 @@
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import { loadedLanguages } from '#shared/text/scope.ts';
 import type { Clock } from '../base/clock.ts';
 import { StoreError } from '../stores/store.ts';
 import { Cancelled, JobAborted } from './errors.ts';
@@ -77,7 +78,7 @@ export class JobPool {
       run: (task, input, engines = []) =>
         new Promise((resolve, reject) => {
           if (isCancelled || this.#isClosed) throw new Cancelled();
-          const request = { task, input, engines };
+          const request = { task, input, engines, languages: loadedLanguages() };
           const job = { owner, group, isInSession: siblings !== null, request, reject, place: '' };
           this.#queue.add({ ...job, resolve: resolve as Job['resolve'] }, this.#clock.now());
           this.#dispatch();

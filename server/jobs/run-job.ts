@@ -1,5 +1,6 @@
 import { withBudget } from '#shared/base/work-budget.ts';
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import { loadedLanguages, loadLanguage } from '#shared/text/scope.ts';
 import { loadEngine } from '../platform/load-engine.ts';
 import { StoreError } from '../stores/store.ts';
 import { TASKS } from './tasks/index.ts';
@@ -8,7 +9,7 @@ import type { JobRequest, ThreadEvent } from './thread.ts';
 
 /** The work of a thread. Never throws: the outcome is reported, since errors lose their class between threads. */
 export async function runJob(
-  { task, input, engines, memory: use }: JobRequest,
+  { task, input, engines, languages, memory: use }: JobRequest,
   memory: ThreadMemory,
   report: (event: ThreadEvent) => void,
 ): Promise<void> {
@@ -20,6 +21,7 @@ export async function runJob(
   const run = TASKS[task] as (input: unknown, memory: ThreadMemory) => unknown;
   try {
     for (const engine of engines) await loadEngine({ engine });
+    for (const tag of languages) if (!loadedLanguages().includes(tag)) await loadLanguage(tag);
     // Tasks set their own budgets.
     report({
       kind: 'done',

@@ -9,6 +9,8 @@ export type JobRequest = {
   readonly input: unknown;
   /** Those that the task's runs need. The thread loads them first. */
   readonly engines: readonly number[];
+  /** Those that its lesson may have. The thread loads them too. */
+  readonly languages: readonly string[];
   /** `resume`: the task gets what its session has kept. `leave`: that belongs to another session. `clear`: to none. */
   readonly memory: 'resume' | 'leave' | 'clear';
 };

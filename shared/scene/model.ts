@@ -1,6 +1,7 @@
 import type { Table } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import type { TextScope } from '../text/scope.ts';
 import type { Meter, Note, RowPlan, SceneGroup, SceneLink, SceneRegion, VersionTable } from './parts.ts';
 import type { NodeSet, MessageSequence } from './message-sequence/model.ts';
 import type { Timeline } from './timeline/model.ts';
@@ -17,6 +18,8 @@ export type SceneOptions = {
   readonly since: number;
   /** Story names for nodes, groups and keys. */
   readonly labels: Readonly<Table<string>>;
+  /** The language of a lesson's picture. Default: the page's. */
+  readonly textScope?: TextScope;
   /** Story names for requests, such as "Pay 20". Equal requests take their labels in order. */
   readonly requests: readonly {
     readonly node: NodeId;

@@ -1,5 +1,6 @@
 import { lookUp } from '../base/table.ts';
 import type { Simulation } from '../engine/api.ts';
+import { inScope } from '../text/scope.ts';
 import { bundled } from './bundles.ts';
 import type { Note, Scene, SceneNode, SceneOptions } from './model.ts';
 import { SceneNetwork } from './network.ts';
@@ -57,6 +58,11 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: SceneContext) => Overlay
  * Does not change the simulation.
  */
 export function sceneOf(simulation: Simulation, options: SceneOptions, trace: Trace | null = null): Scene {
+  const draw = (): Scene => drawScene(simulation, options, trace);
+  return options.textScope === undefined ? draw() : inScope(options.textScope, draw);
+}
+
+function drawScene(simulation: Simulation, options: SceneOptions, trace: Trace | null): Scene {
   const subject = new SceneContext(simulation, options);
   const still = stillOf(subject);
   const isSequence = options.view?.kind === 'sequence';

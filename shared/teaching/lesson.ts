@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 import { Script } from '../simulate/script.ts';
+import { LanguageTag } from '../text/language-tag.ts';
 import { RunPredicate } from './grading/fact.ts';
 import { LESSON_VERSION } from './lesson-version.ts';
 import {
@@ -77,9 +78,23 @@ function wordsSchema() {
   return v.strictObject(WORDS);
 }
 
+const LANGUAGES = {
+  /** The language of `words`. Default: English. */
+  language: v.optional(LanguageTag),
+  /** By language: each line of `words`, and each key and value of the script, with its translation. */
+  translations: v.optional(v.record(LanguageTag, v.record(v.string(), v.string()))),
+  /** Only in a lesson that `translateLesson` has returned: what it was translated from. Marks are kept under that. */
+  source: v.optional(v.strictObject({ language: v.optional(LanguageTag), words: wordsSchema() })),
+};
+
 /** A whole lesson, as a file of its own: one to change, and to give. */
 export const Lesson = v.pipe(
-  v.strictObject({ version: v.optional(v.literal(LESSON_VERSION)), ...FACTS, words: wordsSchema() }),
+  v.strictObject({
+    version: v.optional(v.literal(LESSON_VERSION)),
+    ...FACTS,
+    words: wordsSchema(),
+    ...LANGUAGES,
+  }),
   v.forward(
     v.check(
       ({ choices, number, goal }) =>

@@ -240,6 +240,8 @@ export const STAGING_WORDS = {
   term: v.optional(v.strictObject({ name: words(LABEL_MAX), definition: words(CAPTION_MAX) })),
   /** Story names for nodes, groups and keys. */
   labels: v.optional(v.record(Name, words(LABEL_MAX))),
+  /** What screens show for the script's keys, values and groups. A translation fills this in. */
+  names: v.optional(v.record(v.string(), words(LABEL_MAX))),
   /** Names of the runs on the wall. The class's own run is `main`. */
   runs: v.optional(v.record(Name, words(CHOICE_MAX))),
   /** What debriefs and plots call successful requests, failed requests and damage. */

@@ -12,10 +12,13 @@ import type { LessonPlan } from './planning/plan.ts';
 import { allGrades, answerText } from './questions/question-results.ts';
 import { MAIN_RUN } from './planning/scripts.ts';
 import type { EvidenceLine, LessonLabel, Term } from './slide.ts';
+import { textScopeOf } from './translation/lesson-scope.ts';
 import { defaultWords } from './words.ts';
 
-export function labelOf({ id, minutes, words }: Lesson): LessonLabel {
-  return { id, title: words.title, minutes };
+export function labelOf(lesson: Lesson): LessonLabel {
+  const { id, minutes, words, source } = lesson;
+  const translated = source === undefined ? {} : { sourceTitle: source.words.title };
+  return { id, title: words.title, minutes, ...textScopeOf(lesson), ...translated };
 }
 
 /** A node's or key's name in the story, or its own. */

@@ -2,6 +2,7 @@ import type { ClusterCommand } from '../sim/command.ts';
 import type { OutcomeKind } from '../describe/outcome.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import type { TextScope } from '../text/scope.ts';
 import type {
   MappedSeat,
   RoundScore,
@@ -17,7 +18,13 @@ import type { PhoneDisplay, WallDisplay } from './exercises/kinds.ts';
 /** The parts of a lesson, in order. A lesson may lack some. */
 export type Section = 'lobby' | 'setup' | 'predict' | 'run' | 'result' | 'fix' | 'apply' | 'summary';
 
-export type LessonLabel = { readonly id: string; readonly title: string; readonly minutes: number };
+export type LessonLabel = TextScope & {
+  readonly id: string;
+  readonly title: string;
+  readonly minutes: number;
+  /** Only in a translation: the title under which its marks are kept. */
+  readonly sourceTitle?: string;
+};
 export type Term = { readonly name: string; readonly definition: string };
 
 /** A question of the lesson, without anything that gives its answer away. */

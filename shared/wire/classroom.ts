@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { LanguageTag } from '../text/language-tag.ts';
 import { SetupIdSchema } from '../boards/setups.ts';
 import { Question } from '../teaching/questions/question.ts';
 import type { Headline } from '../analysis/situation.ts';
@@ -29,9 +30,6 @@ import { MERGE_CUES, MERGE_EVENT } from './merge.ts';
 /** What happens to a student who finds no free node: they are refused, share a node, or get a new cluster. */
 export const Overflow = v.picklist(['refuse', 'share', 'grow']);
 export type Overflow = v.InferOutput<typeof Overflow>;
-
-/** A language tag, such as `de` or `zh-Hans`. A page that lacks the language shows English. */
-export const LanguageTag = v.pipe(v.string(), v.regex(/^[a-z]{2,3}(?:-[\dA-Za-z]{2,8}){0,3}$/));
 
 /** The most clusters at a time: enough for a lecture at three nodes each. */
 export const CLUSTERS_MAX = 400;

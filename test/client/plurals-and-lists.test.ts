@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonsWords } from '#client/src/features/lesson-picker/words.ts';
 import { rosterWords } from '#client/src/pages/console/people/words.ts';
-import { ENGLISH, setLanguageSource } from '#client/src/text/catalogue.ts';
+import { ENGLISH, setLanguageSource } from '#shared/text/catalogue.ts';
 import { clockTime, duration, paceText } from '#client/src/text/format.ts';
-import { formatList } from '#client/src/text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 test.each([
   [['A'], 'A', 'A'],

@@ -141,7 +141,7 @@ export type PurityTable = {
 export function checkKernel(file: ProjectFile, table: PurityTable): Fault[] {
   const faults: Fault[] = [];
   if (isIn(file.path, table.pure)) faults.push(...checkPurity(file));
-  const ordered = isIn(file.path, table.ordered) && !table.orderExempt.includes(file.path);
+  const ordered = isIn(file.path, table.ordered) && !isIn(file.path, table.orderExempt);
   if (ordered) faults.push(...checkOrder(file));
   if (isIn(file.path, table.integers)) faults.push(...checkIntegers(file));
   return faults;

@@ -20,17 +20,20 @@ const translations = translatedLanguages(client).map((language) => ({
   language,
   translation: readTranslation(translationPath(client, language)),
 }));
-const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) =>
-  /\.(ts|svelte)$/.test(file),
-);
-const catalogues = files.filter((file) => path.basename(file) === 'messages.ts');
-const sources = files
-  .filter((file) => !catalogues.includes(file))
-  .map((file) => ({ file, text: readFileSync(path.join(root, file), 'utf8') }));
-const sharedRoot = path.join(root, '../../shared');
-const sharedSources = readdirSync(sharedRoot, { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.ts'))
-  .map((file) => ({ text: readFileSync(path.join(sharedRoot, file), 'utf8') }));
+const project = path.dirname(client);
+const catalogues = findCatalogues(client).map((file) => path.relative(project, file));
+const sources = [
+  root,
+  path.join(import.meta.dirname, '../../shared'),
+  path.join(import.meta.dirname, '../../server'),
+]
+  .flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) =>
+      path.relative(project, path.join(folder, file)),
+    ),
+  )
+  .filter((file) => /\.(ts|svelte)$/.test(file) && !catalogues.includes(file))
+  .map((file) => ({ file, text: readFileSync(path.join(project, file), 'utf8') }));
 
 function argumentsOf(message: string): string[] {
   const namesIn = (tokens) =>
@@ -108,7 +111,7 @@ function translationProblems(
 
 const catalogueImports = sources.flatMap(({ file, text }) =>
   [...text.matchAll(/import \{ t(?: as (\w+))? \} from '([^']+)'/g)].map(([, name = 't', from]) => ({
-    catalogue: path.join(path.dirname(file), from),
+    catalogue: from.startsWith('#') ? path.normalize(from.slice(1)) : path.join(path.dirname(file), from),
     name,
     text,
   })),
@@ -116,7 +119,7 @@ const catalogueImports = sources.flatMap(({ file, text }) =>
 
 /** Everything that stands between two single quotes. */
 const stringsIn = (files: { text: string }[]) => new Set(files.flatMap(({ text }) => text.split("'")));
-const allStrings = stringsIn([...sources, ...sharedSources]);
+const allStrings = stringsIn(sources.filter(({ file }) => !file.startsWith('server')));
 
 /** A key is used if a file that imports the catalogue spells it out or has a template that fits it. */
 function unusedKeys(catalogue: string, keys: string[]): string[] {
@@ -136,7 +139,7 @@ function unusedKeys(catalogue: string, keys: string[]): string[] {
 }
 
 describe.each(catalogues)('%s', (catalogue) => {
-  const file = path.join(root, catalogue);
+  const file = path.join(project, catalogue);
 
   test('is valid ICU, as are its translations, which have the English arguments and tags', () => {
     const english = readCatalogue(file);

@@ -7,7 +7,7 @@ import { build } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
 import { messages } from '#scripts/support/messages/plugin.ts';
 
-const text = path.join(import.meta.dirname, '../../client/src/text');
+const text = path.join(import.meta.dirname, '../../shared/text');
 const runtime = path.dirname(path.dirname(createRequire(import.meta.url).resolve('@messageformat/runtime')));
 
 const ENGLISH = `{

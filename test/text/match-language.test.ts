@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { matchLanguage } from '#client/src/text/match-language.ts';
+import { matchLanguage } from '#shared/text/match-language.ts';
 
 const OFFERED = ['en', 'de', 'es', 'zh-Hans'];
 

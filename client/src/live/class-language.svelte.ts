@@ -11,5 +11,5 @@ export function followClassLanguage(classroom: () => ClassroomState | undefined)
     // A page whose translation never arrives still works in the language that it has.
     if (choice !== undefined) retryLoad(() => language.followClass(choice ?? null)).catch(() => undefined);
   });
-  $effect(() => (isEnglishOnly ? language.keepEnglish() : undefined));
+  $effect(() => (isEnglishOnly ? language.keep() : undefined));
 }

@@ -11,7 +11,7 @@ import type {
 } from '#shared/systems/decisions.ts';
 import type { SeenDecision } from '#shared/teaching/decisions/decision-view.ts';
 import { counted } from './format.ts';
-import { formatList } from './lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 /** One thing that a node knows. `lead` is set in bold. */
 export type KnownFact = {

@@ -1,4 +1,4 @@
-import { currentLanguage } from './catalogue.ts';
+import { currentLanguage } from '#shared/text/catalogue.ts';
 
 /** The locale of the pages that are English only. The live class follows `currentLanguage()`. */
 export const LOCALE = 'en';

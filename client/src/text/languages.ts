@@ -1,4 +1,4 @@
-import type { Translation } from './catalogue.ts';
+import type { Translation } from '#shared/text/catalogue.ts';
 
 export type TranslationLoader = () => Promise<{ readonly translation: Translation }>;
 

@@ -1,4 +1,4 @@
-import { defineMessages } from './define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 export const t = defineMessages({
   loadFailed: 'Couldn’t load this page. Check your connection, then try again.',

@@ -11,7 +11,7 @@ import type {
   Result,
 } from '#shared/sim/operation.ts';
 import { keyName } from './canvas-names.ts';
-import { formatList } from './lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './operations/messages.ts';
 
 export const optionWords = { absent: 'not given' } as const;

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { hasIsolates } from '../text/lists.ts';
-  import type { MessagePart } from '../text/message-types.ts';
+  import { hasIsolates } from '#shared/text/lists.ts';
+  import type { MessagePart } from '#shared/text/message-types.ts';
 
   /**
    * A sentence with bold parts, and with names that a browser must not translate. Give it a message's `parts`, or

@@ -1,7 +1,8 @@
 import { untrack } from 'svelte';
-import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '../text/catalogue.ts';
+import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '#shared/text/catalogue.ts';
 import { FILES_OF_PART, TRANSLATED_LANGUAGES } from '../text/languages.ts';
-import { matchLanguage } from '../text/match-language.ts';
+import { matchLanguage } from '#shared/text/match-language.ts';
+import type { TextScope } from '#shared/text/scope.ts';
 import { readStorage, writeStorage } from './storage.ts';
 
 /** Whose language a page speaks: its reader's, the one that the teacher chose for the class, or only English. */
@@ -29,10 +30,18 @@ class Language {
   /** The positions of the language's files that the page needs so far. */
   #files: readonly number[] = [0];
   #loaded = $state.raw(ENGLISH);
-  #englishParts = $state(0);
-  readonly #shown = $derived(this.#englishParts > 0 ? ENGLISH : this.#loaded);
+  /** The languages that parts of the page keep it in. The latest one holds. */
+  #kept = $state.raw<readonly TextScope[]>([]);
+  #loadedForKept = $state.raw(ENGLISH);
+  readonly #shown = $derived.by((): ActiveLanguage => {
+    const kept = this.#kept.at(-1);
+    if (kept === undefined) return this.#loaded;
+    const tag = offeredTag(kept);
+    const language = [this.#loaded, this.#loadedForKept].find((one) => one.tag === tag) ?? ENGLISH;
+    return { ...language, names: kept.names };
+  });
 
-  /** What a chooser shows, also while a lesson keeps the page in English. */
+  /** What a chooser shows, also while a lesson keeps the page in its own language. */
   get chosen(): string {
     return this.#loaded.tag;
   }
@@ -74,30 +83,39 @@ class Language {
     return this.#update();
   }
 
-  /** For an effect: the whole page is English until its cleanup. */
-  keepEnglish(): () => void {
-    untrack(() => this.#englishParts++);
-    return () => void this.#englishParts--;
+  /** For an effect: the whole page is in a lesson's language, or else in English, until its cleanup. */
+  keep(scope: TextScope = {}): () => void {
+    const entry = { language: scope.language, names: scope.names };
+    untrack(() => {
+      this.#kept = [...this.#kept, entry];
+      // The page is English until the translation arrives.
+      this.#updateKept().catch(() => undefined);
+    });
+    return () => void (this.#kept = this.#kept.filter((one) => one !== entry));
+  }
+
+  async #updateKept(): Promise<void> {
+    const wanted = offeredTag(this.#kept.at(-1));
+    const loaded = await load(wanted, this.#files);
+    if (wanted === offeredTag(this.#kept.at(-1)) && isNews(loaded, this.#loadedForKept))
+      this.#loadedForKept = loaded;
   }
 
   #wanted(): string {
     if (this.#audience === 'english') return SOURCE_LANGUAGE;
     if (this.#audience === 'class') return this.#classChoice ?? this.#requested ?? SOURCE_LANGUAGE;
-    const offered = OFFERED_LANGUAGES.map(({ tag }) => tag);
     return (
       this.#requested ??
       this.#readersChoice ??
       this.#classChoice ??
-      matchLanguage(navigator.languages, offered)
+      matchLanguage(navigator.languages, offeredTags())
     );
   }
 
   async #update(): Promise<void> {
     const wanted = this.#wanted();
-    const loaded = await load(wanted, this.#files);
-    // Updates can finish in any order, and a later one has at least the files of an earlier one.
-    const isNews = loaded.tag !== this.#loaded.tag || folderCount(loaded) > folderCount(this.#loaded);
-    if (wanted === this.#wanted() && isNews) this.#loaded = loaded;
+    const [loaded] = await Promise.all([load(wanted, this.#files), untrack(() => this.#updateKept())]);
+    if (wanted === this.#wanted() && isNews(loaded, this.#loaded)) this.#loaded = loaded;
   }
 
   #forgetParameter(): void {
@@ -121,6 +139,19 @@ async function load(tag: string, positions: readonly number[]): Promise<ActiveLa
   if (found === undefined) return ENGLISH;
   const files = await Promise.all(positions.flatMap((position) => found.files[position]?.() ?? []));
   return { tag, translation: Object.fromEntries(files.flatMap((file) => Object.entries(file.translation))) };
+}
+
+function offeredTags(): string[] {
+  return OFFERED_LANGUAGES.map(({ tag }) => tag);
+}
+
+function offeredTag(scope: TextScope | undefined): string {
+  return matchLanguage([scope?.language ?? SOURCE_LANGUAGE], offeredTags());
+}
+
+/** Updates can finish in any order, and a later one has at least the files of an earlier one. */
+function isNews(loaded: ActiveLanguage, known: ActiveLanguage): boolean {
+  return loaded.tag !== known.tag || folderCount(loaded) > folderCount(known);
 }
 
 function folderCount({ translation }: ActiveLanguage): number {

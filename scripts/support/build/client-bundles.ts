@@ -72,7 +72,7 @@ function clientConfig(svelte: PluginOption): UserConfig {
     },
     worker: {
       format: 'es',
-      plugins: () => [messages({ englishOnly: true }), withoutEventDocs()],
+      plugins: () => [messages(), withoutEventDocs()],
       rolldownOptions: { checks },
     },
     experimental: {

@@ -1,9 +1,11 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { UserConfig } from 'vite';
+import { messages } from '../messages/plugin.ts';
 
 export function serverConfig(): UserConfig {
   return {
+    plugins: [messages()],
     publicDir: false,
     build: {
       ssr: true,
@@ -23,7 +25,8 @@ export function serverConfig(): UserConfig {
         output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
       },
     },
-    ssr: { external: true },
+    // Compiled messages need a few lines of these, which an installation then does not have to bring.
+    ssr: { external: true, noExternal: ['@messageformat/runtime', 'make-plural'] },
   };
 }
 

@@ -1,10 +1,12 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse, type Expression, type Program } from 'acorn';
 
 export type Messages = Record<string, string>;
 
-export const CATALOGUE_FILE = 'messages.ts';
+const CATALOGUE_FILE = 'messages.ts';
+/** The `messages.ts` of a simulated system has those of its protocol. */
+export const PROTOCOL_MESSAGES = /\/shared\/systems\//;
 
 /** The English messages of a `messages.ts`, read without running it. */
 export function readCatalogue(file: string): Messages {
@@ -38,16 +40,31 @@ function definedMessages({ body }: Program): Expression | undefined {
   return argument?.type === 'SpreadElement' ? undefined : argument;
 }
 
+/** The catalogues of the pages, and then those of `shared/`. */
 export function findCatalogues(client: string): string[] {
-  const source = path.join(client, 'src');
-  return readdirSync(source, { recursive: true, encoding: 'utf8' })
-    .filter((file) => path.basename(file) === CATALOGUE_FILE)
-    .map((file) => file.replaceAll(path.sep, '/'))
-    .sort()
-    .map((file) => path.join(source, file));
+  return [...cataloguesIn(path.join(client, 'src')), ...findSharedCatalogues(client)];
 }
 
-/** A catalogue's folder within `client/src`, which identifies it in translations. */
+export function findSharedCatalogues(client: string): string[] {
+  const shared = path.join(client, '../shared');
+  return existsSync(shared) ? cataloguesIn(shared) : [];
+}
+
+function cataloguesIn(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((file) => file.replaceAll(path.sep, '/'))
+    .sort()
+    .map((file) => path.join(folder, file))
+    .filter(isCatalogue);
+}
+
+export function isCatalogue(file: string): boolean {
+  const normalized = file.replaceAll(path.sep, '/');
+  return path.basename(file) === CATALOGUE_FILE && !PROTOCOL_MESSAGES.test(normalized);
+}
+
+/** What identifies a catalogue in translations: its folder within `client/src`, or `shared/…`. */
 export function folderOf(catalogue: string): string {
-  return path.posix.dirname(catalogue.replaceAll(path.sep, '/').replace(/^.*\/client\/src\//, ''));
+  const file = catalogue.replaceAll(path.sep, '/');
+  return path.posix.dirname(file.replace(/^.*\/(?:client\/src\/|(?=shared\/))/, ''));
 }

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { CATALOGUE_FILE } from './catalogue-files.ts';
+import { isCatalogue } from './catalogue-files.ts';
 
 /** How the catalogues of a page are divided among the files of each language. */
 export type Division = {
@@ -14,7 +14,7 @@ type Reference = { readonly target: string; readonly part: string | undefined };
 
 /** A page's script, or a static, glob or lazy import of a module or component. Types are imported with `import type`. */
 const REFERENCE =
-  /(?:src=|^\s*import |^\s*(?:import|export) (?!type )[^;]*? from |import\.meta\.glob[^(]*\(\s*|(?:withTranslation\(\s*'([\w-]+)',\s*\(\) =>\s*)?import\()["']([./][^"']+\.(?:ts|svelte))["']/gm;
+  /(?:src=|^\s*import |^\s*(?:import|export) (?!type )[^;]*? from |import\.meta\.glob[^(]*\(\s*|(?:withTranslation\(\s*'([\w-]+)',\s*\(\) =>\s*)?import\()["']((?:[./]|#shared\/)[^"']+\.(?:ts|svelte))["']/gm;
 
 /**
  * Divides the catalogues that this entry file can load, now or later. One that only `withTranslation` leads to goes in
@@ -55,16 +55,18 @@ function importGraph(entry: string, root: string): Map<string, Reference[]> {
   const graph = new Map<string, Reference[]>([[entry, []]]);
   for (const [file, references] of graph) {
     for (const [, part, reference = ''] of readFileSync(file, 'utf8').matchAll(REFERENCE)) {
-      for (const target of filesAt(
-        path.join(reference.startsWith('/') ? root : path.dirname(file), reference),
-      )) {
-        if (!target.startsWith(root)) continue;
+      for (const target of filesAt(resolve(reference, file, root))) {
         references.push({ target, part });
         if (!graph.has(target)) graph.set(target, []);
       }
     }
   }
   return graph;
+}
+
+function resolve(reference: string, importer: string, root: string): string {
+  if (reference.startsWith('#')) return path.join(root, '..', reference.slice(1));
+  return path.join(reference.startsWith('/') ? root : path.dirname(importer), reference);
 }
 
 /** One folder of the pattern may be `*`. */
@@ -87,5 +89,5 @@ function cataloguesFrom(
   const files = new Set(starts);
   for (const file of files)
     for (const { target, part } of graph.get(file) ?? []) if (part === undefined) files.add(target);
-  return [...files].filter((file) => path.basename(file) === CATALOGUE_FILE).sort();
+  return [...files].filter(isCatalogue).sort();
 }

@@ -4,10 +4,19 @@ import MessageFormat from '@messageformat/core';
 import compileModule from '@messageformat/core/lib/compile-module.js';
 import { parse, type AnyNode, type Node, type Property } from 'acorn';
 import { normalizePath, type Plugin } from 'vite';
-import { SOURCE_LANGUAGE } from '#client/src/text/catalogue.ts';
-import { encodeTags } from '#client/src/text/message-tags.ts';
-import { findCatalogues, folderOf, readCatalogue, type Messages } from './catalogue-files.ts';
+import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
+import { encodeTags } from '#shared/text/message-tags.ts';
+import {
+  findCatalogues,
+  findSharedCatalogues,
+  folderOf,
+  isCatalogue,
+  PROTOCOL_MESSAGES,
+  readCatalogue,
+  type Messages,
+} from './catalogue-files.ts';
 import { divideCatalogues, type Division } from './divide-catalogues.ts';
+import { readLessonTranslations } from './lesson-translations.ts';
 import { PSEUDO_LANGUAGE, pseudoTranslate } from './pseudo-language.ts';
 import {
   readTranslation,
@@ -22,11 +31,15 @@ type FileCache<T> = Map<string, { readonly source: string; readonly value: T }>;
 type Sources = { readonly file: string; readonly messages: Messages };
 type Translator = (catalogue: string, english: Messages) => Sources;
 
-const RUNTIME = normalizePath(path.join(import.meta.dirname, '../../../client/src/text/catalogue.ts'));
-const CATALOGUE_ID = /\/client\/src\/(?:.+\/)?messages\.ts$/;
+const RUNTIME = normalizePath(path.join(import.meta.dirname, '../../../shared/text/catalogue.ts'));
+const CLIENT = normalizePath(path.join(import.meta.dirname, '../../../client'));
+const CATALOGUE_ID = /\/(?:client\/src|shared)\/(?:.+\/)?messages\.ts$/;
 const LANGUAGES_ID = /\/client\/src\/text\/languages\.ts$/;
 /** A virtual module with a language's main file, or with that of a part. Its name becomes that of its chunk. */
 const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)(?:\.([\w-]+))?\.compiled$/;
+/** The module `#translations`, and a language's two parts in it. */
+const BUILT_IN_ID = /\/shared\/text\/built-in(?:-(messages|lessons)-([\w-]+))?\.compiled$/;
+const BUILT_IN = path.posix.join(path.posix.dirname(RUNTIME), 'built-in');
 
 /** The bundles of a build share most catalogues. These spare the later ones the work. */
 const parsedCatalogues: FileCache<Messages> = new Map();
@@ -35,7 +48,7 @@ const parsedTranslations: FileCache<TranslationFile> = new Map();
 
 /**
  * Compiles each `messages.ts` to plain functions, and each language to one chunk, or to a few for the phone.
- * `englishOnly` is for bundles that cannot load further files: workers and saved reports.
+ * `englishOnly` is for bundles that cannot load further files, such as saved reports.
  */
 export function messages({ englishOnly = false } = {}): Plugin {
   let onlyPage: string | null = null;
@@ -66,15 +79,24 @@ export function messages({ englishOnly = false } = {}): Plugin {
       if (pageDivision === undefined) return;
       const found = new Set(pageDivision.files.flatMap(({ catalogues }) => catalogues.map(folderOf)));
       for (const id of this.getModuleIds())
-        if (CATALOGUE_ID.test(id) && !found.has(folderOf(id)))
+        if (CATALOGUE_ID.test(id) && isCatalogue(id) && !found.has(folderOf(id)))
           this.error(
             `${id} would stay in English: divide-catalogues.ts cannot follow the imports that lead to it.`,
           );
     },
-    resolveId: { filter: { id: TRANSLATION_ID }, handler: (id) => id },
+    resolveId: {
+      filter: { id: [TRANSLATION_ID, BUILT_IN_ID, /^#translations$/] },
+      handler: (id) => (id === '#translations' ? `${BUILT_IN}.compiled` : id),
+    },
     load: {
-      filter: { id: [CATALOGUE_ID, LANGUAGES_ID, TRANSLATION_ID] },
+      filter: {
+        id: {
+          include: [CATALOGUE_ID, LANGUAGES_ID, TRANSLATION_ID, BUILT_IN_ID],
+          exclude: PROTOCOL_MESSAGES,
+        },
+      },
       handler(id) {
+        if (BUILT_IN_ID.test(id)) return builtInModule(id, englishOnly ? [] : translatedLanguages(CLIENT));
         const client = path.join(id, '../../..');
         if (LANGUAGES_ID.test(id))
           return englishOnly ? null : languagesModule(path.posix.dirname(id), divisionOf(client));
@@ -124,6 +146,23 @@ function languagesModule(folder: string, { files, filesOfPart }: Division): stri
     `export const TRANSLATED_LANGUAGES = [${languages.join(', ')}];`,
     `export const FILES_OF_PART = ${JSON.stringify(filesOfPart)};`,
   ].join('\n');
+}
+
+function builtInModule(id: string, tags: readonly string[]): string {
+  const [, part, language = ''] = BUILT_IN_ID.exec(id) ?? [];
+  if (part === 'messages')
+    return translationModule(findSharedCatalogues(CLIENT), language, createTranslator(CLIENT, language));
+  if (part === 'lessons')
+    return `export const lessons = ${JSON.stringify(readLessonTranslations(CLIENT, language).lessons)};`;
+  const languages = tags.map(
+    (tag) => `{
+      tag: ${JSON.stringify(tag)},
+      lessonTitles: ${JSON.stringify(readLessonTranslations(CLIENT, tag).titles)},
+      loadMessages: async () => (await import(${JSON.stringify(`${BUILT_IN}-messages-${tag}.compiled`)})).translation,
+      loadLessons: async () => (await import(${JSON.stringify(`${BUILT_IN}-lessons-${tag}.compiled`)})).lessons,
+    }`,
+  );
+  return `const languages = [${languages.join(', ')}];\nexport const builtInLanguages = () => languages;`;
 }
 
 function nativeName(tag: string): string {

@@ -117,7 +117,7 @@ export function isTranslated({ msgstr: [text = ''], comments }: GetTextTranslati
   return text !== '' && !/\bfuzzy\b/.test(comments?.flag ?? '');
 }
 
-function markForReview(entry: GetTextTranslation | undefined): Omit<GetTextTranslation, 'msgid'> {
+export function markForReview(entry: GetTextTranslation | undefined): Omit<GetTextTranslation, 'msgid'> {
   if (!entry?.msgstr[0]) return { msgstr: [''] };
   return { ...entry, comments: { ...entry.comments, flag: 'fuzzy' } };
 }

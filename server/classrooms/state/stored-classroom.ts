@@ -1,11 +1,12 @@
 import type { Lesson } from '#shared/teaching/lesson.ts';
+import { loadLanguage } from '#shared/text/scope.ts';
 import type { Overflow } from '#shared/wire/classroom.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { Store } from '../../stores/store.ts';
 import { ActHistory, lessonState } from './act-history.ts';
 import { ClassDetails } from './class-details.ts';
 import { ClassroomFile } from './classroom-file.ts';
-import type { Act } from './classroom-state.ts';
+import type { Act, ClassroomState } from './classroom-state.ts';
 import { DecisionLimit } from './decision-limit.ts';
 import { InstructorKeys } from './instructor-keys.ts';
 import { LessonProgress } from './lesson-progress.ts';
@@ -67,7 +68,10 @@ export class StoredClassroom {
   /** Null if the file is missing or cannot be parsed. */
   static async load(store: Store, id: string): Promise<StoredClassroom | null> {
     const file = await ClassroomFile.load(store, id);
-    return file === null ? null : new StoredClassroom(file);
+    if (file === null) return null;
+    // Views, grades and stories word a lesson without waiting.
+    for (const language of lessonLanguagesOf(file.state)) await loadLanguage(language);
+    return new StoredClassroom(file);
   }
 
   /** The classroom's ID: that of its first recording. */
@@ -92,4 +96,9 @@ export class StoredClassroom {
   close(): Promise<void> {
     return this.#file.close();
   }
+}
+
+function lessonLanguagesOf({ acts, lesson }: ClassroomState): Set<string> {
+  const positions = [lesson, ...acts.map((act) => act.lesson?.position)];
+  return new Set(positions.flatMap((position) => position?.lesson.language ?? []));
 }

@@ -2,12 +2,15 @@ import { currentEngine } from '#shared/engine/engines.ts';
 import { afterLiveRound, replacedPredictionOf } from '#shared/lessons/after-live-round.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
+import { inBuiltInTranslation } from '#shared/lessons/translated.ts';
 import { parseLesson, validateLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { limitError } from '#shared/teaching/checks/limit-error.ts';
 import type { Question } from '#shared/teaching/questions/question.ts';
 import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
+import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
+import { loadLanguage } from '#shared/text/scope.ts';
 import { JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 
@@ -16,16 +19,21 @@ export class LessonLibrary {
   readonly #nodesMax: number;
   readonly #builtIn = new Map<string, Lesson>();
   readonly #afterLiveRound = new Map<string, Lesson>();
+  readonly #translations = new Map<Lesson, Map<string, Lesson>>();
   readonly #rehearsals = new WeakMap<Lesson, RehearsalSummary>();
 
   constructor(nodesMax: number) {
     this.#nodesMax = nodesMax;
   }
 
-  /** `given`: the ID of a built-in lesson, or a lesson file. Throws LessonError, QueueFull and Cancelled. */
-  async load(given: unknown, jobs: Jobs): Promise<Lesson> {
-    if (typeof given === 'string') return this.#find(given);
-    const lesson = validateLesson(given, this.#nodesMax);
+  /**
+   * `given`: the ID of a built-in lesson, or a lesson file. It is translated into `language` if it has that translation.
+   * Throws LessonError, QueueFull and Cancelled.
+   */
+  async load(given: unknown, jobs: Jobs, language?: string): Promise<Lesson> {
+    if (typeof given === 'string') return this.#translate(this.#find(given), language);
+    const lesson = inOwnTranslation(validateLesson(given, this.#nodesMax), language);
+    await loadLanguage(lesson.language);
     try {
       this.#rehearsals.set(lesson, await jobs.run('checkFile', lesson));
     } catch (error) {
@@ -35,10 +43,10 @@ export class LessonLibrary {
   }
 
   /** A built-in lesson, for a class that has played the live round before it. Throws LessonError. */
-  afterLiveRound(id: string): Lesson {
+  async afterLiveRound(id: string, language?: string): Promise<Lesson> {
     const lesson = this.#afterLiveRound.get(id) ?? parseLesson(afterLiveRound(this.#find(id)));
     this.#afterLiveRound.set(id, lesson);
-    return lesson;
+    return this.#translate(lesson, language);
   }
 
   /** The prediction that a lesson's goal has replaced, if programs can still answer it. */
@@ -54,6 +62,16 @@ export class LessonLibrary {
     const rehearsal = await jobs.run('rehearseLesson', { lesson, engine }, [engine]);
     if (rehearsal !== null && isCurrent) this.#rehearsals.set(lesson, rehearsal);
     return rehearsal;
+  }
+
+  /** Classes share one object for each translation, and so its plan and rehearsal. */
+  async #translate(lesson: Lesson, language: string | undefined): Promise<Lesson> {
+    const translated = await inBuiltInTranslation(lesson, language);
+    if (translated.language === undefined) return lesson;
+    const known = this.#translations.get(lesson) ?? new Map<string, Lesson>();
+    this.#translations.set(lesson, known);
+    if (!known.has(translated.language)) known.set(translated.language, translated);
+    return known.get(translated.language) ?? translated;
   }
 
   #find(id: string): Lesson {

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { formatRoomCode } from '#shared/classroom/room-code.ts';
 import { RequestId } from '#shared/engine/request-id.ts';
+import { LanguageTag } from '#shared/text/language-tag.ts';
 import { Seen } from '#shared/wire/presses.ts';
 import { linksOf } from '../../access/console-link.ts';
 import { STALE_PRESS } from '../../classrooms/actions/press-log.ts';
@@ -22,7 +23,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     access: 'signed-in',
     doc: {
       request: [
-        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. For free play, send these fields:',
+        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. With `"language": "zh-Hans"`, the lesson runs in [that language](../teaching/languages.md) if it has such a translation, and otherwise as it was written. For free play, send these fields:',
         '',
         '| Field | Default | Meaning |',
         '|---|---|---|',
@@ -67,7 +68,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     access: 'instructor',
     doc: {
       request:
-        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course). The optional `seen` works [as on the socket](wire.md#late-presses).',
+        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course). The optional `language` works as it does when a classroom opens. The optional `seen` works [as on the socket](wire.md#late-presses).',
       response: 'Returns 201 with `{"ok": true}`.',
       errors:
         '400 `malformed`, 400 `refused` (an invalid lesson), 400 with another [refusal code](wire.md#refusals) if the class cannot start it, 403 `not-allowed` (a wrong secret or no such running class), 409 `stale-press` (the class has changed since `seen`), 503 `overloaded` (too many lesson files are being checked)',
@@ -77,10 +78,11 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
 ];
 
 /** `lesson` is the ID of a built-in lesson, or a lesson file. */
-const WithLesson = v.strictObject({ lesson: v.unknown() });
+const WithLesson = v.strictObject({ lesson: v.unknown(), language: v.optional(v.unknown()) });
 const NextLesson = v.strictObject({
   lesson: v.unknown(),
   ref: RequestId,
+  language: v.optional(v.unknown()),
   afterLiveRound: v.optional(v.boolean()),
   seen: v.optional(Seen),
 });
@@ -94,7 +96,7 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     const given = v.safeParse(WithLesson, body);
     // A file that could not be opened anyway is not worth checking.
     if (given.success && !creations.has(request.address, clock.now())) throw tooManyCreations();
-    const lesson = given.success ? await loadLesson(context, request, given.output.lesson) : null;
+    const lesson = given.success ? await loadLesson(context, request, withLanguageTag(given.output)) : null;
     const { header, classOptions } =
       lesson === null
         ? setupFrom(body, { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES }, clock.wall())
@@ -108,6 +110,14 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     if (error instanceof StoreError) throw new ApiError(503, 'cannot-record', error.message);
     throw error;
   }
+}
+
+function withLanguageTag<Body extends { readonly language?: unknown }>(
+  body: Body,
+): Body & { readonly language: string | undefined } {
+  const parsed = v.safeParse(v.optional(LanguageTag), body.language);
+  if (parsed.success) return { ...body, language: parsed.output };
+  throw new ApiError(400, 'refused', 'language: must be a language tag, such as de, pt-BR or zh-Hans');
 }
 
 function tooManyCreations(): ApiError {
@@ -148,12 +158,12 @@ async function describeClassroom(context: ApiContext, request: RouteRequest): Pr
 }
 
 async function startLesson(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
-  const given = await readBody(request, NextLesson);
+  const given = withLanguageTag(await readBody(request, NextLesson));
   const classroom = await context.registry.find(await guardedCode(context, request));
   if (classroom === null) throw new ApiError(403, 'not-allowed', 'This class has ended. Open a new one.');
-  const full = await loadLesson(context, request, given.lesson, classroom.closed);
+  const full = await loadLesson(context, request, given, classroom.closed);
   const isShortened = given.afterLiveRound === true && typeof given.lesson === 'string';
-  const lesson = isShortened ? context.library.afterLiveRound(full.id) : full;
+  const lesson = isShortened ? await context.library.afterLiveRound(full.id, given.language) : full;
   const { ref, seen } = given;
   const answer = await classroom.presses.run({ event: 'lesson', payload: { ref, id: lesson.id } }, seen, () =>
     classroom.instructorActions.startLesson(lesson, ref),

@@ -5,6 +5,7 @@ import { keysOf } from '../../base/table.ts';
 import { describeIssue } from '../../simulate/explain.ts';
 import { findLookalikeKey } from '../../simulate/lookalike-keys.ts';
 import { checkSlides } from './check-slides.ts';
+import { checkTranslations } from './check-translations.ts';
 import type { RunPredicate, OperationFilter } from '../grading/fact.ts';
 import { find, runOf, type Runs } from '../grading/facts.ts';
 import { LessonError } from './lesson-error.ts';
@@ -15,6 +16,7 @@ import { checkLimits, LESSON_LIMITS, withinLimit } from './limits.ts';
 import type { Measure } from '../grading/measure.ts';
 import { planOf } from '../planning/plan.ts';
 import { rehearse, type Rehearsal } from '../rehearsal/rehearsal.ts';
+import { sourceOf } from '../translation/translate.ts';
 
 const DEPTH_MAX = 32;
 
@@ -38,6 +40,8 @@ export function validateLesson(given: unknown, nodesMax: number): Lesson {
     throw new LessonError('number.of', 'is missing: say which number of the run is the answer');
   }
   checkSlides(lesson);
+  checkTranslations(lesson);
+  if (lesson.source !== undefined) validateLesson(sourceOf(lesson), nodesMax);
   return lesson;
 }
 

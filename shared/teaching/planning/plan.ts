@@ -7,6 +7,7 @@ import type { Excerpt, PlannedSpec, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene, SlideBuilder, type Timing } from '../slides/builder.ts';
 import { slideKind } from '../slides/kinds.ts';
 import { allSlides } from '../slides/outline.ts';
+import { inLessonLanguage } from '../translation/lesson-scope.ts';
 import { stepsOf } from './steps.ts';
 
 export type { Card, LessonPlan, PlannedSlide } from './lesson-plan.ts';
@@ -15,7 +16,7 @@ const plans = new WeakMap<Lesson, LessonPlan>();
 
 /** Throws LessonError for a script that does not compile. */
 export function planOf(lesson: Lesson): LessonPlan {
-  const plan = plans.get(lesson) ?? createPlan(lesson);
+  const plan = plans.get(lesson) ?? inLessonLanguage(lesson, () => createPlan(lesson));
   plans.set(lesson, plan);
   return plan;
 }
@@ -32,7 +33,8 @@ export function rolesOf({ cards }: LessonPlan): NodeId[] {
 export function recapPlan(plan: LessonPlan, excerpt: Excerpt): LessonPlan {
   const { lesson } = plan;
   const slides: SlideSpec[] = [...(lesson.slides ?? []), { kind: 'recap', id: '', ...excerpt }];
-  const builder = build(lesson, plan, { slides, words: lesson.words.slides ?? {} });
+  const staging = { slides, words: lesson.words.slides ?? {} };
+  const builder = inLessonLanguage(lesson, () => build(lesson, plan, staging));
   return { ...plan, slides: builder.slides.filter(({ spec }) => spec === slides.at(-1)) };
 }
 

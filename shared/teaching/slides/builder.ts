@@ -8,6 +8,8 @@ import { compileRun, MAIN_RUN, scriptOf } from '../planning/scripts.ts';
 import { slideId, type Excerpt, type PlannedSpec, type SlideOf, type SlideWords } from '../slide-spec.ts';
 import type { Section } from '../slide.ts';
 import { stepsOf, type LessonStep } from '../planning/steps.ts';
+import { textScopeOf } from '../translation/lesson-scope.ts';
+import { sourceOf } from '../translation/translate.ts';
 import { focusOf } from './focus.ts';
 
 /** Requests and faults that the picture of a question announces, unless the lesson chooses them. */
@@ -136,12 +138,15 @@ export class SlideBuilder {
     const acting = own.flatMap(({ at, command, kind }) =>
       kind !== 'load' && at >= (spec.from ?? 0) && 'node' in command ? [command.node] : [],
     );
+    // A translation emphasises the same nodes, however it words the outcome.
+    const { labels = {}, slides = {} } = sourceOf(this.lesson).words;
     const cast = {
       nodes: compileRun(this.lesson, run).header.nodes,
       groups: scriptOf(this.lesson, run).groups ?? {},
-      labels: slide.picture.labels,
+      labels,
     };
-    const focus = spec.focus ?? focusOf(slide.words.outcome ?? '', [...new Set(acting)], cast);
+    const outcome = lookUp(slides, spec.id)?.outcome ?? slide.words.outcome ?? '';
+    const focus = spec.focus ?? focusOf(outcome, [...new Set(acting)], cast);
     return {
       ...slide,
       isPictured: true,
@@ -173,6 +178,7 @@ export class SlideBuilder {
         focus: staged.focus ?? [],
         since: this.#askedAt,
         labels: this.lesson.words.labels ?? {},
+        textScope: textScopeOf(this.lesson),
         requests: spec.kind === 'question' ? this.#allRequests() : requests(),
         planned: [],
         steps: run === MAIN_RUN ? this.#steps : stepsOf(compileRun(this.lesson, run)),

@@ -1,6 +1,6 @@
 import type { Hubs } from '#shared/analysis/hubs.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 import type { SeatedNode } from './seats.ts';
 

@@ -1,4 +1,4 @@
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t as reasonLabel } from '../../text/reasons/labels/messages.ts';
 import { groupStyle } from '../../ui/groups.ts';
 import { groupLabel } from '../base/group-label.ts';

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The map of groups and links. */
 export const t = defineMessages({

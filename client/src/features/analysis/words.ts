@@ -8,7 +8,7 @@ import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
 import type { AppliedDecision } from '#shared/sim/decision.ts';
 import { moveText } from '../../text/decisions.ts';
 import { clockTime, counted, duration } from '../../text/format.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 const OPERATIONS = { one: 'operation', other: 'operations' };
 const KEYS = { one: 'key', other: 'keys' };

@@ -1,6 +1,6 @@
 import { teamName } from '#shared/classroom/teams.ts';
 import type { MappedSeat } from '#shared/teaching/decisions/decision-view.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 /** Text about a team's result, on the wall and on phones. */
 export const teamWords = {

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** Coming back to a browser, and leaving it to the next person. */
 export const t = defineMessages({

@@ -5,7 +5,7 @@
   import Fitted from './Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
   import Notice from './Notice.svelte';
-  import { formatList } from '../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import { t } from './messages.ts';
 
   /** Under a scene: the goal, whom the class is waiting for, and how the other clusters are doing. */

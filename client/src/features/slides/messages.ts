@@ -1,4 +1,4 @@
-import { defineMessages } from '../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** Text on slides and polls. It is read from the last row, so keep it short. */
 export const t = defineMessages({

@@ -3,7 +3,7 @@ import type { Ending, NodeState } from '#shared/analysis/journey/model.ts';
 import { shopKeyText } from '../../diagrams/journey/shop-text.ts';
 import { valueCounts } from '../../diagrams/journey/versions.ts';
 import { exactTime } from '../../text/format.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
 import { copiesDiffer, join, NAMES_MAX, nodesText, type Context } from './step-context.ts';

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The steps of a journey. Each has a `label` on the track, a headline, and a sentence that explains it. */
 export const t = defineMessages({

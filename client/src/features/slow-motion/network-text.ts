@@ -1,7 +1,7 @@
 import type { JourneyStep, Stall } from '#shared/analysis/journey/model.ts';
 import type { GroupLink, LinkState } from '#shared/analysis/network/links.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 import { join, NAMES_MAX } from './step-context.ts';
 

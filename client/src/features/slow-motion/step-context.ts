@@ -1,7 +1,7 @@
 import type { Journey, JourneyStep } from '#shared/analysis/journey/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { valueCounts } from '../../diagrams/journey/versions.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 /** What is needed to put one step into words. */

@@ -8,7 +8,7 @@ import { answerOf } from '../../diagrams/journey/request-states.ts';
 import { shopKeyText, shopRequestText, shopValueText } from '../../diagrams/journey/shop-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { operationText, optionText } from '../../text/operations.ts';
 import { isVote } from '../../text/reasons/rule-text.ts';
 import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reason.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MessagePart } from '../../text/message-types.ts';
+  import type { MessagePart } from '#shared/text/message-types.ts';
   import Sentence from '../../ui/Sentence.svelte';
   import type { Lang } from './step.ts';
 

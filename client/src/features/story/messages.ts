@@ -1,4 +1,4 @@
-import { defineMessages } from '../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** A class’s story: in the replay, the saved file, the report and the summaries after class. */
 export const t = defineMessages({

@@ -1,7 +1,7 @@
 import type { Reason } from '#shared/analysis/review/model.ts';
 import { whyParts } from '../../text/reasons/own-text.ts';
 import type { OwnPart, RoundChapter } from '#shared/story/model.ts';
-import type { MessagePart } from '../../text/message-types.ts';
+import type { MessagePart } from '#shared/text/message-types.ts';
 import { t } from './messages.ts';
 import type { Note } from './step.ts';
 

@@ -3,7 +3,7 @@ import type { OwnPart, StoryRound, RoundChapter } from '#shared/story/model.ts';
 import { byStatus } from '../../diagrams/canvas/marks.ts';
 import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { shortTitle } from '../../text/format.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t as mergeText } from '../boards/canvas/merge/messages.ts';
 import { statusText, verdictOn } from '../boards/canvas/own-result/result-text.ts';
 import { t as canvasText } from '../boards/canvas/verdict/messages.ts';

@@ -3,7 +3,7 @@ import type { Chapter, ComparisonChapter, Moment, OwnPart, StoryRound } from '#s
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { MarkKind } from '../../diagrams/canvas/marks.ts';
 import type { MapView } from '../../diagrams/map/model.ts';
-import type { MessagePart } from '../../text/message-types.ts';
+import type { MessagePart } from '#shared/text/message-types.ts';
 
 /** Set on text that stays English in every language, such as a lesson's, so that screen readers pronounce it. */
 export type Lang = 'en' | undefined;

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The wall’s text. It is read from the last row, so keep it short and plain. */
 export const t = defineMessages({

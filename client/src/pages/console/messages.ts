@@ -1,4 +1,4 @@
-import { defineMessages } from '../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The console’s shell, alerts and dialogs. */
 export const t = defineMessages({

@@ -1,5 +1,5 @@
 import { counted } from '../../text/format.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 /** Words of the lesson editor. */
 export const editorWords = {

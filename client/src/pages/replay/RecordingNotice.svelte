@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatList } from '../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import { t } from './messages.ts';

@@ -70,7 +70,7 @@
   });
 
   const hasLesson = $derived(lesson !== null);
-  $effect(() => (hasLesson ? language.keepEnglish() : undefined));
+  $effect(() => (hasLesson ? language.keep() : undefined));
 
   const places = $derived(wide.current ? 2 : 1);
   $effect(() => {

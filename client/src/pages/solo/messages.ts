@@ -1,4 +1,4 @@
-import { defineMessages } from '../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The frame of a class that runs in one tab. */
 export const t = defineMessages({

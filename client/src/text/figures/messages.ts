@@ -1,4 +1,4 @@
-import { defineMessages } from '../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** In the slides’ pictures and tables, which phones show too. */
 export const t = defineMessages({

@@ -1,4 +1,4 @@
-import { formatList } from '../lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 /** Names some of `total` items and counts the rest: `A, B, and 5 more`. */

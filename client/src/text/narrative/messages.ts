@@ -1,4 +1,4 @@
-import { defineMessages } from '../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The narrator's sentences, for the wall, the guide, screen readers, the replay and the report. */
 export const t = defineMessages({

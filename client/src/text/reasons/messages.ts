@@ -1,4 +1,4 @@
-import { defineMessages } from '../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** A reason: `own` for one student, and the rest for the rule that decided. */
 export const t = defineMessages({

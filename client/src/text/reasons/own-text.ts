@@ -1,6 +1,6 @@
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { majorityOf } from '#shared/analysis/rules/model.ts';
-import type { MessagePart } from '../message-types.ts';
+import type { MessagePart } from '#shared/text/message-types.ts';
 import { t } from './messages.ts';
 import { ruleSentences, wordingOf } from './rule-text.ts';
 

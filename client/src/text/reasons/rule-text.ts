@@ -1,6 +1,6 @@
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { isUnmet, type CountRule, type RoleRule, type Rule } from '#shared/analysis/rules/model.ts';
-import type { MessagePart } from '../message-types.ts';
+import type { MessagePart } from '#shared/text/message-types.ts';
 import { t } from './messages.ts';
 
 /** These kinds say only that something was missing. A rule that was not met says what. */

@@ -1,4 +1,4 @@
-import { defineMessages } from '../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 export const t = defineMessages({
   'connection.no-room': 'There is no class with this code.',

@@ -1,4 +1,4 @@
-import { defineMessages } from '../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The labels of a vote chart. */
 export const t = defineMessages({

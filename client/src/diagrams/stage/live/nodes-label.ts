@@ -1,4 +1,4 @@
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 const NAMED_MAX = 4;

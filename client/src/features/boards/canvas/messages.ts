@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The headlines of a round before its reveal, which no phone shows. */
 export const t = defineMessages({

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** What a round of free play showed, for the wall, the console, phones and the story. */
 export const t = defineMessages({

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** Why a round ended as it did, on any board. The reasons themselves are in text/reasons. */
 export const t = defineMessages({

@@ -3,7 +3,7 @@ import type { Answer } from '#shared/boards/shop/errands.ts';
 import type { OwnReceiptLine } from '#shared/boards/shop/model.ts';
 import { isUnserved, isHarmed, type Verdict } from '#shared/boards/shop/receipts.ts';
 import { CARD_COINS, type Order, type Trip } from '#shared/boards/shop/trip.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 import { euros } from './shop-text.ts';

@@ -8,7 +8,7 @@ import {
   type ShopComparison,
 } from '#shared/boards/shop/costs.ts';
 import { CHOICES, FEATURES, type Choice, type Design, type Feature } from '#shared/boards/shop/design.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 

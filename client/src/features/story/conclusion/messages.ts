@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** What a class’s runs show about the CAP theorem. */
 export const t = defineMessages({

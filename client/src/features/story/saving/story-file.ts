@@ -1,4 +1,4 @@
-import { currentLanguage } from '../../../text/catalogue.ts';
+import { currentLanguage } from '#shared/text/catalogue.ts';
 import { escape } from '../../../text/escape.ts';
 import { t as storyText } from '../messages.ts';
 import { t } from './messages.ts';

@@ -1,6 +1,6 @@
 import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 import { t } from '../messages.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 const NAMED_MAX = 4;
 

@@ -11,7 +11,7 @@ import {
   situationText,
 } from '../../../diagrams/status/situation-text.ts';
 import type { HeadlineText } from '../../round/headline.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from '../messages.ts';
 import { sidesLabel } from '../../../text/narrative/sides-label.ts';
 

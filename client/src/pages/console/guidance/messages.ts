@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The guidance beside the dashboard’s picture, and the slider below it. The class may see it, so it gives no outcome away. */
 export const t = defineMessages({

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The faults of a node, which the guide offers when one is tapped. The rest of the Node drawer is in `words.ts`. */
 export const t = defineMessages({

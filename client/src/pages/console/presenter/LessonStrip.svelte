@@ -6,7 +6,7 @@
   import StepButtons from './StepButtons.svelte';
   import type { LessonProps } from './props.ts';
   import { waitingLines } from './waiting.ts';
-  import { formatList } from '../../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import { t } from './messages.ts';
   import { sectionTitle } from './section-title.ts';
 

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The presenter view, the class menu, and the lesson controls on the dashboard. */
 export const t = defineMessages({

@@ -1,5 +1,5 @@
 import type { PresenterNotes } from '#shared/teaching/slide.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 const NAMES_MAX = 6;

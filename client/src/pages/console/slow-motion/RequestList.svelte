@@ -3,7 +3,7 @@
   import { hasWaited, isServed } from '#shared/analysis/journey/choose.ts';
   import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
   import { shopKeyText } from '../../../diagrams/journey/shop-text.ts';
-  import { formatList } from '../../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import { answerText, operationText } from '../../../text/operations.ts';
   import Button from '../../../ui/Button.svelte';
   import type { ModeProps } from '../modes/mode.ts';

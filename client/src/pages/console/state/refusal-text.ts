@@ -1,5 +1,5 @@
 import { locationOf } from '#shared/classroom/recording-id.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { withoutField } from '../../../text/refusals/refusal-text.ts';
 import { t } from '../messages.ts';
 

@@ -46,7 +46,7 @@
   });
   const tab = $derived(tabs.includes(inspection.tab) ? inspection.tab : 'events');
 
-  $effect(() => language.keepEnglish());
+  $effect(() => language.keep());
   $effect(() => run.startSurvey());
   $effect(() => {
     const [inspected, node] = [run, seenBy];

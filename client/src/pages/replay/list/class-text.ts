@@ -3,7 +3,7 @@ import { isSample } from '#shared/classroom/recording-id.ts';
 import { currentEngine } from '#shared/engine/engines.ts';
 import type { ClassSummary } from '#shared/wire/class-list.ts';
 import { roundName } from '../../../features/round/round-title.ts';
-import { currentLanguage } from '../../../text/catalogue.ts';
+import { currentLanguage } from '#shared/text/catalogue.ts';
 import { t as playerText } from '../messages.ts';
 import { t } from './messages.ts';
 

@@ -1,5 +1,5 @@
 import { counted } from '../../../text/format.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 const files = (count: number): string => counted(count, { one: 'file', other: 'files' });
 const versionName = (version: string | undefined): string => `version ${version ?? 'unknown'}`;

@@ -1,5 +1,5 @@
 import type { NodeId } from '#shared/sim/operation.ts';
-import type { MessagePart } from '../../../text/message-types.ts';
+import type { MessagePart } from '#shared/text/message-types.ts';
 import type { Action, Perform } from '../../console/round/sequence.ts';
 import type { ClusterConsole } from '../../console/state/cluster-console.svelte.ts';
 

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** A live round for one person. A prompt has to fit three lines on a small phone. */
 export const t = defineMessages({

@@ -12,7 +12,7 @@
   } from '#shared/boards/canvas/stencils.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import { coloursOf, statusOf, type Mark, type MarkKind } from '../../../diagrams/canvas/marks.ts';
-  import { formatList } from '../../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import Button from '../../../ui/Button.svelte';
   import RoundFrame from '../round/RoundFrame.svelte';

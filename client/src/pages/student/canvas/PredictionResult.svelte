@@ -1,6 +1,6 @@
 <script lang="ts">
   import { predictionTexts } from '../../../features/boards/canvas/prediction/texts.ts';
-  import { formatList } from '../../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import type { QuestionView } from '../../../text/questions.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import { verdictOf } from '../question/result.ts';

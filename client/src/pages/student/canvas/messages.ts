@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The canvas on a phone: painting, the prediction and the result. */
 export const t = defineMessages({

@@ -64,7 +64,7 @@
   const isEnglishOnly = $derived(
     (modeName === 'lesson' || modeName === 'challenge') && student?.ended !== true,
   );
-  $effect(() => (isEnglishOnly ? language.keepEnglish() : undefined));
+  $effect(() => (isEnglishOnly ? language.keep() : undefined));
 
   const codeError = $derived.by(() => {
     if (code !== null && room === null) return t('badCode');

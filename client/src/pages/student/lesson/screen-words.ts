@@ -1,5 +1,5 @@
 import type { OwnGoal } from '#shared/teaching/slide.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 /** Text of a lesson's own screen on a phone. */
 export const screenWords = {

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 export const t = defineMessages({
   title: '{versions, plural, =0 {Merge “{key}”} =1 {Merge “{key}”} other {# versions of “{key}”. Make one.}}',

@@ -3,7 +3,7 @@ import { outcomeOf } from '#shared/describe/outcome.ts';
 import { keyName, nodeName, type Labels } from '#shared/describe/story-names.ts';
 import { valuesText, valueText } from '#shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
-import { formatList } from '../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from '../messages.ts';
 import type { NodeWork } from './node-work.ts';
 import type { NodeSnapshot } from './node-snapshot.ts';

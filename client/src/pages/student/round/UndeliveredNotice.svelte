@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatList } from '../../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { plug } from '../../../ui/icons.ts';
   import { t } from './messages.ts';

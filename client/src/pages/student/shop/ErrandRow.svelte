@@ -6,7 +6,7 @@
   import { t as shopText } from '../../../features/boards/shop/messages.ts';
   import { answerText } from '../../../features/boards/shop/receipt-text.ts';
   import ShopIcon from '../../../features/boards/shop/ShopIcon.svelte';
-  import { formatList } from '../../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { check, minus, x } from '../../../ui/icons.ts';
   import { speak } from '../../../ui/narration.ts';

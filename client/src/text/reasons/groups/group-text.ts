@@ -1,6 +1,6 @@
 import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
 import type { Finding } from '#shared/analysis/review/model.ts';
-import { formatList } from '../../lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 /** A wall has room for this many reasons. */

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** A reason for a whole group, on the wall. */
 export const t = defineMessages({

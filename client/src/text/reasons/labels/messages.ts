@@ -1,4 +1,4 @@
-import { defineMessages } from '../../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** In a few words, why a group is not served. */
 export const t = defineMessages({

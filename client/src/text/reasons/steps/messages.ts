@@ -1,4 +1,4 @@
-import { defineMessages } from '../../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** A reason in a slow motion: `why` and `term` beside the picture, and `badge` in it. */
 export const t = defineMessages({

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** Reasons that only an instructor is given, so that phones need not fetch them. */
 export const t = defineMessages({

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** Merging a picture, in the words that phones, wall and console share. */
 export const t = defineMessages({

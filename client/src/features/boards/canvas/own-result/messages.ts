@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** What became of a student’s own strokes, on their phone and in their story. */
 export const t = defineMessages({

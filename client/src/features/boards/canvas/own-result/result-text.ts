@@ -2,8 +2,8 @@ import type { StrokeOutcome } from '#shared/boards/canvas/comparison.ts';
 import { longestWaitInSeconds } from '#shared/boards/canvas/strokes.ts';
 import type { OwnStroke } from '#shared/wire/painting.ts';
 import { statusOf, type Status } from '../../../../diagrams/canvas/marks.ts';
-import { formatList } from '../../../../text/lists.ts';
-import type { MessagePart } from '../../../../text/message-types.ts';
+import { formatList } from '#shared/text/lists.ts';
+import type { MessagePart } from '#shared/text/message-types.ts';
 import { t } from './messages.ts';
 
 export type StrokeSummary = { readonly text: string; readonly tone: 'ok' | 'fail' | 'plain' };

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** Three regions: its tasks, and what a plan does. */
 export const t = defineMessages({

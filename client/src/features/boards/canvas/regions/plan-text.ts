@@ -8,7 +8,7 @@ import {
 import type { PlanOutcome } from '#shared/boards/canvas/regions/model.ts';
 import { cutsOf, endsOf, NO_CUTS } from '#shared/boards/canvas/regions/plans.ts';
 import { REGIONS, taskNumber, type TaskId } from '#shared/boards/canvas/regions/setups.ts';
-import { formatList } from '../../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 export function taskText(task: TaskId): string {

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** How a round ended: on the wall and the console, and in the story, which phones show too. */
 export const t = defineMessages({

@@ -6,7 +6,7 @@ import type { ShopView } from '#shared/boards/shop/model.ts';
 import { shopSidesOf, type ShopSide } from '#shared/boards/shop/sides.ts';
 import type { RoundView } from '#shared/wire/round.ts';
 import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
-import { formatList } from '../../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
 import { t as shopText } from '../messages.ts';
 import { revealText } from '../reveal-text.ts';

@@ -1,6 +1,6 @@
 import type { Feature } from '#shared/boards/shop/design.ts';
 import type { ShopSide } from '#shared/boards/shop/sides.ts';
-import { formatList } from '../../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t as shopText } from '../messages.ts';
 import { euros } from '../shop-text.ts';
 import { t } from './messages.ts';

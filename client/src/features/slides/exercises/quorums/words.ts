@@ -1,5 +1,5 @@
 import { counted } from '../../../../text/format.ts';
-import { formatList } from '../../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 
 const copies = (count: number): string => counted(count, { one: 'copy', other: 'copies' });
 

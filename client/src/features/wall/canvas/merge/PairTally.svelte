@@ -2,8 +2,8 @@
   import type { MergeBoard, PairView } from '#shared/wire/cell-merge.ts';
   import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
   import { rivalName } from '../../../boards/canvas/merge/rival-name.ts';
-  import { formatList } from '../../../../text/lists.ts';
-  import type { MessagePart } from '../../../../text/message-types.ts';
+  import { formatList } from '#shared/text/lists.ts';
+  import type { MessagePart } from '#shared/text/message-types.ts';
   import Sentence from '../../../../ui/Sentence.svelte';
   import { t } from './messages.ts';
 

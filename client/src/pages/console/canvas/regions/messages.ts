@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The large button and the guide in Three regions. The class may see these, so they give no outcome away. */
 export const t = defineMessages({

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { authorOf, cellsIn } from '#shared/boards/canvas/picture.ts';
   import { longestWaitInSeconds } from '#shared/boards/canvas/strokes.ts';
-  import { formatList } from '../../../../text/lists.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import Button from '../../../../ui/Button.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';
   import type { InsideProps } from '../../modes/mode.ts';

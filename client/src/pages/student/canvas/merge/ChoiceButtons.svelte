@@ -1,5 +1,5 @@
 <script lang="ts" generics="Value extends string | number">
-  import type { MessagePart } from '../../../../text/message-types.ts';
+  import type { MessagePart } from '#shared/text/message-types.ts';
   import { groupStyle } from '../../../../ui/groups.ts';
   import GroupShape from '../../../../ui/GroupShape.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { rivalName } from '../../../../features/boards/canvas/merge/rival-name.ts';
   import type { SendFailure } from '../../../../net/send-with-retry.ts';
-  import { isolate } from '../../../../text/lists.ts';
+  import { isolate } from '#shared/text/lists.ts';
   import { failureText } from '../../../../text/refusals/refusal-text.ts';
   import Sentence from '../../../../ui/Sentence.svelte';
   import RoundFrame from '../../round/RoundFrame.svelte';

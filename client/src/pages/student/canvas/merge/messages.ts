@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** Merging on a phone: the pair's cell, the vote on a rule, and what the rule cost. */
 export const t = defineMessages({

@@ -1,8 +1,8 @@
 import { painterOf } from '#shared/boards/canvas/merge/disputes.ts';
 import type { PairView, RivalView } from '#shared/wire/cell-merge.ts';
 import { rivalName } from '../../../../features/boards/canvas/merge/rival-name.ts';
-import { isolate } from '../../../../text/lists.ts';
-import type { MessagePart } from '../../../../text/message-types.ts';
+import { isolate } from '#shared/text/lists.ts';
+import type { MessagePart } from '#shared/text/message-types.ts';
 import { t } from './messages.ts';
 
 /** A pair as one of its painters sees it. */

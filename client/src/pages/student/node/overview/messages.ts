@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** A node’s work on requests of any kind. */
 export const t = defineMessages({

@@ -2,7 +2,7 @@ import { openingValue } from '#shared/analysis/empty-copy.ts';
 import { isFinding, type MessageLabel } from '#shared/describe/messages/label.ts';
 import { keyName, nodeName, type Labels } from '#shared/describe/story-names.ts';
 import { valuesText } from '#shared/describe/values.ts';
-import { formatList } from '../../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import type { LogEntry } from '../message-log.ts';
 import type { NodeSnapshot } from '../node-snapshot.ts';
 import { t } from './messages.ts';

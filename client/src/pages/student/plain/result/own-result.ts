@@ -2,7 +2,7 @@ import { harmOf, REQUEST_HARMS, type RequestHarm } from '#shared/boards/plain/ve
 import type { RequestTruth, Tally } from '#shared/boards/plain/model.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import type { FateNotice } from '#shared/wire/fates.ts';
-import { formatList } from '../../../../text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 export type ResultLine = RequestTruth & { readonly operation: OperationRecord };

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The headlines of a merge that only the wall and console show. */
 export const t = defineMessages({

@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The choice of reads for one person. */
 export const t = defineMessages({

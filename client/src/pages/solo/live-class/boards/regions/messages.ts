@@ -1,4 +1,4 @@
-import { defineMessages } from '../../../../../text/define-messages.ts';
+import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** Three regions for one person. */
 export const t = defineMessages({

@@ -1,3 +1,4 @@
+import { lookUp, type Table } from '../base/table.ts';
 import { splitAtTags, stripTags } from './message-tags.ts';
 import type { MessageSources, Translator } from './message-types.ts';
 
@@ -11,15 +12,40 @@ export type CompiledMessages = Readonly<Record<string, Message | undefined>>;
  * keys would be a quarter of the download.
  */
 export type Translation = Readonly<Record<string, readonly (Message | undefined)[] | undefined>>;
-export type ActiveLanguage = { readonly tag: string; readonly translation: Translation };
+export type ActiveLanguage = {
+  readonly tag: string;
+  readonly translation: Translation;
+  /** What a translated lesson calls the keys, values and groups of its script. */
+  readonly names?: Readonly<Table<string>> | undefined;
+};
 
 export const ENGLISH: ActiveLanguage = { tag: SOURCE_LANGUAGE, translation: {} };
 
-let activeLanguage = (): ActiveLanguage => ENGLISH;
+let languageSource = (): ActiveLanguage => ENGLISH;
 
 /** Every message calls `source`, so text follows a change of language if `source` reads reactive state. */
 export function setLanguageSource(source: () => ActiveLanguage): void {
-  activeLanguage = source;
+  languageSource = source;
+}
+
+export function activeLanguage(): ActiveLanguage {
+  return languageSource();
+}
+
+/** Words everything in `language` until `work` returns, so `work` must not wait for anything. */
+export function withLanguage<T>(language: ActiveLanguage, work: () => T): T {
+  const outer = languageSource;
+  languageSource = () => language;
+  try {
+    return work();
+  } finally {
+    languageSource = outer;
+  }
+}
+
+/** A key, value or group as readers see it: `blue` may be `blau`. Logic and colours must use the name itself. */
+export function displayName(name: string): string {
+  return lookUp(activeLanguage().names ?? {}, name) ?? name;
 }
 
 export function currentLanguage(): string {

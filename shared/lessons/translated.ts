@@ -1,0 +1,14 @@
+import { lookUp } from '../base/table.ts';
+import type { Lesson } from '../teaching/lesson.ts';
+import { translateLesson } from '../teaching/translation/translate.ts';
+import { builtInLanguageFor, loadLanguage } from '../text/scope.ts';
+
+/** A built-in lesson for a reader of `tag`, with that language loaded. It stays English if it has no such translation. */
+export function inBuiltInTranslation(lesson: Lesson, tag: string | undefined): Promise<Lesson> {
+  const language = builtInLanguageFor(tag);
+  if (language === undefined || lookUp(language.lessonTitles, lesson.id) === undefined)
+    return Promise.resolve(lesson);
+  return Promise.all([language.loadLessons(), loadLanguage(tag)]).then(([lessons]) =>
+    translateLesson(lesson, language.tag, lookUp(lessons, lesson.id) ?? {}),
+  );
+}

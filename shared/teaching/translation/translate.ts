@@ -1,0 +1,46 @@
+import { keysOf, lookUp } from '../../base/table.ts';
+import { SOURCE_LANGUAGE } from '../../text/catalogue.ts';
+import { matchLanguage } from '../../text/match-language.ts';
+import type { LessonLines } from '../../text/translations.d.ts';
+import type { Lesson } from '../lesson.ts';
+import { mapTexts, scriptNames } from './lines.ts';
+
+/**
+ * The lesson as it is played in `language`. Only its words change, so it is graded like its source. A line that `lines`
+ * lacks stays as it is, and so does a lesson of which they translate nothing.
+ */
+export function translateLesson(lesson: Lesson, language: string, lines: LessonLines): Lesson {
+  const { translations: _translations, language: from, ...source } = sourceOf(lesson);
+  let isTranslated = false;
+  const translate = (text: string): string => {
+    const translated = lookUp(lines, text)?.trim() ?? '';
+    isTranslated ||= translated !== '';
+    return translated === '' ? text : translated;
+  };
+  const words = mapTexts(source.words, translate, 'words');
+  const names = scriptNames(source)
+    .map((name) => [name, translate(name)] as const)
+    .filter(([name, translated]) => name !== translated);
+  if (!isTranslated) return lesson;
+  return {
+    ...source,
+    language,
+    words: { ...words, names: { ...Object.fromEntries(names), ...words.names } },
+    source: { ...(from === undefined ? {} : { language: from }), words: source.words },
+  };
+}
+
+/** The lesson in the translation of its file that suits a reader of `language`, or else as it is. */
+export function inOwnTranslation(lesson: Lesson, language: string | undefined): Lesson {
+  const { translations = {}, language: own = SOURCE_LANGUAGE } = lesson;
+  if (language === undefined) return lesson;
+  const tag = matchLanguage([language], [own, ...keysOf(translations)]);
+  const lines = lookUp(translations, tag);
+  return tag === own || lines === undefined ? lesson : translateLesson(lesson, tag, lines);
+}
+
+/** A translated lesson as it was before. Any other lesson is its own source. */
+export function sourceOf(lesson: Lesson): Lesson {
+  const { source, language: _language, ...rest } = lesson;
+  return source === undefined ? lesson : { ...rest, ...source };
+}

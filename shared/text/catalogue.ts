@@ -17,6 +17,8 @@ export type ActiveLanguage = {
   readonly translation: Translation;
   /** What a translated lesson calls the keys, values and groups of its script. */
   readonly names?: Readonly<Table<string>> | undefined;
+  /** The language of the lesson's own text. The product may have no messages in it. */
+  readonly lessonTag?: string | undefined;
 };
 
 export const ENGLISH: ActiveLanguage = { tag: SOURCE_LANGUAGE, translation: {} };
@@ -50,6 +52,12 @@ export function displayName(name: string): string {
 
 export function currentLanguage(): string {
   return activeLanguage().tag;
+}
+
+/** The `lang` of an element with a lesson's own text. Undefined if that is the page's. */
+export function lessonLanguage(): string | undefined {
+  const { tag, lessonTag } = activeLanguage();
+  return lessonTag === tag ? undefined : lessonTag;
 }
 
 /** What the build turns `defineMessages` into: see `scripts/support/messages/plugin.ts`. */

@@ -1,15 +1,14 @@
 import { retryLoad } from '../net/retry-load.ts';
-import { language } from '../ui/language.svelte.ts';
+import { followLessonLanguage, language } from '../ui/language.svelte.ts';
 import type { ClassroomState } from './classroom.svelte.ts';
 
-/** Keeps a wall or console in the language that the teacher has chosen. Call it while a component initialises. */
+/** Keeps a wall or console in the class's language, or the lesson's. Call it while a component initialises. */
 export function followClassLanguage(classroom: () => ClassroomState | undefined): void {
   const choice = $derived(classroom()?.language);
-  const isEnglishOnly = $derived(classroom()?.isEnglishOnly === true);
 
   $effect(() => {
     // A page whose translation never arrives still works in the language that it has.
     if (choice !== undefined) retryLoad(() => language.followClass(choice ?? null)).catch(() => undefined);
   });
-  $effect(() => (isEnglishOnly ? language.keep() : undefined));
+  followLessonLanguage(() => classroom()?.textScope ?? null);
 }

@@ -4,6 +4,7 @@ import type { Plot } from '#shared/challenges/class/round.ts';
 import type { Phase } from '#shared/round/phases.ts';
 import { foregroundOf, pollOf, type ActivityViews, type Foreground } from '#shared/teaching/foreground.ts';
 import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
+import type { TextScope } from '#shared/text/scope.ts';
 import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
@@ -83,10 +84,11 @@ export class ClassroomState {
     this.summary?.skipsMotion === true || this.canvas?.skipsMotion === true,
   );
 
-  /** Lessons and challenges are not translated. */
-  readonly isEnglishOnly: boolean = $derived(
-    (this.slide !== null || this.challengePlot !== null) && this.summary?.ended !== true,
-  );
+  /** The lesson's language, or English for a challenge. Null while the class's own language applies. */
+  readonly textScope: TextScope | null = $derived.by(() => {
+    if (this.summary?.ended === true) return null;
+    return this.challengePlot === null ? (this.slide?.lesson ?? null) : {};
+  });
 
   /** Whether the act has more than one cluster. */
   readonly isMany: boolean = $derived((this.summary?.clusters.length ?? 1) > 1);

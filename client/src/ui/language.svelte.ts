@@ -1,5 +1,6 @@
 import { untrack } from 'svelte';
 import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '#shared/text/catalogue.ts';
+import { retryLoad } from '../net/retry-load.ts';
 import { FILES_OF_PART, TRANSLATED_LANGUAGES } from '../text/languages.ts';
 import { matchLanguage } from '#shared/text/match-language.ts';
 import type { TextScope } from '#shared/text/scope.ts';
@@ -30,15 +31,19 @@ class Language {
   /** The positions of the language's files that the page needs so far. */
   #files: readonly number[] = [0];
   #loaded = $state.raw(ENGLISH);
-  /** The languages that parts of the page keep it in. The latest one holds. */
-  #kept = $state.raw<readonly TextScope[]>([]);
+  /** The languages that parts of the page keep it in. Not state, because a cleanup would read an outdated list. */
+  readonly #keepers = new Set<TextScope>();
+  /** The latest of them. */
+  #kept = $state.raw<TextScope>();
   #loadedForKept = $state.raw(ENGLISH);
   readonly #shown = $derived.by((): ActiveLanguage => {
-    const kept = this.#kept.at(-1);
+    const kept = this.#kept;
     if (kept === undefined) return this.#loaded;
     const tag = offeredTag(kept);
-    const language = [this.#loaded, this.#loadedForKept].find((one) => one.tag === tag) ?? ENGLISH;
-    return { ...language, names: kept.names };
+    // Until the translation arrives, the page stays as it was instead of passing through English.
+    const language =
+      [ENGLISH, this.#loaded, this.#loadedForKept].find((one) => one.tag === tag) ?? this.#loaded;
+    return { ...language, names: kept.names, lessonTag: kept.language };
   });
 
   /** What a chooser shows, also while a lesson keeps the page in its own language. */
@@ -86,18 +91,25 @@ class Language {
   /** For an effect: the whole page is in a lesson's language, or else in English, until its cleanup. */
   keep(scope: TextScope = {}): () => void {
     const entry = { language: scope.language, names: scope.names };
-    untrack(() => {
-      this.#kept = [...this.#kept, entry];
-      // The page is English until the translation arrives.
-      this.#updateKept().catch(() => undefined);
-    });
-    return () => void (this.#kept = this.#kept.filter((one) => one !== entry));
+    this.#keepers.add(entry);
+    untrack(() => this.#keepLatest());
+    return () => {
+      this.#keepers.delete(entry);
+      this.#keepLatest();
+    };
+  }
+
+  #keepLatest(): void {
+    this.#kept = [...this.#keepers].at(-1);
+    // A page whose translation never arrives still works in the language that it has.
+    retryLoad(() => this.#updateKept()).catch(() => undefined);
   }
 
   async #updateKept(): Promise<void> {
-    const wanted = offeredTag(this.#kept.at(-1));
+    const wanted = offeredTag([...this.#keepers].at(-1));
+    if (wanted === SOURCE_LANGUAGE) return;
     const loaded = await load(wanted, this.#files);
-    if (wanted === offeredTag(this.#kept.at(-1)) && isNews(loaded, this.#loadedForKept))
+    if (wanted === offeredTag(this.#kept) && isNews(loaded, this.#loadedForKept))
       this.#loadedForKept = loaded;
   }
 
@@ -114,7 +126,7 @@ class Language {
 
   async #update(): Promise<void> {
     const wanted = this.#wanted();
-    const [loaded] = await Promise.all([load(wanted, this.#files), untrack(() => this.#updateKept())]);
+    const [loaded] = await Promise.all([load(wanted, this.#files), this.#updateKept()]);
     if (wanted === this.#wanted() && isNews(loaded, this.#loaded)) this.#loaded = loaded;
   }
 
@@ -159,3 +171,12 @@ function folderCount({ translation }: ActiveLanguage): number {
 }
 
 export const language = new Language();
+
+/** Keeps the page in a lesson's language while `scope` returns one. Call it while a component initialises. */
+export function followLessonLanguage(scope: () => TextScope | null): void {
+  const current = $derived(scope());
+  // Every slide brings a new copy of its lesson's label.
+  const identity = $derived(current && JSON.stringify([current.language, current.names]));
+  // This runs before the lesson's screen loads, so that the screen waits for its translation.
+  $effect.pre(() => (identity === null ? undefined : language.keep(untrack(() => current ?? {}))));
+}

@@ -18,7 +18,7 @@
   import { announce } from '../../../ui/announce.svelte.ts';
   import { keepFocus } from '../../../ui/keep-focus.ts';
   import Student from '../Student.svelte';
-  import { language } from '../../../ui/language.svelte.ts';
+  import { followLessonLanguage } from '../../../ui/language.svelte.ts';
   import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import Page from '../../../ui/Page.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
@@ -61,10 +61,11 @@
     return prefetch(modeName, () => student?.connection.online === true);
   });
 
-  const isEnglishOnly = $derived(
-    (modeName === 'lesson' || modeName === 'challenge') && student?.ended !== true,
-  );
-  $effect(() => (isEnglishOnly ? language.keep() : undefined));
+  followLessonLanguage(() => {
+    if (student === null || modeName === null || student.ended) return null;
+    // Challenges are not translated.
+    return modeName === 'challenge' ? {} : (student.lesson.activity?.lesson ?? null);
+  });
 
   const codeError = $derived.by(() => {
     if (code !== null && room === null) return t('badCode');

@@ -13,8 +13,8 @@ export const MODES = new LazyTable<ModeName, PhoneMode>({
   regions: async () => (await withTranslation('canvas', () => import('./regions.ts'))).mode,
   plain: async () => (await withTranslation('plain', () => import('./plain.ts'))).mode,
   shop: async () => (await withTranslation('shop', () => import('./shop.ts'))).mode,
-  challenge: async () => (await import('./challenge.ts')).mode,
-  lesson: async () => (await import('./lesson.ts')).mode,
+  challenge: async () => (await withTranslation('challenge', () => import('./challenge.ts'))).mode,
+  lesson: async () => (await withTranslation('lesson', () => import('./lesson.ts'))).mode,
 });
 
 export function modeNameOf({ foreground, lesson, playing }: StudentState): ModeName {

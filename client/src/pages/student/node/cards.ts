@@ -3,11 +3,14 @@ import { withTranslation } from '../../../net/with-translation.ts';
 
 export const closingScreens = () => withTranslation('canvas', () => import('../canvas/closing-screens.ts'));
 
-export const decisionScreen = () => retryLoad(() => import('../decision/DecisionScreen.svelte'));
+export const decisionScreen = () =>
+  retryLoad(() => withTranslation('decision', () => import('../decision/DecisionScreen.svelte')));
 
-export const exerciseCard = () => retryLoad(() => import('../exercise/ExerciseCard.svelte'));
+export const exerciseCard = () =>
+  retryLoad(() => withTranslation('figure', () => import('../exercise/ExerciseCard.svelte')));
 
-export const wallFigure = () => retryLoad(() => import('../lesson/WallFigure.svelte'));
+export const wallFigure = () =>
+  retryLoad(() => withTranslation('figure', () => import('../lesson/WallFigure.svelte')));
 
 export const myClass = () =>
   retryLoad(() => withTranslation('story', () => import('../frame/MyClass.svelte')));

@@ -20,7 +20,7 @@ import { isCorrectRefusal } from '../describe/outcome.ts';
 import { describeDamage, type Damage } from './damage.ts';
 import { coverageGapOf, type CoverageGap } from './coverage.ts';
 import { idsWith, type Fates } from './fates/model.ts';
-import { fateText } from './fates/words.ts';
+import { fateText } from './fates/fate-text.ts';
 import { planOf } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { judgeableOf, type Judgeable } from '../histories/judgeable.ts';

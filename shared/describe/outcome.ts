@@ -1,4 +1,4 @@
-import type { OperationRecord, StoredValue } from '../sim/operation.ts';
+import type { OperationKind, OperationRecord, StoredValue } from '../sim/operation.ts';
 import { failureOf, type Failure, type FailureCause } from './failure.ts';
 import { valuesOf } from './values.ts';
 
@@ -63,6 +63,11 @@ export const OUTCOME_MARKS: Readonly<Record<OutcomeKind, OutcomeClass>> = {
   failed: 'fail',
   unknown: 'info',
 };
+
+/** True for requests whose outcome is the value that they return. */
+export function returnsValue(kind: OperationKind): boolean {
+  return kind === 'read' || kind === 'watch';
+}
 
 /** Whether a request belongs to a step that began at virtual time `since`. The wall and phones show only those that do. */
 export function isInStep({ invoked, returned }: OperationRecord, since: number): boolean {

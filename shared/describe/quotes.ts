@@ -1,12 +1,14 @@
 import type { OperationRequest, StoredValue } from '../sim/operation.ts';
-import { requestLabel } from './request-words.ts';
+import { t } from './messages.ts';
+import { requestLabel } from './requests/request-label.ts';
 import { valueText } from './values.ts';
 
 const QUOTED_MAX = 44;
 
 function quote(text: string): string {
   const characters = [...text];
-  return `“${characters.length <= QUOTED_MAX ? text : `${characters.slice(0, QUOTED_MAX - 1).join('')}…`}”`;
+  const fits = characters.length <= QUOTED_MAX;
+  return t('quoted', { text: fits ? text : `${characters.slice(0, QUOTED_MAX - 1).join('')}…` });
 }
 
 export function quotedValue(value: StoredValue): string {

@@ -1,4 +1,5 @@
 import { lookUp, type Table } from '../base/table.ts';
+import { displayName } from '../text/catalogue.ts';
 
 /** A lesson's names for its nodes, groups and keys. Undefined outside a lesson. */
 export type Labels = Readonly<Table<string>> | undefined;
@@ -9,6 +10,7 @@ export function nodeName(labels: Labels, node: string): string {
 
 /** A key that the story does not name loses the prefix of its store. */
 export function keyName(labels: Labels, key: string): string {
-  if (labels === undefined) return key;
-  return lookUp(labels, key) ?? key.slice(key.lastIndexOf('/', key.length - 2) + 1);
+  const name = displayName(key);
+  if (labels === undefined) return name;
+  return lookUp(labels, key) ?? name.slice(name.lastIndexOf('/', name.length - 2) + 1);
 }

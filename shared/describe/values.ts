@@ -1,4 +1,6 @@
 import type { Result, StoredValue } from '../sim/operation.ts';
+import { displayName, ENGLISH, withLanguage } from '../text/catalogue.ts';
+import { t } from './messages.ts';
 
 /** The values in a reply: several if a read found siblings, none if the reply has no value. */
 export function valuesOf(result: Result | null): readonly StoredValue[] {
@@ -7,10 +9,15 @@ export function valuesOf(result: Result | null): readonly StoredValue[] {
 
 /** A stored value as people read it: `red`, `apples, bread`, `nothing`. */
 export function valueText(value: StoredValue | undefined): string {
-  if (value === undefined || value === null) return 'nothing';
+  if (value === undefined || value === null) return t('nothing');
   if (value === '') return '""';
-  if (typeof value === 'object') return value.length === 0 ? 'empty' : value.map(valueText).join(', ');
-  return String(value);
+  if (typeof value === 'object') return value.length === 0 ? t('empty') : value.map(valueText).join(', ');
+  return displayName(String(value));
+}
+
+/** The same in every language, for what is written back or decides a colour. */
+export function rawValueText(value: StoredValue | undefined): string {
+  return withLanguage(ENGLISH, () => valueText(value));
 }
 
 /** Siblings side by side: `red | blue`. */

@@ -1,4 +1,4 @@
-import { outcomeWords } from '../describe/outcome-words.ts';
+import { outcomeName } from '../describe/outcomes/outcome-text.ts';
 
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
@@ -33,7 +33,7 @@ export const sceneWords = {
     more: (seats: number): string => `and ${seats} more`,
     differs: (seats: readonly string[]): string => `differs: ${seats.join(', ')}`,
     refused: (seat: string): string => `refused\u00a0${seat}`,
-    unknown: (seat: string): string => `${seat}\u00a0${outcomeWords.unknown.short}`,
+    unknown: (seat: string): string => `${seat}\u00a0${outcomeName('unknown')}`,
     double: (seat: string): string => `${seat}\u00a0×2`,
     soldTwice: (seat: string): string => `sold\u00a0${seat}, which was sold twice`,
     noneTwice: 'No seat was sold twice',

@@ -1,7 +1,7 @@
 import { canonical } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
 import { outcomeOf } from '../describe/outcome.ts';
-import { requestLabel } from '../describe/request-words.ts';
+import { requestLabel } from '../describe/requests/request-label.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { isRight } from './questions/answers.ts';
 import type { AskedQuestion } from './questions/asked-question.ts';

@@ -1,6 +1,7 @@
-import { faultRuleOf, isFault, isRepair, repairCaption } from '../describe/fault-kinds.ts';
+import { faultCaption, repairCaption } from '../describe/captions/fault-caption.ts';
+import { isFault, isRepair } from '../describe/fault-kinds.ts';
 import { listText } from '../describe/lists.ts';
-import { requestLabel } from '../describe/request-words.ts';
+import { requestLabel } from '../describe/requests/request-label.ts';
 import type { Command } from '../engine/command.ts';
 import type { OperationRequest } from '../sim/operation.ts';
 
@@ -40,7 +41,7 @@ export const defaultWords = {
 
 /** A step as a caption. It says what is done, never how it turns out. */
 export function stepCaption(command: Command): string {
-  if (isFault(command)) return faultRuleOf(command).caption(command);
+  if (isFault(command)) return faultCaption(command);
   if (isRepair(command)) return repairCaption(command);
   if (command.kind === 'operate') return operationCaption(command.node, command.operation);
   return command.kind === 'timeout' ? `The election timer of ${command.node} fires.` : 'The cluster changes.';

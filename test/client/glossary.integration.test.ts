@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { explain } from '#client/src/text/glossary.ts';
-import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import { outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
 import { SYSTEMS } from '#shared/systems/index.ts';
 import { hasMembership, type RunnableSystem } from '#shared/systems/system.ts';
 import type { OperationRequest } from '#shared/sim/operation.ts';
@@ -85,7 +85,7 @@ test('the words on how operations end, and of how strictly people ask, are expla
   const [system] = SYSTEMS;
   if (system === undefined) throw new Error('there is no system');
   const words = [
-    ...Object.values(outcomeWords).map(({ short }) => short),
+    ...(['pending', 'ok', 'not-applied', 'failed', 'unknown'] as const).map(outcomeName),
     'Term',
     'linearizable',
     'serializable',

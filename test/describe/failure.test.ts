@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { findErrorEntry } from '#shared/describe/error-entry.ts';
 import { failureOf, type FailureCause } from '#shared/describe/failure.ts';
-import { outcomeLabel } from '#shared/describe/outcome-words.ts';
+import { outcomeLabel } from '#shared/describe/causes/outcome-label.ts';
 import { outcomeOf } from '#shared/describe/outcome.ts';
 import { findSystem, SYSTEMS } from '#shared/systems/index.ts';
 

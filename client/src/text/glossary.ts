@@ -1,5 +1,5 @@
 import { findErrorEntry } from '#shared/describe/error-entry.ts';
-import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import { outcomeMeaning } from '#shared/describe/outcomes/outcome-text.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { systemFor, type System } from '#shared/systems/system.ts';
 
@@ -19,11 +19,11 @@ export type Tapped = {
  * By what stands on the screen, in small letters; of a label with a name in it (`hints for n2`), the words that stay.
  */
 const WORDS: Readonly<Record<string, string>> = {
-  ok: outcomeWords.ok.meaning,
-  failed: `${outcomeWords.failed.meaning} Exported histories call this “fail”.`,
-  unknown: `${outcomeWords.unknown.meaning} Exported histories call this “info”.`,
-  waiting: outcomeWords.pending.meaning,
-  'not applied': outcomeWords['not-applied'].meaning,
+  ok: outcomeMeaning('ok'),
+  failed: `${outcomeMeaning('failed')} Exported histories call this “fail”.`,
+  unknown: `${outcomeMeaning('unknown')} Exported histories call this “info”.`,
+  waiting: outcomeMeaning('pending'),
+  'not applied': outcomeMeaning('not-applied'),
 
   // Roles of a node.
   leader: 'The leader decides the order of all writes, and the other nodes follow it.',

@@ -1,7 +1,7 @@
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { answerTo } from '#shared/boards/canvas/strokes.ts';
 import { outcomeOf } from '#shared/describe/outcome.ts';
-import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import { outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
 import { valueText, valuesOf, valuesText } from '#shared/describe/values.ts';
 import type {
   OperationRecord,
@@ -107,14 +107,14 @@ export function resultNotes({ applied, status, token, replicas, conflicts }: Res
 
 /** The answer to an operation: its result, or the literal error of the real client. */
 export function answerText(operation: OperationRecord): string {
-  if (operation.returned === null) return outcomeWords.pending.short;
+  if (operation.returned === null) return outcomeName('pending');
   return detailOf(operation);
 }
 
 /** The outcome of an operation with its result or literal error: `failed, context deadline exceeded`. */
 export function outcomeText(operation: OperationRecord): string {
   const { kind } = outcomeOf(operation);
-  const { short } = outcomeWords[kind];
+  const short = outcomeName(kind);
   const detail = kind === 'not-applied' ? '' : detailOf(operation);
   return detail === '' ? short : `${short}, ${detail}`;
 }

@@ -1,6 +1,6 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
-import { fateText } from '#shared/analysis/fates/words.ts';
+import { fateText } from '#shared/analysis/fates/fate-text.ts';
 import { equal } from '#shared/base/json.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { NodeId } from '#shared/sim/operation.ts';

@@ -1,6 +1,6 @@
-import { outcomeOf, OUTCOME_MARKS } from '../../describe/outcome.ts';
-import { outcomeLabel } from '../../describe/outcome-words.ts';
-import { requestLabel, returnsValue } from '../../describe/request-words.ts';
+import { outcomeOf, OUTCOME_MARKS, returnsValue } from '../../describe/outcome.ts';
+import { outcomeLabel } from '../../describe/causes/outcome-label.ts';
+import { requestLabel } from '../../describe/requests/request-label.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { valuesRead } from '../anomalies.ts';

@@ -2,7 +2,7 @@ import { fatesOf } from '../../analysis/fates/fates.ts';
 import { isConfirmed, isSame, valuesAt } from '../../analysis/narrative/data.ts';
 import { canonical } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
-import { requestLabel } from '../../describe/request-words.ts';
+import { requestLabel } from '../../describe/requests/request-label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import {
   isWrite,

@@ -1,5 +1,5 @@
 import { lookUp } from '../../base/table.ts';
-import { requestLabel } from '../../describe/request-words.ts';
+import { requestLabel } from '../../describe/requests/request-label.ts';
 import type { SceneOptions } from '../../scene/scene.ts';
 import type { View } from '../../scene/view.ts';
 import type { Card, LessonPlan, PlannedSlide, Staging } from '../planning/lesson-plan.ts';

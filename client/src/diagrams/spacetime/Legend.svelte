@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
+  import { outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
   import { t } from '../status/messages.ts';
   import { spacetimeWords as words } from './words.ts';
   import { HOLLOW, SIGN_PATHS, SIGN_TOKENS, type SignStyle } from './sign-styles.ts';
@@ -38,7 +38,7 @@
     {words.waiting}
   </li>
   {#each BARS as outcome (outcome)}
-    <li><span class={['bar', outcome]}></span>{outcomeClassWords[outcome].long}</li>
+    <li><span class={['bar', outcome]}></span>{outcomePhrase(outcome)}</li>
   {/each}
   {#each SIGNS as style (style)}
     <li>

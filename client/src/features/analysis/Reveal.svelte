@@ -1,6 +1,6 @@
 <script lang="ts">
   import { OUTCOME_MARKS } from '#shared/describe/outcome.ts';
-  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
   import type { RevealedOperation } from './reveal.ts';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';
@@ -20,7 +20,7 @@
     if (truth === 'lost' || truth === 'stale') return { mark: truth, word: words.anomalies[truth] };
     return {
       mark: OUTCOME_MARKS[truth],
-      word: truth === 'ok' ? words.asReported : outcomeWords[truth].short,
+      word: truth === 'ok' ? words.asReported : outcomeName(truth),
     };
   }
 </script>
@@ -38,7 +38,7 @@
         </button>
         <p>
           <span class="label text-soft">{words.believed}</span>
-          <span>{answerText(operation) || outcomeWords.ok.short}</span>
+          <span>{answerText(operation) || outcomeName('ok')}</span>
         </p>
         <p>
           <span class="label text-soft">{words.truth}</span>

@@ -1,7 +1,7 @@
-import { fateText } from '#shared/analysis/fates/words.ts';
+import { fateText } from '#shared/analysis/fates/fate-text.ts';
 import { findErrorEntry } from '#shared/describe/error-entry.ts';
 import { outcomeOf, type OutcomeKind } from '#shared/describe/outcome.ts';
-import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import { outcomeMeaning } from '#shared/describe/outcomes/outcome-text.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import type { System } from '#shared/systems/system.ts';
 import { systemFor } from '#shared/systems/system.ts';
@@ -57,12 +57,12 @@ function whyOf(operation: OperationRecord, truth: Truth, system: System): string
     case 'lost':
       return null;
     case 'not-applied':
-      return outcomeWords[truth].meaning;
+      return outcomeMeaning(truth);
     case 'failed':
     case 'unknown': {
       const { errors } = systemFor(system, operation.key);
       const entry = findErrorEntry(errors, operation.error ?? '', operation.class);
-      return entry?.when ?? outcomeWords[truth].meaning;
+      return entry?.when ?? outcomeMeaning(truth);
     }
     default:
       return words.truthReasons[truth];

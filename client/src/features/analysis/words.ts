@@ -4,7 +4,7 @@ import type { TargetResult } from '#shared/checker/scorecard.ts';
 import { ANSWER_MAX, type ServiceOutcome } from '#shared/checker/served.ts';
 import type { RunAnomaly, ConsistencyVerdict } from '#shared/analysis/judge.ts';
 import type { AttributedDamage } from '#shared/analysis/trace-damage.ts';
-import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
+import { outcomeName, outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
 import type { AppliedDecision } from '#shared/sim/decision.ts';
 import { moveText } from '../../text/decisions.ts';
 import { clockTime, counted, duration } from '../../text/format.ts';
@@ -120,11 +120,11 @@ export const judgeWords = {
   columns: {
     who: 'Who',
     lasted: 'Duration',
-    ok: outcomeClassWords.ok.short,
-    fail: outcomeClassWords.fail.short,
-    info: outcomeClassWords.info.short,
+    ok: outcomeName('ok'),
+    fail: outcomeName('fail'),
+    info: outcomeName('info'),
     late: 'too late',
-    open: outcomeClassWords.open.short,
+    open: outcomeName('open'),
     down: 'node down',
     availability: 'Available',
     median: 'Median',
@@ -133,11 +133,11 @@ export const judgeWords = {
     lost: 'Lost',
   },
   legend: {
-    ok: outcomeClassWords.ok.long,
-    fail: outcomeClassWords.fail.long,
-    info: outcomeClassWords.info.long,
+    ok: outcomePhrase('ok'),
+    fail: outcomePhrase('fail'),
+    info: outcomePhrase('info'),
     late: `no response in ${ANSWER_MAX / 1000} s, or before the heal`,
-    open: outcomeClassWords.open.long,
+    open: outcomePhrase('open'),
     down: 'node down',
   } satisfies Record<ServiceOutcome, string>,
   available: `Available: the share of requests to running nodes that succeeded within ${ANSWER_MAX / 1000} s, without waiting for a heal. Requests that have been waiting for less than that are not counted yet.`,

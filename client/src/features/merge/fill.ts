@@ -1,4 +1,4 @@
-import { valueText } from '#shared/describe/values.ts';
+import { rawValueText } from '#shared/describe/values.ts';
 import type { Value } from '#shared/sim/operation.ts';
 import { coloursOf, itemColour, namedColour } from '../../diagrams/stage/parts/value-colours.ts';
 
@@ -7,7 +7,7 @@ const LIGHT = 0.179;
 
 /** The CSS of an area in a value's colour. Phones do not compare notes, so it depends on the value alone. */
 export function fillOf(value: Value): string {
-  const text = valueText(value);
+  const text = rawValueText(value);
   const colour = namedColour(text) ?? itemColour(text) ?? coloursOf([text]).get(text) ?? '';
   const channel = (at: number): number =>
     ((parseInt(colour.slice(at, at + 2), 16) / 255 + 0.055) / 1.055) ** 2.4;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { OUTCOME_MARKS } from '#shared/describe/outcome.ts';
-  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
   import { storedOutcomeKind } from '#shared/teaching/questions/deciding-request.ts';
   import type { EvidenceLine } from '#shared/teaching/slide.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
@@ -29,7 +29,7 @@
             ? got === ''
               ? t('returnedNothing')
               : t('returned', { value: got })
-            : outcomeWords[kind].long}</b
+            : outcomePhrase(kind)}</b
         >
         {#if waited !== undefined}<b class="info text-info"
             >{t('after', { seconds: Math.round(waited / 1000) })}</b

@@ -1,4 +1,4 @@
-import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
+import { outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
 import type { ComparedRun } from '#shared/teaching/slide.ts';
 import { capitalize } from '../../text/format.ts';
 import { t } from '../../text/figures/messages.ts';
@@ -12,7 +12,7 @@ type Row = { readonly labels: string[]; readonly cells: readonly Cell[] };
 
 /** The lesson's checks, or how requests ended where it has none. */
 export function columnsOf(checks: readonly string[]): readonly string[] {
-  return checks.length > 0 ? checks : OUTCOMES.map((outcome) => capitalize(outcomeClassWords[outcome].long));
+  return checks.length > 0 ? checks : OUTCOMES.map((outcome) => capitalize(outcomePhrase(outcome)));
 }
 
 export function cellsOf({ cells, requests }: ComparedRun): Cell[] {

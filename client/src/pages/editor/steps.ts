@@ -1,7 +1,7 @@
 import type { FaultCommand, RepairCommand } from '#shared/describe/fault-kinds.ts';
-import { requestWords } from '#shared/describe/request-words.ts';
+import { requestVerb } from '#shared/describe/verbs/request-verb.ts';
 import { currentEngine } from '#shared/engine/engines.ts';
-import { isAboutNode, OPERATION_FIELDS, type OperationKind } from '#shared/sim/operation.ts';
+import { isAboutNode, OPERATION_FIELDS, OPERATION_KINDS, type OperationKind } from '#shared/sim/operation.ts';
 import type { Script, ScriptStep } from '#shared/simulate/script.ts';
 import { kindsOf, offerOf, type Workload } from '#shared/workloads/workload.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
@@ -37,7 +37,7 @@ function isEventKind(kind: string): kind is EventKind {
 export const SYSTEM_OPTIONS = currentEngine.systems.map(({ id, title }): Option<string> => [id, title]);
 
 const ACTION_LABELS: Readonly<Record<string, string | undefined>> = {
-  ...Object.fromEntries(Object.entries(requestWords).map(([kind, { verb }]) => [kind, verb])),
+  ...Object.fromEntries(OPERATION_KINDS.map((kind) => [kind, requestVerb(kind)])),
   ...formWords.events,
 };
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
+  import { outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
   import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
@@ -45,7 +45,7 @@
     {#each ENDS as end (end)}
       <li class={[end, { none: writes[end] === 0 }]}>
         <b><OutcomeMark outcome={end} size="0.8em" />{writes[end]}</b>
-        {end === 'lost' ? t('lost') : outcomeClassWords[end].short}
+        {end === 'lost' ? t('lost') : outcomeName(end)}
       </li>
     {/each}
   </ul>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { requestWords } from '#shared/describe/request-words.ts';
+  import { requestVerb } from '#shared/describe/verbs/request-verb.ts';
   import { isAboutNode, type NodeId } from '#shared/sim/operation.ts';
   import { systemFor } from '#shared/systems/system.ts';
   import { keysOfWorkload, kindsOf, offerOf } from '#shared/workloads/workload.ts';
@@ -93,7 +93,7 @@
         class="text-soft text-strong"
         type="button"
         aria-pressed={candidate === kind}
-        onclick={() => change({ kind: candidate, value: '' })}>{requestWords[candidate].verb}</button
+        onclick={() => change({ kind: candidate, value: '' })}>{requestVerb(candidate)}</button
       >
     {/each}
   </div>
@@ -122,7 +122,7 @@
         }}
       />
     {/each}
-    <Button type="submit" size="s" tone="primary">{nodeWords.run(requestWords[kind].verb)}</Button>
+    <Button type="submit" size="s" tone="primary">{nodeWords.run(requestVerb(kind))}</Button>
   </div>
   <datalist id="{id}-keys"
     >{#each keys as each (each)}<option value={each}></option>{/each}</datalist

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { outcomeOf } from '#shared/describe/outcome.ts';
-  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { outcomeMeaning } from '#shared/describe/outcomes/outcome-text.ts';
   import type { OperationRecord } from '#shared/sim/operation.ts';
   import { latency, seconds } from '../../../text/faults.ts';
   import { operationText, optionsText, resultText } from '../../../text/operations.ts';
@@ -50,7 +50,7 @@
           <td
             class="answer text-soft break-anywhere"
             class:error={operation.error !== null}
-            title={outcomeWords[kind].meaning}>{answer}</td
+            title={outcomeMeaning(kind)}>{answer}</td
           >
           <td class="latency tabular text-xs text-faint">
             {operation.returned === null ? '' : latency(operation.returned - operation.invoked)}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { OUTCOME_MARKS, type OutcomeKind } from '#shared/describe/outcome.ts';
-  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
 
   /** An operation's outcome as a coloured shape and a label. */
@@ -15,7 +15,7 @@
 
 <span class="outcome {mark}">
   <OutcomeMark outcome={mark} size={18} />
-  <span class:unseen={bare}>{outcomeWords[kind].short}</span>
+  <span class:unseen={bare}>{outcomeName(kind)}</span>
 </span>
 
 <style>

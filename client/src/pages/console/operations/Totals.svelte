@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
+  import { outcomeMeaning, outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
   import { seconds } from '../../../text/faults.ts';
   import { listWords } from './words.ts';
   import type { SideTally } from './history.ts';
@@ -21,8 +21,8 @@
         </span>
         {#each classes as kind (kind)}
           {#if side.tally[kind] > 0 || kind === 'ok' || kind === 'fail'}
-            <span class="count {kind}" title={outcomeClassWords[kind].meaning}
-              ><strong class="tabular">{side.tally[kind]}</strong> {outcomeClassWords[kind].short}</span
+            <span class="count {kind}" title={outcomeMeaning(kind)}
+              ><strong class="tabular">{side.tally[kind]}</strong> {outcomeName(kind)}</span
             >
           {/if}
         {/each}

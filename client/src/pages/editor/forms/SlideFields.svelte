@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { requestLabel } from '#shared/describe/request-words.ts';
+  import { requestLabel } from '#shared/describe/requests/request-label.ts';
   import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
   import { slideId, type SlideSpec, type SlideWords } from '#shared/teaching/slide-spec.ts';
   import { isOwnScene } from '#shared/teaching/slides/builder.ts';

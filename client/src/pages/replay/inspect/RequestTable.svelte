@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isCorrectRefusal, OUTCOME_MARKS, outcomeOf } from '#shared/describe/outcome.ts';
-  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { outcomeMeaning, outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
   import type { World } from '#shared/engine/api.ts';
   import { clockTime, duration } from '../../../text/format.ts';
   import { answerText, operationText } from '../../../text/operations.ts';
@@ -48,7 +48,7 @@
           {@const isRefusal = isCorrectRefusal(operation)}
           {@const { short, meaning } = isRefusal
             ? { short: t('answered'), meaning: t('answered.meaning') }
-            : outcomeWords[kind]}
+            : { short: outcomeName(kind), meaning: outcomeMeaning(kind) }}
           <tr>
             <td class="tabular">{clockTime(operation.invoked)}</td>
             <td>{operation.node}</td>

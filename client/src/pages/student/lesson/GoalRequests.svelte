@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { requestWords } from '#shared/describe/request-words.ts';
+  import { requestVerb } from '#shared/describe/verbs/request-verb.ts';
   import type { OperationRequest } from '#shared/sim/operation.ts';
   import type { GoalButtons } from '#shared/teaching/slide.ts';
   import Button from '../../../ui/Button.svelte';
@@ -33,16 +33,16 @@
   {#if buttons.kind === 'values'}
     <QuickButtons writes={quickWrites(nodeView).map((write) => ({ ...write, key }))} {enabled} {onpress} />
     <Button tone="primary" disabled={!enabled} onclick={() => onpress({ kind: 'read', key })}>
-      {requestWords.read.verb}
+      {requestVerb('read')}
     </Button>
   {:else}
     {@const { add, removes } = taggedRequests(nodeView, buttons)}
     <Button disabled={!enabled || add === null} onclick={() => add && addOnce(add)}>
-      {requestWords.add.verb}
+      {requestVerb('add')}
       {buttons.item}
     </Button>
     <Button disabled={!enabled || removes.length === 0} onclick={() => removes.forEach(onpress)}>
-      {requestWords.remove.verb}
+      {requestVerb('remove')}
       {buttons.item}
     </Button>
   {/if}

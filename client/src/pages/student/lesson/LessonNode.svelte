@@ -1,6 +1,6 @@
 <script lang="ts">
   import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
-  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
   import { ownCopy, unconfirmedValue } from '#shared/describe/own-copy.ts';
   import { keyName } from '#shared/describe/story-names.ts';
   import type { StudentLessonView } from '#shared/teaching/slide.ts';
@@ -70,7 +70,7 @@
       {request.isMine ? t.yourRequest : t.lastRequest}: <bdi>{request.label}</bdi>
     </h3>
     {#if request.record === null}
-      <p>{sentence(outcomeWords.pending.long)}</p>
+      <p>{sentence(outcomePhrase('pending'))}</p>
     {:else}
       <RequestOutcome
         record={{ ...request.record, key: keyName(labels, request.record.key) }}

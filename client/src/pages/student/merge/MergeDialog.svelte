@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { valueText } from '#shared/describe/values.ts';
+  import { rawValueText, valueText } from '#shared/describe/values.ts';
   import type { Value } from '#shared/sim/operation.ts';
   import { valueFrom } from '../../../features/request-form/request-draft.ts';
   import { t } from '../messages.ts';
@@ -79,12 +79,15 @@
     {:else if shown !== null}
       <div class="choices v-stack">
         {#each shown.values as value, index (index)}
-          <Button onclick={() => (chosen = valueText(value))} aria-pressed={chosen === valueText(value)}>
+          <Button
+            onclick={() => (chosen = rawValueText(value))}
+            aria-pressed={chosen === rawValueText(value)}
+          >
             {valueText(value)}
           </Button>
         {/each}
       </div>
-      <Button onclick={() => (chosen = items.map(valueText).join(' + '))}>{t('merging.union')}</Button>
+      <Button onclick={() => (chosen = items.map(rawValueText).join(' + '))}>{t('merging.union')}</Button>
       <Field
         label={t('merging.edit')}
         bind:value={chosen}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { lookUp } from '#shared/base/table.ts';
-  import { requestLabel } from '#shared/describe/request-words.ts';
+  import { requestLabel } from '#shared/describe/requests/request-label.ts';
   import { valueText } from '#shared/describe/values.ts';
   import type { StoredValue, Value } from '#shared/sim/operation.ts';
   import { areSets, candidatesOf } from '#shared/teaching/merge/request.ts';

@@ -1,7 +1,6 @@
 <script lang="ts">
-  import { OUTCOME_MARKS, outcomeOf } from '#shared/describe/outcome.ts';
-  import { outcomeWords } from '#shared/describe/outcome-words.ts';
-  import { returnsValue } from '#shared/describe/request-words.ts';
+  import { OUTCOME_MARKS, outcomeOf, returnsValue } from '#shared/describe/outcome.ts';
+  import { outcomeMeaning, outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
   import { duration } from '../../../text/format.ts';
   import { operationText } from '../../../text/operations.ts';
   import { t } from '../messages.ts';
@@ -30,7 +29,7 @@
       : t('took', { time: duration((record.returned ?? now) - record.invoked) }),
   );
   const result = $derived.by(() => {
-    if (outcome.kind === 'not-applied') return outcomeWords[outcome.kind].meaning;
+    if (outcome.kind === 'not-applied') return outcomeMeaning(outcome.kind);
     return record.result === null ? '' : ownResultText(record.kind, record.result);
   });
   const sentence = $derived(outcomeSentence(record));
@@ -44,7 +43,7 @@
       <span class="request text-strong" lang="en"
         >{isEntry || (form === 'brief' && isPending) ? operationText(record) : sentence}</span
       >
-      <b class="word text-s" lang="en"><Term text={outcomeWords[outcome.kind].short} /></b>
+      <b class="word text-s" lang="en"><Term text={outcomeName(outcome.kind)} /></b>
       {#if isEntry || isPending}<span class="time tabular text-s text-faint">{time}</span>{/if}
     </p>
     {#if result !== '' && (isEntry || !returnsValue(record.kind))}<p class="result text-strong">

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { requestWords } from '#shared/describe/request-words.ts';
+  import { requestVerb } from '#shared/describe/verbs/request-verb.ts';
   import type { OperationRequest } from '#shared/sim/operation.ts';
   import Button from '../../../ui/Button.svelte';
   import Notices from '../frame/Notices.svelte';
@@ -63,7 +63,7 @@
   {#snippet buttons()}
     {#if isLive && quickKey !== undefined}
       <Button tone="primary" disabled={!canOperate} onclick={() => send({ kind: 'read', key: quickKey })}
-        >{requestWords.read.verb}</Button
+        >{requestVerb('read')}</Button
       >
     {/if}
     {@render inside()}

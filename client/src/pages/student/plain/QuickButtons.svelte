@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { requestWords } from '#shared/describe/request-words.ts';
+  import { requestVerb } from '#shared/describe/verbs/request-verb.ts';
   import type { OperationRequest } from '#shared/sim/operation.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import { SLIP_MS } from '../state/pending-requests.svelte.ts';
@@ -28,7 +28,7 @@
   {#each writes as request, index (request.value)}
     <button type="button" class={request.kind} disabled={!enabled} onclick={() => press(request, index)}>
       <i style={fillOf(request.value ?? null)}></i>
-      <span>{requestWords[request.kind].verb} <b>{request.value}</b></span>
+      <span>{requestVerb(request.kind)} <b>{request.value}</b></span>
     </button>
   {/each}
 </div>

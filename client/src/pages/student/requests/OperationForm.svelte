@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isName } from '#shared/base/table.ts';
-  import { requestWords } from '#shared/describe/request-words.ts';
+  import { requestVerb } from '#shared/describe/verbs/request-verb.ts';
   import type { NodeId, OperationKind, OperationRequest, Options } from '#shared/sim/operation.ts';
   import { systemFor, type System } from '#shared/systems/system.ts';
   import { refuseRequest } from '#shared/workloads/request.ts';
@@ -150,7 +150,7 @@
         disabled={!enabled}
         onclick={index === 0 ? undefined : () => perform(kind)}
       >
-        {requestWords[kind].verb}{#if noteFor(kind) !== ''}<small
+        {requestVerb(kind)}{#if noteFor(kind) !== ''}<small
             translate={isTakenByNodes(workload) ? 'no' : 'yes'}>{noteFor(kind)}</small
           >{/if}
       </Button>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
   import { operationText } from '../../../text/operations.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import { t } from '../messages.ts';
@@ -11,7 +11,7 @@
   /** An operation that the node has not taken yet, or that the classroom did not take. */
   let { pending, ondismiss }: { readonly pending: PendingRequest; readonly ondismiss: () => void } = $props();
   const status = $derived(pending.refused !== null ? 'refused' : pending.recorded ? 'open' : 'sending');
-  const word = $derived(status === 'open' ? outcomeWords.pending.short : t(`asks.${status}`));
+  const word = $derived(status === 'open' ? outcomeName('pending') : t(`asks.${status}`));
 </script>
 
 <div class={['sending v-stack gap-3', { refused: pending.refused !== null }]} data-outcome={status}>

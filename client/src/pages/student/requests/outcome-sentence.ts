@@ -1,6 +1,5 @@
-import { outcomeOf } from '#shared/describe/outcome.ts';
-import { outcomeWords } from '#shared/describe/outcome-words.ts';
-import { requestWords, returnsValue } from '#shared/describe/request-words.ts';
+import { outcomeOf, returnsValue } from '#shared/describe/outcome.ts';
+import { outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
 import { valueText, valuesText } from '#shared/describe/values.ts';
 import type { OperationKind, OperationRecord } from '#shared/sim/operation.ts';
 import { sentence } from '../../../text/format.ts';
@@ -18,14 +17,42 @@ const SUBJECTS: Readonly<Partial<Record<OperationKind, string>>> = {
   checkout: 'your order',
 };
 
+/** Completes "… was": what a successful request has done. */
+const PARTICIPLES: Readonly<Record<OperationKind, string>> = {
+  read: 'answered',
+  write: 'saved',
+  delete: 'deleted',
+  add: 'added',
+  remove: 'removed',
+  cas: 'saved',
+  increment: 'counted',
+  append: 'added',
+  merge: 'merged',
+  sync: 'done',
+  create: 'created',
+  watch: 'answered',
+  lock: 'locked for you',
+  unlock: 'unlocked',
+  transfer: 'transferred',
+  post: 'posted',
+  like: 'counted',
+  reserve: 'reserved for you',
+  checkout: 'placed',
+  send: 'sent',
+  join: 'added to the cluster',
+  leave: 'removed from the cluster',
+  lead: 'made the leader',
+  reshard: 'moved',
+};
+
 /** The outcome of a request in a plain sentence, for a student who has never heard of a quorum. */
 export function outcomeSentence(record: OperationRecord): string {
   const outcome = outcomeOf(record);
   const subject = subjectOf(record);
-  const { participle } = requestWords[record.kind];
+  const participle = PARTICIPLES[record.kind];
   switch (outcome.kind) {
     case 'pending':
-      return sentence(outcomeWords.pending.long);
+      return sentence(outcomePhrase('pending'));
     case 'ok':
       return returnsValue(record.kind)
         ? `You got: ${valuesText(outcome.values)}`

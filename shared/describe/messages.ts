@@ -1,0 +1,8 @@
+import { defineMessages } from '../text/define-messages.ts';
+
+export const t = defineMessages({
+  nothing: 'nothing',
+  empty: 'empty',
+  quoted: '“{text}”',
+  more: '{count} more',
+});

@@ -1,0 +1,28 @@
+import { defineMessages } from '../../text/define-messages.ts';
+
+export const t = defineMessages({
+  'verb.read': 'Read',
+  'verb.write': 'Write',
+  'verb.delete': 'Delete',
+  'verb.add': 'Add',
+  'verb.remove': 'Remove',
+  'verb.cas': 'Compare and set',
+  'verb.increment': 'Increment',
+  'verb.append': 'Append',
+  'verb.merge': 'Merge',
+  'verb.sync': 'Sync',
+  'verb.create': 'Create',
+  'verb.watch': 'Watch',
+  'verb.lock': 'Lock',
+  'verb.unlock': 'Unlock',
+  'verb.transfer': 'Transfer',
+  'verb.post': 'Post',
+  'verb.like': 'Like',
+  'verb.reserve': 'Reserve',
+  'verb.checkout': 'Buy',
+  'verb.send': 'Send',
+  'verb.join': 'Join',
+  'verb.leave': 'Leave',
+  'verb.lead': 'Lead',
+  'verb.reshard': 'Move a slot',
+});

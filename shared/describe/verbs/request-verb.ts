@@ -1,0 +1,7 @@
+import type { OperationKind } from '../../sim/operation.ts';
+import { t } from './messages.ts';
+
+/** The imperative, as on a button. */
+export function requestVerb(kind: OperationKind): string {
+  return t(`verb.${kind}`);
+}

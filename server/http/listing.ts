@@ -2,9 +2,11 @@ import { locationOf } from '#shared/classroom/recording-id.ts';
 import { isIdleAct } from '#shared/wire/act-result.ts';
 import type { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
 import type { Act } from '../classrooms/state/classroom-state.ts';
+import type { ActLesson } from '../classrooms/state/classroom-state.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { partOfAct } from '../classrooms/views/class-parts.ts';
 import { isoTime } from '../base/clock.ts';
+import { sourceTitleOf } from '../classrooms/views/class-parts.ts';
 import { expiryOf, retentionDays, retentionOf, type ClassUsage } from '../retention/expiry.ts';
 import { StoreError, type StoredRecording } from '../stores/store.ts';
 import type { ApiContext } from './context.ts';
@@ -61,7 +63,7 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
     keepDaysMax: policy.maxDays,
     students: stored?.roster.headcount ?? 0,
     rounds: [...new Set(playedActs.flatMap((act) => partOfAct(act).setup ?? []))],
-    lessons: [...new Set(stored?.history.all.flatMap(({ lesson }) => lesson?.title ?? []))],
+    lessons: titlesOf(stored?.history.all.flatMap(({ lesson }) => lesson ?? []) ?? []),
     system: header?.system ?? null,
     recordings: recordings.length,
     latest: recordings.find((one) => one.touched === touched)?.id ?? id,
@@ -87,4 +89,9 @@ function readableClass({ registry }: ApiContext, id: string): Promise<StoredClas
     if (error instanceof StoreError) return null;
     throw error;
   });
+}
+
+/** A lesson that was given in several languages is listed once, in the latest. */
+function titlesOf(lessons: readonly ActLesson[]): string[] {
+  return [...new Map(lessons.map((lesson) => [sourceTitleOf(lesson), lesson.title])).values()];
 }

@@ -2,8 +2,6 @@ import { canonical } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
 import type { Lesson } from '../teaching/lesson.ts';
 import { minutesOf } from '../teaching/planning/minutes.ts';
-import { predictionOf } from '../teaching/questions/lesson-questions.ts';
-import type { Question } from '../teaching/questions/question.ts';
 import { slideId } from '../teaching/slide-spec.ts';
 import { allSlides } from '../teaching/slides/outline.ts';
 import { staleReadGoal } from './05-both-said-yes.ts';
@@ -53,10 +51,13 @@ export function afterLiveRound(full: Lesson): Lesson {
   };
 }
 
-/** The prediction of a built-in lesson that programs can still answer, if `given` has replaced it with a goal. */
-export function replacedPredictionOf(given: Lesson, findFull: (id: string) => Lesson): Question | undefined {
+/** The built-in lesson whose prediction programs can still answer, if `given` has replaced it with a goal. */
+export function lessonWithReplacedPrediction(
+  given: Lesson,
+  findFull: (id: string) => Lesson,
+): Lesson | undefined {
   if (given.goal === undefined || !ONCE_PREDICTED.includes(given.id)) return undefined;
   const full = findFull(given.id);
   // A teacher's own copy has the same ID, but may have another goal.
-  return canonical(given.goal) === canonical(afterLiveRound(full).goal) ? predictionOf(full) : undefined;
+  return canonical(given.goal) === canonical(afterLiveRound(full).goal) ? full : undefined;
 }

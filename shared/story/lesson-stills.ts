@@ -3,12 +3,14 @@ import type { Lesson } from '../teaching/lesson.ts';
 import { pathOf } from '../teaching/planning/forks.ts';
 import type { LessonPlan } from '../teaching/planning/lesson-plan.ts';
 import { planOf } from '../teaching/planning/plan.ts';
+import { MAIN_RUN } from '../teaching/planning/scripts.ts';
 import type { LessonPosition } from '../teaching/progress/lesson-progress.ts';
 import type { Questions } from '../teaching/questions/asked-question.ts';
 import type { RehearsalSummary } from '../teaching/rehearsal/rehearsal-summary.ts';
-import { compareContent, stillContent } from '../teaching/rehearsal/rehearsed-content.ts';
+import { compareContent, showsSolution, stillContent } from '../teaching/rehearsal/rehearsed-content.ts';
 import { isOwnScene } from '../teaching/slides/builder.ts';
-import { defaultWords } from '../teaching/words.ts';
+import { inLessonLanguage } from '../teaching/translation/lesson-scope.ts';
+import { t } from './messages.ts';
 import type { LessonStill } from './model.ts';
 
 /** `question`: the number of the question that the slide asked. */
@@ -45,7 +47,7 @@ function questionNumberAt(plan: LessonPlan, index: number, { asked }: Questions,
 /** The stills of those slides that have a question, a table or a captioned picture to show after class. */
 export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSummary): LessonStill[] {
   const plan = planOf(lesson);
-  return slides.flatMap((seen) => stillOf(plan, seen, rehearsal) ?? []);
+  return inLessonLanguage(lesson, () => slides.flatMap((seen) => stillOf(plan, seen, rehearsal) ?? []));
 }
 
 function stillOf(
@@ -63,8 +65,11 @@ function stillOf(
 
   if (question !== null) {
     // A name that the lesson gives to a run can give the answer away.
-    const neutralName = run === defaultWords.mainRun ? run : null;
-    return { ...still, run: neutralName, lines: words.given === undefined ? [] : [words.given] };
+    const isNeutral =
+      slide.run === MAIN_RUN &&
+      plan.lesson.words.runs?.[MAIN_RUN] === undefined &&
+      !showsSolution(plan, slide);
+    return { ...still, run: isNeutral ? run : null, lines: words.given === undefined ? [] : [words.given] };
   }
 
   if (spec.kind === 'compare') {
@@ -100,8 +105,8 @@ function comparisonRows({ checks, runs }: ReturnType<typeof compareContent>): st
 }
 
 function rowText(row: string, cells: readonly { readonly label: string; readonly text: string }[]): string {
-  const cellTexts = cells.map(({ label, text }) =>
-    label.endsWith('?') ? `${label} ${text}` : `${label}: ${text}`,
+  const [first = '', ...others] = cells.map(({ label, text }) =>
+    /[?？]$/.test(label) ? `${label} ${text}` : t('cell', { label, text }),
   );
-  return `${row} — ${cellTexts.join('; ')}`;
+  return t('row', { row, cells: others.reduce((earlier, next) => t('cells', { earlier, next }), first) });
 }

@@ -17,6 +17,7 @@ import type { SystemChoice } from '../boards/canvas/votes.ts';
 import type { CanvasSetup } from '../boards/canvas/setups.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
+import type { TextScope } from '../text/scope.ts';
 import type { ActResult } from '../wire/act-result.ts';
 import type { LearnedLesson } from '../wire/ending.ts';
 import type { OwnStroke } from '../wire/painting.ts';
@@ -123,21 +124,24 @@ export type LessonStill = {
   readonly scene: Scene | null;
 };
 
-export type LessonChapter = ChapterBase & {
-  readonly kind: 'lesson';
-  /** The lesson's ID. */
-  readonly lesson: string;
-  readonly title: string;
-  readonly moments: readonly Moment[];
-  /** Missing, or empty, for a lesson that ended under release 0.6.0 or earlier. */
-  readonly stills?: readonly LessonStill[];
-  /** The number of the question that the lesson began with. */
-  readonly prediction: number | null;
-  /** Null unless the class reached the lesson's result. */
-  readonly learned:
-    | (LearnedLesson & { readonly definition: string | null; readonly takeaway: string | null })
-    | null;
-};
+export type LessonChapter = ChapterBase &
+  TextScope & {
+    readonly kind: 'lesson';
+    /** The lesson's ID. */
+    readonly lesson: string;
+    readonly title: string;
+    /** Only in a translation: the title under which its marks are kept. */
+    readonly sourceTitle?: string;
+    readonly moments: readonly Moment[];
+    /** Missing, or empty, for a lesson that ended under release 0.6.0 or earlier. */
+    readonly stills?: readonly LessonStill[];
+    /** The number of the question that the lesson began with. */
+    readonly prediction: number | null;
+    /** Null unless the class reached the lesson's result. */
+    readonly learned:
+      | (LearnedLesson & { readonly definition: string | null; readonly takeaway: string | null })
+      | null;
+  };
 
 export type FreePlayChapter = ChapterBase & {
   readonly kind: 'free-play';

@@ -72,7 +72,7 @@ export function reviewRun({ text, captions }: { text: string; captions: Captions
 
 function lessonMoments(recording: Recording, captions: Captions): Moment[] {
   const { header, entries } = recording;
-  const { labels, requests } = captions;
+  const { labels, requests, textScope } = captions;
   const simulation = createSimulation(header);
   const trace = Trace.attach(simulation);
   const played = scenesFor(captions, entries).filter(({ until }) => until <= endOf(recording));
@@ -80,7 +80,11 @@ function lessonMoments(recording: Recording, captions: Captions): Moment[] {
     // Commands at `until` belong to the next scene.
     for (const entry of entries.slice(simulation.seq)) if (entry.at < until) simulation.apply(entry);
     simulation.advance(Math.max(until, simulation.now));
-    const scene = sceneOf(simulation, { view, focus, since, labels, requests, planned: [] }, trace);
+    const scene = sceneOf(
+      simulation,
+      { view, focus, since, labels, requests, planned: [], textScope },
+      trace,
+    );
     return { kind: 'scene', at: Math.max(0, until - 1), scene, caption, outcome };
   });
 }

@@ -6,8 +6,8 @@ import type { Band } from '../scene/timeline/model.ts';
 import { timelineOf } from '../scene/timeline/timeline.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import type { Lesson } from './lesson.ts';
+import { t } from './messages.ts';
 import { storyName } from './slide-text.ts';
-import { defaultWords } from './words.ts';
 
 /* How a cluster reached a lesson's goal. `witness`: the operations that show it, oldest first. */
 
@@ -22,33 +22,33 @@ function failedReadText(lesson: Lesson, witness: readonly OperationRecord[]): st
   const write = witness.find((one) => one.kind === 'write' && one.class === 'ok');
   const read = witness.find((one) => one.kind === 'read' && one.class === 'fail');
   if (witness.length !== 2 || write === undefined || read === undefined) return null;
-  return defaultWords.failedRead(
-    storyName(lesson, write.node),
-    valueText(write.value),
-    storyName(lesson, read.node),
-  );
+  return t('goal.failedRead', {
+    writer: storyName(lesson, write.node),
+    written: valueText(write.value),
+    reader: storyName(lesson, read.node),
+  });
 }
 
 function survivorText(lesson: Lesson, [add, remove]: readonly OperationRecord[]): string | null {
   const { goal } = lesson;
   if (goal === undefined || !('survives' in goal) || add === undefined || remove === undefined) return null;
-  return defaultWords.survivor(
-    storyName(lesson, add.node),
-    valueText(add.value),
-    storyName(lesson, remove.node),
-  );
+  return t('goal.survivor', {
+    adder: storyName(lesson, add.node),
+    item: valueText(add.value),
+    remover: storyName(lesson, remove.node),
+  });
 }
 
 function staleReadText(lesson: Lesson, witness: readonly OperationRecord[]): string | null {
   const stale = staleReadIn(lesson, witness);
   if (stale === null) return null;
   const { write, read } = stale;
-  return defaultWords.staleRead(
-    storyName(lesson, write.node),
-    valueText(write.value),
-    storyName(lesson, read.node),
-    valuesText(valuesRead(read)),
-  );
+  return t('goal.staleRead', {
+    writer: storyName(lesson, write.node),
+    written: valueText(write.value),
+    reader: storyName(lesson, read.node),
+    returned: valuesText(valuesRead(read)),
+  });
 }
 
 /** A timeline of the witness. A stale read is drawn with the write that it returned, and with the single copy. */

@@ -3,6 +3,7 @@ import { lookUp } from '../base/table.ts';
 import { outcomeOf } from '../describe/outcome.ts';
 import { requestLabel } from '../describe/requests/request-label.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
+import { t } from './messages.ts';
 import { isRight } from './questions/answers.ts';
 import type { AskedQuestion } from './questions/asked-question.ts';
 import { comparedRuns } from './rehearsal/compared-runs.ts';
@@ -13,7 +14,6 @@ import { allGrades, answerText } from './questions/question-results.ts';
 import { MAIN_RUN } from './planning/scripts.ts';
 import type { EvidenceLine, LessonLabel, Term } from './slide.ts';
 import { textScopeOf } from './translation/lesson-scope.ts';
-import { defaultWords } from './words.ts';
 
 export function labelOf(lesson: Lesson): LessonLabel {
   const { id, minutes, words, source } = lesson;
@@ -27,7 +27,7 @@ export function storyName({ words }: Lesson, name: NodeId): string {
 }
 
 export function runLabel(lesson: Lesson, run: string): string {
-  return lookUp(lesson.words.runs ?? {}, run) ?? (run === MAIN_RUN ? defaultWords.mainRun : run);
+  return lookUp(lesson.words.runs ?? {}, run) ?? (run === MAIN_RUN ? t('run.main') : run);
 }
 
 /** The name of a run where it has to be told apart from others. */
@@ -53,12 +53,12 @@ export function headlineOf(
   right = rightAnswer(asked),
 ): string {
   const { question, role } = asked;
-  if (right === null) return question.goal === undefined ? defaultWords.undecided : defaultWords.goalMissed;
+  if (right === null) return t(question.goal === undefined ? 'result.undecided' : 'goal.missed');
   const isExpected = question.expected === undefined || isRight(question, question.expected, right);
   if (role?.kind === 'prediction' && isExpected && words.headline !== undefined) return words.headline;
-  if (question.goal !== undefined) return defaultWords.goalReached;
+  if (question.goal !== undefined) return t('goal.reached');
   const text = answerText(question, right);
-  return question.number === undefined ? text : defaultWords.number(text);
+  return question.number === undefined ? text : t('result.number', { answer: text });
 }
 
 /** `earlier`: how many equal requests the node sent before this one. Each may have a label of its own. */

@@ -8,6 +8,8 @@ const Score = v.object({ right: Count, voters: Count });
 /** A lesson that the class has taken as far as its result. */
 const LearnedLesson = v.object({
   title: v.string(),
+  /** Of its texts. Missing for English. */
+  language: v.optional(v.string()),
   /** The prediction's question, and its answer. The question is missing up to release 0.6.0. */
   question: v.optional(v.string()),
   answer: v.string(),

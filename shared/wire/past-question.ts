@@ -14,6 +14,11 @@ export const PastQuestion = v.object({
   /** The lesson that asked it. */
   lesson: v.nullable(v.string()),
   lessonTitle: v.nullish(v.string(), null),
+  /** The language of its lesson, unless that is English, and what a translation calls keys and values. */
+  language: v.optional(v.string()),
+  names: v.optional(v.record(v.string(), v.string())),
+  /** Only in a translation: the text under which its marks are kept. */
+  sourceText: v.optional(v.string()),
   /** Its lesson was repeated, and only the last result counts towards a score. */
   isSuperseded: v.optional(v.literal(true)),
   text: v.string(),

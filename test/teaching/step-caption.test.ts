@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stepCaption } from '#shared/teaching/words.ts';
+import { stepCaption } from '#shared/teaching/planning/step-caption.ts';
 
 const [from, to] = [{ group: 'A' }, { group: 'B' }];
 

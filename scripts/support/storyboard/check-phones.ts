@@ -8,11 +8,12 @@ import type { Scene } from '#shared/scene/scene.ts';
 import { SceneContext } from '#shared/scene/subject.ts';
 import { shownValues } from '#shared/scene/values.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
+import { t } from '#shared/teaching/messages.ts';
 import type { LessonPlan, PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import { slideMinutes } from '#shared/teaching/planning/minutes.ts';
 import { runsNodes } from '#shared/teaching/planning/node-slides.ts';
 import type { PhoneStep, Slide, StudentLessonView } from '#shared/teaching/slide.ts';
-import { defaultWords } from '#shared/teaching/words.ts';
+import { inLessonLanguage } from '#shared/teaching/translation/lesson-scope.ts';
 
 /** What a phone draws from: the view that it was sent, and its node in `simulation`. */
 export type Phone = {
@@ -86,7 +87,8 @@ export class PhoneCheck {
   #showsOtherCluster({ index, content }: Slide, { cluster }: Phone): boolean {
     const name = 'run' in content ? (content.run ?? null) : null;
     const hasGoal = this.#plan.lesson.goal !== undefined && index >= this.#plan.questionSlide;
-    return hasGoal && name !== null && name !== defaultWords.cluster(cluster);
+    const ownName = inLessonLanguage(this.#plan.lesson, () => t('run.cluster', { number: cluster }));
+    return hasGoal && name !== null && name !== ownName;
   }
 
   #nodeProblems(

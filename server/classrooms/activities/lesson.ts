@@ -1,10 +1,11 @@
+import { inLessonLanguage } from '#shared/teaching/translation/lesson-scope.ts';
 import { activityMessages } from '../views/activity-view.ts';
 import { once } from '../../base/once.ts';
 import { presenterNotes } from '../views/presenter-view.ts';
 import { message, type Message } from '../views/publisher.ts';
 import { slideView } from '../views/slide-view.ts';
 import { decidingMessages, extraTimeMessage, turnMessages } from '../views/turn-view.ts';
-import type { ActivityView, StudentViewer } from '../views/viewer.ts';
+import type { ActivityView, StudentViewer, Viewer } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 const CUES = ['slide', 'what-if', 'point'] as const;
@@ -47,12 +48,15 @@ function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): Activ
     return [activity, ...turnMessages(stored, lessons.driver, cluster, node)];
   }
 
-  return (viewer) => {
+  function messagesFor(viewer: Viewer): Message[] {
     if (viewer.role === 'student') return studentMessages(viewer);
     if (viewer.role === 'screen') return [message('slide', { slide: slide(), notes: null })];
     const notes = driver === null || slide() === null ? null : presenterNotes(driver, roster);
     const deciding = decidingMessages(stored, act.clusters);
     const extraTime = driver !== null || deciding.length > 0 ? [extraTimeMessage(roster)] : [];
     return [...deciding, ...extraTime, message('slide', { slide: slide(), notes })];
-  };
+  }
+
+  const lesson = lessons.driver?.plan.lesson;
+  return lesson === undefined ? messagesFor : (viewer) => inLessonLanguage(lesson, () => messagesFor(viewer));
 }

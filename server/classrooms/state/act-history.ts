@@ -4,7 +4,11 @@ import { captionsOf } from '#shared/teaching/planning/reached-captions.ts';
 import { startOf, type LessonPosition } from '#shared/teaching/progress/lesson-progress.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { planOf, rolesOf } from '#shared/teaching/planning/plan.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { outlastsAct, showQuestion } from '#shared/teaching/questions/question-events.ts';
+import { sourceQuestionOf } from '#shared/teaching/questions/source-question.ts';
+import { textScopeOf } from '#shared/teaching/translation/lesson-scope.ts';
+import type { TextScope } from '#shared/text/scope.ts';
 import type { ActResult } from '#shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomFile } from './classroom-file.ts';
@@ -53,6 +57,20 @@ export class ActHistory {
   /** The lesson of an act, and how far the class got in it. */
   positionOf(act: number): NonNullable<ActLesson['position']> | null {
     return (act === this.number ? this.#file.state.lesson : this.lessonOf(act)?.position) ?? null;
+  }
+
+  /** The language of an act's lesson, and its names for keys and values. Empty outside a lesson. */
+  textScopeOf(act: number | undefined): TextScope {
+    const position = this.positionOf(act ?? 0);
+    if (position !== null) return textScopeOf(position.lesson);
+    const { language } = this.lessonOf(act) ?? {};
+    return language === undefined ? {} : { language };
+  }
+
+  /** The text under which a question's marks are kept, which no translation changes. */
+  sourceTextOf(asked: AskedQuestion): string {
+    const lesson = this.positionOf(asked.role?.act ?? 0)?.lesson;
+    return (lesson && sourceQuestionOf(lesson, asked)) ?? asked.question.text;
   }
 
   /**
@@ -121,11 +139,14 @@ export function lessonState(lesson: Lesson | null): {
   position: LessonPosition | null;
 } {
   if (lesson === null) return { label: null, position: null };
+  const { language, source } = lesson;
   const { title, headline, term } = lesson.words;
   const plan = planOf(lesson);
   const label = {
     id: lesson.id,
     title,
+    ...(language !== undefined && { language }),
+    ...(source !== undefined && { sourceTitle: source.words.title }),
     headline,
     term: term?.name,
     definition: term?.definition,

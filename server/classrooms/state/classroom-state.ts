@@ -61,6 +61,10 @@ export type FormerStudent = Pick<
 export type ActLesson = {
   readonly id: string;
   readonly title: string;
+  /** Of its words. Default: English. */
+  readonly language?: string;
+  /** Only in a translation: the title under which its marks are kept. */
+  readonly sourceTitle?: string;
   readonly headline?: string;
   /** The name of its standard term. */
   readonly term?: string;

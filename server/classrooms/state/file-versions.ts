@@ -77,6 +77,8 @@ export type Version2 = v.InferOutput<typeof Version2>;
 const ActLesson = v.strictObject({
   id: v.string(),
   title: v.string(),
+  language: v.optional(v.string()),
+  sourceTitle: v.optional(v.string()),
   headline: v.optional(v.string()),
   term: v.optional(v.string()),
   definition: v.optional(v.string()),

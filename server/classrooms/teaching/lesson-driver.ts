@@ -26,6 +26,7 @@ import { applyGrades } from '#shared/teaching/slides/apply.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import type { Graded } from '#shared/teaching/slides/kind.ts';
 import { isVotingSlide } from '#shared/teaching/slides/outline.ts';
+import { inLessonLanguage } from '#shared/teaching/translation/lesson-scope.ts';
 import type { Clock } from '../../base/clock.ts';
 import { engineOf, entriesOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -316,7 +317,10 @@ export class LessonDriver {
     const answered = exercise === undefined ? null : this.exerciseAt(exercise.slide);
     if (answered === null) return closed;
     const prepared = rehearsal?.stills[answered.slide]?.exercise;
-    return questions.apply(revealExercise(answered, prepared, [...this.#players.keys()]));
+    const clusters = [...this.#players.keys()];
+    return questions.apply(
+      inLessonLanguage(this.plan.lesson, () => revealExercise(answered, prepared, clusters)),
+    );
   }
 
   stop(): void {
@@ -340,13 +344,13 @@ export class LessonDriver {
     const graded = reached < gradingSlide && to >= gradingSlide ? await this.gradesFor('prediction') : null;
     const reveals = this.plan.slides.slice(reached, to).some(({ spec }) => spec.kind === 'exercise');
     const rehearsal = reveals ? await this.#rehearsal.latest : null;
+    const replacedPrediction = await this.#deps.library.replacedPrediction(this.plan.lesson);
     const prepared = rehearsal?.stills.map(({ exercise }) => exercise) ?? [];
     const clusters = momentsOf(this.players.map(({ cluster }) => cluster));
     const free =
       reached < resultSlide
         ? this.players.filter(({ isFree }) => isFree).map(({ cluster }) => cluster.id)
         : [];
-    const replacedPrediction = this.#deps.library.replacedPrediction(this.plan.lesson);
     const move = { act: this.act, to, firstCard, clusters, free, graded, prepared, replacedPrediction };
     await this.#change((teaching, isPresent) => advance(teaching, move, isPresent));
   }

@@ -1,5 +1,5 @@
 import { currentEngine } from '#shared/engine/engines.ts';
-import { afterLiveRound, replacedPredictionOf } from '#shared/lessons/after-live-round.ts';
+import { afterLiveRound, lessonWithReplacedPrediction } from '#shared/lessons/after-live-round.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
 import { inBuiltInTranslation } from '#shared/lessons/translated.ts';
@@ -7,6 +7,7 @@ import { parseLesson, validateLesson } from '#shared/teaching/checks/check-lesso
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { limitError } from '#shared/teaching/checks/limit-error.ts';
+import { predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
 import type { Question } from '#shared/teaching/questions/question.ts';
 import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
 import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
@@ -50,8 +51,9 @@ export class LessonLibrary {
   }
 
   /** The prediction that a lesson's goal has replaced, if programs can still answer it. */
-  replacedPrediction(lesson: Lesson): Question | undefined {
-    return replacedPredictionOf(lesson, (id) => this.#find(id));
+  async replacedPrediction(lesson: Lesson): Promise<Question | undefined> {
+    const full = lessonWithReplacedPrediction(lesson, (id) => this.#find(id));
+    return full && predictionOf(await this.#translate(full, lesson.language));
   }
 
   /** The lesson as bots play it on an engine; null if they cannot. Throws what `Jobs.run` throws. */

@@ -11,13 +11,19 @@ export type Part = Omit<ClassPart, 'times'>;
 const OWN_QUESTIONS: Part = { id: 'polls', kind: 'polls' };
 
 /** A teacher's own file often keeps the ID of the lesson that it was copied from. */
-export function lessonKey({ id, title }: Pick<ActLesson, 'id' | 'title'>): string {
-  return `${id} ${title}`;
+export function lessonKey(lesson: Pick<ActLesson, 'id' | 'title' | 'sourceTitle'>): string {
+  return `${lesson.id} ${sourceTitleOf(lesson)}`;
+}
+
+/** The title under which a lesson's marks are kept, in whichever language it was given. */
+export function sourceTitleOf({ title, sourceTitle }: Pick<ActLesson, 'title' | 'sourceTitle'>): string {
+  return sourceTitle ?? title;
 }
 
 export function partOfAct(act: Act): Part {
   const { lesson, clusters } = act;
-  if (lesson !== null) return { id: `lesson ${lessonKey(lesson)}`, kind: 'lesson', title: lesson.title };
+  if (lesson !== null)
+    return { id: `lesson ${lessonKey(lesson)}`, kind: 'lesson', title: sourceTitleOf(lesson) };
   // Older releases stored the system only once an act was over.
   const played = act.played ?? act.results?.[0];
   const named = findSetup(act.setup)?.continues ?? act.setup;

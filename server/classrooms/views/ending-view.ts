@@ -25,7 +25,7 @@ export function endingView(stored: Sections, withPodium: boolean): Ending {
   for (const chapter of chapters) {
     if (chapter.kind !== 'lesson' || chapter.learned === null) continue;
     const { definition: _definition, ...learned } = chapter.learned;
-    lessons.set(lessonKey({ id: chapter.lesson, title: chapter.title }), learned);
+    lessons.set(lessonKey({ ...chapter, id: chapter.lesson }), learned);
   }
   const last = chapters.at(-1);
   const { number, current } = stored.history;

@@ -4,11 +4,11 @@ import { SceneContext } from '#shared/scene/subject.ts';
 import { faultBands } from '#shared/scene/timeline/faults.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { witnessScene, witnessText } from '#shared/teaching/goal-evidence.ts';
+import { t } from '#shared/teaching/messages.ts';
 import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import { allGrades } from '#shared/teaching/questions/question-results.ts';
 import type { GoalProgress } from '#shared/teaching/slide.ts';
-import { defaultWords } from '#shared/teaching/words.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
 
@@ -39,7 +39,7 @@ export function goalPlayer(driver: LessonDriver): ScriptPlayer | undefined {
 
 /** As the phones' top bar has it; null if the class has only one cluster. */
 export function clusterName({ players }: LessonDriver, player: ScriptPlayer): string | null {
-  return players.length > 1 ? defaultWords.cluster(players.indexOf(player) + 1) : null;
+  return players.length > 1 ? t('run.cluster', { number: players.indexOf(player) + 1 }) : null;
 }
 
 /** A cluster as it stands now, with its students' latest requests. */

@@ -4,7 +4,7 @@ import type { Gradebook, GradebookScope, StudentRecord } from '#shared/wire/grad
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { partOfQuestion } from './class-parts.ts';
+import { partOfQuestion, sourceTitleOf } from './class-parts.ts';
 import { combineRows, rankedMark, type RankedMark } from './combine-rows.ts';
 import { coverageOf, type ActTimes } from './gradebook-scope.ts';
 import { countedAttempt, isGraded, markOf, type Attempt } from './marks.ts';
@@ -41,13 +41,16 @@ export function gradebookOf(
     return { ...roster.identityOf(person), ...lineage, marks, unmarked, tookPart };
   });
   return {
-    questions: columns.map(({ number, asked, isSuperseded }) => ({
-      number,
-      lesson: history.lessonOf(asked.role?.act)?.title ?? null,
-      part: partOfQuestion(asked, history.all).id,
-      text: asked.question.text,
-      ...(isSuperseded ? { isSuperseded } : {}),
-    })),
+    questions: columns.map(({ number, asked, isSuperseded }) => {
+      const lesson = history.lessonOf(asked.role?.act);
+      return {
+        number,
+        lesson: lesson && sourceTitleOf(lesson),
+        part: partOfQuestion(asked, history.all).id,
+        text: history.sourceTextOf(asked),
+        ...(isSuperseded ? { isSuperseded } : {}),
+      };
+    }),
     ...(polls.length === 0
       ? {}
       : { polls: polls.map(({ number, asked }) => ({ number, text: asked.question.text })) }),

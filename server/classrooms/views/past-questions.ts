@@ -15,6 +15,7 @@ import {
   voteResults,
 } from '#shared/teaching/questions/question-results.ts';
 import { listedQuestion, markedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
+import { inScope } from '#shared/text/scope.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
@@ -48,17 +49,21 @@ export function pastQuestions(
     const { question, votes } = asked;
     const grades = person === null ? allGrades(asked) : [gradeFor(asked, clusters)];
     const prediction = predictionFacts(asked, grades);
-    const mistake = mistakeIn(asked, last, clusters);
+    const textScope = history.textScopeOf(asked.role?.act);
+    const mistake = inScope(textScope, () => mistakeIn(asked, last, clusters));
+    const sourceText = asked === stored ? history.sourceTextOf(asked) : question.text;
     return [
       {
         number: i + 1,
         act: actOf(asked, history),
         lesson: question.lesson ?? null,
         lessonTitle: history.lessonOf(asked.role?.act)?.title ?? null,
+        ...textScope,
+        ...(sourceText !== question.text && { sourceText }),
         ...(superseded.has(stored) ? { isSuperseded: true } : {}),
         ...describeQuestion(asked),
         unit: question.number?.unit ?? '',
-        ...findingsOf(asked, grades),
+        ...inScope(textScope, () => findingsOf(asked, grades)),
         ...(prediction === null ? {} : { prediction }),
         ...(question.topic?.kind === 'canvas-vote' && { about: question.topic.about }),
         mine: person === null ? null : finalVotesOf(votes, person).map((vote) => reportedAnswer(asked, vote)),

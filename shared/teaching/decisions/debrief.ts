@@ -8,6 +8,7 @@ import { sceneOf, type Scene, type SceneOptions } from '../../scene/scene.ts';
 import { Trace } from '../../scene/message-sequence/trace.ts';
 import { DECISION_WINDOW, type AppliedDecision } from '../../sim/decision.ts';
 import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
+import { t } from '../messages.ts';
 import type {
   MappedSeat,
   OwnRound,
@@ -21,7 +22,6 @@ import type { LessonPlan, PlannedSlide } from '../planning/plan.ts';
 import { isAnswered, scoreOf } from './round-score.ts';
 import { seatMapOf } from './seat-map.ts';
 import type { SlideContent } from '../slide.ts';
-import { defaultWords } from '../words.ts';
 
 /** A cluster's recording, or a script that bots play. */
 export type PlayedRun = { readonly header: Header; readonly entries: readonly Entry[] };
@@ -44,11 +44,11 @@ export function roundsOf({ slides }: LessonPlan, upTo: number): { index: number;
   return slides
     .slice(0, upTo + 1)
     .flatMap(({ spec, words }, index) => (spec.kind === 'debrief' ? [{ index, words }] : []))
-    .map(({ index, words }, i) => ({ index, label: words.label ?? defaultWords.round(i + 1) }));
+    .map(({ index, words }, i) => ({ index, label: words.label ?? t('round', { number: i + 1 }) }));
 }
 
 export function scoreLabelsOf({ lesson }: LessonPlan): ScoreLabels {
-  return lesson.words.score ?? defaultWords.score;
+  return lesson.words.score ?? { ok: t('score.ok'), fail: t('score.fail'), damage: t('score.damage') };
 }
 
 /** Replays a run for the debrief at `index`. */

@@ -6,7 +6,7 @@ import { plainValue } from '../../scene/timeline/single-copy.ts';
 import { timelineOf } from '../../scene/timeline/timeline.ts';
 import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
 import { LessonError } from '../checks/lesson-error.ts';
-import { defaultWords } from '../words.ts';
+import { t } from '../messages.ts';
 import type { Answer } from './answer.ts';
 import type { ExerciseKind } from './kind.ts';
 import { IMPOSSIBLE, latestWrite, onGrid, placementOf, POSSIBLE, type Placement } from './placement.ts';
@@ -59,7 +59,10 @@ export const moments: ExerciseKind<
 > = {
   runs: ({ run }) => [run],
   shows: () => [],
-  form: () => ({ choices: ['Possible', 'Impossible'], details: Array<number>(REQUESTS_MAX).fill(SLOTS_MAX) }),
+  form: () => ({
+    choices: [t('moments.possible'), t('moments.impossible')],
+    details: Array<number>(REQUESTS_MAX).fill(SLOTS_MAX),
+  }),
 
   prepare({ run }, { lesson, runs }) {
     const history = dataOperations(runs[run]?.operations ?? []);
@@ -119,7 +122,9 @@ function mistake({ task: { requests } }: Prepared, answer: Answer): string {
     ({ isWrite, value }, i) =>
       !isWrite && !equal(latestWrite(requests, placement, placement[i] ?? -1)?.value ?? null, value),
   );
-  return defaultWords.unexplainedRead(unexplained?.client ?? null);
+  return unexplained === undefined
+    ? t('moments.unexplained')
+    : t('moments.unexplainedRead', { client: unexplained.client });
 }
 
 /** Moments in the order of the single copy, at least `gap` apart, and each in the middle of the room that it has. */

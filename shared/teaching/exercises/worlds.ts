@@ -4,21 +4,15 @@ import { labelMessage } from '../../describe/messages/index.ts';
 import { valueText } from '../../describe/values.ts';
 import { currentEngine } from '../../engine/engines.ts';
 import { planRow } from '../../scene/row/plan.ts';
-import { sceneOf, type Scene } from '../../scene/scene.ts';
+import { sceneOf, type Scene, type SceneOptions } from '../../scene/scene.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { displayName } from '../../text/catalogue.ts';
+import { t } from '../messages.ts';
 import type { ExerciseKind } from './kind.ts';
 import { isLinearizable, registerRequestOf } from './register-history.ts';
 import type { SpecOf } from './specs.ts';
 import { DEFAULT_VALUES, type Values } from './values.ts';
 import { playWorld, READ, READER, REPLIES, TIMES, WRITER, type Reply, type WorldRun } from './world-run.ts';
-
-const PICTURE = {
-  focus: [READER],
-  since: TIMES.newWrite,
-  labels: {},
-  requests: [{ node: READER, request: READ, label: 'Read' }],
-  planned: [],
-};
 
 export type WorldVerdict = 'correct' | 'inconsistent' | 'unavailable';
 
@@ -58,10 +52,7 @@ export const worlds: ExerciseKind<SpecOf<'worlds'>, Prepared, WorldsTask, Worlds
   prepare({ values = DEFAULT_VALUES }, { engine }) {
     const undecided = playBoth(engine, values, null);
     const [first] = undecided;
-    const own = sceneOf(first.simulation, {
-      ...PICTURE,
-      view: { kind: 'copies', nodes: [READER] },
-    });
+    const own = sceneOf(first.simulation, pictureOptions({ kind: 'copies', nodes: [READER] }));
     const [before = [], ...byChoice] = inOneRow([
       undecided.map((run) => ({ scene: pictureOf(run), verdict: null })),
       ...REPLIES.map((reply) => judgedWorlds(engine, values, reply)),
@@ -106,7 +97,11 @@ export function judgeWorld({ simulation: { world } }: WorldRun): WorldVerdict {
 }
 
 function choicesOf(values: Values): string[] {
-  return [...values.map((value) => `Answer ${value}`), 'Return an error', `Ask ${WRITER} and wait`];
+  return [
+    ...values.map((value) => t('worlds.answer', { value: displayName(value) })),
+    t('worlds.error'),
+    t('worlds.wait', { node: WRITER }),
+  ];
 }
 
 /** What a reveal's `show` calls the replies. */
@@ -137,5 +132,10 @@ function inputsOf({ simulation, inputs }: WorldRun): ReaderInput[] {
 }
 
 function pictureOf({ simulation, trace }: WorldRun): Scene {
-  return sceneOf(simulation, { ...PICTURE, view: { kind: 'copies' } }, trace);
+  return sceneOf(simulation, pictureOptions({ kind: 'copies' }), trace);
+}
+
+function pictureOptions(view: SceneOptions['view']): SceneOptions {
+  const requests = [{ node: READER, request: READ, label: t('worlds.read') }];
+  return { view, focus: [READER], since: TIMES.newWrite, labels: {}, requests, planned: [] };
 }

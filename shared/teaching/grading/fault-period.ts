@@ -3,11 +3,12 @@ import { servedClassOf } from '../../describe/outcome.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
+import { formatList } from '../../text/lists.ts';
+import { t } from '../messages.ts';
 import type { ClusterMoment } from '../questions/asked-question.ts';
 import { hasActiveFault } from './grading.ts';
 import { rulesOf } from '../guidance/rules.ts';
 import { mayChangeFaults, replayTo, seqAt } from '../rehearsal/replay-to.ts';
-import { defaultWords as words } from '../words.ts';
 
 /** An explanation has counts for at most this many groups. */
 const GROUPS_MAX = 3;
@@ -46,7 +47,11 @@ export function explainRequests({ plan, world }: Simulation, requests: readonly 
   const isListed = groups.length <= GROUPS_MAX && groups.every(({ name }) => name !== '');
   const counts = (isListed ? groups : [{ name: '', nodes: world.nodes }]).map(({ name, nodes }) => {
     const sent = requests.filter(({ node }) => nodes.includes(node));
-    return words.served(sent.filter((request) => servedClassOf(request) === 'ok').length, sent.length, name);
+    const served = {
+      ok: sent.filter((request) => servedClassOf(request) === 'ok').length,
+      sent: sent.length,
+    };
+    return name === '' ? t('result.served', served) : t('result.servedOn', { ...served, group: name });
   });
-  return `${rulesOf(plan)?.write ?? ''} ${words.servedDuringFault(counts)}`.trim();
+  return `${rulesOf(plan)?.write ?? ''} ${t('result.servedDuringFault', { counts: formatList(counts) })}`.trim();
 }

@@ -22,6 +22,10 @@ export const Captions = v.object({
   scenes: v.array(CaptionedScene),
   labels: v.record(Name, v.string()),
   requests: v.array(v.object({ node: Name, request: Request, label: v.string() })),
+  /** Missing for an English lesson. */
+  textScope: v.optional(
+    v.object({ language: v.optional(v.string()), names: v.optional(v.record(v.string(), v.string())) }),
+  ),
 });
 export type Captions = v.InferOutput<typeof Captions>;
 

@@ -1,11 +1,12 @@
 import type { Table } from '../../base/table.ts';
+import { t } from '../messages.ts';
 import { comparedRuns } from '../rehearsal/compared-runs.ts';
 import { faultsAfter } from '../grading/grading.ts';
 import type { Staging } from './lesson-plan.ts';
 import type { Lesson } from '../lesson.ts';
 import type { SlideSpec, SlideWords } from '../slide-spec.ts';
+import { stepCaption } from './step-caption.ts';
 import type { LessonStep } from './steps.ts';
-import { defaultWords, stepCaption } from '../words.ts';
 
 /** Longer stretches of a script get several steps per slide. */
 const SCENES_PER_PHASE = 8;
@@ -36,7 +37,7 @@ export function defaultStaging(lesson: Lesson, steps: readonly LessonStep[], ask
   };
   const runs = comparedRuns(lesson);
   const comparison: SlideSpec[] = runs.length > 1 ? [{ kind: 'compare', id: 'runs', runs, checks: [] }] : [];
-  words['runs'] = { caption: defaultWords.compare };
+  words['runs'] = { caption: t('caption.compare') };
   const slides: SlideSpec[] = [
     ...scenes(0, askedAt),
     { kind: 'question' },
@@ -61,11 +62,11 @@ function chunksOf(phase: readonly LessonStep[]): LessonStep[][] {
 }
 
 function captionOf(chunk: readonly LessonStep[]): string {
-  if (chunk.length === 0) return defaultWords.load;
+  if (chunk.length === 0) return t('caption.load');
   const told = chunk.length === 2 ? chunk : chunk.slice(0, 1);
   const rest = chunk.length - told.length;
   return [
     ...told.map(({ command }) => stepCaption(command)),
-    ...(rest > 0 ? [defaultWords.more(rest)] : []),
+    ...(rest > 0 ? [t('caption.more', { count: rest })] : []),
   ].join(' ');
 }

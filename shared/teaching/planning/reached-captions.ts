@@ -1,4 +1,6 @@
+import { keysOf } from '../../base/table.ts';
 import type { LessonPosition } from '../progress/lesson-progress.ts';
+import { textScopeOf } from '../translation/lesson-scope.ts';
 import { planOf } from './plan.ts';
 import { isOwnScene } from '../slides/builder.ts';
 import type { Captions } from './captions.ts';
@@ -8,6 +10,7 @@ export function captionsOf({ lesson, reached }: LessonPosition): Captions {
   const shown = planOf(lesson)
     .slides.slice(0, reached + 1)
     .filter(({ spec, isFree }) => isOwnScene(spec) && !isFree);
+  const textScope = textScopeOf(lesson);
   return {
     scenes: shown.map(({ until, words, picture: { view, focus, since } }) => {
       const { caption = '', outcome = null } = words;
@@ -16,5 +19,6 @@ export function captionsOf({ lesson, reached }: LessonPosition): Captions {
     labels: lesson.words.labels ?? {},
     // A lesson without slides has no names of its own for requests.
     requests: lesson.slides === undefined ? [] : [...(shown.at(-1)?.picture.requests ?? [])],
+    ...(keysOf(textScope).length > 0 && { textScope }),
   };
 }

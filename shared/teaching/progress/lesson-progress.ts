@@ -14,6 +14,7 @@ import { votedQuestion } from '../questions/replaced-prediction.ts';
 import { closeQuestion } from '../slides/events.ts';
 import type { SlideEntry } from '../slides/kind.ts';
 import { slideKind } from '../slides/kinds.ts';
+import { inLessonLanguage } from '../translation/lesson-scope.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -161,8 +162,9 @@ export function voteAgain(teaching: Teaching, act: number, isPresent: IsPresent)
 
 function eventsOf(entry: SlideEntry): QuestionEvent[] {
   const spec = entry.plan.slides[entry.index]?.spec;
+  const own = spec && inLessonLanguage(entry.plan.lesson, () => slideKind(spec).onEnter?.(entry));
   // Someone who has seen the run predicts nothing any more.
-  return (spec && slideKind(spec).onEnter?.(entry)) ?? closeQuestion(entry, 'prediction');
+  return own ?? closeQuestion(entry, 'prediction');
 }
 
 function apply(questions: Questions, event: QuestionEvent, isPresent: IsPresent): Questions {

@@ -1,11 +1,11 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Prediction } from '../../boards/canvas/prediction.ts';
+import { t } from '../messages.ts';
 import { explanationOf, isRight, optionAt, optionsOf } from './answers.ts';
 import type { AskedQuestion, ClusterGrade } from './asked-question.ts';
 import type { DecidingRequest } from './deciding-request.ts';
 import { isGradable, type Question } from './question.ts';
 import type { VoteResult } from '../slide.ts';
-import { defaultWords } from '../words.ts';
 
 /** The clusters in which a person has sat. Empty once they are erased. */
 export type ClustersOf = (person: string) => readonly string[];
@@ -94,7 +94,7 @@ export function mistakeIn(
     return null;
   if (optionAt(question, answer) !== gradeFor(asked, clusters)?.right) return null;
   // Releases that stored no mistakes marked details only where students placed moments.
-  return lookUp(exercise.mistakes ?? {}, String(answer)) ?? defaultWords.unexplainedRead(null);
+  return lookUp(exercise.mistakes ?? {}, String(answer)) ?? t('moments.unexplained');
 }
 
 export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade | undefined)[]): Findings {
@@ -128,8 +128,10 @@ export function predictionFacts(
 
 /** Which options of a fork were played; null for any other question. */
 function playedText({ question, fork }: AskedQuestion): string | null {
-  const [first, ...others] = (fork?.played ?? []).map((option) => answerText(question, option));
-  return first === undefined ? null : defaultWords.played(first, others);
+  const sentences = (fork?.played ?? []).map((option, i) =>
+    t(i === 0 ? 'fork.played' : 'fork.alsoShown', { option: answerText(question, option) }),
+  );
+  return sentences.length === 0 ? null : sentences.join(' ');
 }
 
 /** Says before the explanation when the past was graded. Released clients refuse a field of its own for that. */
@@ -137,9 +139,7 @@ function withScope(explanation: string | null, grades: readonly ClusterGrade[]):
   const count = grades.filter(({ isPast }) => isPast).length;
   if (count === 0) return explanation;
   const note =
-    count === grades.length
-      ? defaultWords.gradedOnPast
-      : defaultWords.partlyGradedOnPast(count, grades.length);
+    count === grades.length ? t('result.onPast') : t('result.partlyOnPast', { count, of: grades.length });
   return explanation === null ? note : `${note} ${explanation}`;
 }
 

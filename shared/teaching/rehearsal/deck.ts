@@ -1,4 +1,5 @@
 import type { LessonPlan, PlannedSlide } from '../planning/plan.ts';
+import { inLessonLanguage } from '../translation/lesson-scope.ts';
 import type { RehearsalSummary } from './rehearsal-summary.ts';
 import { compareContent, stillContent } from './rehearsed-content.ts';
 import { slideId } from '../slide-spec.ts';
@@ -29,6 +30,11 @@ export type Deck = {
 
 /** It has every branch of a fork, and no lobby. */
 export function deckOf(plan: LessonPlan, rehearsal: RehearsalSummary): Deck {
+  const slides = inLessonLanguage(plan.lesson, () => printSlides(plan, rehearsal));
+  return { title: plan.lesson.words.title, slides, omitted: plan.slides.length - 1 - slides.length };
+}
+
+function printSlides(plan: LessonPlan, rehearsal: RehearsalSummary): DeckSlide[] {
   const slides: DeckSlide[] = [];
   let isAfterQuestion = false;
   for (const [index, slide] of plan.slides.entries()) {
@@ -42,7 +48,7 @@ export function deckOf(plan: LessonPlan, rehearsal: RehearsalSummary): Deck {
     slides.push({ id: slideId(spec), section, run, givesAnswer, content: printed.content });
     isAfterQuestion ||= isVotingSlide(spec);
   }
-  return { title: plan.lesson.words.title, slides, omitted: plan.slides.length - 1 - slides.length };
+  return slides;
 }
 
 function printSource(

@@ -21,6 +21,7 @@ import type { Excerpt } from '../slide-spec.ts';
 import { runsInRow } from '../slides/compare.ts';
 import { slideKind } from '../slides/kinds.ts';
 import { stepsOf } from '../planning/steps.ts';
+import { inLessonLanguage } from '../translation/lesson-scope.ts';
 import { shareRows } from './share-rows.ts';
 
 /** The work of assessing one node. */
@@ -61,6 +62,10 @@ export function rehearse(
   engine = currentEngine.number,
   names = runNames(plan.lesson),
 ): Rehearsal {
+  return inLessonLanguage(plan.lesson, () => playLesson(plan, engine, names));
+}
+
+function playLesson(plan: LessonPlan, engine: number, names: readonly string[]): Rehearsal {
   const stills = plan.slides.map((): Draft => ({ scenes: new Map(), holds: false, checks: new Map() }));
   const played: Table<Evidence> = {};
   for (const name of names) played[name] = playRun(plan, name, engine, stills);
@@ -83,7 +88,7 @@ export function rehearse(
   const { load, ...quiet } = plan.lesson.script;
   if (right === null && load !== undefined && plan.lesson.choices !== undefined) {
     // Background load can make several choices true. The question is then about the script's own requests.
-    const { answer } = rehearse(planOf({ ...plan.lesson, script: quiet }), engine, names);
+    const { answer } = playLesson(planOf({ ...plan.lesson, script: quiet }), engine, names);
     return { runs, answer, evidence: [], stills };
   }
   const runOf = new Map(

@@ -1,3 +1,4 @@
+import { t } from '../messages.ts';
 import type { LessonPlan, PlannedSlide } from '../planning/plan.ts';
 import { MAIN_RUN } from '../planning/scripts.ts';
 import type { RehearsalSummary } from './rehearsal-summary.ts';
@@ -5,7 +6,6 @@ import type { Still } from './rehearsal.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { runLabel, runLabelIfSeveral } from '../slide-text.ts';
 import type { ComparedRun, SlideContent } from '../slide.ts';
-import { defaultWords } from '../words.ts';
 
 /* The content of slides that depend only on how bots played the lesson. */
 
@@ -18,24 +18,28 @@ export type RehearsedSlide = {
 
 export function stillContent({
   plan,
-  slide: { words, run, isFree },
+  slide,
   still,
 }: RehearsedSlide): Extract<SlideContent, { kind: 'scene' }> {
-  // Once a goal is set, the class's own run is no longer the rehearsed one.
-  const isSolution = plan.lesson.goal !== undefined && run === MAIN_RUN && isFree;
+  const { words, run } = slide;
   return {
     kind: 'scene',
     caption: words.caption ?? '',
     outcome: still?.holds === true ? (words.outcome ?? null) : null,
     hasOutcome: words.outcome !== undefined,
     scene: still?.scenes.get(run) ?? null,
-    run: isSolution ? defaultWords.botsSolution : runLabelIfSeveral(plan.lesson, run),
+    run: showsSolution(plan, slide) ? t('run.bots') : runLabelIfSeveral(plan.lesson, run),
     isPlaying: false,
     waiting: [],
     tally: null,
     disturbance: null,
     goal: null,
   };
+}
+
+/** Once a goal is set, the class's own run is no longer the rehearsed one. */
+export function showsSolution({ lesson }: LessonPlan, { run, isFree }: PlannedSlide): boolean {
+  return lesson.goal !== undefined && run === MAIN_RUN && isFree;
 }
 
 export function compareContent(
@@ -48,7 +52,7 @@ export function compareContent(
     const requests = counts?.get(run) ?? { ok: 0, fail: 0, info: 0 };
     const cells = texts.map(({ yes, no }, i) => {
       const holds = still?.checks.get(run)?.[i] ?? null;
-      return { holds, text: holds === null ? defaultWords.untested : holds ? yes : no };
+      return { holds, text: holds === null ? t('untested') : holds ? yes : no };
     });
     return { label: runLabel(lesson, run), scene: still?.scenes.get(run) ?? null, cells, requests };
   });

@@ -3,6 +3,7 @@ import { chapterBase, type RunSource } from '#shared/story/run-chapters.ts';
 import { voteResults } from '#shared/teaching/questions/question-results.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { headlineOf } from '#shared/teaching/slide-text.ts';
+import { inScope } from '#shared/text/scope.ts';
 import type { LearnedLesson } from '#shared/wire/ending.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { ActLesson } from '../../state/classroom-state.ts';
@@ -55,12 +56,15 @@ function lessonChapter(
       voters,
     }));
   const [prediction, apply] = [graded('prediction'), graded('apply')];
-  const { id, title, term = null, definition = null, takeaway = null } = lesson;
+  const textScope = stored.history.textScopeOf(act);
+  const { id, title, sourceTitle, term = null, definition = null, takeaway = null } = lesson;
   return {
     ...chapterBase(run),
     kind: 'lesson',
     lesson: id,
     title,
+    ...(sourceTitle !== undefined && { sourceTitle }),
+    ...textScope,
     moments: run.review?.moments ?? [],
     stills: run.review?.stills ?? [],
     prediction: prediction === undefined ? null : asked.indexOf(prediction) + 1,
@@ -69,8 +73,9 @@ function lessonChapter(
         ? null
         : {
             title,
+            ...(textScope.language !== undefined && { language: textScope.language }),
             question: prediction.question.text,
-            answer: headlineOf({ words: lesson }, prediction),
+            answer: inScope(textScope, () => headlineOf({ words: lesson }, prediction)),
             term,
             definition,
             takeaway,

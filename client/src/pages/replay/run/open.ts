@@ -64,13 +64,13 @@ export async function openText(
 /** Its engine must have been loaded. */
 export function openRecording(recording: Recording, lesson: RecordedLesson | null): OpenedRecording {
   const run = new ReplayRun(recording);
-  const captions = lesson?.captions ?? { scenes: [], labels: {}, requests: [] };
-  const { labels, requests } = captions;
+  const captions: Captions = lesson?.captions ?? { scenes: [], labels: {}, requests: [] };
+  const { labels, requests, textScope } = captions;
   const scenes = scenesFor(captions, recording.entries)
     .filter(({ until }) => until <= run.end)
     .map((scene) => {
       const lastAt = scene.until === run.end ? run.end : Math.max(0, scene.until - 1);
-      return { ...scene, labels, requests, lastAt };
+      return { ...scene, labels, requests, textScope, lastAt };
     });
   return { run, problem: null, title: lesson?.title ?? planOf(recording.header).system.title, scenes };
 }

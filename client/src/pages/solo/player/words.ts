@@ -1,5 +1,5 @@
 import type { SeenMove } from '#shared/teaching/decisions/decision-view.ts';
-import { defaultWords } from '#shared/teaching/words.ts';
+import { t } from '#shared/teaching/messages.ts';
 import { wordDecision } from '../../../text/decisions.ts';
 import { counted } from '../../../text/format.ts';
 
@@ -41,7 +41,7 @@ export const playerWords = {
   sendFrom: 'Send from',
   ownView: 'You see only what reaches your node.',
   roundOver: 'The round is over.',
-  run: (label: string): string => (label === defaultWords.mainRun ? 'Your run' : label),
+  run: (label: string): string => (label === t('run.main') ? 'Your run' : label),
 
   did: (node: string, isOwn: boolean, deed: string): string => `${actor(node, isOwn)} ${deed}.`,
   move: (move: SeenMove, isOwn: boolean): string => {

@@ -1,270 +1,240 @@
 import { failInvariant } from '#shared/base/assert.ts';
 import { lookUp } from '#shared/base/table.ts';
 import type { NodeId, StoredValue } from '#shared/sim/operation.ts';
-import type {
-  AccountFacts,
-  DecisionKind,
-  LogFacts,
-  FactsOf,
-  OptionOf,
-  SaleRule,
-} from '#shared/systems/decisions.ts';
+import type { AccountFacts, DecisionKind, FactsOf, OptionOf } from '#shared/systems/decisions.ts';
 import type { SeenDecision } from '#shared/teaching/decisions/decision-view.ts';
-import { counted } from './format.ts';
+import { displayName } from '#shared/text/catalogue.ts';
 import { formatList } from '#shared/text/lists.ts';
+import type { MessagePart } from '#shared/text/message-types.ts';
+import { t } from './decisions/messages.ts';
 
-/** One thing that a node knows. `lead` is set in bold. */
+/** One thing that a node knows. */
 export type KnownFact = {
   readonly tone: 'yes' | 'no' | 'unknown' | 'plain';
-  readonly lead: string;
-  readonly text: string;
+  readonly parts: readonly MessagePart[];
 };
+
+/** The subject of a sentence about a move: the reader, or a name such as `n1` or `Your node`. */
+export type Mover = 'you' | { readonly name: string };
+
+type Move = SeenDecision & { readonly node: NodeId; readonly option: string };
+type Subject = { readonly isYou: boolean; readonly who: string };
+type Nodes = { readonly who: string; readonly count: number };
+type Votes = Pick<FactsOf<'claim'>, 'yes' | 'no' | 'silent'>;
 
 type OptionWords = {
   readonly button: string;
-  /** Follows "You", "n1" or "Your node": `sold 2A`. */
-  readonly deed: string;
+  /** A clause without its full stop: `n1 sold 2A`. */
+  readonly deed: (subject: Subject) => string;
   /** What came of it, where it did no damage. */
   readonly effect: string;
 };
 
-/** A decision in words. They say only what its node knows, and favour no option. */
 type DecisionWords<Option extends string> = {
   readonly title: string;
   readonly facts: readonly KnownFact[];
   readonly options: Readonly<Record<Option, OptionWords>>;
-  /** Follows a past-tense phrase: `after hearing from 2 of 5 nodes`. */
-  readonly knowing: string;
+  /** Completes a deed with what the node knew: `n1 sold 2A after hearing from 2 of 5 nodes.` */
+  readonly knowing: (deed: string) => string;
 };
 
-/** `You and n2`. */
-function names(nodes: readonly NodeId[], self: NodeId): string {
-  return formatList([...(nodes.includes(self) ? ['You'] : []), ...nodes.filter((node) => node !== self)]);
-}
-
-/** A line about some nodes; none if there are no such nodes. */
+/** A line about some nodes, such as `You and n2`; none if there are no such nodes. */
 function about(
   tone: KnownFact['tone'],
   nodes: readonly NodeId[],
   self: NodeId,
-  verb: readonly [one: string, other: string],
-  rest: string,
+  word: (nodes: Nodes) => MessagePart[],
 ): KnownFact[] {
-  const [one, other] = verb;
+  if (nodes.length === 0) return [];
+  const others = nodes.filter((node) => node !== self);
+  if (others.length === nodes.length)
+    return [{ tone, parts: word({ who: formatList(nodes), count: nodes.length }) }];
   // “You” takes the plural form.
-  const form = nodes.length === 1 && !nodes.includes(self) ? one : other;
-  return nodes.length === 0 ? [] : [{ tone, lead: names(nodes, self), text: `${form} ${rest}` }];
+  return [{ tone, parts: word({ who: formatList([t('you'), ...others]), count: nodes.length + 1 }) }];
+}
+
+function plain(parts: MessagePart[]): KnownFact {
+  return { tone: 'plain', parts };
 }
 
 function personOf(customer: StoredValue): string {
-  return typeof customer === 'string' ? customer : JSON.stringify(customer);
+  return typeof customer === 'string' ? displayName(customer) : JSON.stringify(customer);
 }
 
-function votes(
-  { yes, no, silent }: Pick<FactsOf<'claim'>, 'yes' | 'no' | 'silent'>,
-  self: NodeId,
-): KnownFact[] {
+function votes({ yes, no, silent }: Votes, self: NodeId): KnownFact[] {
   return [
-    ...about('yes', yes, self, ['voted', 'voted'], 'yes.'),
-    ...about('no', no, self, ['voted', 'voted'], 'no.'),
-    ...about('unknown', silent, self, ['doesn’t', 'don’t'], 'answer.'),
+    ...about('yes', yes, self, (nodes) => t.parts('votedYes', nodes)),
+    ...about('no', no, self, (nodes) => t.parts('votedNo', nodes)),
+    ...about('unknown', silent, self, (nodes) => t.parts('silent', nodes)),
   ];
 }
 
-function withVotes({ yes, no, silent }: Pick<FactsOf<'claim'>, 'yes' | 'no' | 'silent'>): string {
-  return `with ${yes.length} of ${yes.length + no.length + silent.length} votes`;
+function withVotes(deed: string, { yes, no, silent }: Votes): string {
+  return t('withVotes', { deed, yes: yes.length, all: yes.length + no.length + silent.length });
 }
 
 function account({ key, balance, by }: AccountFacts): KnownFact {
-  return {
-    tone: 'plain',
-    lead: key,
-    text: `has ${balance} and would ${by < 0 ? `pay ${-by}` : `receive ${by}`}.`,
-  };
+  return plain(
+    t.parts(by < 0 ? 'pays' : 'receives', { account: displayName(key), balance, amount: Math.abs(by) }),
+  );
 }
 
-function log(lead: string, { index, term }: LogFacts): KnownFact {
+/** An option whose text has no arguments of its own. */
+function simpleOption(
+  name:
+    | `prepare.${OptionOf<'prepare'>}`
+    | `outcome.${OptionOf<'outcome'>}`
+    | `doubt.${OptionOf<'doubt'>}`
+    | 'claim.decline',
+): OptionWords {
   return {
-    tone: 'plain',
-    lead,
-    text: index === 0 ? 'is empty.' : `ends with entry ${index}, from term ${term}.`,
+    button: t(`${name}.button`),
+    deed: (subject) => t(`${name}.deed`, subject),
+    effect: t(`${name}.effect`),
   };
 }
-
-const SALE_RULES: Readonly<Record<SaleRule, string>> = {
-  majority: 'sell if a majority agrees.',
-  unopposed: 'sell unless a node objects.',
-  unanimous: 'sell if all nodes agree.',
-};
 
 const KINDS: {
   readonly [K in DecisionKind]: (facts: FactsOf<K>, self: NodeId) => DecisionWords<OptionOf<K>>;
 } = {
-  serve({ seat, customer, yes, no, silent, soldTo, waits, policy }, self) {
-    const who = personOf(customer);
+  serve({ seat, customer: buyer, yes, no, silent, soldTo, waits, policy }, self) {
+    const customer = personOf(buyer);
     const heard = yes.length + no.length;
     // News of a sale can arrive after the node has found the seat free.
     const objecting = soldTo !== null && no.length === 0 ? [self] : no;
-    const taken = soldTo === null ? 'it held for another customer.' : `it as sold to ${personOf(soldTo)}.`;
+    const agreeing = yes.filter((node) => !objecting.includes(node));
+    const option = (name: OptionOf<'serve'> | 'taken'): OptionWords => ({
+      button: t(`serve.${name}.button`),
+      deed: (subject) => t(`serve.${name}.deed`, { ...subject, seat }),
+      effect: t(`serve.${name}.effect`, { customer }),
+    });
     return {
-      title: `${who} ${waits === 0 ? 'wants' : 'is still waiting for'} seat ${seat}.`,
+      title: t(waits === 0 ? 'serve.title' : 'serve.titleAgain', { customer, seat }),
       facts: [
-        ...about(
-          'yes',
-          yes.filter((node) => !objecting.includes(node)),
-          self,
-          ['has', 'have'],
-          'it as free.',
+        ...about('yes', agreeing, self, (nodes) => t.parts('serve.free', nodes)),
+        ...about('no', objecting, self, (nodes) =>
+          soldTo === null
+            ? t.parts('serve.held', nodes)
+            : t.parts('serve.sold', { ...nodes, customer: personOf(soldTo) }),
         ),
-        ...about('no', objecting, self, ['has', 'have'], taken),
-        ...about('unknown', silent, self, ['doesn’t', 'don’t'], 'answer.'),
-        ...(policy === undefined
-          ? []
-          : [{ tone: 'plain', lead: 'Your team’s rule:', text: SALE_RULES[policy] } as const]),
+        ...about('unknown', silent, self, (nodes) => t.parts('silent', nodes)),
+        ...(policy === undefined ? [] : [plain(t.parts(`serve.rule.${policy}`))]),
       ],
       options: {
-        sell: { button: 'Sell it', deed: `sold ${seat}`, effect: `${who} got a ticket.` },
-        refuse:
-          soldTo === null
-            ? { button: 'Refuse', deed: `refused to sell ${seat}`, effect: `${who} was turned away.` }
-            : {
-                button: 'Say it’s taken',
-                deed: `said that ${seat} is taken`,
-                effect: `${who} got an answer.`,
-              },
-        wait: { button: 'Wait and ask again', deed: `waited with ${seat}`, effect: `${who} had to wait.` },
+        sell: option('sell'),
+        refuse: option(soldTo === null ? 'refuse' : 'taken'),
+        wait: option('wait'),
       },
-      knowing:
-        soldTo !== null
-          ? 'knowing that it was taken'
-          : no.length > 0
-            ? 'while it was held for another customer'
-            : `after hearing from ${heard} of ${heard + silent.length} nodes`,
+      knowing(deed) {
+        if (soldTo !== null) return t('serve.knowingSold', { deed });
+        if (no.length > 0) return t('serve.knowingHeld', { deed });
+        return t('serve.knowing', { deed, heard, all: heard + silent.length });
+      },
     };
   },
   merge({ seat, mine, theirs, retry }, self) {
     const [own, other] = [personOf(mine.customer), personOf(theirs.customer)];
-    const sale = ({ by, at }: typeof mine, to: string, otherAt: number): KnownFact => {
-      const when = at === otherAt ? 'at the same moment' : at < otherAt ? 'first' : 'later';
-      return { tone: 'plain', lead: to, text: `bought it from ${by === self ? 'you' : by} ${when}.` };
+    const sale = ({ by, at }: typeof mine, customer: string, otherAt: number): KnownFact => {
+      const order = at === otherAt ? 'same' : at < otherAt ? 'first' : 'later';
+      return plain(t.parts('merge.sale', { customer, isYou: by === self, seller: by, order }));
     };
+    const chose = (choosers: readonly NodeId[], customer: string): KnownFact[] =>
+      about('plain', choosers, self, ({ who }) => t.parts('merge.chose', { who, customer }));
     const keep = (winner: string, loser: string): OptionWords => ({
-      button: `${winner} keeps it`,
-      deed: `gave ${seat} to ${winner}`,
-      effect: `${loser}’s ticket was cancelled at this node.`,
+      button: t('merge.keep.button', { winner }),
+      deed: (subject) => t('merge.keep.deed', { ...subject, seat, winner }),
+      effect: t('merge.keep.effect', { loser }),
     });
     return {
-      title:
-        retry === undefined
-          ? `Seat ${seat} was sold twice. Who keeps it?`
-          : `The copies still disagree. Who keeps ${seat}?`,
+      title: t(retry === undefined ? 'merge.title' : 'merge.titleAgain', { seat }),
       facts:
         retry === undefined
           ? [
               sale(mine, own, theirs.at),
               sale(theirs, other, mine.at),
-              { tone: 'unknown', lead: 'The other nodes', text: 'each choose for their own copy.' },
+              { tone: 'unknown', parts: t.parts('merge.others') },
             ]
           : [
-              ...about('plain', retry.mine, self, ['chose', 'chose'], `${own}.`),
-              ...about('plain', retry.theirs, self, ['chose', 'chose'], `${other}.`),
-              { tone: 'unknown', lead: `Attempt ${retry.attempt}:`, text: 'every node chooses again.' },
+              ...chose(retry.mine, own),
+              ...chose(retry.theirs, other),
+              { tone: 'unknown', parts: t.parts('merge.attempt', { attempt: retry.attempt }) },
             ],
       options: { mine: keep(own, other), theirs: keep(other, own) },
-      knowing: 'without knowing what the others would choose',
+      knowing: (deed) => t('merge.knowing', { deed }),
     };
   },
-  prepare: ({ accounts }) => ({
-    title: 'Can you commit your part of this transfer?',
-    facts: [
-      ...accounts.map(account),
-      {
-        tone: 'plain',
-        lead: 'A yes is a promise:',
-        text: 'the account stays locked until you hear the outcome.',
-      },
-    ],
-    options: {
-      yes: { button: 'Vote yes', deed: 'voted yes', effect: 'The account was locked.' },
-      no: { button: 'Vote no', deed: 'voted no', effect: 'The account stayed as it was.' },
-    },
-    knowing: accounts.some(({ balance, by }) => balance + by < 0)
-      ? 'although the money was not there'
-      : 'on a valid transfer',
-  }),
+  prepare({ accounts }) {
+    const isShort = accounts.some(({ balance, by }) => balance + by < 0);
+    return {
+      title: t('prepare.title'),
+      facts: [...accounts.map(account), plain(t.parts('prepare.promise'))],
+      options: { yes: simpleOption('prepare.yes'), no: simpleOption('prepare.no') },
+      knowing: (deed) => t(isShort ? 'prepare.knowingShort' : 'prepare.knowing', { deed }),
+    };
+  },
   outcome: (facts, self) => ({
-    title: 'You are the coordinator. Commit the transfer?',
+    title: t('outcome.title'),
     facts: [
       ...votes({ ...facts, silent: [] }, self),
       // The first no ends the vote, and the other one may still be on its way.
-      ...about('unknown', facts.silent, self, ['hasn’t', 'haven’t'], 'voted yet.'),
+      ...about('unknown', facts.silent, self, (nodes) => t.parts('notVoted', nodes)),
     ],
-    options: {
-      commit: { button: 'Commit', deed: 'committed', effect: 'The participants were told to commit.' },
-      abort: { button: 'Abort', deed: 'aborted', effect: 'The participants were told to abort.' },
-    },
-    knowing: facts.no.length > 0 ? `after a no from ${formatList(facts.no)}` : withVotes(facts),
+    options: { commit: simpleOption('outcome.commit'), abort: simpleOption('outcome.abort') },
+    knowing: (deed) =>
+      facts.no.length > 0
+        ? t('outcome.knowingNo', { deed, nodes: formatList(facts.no) })
+        : withVotes(deed, facts),
   }),
   doubt: ({ accounts, coordinator, blocked }) => ({
-    title: 'You voted yes, and have heard no outcome.',
+    title: t('doubt.title'),
     facts: [
-      { tone: 'unknown', lead: coordinator, text: 'is the coordinator, and doesn’t answer.' },
+      { tone: 'unknown', parts: t.parts('doubt.coordinator', { coordinator }) },
       ...accounts.map(account),
       ...(blocked === 0
         ? []
-        : [
-            {
-              tone: 'no',
-              lead: counted(blocked, { one: 'request is', other: 'requests are' }),
-              text: 'waiting for the lock.',
-            } as const,
-          ]),
+        : [{ tone: 'no', parts: t.parts('doubt.blocked', { count: blocked }) } as const]),
     ],
     options: {
-      wait: { button: 'Keep waiting', deed: 'kept waiting', effect: 'The account stayed locked.' },
-      commit: { button: 'Guess: commit', deed: 'guessed commit', effect: 'The money moved at this node.' },
-      abort: { button: 'Guess: abort', deed: 'guessed abort', effect: 'No money moved at this node.' },
+      wait: simpleOption('doubt.wait'),
+      commit: simpleOption('doubt.commit'),
+      abort: simpleOption('doubt.abort'),
     },
-    knowing: 'without hearing from the coordinator',
+    knowing: (deed) => t('doubt.knowing', { deed }),
   }),
-  vote: ({ candidate, term, votedFor, mine, theirs }, self) => ({
-    title: `${candidate} asks for your vote in term ${term}.`,
-    facts: [
-      votedFor === null
-        ? { tone: 'plain', lead: 'You haven’t voted', text: 'in this term.' }
-        : {
-            tone: 'plain',
-            lead: `You voted for ${votedFor === self ? 'yourself' : votedFor}`,
-            text: 'in this term.',
-          },
-      log('Your log', mine),
-      log(`${candidate}’s log`, theirs),
-    ],
-    options: {
-      grant: {
-        button: `Vote for ${candidate}`,
-        deed: `voted for ${candidate}`,
-        effect: `${candidate} gained a vote in term ${term}.`,
-      },
-      deny: {
-        button: 'Deny',
-        deed: `denied ${candidate} a vote`,
-        effect: `${candidate} had to win term ${term} without it.`,
-      },
-    },
-    knowing:
-      votedFor === null || votedFor === candidate
-        ? `in term ${term}`
-        : `after voting for ${votedFor} in the same term`,
-  }),
+  vote({ candidate, term, votedFor, mine, theirs }, self) {
+    const option = (name: OptionOf<'vote'>): OptionWords => ({
+      button: t(`vote.${name}.button`, { candidate }),
+      deed: (subject) => t(`vote.${name}.deed`, { ...subject, candidate }),
+      effect: t(`vote.${name}.effect`, { candidate, term }),
+    });
+    return {
+      title: t('vote.title', { candidate, term }),
+      facts: [
+        votedFor === null
+          ? t.parts('vote.notVoted')
+          : t.parts('vote.voted', { isSelf: votedFor === self, node: votedFor }),
+        t.parts('vote.ownLog', mine),
+        t.parts('vote.theirLog', { ...theirs, candidate }),
+      ].map(plain),
+      options: { grant: option('grant'), deny: option('deny') },
+      knowing: (deed) =>
+        votedFor === null || votedFor === candidate
+          ? t('vote.knowing', { deed, term })
+          : t('vote.knowingVoted', { deed, node: votedFor }),
+    };
+  },
   claim: (facts, self) => ({
-    title: `You are a candidate in term ${facts.term}. Do you lead?`,
+    title: t('claim.title', { term: facts.term }),
     facts: votes(facts, self),
     options: {
-      lead: { button: 'Become leader', deed: 'became leader', effect: `The node led term ${facts.term}.` },
-      decline: { button: 'Don’t lead', deed: 'did not lead', effect: 'Another election was needed.' },
+      lead: {
+        button: t('claim.lead.button'),
+        deed: (subject) => t('claim.lead.deed', subject),
+        effect: t('claim.lead.effect', { term: facts.term }),
+      },
+      decline: simpleOption('claim.decline'),
     },
-    knowing: withVotes(facts),
+    knowing: (deed) => withVotes(deed, facts),
   }),
 };
 
@@ -284,12 +254,25 @@ export function wordDecision(
 /** The whole card, for a screen reader. */
 export function spokenDecision(decision: SeenDecision, self: NodeId): string {
   const { title, facts, option } = wordDecision(decision, self);
-  const buttons = decision.options.map((name) => option(name).button).join(', ');
-  return [title, ...facts.map(({ lead, text }) => `${lead} ${text}`), `Choose: ${buttons}.`].join(' ');
+  const buttons = decision.options.map((name) => option(name).button);
+  return [
+    title,
+    ...facts.map(({ parts }) => parts.map(({ text }) => text).join('')),
+    t('choose', { buttons: formatList(buttons, 'commas') }),
+  ].join(' ');
+}
+
+function deedOf(move: Move, mover: Mover): string {
+  const { deed } = wordDecision(move, move.node).option(move.option);
+  return deed(mover === 'you' ? { isYou: true, who: '' } : { isYou: false, who: mover.name });
+}
+
+/** `You sold 2A.` */
+export function deedText(move: Move, mover: Mover): string {
+  return t('deed', { deed: deedOf(move, mover) });
 }
 
 /** `n1 sold 2A after hearing from 2 of 5 nodes.` */
-export function moveText(move: SeenDecision & { readonly node: NodeId; readonly option: string }): string {
-  const { option, knowing } = wordDecision(move, move.node);
-  return `${move.node} ${option(move.option).deed} ${knowing}.`;
+export function moveText(move: Move, mover: Mover = { name: move.node }): string {
+  return wordDecision(move, move.node).knowing(deedOf(move, mover));
 }

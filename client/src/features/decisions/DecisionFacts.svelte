@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { KnownFact } from '../../text/decisions.ts';
+  import Sentence from '../../ui/Sentence.svelte';
 
   /** What a node knows when it decides. It takes its size from the surrounding text. */
   const { facts }: { readonly facts: readonly KnownFact[] } = $props();
@@ -8,10 +9,10 @@
 </script>
 
 <ul>
-  {#each facts as { tone, lead, text }, i (i)}
+  {#each facts as { tone, parts }, i (i)}
     <li class={tone}>
       <span class="sign" aria-hidden="true">{SIGNS[tone]}</span>
-      <span><b>{lead}</b> {text}</span>
+      <span><Sentence {parts} /></span>
     </li>
   {/each}
 </ul>
@@ -37,7 +38,7 @@
   .unknown {
     --tone: var(--info);
   }
-  b,
+  li :global(strong),
   .sign {
     color: var(--tone);
     font-weight: 780;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { RoundScore, ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
-  import { teamWords as t } from './words.ts';
+  import { t } from './messages.ts';
+  import { pointsText } from './team-text.ts';
 
   /** A team's numbers for one round. It takes its size from the surrounding text. */
   const { score, labels }: { readonly score: RoundScore; readonly labels: ScoreLabels } = $props();
@@ -18,8 +19,8 @@
     {/each}
     {#if score.points !== undefined}
       <div class="points">
-        <dt class="text-strong">{t.points}</dt>
-        <dd class="tabular">{t.signed(score.points)}</dd>
+        <dt class="text-strong">{t('points')}</dt>
+        <dd class="tabular">{pointsText(score.points)}</dd>
       </div>
     {/if}
   </dl>

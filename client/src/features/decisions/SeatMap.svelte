@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { MappedSeat } from '#shared/teaching/decisions/decision-view.ts';
-  import { teamWords as t } from './words.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
+  import { formatList } from '#shared/text/lists.ts';
+  import { t } from './messages.ts';
 
   /** The hall when the doors open. It takes its size from the surrounding text. */
   const { seats }: { readonly seats: readonly MappedSeat[] } = $props();
@@ -11,15 +13,25 @@
       .sort((a, b) => Number(a) - Number(b))
       .map((row) => seats.filter((seat) => rowOf(seat) === row)),
   );
+
+  function holdersOf({ tickets }: MappedSeat): string {
+    return tickets.map(({ customer }) => displayName(customer)).join(' + ');
+  }
+
+  function describeSeat({ seat, tickets, wasRefused }: MappedSeat): string {
+    if (tickets.length === 0) return t(wasRefused ? 'seatRefused' : 'seatEmpty', { seat });
+    const sales = tickets.map(({ customer, node }) => t('sale', { customer: displayName(customer), node }));
+    return t('seatSold', { seat, sales: formatList(sales) });
+  }
 </script>
 
 <div
   class="hall"
   role="img"
-  aria-label="{t.seatMap}. {seats.map(t.seat).join(' ')}"
+  aria-label={t('seatMap', { seats: seats.map(describeSeat).join(' ') })}
   style:--columns={Math.max(1, ...rows.map(({ length }) => length))}
 >
-  <p class="stage">{t.stage}</p>
+  <p class="stage">{t('stage')}</p>
   {#each rows as row, i (i)}
     <div class="row">
       {#each row as seat (seat.seat)}
@@ -31,7 +43,7 @@
           ]}
         >
           <b>{seat.seat}{length > 1 ? ` ×${length}` : ''}</b>
-          <bdi class="text-strong">{length > 1 ? t.holders(seat) : length === 1 ? t.sold : t.empty}</bdi>
+          <bdi class="text-strong">{length > 1 ? holdersOf(seat) : t(length === 1 ? 'sold' : 'empty')}</bdi>
         </p>
       {/each}
     </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { teamWords } from '../decisions/words.ts';
-  import { roundWords } from './by-hand/words.ts';
+  import { teamTitle } from '../decisions/team-text.ts';
+  import { t as roundText } from './by-hand/messages.ts';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
@@ -26,7 +26,7 @@
     if (content.tally === null) return '';
     const { shown, clusters, finished, same } = content.tally;
     if (same === null)
-      return finished < clusters ? roundWords.finishedClusters(finished, clusters) : teamWords.team(shown);
+      return finished < clusters ? roundText('finishedTeams', { finished, of: clusters }) : teamTitle(shown);
     if (finished < clusters) return t('finished', { finished, of: clusters });
     return same === clusters ? '' : t('endedDifferently', { shown, others: clusters - same });
   });

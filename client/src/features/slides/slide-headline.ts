@@ -1,8 +1,9 @@
 import { describeDamage } from '#shared/analysis/damage.ts';
 import type { SlideContent } from '#shared/teaching/slide.ts';
 import type { PrintedContent } from '#shared/teaching/slides/printed-content.ts';
-import { wordDecision } from '../../text/decisions.ts';
-import { roundWords } from './by-hand/words.ts';
+import { moveText, wordDecision } from '../../text/decisions.ts';
+import { shownTeamTitle } from '../decisions/team-text.ts';
+import { t as roundText } from './by-hand/messages.ts';
 import { captionHeadline, LINE_CHARACTERS } from './caption-headline.ts';
 import type { ContentOf } from './content.ts';
 import type { Display } from './display.ts';
@@ -52,7 +53,7 @@ export function slideHeadline(
     case 'seats':
       return {
         ...captionHeadline(display.content.caption),
-        stress: roundWords.shown(display.content.cluster),
+        stress: shownTeamTitle(display.content.cluster),
       };
     case 'debrief':
       return { ...captionHeadline(display.content.caption), stress: debriefOutcome(display.content) };
@@ -106,15 +107,15 @@ export function summaryHeadline(content: ContentOf<'summary'>): FrameHeadlineTex
 function debriefOutcome({ report, labels }: ContentOf<'debrief'>): string {
   if (report === null) return '';
   const [damage, ...others] = report.damage;
-  if (damage === undefined) return roundWords.noDamage(report.score, labels);
-  const cause = damage.move === null ? roundWords.byRule : roundWords.move(damage.move);
-  const more = others.length > 0 ? [roundWords.moreDamage(others.length)] : [];
+  if (damage === undefined) return roundText('noDamage', { count: report.score.fail, label: labels.fail });
+  const cause = damage.move === null ? roundText('byRule') : moveText(damage.move);
+  const more = others.length > 0 ? [roundText('moreDamage', { count: others.length })] : [];
   return [describeDamage(damage), cause, ...more].join(' ');
 }
 
 function momentOutcome({ moment, side }: ContentOf<'moment'>): string {
   if (moment === null) return '';
   const { move, damage } = moment;
-  if (side === 'node') return roundWords.move(move);
+  if (side === 'node') return moveText(move);
   return damage === null ? wordDecision(move, move.node).option(move.option).effect : describeDamage(damage);
 }

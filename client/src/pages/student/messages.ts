@@ -96,4 +96,8 @@ export const t = defineMessages({
   'reason.noAnswerFrom': 'No answer from {nodes}.',
   'reason.noAnswerFromMany': 'No answer from {count, plural, one {# node} other {# nodes}}.',
   'reason.arrivedLater': '“{value}” reached your node after this read.',
+  yourTurn: 'Your turn',
+  backToLesson: 'Back to the lesson',
+  tapSending: 'Sending…',
+  tapRetrying: 'Not sent yet. Trying again…',
 });

@@ -2,7 +2,8 @@
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import Picture from '../Picture.svelte';
-  import { roundWords as words } from './words.ts';
+  import { shownTeamTitle } from '../../decisions/team-text.ts';
+  import { t } from './messages.ts';
 
   /** One cluster after a round: its network and its score. The frame's sentence names its damage. */
   const { content }: { readonly content: ContentOf<'debrief'> } = $props();
@@ -17,7 +18,7 @@
 
 <div class="debrief">
   {#if report === null}
-    <p class="loading" role="status">{content.hasFailed === true ? words.replayFailed : words.loading}</p>
+    <p class="loading" role="status">{content.hasFailed === true ? t('replayFailed') : t('loading')}</p>
   {:else}
     <Picture scene={report.scene} />
     <Fitted maxHeight="calc(3.2 * var(--text-room, 1) * var(--unit))">
@@ -27,11 +28,11 @@
             <p class={['count text-strong', { bad: count === 'damage' && report.score.damage > 0 }]}>
               <bdi>{labels[count]}:</bdi>
               <b class="tabular">{report.score[count]}</b>
-              {#if total !== null}<small>{words.inClass(total[count])}</small>{/if}
+              {#if total !== null}<small>{t('inClass', { count: total[count] })}</small>{/if}
             </p>
           {/each}
         {/if}
-        <p class="shown">{words.shown(content.cluster)}</p>
+        <p class="shown">{shownTeamTitle(content.cluster)}</p>
       </div>
     </Fitted>
   {/if}

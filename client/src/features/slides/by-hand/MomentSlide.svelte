@@ -4,23 +4,24 @@
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import Picture from '../Picture.svelte';
-  import { roundWords as words } from './words.ts';
+  import { shownTeamTitle } from '../../decisions/team-text.ts';
+  import { t } from './messages.ts';
 
   /** One decision as it stood on its student's phone, beside what the node could not know. */
   type Props = { readonly content: ContentOf<'moment'>; readonly onmotion: (isMoving: boolean) => void };
   const { content, onmotion }: Props = $props();
 
   const { moment, side } = $derived(content);
-  const emptyText = $derived(content.hasFailed === true ? words.replayFailed : words.noMoment);
+  const emptyText = $derived(content.hasFailed === true ? t('replayFailed') : t('noMoment'));
   const text = $derived(moment === null ? null : wordDecision(moment.move, moment.move.node));
 </script>
 
 {#if moment === null || text === null}
-  <p class="empty" role="status">{content.isLoading ? words.loading : emptyText}</p>
+  <p class="empty" role="status">{content.isLoading ? t('loading') : emptyText}</p>
 {:else}
   <div class={['sides', { both: side === undefined }]}>
     {#if side !== 'cluster'}<div class="side node">
-        <h3>{words.saw(moment.move.node)}</h3>
+        <h3>{t('saw', { node: moment.move.node })}</h3>
         <div class="phone">
           <Fitted>
             <div class="screen">
@@ -30,7 +31,7 @@
                 {#each moment.move.options as option (option)}
                   {@const isChosen = option === moment.move.option}
                   <li class={{ chosen: isChosen }}>
-                    {text.option(option).button}{#if isChosen}<small>{words.chosen}</small>{/if}
+                    {text.option(option).button}{#if isChosen}<small>{t('chosen')}</small>{/if}
                   </li>
                 {/each}
               </ul>
@@ -39,7 +40,7 @@
         </div>
       </div>{/if}
     {#if side !== 'node'}<div class="side">
-        <h3>{words.truth}<span>{words.shown(content.cluster)}</span></h3>
+        <h3>{t('truth')}<span>{shownTeamTitle(content.cluster)}</span></h3>
         <Picture scene={moment.scene} {onmotion} />
       </div>{/if}
   </div>

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { teamName } from '#shared/classroom/teams.ts';
-  import type { ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
+  import type { RoundScore, ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
   import type { PlotPanel } from '#shared/teaching/slide.ts';
+  import { teamName } from '../../../text/teams/team-names.ts';
   import Marker from './Marker.svelte';
   import { spotsOf } from './spots.ts';
-  import { roundWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   type Props = {
     readonly panel: PlotPanel;
@@ -18,10 +18,14 @@
 
   const description = $derived(
     [
-      ...panel.clusters.map((score) => words.point(teamName(score.cluster), score, labels)),
-      ...panel.bots.map((bot) => words.point(bot.label, bot, labels)),
+      ...panel.clusters.map((score) => describePoint(teamName(score.cluster), score)),
+      ...panel.bots.map((bot) => describePoint(bot.label, bot)),
     ].join(' '),
   );
+
+  function describePoint(who: string, { ok, damage }: RoundScore): string {
+    return t('point', { who, okLabel: labels.ok, ok, damageLabel: labels.damage, damage });
+  }
 
   function ticks(max: number): number[] {
     const step = [1, 2, 5, 10, 20, 50].find((one) => max / one <= TICKS_MAX) ?? max;
@@ -41,7 +45,7 @@
         >{tick}</span
       >{/each}
     <div class="point ideal" style:left={x(panel.requests)} style:bottom={y(0)}>
-      ★<small>{words.ideal}</small>
+      ★<small>{t('ideal')}</small>
     </div>
     {#each panel.bots as bot, i (i)}
       <div class="point" style:left={x(bot.ok)} style:bottom={y(bot.damage)}>

@@ -3,7 +3,7 @@
   import PlotAxes from '../PlotAxes.svelte';
   import Marker from './Marker.svelte';
   import PlotPanel from './PlotPanel.svelte';
-  import { roundWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The trade-off as the class played it: one panel for each round, all on the same scale. */
   const { content }: { readonly content: ContentOf<'plot'> } = $props();
@@ -22,7 +22,7 @@
   </PlotAxes>
   <ul>
     <li>
-      <Marker />{words.yourTeams(Math.max(...panels.map(({ clusters }) => clusters.length)))}
+      <Marker />{t('yourTeams', { count: Math.max(...panels.map(({ clusters }) => clusters.length)) })}
     </li>
     {#each panels[0]?.bots ?? [] as { label }, i (i)}
       <li><Marker bot={i} /><bdi>{label}</bdi></li>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { teamName } from '#shared/classroom/teams.ts';
+  import { teamName } from '../../../text/teams/team-names.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import PointsTable from './PointsTable.svelte';

@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { teamWords } from '../../decisions/words.ts';
+  import { t as teamText } from '../../decisions/messages.ts';
+  import { pointsText } from '../../decisions/team-text.ts';
   import type { Standing } from './standings.ts';
-  import { roundWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Points by round, with the best of each column marked. */
   type Props = {
@@ -12,17 +13,17 @@
   const { rounds, rows, hasTotal }: Props = $props();
 
   const ROWS_MAX = 8;
-  const columns = $derived(hasTotal ? [...rounds, words.total] : rounds);
+  const columns = $derived(hasTotal ? [...rounds, t('total')] : rounds);
   const cellsOf = ({ points, total }: Standing): Standing['points'] =>
     hasTotal ? [...points, total] : points;
   const best = $derived(columns.map((_, i) => Math.max(...rows.map((row) => cellsOf(row)[i] ?? -Infinity))));
 </script>
 
 <table>
-  {#if rows.length > ROWS_MAX}<caption>{words.bestOf(ROWS_MAX, rows.length)}</caption>{/if}
+  {#if rows.length > ROWS_MAX}<caption>{t('bestOf', { shown: ROWS_MAX, teams: rows.length })}</caption>{/if}
   <thead>
     <tr>
-      <th scope="col">{teamWords.points}</th>
+      <th scope="col">{teamText('points')}</th>
       {#each columns as label, i (i)}<th scope="col" dir="auto">{label}</th>{/each}
     </tr>
   </thead>
@@ -33,8 +34,8 @@
         {#each cellsOf(row) as points, j (j)}
           {@const isBest = points === best[j] && rows.some((other) => cellsOf(other)[j] !== points)}
           <td class={['tabular', { best: isBest, loss: (points ?? 0) < 0 }]}>
-            {points === null ? '' : teamWords.signed(points)}
-            {#if isBest}<small>{words.best}</small>{/if}
+            {points === null ? '' : pointsText(points)}
+            {#if isBest}<small>{t('best')}</small>{/if}
           </td>
         {/each}
       </tr>

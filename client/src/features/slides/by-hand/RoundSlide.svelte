@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { teamInitial, teamName } from '#shared/classroom/teams.ts';
+  import { teamInitial, teamName } from '../../../text/teams/team-names.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
-  import { roundWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A round in progress: how far each cluster is, and nothing about its network. */
   const { content }: { readonly content: ContentOf<'round'> } = $props();
@@ -35,13 +35,13 @@
                 <span class={['node', { deciding: deciding.includes(node) }]}>
                   {node}
                   {#if clusters.length === 1}<small
-                      >{deciding.includes(node) ? words.deciding : '\u00a0'}</small
+                      >{deciding.includes(node) ? t('deciding') : '\u00a0'}</small
                     >{/if}
                 </span>
               {/each}
             </div>
           {/if}
-          <div class="track" role="img" aria-label={words.progress(share)}>
+          <div class="track" role="img" aria-label={t('progress', { percent: Math.round(100 * share) })}>
             <div style:width="{100 * share}%"></div>
           </div>
         </li>
@@ -49,8 +49,10 @@
     </ul>
   </Fitted>
   <div class="status">
-    <p class="call" role="status">{content.isPlaying ? words.decide : words.over}</p>
-    {#if clusters.length > 1}<p class="tabular">{words.finishedClusters(finished, clusters.length)}</p>{/if}
+    <p class="call" role="status">{content.isPlaying ? t('decide') : t('over')}</p>
+    {#if clusters.length > 1}<p class="tabular">
+        {t('finishedTeams', { finished, of: clusters.length })}
+      </p>{/if}
   </div>
 </div>
 

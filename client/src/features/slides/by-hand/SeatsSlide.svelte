@@ -3,7 +3,7 @@
   import SeatMap from '../../decisions/SeatMap.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
-  import { roundWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What a round has left one team with: its hall, and its score. */
   const { content }: { readonly content: ContentOf<'debrief'> } = $props();
@@ -13,7 +13,7 @@
 
 <div class="seats">
   {#if report === null}
-    <p role="status">{content.hasFailed === true ? words.replayFailed : words.loading}</p>
+    <p role="status">{content.hasFailed === true ? t('replayFailed') : t('loading')}</p>
   {:else}
     <Fitted><SeatMap {seats} /></Fitted>
     <ScoreTiles score={report.score} {labels} />

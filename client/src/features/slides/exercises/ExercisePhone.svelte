@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { PhoneDisplay } from '#shared/teaching/exercises/kinds.ts';
+  import { teamName } from '../../../text/teams/team-names.ts';
   import type { AnswerProps } from './answer-props.ts';
   import AttackPhone from './quorums/AttackPhone.svelte';
   import DesignPhone from './quorums/DesignPhone.svelte';
   import TrialOutcome from './trial/Outcome.svelte';
-  import { trialWords } from './trial/words.ts';
+  import { t as trialText } from './trial/messages.ts';
   import WorldsPhone from './worlds/Phone.svelte';
   import MomentsPhone from './moments/Phone.svelte';
 
@@ -20,7 +21,7 @@
 
 {#if display.kind === 'trial' || display.kind === 'team-trial'}
   {#if display.outcome === null}
-    {#if display.task !== null}<p>{trialWords.team(display.task.team)}</p>{/if}
+    {#if display.task !== null}<p>{trialText('team', { team: teamName(display.task.team + 1) })}</p>{/if}
     {@render choiceButtons()}
   {:else}
     <TrialOutcome outcome={display.outcome} />{/if}

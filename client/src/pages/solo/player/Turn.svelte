@@ -6,7 +6,7 @@
   import { DecisionSender } from '../../student/decision/decision-sender.svelte.ts';
   import { moveSentence } from '../../student/decision/spoken.ts';
   import { spokenCard } from '../../student/lesson/focus.ts';
-  import { lessonWords } from '../../student/lesson/words.ts';
+  import { t as lessonText } from '../../student/lesson/messages.ts';
   import type { StudentState } from '../../student/state/student-state.svelte.ts';
   import { playerWords as t } from './words.ts';
 
@@ -17,7 +17,7 @@
   const { card } = lesson;
   const open = turns.turn?.open ?? null;
   const decision = open && wordDecision(open, seat.nodeView?.id ?? '');
-  const prompt = card?.prompt ?? lessonWords.defaultPrompt;
+  const prompt = card?.prompt ?? lessonText('defaultPrompt');
   const sender = new DecisionSender(turns);
   const isReady = $derived(props.isArmed && sender.tap === null && lesson.progress === null);
 

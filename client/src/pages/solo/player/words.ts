@@ -1,6 +1,6 @@
 import type { SeenMove } from '#shared/teaching/decisions/decision-view.ts';
 import { t } from '#shared/teaching/messages.ts';
-import { wordDecision } from '../../../text/decisions.ts';
+import { deedText, moveText } from '../../../text/decisions.ts';
 import { counted } from '../../../text/format.ts';
 
 const actor = (node: string, isOwn: boolean): string => (isOwn ? 'You' : `The bot at ${node}`);
@@ -43,11 +43,10 @@ export const playerWords = {
   roundOver: 'The round is over.',
   run: (label: string): string => (label === t('run.main') ? 'Your run' : label),
 
-  did: (node: string, isOwn: boolean, deed: string): string => `${actor(node, isOwn)} ${deed}.`,
-  move: (move: SeenMove, isOwn: boolean): string => {
-    const { option, knowing } = wordDecision(move, move.node);
-    return `${actor(move.node, isOwn)} ${option(move.option).deed} ${knowing}.`;
-  },
+  did: (move: SeenMove, isOwn: boolean): string =>
+    deedText(move, isOwn ? 'you' : { name: actor(move.node, isOwn) }),
+  move: (move: SeenMove, isOwn: boolean): string =>
+    moveText(move, isOwn ? 'you' : { name: actor(move.node, isOwn) }),
   saw: (node: string, isOwn: boolean): string => (isOwn ? 'What you saw' : `What the bot at ${node} saw`),
   yourTeam: 'Your team',
   score: (right: number, of: number): string =>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { turnWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The time left for a decision, counted down from what the server said last. */
   type Props = {
@@ -26,13 +26,17 @@
 <div
   class={['h-stack gap-3 text-accent', { urgent: left !== null && left <= URGENT_MS }]}
   role="timer"
-  aria-label={t.timeLeft}
+  aria-label={t('timeLeft')}
 >
   {#if left !== null && limitMs !== null}
     <span class="track"><span style:width="{(100 * left) / limitMs}%"></span></span>
   {/if}
   <b class="tabular"
-    >{isPaused ? t.paused : left === null ? t.noLimit : t.secondsLeft(Math.ceil(left / 1000))}</b
+    >{isPaused
+      ? t('paused')
+      : left === null
+        ? t('noLimit')
+        : t('secondsLeft', { seconds: Math.ceil(left / 1000) })}</b
   >
 </div>
 

@@ -2,9 +2,10 @@
   import type { Turn } from '#shared/teaching/decisions/decision-view.ts';
   import DecisionFacts from '../../../features/decisions/DecisionFacts.svelte';
   import { wordDecision } from '../../../text/decisions.ts';
+  import { t as phoneText } from '../messages.ts';
   import Countdown from './Countdown.svelte';
   import type { DecisionSender } from './decision-sender.svelte.ts';
-  import { turnWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** One open decision: what the node knows, the time left, and a button for each option. */
   type Props = {
@@ -28,16 +29,16 @@
   const { tap } = $derived(sender);
 </script>
 
-<main class="tint-accent break-anywhere" aria-label={t.yourDecision}>
+<main class="tint-accent break-anywhere" aria-label={t('yourDecision')}>
   <div class="content v-stack contained gap-3">
     <Countdown leftMs={open.leftMs} limitMs={turn.limitMs} {since} isPaused={turn.isHeld} />
     <h2>{text.title}</h2>
     <div class="card text-l"><DecisionFacts facts={text.facts} /></div>
-    {#if turn.queued > 0}<p class="text-s text-strong">{t.queued(turn.queued)}</p>{/if}
+    {#if turn.queued > 0}<p class="text-s text-strong">{t('queued', { count: turn.queued })}</p>{/if}
   </div>
   <div class="options v-stack contained gap-3">
     <p class="text-s text-strong" role="status">
-      {#if tap !== null}{tap.isRetrying ? t.retrying : t.sending}{/if}
+      {#if tap !== null}{phoneText(tap.isRetrying ? 'tapRetrying' : 'tapSending')}{/if}
     </p>
     {#each open.options as option (option)}
       <button

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { teamWords } from '../../../features/decisions/words.ts';
+  import { pointsText, teamTitle } from '../../../features/decisions/team-text.ts';
   import { spokenDecision } from '../../../text/decisions.ts';
   import Button from '../../../ui/Button.svelte';
   import { announce } from '../../../ui/announce.svelte.ts';
@@ -11,7 +11,7 @@
   import RoundReport from './RoundReport.svelte';
   import { DecisionSender } from './decision-sender.svelte.ts';
   import { moveSentence, spokenRound } from './spoken.ts';
-  import { turnWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A phone whose student makes the node's decisions. Where it has little to say, it is a strip above the usual page. */
   type Props = {
@@ -69,7 +69,7 @@
     announcedOutcome = outcome;
     untrack(() => {
       if (open !== null) announce([...news, spokenDecision(open, node)].join(' '), 'assertive');
-      else if (turn?.isSittingOut === true) announce(`${t.sittingOut} ${t.sittingOutText}`);
+      else if (turn?.isSittingOut === true) announce(`${t('sittingOut')} ${t('sittingOutText')}`);
       else if (news.length > 0) announce(news.join(' '));
     });
   });
@@ -92,9 +92,9 @@
 
 {#snippet sittingOut()}
   <section class="card notice">
-    <p><b>{t.sittingOut}</b> {t.sittingOutText}</p>
-    {#if hasRejoinFailed}<p role="alert">{t.rejoinFailed}</p>{/if}
-    <Button size="l" tone="primary" wide onclick={rejoin}>{t.rejoin}</Button>
+    <p><b>{t('sittingOut')}</b> {t('sittingOutText')}</p>
+    {#if hasRejoinFailed}<p role="alert">{t('rejoinFailed')}</p>{/if}
+    <Button size="l" tone="primary" wide onclick={rejoin}>{t('rejoin')}</Button>
   </section>
 {/snippet}
 
@@ -102,7 +102,7 @@
   {#if turn?.isSittingOut === true}
     {@render sittingOut()}
   {:else if sender.problem !== null}
-    <p class="card notice" role="status">{t.problems[sender.problem]}</p>
+    <p class="card notice" role="status">{t(`problem.${sender.problem}`)}</p>
   {/if}
 {/snippet}
 
@@ -112,12 +112,13 @@
   <main>
     {#if turn?.isSittingOut === true}{@render sittingOut()}{/if}
     <p class="label">
-      <span>{teamWords.team(student.seat.part?.cluster ?? 1)}</span>
-      {#if points.length > 1}<span>{t.total(teamWords.signed(points.reduce((sum, one) => sum + one)))}</span
+      <span>{teamTitle(student.seat.part?.cluster ?? 1)}</span>
+      {#if points.length > 1}<span
+          >{t('total', { points: pointsText(points.reduce((sum, one) => sum + one)) })}</span
         >{/if}
     </p>
-    <h2 dir="auto">{latest?.label ?? t.yourMoves}</h2>
-    {#if latest === undefined}<p>{t.loading}</p>{:else}<RoundReport round={latest} />{/if}
+    <h2 dir="auto">{latest?.label ?? t('yourMoves')}</h2>
+    {#if latest === undefined}<p>{t('loading')}</p>{:else}<RoundReport round={latest} />{/if}
     {#each earlier as round, i (i)}
       <details>
         <summary>{round.label}</summary>
@@ -128,24 +129,26 @@
 {:else if stage !== null}
   <main>
     {@render status()}
-    <h2>{stage === 'played' ? t.played : t.ready}</h2>
-    {#if stage === 'playing'}<p class="soft">{turn?.isWaiting === true ? t.waiting : t.readyText}</p>{/if}
+    <h2>{stage === 'played' ? t('played') : t('ready')}</h2>
+    {#if stage === 'playing'}<p class="soft">
+        {turn?.isWaiting === true ? t('waiting') : t('readyText')}
+      </p>{/if}
     {#if caption !== null}<p dir="auto">{caption}</p>{/if}
     {#if stage === 'played' && student.seat.nodeView !== null}
       <NodeOverview nodeView={student.seat.nodeView} />
     {/if}
     {#if made.length > 0}
       <section class="card">
-        <h3 class="eyebrow">{t.yourMoves}</h3>
+        <h3 class="eyebrow">{t('yourMoves')}</h3>
         {#each made as text, i (i)}<p class={{ soft: i > 0 }}>{text}</p>{/each}
       </section>
     {/if}
   </main>
 {:else if !isAsking}
-  <aside aria-label={t.yourMoves}>
+  <aside aria-label={t('yourMoves')}>
     {@render status()}
     {#if lesson.activity?.allowsFreePlay !== false}
-      {#if turn?.isWaiting === true}<p class="card notice" role="status">{t.waiting}</p>{/if}
+      {#if turn?.isWaiting === true}<p class="card notice" role="status">{t('waiting')}</p>{/if}
       {#if made.length > 0}
         <details class="card">
           <summary>{made[0]}</summary>

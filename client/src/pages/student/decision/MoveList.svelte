@@ -2,7 +2,8 @@
   import type { OwnRound } from '#shared/teaching/decisions/decision-view.ts';
   import { describeDamage } from '#shared/analysis/damage.ts';
   import { wordDecision } from '../../../text/decisions.ts';
-  import { turnWords as t } from './words.ts';
+  import { t } from './messages.ts';
+  import { ownDeedText } from './spoken.ts';
 
   /** A node's moves. Those that did no damage all look alike: none of them is right or wrong. */
   type Props = { readonly moves: OwnRound['moves'] };
@@ -13,19 +14,19 @@
   {#each moves as move, i (i)}
     {@const text = wordDecision(move, move.node)}
     <li class={['card', { damaging: move.caused.length > 0 }]}>
-      <b>{t.did(move.by === 'student' ? t.you : t.rule, text.option(move.option).deed)}</b>
+      <b>{ownDeedText(move)}</b>
       {#each move.caused as damage, j (j)}<p class="damage text-s text-soft">
-          {t.caused(describeDamage(damage))}
+          {t('caused', { damage: describeDamage(damage) })}
         </p>{/each}
       {#each move.nearby as damage, j (j)}<p class="text-s text-soft">
-          {t.nearby(describeDamage(damage))}
+          {t('nearby', { damage: describeDamage(damage) })}
         </p>{/each}
       {#if move.caused.length + move.nearby.length === 0}<p class="text-s text-soft">
           {text.option(move.option).effect}
         </p>{/if}
     </li>
   {:else}
-    <li>{t.noMoves}</li>
+    <li>{t('noMoves')}</li>
   {/each}
 </ol>
 

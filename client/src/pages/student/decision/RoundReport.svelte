@@ -3,7 +3,7 @@
   import ScoreTiles from '../../../features/decisions/ScoreTiles.svelte';
   import SeatMap from '../../../features/decisions/SeatMap.svelte';
   import MoveList from './MoveList.svelte';
-  import { turnWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The debrief of the student's own team, whichever one the wall shows. */
   const { round }: { readonly round: OwnRound } = $props();
@@ -14,6 +14,6 @@
 <div class="v-stack contained gap-3">
   <ScoreTiles {score} {labels} />
   {#if seats.length > 0}<SeatMap {seats} />{/if}
-  <h3 class="eyebrow">{t.yourMoves}</h3>
+  <h3 class="eyebrow">{t('yourMoves')}</h3>
   <MoveList moves={round.moves} />
 </div>

@@ -4,7 +4,7 @@
   import { t as voteText } from '../question/messages.ts';
   import type { Voting } from '../question/voting.svelte.ts';
   import ExerciseForm from './ExerciseForm.svelte';
-  import { exerciseWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   type Props = {
     readonly exercise: ExerciseActivity;
@@ -17,14 +17,14 @@
   const status = $derived.by(() => {
     if (voting.openQuestion === null) return voteText('closed');
     if (voting.progress !== null) return voteText(voting.progress);
-    return voting.mine === null ? t.open : voteText('received');
+    return voting.mine === null ? t('open') : voteText('received');
   });
 </script>
 
 {#if exercise.isRevealed}
-  <h2>{t.result}</h2>
+  <h2>{t('result')}</h2>
 {:else}
-  <p class="label text-s text-soft">{t.label}</p>
+  <p class="label text-s text-soft">{t('label')}</p>
   <h2 dir="auto">{exercise.text}</h2>
   {@render premise()}
 {/if}

@@ -7,7 +7,7 @@
   import Choices from '../question/Choices.svelte';
   import { t as voteText } from '../question/messages.ts';
   import type { Voting } from '../question/voting.svelte.ts';
-  import { exerciseWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Sends a student's answer to an exercise as a vote, and then shows its outcome. */
   const { exercise, voting }: { readonly exercise: ExerciseActivity; readonly voting: Voting } = $props();
@@ -29,9 +29,9 @@
   {@attach isRevealed && narrate}
 >
   {#if isRight !== null}
-    <p class="verdict text-xl"><Mark isGood={isRight} text={isRight ? t.right : t.wrong} /></p>
+    <p class="verdict text-xl"><Mark isGood={isRight} text={isRight ? t('right') : t('wrong')} /></p>
   {:else if isRevealed && vote === null}
-    <p>{t.noAnswer}</p>
+    <p>{t('noAnswer')}</p>
   {/if}
   {#if display === null}
     <p>{voteText('loading')}</p>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { teamName } from '#shared/classroom/teams.ts';
+  import { teamName } from '../../../text/teams/team-names.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import { t as common } from '../../../text/messages.ts';
   import { groupName } from '../../../text/names.ts';
@@ -10,7 +10,6 @@
   import type SeatMenu from './SeatMenu.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { arrowLeft, crown, menu } from '../../../ui/icons.ts';
-  import { lessonWords } from '../lesson/words.ts';
   import type { RoleBadge } from '../modes/mode.ts';
   import { seatMenu } from '../node/cards.ts';
   import LostVoteNotice from '../question/LostVoteNotice.svelte';
@@ -64,7 +63,7 @@
     <button
       type="button"
       class="back centered"
-      aria-label={activity === null ? playText('back') : lessonWords.back}
+      aria-label={activity === null ? playText('back') : t('backToLesson')}
       onclick={onback}
     >
       <Icon path={arrowLeft} size={24} />

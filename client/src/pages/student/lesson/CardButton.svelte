@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LessonCard } from './focus.ts';
   import type { LessonActivity } from './lesson-activity.svelte.ts';
-  import { lessonWords as t } from './words.ts';
+  import { t } from '../messages.ts';
 
   /** The one button of a student whose turn it is. */
   type Props = {
@@ -19,10 +19,10 @@
   }
 </script>
 
-<section class="break-anywhere" aria-label={t.yourTurn}>
-  {#if showsPrompt}<p class="prompt"><b>{t.yourTurn}.</b> <bdi>{card.prompt ?? ''}</bdi></p>{/if}
+<section class="break-anywhere" aria-label={t('yourTurn')}>
+  {#if showsPrompt}<p class="prompt"><b>{t('yourTurn')}.</b> <bdi>{card.prompt ?? ''}</bdi></p>{/if}
   <p class="progress text-s text-strong" role="status">
-    {#if lesson.progress !== null}{lesson.progress === 'retrying' ? t.retrying : t.sending}{/if}
+    {#if lesson.progress !== null}{t(lesson.progress === 'retrying' ? 'tapRetrying' : 'tapSending')}{/if}
   </p>
   <button type="button" dir="auto" disabled={lesson.progress !== null} onclick={play}>
     {card.button}

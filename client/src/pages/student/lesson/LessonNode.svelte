@@ -13,7 +13,7 @@
   import MessageList from '../node/panel/MessageList.svelte';
   import RequestOutcome from '../node/RequestOutcome.svelte';
   import type { LessonActivity } from './lesson-activity.svelte.ts';
-  import { screenWords as t } from './screen-words.ts';
+  import { t } from './messages.ts';
 
   /** The student's node during a step: its request, its copy, its work and the step's messages. */
   type Props = {
@@ -35,7 +35,7 @@
       const { values, keptFor } = ownCopy(nodeView.view, key, opening);
       return {
         key,
-        label: keptFor === null ? label : t.keptFor(label, keptFor),
+        label: keptFor === null ? label : t('keptFor', { key: label, node: keptFor }),
         values,
         version: '',
         fromRead: false,
@@ -49,9 +49,9 @@
   const unconfirmed = $derived(
     keys.flatMap(({ key, label }) => {
       const value = unconfirmedValue(nodeView.view, key);
-      return value === undefined
-        ? []
-        : [{ key, text: t.unconfirmed(valueText(value), keys.length > 1 ? label : null) }];
+      if (value === undefined) return [];
+      const text = t('unconfirmed', { value: valueText(value) });
+      return [{ key, text: keys.length > 1 ? `${label}: ${text}` : text }];
     }),
   );
   /** A read that differs from the copy, where the node has no more exact reason to give. */
@@ -67,7 +67,7 @@
 {#if request !== null}
   <section class="card v-stack contained gap-1" aria-labelledby="request-title">
     <h3 id="request-title" class="text-s text-soft">
-      {request.isMine ? t.yourRequest : t.lastRequest}: <bdi>{request.label}</bdi>
+      {request.isMine ? t('yourRequest') : t('lastRequest')}: <bdi>{request.label}</bdi>
     </h3>
     {#if request.record === null}
       <p>{sentence(outcomePhrase('pending'))}</p>
@@ -85,7 +85,7 @@
   {#each unconfirmed as { key, text } (key)}<p class="callout tint-info text-strong" dir="auto">
       {text}
     </p>{/each}
-  {#if isReadUnexplained}<p class="text-s text-soft">{t.readDiffers}</p>{/if}
+  {#if isReadUnexplained}<p class="text-s text-soft">{t('readDiffers')}</p>{/if}
 {/if}
 <NodeOverview {nodeView} />
 {#if messages.length > 0}<MessageList entries={messages} {now} node={nodeView} />{/if}

@@ -1,12 +1,13 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { teamName } from '#shared/classroom/teams.ts';
   import { isInStep } from '#shared/describe/outcome.ts';
   import type { StudentLessonView } from '#shared/teaching/slide.ts';
+  import { teamName } from '../../../text/teams/team-names.ts';
   import Button from '../../../ui/Button.svelte';
   import { Narration } from '../../../ui/narration.ts';
   import { pathOf } from '../../../ui/router.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
+  import { t as phoneText } from '../messages.ts';
   import Dock from '../frame/Dock.svelte';
   import { exerciseCard } from '../node/cards.ts';
   import Notices from '../frame/Notices.svelte';
@@ -20,10 +21,10 @@
   import GoalRequests from './GoalRequests.svelte';
   import LessonNode from './LessonNode.svelte';
   import type { Focus } from './focus.ts';
-  import { screenWords as t } from './screen-words.ts';
+  import { partnersText, teammatesText } from './companions.ts';
+  import { t } from './messages.ts';
   import { spokenSlide } from './spoken.ts';
   import StepFigure from './StepFigure.svelte';
-  import { lessonWords } from './words.ts';
 
   /** A lesson on a phone, one thing at a time. */
   type Props = {
@@ -71,7 +72,7 @@
 {/snippet}
 
 {#snippet given()}
-  {#if step?.given}<p class="given text-accent"><b>{t.given}</b> <bdi>{step.given}</bdi></p>{/if}
+  {#if step?.given}<p class="given text-accent"><b>{t('given')}</b> <bdi>{step.given}</bdi></p>{/if}
 {/snippet}
 
 {#snippet premise()}
@@ -101,7 +102,7 @@
 <main class={[tone, { right: focus.kind === 'goal' && focus.isReached }]} use:guardTaps={focus.id ?? ''}>
   <div class="content v-stack contained gap-3 break-anywhere">
     {#if step?.teammates}
-      <p class="callout" dir="auto">{t.teammates(step.teammates.count, step.teammates.names, team)}</p>
+      <p class="callout" dir="auto">{teammatesText(step.teammates, team)}</p>
     {/if}
     {#if focus.kind === 'question'}
       <QuestionCard question={focus.question} {voting} {premise} hasPicture={Boolean(step?.figure)} />
@@ -121,31 +122,31 @@
     {:else if result !== null}
       <ResultCard {result} takesVotes={focus.kind !== 'result' || focus.takesVotes} />
     {:else if focus.kind === 'turn'}
-      {@render heading(lessonWords.yourTurn, focus.card.prompt ?? lessonWords.defaultPrompt)}
+      {@render heading(phoneText('yourTurn'), focus.card.prompt ?? t('defaultPrompt'))}
       {@render node()}
     {:else if focus.kind === 'goal'}
       {@render heading(voteText(focus.isReached ? 'goalVerdict.right' : 'goal'), focus.text)}
       {#if !focus.isReached}
         {@render given()}
-        {#if step?.goal}<p class="text-s text-soft" dir="auto">{t.partners(step.goal)}</p>{/if}
+        {#if step?.goal}<p class="text-s text-soft" dir="auto">{partnersText(step.goal)}</p>{/if}
       {/if}
       {@render node()}
     {:else if focus.kind === 'watch'}
-      <h2>{t.watch}</h2>
+      <h2>{t('watch')}</h2>
       {#if activity.caption !== null}<p class="caption" dir="auto">{activity.caption}</p>{/if}
-      {#if activity.hasTurnAhead}<p class="ahead tint-accent text-accent">{t.turnAhead}</p>{/if}
+      {#if activity.hasTurnAhead}<p class="ahead tint-accent text-accent">{t('turnAhead')}</p>{/if}
       {@render node()}
     {:else if activity.section === 'lobby'}
-      {@render heading(activity.lesson.title, t.joined)}
-      <p class="caption">{t.lobby}</p>
+      {@render heading(activity.lesson.title, t('joined'))}
+      <p class="caption">{t('lobby')}</p>
       <section class="card" aria-labelledby="seat-title">
-        <h3 id="seat-title" class="eyebrow">{t.youAre}</h3>
-        <p class="seat" dir="auto">{activity.role ?? t.node(nodeView.id)}</p>
-        <p class="caption">{t.nodeText(nodeView.id, nodeView.peers.length + 1)}</p>
+        <h3 id="seat-title" class="eyebrow">{t('youAre')}</h3>
+        <p class="seat" dir="auto">{activity.role ?? t('node', { node: nodeView.id })}</p>
+        <p class="caption">{t('nodeText', { node: nodeView.id, nodes: nodeView.peers.length + 1 })}</p>
       </section>
     {:else}
       {@const { title } = activity.lesson}
-      {@const label = step?.isReview === true ? t.review : isSummary ? t.takeaway : title}
+      {@const label = step?.isReview === true ? t('review') : isSummary ? t('takeaway') : title}
       <div class="slide-text v-stack contained gap-1">
         {@render heading(label, step?.heading ?? activity.caption ?? title)}
         {@render given()}
@@ -163,7 +164,7 @@
         </dl>
       {/if}
       {#if isSummary}
-        <Button wide href={pathOf({ name: 'revision' })} target="_blank">{t.revision}</Button>
+        <Button wide href={pathOf({ name: 'revision' })} target="_blank">{t('revision')}</Button>
       {/if}
     {/if}
     {#if step?.figure && showsFigure && !isAsking && focus.kind !== 'turn'}
@@ -189,12 +190,12 @@
         />
       </div>
     {:else if offersFreePlay}
-      <Button size="l" wide onclick={onnode}>{t.freePlay}</Button>
+      <Button size="l" wide onclick={onnode}>{t('freePlay')}</Button>
     {/if}
     <div class="links">
-      <button class="text-soft text-strong" type="button" onclick={onnode}>{t.inside}</button>
+      <button class="text-soft text-strong" type="button" onclick={onnode}>{t('inside')}</button>
       <button class="text-soft text-strong" type="button" onclick={onclass}>
-        {t.predictions}{#if activity.score.of > 0}: {t.score(activity.score.right, activity.score.of)}{/if}
+        {activity.score.of > 0 ? t('score', activity.score) : t('predictions')}
       </button>
     </div>
   </div>

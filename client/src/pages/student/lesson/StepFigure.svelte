@@ -3,7 +3,7 @@
   import type { PhoneFigure } from '#shared/teaching/slide.ts';
   import { t as common } from '../../../text/messages.ts';
   import { wallFigure } from '../node/cards.ts';
-  import { screenWords as t } from './screen-words.ts';
+  import { t } from './messages.ts';
 
   /** Loads the drawing code, and labels the figure as the wall's. A slide's figure never changes. */
   type Props = {
@@ -25,7 +25,7 @@
 <figure class={['v-stack contained gap-1', { premise: isPremise }]}>
   {#if !isPremise}
     <figcaption class="text-xs text-soft text-strong" dir="auto">
-      {t.onWall(figure.kind === 'scene' ? figure.run : null)}
+      {figure.kind === 'scene' && figure.run !== null ? t('runOnWall', { run: figure.run }) : t('onWall')}
     </figcaption>
   {/if}
   {#await loading}

@@ -1,9 +1,9 @@
 import { takesVotes, type Foreground } from '#shared/teaching/foreground.ts';
 import type { StudentLessonView, ExerciseActivity } from '#shared/teaching/slide.ts';
 import type { QuestionView } from '../../../text/questions.ts';
+import { t } from '../messages.ts';
 import { t as voteText } from '../question/messages.ts';
 import { resultOf, verdictOf, type QuestionResult } from '../question/result.ts';
-import { lessonWords } from './words.ts';
 
 export type LessonCard = NonNullable<StudentLessonView['card']>;
 
@@ -54,7 +54,7 @@ function questionFocus(question: QuestionView): Focus {
 }
 
 export function spokenCard({ button, prompt }: LessonCard): string {
-  return `${lessonWords.yourTurn}: ${button}. ${prompt ?? ''}`.trim();
+  return `${t('yourTurn')}: ${button}. ${prompt ?? ''}`.trim();
 }
 
 /** What a screen reader says of a new card, or of a question outside a lesson. */

@@ -2,7 +2,8 @@ import type { PhoneStep, StudentLessonView, Term } from '#shared/teaching/slide.
 import { t as voteText } from '../question/messages.ts';
 import { verdictOf, type QuestionResult } from '../question/result.ts';
 import type { Focus } from './focus.ts';
-import { screenWords as t } from './screen-words.ts';
+import { partnersText } from './companions.ts';
+import { t } from './messages.ts';
 
 type Sentences = (string | null | undefined)[];
 
@@ -16,7 +17,7 @@ type Shown = {
 
 /** What a screen reader says of a slide. A card and an exercise's own outcome are announced where they are shown. */
 export function spokenSlide({ activity, step, focus, hasRested }: Shown): Sentences {
-  const given = step?.given ? `${t.given} ${step.given}` : null;
+  const given = step?.given ? `${t('given')} ${step.given}` : null;
   const outcome = hasRested ? step?.outcome : null;
   switch (focus.kind) {
     case 'question': {
@@ -30,15 +31,22 @@ export function spokenSlide({ activity, step, focus, hasRested }: Shown): Senten
     case 'goal':
       return focus.isReached
         ? [voteText('goalVerdict.right'), focus.text]
-        : [`${voteText('label.goal')} ${focus.text}`, given, step?.goal && t.partners(step.goal)];
+        : [`${voteText('label.goal')} ${focus.text}`, given, step?.goal && partnersText(step.goal)];
     case 'turn':
     case 'watch':
       return [activity.caption];
     case 'slide': {
-      if (activity.section === 'lobby') return [activity.lesson.title, t.lobby];
+      if (activity.section === 'lobby') return [activity.lesson.title, t('lobby')];
       const heading = step?.heading ?? activity.caption ?? activity.lesson.title;
       const result = hasRested && step?.result ? spokenResult(step.result, true) : [];
-      return [step?.isReview ? t.review : null, heading, given, outcome, spokenTerm(step?.term), ...result];
+      return [
+        step?.isReview ? t('review') : null,
+        heading,
+        given,
+        outcome,
+        spokenTerm(step?.term),
+        ...result,
+      ];
     }
   }
 }

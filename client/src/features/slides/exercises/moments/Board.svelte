@@ -1,10 +1,12 @@
 <script lang="ts">
+  import { valueText } from '#shared/describe/values.ts';
   import type { PuzzleRequest } from '#shared/teaching/exercises/moments.ts';
   import { latestWrite, type Placement } from '#shared/teaching/exercises/placement.ts';
   import { coloursOf } from '../../../../diagrams/stage/parts/value-colours.ts';
   import { timelineWords } from '../../../../diagrams/timeline/words.ts';
   import OutcomeMark from '../../../../ui/OutcomeMark.svelte';
-  import { momentWords as words } from './words.ts';
+  import Sentence from '../../../../ui/Sentence.svelte';
+  import { t } from './messages.ts';
 
   /** A timeline with a slider for each request, above the single copy that follows from them. */
   type Props = {
@@ -68,6 +70,8 @@
     {@const { from, until, isWrite, shown, value } = request}
     {@const slot = placement[i] ?? from}
     {@const held = latestWrite(requests, placement, slot)}
+    {@const heldText = held?.shown.text ?? valueText(null)}
+    {@const action = { client: request.client, isWrite, value: shown.text }}
     <div
       class={['row', { movable: onmove !== undefined }]}
       role="presentation"
@@ -79,9 +83,9 @@
       <p>
         <span class="indent" style:width={percent(from)}></span>
         <span class="label truncate" dir="auto">
-          {words.action(request)} <b>{shown.text}</b>
+          <Sentence parts={t.parts('action', action)} />
           {#if onmove === undefined && (held?.value ?? null) !== value}
-            <strong><OutcomeMark outcome="fail" size="1em" />{words.mismatch(held?.shown.text)}</strong>
+            <strong><OutcomeMark outcome="fail" size="1em" />{t('mismatch', { held: heldText })}</strong>
           {/if}
         </span>
       </p>
@@ -92,8 +96,8 @@
         max={until}
         value={slot}
         disabled={onmove === undefined}
-        aria-label={words.request(request)}
-        aria-valuetext={words.position(slot, request, held?.shown.text)}
+        aria-label={t('action', action)}
+        aria-valuetext={t('position', { slot, from, until, held: heldText })}
         oninput={({ currentTarget }) => step(currentTarget, i)}
       />
       <div class="bar" style:left={percent(from)} style:width={percent(until - from + 1)}></div>

@@ -10,7 +10,7 @@
   import Button from '../../../../ui/Button.svelte';
   import type { AnswerProps } from '../answer-props.ts';
   import Board from './Board.svelte';
-  import { momentWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   type Props = AnswerProps & {
     readonly task: MomentsTask;
@@ -38,28 +38,28 @@
       onmove={(index, slot) => (draft = moveMoment(requests, placement, index, slot))}
     />
     <p class="text-s text-soft" aria-live="polite">
-      {#if sent === null || isSent}{words.instruction}{:else}<strong class="text-info">{words.unsent}</strong
+      {#if sent === null || isSent}{t('instruction')}{:else}<strong class="text-info">{t('unsent')}</strong
         >{/if}
     </p>
     <div class="buttons v-stack contained">
       <Button
         tone={isSent ? 'primary' : 'plain'}
         aria-pressed={isSent}
-        onclick={() => onanswer(answerOf(placement))}>{words.send}</Button
+        onclick={() => onanswer(answerOf(placement))}>{t('send')}</Button
       >
       <Button
         tone={isImpossible ? 'primary' : 'plain'}
         aria-pressed={isImpossible}
-        onclick={() => onanswer([IMPOSSIBLE])}>{words.impossible}</Button
+        onclick={() => onanswer([IMPOSSIBLE])}>{t('impossible')}</Button
       >
     </div>
   {:else if outcome.isPossible && outcome.isMisplaced && sent !== null}
-    <p class="text-s text-soft">{words.own}</p>
+    <p class="text-s text-soft">{t('own')}</p>
     <Board {requests} placement={sent} />
-    <p class="text-s text-soft">{words.solution}</p>
+    <p class="text-s text-soft">{t('solution')}</p>
     <Board {requests} placement={outcome.solution} />
   {:else}
-    <p class="text-s text-soft">{outcome.isPossible ? words.solution : words.noSolution}</p>
+    <p class="text-s text-soft">{outcome.isPossible ? t('solution') : t('noSolution')}</p>
     <Board {requests} placement={sent ?? outcome.solution} />
   {/if}
 </div>

@@ -2,7 +2,7 @@
   import type { MomentsResults, MomentsTask } from '#shared/teaching/exercises/moments.ts';
   import Timeline from '../../../../diagrams/timeline/Timeline.svelte';
   import VoteChart from '../../../../ui/VoteChart.svelte';
-  import { momentWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   const { task, results }: { readonly task: MomentsTask; readonly results: MomentsResults | null } = $props();
 </script>
@@ -14,10 +14,10 @@
     {#if solved + misplaced + impossible > 1}
       <VoteChart
         layout="strip"
-        label={words.counts}
+        label={t('counts')}
         choices={results.isPossible
-          ? [words.solved, words.misplaced, words.impossible]
-          : [words.yes, words.impossible]}
+          ? [t('solved'), t('misplaced'), t('impossible')]
+          : [t('yes'), t('impossible')]}
         counts={[results.isPossible ? [solved, misplaced, impossible] : [misplaced, impossible]]}
         right={[results.isPossible ? 0 : 1]}
       />

@@ -3,7 +3,9 @@
   import { DEFAULT_VALUES, type Values } from '#shared/teaching/exercises/values.ts';
   import type { AnswerProps } from '../answer-props.ts';
   import Toggles from './Toggles.svelte';
-  import { quorumWords as t } from './words.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
+  import { formatList } from '#shared/text/lists.ts';
+  import { t } from './messages.ts';
 
   type Props = AnswerProps & {
     /** An older server sends none. */
@@ -34,19 +36,21 @@
 
 {#if outcome === null}
   <Toggles
-    label={t.write(values[1], written.length)}
+    label={t('write', { value: displayName(values[1]), count: written.length })}
     names={COPIES}
     pressed={written}
     copies={{ written, values }}
     onpress={toggle}
   />
   <Toggles
-    label={t.reads}
+    label={t('reads')}
     names={COPIES.map((_, i) => String(i + 1))}
     pressed={[String(reads)]}
     onpress={(count) => change({ written, reads: Number(count) })}
   />
 {:else if outcome.design !== null}
-  <p>{t.designed(outcome.design.written)}</p>
+  <p>{t('designed', { copies: formatList(outcome.design.written) })}</p>
 {/if}
-{#if answer !== null && !isDraft}<p><b>{t.cost(written.length, reads)}</b></p>{/if}
+{#if answer !== null && !isDraft}<p>
+    <b>{t('cost', { w: written.length, r: reads, count: written.length + reads })}</b>
+  </p>{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Values } from '#shared/teaching/exercises/values.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
 
   /** A row of buttons. With `copies`, each shows the value that it holds. */
   type Props = {
@@ -24,7 +25,7 @@
       {name}
       {#if copies !== undefined}
         {@const isWritten = copies.written.includes(name)}
-        <small class={{ written: isWritten }}>{copies.values[isWritten ? 1 : 0]}</small>
+        <small class={{ written: isWritten }}>{displayName(copies.values[isWritten ? 1 : 0])}</small>
       {/if}
     </button>
   {/each}

@@ -3,7 +3,7 @@
   import Fitted from '../../Fitted.svelte';
   import Picture from '../../Picture.svelte';
   import Mark from '../Mark.svelte';
-  import { quorumWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   const { results }: { readonly results: QuorumResults } = $props();
 </script>
@@ -15,9 +15,9 @@
     <table class="tabular">
       <thead>
         <tr>
-          <th scope="col" rowspan="2" class="axis text-soft text-strong">{t.writeAxis}</th>
+          <th scope="col" rowspan="2" class="axis text-soft text-strong">{t('writeAxis')}</th>
           <th scope="colgroup" colspan={results.grid.length} class="axis text-soft text-strong"
-            >{t.readAxis}</th
+            >{t('readAxis')}</th
           >
         </tr>
         <tr
@@ -31,12 +31,12 @@
             {#each row as { count, isStale }, r (r)}
               {#if isStale !== null}
                 <td class={isStale ? 'stale' : 'fresh'}
-                  ><Mark isGood={!isStale} text="{count ?? ''} {isStale ? t.stale : t.fresh}" /></td
+                  ><Mark isGood={!isStale} text="{count ?? ''} {isStale ? t('stale') : t('fresh')}" /></td
                 >
               {:else if count === 0}
                 <td></td>
               {:else}
-                <td class="chosen tint-accent text-accent">{t.votes(count ?? 0)}</td>
+                <td class="chosen tint-accent text-accent">{t('votes', { count: count ?? 0 })}</td>
               {/if}
             {/each}
           </tr>

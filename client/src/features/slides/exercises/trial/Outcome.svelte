@@ -2,7 +2,10 @@
   import type { TrialOutcome } from '#shared/teaching/exercises/trial.ts';
   import Picture from '../../Picture.svelte';
   import Mark from '../Mark.svelte';
-  import { trialWords as t } from './words.ts';
+  import { isolate } from '#shared/text/lists.ts';
+  import { teamName } from '../../../../text/teams/team-names.ts';
+  import Sentence from '../../../../ui/Sentence.svelte';
+  import { t } from './messages.ts';
 
   const { outcome }: { readonly outcome: TrialOutcome } = $props();
 
@@ -10,17 +13,20 @@
 </script>
 
 {#if option !== null}
-  <p>{t.chose(team)}: <b dir="auto">{option.text}</b></p>
+  {@const choice = { option: isolate(option.text), team: team === null ? '' : teamName(team + 1) }}
+  <p><Sentence parts={t.parts(team === null ? 'chose' : 'teamChose', choice)} /></p>
   <dl class="card">
     {#each option.cases as { label, passes, text }, i (i)}
       <dt dir="auto">{label}</dt>
       <dd><Mark isGood={passes} {text} /></dd>
     {/each}
   </dl>
-  {#if option.cases.length > 1}<p>{t.pictured(option.cases[option.pictured]?.label ?? '')}</p>{/if}
+  {#if option.cases.length > 1}<p>
+      {t('pictured', { label: option.cases[option.pictured]?.label ?? '' })}
+    </p>{/if}
   <div><Picture scene={option.scene} /></div>
 {:else if team !== null}
-  <p>{t.noTeamChoice}</p>
+  <p>{t('noTeamChoice')}</p>
 {/if}
 
 <style>

@@ -2,20 +2,32 @@
   import type { TrialResults } from '#shared/teaching/exercises/trial.ts';
   import Fitted from '../../Fitted.svelte';
   import Mark from '../Mark.svelte';
-  import { trialWords as t } from './words.ts';
+  import { formatList } from '#shared/text/lists.ts';
+  import { teamName } from '../../../../text/teams/team-names.ts';
+  import { t } from './messages.ts';
 
   const { results }: { readonly results: TrialResults } = $props();
 
+  const TEAMS_NAMED_MAX = 6;
+
   const hasVotes = $derived(results.options.some(({ votes }) => votes > 0));
+
+  function teamList(teams: readonly number[]): string {
+    if (teams.length > TEAMS_NAMED_MAX) return t('teamCount', { count: teams.length });
+    return formatList(
+      teams.map((team) => teamName(team + 1)),
+      'commas',
+    );
+  }
 </script>
 
 <Fitted>
   <table class={{ roomy: results.cases.length < 3 }}>
     <thead>
       <tr>
-        <th class="text-soft text-strong" scope="col" aria-label={t.option}></th>
+        <th class="text-soft text-strong" scope="col" aria-label={t('option')}></th>
         {#if hasVotes}<th scope="col" class="who text-soft text-strong"
-            >{results.options[0]?.teams === null ? t.votes : t.teams}</th
+            >{results.options[0]?.teams === null ? t('votes') : t('teams')}</th
           >{/if}
         {#each results.cases as label, i (i)}<th class="text-soft text-strong" scope="col" dir="auto"
             >{label}</th
@@ -26,11 +38,11 @@
       {#each results.options as { text, votes, teams, cases }, i (i)}
         <tr>
           <th scope="row" dir="auto">{text}</th>
-          {#if hasVotes}<td class="who tabular">{teams === null ? votes : t.teamList(teams)}</td>{/if}
+          {#if hasVotes}<td class="who tabular">{teams === null ? votes : teamList(teams)}</td>{/if}
           {#each cases ?? [] as { passes, text }, c (c)}
             <td class={passes ? 'passes' : 'fails'}><Mark isGood={passes} {text} /></td>
           {:else}
-            <td class="untried text-soft text-strong" colspan={results.cases.length}>{t.untried}</td>
+            <td class="untried text-soft text-strong" colspan={results.cases.length}>{t('untried')}</td>
           {/each}
         </tr>
       {/each}

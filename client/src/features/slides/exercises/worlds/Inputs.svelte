@@ -1,15 +1,21 @@
 <script lang="ts">
   import type { ReaderInput } from '#shared/teaching/exercises/worlds.ts';
   import Card from '../../Card.svelte';
-  import { worldWords as words } from './words.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
+  import { t } from './messages.ts';
 
   const { inputs }: { readonly inputs: readonly ReaderInput[] } = $props();
 </script>
 
-<Card title={words.inputs}>
+<Card title={t('inputs')}>
   <ol>
     {#each inputs as input, i (i)}
-      <li><span class="tabular">{words.time(input)}</span> {words.input(input)}</li>
+      <li>
+        <span class="tabular">{t('time', { seconds: Math.floor(input.at / 1000) })}</span>
+        {input.kind === 'read'
+          ? t('read')
+          : t('store', { from: input.from, value: displayName(input.value) })}
+      </li>
     {/each}
   </ol>
 </Card>

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { WorldsOutcome, WorldsTask } from '#shared/teaching/exercises/worlds.ts';
   import Inputs from './Inputs.svelte';
-  import { worldWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import Worlds from './Worlds.svelte';
 
   type Props = {
@@ -18,7 +18,7 @@
     <Inputs inputs={task.inputs} />
     {@render choiceButtons()}
   {:else}
-    {#if outcome.choice !== null}<p>{words.chosen(task.choices[outcome.choice] ?? '')}</p>{/if}
+    {#if outcome.choice !== null}<p>{t('chosen', { choice: task.choices[outcome.choice] ?? '' })}</p>{/if}
     <Worlds values={task.values} {outcome} />
   {/if}
 </div>

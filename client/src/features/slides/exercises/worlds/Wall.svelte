@@ -3,7 +3,7 @@
   import VoteChart from '../../../../ui/VoteChart.svelte';
   import Picture from '../../Picture.svelte';
   import Inputs from './Inputs.svelte';
-  import { worldWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import Worlds from './Worlds.svelte';
 
   const { task, results }: { readonly task: WorldsTask; readonly results: WorldsResults | null } = $props();
@@ -20,7 +20,7 @@
     {#if results.counts.reduce((sum, count) => sum + count, 0) > 1}
       <VoteChart
         layout="strip"
-        label={words.counts}
+        label={t('counts')}
         choices={task.choices}
         counts={[results.counts]}
         highlighted={results.choice === null ? [] : [results.choice]}

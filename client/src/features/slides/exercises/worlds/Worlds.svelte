@@ -3,7 +3,8 @@
   import type { WorldsOutcome } from '#shared/teaching/exercises/worlds.ts';
   import Picture from '../../Picture.svelte';
   import Verdict from '../../Verdict.svelte';
-  import { worldWords as words } from './words.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
+  import { t } from './messages.ts';
 
   /** Both worlds: side by side, or one above the other in a narrow box. */
   type Props = {
@@ -13,7 +14,7 @@
   };
   const { outcome, values = DEFAULT_VALUES }: Props = $props();
 
-  const titles = $derived(words.worlds(values[1]));
+  const titles = $derived([t('firstWorld'), t('secondWorld', { value: displayName(values[1]) })]);
 </script>
 
 <div class="worlds">
@@ -23,7 +24,7 @@
       <Picture {scene} />
       {#if verdict !== null}
         <p class={verdict}>
-          <Verdict cell={{ mark: verdict === 'correct' ? 'ok' : 'fail', text: words.verdicts[verdict] }} />
+          <Verdict cell={{ mark: verdict === 'correct' ? 'ok' : 'fail', text: t(`verdict.${verdict}`) }} />
         </p>
       {/if}
     </section>

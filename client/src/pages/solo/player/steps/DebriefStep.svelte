@@ -2,7 +2,7 @@
   import { describeDamage } from '#shared/analysis/damage.ts';
   import ScoreTiles from '../../../../features/decisions/ScoreTiles.svelte';
   import SeatMap from '../../../../features/decisions/SeatMap.svelte';
-  import { roundWords } from '../../../../features/slides/by-hand/words.ts';
+  import { t as roundText } from '../../../../features/slides/by-hand/messages.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
@@ -20,7 +20,7 @@
 
 <Lead text={content.caption} />
 {#if report === null}
-  <p role="status">{content.hasFailed === true ? roundWords.replayFailed : roundWords.loading}</p>
+  <p role="status">{content.hasFailed === true ? roundText('replayFailed') : roundText('loading')}</p>
 {:else if content.seats !== undefined}
   <div data-area="detail">
     <SeatMap seats={content.seats} />
@@ -31,12 +31,12 @@
   <div data-area="detail">
     <p class={['verdict', { damaged: damage !== undefined }]} role="status">
       {#if damage === undefined}
-        {roundWords.noDamage(report.score, labels)}
+        {roundText('noDamage', { count: report.score.fail, label: labels.fail })}
       {:else}
         <b class="text-fail">{describeDamage(damage)}</b>
-        {damage.move === null ? roundWords.byRule : t.move(damage.move, play.isOwn(damage.move.node))}
+        {damage.move === null ? roundText('byRule') : t.move(damage.move, play.isOwn(damage.move.node))}
         {#each moreDamage.slice(0, 1) as next, i (i)}<b class="text-fail">{describeDamage(next)}</b>{/each}
-        {#if moreDamage.length > 1}{roundWords.moreDamage(moreDamage.length - 1)}{/if}
+        {#if moreDamage.length > 1}{roundText('moreDamage', { count: moreDamage.length - 1 })}{/if}
       {/if}
     </p>
     {#if content.hidesScore !== true}<ScoreTiles score={report.score} {labels} />{/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { describeDamage } from '#shared/analysis/damage.ts';
   import DecisionFacts from '../../../../features/decisions/DecisionFacts.svelte';
-  import { roundWords } from '../../../../features/slides/by-hand/words.ts';
+  import { t as roundText } from '../../../../features/slides/by-hand/messages.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
   import { wordDecision } from '../../../../text/decisions.ts';
@@ -16,12 +16,12 @@
 
   const node = $derived(play.node);
   const { moment, side } = $derived(content);
-  const emptyText = $derived(content.hasFailed === true ? roundWords.replayFailed : roundWords.noMoment);
+  const emptyText = $derived(content.hasFailed === true ? roundText('replayFailed') : roundText('noMoment'));
 </script>
 
 <Lead text={content.caption} />
 {#if moment === null}
-  <p role="status">{content.isLoading ? roundWords.loading : emptyText}</p>
+  <p role="status">{content.isLoading ? roundText('loading') : emptyText}</p>
 {:else}
   {@const { move, damage } = moment}
   {@const isOwn = play.isOwn(move.node)}
@@ -35,7 +35,7 @@
       </section>
     {/if}
     <p class="outcome">
-      {t.did(move.node, isOwn, text.option(move.option).deed)}
+      {t.did(move, isOwn)}
       {damage === null ? text.option(move.option).effect : describeDamage(damage)}
     </p>
   </div>

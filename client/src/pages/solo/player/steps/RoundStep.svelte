@@ -1,6 +1,6 @@
 <script lang="ts">
   import { asKnownDecision } from '#shared/systems/decisions.ts';
-  import { roundWords } from '../../../../features/slides/by-hand/words.ts';
+  import { t as roundText } from '../../../../features/slides/by-hand/messages.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
@@ -25,7 +25,7 @@
 </script>
 
 <Lead text={content.caption}>
-  <div class="track" role="img" aria-label={roundWords.progress(share)}>
+  <div class="track" role="img" aria-label={roundText('progress', { percent: Math.round(100 * share) })}>
     <div style:width="{100 * share}%"></div>
   </div>
   <p role="status">{content.isPlaying ? t.ownView : t.roundOver}</p>

@@ -1,8 +1,11 @@
-export const exerciseWords = {
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** An exercise on a phone. */
+export const t = defineMessages({
   label: 'Your turn to decide',
   result: 'Your result',
   open: 'You can change your answer until voting closes.',
   noAnswer: 'No answer since you joined.',
   right: 'Right.',
   wrong: 'Not this time.',
-};
+});

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { lessonsWords } from '#client/src/features/lesson-picker/words.ts';
+import { t as pickerText } from '#client/src/features/lesson-picker/messages.ts';
 import { rosterWords } from '#client/src/pages/console/people/words.ts';
 import { ENGLISH, setLanguageSource } from '#shared/text/catalogue.ts';
 import { clockTime, duration, paceText } from '#client/src/text/format.ts';
@@ -26,8 +26,8 @@ test.each([
 });
 
 test('a count of one takes the singular', () => {
-  expect(lessonsWords.minutes(1, 1)).toBe('1 minute');
-  expect(lessonsWords.minutes(8, 8)).toBe('8 minutes');
+  expect(pickerText('needs', { minutes: 1, about: 'Raft' })).toBe('1 minute · Raft');
+  expect(pickerText('needs', { minutes: 8, about: 'Raft' })).toBe('8 minutes · Raft');
   expect(rosterWords.readiness.count(1, 1)).toBe('1 of 1 student is ready');
   expect(rosterWords.readiness.count(2, 3)).toBe('2 of 3 students are ready');
 });

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
 import {
+  CLASS_COURSE_IDS,
   classMinutes,
   CORE_CLASSES,
   COURSES,
@@ -10,10 +11,9 @@ import {
   REGIONS_ROUND,
   SEMESTER,
 } from '#shared/lessons/courses.ts';
-import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
-import { homework } from '#shared/lessons/english/homework.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
+import { courseTitle, homeworkOfWeek, liveRoundTitle } from '#shared/lessons/titles.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { BUILT_IN, check } from './support.ts';
 
@@ -42,11 +42,10 @@ describe('docs/teaching/lessons.md', () => {
           ? `[Three regions](three-regions.md) (${REGIONS_ROUND.minutes})`
           : `${titleOf(id)} (${minutes})`,
       );
-      parts.unshift(`[${LIVE_ROUND_TITLES[round.id]}](${page}.md) (${round.minutes})`);
+      parts.unshift(`[${liveRoundTitle(round.id)}](${page}.md) (${round.minutes})`);
+      const title = courseTitle(CLASS_COURSE_IDS[index]).replace(/^Class (\d):/, '$1.');
       const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
-      expect(lessonsPage).toContain(
-        `| ${index + 1}. ${CORE_CLASS_TITLES[index]} | ${parts.join(' · ')} | ${classMinutes(round, minutes)} |`,
-      );
+      expect(lessonsPage).toContain(`| ${title} | ${parts.join(' · ')} | ${classMinutes(round, minutes)} |`);
     }
   });
 
@@ -55,7 +54,8 @@ describe('docs/teaching/lessons.md', () => {
       const parts = ids.map((id) => `${titleOf(id)} (${lessonOf(id)?.minutes})`);
       expect(lessonsPage).toContain(`| ${week + 1} | ${parts.join(' · ')} |`);
     }
-    expect(homework).toHaveLength(SEMESTER.length);
+    expect(SEMESTER.map((_, week) => homeworkOfWeek(week + 1))).not.toContain(undefined);
+    expect(homeworkOfWeek(SEMESTER.length + 1)).toBeUndefined();
   });
 
   test('shows a lesson of one’s own that comes out as it promises', () => {

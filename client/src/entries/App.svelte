@@ -20,6 +20,8 @@
   /** The other pages are English only. */
   const AUDIENCES: Partial<Record<Route['name'], Audience>> = {
     home: 'reader',
+    lessons: 'reader',
+    lesson: 'reader',
     join: 'reader',
     replay: 'reader',
     recordings: 'reader',
@@ -78,7 +80,11 @@
         return show('lessons', {}, (await import('../pages/home/LessonsPage.svelte')).default);
       case 'lesson': {
         const id = route.id;
-        return show(`lesson ${id}`, { id }, (await import('../pages/home/LessonPreview.svelte')).default);
+        return show(
+          `lesson ${id}`,
+          { id },
+          (await import('../pages/home/preview/LessonPreview.svelte')).default,
+        );
       }
       case 'editor': {
         const id = route.id;

@@ -7,11 +7,11 @@ const OpenReply = v.object({ code: v.string(), id: v.string(), consoleUrl: v.str
 const GivenReply = v.object({ given: v.array(v.string()) });
 
 /** Opens a class with a built-in lesson (by name) or a custom one. Throws HttpError. */
-export function openLesson(lesson: unknown): Promise<v.InferOutput<typeof OpenReply>> {
+export function openLesson(lesson: unknown, language: string): Promise<v.InferOutput<typeof OpenReply>> {
   return fetchJson('/api/classrooms', OpenReply, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ lesson }),
+    body: JSON.stringify({ lesson, language }),
   });
 }
 
@@ -29,12 +29,19 @@ export async function giveLesson(
   code: string,
   secret: string,
   lesson: unknown,
+  language: string,
   afterLiveRound = false,
   seen?: Seen,
 ): Promise<void> {
   await fetchJson(`/api/classrooms/${encodeURIComponent(code)}/lesson`, v.object({ ok: v.literal(true) }), {
     method: 'POST',
     headers: { 'content-type': 'application/json', Authorization: `Bearer ${secret}` },
-    body: JSON.stringify({ lesson, ref: newRequestId(), seen, ...(afterLiveRound && { afterLiveRound }) }),
+    body: JSON.stringify({
+      lesson,
+      language,
+      ref: newRequestId(),
+      seen,
+      ...(afterLiveRound && { afterLiveRound }),
+    }),
   });
 }

@@ -51,6 +51,12 @@ class Language {
     return this.#loaded.tag;
   }
 
+  /** The reader's languages, best first, whether or not pages are translated into them. */
+  get preferred(): readonly string[] {
+    const asked = this.#requested ?? this.#readersChoice;
+    return asked === null ? navigator.languages : [asked];
+  }
+
   start(): void {
     writeStorage(SETTING, this.#requested, 'tab');
     setLanguageSource(() => this.#shown);
@@ -59,8 +65,9 @@ class Language {
     });
   }
 
-  /** Resolves when a page for this audience can be shown. */
-  async enter(audience: Audience): Promise<void> {
+  /** Resolves when a page for this audience can be shown. `requested` takes the place of the `lang` parameter. */
+  async enter(audience: Audience, requested = this.#requested): Promise<void> {
+    this.#requested = requested;
     this.#audience = audience;
     await waitForTranslation(this.#update());
   }

@@ -12,6 +12,8 @@ export type ClassOptions = {
   readonly overflow?: Overflow | undefined;
   readonly lesson?: Lesson | undefined;
   readonly setup?: SetupId | undefined;
+  /** Of the wall and console. */
+  readonly language?: string | undefined;
   /** What holds in the cluster from its first moment. */
   readonly commands?: readonly Command[];
 };
@@ -21,13 +23,19 @@ export async function startClass(
   store: Store,
   header: Header,
   code: string,
-  { overflow, lesson, setup, commands }: ClassOptions = {},
+  { overflow, lesson, setup, language, commands }: ClassOptions = {},
 ): Promise<{ stored: StoredClassroom; opened: ResumedRecording; secret: string }> {
   const played = { system: header.system, workload: header.workload };
-  const { stored, secret } = StoredClassroom.create(store, header.id, code, overflow, lesson, {
-    setup,
-    played,
-  });
+  const wall = language === undefined ? {} : { language };
+  const { stored, secret } = StoredClassroom.create(
+    store,
+    header.id,
+    code,
+    overflow,
+    lesson,
+    { setup, played },
+    wall,
+  );
   const opened = await createRecording(store, header, commands);
   try {
     await stored.save();

@@ -46,6 +46,7 @@ export class StoredClassroom {
     overflow: Overflow = 'refuse',
     lesson: Lesson | null = null,
     kind: Pick<Act, 'setup' | 'played'> = {},
+    wall: Pick<ClassroomState, 'language'> = {},
   ): { stored: StoredClassroom; secret: string } {
     const secret = newSecret(32);
     const { label, position } = lessonState(lesson);
@@ -55,6 +56,7 @@ export class StoredClassroom {
       offered: [],
       namesShown: false,
       joinUrl: null,
+      ...wall,
       acts: [{ clusters: [id], overflow, ref: null, results: null, lesson: label, ...kind }],
       questions: { asked: [], shown: null },
       lesson: position,

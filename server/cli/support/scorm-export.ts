@@ -2,8 +2,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deflateSync, strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
-import { COURSE_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+import { COURSE_IDS, findLiveRound } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
+import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
 import { PACKAGE_LIST, PackageList, scormTexts, type PackagedHomework } from '#shared/site/scorm-package.ts';
 import { lookUp } from '#shared/base/table.ts';
 import { checkLesson, parseLesson } from '#shared/teaching/checks/check-lesson.ts';
@@ -58,9 +59,11 @@ function packageFiles(built: string, homework: PackagedHomework): Zippable {
 
 /** The assignments are the fragments that `client/src/features/lesson-picker/links.ts` builds. */
 function homeworkOf(subject: string): PackagedHomework {
-  const course = lookUp<string>(COURSE_TITLES, subject);
-  if (course !== undefined) return { id: subject, title: course, assignment: `course=${subject}` };
-  const title = lookUp<string>(LIVE_ROUND_TITLES, subject) ?? lookUp(english, subject)?.title;
+  const course = COURSE_IDS.find((id) => id === subject);
+  if (course !== undefined)
+    return { id: subject, title: courseTitle(course), assignment: `course=${subject}` };
+  const round = findLiveRound(subject);
+  const title = round === null ? lookUp(english, subject)?.title : liveRoundTitle(round.id);
   if (title !== undefined) return { id: subject, title, assignment: `open=${subject}` };
   if (subject !== '-' && !existsSync(subject))
     throw new ProgramError(

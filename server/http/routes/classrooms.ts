@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { formatRoomCode } from '#shared/classroom/room-code.ts';
 import { RequestId } from '#shared/engine/request-id.ts';
 import { LanguageTag } from '#shared/text/language-tag.ts';
+import { builtInLanguageFor } from '#shared/text/scope.ts';
 import { Seen } from '#shared/wire/presses.ts';
 import { linksOf } from '../../access/console-link.ts';
 import { STALE_PRESS } from '../../classrooms/actions/press-log.ts';
@@ -23,7 +24,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     access: 'signed-in',
     doc: {
       request: [
-        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. With `"language": "zh-Hans"`, the lesson runs in [that language](../teaching/languages.md) if it has such a translation, and otherwise as it was written. For free play, send these fields:',
+        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. With `"language": "zh-Hans"`, the lesson runs in [that language](../teaching/languages.md) if it has such a translation, and otherwise as it was written. It also becomes the language of the wall and console, if they have it. For free play, send these fields:',
         '',
         '| Field | Default | Meaning |',
         '|---|---|---|',
@@ -96,13 +97,15 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     const given = v.safeParse(WithLesson, body);
     // A file that could not be opened anyway is not worth checking.
     if (given.success && !creations.has(request.address, clock.now())) throw tooManyCreations();
-    const lesson = given.success ? await loadLesson(context, request, withLanguageTag(given.output)) : null;
+    const wanted = given.success ? withLanguageTag(given.output) : null;
+    const lesson = wanted && (await loadLesson(context, request, wanted));
     const { header, classOptions } =
       lesson === null
         ? setupFrom(body, { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES }, clock.wall())
         : setupWithLesson(lesson, config.MAX_NODES, clock.wall());
     if (!creations.take(request.address, clock.now())) throw tooManyCreations();
-    const { code, secret } = await registry.create(header, classOptions);
+    const language = builtInLanguageFor(wanted?.language)?.tag;
+    const { code, secret } = await registry.create(header, { ...classOptions, language });
     return { status: 201, json: linksOf(code, header.id, secret) };
   } catch (error) {
     if (error instanceof SetupError) throw new ApiError(400, 'refused', error.message);

@@ -1,19 +1,33 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { lessonsWords as t } from './words.ts';
+  import { conceptName, type Concept } from './concepts/concepts.ts';
+  import { t } from './messages.ts';
 
   /** One part of a course: a lesson, a live round or the revision page. */
   type Props = {
     readonly title: string;
+    /** If it may differ from the page's. */
+    readonly titleLanguage?: string | undefined;
     /** Its place under the heading above it, or null where that has no order. */
     readonly position?: number | null;
     readonly details: string;
-    readonly concepts: readonly string[];
+    /** About its translations. */
+    readonly note?: string | null;
+    readonly concepts: readonly Concept[];
     readonly picture: Snippet;
     /** Its buttons and links. */
     readonly children: Snippet;
   };
-  let { title, position = null, details, concepts, picture, children }: Props = $props();
+  let {
+    title,
+    titleLanguage,
+    position = null,
+    details,
+    note = null,
+    concepts,
+    picture,
+    children,
+  }: Props = $props();
 </script>
 
 <li>
@@ -21,13 +35,16 @@
   <div class="text v-stack gap-1">
     <p class="title">
       {#if position !== null}<span class="text-faint">{position}</span>{/if}
-      {title}
+      <span lang={titleLanguage}>{title}</span>
     </p>
     <p class="text-s text-soft">{details}</p>
+    {#if note !== null}<p class="text-xs text-soft">{note}</p>{/if}
     {#if concepts.length > 0}
       <p class="concepts h-wrap gap-1">
-        <span class="unseen">{t.concepts}:</span>
-        {#each concepts as concept (concept)}<span class="concept tint-accent text-xs">{concept}</span>{/each}
+        <span class="unseen">{t('concepts')}:</span>
+        {#each concepts as concept (concept)}<span class="concept tint-accent text-xs"
+            >{conceptName(concept)}</span
+          >{/each}
       </p>
     {/if}
   </div>

@@ -1,12 +1,15 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { translatedTitle } from '#shared/lessons/languages.ts';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
   import type { CatalogueEntry } from './catalogue.ts';
   import CourseCard from './CourseCard.svelte';
   import LessonSketch from './LessonSketch.svelte';
   import { soloLink } from './links.ts';
-  import { lessonsWords as t } from './words.ts';
+  import { t } from './messages.ts';
+  import { translationNote } from './translation-note.ts';
 
   type Props = {
     readonly lesson: CatalogueEntry;
@@ -20,28 +23,46 @@
   };
   let { lesson, position, isGiven, hasLinks, onteach, children }: Props = $props();
 
-  const { id, minutes, minutesAfterRound, file, systemTitle, guide } = $derived(lesson);
-  const name = $derived(file.words.title);
-  const progress = $derived(isGiven ? ` · ${t.given}` : '');
+  const {
+    id,
+    title,
+    minutes,
+    minutesAfterRound: afterRound,
+    file,
+    systemTitle: about,
+    guide,
+  } = $derived(lesson);
+  const needs = $derived(
+    afterRound === minutes
+      ? t('needs', { minutes, about })
+      : t('needsAfterRound', { minutes, afterRound, about }),
+  );
+  const progress = $derived(isGiven ? ` · ${t('given')}` : '');
 </script>
 
 <CourseCard
-  title={name}
+  {title}
+  titleLanguage={translatedTitle(id) === undefined ? SOURCE_LANGUAGE : undefined}
   {position}
-  details={t.needs(minutes, systemTitle, minutesAfterRound) + progress}
+  details={needs + progress}
+  note={translationNote(id)}
   concepts={guide?.concepts ?? []}
 >
   {#snippet picture()}<LessonSketch lesson={file} />{/snippet}
   {#if onteach !== null}
-    <Button size="s" aria-label={t.action(name, t.teach)} onclick={onteach}>{t.teach}</Button>
+    <Button size="s" aria-label={t('action', { title, action: t('teach') })} onclick={onteach}
+      >{t('teach')}</Button
+    >
   {/if}
   {#if hasLinks}
-    <Button size="s" href={soloLink(id)} aria-label={t.action(name, t.tryAlone)}>{t.tryAlone}</Button>
+    <Button size="s" href={soloLink(id)} aria-label={t('action', { title, action: t('tryAlone') })}
+      >{t('tryAlone')}</Button
+    >
   {/if}
   <a
     href={pathOf({ name: 'lesson', id })}
     target={hasLinks ? undefined : '_blank'}
-    aria-label={t.action(name, t.preview)}>{t.preview}</a
+    aria-label={t('action', { title, action: t('preview') })}>{t('preview')}</a
   >
   {@render children()}
 </CourseCard>

@@ -11,6 +11,7 @@
   import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
+  import Sentence from '../../ui/Sentence.svelte';
   import { readStorage, writeStorage } from '../../ui/storage.ts';
   import type { CatalogueEntry } from './catalogue.ts';
   import HomeworkLink from './HomeworkLink.svelte';
@@ -19,8 +20,8 @@
   import LiveRoundCard from './LiveRoundCard.svelte';
   import RevisionCard from './RevisionCard.svelte';
   import { searchLessons } from './search.ts';
-  import { sectionsOf, type Order } from './sections.ts';
-  import { lessonsWords as t } from './words.ts';
+  import { ORDERS, sectionsOf, type Order } from './sections.ts';
+  import { t } from './messages.ts';
 
   /** The built-in lessons as cards, by topic, by time or by week. */
   type Props = {
@@ -39,13 +40,17 @@
   let { given, hasLinks, onchoose, onchooseRound, toolbar, status }: Props = $props();
 
   const STORAGE_KEY = 'lessons-order';
-  const orders = Object.entries(t.orders).map(([value, label]) => ({ value: value as Order, label }));
+  const orders = $derived(ORDERS.map((value) => ({ value, label: t(`order.${value}`) })));
   const catalogue = import('./catalogue.ts');
-  let order = $state<Order>(orders.find(({ value }) => value === readStorage(STORAGE_KEY))?.value ?? 'topic');
+  let order = $state<Order>(ORDERS.find((known) => known === readStorage(STORAGE_KEY)) ?? 'topic');
   let query = $state('');
 
   const isSearching = $derived(query.trim() !== '');
   const shownOrder = $derived(isSearching ? 'topic' : order);
+
+  function foundText(count: number): string {
+    return count === 0 ? t('foundNothing') : t('found', { count });
+  }
 
   function minutesOf(lessons: readonly CatalogueEntry[]): number {
     const minutes = lessons.map(({ id, minutesAfterRound }) =>
@@ -65,10 +70,10 @@
 {/snippet}
 
 <div class="toolbar">
-  <input type="search" aria-label={t.search} placeholder={t.searchHint} bind:value={query} />
+  <input type="search" aria-label={t('search')} placeholder={t('searchHint')} bind:value={query} />
   <!-- Whoever gives a course finds it again for its next lesson. -->
   <Segmented
-    label={t.order}
+    label={t('order')}
     hideLabel
     compact
     options={orders}
@@ -81,20 +86,22 @@
   {@render toolbar()}
 </div>
 {#if shownOrder === 'semester'}
-  <p class="soft">{t.aboutSemester(SEMESTER.length)}</p>
-  <HomeworkLink label={t.share.course} link={courseHomeworkLink('ten-weeks')} />
+  <p class="soft">{t('aboutSemester', { weeks: SEMESTER.length })}</p>
+  <HomeworkLink label={t('share.course')} link={courseHomeworkLink('ten-weeks')} />
 {:else if shownOrder === 'topic' && !isSearching}
-  <p class="soft">{t.aboutCore}</p>
+  <p class="soft">{t('aboutCore')}</p>
 {/if}
 {#await catalogue then { CATALOGUE, LISTED }}
   {@const found = isSearching ? searchLessons(CATALOGUE, query) : LISTED}
-  <p class={isSearching ? 'soft' : 'unseen'} aria-live="polite">{isSearching ? t.found(found.length) : ''}</p>
+  <p class={isSearching ? 'soft' : 'unseen'} aria-live="polite">
+    {isSearching ? foundText(found.length) : ''}
+  </p>
   {#each sectionsOf(found, shownOrder) as section (section.title)}
     {@const round = isSearching ? undefined : section.round}
     <header>
       <svelte:element this={hasLinks ? 'h2' : 'h3'} class="text-l">{section.title}</svelte:element>
       {#if round !== undefined}
-        <p class="soft">{t.classMinutes(classMinutes(round, minutesOf(section.lessons)))}</p>
+        <p class="soft">{t('classMinutes', { minutes: classMinutes(round, minutesOf(section.lessons)) })}</p>
       {/if}
     </header>
     <ul class="v-stack gap-4">
@@ -115,10 +122,13 @@
       {/each}
       {#if round === OPENING_ROUNDS.at(-1)}<RevisionCard {hasLinks} />{/if}
     </ul>
-    {#if section.homework !== undefined}<p class="soft"><b>{t.homework}:</b> {section.homework}</p>{/if}
+    {#if section.homework !== undefined}<p class="soft">
+        <Sentence parts={t.parts('atHome', { task: section.homework })} />
+      </p>{/if}
   {/each}
+  <p class="soft">{t('modelWritten')}</p>
 {:catch}
-  <p role="alert">{t.failed}</p>
+  <p role="alert">{t('failed')}</p>
   <div><Button onclick={() => location.reload()}>{common('reload')}</Button></div>
 {/await}
 

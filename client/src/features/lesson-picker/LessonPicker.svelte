@@ -4,7 +4,7 @@
   import LessonList from './LessonList.svelte';
   import PickStatus from './PickStatus.svelte';
   import { LessonFileError, readLessonFile } from './lesson-file.ts';
-  import { lessonsWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Chooses a built-in lesson or a lesson file. Progress and refusals appear where the choice was made. */
   type Props = {
@@ -35,7 +35,7 @@
     try {
       const lesson = await load();
       if (confirm !== undefined && !(await confirm())) return;
-      pick = { id, kind: 'busy', text: id === null ? t.ownFile.checking(title) : t.opening };
+      pick = { id, kind: 'busy', text: id === null ? t('ownFile.checking', { file: title }) : t('opening') };
       await start(lesson, title);
       pick = null;
     } catch (error) {
@@ -56,8 +56,10 @@
 
   function describe(error: unknown, fileName: string | null): string {
     if (error instanceof LessonFileError) return error.message;
-    if (!(error instanceof HttpError) || error.message === '') return t.unreachable;
-    return fileName === null ? t.refused(error.message) : t.ownFile.refused(fileName, error.message);
+    if (!(error instanceof HttpError) || error.message === '') return t('unreachable');
+    return fileName === null
+      ? t('refused', { reason: error.message })
+      : t('ownFile.refused', { file: fileName, reason: error.message });
   }
 
   async function chooseFile(file: File | undefined): Promise<void> {
@@ -80,7 +82,7 @@
 <div
   class={['picker v-stack contained gap-3', { over: isDraggedOver }]}
   role="group"
-  aria-label={t.picker}
+  aria-label={t('picker')}
   ondragover={(event) => {
     event.preventDefault();
     isDraggedOver = true;
@@ -91,14 +93,12 @@
   <LessonList
     {given}
     {hasLinks}
-    onchoose={canTeach
-      ? ({ id, file }) => void choose(id, file.words.title, () => Promise.resolve(id))
-      : null}
+    onchoose={canTeach ? ({ id, title }) => void choose(id, title, () => Promise.resolve(id)) : null}
     onchooseRound={startRound === undefined ? null : (round) => void chooseRound(round)}
   >
     {#snippet toolbar()}
       <label class="file">
-        {t.ownFile.choose}
+        {t('ownFile.choose')}
         <input class="unseen" type="file" accept=".json,application/json" {onchange} />
       </label>
       {#if pick !== null && pick.id === null}<PickStatus {pick} />{/if}

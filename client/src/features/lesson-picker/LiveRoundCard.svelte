@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { LiveRound } from '#shared/lessons/courses.ts';
-  import { LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+  import { liveRoundTitle } from '#shared/lessons/titles.ts';
   import Button from '../../ui/Button.svelte';
   import BoardThumbnail from './BoardThumbnail.svelte';
+  import type { Concept } from './concepts/concepts.ts';
   import CourseCard from './CourseCard.svelte';
   import { planLink, soloLink } from './links.ts';
-  import { lessonsWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   type Props = {
     readonly round: LiveRound;
@@ -19,22 +20,35 @@
   };
   let { round, isGiven, hasLinks, onteach, children }: Props = $props();
 
-  const { about, concepts } = $derived(t.rounds[round.id]);
-  const title = $derived(LIVE_ROUND_TITLES[round.id]);
-  const details = $derived(t.needs(round.minutes, about) + (isGiven ? ` · ${t.given}` : ''));
+  const CONCEPTS: Readonly<Record<LiveRound['id'], readonly Concept[]>> = {
+    'live-class': ['network-partition', 'quorum', 'split-brain'],
+    'live-regions': ['partial-partition', 'leader-election', 'split-brain'],
+    'live-reads': ['stale-read', 'latency'],
+    'live-shop': ['cp-or-ap', 'cost-of-an-anomaly'],
+  };
+
+  const about = $derived(t(`about.${round.id}`));
+  const title = $derived(liveRoundTitle(round.id));
+  const details = $derived(
+    t('needs', { minutes: round.minutes, about }) + (isGiven ? ` · ${t('given')}` : ''),
+  );
 </script>
 
-<CourseCard {title} {details} {concepts}>
+<CourseCard {title} {details} concepts={CONCEPTS[round.id]}>
   {#snippet picture()}
     <div class="sketch centered"><BoardThumbnail board={round.board} /></div>
   {/snippet}
   {#if onteach !== null}
-    <Button size="s" aria-label={t.action(title, t.teach)} onclick={onteach}>{t.teach}</Button>
+    <Button size="s" aria-label={t('action', { title, action: t('teach') })} onclick={onteach}
+      >{t('teach')}</Button
+    >
   {/if}
   {#if hasLinks}
-    <Button size="s" href={soloLink(round.id)} aria-label={t.action(title, t.tryAlone)}>{t.tryAlone}</Button>
+    <Button size="s" href={soloLink(round.id)} aria-label={t('action', { title, action: t('tryAlone') })}
+      >{t('tryAlone')}</Button
+    >
   {/if}
-  <a href={planLink(round)} target={hasLinks ? undefined : '_blank'}>{t.teachingPlan}</a>
+  <a href={planLink(round)} target={hasLinks ? undefined : '_blank'}>{t('teachingPlan')}</a>
   {@render children()}
 </CourseCard>
 

@@ -3,14 +3,14 @@
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
   import CourseCard from './CourseCard.svelte';
-  import { lessonsWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   let { hasLinks }: { readonly hasLinks: boolean } = $props();
 
-  const { title, details, concepts, open } = t.revision;
+  const title = $derived(t('revision.title'));
 </script>
 
-<CourseCard {title} {details} {concepts}>
+<CourseCard {title} details={t('revision.details')} concepts={['definitions', 'real-systems', 'self-test']}>
   {#snippet picture()}<div class="centered text-accent" aria-hidden="true">
       <ListChecks size={48} />
     </div>{/snippet}
@@ -18,7 +18,7 @@
     size="s"
     href={pathOf({ name: 'revision' })}
     target={hasLinks ? undefined : '_blank'}
-    aria-label={t.action(title, open)}>{open}</Button
+    aria-label={t('action', { title, action: t('revision.open') })}>{t('revision.open')}</Button
   >
 </CourseCard>
 

@@ -1,31 +1,30 @@
 <script lang="ts">
   import Button from '../../ui/Button.svelte';
-  import { lessonsWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Saves homework as a SCORM package. `fragment`: of the homework's link. */
   let { fragment }: { readonly fragment: string } = $props();
 
-  const t = lessonsWords.share;
-  let status = $state<string>(t.scormText);
+  let status = $state<string | null>(null);
   let isBusy = $state(false);
 
   async function save(): Promise<void> {
     if (isBusy) return;
     isBusy = true;
-    status = t.scormBusy;
+    status = t('share.scormBusy');
     try {
       const { saveScormPackage } = await import('./scorm-download.ts');
-      status = t.scormSaved(await saveScormPackage(fragment));
+      status = t('share.scormSaved', { file: await saveScormPackage(fragment) });
     } catch {
-      status = t.scormFailed;
+      status = t('share.scormFailed');
     }
     isBusy = false;
   }
 </script>
 
 <div>
-  <Button size="s" aria-disabled={isBusy} onclick={() => void save()}>{t.scorm}</Button>
-  <p class="text-soft break-anywhere" aria-live="polite">{status}</p>
+  <Button size="s" aria-disabled={isBusy} onclick={() => void save()}>{t('share.scorm')}</Button>
+  <p class="text-soft break-anywhere" aria-live="polite">{status ?? t('share.scormText')}</p>
 </div>
 
 <style>

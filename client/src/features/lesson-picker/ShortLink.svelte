@@ -5,23 +5,25 @@
   import { saveText } from '../../ui/download.ts';
   import { isStaticSite } from '../../ui/site.ts';
   import { lessonFileText } from './lesson-file.ts';
-  import { absoluteLink, sharedFileLink } from './links.ts';
-  import { lessonsWords } from './words.ts';
+  import { absoluteLink, inLanguage, sharedFileLink } from './links.ts';
+  import { t } from './messages.ts';
 
   /** A teacher's own lesson as a file, and a link that opens it. `lesson` is without the teacher's notes. */
-  let { lesson }: { readonly lesson: object } = $props();
+  let { lesson, language }: { readonly lesson: object; readonly language: string | null } = $props();
 
-  const t = lessonsWords.share;
   // A corrected lesson gets another name, so that it is not mistaken for the earlier file.
   const name = $derived(`homework-${'id' in lesson ? String(lesson.id) : ''}-${contentVersion(lesson)}`);
   const file = $derived(`${name}.json`);
 </script>
 
-<b>{t.shortLink}</b>
-<CopyText label={t.shortLink} text={absoluteLink(sharedFileLink(name))} />
+<b>{t('share.shortLink')}</b>
+<CopyText label={t('share.shortLink')} text={absoluteLink(inLanguage(sharedFileLink(name), language))} />
 <div>
   <Button size="s" onclick={() => saveText(file, 'application/json', lessonFileText(lesson))}
-    >{t.saveFile}</Button
+    >{t('share.saveFile')}</Button
   >
 </div>
-<p class="text-soft break-anywhere text-s">{t.withFile(file)} {isStaticSite ? t.besideSite : ''}</p>
+<p class="text-soft break-anywhere text-s">
+  {t('share.withFile', { file })}
+  {isStaticSite ? t('share.besideSite') : ''}
+</p>

@@ -4,7 +4,7 @@
   import type { LessonSource } from './links.ts';
   import { openClass } from './open-class.ts';
   import PickStatus from './PickStatus.svelte';
-  import { lessonsWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Opens a class with one lesson. Progress and refusals appear after the button. */
   type Props = {
@@ -19,13 +19,16 @@
 
   async function teach(): Promise<void> {
     if (pick?.kind === 'busy') return;
-    pick = { kind: 'busy', text: t.opening };
+    pick = { kind: 'busy', text: t('opening') };
     try {
       await openClass(lesson, title);
       pick = null;
     } catch (error) {
       const hasReason = error instanceof HttpError && error.message !== '';
-      pick = { kind: 'refused', text: hasReason ? t.refused(error.message) : t.unreachable };
+      pick = {
+        kind: 'refused',
+        text: hasReason ? t('refused', { reason: error.message }) : t('unreachable'),
+      };
     }
   }
 </script>

@@ -1,6 +1,6 @@
 import { CHECK_SECONDS_MAX, limitError } from '#shared/teaching/checks/limit-error.ts';
 import type { DryRun, DryRunEvent, Problem } from './dry-run.ts';
-import { lessonsWords } from './words.ts';
+import { t } from './errors/messages.ts';
 
 /** How long an outdated run may go on, in milliseconds. Most end sooner, and a new worker would start cold. */
 const GRACE_MS = 1000;
@@ -86,7 +86,7 @@ export class BotPlayer {
   #startWorker(): Worker {
     const worker = new Worker(new URL('./dry-run-worker.ts', import.meta.url), { type: 'module' });
     worker.addEventListener('message', ({ data }: MessageEvent<DryRunEvent>) => this.#receive(data));
-    worker.addEventListener('error', () => this.#fail({ place: '', text: lessonsWords.botsFailed }));
+    worker.addEventListener('error', () => this.#fail({ place: '', text: t('botsFailed') }));
     return worker;
   }
 }

@@ -4,18 +4,22 @@ import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
 import { COURSES, positionOf, roundBefore } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
+import { translatedTitle } from '#shared/lessons/languages.ts';
 import { Lesson } from '#shared/teaching/lesson.ts';
+import { ENGLISH, withLanguage } from '#shared/text/catalogue.ts';
+import { conceptName } from './concepts/concepts.ts';
 import { GUIDES, type Guide } from './guides.ts';
-import { lessonsWords } from './words.ts';
+import { t } from './messages.ts';
 
-/** A built-in lesson, as the page of lessons and the console offer it. */
+/** A built-in lesson, as the page of lessons and the console offer it. Its texts follow the page's language. */
 export type CatalogueEntry = {
   readonly id: string;
   readonly minutes: number;
   /** Less than `minutes` if the live round before it covers a part. */
   readonly minutesAfterRound: number;
-  /** The lesson as a lesson file. */
+  /** The lesson as a lesson file, in English. */
   readonly file: Lesson;
+  readonly title: string;
   readonly systemTitle: string;
   readonly guide: Guide | null;
   /** Everything that a search looks at. */
@@ -38,10 +42,25 @@ export const CATALOGUE: readonly CatalogueEntry[] = inTeachingOrder.map((facts) 
     ({ system }) => (system === undefined ? [] : [system, titleOf(system)]),
   );
   const texts = [id, words.title, words.question, words.interview, words.term?.name ?? ''];
-  const keywords = [...texts, ...(guide?.concepts ?? []), ...systems].join(' ');
-  const systemTitle = COMPARING_LESSONS.includes(id) ? lessonsWords.severalSystems : titleOf(script.system);
+  const concepts = (): string[] => guide?.concepts.map(conceptName) ?? [];
+  const englishKeywords = [...texts, ...withLanguage(ENGLISH, concepts), ...systems];
   const minutesAfterRound = roundBefore(id) === null ? minutes : afterLiveRound(file).minutes;
-  return { id, minutes, minutesAfterRound, file, systemTitle, guide, keywords };
+  return {
+    id,
+    minutes,
+    minutesAfterRound,
+    file,
+    guide,
+    get title() {
+      return translatedTitle(id) ?? words.title;
+    },
+    get systemTitle() {
+      return COMPARING_LESSONS.includes(id) ? t('severalSystems') : titleOf(script.system);
+    },
+    get keywords() {
+      return [...englishKeywords, this.title, ...concepts()].join(' ');
+    },
+  };
 });
 
 /** What the lists offer. Addresses and searches find the whole catalogue. */

@@ -2,9 +2,7 @@ import { FileTextError } from '#shared/base/file-text.ts';
 import { withVersion } from '#shared/teaching/lesson-version.ts';
 import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { readFile } from '../../ui/read-file.ts';
-import { lessonsWords } from './words.ts';
-
-const t = lessonsWords.ownFile;
+import { t } from './errors/messages.ts';
 
 const FILE_KIB_MAX = LESSON_LIMITS.bytes / 1024;
 
@@ -16,22 +14,24 @@ export class LessonFileError extends Error {
 /** The JSON object in a lesson file; the server checks its fields. Throws LessonFileError. */
 export async function readLessonFile(file: File, kibMax = FILE_KIB_MAX): Promise<object> {
   const kib = Math.ceil(file.size / 1024);
-  if (kib > kibMax) throw new LessonFileError(t.tooLarge(file.name, kib, kibMax));
+  if (kib > kibMax) throw new LessonFileError(t('tooLarge', { file: file.name, kib, max: kibMax }));
   const text = await readFile(file).catch((error: unknown) => {
     throw error instanceof FileTextError
-      ? new LessonFileError(t.unreadable(file.name, error.message))
+      ? new LessonFileError(t('unreadable', { file: file.name, reason: error.message }))
       : error;
   });
-  if (text.trim() === '') throw new LessonFileError(t.empty(file.name));
+  if (text.trim() === '') throw new LessonFileError(t('empty', { file: file.name }));
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
     // The second parser may fail to load, or run out of stack.
-    throw new LessonFileError(await describeSyntaxError(file.name, text).catch(() => t.noObject(file.name)));
+    throw new LessonFileError(
+      await describeSyntaxError(file.name, text).catch(() => t('noObject', { file: file.name })),
+    );
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw new LessonFileError(t.noObject(file.name));
+    throw new LessonFileError(t('noObject', { file: file.name }));
   return value;
 }
 
@@ -43,13 +43,13 @@ async function describeSyntaxError(name: string, text: string): Promise<string> 
     text,
     {
       onError: (code, _offset, _length, line, column) => {
-        const cause = t.syntaxCauses[printParseErrorCode(code)] ?? t.unexpected;
-        messages.push(t.syntax(name, line + 1, column + 1, cause));
+        const cause = t.lookUp(`syntax.${printParseErrorCode(code)}`, { brace: '}' }) ?? t('unexpected');
+        messages.push(t('syntax', { file: name, line: line + 1, column: column + 1, cause }));
       },
     },
     { disallowComments: true },
   );
-  return messages[0] ?? t.noObject(name);
+  return messages[0] ?? t('noObject', { file: name });
 }
 
 /** A lesson as the text of a file: indented, unless that would take it past the size limit. */

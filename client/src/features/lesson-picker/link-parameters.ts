@@ -12,6 +12,7 @@ const KEYS = [
   'open',
   'shared',
   'file',
+  'lang',
 ] as const;
 
 /** The parameters of a link to solo.html. A flag has the empty string as its value. */
@@ -38,6 +39,12 @@ export function linkParameters(part: string): LinkParameters {
 export function idIn(value: string | undefined): string | null {
   const joined = (value ?? '').replace(/^3D/, '').replaceAll('- ', '-');
   return /^[a-z0-9]+(?:-+[a-z0-9]+)*/.exec(joined.toLowerCase())?.[0] ?? null;
+}
+
+/** The language that a link's fragment fixes, or null. */
+export function languageInFragment(fragment: string): string | null {
+  const { lang = '' } = linkParameters(fragment);
+  return /^[a-z]{2,3}(?:-[\dA-Za-z]{2,8}){0,3}\b/.exec(lang.replace(/^3D/, ''))?.[0] ?? null;
 }
 
 function repaired(part: string): string {

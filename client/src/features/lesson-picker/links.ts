@@ -7,7 +7,7 @@ import { packJson, unpackJson } from '#shared/packing/packed-json.ts';
 import { serverPath } from '../../ui/server-path.ts';
 import { isStaticSite } from '../../ui/site.ts';
 import { linkParameters } from './link-parameters.ts';
-import { lessonsWords } from './words.ts';
+import { t } from './errors/messages.ts';
 
 /*
  * Links to solo.html. Their parameters are in the fragment, which is never sent to the web host and so survives its
@@ -21,8 +21,6 @@ export type LessonSource = string | object;
 export class LessonLinkError extends Error {
   override readonly name = 'LessonLinkError';
 }
-
-const t = lessonsWords.link;
 
 /** A lesson or a live round for one player, with nothing to hand in. */
 export function soloLink(lesson: LessonSource): string {
@@ -93,6 +91,11 @@ export function sharedFileLink(name: string): string {
   return homeworkPath(`shared=${encodeURIComponent(name)}`);
 }
 
+/** A link that is in this language for everybody. With null, each reader gets their own. */
+export function inLanguage(link: string, language: string | null): string {
+  return language === null ? link : link.replace('#', `#lang=${language}&`);
+}
+
 export function resultsLink(): string {
   return serverPath('/solo.html#results');
 }
@@ -145,12 +148,14 @@ export function unpackLesson(data: string): object {
   if ('problem' in unpacked && data.startsWith('3D')) unpacked = unpackJson(data.slice(2), LESSON_BYTES_MAX);
   if ('problem' in unpacked)
     throw new LessonLinkError(
-      unpacked.problem === 'damaged' ? t.damaged : t.tooLarge(LESSON_BYTES_MAX / 1024),
+      unpacked.problem === 'damaged'
+        ? t('link.damaged')
+        : t('link.tooLarge', { max: LESSON_BYTES_MAX / 1024 }),
     );
   const { value } = unpacked;
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw new LessonLinkError(t.damaged);
-  if (isNewerLesson(value)) throw new LessonLinkError(t.newer);
+    throw new LessonLinkError(t('link.damaged'));
+  if (isNewerLesson(value)) throw new LessonLinkError(t('link.newer'));
   // Progress is stored by a lesson's contents, which must not depend on whether the link names its version.
   const { version, ...lesson } = value as Record<string, unknown>;
   return version === LESSON_VERSION ? lesson : value;

@@ -1,11 +1,12 @@
 import { openLesson } from '../../net/lessons.ts';
 import { goToConsole } from './go-to-console.ts';
+import { PAGE_LANGUAGES, startingLanguage } from './lesson-languages.ts';
 import type { LessonSource } from './links.ts';
 import { saveRecentClassroom } from './recent.ts';
 
-/** Opens a class with a lesson and goes to its console. Throws HttpError. */
+/** Opens a class with a lesson in the teacher's language, and goes to its console. Throws HttpError. */
 export async function openClass(lesson: LessonSource, title: string): Promise<void> {
-  const opened = await openLesson(lesson);
+  const opened = await openLesson(lesson, startingLanguage(lesson, PAGE_LANGUAGES));
   saveRecentClassroom({ id: opened.id, code: opened.code, title, openedAt: Date.now() });
   goToConsole(opened);
 }

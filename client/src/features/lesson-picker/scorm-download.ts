@@ -1,7 +1,7 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
-import { lookUp } from '#shared/base/table.ts';
-import { COURSE_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+import { COURSE_IDS, findLiveRound } from '#shared/lessons/courses.ts';
+import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
 import { PACKAGE_LIST, PackageList, scormTexts } from '#shared/site/scorm-package.ts';
 import { saveBlob } from '../../ui/download.ts';
 import { serverPath } from '../../ui/server-path.ts';
@@ -29,11 +29,14 @@ export async function saveScormPackage(fragment: string): Promise<string> {
 }
 
 function labelOf(fragment: string): { readonly id: string; readonly title: string } {
-  const parameters = linkParameters(fragment);
-  const lesson = lessonInFragment(fragment) ?? CATALOGUE.find(({ id }) => id === parameters.open)?.file;
+  const { open, course } = linkParameters(fragment);
+  const lesson = lessonInFragment(fragment);
   if (v.is(Titled, lesson)) return { id: lesson.id, title: lesson.words.title };
-  const id = Object.values(parameters).join('-');
-  return { id, title: lookUp<string>({ ...COURSE_TITLES, ...LIVE_ROUND_TITLES }, id) ?? id };
+  const id = course ?? open ?? '';
+  const [round, courseId] = [findLiveRound(id), COURSE_IDS.find((known) => known === id)];
+  if (round !== null) return { id, title: liveRoundTitle(round.id) };
+  if (courseId !== undefined) return { id, title: courseTitle(courseId) };
+  return { id, title: CATALOGUE.find((entry) => entry.id === id)?.title ?? id };
 }
 
 async function fetchFile(file: string): Promise<Response> {

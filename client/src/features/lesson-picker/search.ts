@@ -1,4 +1,7 @@
-/** The lessons in whose keywords every word of the query begins a word. Case and punctuation do not matter. */
+/** Chinese has no spaces, so each of its characters counts as a word. */
+const WORD = /\p{sc=Han}|(?:(?!\p{sc=Han})[\p{L}\p{N}])+/gu;
+
+/** The lessons in whose keywords every word of the query begins a word. Case, accents and punctuation do not matter. */
 export function searchLessons<Lesson extends { readonly keywords: string }>(
   lessons: readonly Lesson[],
   query: string,
@@ -11,8 +14,9 @@ export function searchLessons<Lesson extends { readonly keywords: string }>(
 }
 
 function wordsOf(text: string): string[] {
+  const plain = text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
   // Lesson IDs begin with a padded number, which older course plans give as "5".
-  return (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map((word) => word.replace(/^0(?=\d)/, ''));
+  return (plain.match(WORD) ?? []).map((word) => word.replace(/^0(?=\d)/, ''));
 }
 
 function singular(word: string): string {

@@ -1,4 +1,5 @@
 import {
+  CLASS_COURSE_IDS,
   CORE_CLASSES,
   OPENING_ROUNDS,
   positionOf,
@@ -7,11 +8,11 @@ import {
   UNITS,
   type LiveRound,
 } from '#shared/lessons/courses.ts';
-import { CORE_CLASS_TITLES, UNIT_TITLES } from '#shared/lessons/english/courses.ts';
-import { homework } from '#shared/lessons/english/homework.ts';
-import { lessonsWords as t } from './words.ts';
+import { courseTitle, homeworkOfWeek, unitTitle } from '#shared/lessons/titles.ts';
+import { t } from './messages.ts';
 
-export type Order = keyof typeof t.orders;
+export const ORDERS = ['topic', 'time', 'semester'] as const;
+export type Order = (typeof ORDERS)[number];
 
 type Listed = { readonly id: string; readonly minutes: number };
 
@@ -41,27 +42,27 @@ export function sectionsOf<Lesson extends Listed>(
   const among = (ids: readonly string[]): Lesson[] => lessons.filter(({ id }) => ids.includes(id));
   const sections: Record<Order, () => Section<Lesson>[]> = {
     topic: () => [
-      ...CORE_CLASSES.map((ids, index) => ({
-        title: t.coreClass(index + 1, CORE_CLASS_TITLES[index] ?? ''),
-        lessons: among(ids),
+      ...CLASS_COURSE_IDS.map((course, index) => ({
+        title: courseTitle(course),
+        lessons: among(CORE_CLASSES[index] ?? []),
         round: OPENING_ROUNDS[index],
       })),
       ...UNIT_IDS.filter((unit) => unit !== 'core').map((unit) => ({
-        title: UNIT_TITLES[unit],
+        title: unitTitle(unit),
         lessons: among(UNITS[unit]),
       })),
-      { title: t.unlisted, lessons: lessons.filter(({ id }) => positionOf(id) === null) },
+      { title: t('unlisted'), lessons: lessons.filter(({ id }) => positionOf(id) === null) },
     ],
     time: () =>
       TIMES.map(([least, most]) => ({
-        title: t.minutes(least, most),
+        title: t('minutes', { least, most }),
         lessons: lessons.filter(({ minutes }) => minutes >= least && minutes <= most),
       })),
     semester: () =>
       SEMESTER.map((ids, week) => ({
-        title: t.week(week + 1),
+        title: t('week', { number: week + 1 }),
         lessons: among(ids),
-        homework: homework[week],
+        homework: homeworkOfWeek(week + 1),
         round: OPENING_ROUNDS[week],
       })),
   };

@@ -4,7 +4,7 @@
   import { lessonFileText } from '../../features/lesson-picker/lesson-file.ts';
   import { deckLink, homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
   import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
-  import { lessonsWords } from '../../features/lesson-picker/words.ts';
+  import { t as pickerText } from '../../features/lesson-picker/messages.ts';
   import { isStaticSite } from '../../ui/site.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -31,17 +31,17 @@
       disabled={!isReady}
     />{/if}
   <Button href={isReady ? soloLink(lesson) : undefined} target="_blank" disabled={!isReady}
-    >{lessonsWords.tryAlone}</Button
+    >{pickerText('tryAlone')}</Button
   >
   <Button disabled={!isReady} onclick={() => (isSharing = true)}>{t.share}</Button>
   <Button href={isReady ? deckLink(lesson) : undefined} target="_blank" disabled={!isReady}
-    >{lessonsWords.slides}</Button
+    >{pickerText('slides')}</Button
   >
   <Button onclick={save}>{t.save}</Button>
 </div>
 
 <Dialog title={t.share} bind:open={isSharing}>
-  <HomeworkLink label={lessonsWords.share.lesson} link={homeworkLink(lesson)} />
+  <HomeworkLink label={pickerText('share.lesson')} link={homeworkLink(lesson)} />
   <p>{t.shareText}</p>
 </Dialog>
 

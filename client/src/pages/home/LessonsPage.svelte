@@ -4,6 +4,7 @@
   import { openClass } from '../../features/lesson-picker/open-class.ts';
   import { t as common } from '../../text/messages.ts';
   import { PRODUCT_NAME } from '../../text/product.ts';
+  import LanguageChooser from '../../ui/LanguageChooser.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isStaticSite } from '../../ui/site.ts';
@@ -42,6 +43,7 @@
     <a href={pathOf({ name: 'challenge', id: null })}>{t('challenges')}</a>
     <a href={pathOf({ name: 'interview', code: null })}>{t('interview')}</a>
   </nav>
+  <LanguageChooser />
 </Page>
 
 <style>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { CLASS_COURSE_IDS, COURSES, findLiveRound, LIVE_ROUNDS } from '#shared/lessons/courses.ts';
-  import { COURSE_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
   import { LESSONS } from '#shared/lessons/index.ts';
+  import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { courseHomeworkLink, homeworkLink } from '../../features/lesson-picker/links.ts';
-  import { lessonsWords } from '../../features/lesson-picker/words.ts';
+  import { t as pickerText } from '../../features/lesson-picker/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { t } from './messages.ts';
@@ -35,16 +35,16 @@
   >
     <optgroup label={t('homework.course')}>
       {#each courses as id (id)}
-        <option value={courseHomeworkLink(id)}>{optionText(COURSE_TITLES[id], COURSES[id])}</option>
+        <option value={courseHomeworkLink(id)}>{optionText(courseTitle(id), COURSES[id])}</option>
       {/each}
     </optgroup>
     <optgroup label={t('homework.round')}>
       {#each LIVE_ROUNDS as { id } (id)}
-        <option value={homeworkLink(id)}>{optionText(LIVE_ROUND_TITLES[id], [id])}</option>
+        <option value={homeworkLink(id)}>{optionText(liveRoundTitle(id), [id])}</option>
       {/each}
     </optgroup>
   </select>
-  <HomeworkLink label={lessonsWords.share.lesson} {link} />
+  <HomeworkLink label={pickerText('share.lesson')} {link} />
 </Dialog>
 
 <style>

@@ -11,8 +11,9 @@
   import { soloLink } from '../../features/lesson-picker/links.ts';
   import { openClass } from '../../features/lesson-picker/open-class.ts';
   import { sectionsOf } from '../../features/lesson-picker/sections.ts';
-  import { lessonsWords as t } from '../../features/lesson-picker/words.ts';
+  import { t as pickerText } from '../../features/lesson-picker/messages.ts';
   import Sentence from '../../ui/Sentence.svelte';
+  import { t } from './messages.ts';
 
   /** `/interview` and `/interview/CODE`: a question for each lesson, with what the run of a class says to it. */
   let { code }: { readonly code: string | null } = $props();
@@ -38,14 +39,18 @@
     try {
       await openClass(id, title);
     } catch (error) {
-      failure = error instanceof HttpError && error.message !== '' ? error.message : t.unreachable;
+      failure =
+        error instanceof HttpError && error.message !== '' ? error.message : pickerText('unreachable');
     }
   }
 </script>
 
-<Page title={t.interview}>
-  <h1>{t.interview}</h1>
-  <p>{t.interviewLead} <Sentence text={room === null ? '' : t.interviewClass(formatRoomCode(room))} /></p>
+<Page title={t('interview')}>
+  <h1>{t('interview')}</h1>
+  <p>
+    {t('interviewLead')}
+    <Sentence text={room === null ? '' : t('interviewClass', { code: formatRoomCode(room) })} />
+  </p>
   {#if failure !== null}<p class="text-fail text-strong" role="alert">{failure}</p>{/if}
   {#await found(room) then tried}
     {@const lessons = CATALOGUE.filter((lesson) => LISTED.includes(lesson) || tried.has(lesson.id))}
@@ -56,10 +61,10 @@
         {@const question = tried.get(id)}
         <details open={question !== undefined}>
           <summary>{interview}</summary>
-          <p><b>{t.answer}:</b> {answer}</p>
+          <p><b>{t('answer')}:</b> {answer}</p>
           {#if question !== undefined}
             <div class="evidence tint-ok break-anywhere">
-              <p><b>{t.evidence}</b></p>
+              <p><b>{t('evidence')}</b></p>
               <p class="text-s text-soft">{question.text}</p>
               <p>{happenedIn(question)}</p>
               {#if question.by !== null}<p class="text-s text-soft">
@@ -68,10 +73,9 @@
               {#if question.why !== null}<p>{question.why}</p>{/if}
             </div>
           {:else}
-            <p class="text-s text-soft">{room === null ? '' : t.notTried} {title}</p>
-            {#if isStaticSite}<Button size="s" href={soloLink(id)}>{t.tryAlone}</Button>{:else}<Button
-                size="s"
-                onclick={() => void play(id, title)}>{t.play}</Button
+            <p class="text-s text-soft">{room === null ? '' : t('notTried')} {title}</p>
+            {#if isStaticSite}<Button size="s" href={soloLink(id)}>{pickerText('tryAlone')}</Button
+              >{:else}<Button size="s" onclick={() => void play(id, title)}>{pickerText('teach')}</Button
               >{/if}
           {/if}
         </details>

@@ -57,12 +57,10 @@
     <Refused commands={course} control={NEXT_LESSON} />
     <Refused commands={classroom.cues} control="act" />
   {/if}
-  <div lang="en" style:display="contents">
-    <LessonPicker
-      given={course.given}
-      {startRound}
-      confirm={() => classroom.lessonControls.confirmDiscard('another')}
-      {start}
-    />
-  </div>
+  <LessonPicker
+    given={course.given}
+    {startRound}
+    confirm={() => classroom.lessonControls.confirmDiscard('another')}
+    {start}
+  />
 </Dialog>

@@ -5,6 +5,8 @@ import {
   roundBefore,
   type LiveRound,
 } from '#shared/lessons/courses.ts';
+import { translatedTitle } from '#shared/lessons/languages.ts';
+import { startingLanguage } from '../../../features/lesson-picker/lesson-languages.ts';
 import { roundName } from '../../../features/round/round-title.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { fetchGiven, giveLesson } from '../../../net/lessons.ts';
@@ -21,7 +23,7 @@ export const NEXT_LESSON = 'next-lesson';
 export type CoursePart = { readonly id: string; readonly title: string } | LiveRound;
 
 export function startLabel(part: CoursePart): string {
-  if (!('setup' in part)) return t('nextLesson', { title: part.title });
+  if (!('setup' in part)) return t('nextLesson', { title: translatedTitle(part.id) ?? part.title });
   const title = roundName(part.setup);
   return 'replaces' in part
     ? guideText('nextSetup', { title })
@@ -78,7 +80,8 @@ export class CourseProgress extends ControlStatuses {
   async give(lesson: string | object): Promise<void> {
     const round = roundBefore(lesson);
     const afterLiveRound = round !== null && this.given.includes(round.id);
-    await giveLesson(this.#code, this.#secret(), lesson, afterLiveRound, this.#presses.stamp().seen);
+    const { seen } = this.#presses.stamp();
+    await giveLesson(this.#code, this.#secret(), lesson, startingLanguage(lesson), afterLiveRound, seen);
   }
 
   /** Resolves to whether it started. */

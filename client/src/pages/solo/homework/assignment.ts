@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { CLASS_COURSE_IDS, COURSES, findLiveRound, type CourseId } from '#shared/lessons/courses.ts';
-import { COURSE_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
+import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
 import type { LessonSource } from '../../../features/lesson-picker/links.ts';
 import { homeworkWords as t } from './words.ts';
 
@@ -22,7 +22,7 @@ const Labelled = v.object({ minutes: v.number(), words: v.object({ title: v.stri
 export type Section = { readonly title: string | null; readonly lessons: readonly AssignedLesson[] };
 
 export function courseAssignment(course: CourseId): Assignment {
-  return { title: COURSE_TITLES[course], lessons: COURSES[course].map((id) => assigned(id, id)) };
+  return { title: courseTitle(course), lessons: COURSES[course].map((id) => assigned(id, id)) };
 }
 
 export function lessonAssignment(key: string, source: LessonSource): Assignment {
@@ -33,7 +33,7 @@ export function lessonAssignment(key: string, source: LessonSource): Assignment 
 /** An assignment that spans several classes of the core course, and nothing else, is listed class by class. */
 export function sectionsOf({ lessons }: Assignment): Section[] {
   const classes = CLASS_COURSE_IDS.map((id) => ({
-    title: COURSE_TITLES[id],
+    title: courseTitle(id),
     lessons: lessons.filter(({ key }) => COURSES[id].includes(key)),
   })).filter((section) => section.lessons.length > 0);
   const isCovered = classes.flatMap((section) => section.lessons).length === lessons.length;
@@ -51,7 +51,7 @@ export function unitOf({ lessons }: Assignment): 'lesson' | 'part' {
 
 function assigned(key: string, source: LessonSource): AssignedLesson {
   const round = findLiveRound(source);
-  if (round !== null) return { key, source, title: LIVE_ROUND_TITLES[round.id], minutes: round.minutesAlone };
+  if (round !== null) return { key, source, title: liveRoundTitle(round.id), minutes: round.minutesAlone };
   const file =
     typeof source === 'string'
       ? { ...LESSONS.find(({ id }) => id === source), words: english[source] }

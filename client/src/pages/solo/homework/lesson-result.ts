@@ -1,6 +1,7 @@
 import type { LiveRound } from '#shared/lessons/courses.ts';
-import { LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+import { liveRoundTitle } from '#shared/lessons/titles.ts';
 import type { Section, Slide } from '#shared/teaching/slide.ts';
+import { ENGLISH, withLanguage } from '#shared/text/catalogue.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { ownAnswerText } from '../../../text/questions.ts';
 import type { LessonResult, Question } from './result-file.ts';
@@ -34,7 +35,7 @@ export function liveRoundResultOf(
 ): LessonResult {
   return {
     id: round.id,
-    title: LIVE_ROUND_TITLES[round.id],
+    title: withLanguage(ENGLISH, () => liveRoundTitle(round.id)),
     version: ROUND_VERSIONS[round.id],
     isFinished,
     questions: questions.filter(({ gradable, isRight }) => gradable && isRight !== null).map(markOf),

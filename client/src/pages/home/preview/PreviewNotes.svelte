@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { CatalogueEntry } from '../../features/lesson-picker/catalogue.ts';
-  import type { PlayedSlide } from '../../features/lesson-picker/dry-run.ts';
-  import Picture from '../../features/slides/Picture.svelte';
-  import { previewWords as t } from './words.ts';
+  import type { CatalogueEntry } from '../../../features/lesson-picker/catalogue.ts';
+  import type { PlayedSlide } from '../../../features/lesson-picker/dry-run.ts';
+  import Picture from '../../../features/slides/Picture.svelte';
+  import { t } from './messages.ts';
 
   /** The part of a preview that gives the answer away. */
   type Props = {
@@ -20,22 +20,22 @@
 </script>
 
 <div class="notes">
-  {#if right !== null}<p class="right">{t.right}: {right}</p>{/if}
+  {#if right !== null}<p class="right">{t('right', { answer: right })}</p>{/if}
   {#if words.headline !== undefined}<p><b>{words.headline}</b></p>{/if}
   {#if result !== null}<div class="picture"><Picture scene={result} /></div>{/if}
-  <h3>{t.why}</h3>
+  <h3>{t('why')}</h3>
   <p>{words.explains}</p>
   {#if words.term !== undefined}<p><b>{words.term.name}.</b> {words.term.definition}</p>{/if}
-  <h3>{t.hint}</h3>
+  <h3>{t('hint')}</h3>
   <p>{words.hint}</p>
-  <h3>{t.notes}</h3>
+  <h3>{t('notes')}</h3>
   <ol>
     {#each slides as { kind, option, words: { caption, outcome, say, faq = [] } }, i (i)}
       <li>
-        {#if kind === 'fork'}<p class="text-s text-soft">{t.fork}</p>{/if}
-        {#if option !== null}<p class="text-s text-soft">{t.branch(option)}</p>{/if}
-        <p><b>{caption ?? t.slides[kind]}</b> {outcome}</p>
-        {#if say !== undefined}<p class="text-s text-soft">{t.say}: {say}</p>{/if}
+        {#if kind === 'fork'}<p class="text-s text-soft">{t('fork')}</p>{/if}
+        {#if option !== null}<p class="text-s text-soft">{t('branch', { option })}</p>{/if}
+        <p><b>{caption ?? t.lookUp(`slide.${kind}`)}</b> {outcome}</p>
+        {#if say !== undefined}<p class="text-s text-soft">{t('say', { text: say })}</p>{/if}
         {#each faq as entry (entry.question)}<p class="text-s text-soft">
             <i>{entry.question}</i>
             {entry.answer}
@@ -44,11 +44,11 @@
     {/each}
   </ol>
   {#if words.apply !== undefined && apply !== undefined}
-    <h3>{t.closing}</h3>
+    <h3>{t('closing')}</h3>
     <p>{words.apply.question}</p>
     <p><b>{words.apply.choices[apply.expected]}.</b> {words.apply.explains}</p>
   {/if}
-  <h3>{t.interview}</h3>
+  <h3>{t('interview')}</h3>
   <p><i>{words.interview}</i> {words.answer}</p>
 </div>
 

@@ -1,0 +1,78 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** The list of lessons, and the ways to share one. */
+export const t = defineMessages({
+  picker: 'Choose a lesson',
+  order: 'Order of the lessons',
+  'order.topic': 'By topic',
+  'order.time': 'By time',
+  'order.semester': 'A semester',
+  unlisted: 'Older lessons',
+  aboutCore: 'The core course takes three classes. Teach its parts in this order.',
+  classMinutes: '{minutes, plural, one {# minute} other {# minutes}}, including time to join',
+  needs: '{minutes, plural, one {# minute} other {# minutes}} · {about}',
+  needsAfterRound:
+    '{minutes, plural, one {# minute} other {# minutes}}, or {afterRound} after the round · {about}',
+  aboutSemester: '{weeks} weeks, beginning with the core course, with something to do at home after each.',
+  minutes: '{least} to {most} minutes',
+  week: 'Week {number}',
+  atHome: '<b>At home:</b> {task}',
+  search: 'Search lessons',
+  searchHint: 'Search by concept or system',
+  found: '{count, plural, one {# lesson matches} other {# lessons match}}.',
+  foundNothing: 'No lesson matches. Try a concept such as “quorum”, or a system such as “Redis”.',
+  failed: 'Couldn’t load the lessons. Check your connection.',
+
+  'about.live-class': 'three rounds on one picture',
+  'about.live-regions': 'for up to 100 students, in place of the next lesson',
+  'about.live-reads': 'students choose for every read',
+  'about.live-shop': 'the class runs the shop that it designed',
+  teachingPlan: 'See the plan',
+  'revision.title': 'Revision page',
+  'revision.details': 'At home · prints on two sides',
+  'revision.open': 'Open',
+  severalSystems: 'several systems',
+  given: 'given',
+  concepts: 'Concepts',
+  alsoIn: 'Also in {languages}',
+  runsIn: 'Runs in {language}',
+  runsInEnglish: 'Not translated: runs in English',
+  modelWritten: 'The translations are by an AI model, and no native speaker has reviewed them.',
+
+  teach: 'Start',
+  slides: 'Print or embed slides',
+  tryAlone: 'Play alone',
+  rehearse: 'Rehearse',
+  preview: 'Preview',
+  action: '{title}: {action}',
+  opening: 'Opening the lesson…',
+  refused: 'Couldn’t open the lesson: {reason}',
+  unreachable: 'Couldn’t reach the server. Check your connection and try again.',
+  'ownFile.choose': 'Open a lesson file…',
+  'ownFile.checking': 'Checking {file} by playing it with bots…',
+  'ownFile.refused': 'Couldn’t open {file}: {reason}',
+
+  'share.lesson': 'Homework link',
+  'share.course': 'Homework link for this course',
+  'share.text': 'Students play at their own pace, without your notes, and can save a result file to hand in.',
+  'share.results': 'Read handed-in files',
+  'share.language': 'Language',
+  'share.readersLanguage': 'Each reader’s own',
+  'share.long':
+    'This link has {length, number} characters. Chat tools and some course sites cut links at about 2,000, so send the short link and the file instead.',
+  'share.shortLink': 'Short link',
+  'share.saveFile': 'Save homework file',
+  'share.withFile': 'The short link asks students for {file}, so send them both.',
+  'share.besideSite': 'If you put the file beside solo.html on this site, the link is enough.',
+  'share.scorm': 'Save as a SCORM package',
+  'share.scormText': 'Upload it to your course site, and scores arrive in its gradebook.',
+  'share.scormBusy': 'Packing…',
+  'share.scormSaved':
+    'Check your downloads for {file}, and upload it without unpacking it. Allow one attempt and no preview, so that first answers count.',
+  'share.scormFailed':
+    'Couldn’t fetch the files for the package. Check your connection, reload the page and try again.',
+  'share.temporary':
+    'This link works only until sharing stops. Homework needs a fixed address or a SCORM package.',
+  'share.local':
+    'This link works only on this computer. Open this page at an address that students can reach, and copy it there.',
+});

@@ -1,0 +1,20 @@
+import type { CourseId, LiveRound, UnitId } from './courses.ts';
+import { t } from './messages.ts';
+
+export function unitTitle(id: UnitId): string {
+  return t(`unit.${id}`);
+}
+
+export function liveRoundTitle(id: LiveRound['id']): string {
+  return t(`round.${id}`);
+}
+
+export function courseTitle(id: CourseId): string {
+  if (id === 'core' || id === 'core-live' || id === 'core-rounds') return unitTitle('core');
+  return id === 'ten-weeks' ? t('course.semester') : t(`course.${id}`);
+}
+
+/** What a class does at home after a week of the semester, counted from 1. */
+export function homeworkOfWeek(week: number): string | undefined {
+  return t.lookUp(`week.${week}`) ?? undefined;
+}

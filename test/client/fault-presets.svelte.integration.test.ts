@@ -5,7 +5,7 @@ import Inspector from '#client/src/pages/console/node/Inspector.svelte';
 import { CauseName } from '#shared/simulate/causes.ts';
 import { DistanceName } from '#shared/simulate/distances.ts';
 import { ShapeName } from '#shared/sim/shapes.ts';
-import { causeWords, distanceWords } from '#client/src/pages/console/faults/words.ts';
+import { t } from '#client/src/pages/console/faults/messages.ts';
 import { shapeText } from '#client/src/text/faults.ts';
 import { LocalConsole } from './local-console.ts';
 
@@ -41,7 +41,7 @@ async function undoEach(clusterConsole: LocalConsole): Promise<void> {
 
 test.each(CauseName.options)('%s is one press, says what it models, and is undone', async (cause) => {
   const clusterConsole = show('advanced');
-  const { name, models } = causeWords.causes[cause];
+  const [name, models] = [t(`cause.${cause}`), t(`causeModels.${cause}`)];
   expect(screen.getByText(models)).toBeDefined();
   await press(new RegExp(`^${name}: A`));
   await undoEach(clusterConsole);
@@ -61,7 +61,7 @@ test.each(ShapeName.options)(
 
 test.each(DistanceName.options)('the distances of %s are one press and are undone', async (name) => {
   const clusterConsole = show('quality');
-  await press(distanceWords.distances[name].name);
+  await press(t(`distance.${name}`));
   await vi.waitFor(() => expect(clusterConsole.state.faults).toHaveLength(3));
   await undoEach(clusterConsole);
 });

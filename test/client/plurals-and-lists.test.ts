@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { t as pickerText } from '#client/src/features/lesson-picker/messages.ts';
-import { rosterWords } from '#client/src/pages/console/people/words.ts';
+import { t as peopleText } from '#client/src/pages/console/people/messages.ts';
 import { ENGLISH, setLanguageSource } from '#shared/text/catalogue.ts';
 import { clockTime, duration, paceText } from '#client/src/text/format.ts';
 import { formatList } from '#shared/text/lists.ts';
@@ -28,6 +28,6 @@ test.each([
 test('a count of one takes the singular', () => {
   expect(pickerText('needs', { minutes: 1, about: 'Raft' })).toBe('1 minute · Raft');
   expect(pickerText('needs', { minutes: 8, about: 'Raft' })).toBe('8 minutes · Raft');
-  expect(rosterWords.readiness.count(1, 1)).toBe('1 of 1 student is ready');
-  expect(rosterWords.readiness.count(2, 3)).toBe('2 of 3 students are ready');
+  expect(peopleText('readiness.count', { ready: 1, students: 1 })).toBe('1 of 1 student is ready');
+  expect(peopleText('readiness.count', { ready: 2, students: 3 })).toBe('2 of 3 students are ready');
 });

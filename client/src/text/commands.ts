@@ -1,5 +1,7 @@
 import { isFault } from '#shared/describe/fault-kinds.ts';
 import type { Command, Promised } from '#shared/engine/command.ts';
+import { formatList } from '#shared/text/lists.ts';
+import { t } from './commands/messages.ts';
 import { paceText } from './format.ts';
 import { faultText, linksName } from './faults.ts';
 import { operationText } from './operations.ts';
@@ -9,55 +11,51 @@ export function describeCommand(command: Command): string {
   if (isFault(command)) return faultText(command);
   switch (command.kind) {
     case 'operate':
-      return `${command.node} requests: ${operationText(command.operation)}`;
+      return t('operate', { node: command.node, request: operationText(command.operation) });
     case 'decide':
-      return `${command.node} chooses: ${command.option}`;
+      return t('decide', command);
     case 'emit':
-      return `Output of the program at ${command.node}`;
+      return t('emit', command);
     case 'heal':
-      if (command.between === null) return 'Healed all links';
-      return `Healed ${linksName(command.between)}`;
+      if (command.between === null) return t('healedAll');
+      return t('healed', { links: linksName(command.between) });
     case 'undo':
-      return `Fault ${command.fault} undone`;
+      return t('undo', command);
     case 'restart':
-      return `Restarted ${command.node}`;
+      return t('restart', command);
     case 'resume':
-      return `Resumed ${command.node}`;
+      return t('resume', command);
     case 'timeout':
-      return `Election timeout at ${command.node}`;
+      return t('timeout', command);
     case 'group':
-      return `Group ${command.name}: ${command.nodes.join(' ')}`;
+      return t('group', { name: command.name, nodes: command.nodes.join(' ') });
     case 'move':
-      return `${command.node} moved to ${command.group}`;
+      return t('move', command);
     case 'seat':
-      return command.by === 'bot'
-        ? `A bot takes over ${command.node}`
-        : `A student takes over ${command.node}`;
+      return t('seat', command);
     case 'presence':
-      return command.is === 'away'
-        ? `Student at ${command.node} offline (real)`
-        : `Student at ${command.node} back online`;
+      return t(command.is === 'away' ? 'offline' : 'online', command);
     case 'hold':
-      return command.held ? 'Time paused' : 'Time resumed';
+      return t(command.held ? 'timePaused' : 'timeResumed');
     case 'pace':
-      return `Pace ${paceText(command.perMille)}`;
+      return t('pace', { pace: paceText(command.perMille) });
     case 'policy':
-      return `When a browser disconnects: ${command.onLoss}`;
+      return t('policy', command);
     case 'lock':
-      return command.locked ? 'Class locked' : 'Class unlocked';
+      return t(command.locked ? 'locked' : 'unlocked');
     case 'promise':
       return promiseText(command);
     case 'horizon':
-      return 'Shown so far';
+      return t('horizon');
     case 'end':
-      return 'The run ended';
+      return t('end');
   }
 }
 
 function promiseText({ availabilityPerMille, window }: Promised): string {
   const parts = [
-    availabilityPerMille === null ? [] : [`${availabilityPerMille / 10} % of operations succeed`],
-    window === null ? [] : [`no read is more than ${window} ms stale`],
+    availabilityPerMille === null ? [] : [t('availabilityTarget', { percent: availabilityPerMille / 10 })],
+    window === null ? [] : [t('stalenessTarget', { ms: window })],
   ].flat();
-  return parts.length === 0 ? 'No targets set' : `Targets: ${parts.join(', ')}`;
+  return parts.length === 0 ? t('noTargets') : t('targets', { targets: formatList(parts, 'commas') });
 }

@@ -1,11 +1,13 @@
+import { t } from './erase-student/messages.ts';
+
 /** The confirmation before an instructor erases a student. */
 export const eraseStudentWords = (name: string) =>
   ({
     name,
-    open: 'Erase',
-    title: 'Erase this student?',
-    text: `This removes ${name} from the class, and permanently erases their name, student ID and marks. If they joined more than once, erase their other entries on the class’s page.`,
-    cancel: 'Keep the marks',
-    confirm: 'Erase the student',
-    done: `${name} was erased.`,
+    open: t('open'),
+    title: t('title'),
+    text: t('text', { name }),
+    cancel: t('cancel'),
+    confirm: t('confirm'),
+    done: t('done', { name }),
   }) as const;

@@ -5,10 +5,11 @@ import type { Flap, Side, StoppedPart, Traffic } from '#shared/sim/command.ts';
 import type { Links } from '#shared/sim/faults.ts';
 import type { ShapeName } from '#shared/sim/shapes.ts';
 import { t } from './faults/messages.ts';
+import { localDecimal } from './format.ts';
 
 /** A virtual time or duration: `12.4 s`, `3 min 05 s`. */
 export function seconds(ms: number): string {
-  if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
+  if (ms < 60_000) return localDecimal(`${(ms / 1000).toFixed(1)} s`);
   const minutes = Math.floor(ms / 60_000);
   return `${minutes} min ${String(Math.floor((ms % 60_000) / 1000)).padStart(2, '0')} s`;
 }
@@ -20,7 +21,7 @@ export function latency(ms: number): string {
 
 /** Parts per million as people say it. */
 function share(perMillion: number): string {
-  return `${Number((perMillion / 10_000).toFixed(1))} %`;
+  return localDecimal(`${Number((perMillion / 10_000).toFixed(1))} %`);
 }
 
 /** A side in few words: that of a command, or one that the cluster has fallen into. */

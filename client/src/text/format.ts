@@ -7,7 +7,7 @@ const numbers = new Intl.NumberFormat(LOCALE);
 const decimalMarks = new Map<string, string>();
 
 /** `1.5` with the decimal mark of the page's language. */
-function localDecimal(text: string): string {
+export function localDecimal(text: string): string {
   const language = currentLanguage();
   const mark = decimalMarks.get(language) ?? new Intl.NumberFormat(language).format(1.5).charAt(1);
   decimalMarks.set(language, mark);

@@ -14,8 +14,6 @@ import { keyName } from './canvas-names.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { t } from './operations/messages.ts';
 
-export const optionWords = { absent: 'not given' } as const;
-
 /** An option as people read it; a record's fields one after the other. */
 export function optionText(chosen: OptionValue): string {
   if (typeof chosen !== 'object' || chosen === null) return String(chosen);

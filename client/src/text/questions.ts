@@ -51,10 +51,12 @@ export function answerText(
   return kind === 'number' ? numberText(answer, unit) : (choices[answer] ?? '');
 }
 
-/** A student's last answer, with its mistake if the choice alone would look right. Only lessons have those, in English. */
+/** A student's last answer, with its mistake if the choice alone would look right. Only lessons have those. */
 export function ownAnswerText(question: PastQuestion, answer: number): string {
   const text = answerText(question, answer);
-  return question.mistake === undefined ? text : `${text}, but ${question.mistake}`;
+  return question.mistake === undefined
+    ? text
+    : t('withMistake', { answer: text, mistake: question.mistake });
 }
 
 /** The indexes of the choices that came true. `right`: by choice, in how many clusters it did. */

@@ -25,7 +25,7 @@
 {#if domain.kind !== 'record'}
   <SingleOption {name} {domain} {text} {value} {like} {compact} {onchange} />
 {:else}
-  <fieldset class="v-stack contained gap-1" title={compact ? text : undefined}>
+  <fieldset class="v-stack contained gap-1" title={compact ? text : undefined} lang="en">
     <label class="h-stack text-strong">
       <input
         type="checkbox"

@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { OptionValue, Value } from '#shared/sim/operation.ts';
   import type { OptionDomain } from '#shared/systems/options.ts';
-  import { optionText, optionWords as t } from '../../text/operations.ts';
+  import { optionText } from '../../text/operations.ts';
+  import { t } from './messages.ts';
   import { valueFrom } from './request-draft.ts';
   import Segmented from '../../ui/Segmented.svelte';
+  import { currentLanguage } from '#shared/text/catalogue.ts';
 
   /** An option that holds one value. Undefined: not given, so that the default holds. */
   type Props = {
@@ -25,7 +27,7 @@
   }
 </script>
 
-<div class={['option v-stack contained gap-1', { compact }]} title={compact ? text : undefined}>
+<div class={['option v-stack contained gap-1', { compact }]} title={compact ? text : undefined} lang="en">
   {#if domain.kind === 'choice' && domain.default !== null && domain.choices.length <= 3 && !compact}
     <Segmented
       label={name}
@@ -41,7 +43,7 @@
         value={optionText(value ?? domain.default ?? '')}
         onchange={(event) => choose(event.currentTarget.value)}
       >
-        {#if domain.default === null}<option value="">{t.absent}</option>{/if}
+        {#if domain.default === null}<option value="" lang={currentLanguage()}>{t('notGiven')}</option>{/if}
         {#each domain.choices as choice (choice)}<option value={String(choice)}>{String(choice)}</option
           >{/each}
       </select>
@@ -53,7 +55,7 @@
           step="1"
           min={domain.min}
           max={domain.max}
-          placeholder={domain.default === null ? t.absent : String(domain.default)}
+          placeholder={domain.default === null ? t('notGiven') : String(domain.default)}
           value={value ?? ''}
           onchange={({ currentTarget }) =>
             onchange(currentTarget.value === '' ? undefined : Math.round(currentTarget.valueAsNumber))}
@@ -67,7 +69,7 @@
         maxlength={200}
         autocomplete="off"
         autocapitalize="none"
-        placeholder={t.absent}
+        placeholder={t('notGiven')}
         value={value ?? ''}
         onchange={({ currentTarget: { value: typed } }) =>
           onchange(typed.trim() === '' ? undefined : valueFrom(typed, like))}

@@ -7,7 +7,7 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { problemOf } from './problem.ts';
-  import { accessWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Lets an instructor who knows the password replace a lost private link. */
   type Props = {
@@ -39,16 +39,16 @@
 
 {#await server then known}
   {#if known?.required === true}
-    <Button onclick={() => (isAsking = true)}>{words.recover}</Button>
+    <Button onclick={() => (isAsking = true)}>{t('recover')}</Button>
   {:else if known !== null}
-    <p class="hint text-soft">{words.askOperator}</p>
+    <p class="hint text-soft">{t('askOperator')}</p>
   {/if}
 {/await}
 
 {#if isAsking}
-  <Dialog title={words.recover} bind:open={isAsking}>
-    <p>{words.recoverText}</p>
+  <Dialog title={t('recover')} bind:open={isAsking}>
+    <p>{t('recoverText')}</p>
     {#if problem !== null}<p class="problem text-fail" role="alert">{problem}</p>{/if}
-    <Button tone="primary" disabled={isBusy} onclick={recover}>{words.recoverConfirm}</Button>
+    <Button tone="primary" disabled={isBusy} onclick={recover}>{t('recoverConfirm')}</Button>
   </Dialog>
 {/if}

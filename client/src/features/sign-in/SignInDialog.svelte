@@ -7,7 +7,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
   import { problemOf } from './problem.ts';
-  import { accessWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   let { ondone }: { readonly ondone: (isSignedIn: boolean) => void } = $props();
 
@@ -39,11 +39,11 @@
   }
 </script>
 
-<Dialog title={words.title} open onclose={() => ondone(false)}>
+<Dialog title={t('title')} open onclose={() => ondone(false)}>
   <form class="v-stack gap-4" onsubmit={submit}>
-    <p>{words.why}</p>
+    <p>{t('why')}</p>
     <Field
-      label={words.password}
+      label={t('password')}
       type="password"
       autocomplete="current-password"
       required
@@ -51,7 +51,7 @@
       bind:value={password}
       bind:element={input}
     />
-    <Button type="submit" tone="primary" wide>{words.signIn}</Button>
-    <p class="students text-s text-soft">{words.students}</p>
+    <Button type="submit" tone="primary" wide>{t('signIn')}</Button>
+    <p class="students text-s text-soft">{t('students')}</p>
   </form>
 </Dialog>

@@ -20,4 +20,6 @@ export const t = defineMessages({
   'by.not-applied': '{node}: {request} was not applied{hasError, select, true { ({error})} other {}}.',
   'by.failed': '{node}: {request} failed{hasError, select, true { ({error})} other {}}.',
   'by.unknown': '{node}: {request} has an unknown outcome{hasError, select, true { ({error})} other {}}.',
+
+  withMistake: '{answer}, but {mistake}',
 });

@@ -7,7 +7,7 @@
   import type { JoinDetails } from '../../slides/join-details.ts';
   import { WhatIf } from '../../what-if/what-if.svelte.ts';
   import WhatIfPicture from '../../what-if/WhatIfPicture.svelte';
-  import { whatIfWords as words } from '../../what-if/words.ts';
+  import { t as whatIfText } from '../../what-if/messages.ts';
   import { whatIfHeadline } from '../headline/what-if-headline.ts';
 
   /** The wall while the teacher tries faults on a copy of the lesson's cluster. */
@@ -26,7 +26,7 @@
 </script>
 
 <Frame
-  where={[title, words.onCopy]}
+  where={[title, whatIfText('onCopy')]}
   headline={whatIfHeadline(whatIf.run)}
   {join}
   statusLabel={statusText('status.title')}><WhatIfPicture run={whatIf.run} {overlay} /></Frame

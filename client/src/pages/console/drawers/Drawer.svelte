@@ -8,7 +8,7 @@
   import { DRAWERS, type Panel } from '../state/drawer.svelte.ts';
   import DrawerPanel from './DrawerPanel.svelte';
   import Tabs from './Tabs.svelte';
-  import { drawerWords as words } from './words.ts';
+  import { t as drawerText } from './messages.ts';
   import { t } from '../messages.ts';
 
   /** The open drawer. It is not modal: the picture beside it still takes gestures. */
@@ -19,7 +19,9 @@
   const { drawer } = $derived(classroom);
   const { name, panel } = $derived(drawer);
   const panels = $derived<readonly Panel[]>(name === null ? [] : DRAWERS[name]);
-  const tabs = $derived(panels.filter(hasContent).map((value) => ({ value, label: words.tabs[value] })));
+  const tabs = $derived(
+    panels.filter(hasContent).map((value) => ({ value, label: drawerText(`tabs.${value}`) })),
+  );
   const shown = $derived(tabs.find(({ value }) => value === panel)?.value ?? tabs[0]?.value);
   let element = $state<HTMLElement>();
 
@@ -58,7 +60,7 @@
       </Button>
     </header>
     {#key shown}
-      <div lang="en" id="drawer" role="tabpanel" tabindex="0" aria-labelledby="drawer-{shown}" data-scrolls>
+      <div id="drawer" role="tabpanel" tabindex="0" aria-labelledby="drawer-{shown}" data-scrolls>
         {#key clusterConsole}<DrawerPanel {clusterConsole} {controls} panel={shown} />{/key}
       </div>
     {/key}

@@ -18,8 +18,7 @@
   import LiveDiagram from './LiveDiagram.svelte';
   import MomentsPanel from './MomentsPanel.svelte';
   import TimeControls from './TimeControls.svelte';
-  import { drawerWords as words } from './words.ts';
-  import { lockWords } from '../people/words.ts';
+  import { t as peopleText } from '../people/messages.ts';
 
   /** The contents of one of the drawers' tabs. */
   type Props = {
@@ -46,12 +45,14 @@
 {:else if panel === 'people'}
   <div class="stack v-stack contained gap-3">
     <div class="row h-wrap">
-      <Button size="s" aria-pressed={live.namesShown} onclick={controls.names}>{words.showNames}</Button>
+      <Button size="s" aria-pressed={live.namesShown} onclick={controls.names}
+        >{peopleText('showNames')}</Button
+      >
       <Button
         size="s"
         aria-pressed={clusterConsole.class?.locked ?? false}
-        title={lockWords.text}
-        onclick={controls.lock}>{words.lock}</Button
+        title={peopleText('lock.text')}
+        onclick={controls.lock}>{peopleText('lock.lock')}</Button
       >
     </div>
     {#if classroom.summary?.waiting === 0}<Crowd {classroom} />{/if}

@@ -31,7 +31,6 @@
       bind:this={buttons[index]}
       type="button"
       role="tab"
-      lang="en"
       id="{panel}-{tab.value}"
       aria-controls={panel}
       aria-selected={tab.value === value}

@@ -3,13 +3,12 @@
   import Button from '../../../ui/Button.svelte';
   import { faster, slower, type Controls } from '../controls/controls.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { drawerWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Virtual time, its pace, and single steps. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly controls: Controls };
   let { clusterConsole, controls }: Props = $props();
 
-  const words = drawerWords.time;
   const isPaused = $derived(clusterConsole.class?.held ?? false);
   const pace = $derived(clusterConsole.class?.pacePerMille ?? 1000);
   const { now } = $derived(clusterConsole.live);
@@ -17,15 +16,21 @@
 
 <section class="v-stack">
   <h3 class="text-s">
-    {words.title} <span class="tabular text-xs text-soft">{isPaused ? exactTime(now) : clockTime(now)}</span>
+    {t('time.title')}
+    <span class="tabular text-xs text-soft">{isPaused ? exactTime(now) : clockTime(now)}</span>
   </h3>
-  <div class="h-stack" role="group" aria-label={words.pace}>
-    <Button size="s" disabled={slower(pace) === undefined} onclick={controls.slower}>{words.slower}</Button>
-    <output class="tabular" aria-label={words.paceText(paceText(pace))}>{paceText(pace)}</output>
-    <Button size="s" disabled={faster(pace) === undefined} onclick={controls.faster}>{words.faster}</Button>
-    <Button size="s" disabled={!isPaused} onclick={controls.step}>{words.step}</Button>
+  <div class="h-stack" role="group" aria-label={t('time.pace')}>
+    <Button size="s" disabled={slower(pace) === undefined} onclick={controls.slower}
+      >{t('time.slower')}</Button
+    >
+    <output class="tabular" aria-label={t('time.paceText', { pace: paceText(pace) })}>{paceText(pace)}</output
+    >
+    <Button size="s" disabled={faster(pace) === undefined} onclick={controls.faster}
+      >{t('time.faster')}</Button
+    >
+    <Button size="s" disabled={!isPaused} onclick={controls.step}>{t('time.step')}</Button>
   </div>
-  <p class="text-xs text-soft">{words.stepText}</p>
+  <p class="text-xs text-soft">{t('time.stepText')}</p>
 </section>
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Undo2 from '@lucide/svelte/icons/undo-2';
-  import { faultText } from '../../../text/faults.ts';
-  import { faultWords } from './words.ts';
+  import { faultText, seconds } from '../../../text/faults.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { undoAll, type ActiveFault } from '../../../moments/faults.ts';
   import Button from '../../../ui/Button.svelte';
@@ -20,7 +20,7 @@
 <section class="v-stack" aria-labelledby="standing-title">
   <header class="h-stack">
     <h3 class="text-s" id="standing-title">
-      {faultWords.activeFaults}{clusterConsole.faults.length > 0 ? ` · ${clusterConsole.faults.length}` : ''}
+      {t('activeFaults')}{clusterConsole.faults.length > 0 ? ` · ${clusterConsole.faults.length}` : ''}
     </h3>
     {#if clusterConsole.faults.length > 1}
       <Button
@@ -28,13 +28,13 @@
         tone="quiet"
         onclick={() => clusterConsole.commands.send('undo-every', ...undoAll(clusterConsole.faults))}
       >
-        {faultWords.undoEvery}
+        {t('undoEvery')}
       </Button>
     {/if}
   </header>
   <Refused commands={clusterConsole.commands} control="undo-every" />
   {#if newestFirst.length === 0}
-    <p class="none text-s text-faint">{faultWords.none}</p>
+    <p class="none text-s text-faint">{t('none')}</p>
   {:else}
     <ul class="v-stack gap-1">
       {#each newestFirst as fault (fault.key)}
@@ -43,12 +43,12 @@
           <div class="what">
             <strong class="text-s break-anywhere">{text}</strong>
             {#if fault.made !== null}<span class="since tabular text-xs text-faint"
-                >{faultWords.since(fault.made.at)}</span
+                >{t('since', { time: seconds(fault.made.at) })}</span
               >{/if}
           </div>
-          <Button size="s" aria-label={faultWords.undoNamed(text)} onclick={() => undo(fault)}>
+          <Button size="s" aria-label={t('undoNamed', { fault: text })} onclick={() => undo(fault)}>
             {#snippet icon()}<Undo2 size={16} />{/snippet}
-            {faultWords.undo}
+            {t('undo')}
           </Button>
           <Refused commands={clusterConsole.commands} control="undo {fault.key}" />
         </li>

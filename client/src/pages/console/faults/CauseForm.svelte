@@ -1,6 +1,6 @@
 <script lang="ts">
   import { CauseName, CAUSES_BETWEEN, commandsOfCause } from '#shared/simulate/causes.ts';
-  import { causeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Presets from '../controls/Presets.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -23,8 +23,9 @@
     CauseName.options.map((cause) => {
       const isBetween = CAUSES_BETWEEN.includes(cause);
       const where = isBetween ? `${from?.name ?? ''} – ${to?.name ?? ''}` : (from?.name ?? '');
-      const { name, models } = words.causes[cause];
-      return { id: cause, isBetween, name, models, label: words.doNamed(name, where) };
+      const name = t(`cause.${cause}`);
+      const models = t(`causeModels.${cause}`);
+      return { id: cause, isBetween, name, models, label: t('causes.doNamed', { cause: name, where }) };
     }),
   );
 
@@ -50,10 +51,10 @@
 {/snippet}
 
 <div class="v-stack gap-3">
-  <p class="text-xs text-faint">{words.intro}</p>
+  <p class="text-xs text-faint">{t('causes.intro')}</p>
   <section class="v-stack gap-3">
-    <h3 class="text-s">{words.atTitle}</h3>
-    {@render place(words.at, groups, from?.name ?? '', (name) => (chosen.from = name))}
+    <h3 class="text-s">{t('causes.atTitle')}</h3>
+    {@render place(t('causes.at'), groups, from?.name ?? '', (name) => (chosen.from = name))}
     <Presets
       presets={presets.filter(({ isBetween }) => !isBetween)}
       disabled={from === undefined}
@@ -61,11 +62,16 @@
     />
   </section>
   <section class="v-stack gap-3">
-    <h3 class="text-s">{words.betweenTitle}</h3>
+    <h3 class="text-s">{t('causes.betweenTitle')}</h3>
     {#if to === undefined}
-      <p class="text-xs text-faint">{words.needTwo}</p>
+      <p class="text-xs text-faint">{t('causes.needTwo')}</p>
     {:else}
-      {@render place(words.between(from?.name ?? ''), others, to.name, (name) => (chosen.to = name))}
+      {@render place(
+        t('causes.between', { group: from?.name ?? '' }),
+        others,
+        to.name,
+        (name) => (chosen.to = name),
+      )}
     {/if}
     <Presets
       presets={presets.filter(({ isBetween }) => isBetween)}

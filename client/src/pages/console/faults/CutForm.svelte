@@ -2,7 +2,7 @@
   import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
   import Scissors from '@lucide/svelte/icons/scissors';
   import type { Flap } from '#shared/sim/command.ts';
-  import { faultWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { cutPairs, healPairs, pairs, pairState } from '../groups/groups.ts';
   import Button from '../../../ui/Button.svelte';
@@ -14,7 +14,6 @@
   /** Partitions groups from each other, one from all the others, or in one direction only. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = faultWords.cut;
   type Mode = 'between' | 'split';
   let mode: Mode = $state('between');
   let oneWay = $state(false);
@@ -73,34 +72,34 @@
 
 <div class="v-stack gap-3">
   {#if groups.length < 2}
-    <p class="text-xs text-faint">{words.needMoreGroups}</p>
+    <p class="text-xs text-faint">{t('cut.needMoreGroups')}</p>
   {:else}
     <GroupChips
-      legend={words.choose}
+      legend={t('cut.choose')}
       {groups}
       {chosen}
       onchange={(names: readonly string[]) => (clusterConsole.chosen = names)}
     />
     {#if groups.length > 2}
       <Segmented
-        label={faultWords.kinds}
+        label={t('kinds')}
         hideLabel
         compact
         options={[
-          { value: 'between', label: words.between },
-          { value: 'split', label: words.split },
+          { value: 'between', label: t('cut.between') },
+          { value: 'split', label: t('cut.split') },
         ]}
         bind:value={mode}
       />
     {/if}
-    <label class="check h-stack"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
+    <label class="check h-stack"><input type="checkbox" bind:checked={oneWay} />{t('cut.oneWay')}</label>
     <details>
-      <summary class="text-s text-strong">{words.advanced}</summary>
+      <summary class="text-s text-strong">{t('cut.advanced')}</summary>
       <label class="traffic h-stack h-wrap">
-        {words.traffic}
+        {t('cut.traffic')}
         <select value={traffic} onchange={(event) => setTraffic(event.currentTarget.value)}>
           {#each TRAFFIC as each (each)}
-            <option value={each}>{words.traffics[each]}</option>
+            <option value={each}>{t(`cut.traffics.${each}`)}</option>
           {/each}
         </select>
       </label>
@@ -108,11 +107,11 @@
     </details>
     {#if oneWay && chosen.length === 2}
       <p class="direction h-stack h-wrap text-s">
-        {words.direction} <strong>{what}</strong>
+        {t('cut.direction')} <strong>{what}</strong>
         <Button
           size="s"
           onclick={() => (clusterConsole.chosen = chosen.toReversed())}
-          aria-label={words.swap}
+          aria-label={t('cut.swap')}
         >
           {#snippet icon()}<ArrowLeftRight size={16} />{/snippet}
         </Button>
@@ -121,15 +120,15 @@
     <div class="h-wrap">
       <Button tone="danger" size="s" disabled={between.length === 0} onclick={cut}>
         {#snippet icon()}<Scissors size={16} />{/snippet}
-        {between.length === 0 ? words.chooseFirst : words.doCut(what)}
+        {between.length === 0 ? t('cut.chooseFirst') : t('cut.doCut', { links: what })}
       </Button>
-      {#if isCut}<Button size="s" onclick={heal}>{words.doHeal(what)}</Button>{/if}
+      {#if isCut}<Button size="s" onclick={heal}>{t('cut.doHeal', { links: what })}</Button>{/if}
     </div>
     <Refused commands={clusterConsole.commands} control="cut" />
   {/if}
-  {#if traffic !== 'all'}<p class="text-xs text-faint">{words.trafficModels[traffic]}</p>{/if}
+  {#if traffic !== 'all'}<p class="text-xs text-faint">{t(`cut.trafficModels.${traffic}`)}</p>{/if}
   <p class="text-xs text-faint">
-    {oneWay ? words.oneWayModels : mode === 'split' ? words.splitModels : words.models}
+    {oneWay ? t('cut.oneWayModels') : mode === 'split' ? t('cut.splitModels') : t('cut.models')}
   </p>
 </div>
 

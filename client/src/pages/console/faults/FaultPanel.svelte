@@ -3,7 +3,7 @@
   import { LEADER } from '#shared/sim/command.ts';
   import { hasMembership } from '#shared/systems/system.ts';
   import { t as nodeText } from '../node/messages.ts';
-  import { faultWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import CauseForm from './CauseForm.svelte';
@@ -20,7 +20,6 @@
   type Props = { readonly clusterConsole: ClusterConsole; readonly kind: 'cut' | 'quality' | 'advanced' };
   let { clusterConsole, kind }: Props = $props();
 
-  const words = faultWords;
   const hasMembers = $derived(clusterConsole.system !== null && hasMembership(clusterConsole.system));
   let lone: string | null = $state(null);
   const node = $derived(lone ?? clusterConsole.selected ?? clusterConsole.nodes[0] ?? null);
@@ -37,10 +36,10 @@
     <CutForm {clusterConsole} />
     <hr />
     <section>
-      <h3 class="text-s">{words.isolate.title}</h3>
+      <h3 class="text-s">{t('isolate.title')}</h3>
       <div class="row v-stack">
         <NodePicker
-          label={words.isolate.node}
+          label={t('isolate.node')}
           hideLabel
           nodes={clusterConsole.nodes}
           names={clusterConsole.names}
@@ -48,15 +47,15 @@
           onchange={(name: string) => (lone = name)}
         />
         <Button size="s" disabled={node === null} onclick={() => node !== null && isolate(node)}>
-          {words.isolate.button}
+          {t('isolate.button')}
         </Button>
       </div>
       {#if clusterConsole.system?.hasLeader}
         <Button size="s" disabled={clusterConsole.leader === null} onclick={() => isolate(LEADER)}>
           {#snippet icon()}<Crown size={16} />{/snippet}
           {clusterConsole.leader === null
-            ? words.isolate.noLeader
-            : `${words.isolate.leader} (${clusterConsole.leader})`}
+            ? t('isolate.noLeader')
+            : t('isolate.leader', { node: clusterConsole.leader })}
         </Button>
       {/if}
       <Refused commands={clusterConsole.commands} control="isolate" />
@@ -68,18 +67,18 @@
     <DistanceForm {clusterConsole} />
   {:else}
     <section aria-labelledby="shapes-title">
-      <h3 class="text-s" id="shapes-title">{words.kind.shape}</h3>
+      <h3 class="text-s" id="shapes-title">{t('kind.shape')}</h3>
       <ShapeForm {clusterConsole} />
     </section>
     <hr />
     <section aria-labelledby="causes-title">
-      <h3 class="text-s" id="causes-title">{words.kind.cause}</h3>
+      <h3 class="text-s" id="causes-title">{t('kind.cause')}</h3>
       <CauseForm {clusterConsole} />
     </section>
     {#if hasMembers}
       <hr />
       <section aria-labelledby="members-title">
-        <h3 class="text-s" id="members-title">{words.kind.members}</h3>
+        <h3 class="text-s" id="members-title">{t('kind.members')}</h3>
         <MembersForm {clusterConsole} />
       </section>
     {/if}

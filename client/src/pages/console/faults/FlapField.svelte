@@ -1,12 +1,11 @@
 <script lang="ts">
   import type { Flap } from '#shared/sim/command.ts';
-  import { faultWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The down and up times of a flapping link. */
   type Props = { readonly flap: Flap | undefined; readonly onchange: (flap: Flap | undefined) => void };
   let { flap, onchange }: Props = $props();
 
-  const words = faultWords.flap;
   const USUAL: Flap = { down: 5000, up: 5000 };
 
   function set(field: 'down' | 'up', input: HTMLInputElement): void {
@@ -21,12 +20,12 @@
       type="checkbox"
       checked={flap !== undefined}
       onchange={({ currentTarget }) => onchange(currentTarget.checked ? USUAL : undefined)}
-    />{words.label}
+    />{t('flap.label')}
   </label>
   {#if flap !== undefined}
     {#each ['down', 'up'] as const as field (field)}
       <label class="h-stack">
-        {words[field]}
+        {t(`flap.${field}`)}
         <input
           type="number"
           required
@@ -36,10 +35,10 @@
           value={flap[field] / 1000}
           onchange={({ currentTarget }) => set(field, currentTarget)}
         />
-        {words.unit}
+        s
       </label>
     {/each}
-    <p class="text-xs text-faint">{words.models}</p>
+    <p class="text-xs text-faint">{t('flap.models')}</p>
   {/if}
 </div>
 

@@ -2,7 +2,7 @@
   import { membersOf } from '#shared/sim/members.ts';
   import type { NodeId } from '#shared/sim/operation.ts';
   import { latestVoters } from '#shared/systems/system.ts';
-  import { faultWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import NodePicker from '../controls/NodePicker.svelte';
@@ -12,8 +12,9 @@
   type Props = { readonly clusterConsole: ClusterConsole };
   let { clusterConsole }: Props = $props();
 
-  const words = faultWords.members;
   const control = 'members';
+  /** More voters than this are counted instead. */
+  const LISTED_MAX = 12;
   let chosen: NodeId | null = $state(null);
   let chosenVia: NodeId | null = $state(null);
   let chosenOptions: Record<string, string> = $state({});
@@ -59,18 +60,18 @@
   }
 </script>
 
-<section class="v-stack gap-3" aria-label={words.title}>
-  <p class="text-xs text-faint">{words.models}</p>
-  <p>{words.now(voters)}</p>
+<section class="v-stack gap-3" aria-label={t('members.title')}>
+  <p class="text-xs text-faint">{t('members.models')}</p>
+  <p>{t('members.now', { voters: voters.length <= LISTED_MAX ? voters.join(' ') : voters.length })}</p>
   <NodePicker
-    label={words.node}
+    label={t('members.node')}
     nodes={clusterConsole.nodes}
     names={clusterConsole.names}
     value={node}
     onchange={(name: NodeId) => (chosen = name)}
   />
   <NodePicker
-    label={words.via}
+    label={t('members.via')}
     nodes={clusterConsole.nodes}
     names={clusterConsole.names}
     value={via}
@@ -79,8 +80,9 @@
   {#each options as option (option.name)}
     {#if option.kind === 'choice'}
       <label class="v-stack gap-1 text-strong">
-        <span>{option.name}</span>
+        <span lang="en">{option.name}</span>
         <select
+          lang="en"
           aria-describedby="members-{option.name}"
           value={chosenOptions[option.name] ?? String(option.default)}
           onchange={(event) => (chosenOptions[option.name] = event.currentTarget.value)}
@@ -88,19 +90,19 @@
           {#each option.choices as choice (choice)}<option value={String(choice)}>{choice}</option>{/each}
         </select>
       </label>
-      <p class="text-xs text-faint" id="members-{option.name}">{option.text}</p>
+      <p class="text-xs text-faint" id="members-{option.name}" lang="en">{option.text}</p>
     {/if}
   {/each}
   <div class="row h-wrap">
     <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('join')}>
-      {words.join(node ?? '')}
+      {t('members.join', { node: node ?? '' })}
     </Button>
     <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('leave')}>
-      {words.leave(node ?? '')}
+      {t('members.leave', { node: node ?? '' })}
     </Button>
     {#if clusterConsole.system?.kinds.includes('lead')}
       <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('lead')}>
-        {words.lead(node ?? '')}
+        {t('members.lead', { node: node ?? '' })}
       </Button>
     {/if}
   </div>

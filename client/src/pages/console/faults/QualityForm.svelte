@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Side } from '#shared/sim/command.ts';
   import type { InstructorCommand } from '#shared/wire/watch.ts';
-  import { faultWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -9,7 +9,6 @@
   /** Delay, jitter, loss and duplication between two groups or two nodes. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = faultWords.quality;
   /** The prefixes `g:` and `n:` distinguish a group from a node with the same name. */
   let from = $state('');
   let to = $state('');
@@ -23,17 +22,11 @@
   });
   let problem: string | null = $state(null);
 
-  const fields: readonly { name: Field; label: string; text: string; unit: string; max: number }[] = [
-    { name: 'delay', label: words.delay, text: words.delayModels, unit: words.ms, max: 600_000 },
-    { name: 'jitter', label: words.jitter, text: words.jitterModels, unit: words.ms, max: 600_000 },
-    { name: 'loss', label: words.loss, text: words.lossModels, unit: words.percent, max: 100 },
-    {
-      name: 'duplication',
-      label: words.duplication,
-      text: words.duplicationModels,
-      unit: words.percent,
-      max: 100,
-    },
+  const fields: readonly { name: Field; unit: string; max: number }[] = [
+    { name: 'delay', unit: 'ms', max: 600_000 },
+    { name: 'jitter', unit: 'ms', max: 600_000 },
+    { name: 'loss', unit: '%', max: 100 },
+    { name: 'duplication', unit: '%', max: 100 },
   ];
   const groups = $derived(clusterConsole.groups.filter((group) => group.nodes.length > 0));
   const first = $derived(from !== '' ? from : groups[0] === undefined ? '' : `g:${groups[0].name}`);
@@ -46,9 +39,9 @@
 
   async function set(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    problem = first === second || second === '' ? words.sameSides : null;
+    problem = first === second || second === '' ? t('quality.sameSides') : null;
     const { delay, jitter, loss, duplication } = values;
-    if (fields.every(({ name }) => values[name] === null)) problem = words.empty;
+    if (fields.every(({ name }) => values[name] === null)) problem = t('quality.empty');
     if (problem !== null) return;
     const command: InstructorCommand = {
       kind: 'link',
@@ -65,10 +58,10 @@
 </script>
 
 {#snippet sides()}
-  <optgroup label={words.groups}>
+  <optgroup label={t('quality.groups')}>
     {#each groups as group (group.name)}<option value="g:{group.name}">{group.name}</option>{/each}
   </optgroup>
-  <optgroup label={words.nodes}>
+  <optgroup label={t('quality.nodes')}>
     {#each clusterConsole.nodes as node (node)}<option value="n:{node}">{node}</option>{/each}
   </optgroup>
 {/snippet}
@@ -76,21 +69,22 @@
 <form class="v-stack gap-3" onsubmit={set}>
   <div class="sides v-stack">
     <label
-      >{words.from}<select value={first} onchange={(event) => (from = event.currentTarget.value)}
+      >{t('quality.from')}<select value={first} onchange={(event) => (from = event.currentTarget.value)}
         >{@render sides()}</select
       ></label
     >
     <span aria-hidden="true">{oneWay ? '→' : '↔'}</span>
     <label
-      >{words.to}<select value={second} onchange={(event) => (to = event.currentTarget.value)}
+      >{t('quality.to')}<select value={second} onchange={(event) => (to = event.currentTarget.value)}
         >{@render sides()}</select
       ></label
     >
   </div>
   <div class="fields">
-    {#each fields as { name, label, text, unit, max } (name)}
+    {#each fields as { name, unit, max } (name)}
+      {@const text = t(`quality.${name}Models`)}
       <label title={text}>
-        <span>{label}</span>
+        <span>{t(`quality.${name}`)}</span>
         <span class="number v-stack gap-1 text-faint">
           <input
             type="number"
@@ -106,11 +100,11 @@
       </label>
     {/each}
   </div>
-  <label class="check"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
-  <Button type="submit" size="s">{words.set}</Button>
+  <label class="check"><input type="checkbox" bind:checked={oneWay} />{t('quality.oneWay')}</label>
+  <Button type="submit" size="s">{t('quality.set')}</Button>
   {#if problem !== null}<p class="problem text-fail text-strong text-s" role="alert">{problem}</p>{/if}
   <Refused commands={clusterConsole.commands} control="link" />
-  <p class="models text-xs text-faint">{words.models}</p>
+  <p class="models text-xs text-faint">{t('quality.models')}</p>
 </form>
 
 <style>

@@ -2,7 +2,7 @@
   import type { Flap } from '#shared/sim/command.ts';
   import { ShapeName } from '#shared/sim/shapes.ts';
   import { shapeText } from '../../../text/faults.ts';
-  import { faultWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import FlapField from './FlapField.svelte';
   import NodePicker from '../controls/NodePicker.svelte';
@@ -12,18 +12,19 @@
   /** Partitions the whole cluster into a preset shape. Nodes are assigned in order, starting at the chosen one. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = faultWords.shape;
   const id = $props.id();
   let sides = $state(3);
   let chosen: string | null = $state(null);
   let flap: Flap | undefined = $state.raw(undefined);
   const first = $derived(chosen ?? clusterConsole.nodes[0] ?? null);
 
-  const presets = ShapeName.options.map((shape) => ({
-    id: shape,
-    name: words.cutInto(shapeText(shape).name),
-    models: shapeText(shape).models,
-  }));
+  const presets = $derived(
+    ShapeName.options.map((shape) => ({
+      id: shape,
+      name: t('shape.cutInto', { shape: shapeText(shape).name }),
+      models: shapeText(shape).models,
+    })),
+  );
 
   function cut(shape: ShapeName): void {
     const start = Math.max(0, clusterConsole.nodes.indexOf(first ?? ''));
@@ -40,14 +41,14 @@
 
 <div class="v-stack gap-3">
   <NodePicker
-    label={words.first}
+    label={t('shape.first')}
     nodes={clusterConsole.nodes}
     names={clusterConsole.names}
     value={first}
     onchange={(node: string) => (chosen = node)}
   />
   <label class="h-stack text-strong" for={id}>
-    {words.sides}
+    {t('shape.sides')}
     <input {id} type="number" min="2" max="26" step="1" required bind:value={sides} />
   </label>
   <FlapField {flap} onchange={(changed: Flap | undefined) => (flap = changed)} />

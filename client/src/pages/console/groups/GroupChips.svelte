@@ -2,7 +2,7 @@
   import type { Group } from './groups.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
   import { groupStyle } from '../../../ui/groups.ts';
-  import { groupWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Checkboxes for selecting groups, styled like the groups themselves. */
   type Props = {
@@ -27,7 +27,7 @@
         <input type="checkbox" checked={chosen.includes(group.name)} onchange={() => toggle(group.name)} />
         <GroupShape group={group.name} size={22} />
         <span>{group.name}</span>
-        <span class="count tabular text-xs text-soft">{groupWords.count(group.nodes.length)}</span>
+        <span class="count tabular text-xs text-soft">{t('count', { count: group.nodes.length })}</span>
       </label>
     {/each}
   </div>

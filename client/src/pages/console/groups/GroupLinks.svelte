@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { groupWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { cutPairs, healPairs, pairs, pairState, type PairState } from './groups.ts';
   import Button from '../../../ui/Button.svelte';
@@ -21,30 +21,29 @@
 
 {#if links.length > 0}
   <section class="v-stack" aria-labelledby="links-title">
-    <h3 class="text-s" id="links-title">{groupWords.links}</h3>
+    <h3 class="text-s" id="links-title">{t('links')}</h3>
     <ul>
       {#each links as { a, b, state } (`${a} ${b}`)}
         <li class="h-stack">
           <span class="pair"
             ><GroupShape group={a} size={20} />{a} – <GroupShape group={b} size={20} />{b}</span
           >
-          <span class="state text-ok text-strong text-s" class:cut={state !== 'up'}
-            >{groupWords.pair[state]}</span
+          <span class="state text-ok text-strong text-s" class:cut={state !== 'up'}>{t(`pair.${state}`)}</span
           >
           {#if state !== 'cut'}
             <Button
               size="s"
-              aria-label={groupWords.cutNamed(a, b)}
+              aria-label={t('cutNamed', { first: a, second: b })}
               onclick={() => clusterConsole.commands.send('links', ...cutPairs([[a, b]], false))}
-              >{groupWords.cut}</Button
+              >{t('cut')}</Button
             >
           {/if}
           {#if state !== 'up'}
             <Button
               size="s"
-              aria-label={groupWords.healNamed(a, b)}
+              aria-label={t('healNamed', { first: a, second: b })}
               onclick={() => clusterConsole.commands.send('links', ...healPairs([[a, b]]))}
-              >{groupWords.heal}</Button
+              >{t('heal')}</Button
             >
           {/if}
         </li>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { groupWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { ARRANGEMENTS, arrange, freeName } from './groups.ts';
   import Button from '../../../ui/Button.svelte';
@@ -13,15 +13,13 @@
 
   let name = $state('');
   let problem: string | null = $state(null);
-  const suggested = $derived(
-    freeName(clusterConsole.groups) ?? groupWords.numberedName(clusterConsole.groups.length + 1),
-  );
+  const suggested = $derived(freeName(clusterConsole.groups) ?? `Group ${clusterConsole.groups.length + 1}`);
 
   async function create(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const wanted = name.trim() === '' ? suggested : name.trim();
     const taken = clusterConsole.shownGroups.some((group) => group.name === wanted);
-    problem = taken ? groupWords.taken(wanted) : null;
+    problem = taken ? t('taken', { name: wanted }) : null;
     if (taken) return;
     clusterConsole.showGroup(wanted);
     if (await clusterConsole.commands.send('group', { kind: 'group', name: wanted, nodes: [] })) name = '';
@@ -30,7 +28,7 @@
 
 <div class="v-stack gap-3">
   <section class="v-stack gap-3">
-    <h3 class="text-s">{groupWords.arrange}</h3>
+    <h3 class="text-s">{t('arrange')}</h3>
     <div class="row h-wrap">
       {#each ARRANGEMENTS as arrangement (arrangement)}
         <Button
@@ -41,14 +39,14 @@
               ...arrange(arrangement, clusterConsole.nodes, clusterConsole.groups),
             )}
         >
-          {groupWords.arrangements[arrangement]}
+          {t(`arrangements.${arrangement}`)}
         </Button>
       {/each}
     </div>
     <Refused commands={clusterConsole.commands} control="arrange" />
   </section>
   <section class="v-stack gap-3">
-    <h3 class="text-s">{groupWords.title}</h3>
+    <h3 class="text-s">{t('title')}</h3>
     <ul>
       {#each clusterConsole.shownGroups as group (group.name)}
         <li class="h-stack">
@@ -56,25 +54,25 @@
           <strong>{group.name}</strong>
           {#if group.nodes.length === 0}
             <NodePicker
-              label={groupWords.putInto(group.name)}
+              label={t('putInto', { name: group.name })}
               hideLabel
               nodes={clusterConsole.nodes}
               names={clusterConsole.names}
               value={null}
-              empty={groupWords.empty}
+              empty={t('empty')}
               onchange={(node: string) =>
                 clusterConsole.commands.send('group', { kind: 'move', node, group: group.name })}
             />
             <Button
               size="s"
               tone="quiet"
-              aria-label={groupWords.hideNamed(group.name)}
+              aria-label={t('hideNamed', { name: group.name })}
               onclick={() => clusterConsole.hideGroup(group.name)}
             >
-              {groupWords.hide}
+              {t('hide')}
             </Button>
           {:else}
-            <span class="note text-xs text-faint">{groupWords.count(group.nodes.length)}</span>
+            <span class="note text-xs text-faint">{t('count', { count: group.nodes.length })}</span>
             <span class="members truncate text-soft">{group.nodes.join(' ')}</span>
           {/if}
         </li>
@@ -82,14 +80,14 @@
     </ul>
     <form onsubmit={create}>
       <label>
-        <span>{groupWords.create}</span>
+        <span>{t('create')}</span>
         <input maxlength="48" autocomplete="off" placeholder={suggested} bind:value={name} />
       </label>
-      <Button size="s" type="submit">{groupWords.createButton}</Button>
+      <Button size="s" type="submit">{t('createButton')}</Button>
     </form>
     {#if problem !== null}<p class="problem text-fail text-strong text-s" role="alert">{problem}</p>{/if}
     <Refused commands={clusterConsole.commands} control="group" />
-    <p class="note text-xs text-faint">{groupWords.hint}</p>
+    <p class="note text-xs text-faint">{t('hint')}</p>
   </section>
   <GroupLinks {clusterConsole} />
 </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { NodeId } from '#shared/sim/operation.ts';
-  import { groupWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { groupOf } from './groups.ts';
   import Button from '../../../ui/Button.svelte';
@@ -19,7 +19,7 @@
 
 {#if others.length > 0}
   <div class="move v-stack gap-1 text-s">
-    <span class="text-strong" id="move-label">{groupWords.moveTo}</span>
+    <span class="text-strong" id="move-label">{t('moveTo')}</span>
     <div class="row h-wrap" role="group" aria-labelledby="move-label">
       {#each others as group (group.name)}
         <Button

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { NodeId } from '#shared/sim/operation.ts';
-  import { clockFaultWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 
@@ -33,27 +33,27 @@
 
 <form class="v-stack" onsubmit={setClock}>
   <label>
-    <span>{words.skew}</span>
+    <span>{t('clock.skew')}</span>
     <input type="number" step="1" min="-86400000" max="86400000" bind:value={offset} />
-    <span class="unit">{words.skewUnit}</span>
+    <span class="unit">{t('clock.skewUnit')}</span>
   </label>
-  <p class="text-xs text-soft">{words.models.skew}</p>
+  <p class="text-xs text-soft">{t('clock.models.skew')}</p>
   <label>
-    <span>{words.drift}</span>
+    <span>{t('clock.drift')}</span>
     <input type="number" step="any" min="-500" max="1000" bind:value={drift} />
-    <span class="unit">{words.driftUnit}</span>
+    <span class="unit">{t('clock.driftUnit')}</span>
   </label>
-  <p class="text-xs text-soft">{words.models.drift}</p>
-  <Button size="s" type="submit">{words.skewSet}</Button>
+  <p class="text-xs text-soft">{t('clock.models.drift')}</p>
+  <Button size="s" type="submit">{t('clock.skewSet')}</Button>
 </form>
 <form class="v-stack" onsubmit={jumpClock}>
   <label>
-    <span>{words.jump}</span>
+    <span>{t('clock.jump')}</span>
     <input type="number" step="1" min="-86400000" max="86400000" required bind:value={jump} />
-    <span class="unit">{words.jumpUnit}</span>
+    <span class="unit">{t('clock.jumpUnit')}</span>
   </label>
-  <p class="text-xs text-soft">{words.models.jump}</p>
-  <Button size="s" type="submit">{words.jumpDo}</Button>
+  <p class="text-xs text-soft">{t('clock.models.jump')}</p>
+  <Button size="s" type="submit">{t('clock.jumpDo')}</Button>
 </form>
 
 <style>

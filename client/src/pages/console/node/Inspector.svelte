@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { rosterWords } from '../people/words.ts';
-  import { nodeWords } from './words.ts';
+  import { t as peopleText } from '../people/messages.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import GroupBadge from '../../../ui/GroupBadge.svelte';
   import OperationList from '../operations/OperationList.svelte';
@@ -20,7 +20,7 @@
 
 <div class="v-stack gap-3">
   <NodePicker
-    label={nodeWords.choose}
+    label={t('choose')}
     nodes={clusterConsole.nodes}
     names={clusterConsole.names}
     value={clusterConsole.selected}
@@ -28,26 +28,26 @@
     onchange={(node: string) => clusterConsole.select(node)}
   />
   {#if found === null}
-    <p class="text-s text-faint">{nodeWords.none}</p>
+    <p class="text-s text-faint">{t('none')}</p>
   {:else}
     <p class="who">
       <strong class="text-l">{found.node}</strong>
       <span class="role text-s text-strong"
-        >{found.machine === 'up' ? roleLabel(found.role) : nodeWords[found.machine]}</span
+        >{found.machine === 'up' ? roleLabel(found.role) : t(`machine.${found.machine}`)}</span
       >
       <GroupBadge group={row?.group ?? null} />
       <span class="text-s text-faint" translate={row?.name ? 'no' : 'yes'}
-        >{row?.name ?? rosterWords.bot}</span
+        >{row?.name ?? peopleText('presence.bot')}</span
       >
     </p>
     {#key found.node}
       <section class="v-stack gap-3" aria-labelledby="node-faults-title">
-        <h3 class="text-s" id="node-faults-title">{nodeWords.faults}</h3>
+        <h3 class="text-s" id="node-faults-title">{t('title')}</h3>
         <NodeActions {clusterConsole} node={found.node} />
         <MoveTo {clusterConsole} node={found.node} />
       </section>
       <section class="v-stack gap-3" aria-labelledby="operate-title">
-        <h3 class="text-s" id="operate-title">{nodeWords.operate}</h3>
+        <h3 class="text-s" id="operate-title">{t('operate')}</h3>
         <OperateForm {clusterConsole} node={found.node} />
         {#if found.operations.length > 0}
           <OperationList operations={found.operations} hideNode />

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { valueText } from '#shared/describe/values.ts';
   import { seconds } from '../../../text/faults.ts';
-  import { nodeWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { Inspection } from './inspect.ts';
 
   /** A node's data and internal state, and how much of the cluster it can reach. */
@@ -13,38 +13,37 @@
   let { found, others, agrees }: Props = $props();
 
   const reach = $derived.by(() => {
-    if (found.reach.length === 0) return nodeWords.reachNobody;
-    return found.reach.length === others ? nodeWords.reachAll : found.reach.join(' ');
+    if (found.reach.length === 0) return t('reachNobody');
+    return found.reach.length === others ? t('reachAll') : found.reach.join(' ');
   });
-  const rows = $derived<readonly (readonly [string, string])[]>([
-    ...(found.term === null ? [] : [[nodeWords.term, String(found.term)] as const]),
-    ...(found.term === null ? [] : [[nodeWords.takesForLeader, found.leader ?? nodeWords.nobody] as const]),
-    ...found.facts,
+  type Row = readonly [label: string, text: string, language?: string];
+  const rows = $derived<readonly Row[]>([
+    ...(found.term === null ? [] : [[t('term'), String(found.term)] as const]),
+    ...(found.term === null ? [] : [[t('knownLeader'), found.leader ?? t('nobody')] as const]),
+    // A system reports its own facts in English.
+    ...found.facts.map((fact): Row => [...fact, 'en']),
     [
-      nodeWords.clock,
+      t('clock'),
       found.clockOffset === 0
-        ? nodeWords.exact
+        ? t('exact')
         : `${found.clockOffset > 0 ? '+' : '−'}${seconds(Math.abs(found.clockOffset))}`,
     ],
-    [nodeWords.reach, reach],
-    [
-      nodeWords.agrees,
-      agrees === null ? nodeWords.agreesUnknown : agrees ? nodeWords.agreesYes : nodeWords.agreesNo,
-    ],
+    [t('reach'), reach],
+    [t('agrees'), agrees === null ? t('agreesUnknown') : agrees ? t('agreesYes') : t('agreesNo')],
   ]);
 </script>
 
 <section class="v-stack" aria-labelledby="data-title">
-  <h3 class="text-s" id="data-title">{nodeWords.data}</h3>
+  <h3 class="text-s" id="data-title">{t('data')}</h3>
   {#if found.data.length === 0}
-    <p class="text-xs text-faint">{nodeWords.noData}</p>
+    <p class="text-xs text-faint">{t('noData')}</p>
   {:else}
     <table>
       <thead>
         <tr>
-          <th scope="col">{nodeWords.key}</th>
-          <th scope="col">{nodeWords.value}</th>
-          <th scope="col">{nodeWords.version}</th>
+          <th scope="col">{t('key')}</th>
+          <th scope="col">{t('value')}</th>
+          <th scope="col">{t('version')}</th>
         </tr>
       </thead>
       <tbody>
@@ -53,11 +52,11 @@
             <th scope="row">{key}</th>
             <td>
               {#if values.length > 1}<span class="count text-info text-strong"
-                  >{nodeWords.siblings(values.length)}</span
+                  >{t('siblings', { count: values.length })}</span
                 >{/if}
               {#each values as value, index (index)}<span class="value">{valueText(value)}</span>{/each}
             </td>
-            <td class="mono text-xs text-soft">{version}</td>
+            <td class="mono text-xs text-soft" lang="en">{version}</td>
           </tr>
         {/each}
       </tbody>
@@ -65,14 +64,14 @@
   {/if}
 </section>
 <section class="v-stack" aria-labelledby="facts-title">
-  <h3 class="text-s" id="facts-title">{nodeWords.facts}</h3>
+  <h3 class="text-s" id="facts-title">{t('facts')}</h3>
   <dl>
-    {#each rows as [label, text] (label)}
-      <dt class="text-faint">{label}</dt>
-      <dd class="tabular break-anywhere">{text}</dd>
+    {#each rows as [label, text, lang] (label)}
+      <dt class="text-faint" {lang}>{label}</dt>
+      <dd class="tabular break-anywhere" {lang}>{text}</dd>
     {/each}
   </dl>
-  <p class="text-xs text-faint">{nodeWords.truth} {nodeWords.knowsText}</p>
+  <p class="text-xs text-faint">{t('truth')} {t('knowsText')}</p>
 </section>
 
 <style>

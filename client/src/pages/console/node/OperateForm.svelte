@@ -3,7 +3,7 @@
   import { isAboutNode, type NodeId } from '#shared/sim/operation.ts';
   import { systemFor } from '#shared/systems/system.ts';
   import { keysOfWorkload, kindsOf, offerOf } from '#shared/workloads/workload.ts';
-  import { nodeWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole, OperateForm } from '../state/cluster-console.svelte.ts';
   import { has, offersOn, optionsFor, requestFrom } from '../../../features/request-form/request-draft.ts';
   import Button from '../../../ui/Button.svelte';
@@ -87,7 +87,7 @@
 {/snippet}
 
 <form class="v-stack" onsubmit={run}>
-  <div class="kinds" role="group" aria-label={nodeWords.kind}>
+  <div class="kinds" role="group" aria-label={t('kind')}>
     {#each kinds as candidate (candidate)}
       <button
         class="text-soft text-strong"
@@ -98,15 +98,15 @@
     {/each}
   </div>
   <div class="fields v-stack">
-    {@render keyField(has(kind, 'to') ? nodeWords.from : nodeWords.key, key, (chosen) =>
+    {@render keyField(has(kind, 'to') ? t('from') : t('key'), key, (chosen) =>
       change({ key: chosen, value: '' }),
     )}
-    {#if has(kind, 'to')}{@render keyField(nodeWords.to, to, (chosen) => change({ to: chosen }))}{/if}
+    {#if has(kind, 'to')}{@render keyField(t('to'), to, (chosen) => change({ to: chosen }))}{/if}
     {#if has(kind, 'expected')}
-      {@render valueField(nodeWords.expected, form.expected, (typed) => change({ expected: typed }))}
+      {@render valueField(t('expected'), form.expected, (typed) => change({ expected: typed }))}
     {/if}
     {#if has(kind, 'value')}
-      {@render valueField(nodeWords.value, value, (typed) => change({ value: typed }))}
+      {@render valueField(t('value'), value, (typed) => change({ value: typed }))}
     {/if}
     {#each options as option (option.name)}
       <OptionField

@@ -1,6 +1,6 @@
 import { defineMessages } from '#shared/text/define-messages.ts';
 
-/** The faults of a node, which the guide offers when one is tapped. The rest of the Node drawer is in `words.ts`. */
+/** The Node tab, and the faults that the guide offers when a node is tapped. */
 export const t = defineMessages({
   title: 'Node faults',
   inspect: 'Inspect',
@@ -23,4 +23,48 @@ export const t = defineMessages({
   'models.resume': 'The node resumes where it stopped, unaware of how long it was paused.',
   'models.isolate':
     'Isolation models a failed network card: the node keeps running but can’t reach any other.',
+
+  truth: 'This is the node’s actual state. Only you can see it.',
+  none: 'Choose a node: click it in the picture, or pick one here.',
+  choose: 'Node',
+  term: 'Term',
+  knownLeader: 'Known leader',
+  nobody: 'nobody',
+  clock: 'Clock',
+  exact: 'exact',
+  data: 'Stored data',
+  noData: 'No data stored.',
+  key: 'Key',
+  from: 'From',
+  to: 'To',
+  value: 'Value',
+  expected: 'Expected',
+  version: 'Version',
+  siblings: '{count} siblings',
+  facts: 'Internal state',
+  agrees: 'Browser in sync',
+  agreesYes: 'yes',
+  agreesNo: 'no: resyncing',
+  agreesUnknown: 'not known yet',
+  knowsText:
+    'The node knows its own data, its role and which nodes have replied. It can’t see which links are cut.',
+  reach: 'Can exchange messages with',
+  reachNobody: 'nobody',
+  reachAll: 'all other nodes',
+  operate: 'Run an operation here',
+  kind: 'Operation',
+
+  'clock.skew': 'Clock skew',
+  'clock.skewUnit': 'ms ahead (− for behind)',
+  'clock.skewSet': 'Set',
+  'clock.models.skew':
+    'Clock skew models a lost time server: the clock is ahead or behind, and the node doesn’t know.',
+  'clock.drift': 'Clock drift',
+  'clock.driftUnit': 'ms gained per second',
+  'clock.models.drift':
+    'Drift models a bad oscillator: the clock runs fast or slow, and so do the node’s timers.',
+  'clock.jump': 'Clock jump',
+  'clock.jumpUnit': 'ms, once',
+  'clock.jumpDo': 'Jump',
+  'clock.models.jump': 'A jump models a manual clock correction or a mishandled leap second.',
 });

@@ -4,7 +4,7 @@
   import type { OperationRecord } from '#shared/sim/operation.ts';
   import { latency, seconds } from '../../../text/faults.ts';
   import { operationText, optionsText, resultText } from '../../../text/operations.ts';
-  import { listWords } from './words.ts';
+  import { t } from './messages.ts';
   import Outcome from './Outcome.svelte';
 
   /** A table of operations: time, node, request, outcome, literal response and duration. */
@@ -18,17 +18,17 @@
 </script>
 
 {#if operations.length === 0}
-  <p class="none text-s text-faint">{listWords.none}</p>
+  <p class="none text-s text-faint">{t('none')}</p>
 {:else}
   <table class:single={hideNode}>
     <thead class="unseen">
       <tr>
-        <th scope="col">{listWords.at}</th>
-        {#if !hideNode}<th scope="col">{listWords.node}</th>{/if}
-        <th scope="col">{listWords.asked}</th>
-        <th scope="col">{listWords.outcome}</th>
-        <th scope="col">{listWords.answer}</th>
-        <th scope="col">{listWords.latency}</th>
+        <th scope="col">{t('at')}</th>
+        {#if !hideNode}<th scope="col">{t('node')}</th>{/if}
+        <th scope="col">{t('operation')}</th>
+        <th scope="col">{t('outcome')}</th>
+        <th scope="col">{t('answer')}</th>
+        <th scope="col">{t('latency')}</th>
       </tr>
     </thead>
     <tbody>
@@ -50,6 +50,7 @@
           <td
             class="answer text-soft break-anywhere"
             class:error={operation.error !== null}
+            lang={operation.error === null ? undefined : 'en'}
             title={outcomeMeaning(kind)}>{answer}</td
           >
           <td class="latency tabular text-xs text-faint">

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { outcomeMeaning, outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
   import { seconds } from '../../../text/faults.ts';
-  import { listWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { SideTally } from './history.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
 
@@ -30,7 +30,7 @@
     {/each}
   </ul>
   <p class="text-faint">
-    {since === null || since === 0 ? listWords.sinceStart : listWords.sinceSides(seconds(since))}
+    {since === null || since === 0 ? t('sinceStart') : t('sinceSides', { time: seconds(since) })}
   </p>
 </div>
 

@@ -5,7 +5,7 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Refused from '../shell/Refused.svelte';
   import RemoveOffline from './RemoveOffline.svelte';
-  import { areManyAway } from './words.ts';
+  import { areManyAway } from './absence.ts';
   import { t } from '../messages.ts';
 
   /** Warns when many students have really disconnected, because they miss whatever happens next. */

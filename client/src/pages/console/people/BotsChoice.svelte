@@ -1,6 +1,6 @@
 <script lang="ts">
   import { BotLoad } from '#shared/wire/watch.ts';
-  import { botWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Segmented from '../../../ui/Segmented.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -9,7 +9,7 @@
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const load = $derived(clusterConsole.live.bots);
-  const options = BotLoad.options.map((value) => ({ value, label: words[value] }));
+  const options = $derived(BotLoad.options.map((value) => ({ value, label: t(`bots.${value}`) })));
 
   function choose(chosen: BotLoad): void {
     if (chosen !== load) void clusterConsole.commands.bots('bots', chosen);
@@ -17,7 +17,7 @@
 </script>
 
 <div class="bots v-stack gap-1">
-  <Segmented label={words.title} compact {options} bind:value={() => load, choose} />
-  <p class="text-xs text-faint">{words.text}</p>
+  <Segmented label={t('bots.title')} compact {options} bind:value={() => load, choose} />
+  <p class="text-xs text-faint">{t('bots.text')}</p>
   <Refused commands={clusterConsole.commands} control="bots" />
 </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LossPolicy } from '#shared/engine/command.ts';
-  import { policyWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Segmented from '../../../ui/Segmented.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -9,7 +9,9 @@
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const policy = $derived(clusterConsole.class?.onLoss ?? 'keep');
-  const options = (['keep', 'pause', 'crash'] as const).map((value) => ({ value, label: words[value][0] }));
+  const options = $derived(
+    (['keep', 'pause', 'crash'] as const).map((value) => ({ value, label: t(`policy.${value}`) })),
+  );
 
   function choose(onLoss: LossPolicy): void {
     if (onLoss !== policy) void clusterConsole.commands.send('policy', { kind: 'policy', onLoss });
@@ -17,7 +19,7 @@
 </script>
 
 <div class="v-stack gap-1">
-  <Segmented label={words.title} compact {options} bind:value={() => policy, choose} />
-  <p class="text-xs text-faint">{words[policy][1]}</p>
+  <Segmented label={t('policy.title')} compact {options} bind:value={() => policy, choose} />
+  <p class="text-xs text-faint">{t(`policy.${policy}Text`)}</p>
   <Refused commands={clusterConsole.commands} control="policy" />
 </div>

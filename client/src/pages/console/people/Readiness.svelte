@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { isReady, readinessOf } from './readiness.ts';
-  import { rosterWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** An overview of every student's connection, for checking before the class starts. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -9,7 +9,7 @@
   /** A larger class gets tiles only for the students who are not ready. */
   const TILES_MAX = 150;
 
-  const words = rosterWords.readiness;
+  const SIGNS = { ready: '✓', polls: '✓', forgets: '!', slow: '…', differs: '≠', away: '✕', free: '' };
   const tiles = $derived(clusterConsole.roster.map((row) => ({ ...row, is: readinessOf(row) })));
   const seated = $derived(tiles.filter(({ is }) => is !== 'free'));
   const ready = $derived(seated.filter(({ is }) => isReady(is)).length);
@@ -19,17 +19,17 @@
 </script>
 
 {#if seated.length > 0}
-  <section class="v-stack gap-1" aria-label={words.title}>
-    <p class="text-s text-strong">{words.count(ready, seated.length)}</p>
+  <section class="v-stack gap-1" aria-label={t('readiness.title')}>
+    <p class="text-s text-strong">{t('readiness.count', { ready, students: seated.length })}</p>
     <ul>
       {#each shown as { node, name, is } (node)}
         <li>
           <button
             type="button"
             class={['centered text-soft', is]}
-            title={`${name ?? node}: ${words.states[is]}`}
-            aria-label={`${node}: ${words.states[is]}`}
-            onclick={() => clusterConsole.select(node)}>{words.signs[is]}</button
+            title={`${name ?? node}: ${t(`readiness.states.${is}`)}`}
+            aria-label={`${node}: ${t(`readiness.states.${is}`)}`}
+            onclick={() => clusterConsole.select(node)}>{SIGNS[is]}</button
           >
         </li>
       {/each}

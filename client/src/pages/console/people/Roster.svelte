@@ -1,6 +1,6 @@
 <script lang="ts">
   import { modeOf } from '../modes/modes.ts';
-  import { rosterWords, lockWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import PolicyChoice from './PolicyChoice.svelte';
   import Button from '../../../ui/Button.svelte';
@@ -45,12 +45,7 @@
   <Readiness {clusterConsole} />
   {#if mayBeOffline}<div class="h-wrap"><RemoveOffline {clusterConsole} control="remove offline" /></div>{/if}
   {#if clusterConsole.nodes.length > MANY}
-    <input
-      type="search"
-      aria-label={rosterWords.filter}
-      placeholder={rosterWords.filter}
-      bind:value={sought}
-    />
+    <input type="search" aria-label={t('filter')} placeholder={t('filter')} bind:value={sought} />
   {/if}
   <ul>
     {#each rows.slice(0, ROWS_MAX) as row (row.node)}
@@ -62,21 +57,21 @@
         ontoggle={() => (open = open === row.node ? null : row.node)}
       />
     {:else}
-      <li class="none text-s text-faint">{rosterWords.noMatch}</li>
+      <li class="none text-s text-faint">{t('noMatch')}</li>
     {/each}
   </ul>
   {#if rows.length > ROWS_MAX}<p class="none text-s text-faint">
-      {rosterWords.more(rows.length - ROWS_MAX)}
+      {t('more', { count: rows.length - ROWS_MAX })}
     </p>{/if}
   {#if clusterConsole.class?.locked}<p class="text-s text-faint">
-      {lockWords.locked}
-      {lockWords.text}
+      {t('lock.locked')}
+      {t('lock.text')}
     </p>{/if}
   {#if clusterConsole.live.readiness.blocked > 0}
     <p class="blocked">
-      {rosterWords.blockedCount(clusterConsole.live.readiness.blocked)}
+      {t('blockedCount', { count: clusterConsole.live.readiness.blocked })}
       <Button size="s" onclick={() => clusterConsole.commands.people('admit', { kind: 'admit' })}
-        >{rosterWords.admit}</Button
+        >{t('admit')}</Button
       >
     </p>
     <Refused commands={clusterConsole.commands} control="admit" />

@@ -1,7 +1,8 @@
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
-  import { absence, rosterWords } from './words.ts';
+  import { absence } from './absence.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { RosterRow } from './roster.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
@@ -27,12 +28,12 @@
   );
   const presence = $derived.by(() => {
     if (row.presence === 'away')
-      return rosterWords.away(absence(Math.max(0, clock - (row.awaySince ?? clock))));
-    if (row.presence === 'bot' && row.hub !== null) return rosterWords.hubs[row.hub];
-    return row.slow ? rosterWords.slow : rosterWords[row.presence];
+      return t('away', { time: absence(Math.max(0, clock - (row.awaySince ?? clock))) });
+    if (row.presence === 'bot' && row.hub !== null) return t(`hubs.${row.hub}`);
+    return row.slow ? t('slow') : t(`presence.${row.presence}`);
   });
   const presenceText = $derived(
-    row.presence === 'away' ? rosterWords.awayText : row.slow ? rosterWords.slowText : undefined,
+    row.presence === 'away' ? t('awayText') : row.slow ? t('slowText') : undefined,
   );
 </script>
 
@@ -48,8 +49,7 @@
       <span class="seat h-stack gap-1">
         <GroupShape group={row.group} size={20} />
         <strong>{row.node}</strong>
-        {#if row.leads}<Crown size={15} aria-hidden="true" /><span class="unseen">{rosterWords.leads}</span
-          >{/if}
+        {#if row.leads}<Crown size={15} aria-hidden="true" /><span class="unseen">{t('leads')}</span>{/if}
       </span>
       <span translate="no" class="name text-s break-anywhere" class:all={isShared}>{row.name ?? ''}</span>
       <span class={['presence', row.presence, { slow: row.slow }]} title={presenceText}>
@@ -57,13 +57,11 @@
       </span>
       <span class="last h-stack" hidden={!hasStatus}>
         {#if row.machine !== 'up'}
-          <span class="text-fail text-strong"
-            >{row.machine === 'down' ? rosterWords.down : rosterWords.paused}</span
-          >
+          <span class="text-fail text-strong">{row.machine === 'down' ? t('down') : t('paused')}</span>
         {:else if row.agrees === false}
-          <span class="text-fail text-strong" title={rosterWords.disagreesText}>{rosterWords.disagrees}</span>
+          <span class="text-fail text-strong" title={t('disagreesText')}>{t('disagrees')}</span>
         {:else if row.lastOutcome !== null}
-          <span class="asked truncate text-soft">{row.lastKind} {row.lastKey}</span><Outcome
+          <span class="asked truncate text-soft" lang="en">{row.lastKind} {row.lastKey}</span><Outcome
             kind={row.lastOutcome}
             bare
           />
@@ -73,7 +71,7 @@
     <button
       type="button"
       class="menu centered text-soft"
-      aria-label={rosterWords.menu(who)}
+      aria-label={t('menu', { name: who })}
       aria-expanded={open}
       onclick={ontoggle}
     >

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { lockWords, rosterWords } from './words.ts';
+  import { t } from './messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { RosterRow } from './roster.ts';
   import Button from '../../../ui/Button.svelte';
@@ -24,7 +24,7 @@
   const sharer = $derived(sharers.find(({ person }) => person === chosen) ?? sharers[0] ?? null);
   const who = $derived({ node: row.node, ...(sharer === null ? {} : { person: sharer.person }) });
   const ownName = $derived(sharer?.name ?? row.name);
-  const removeText = $derived(sharer === null ? rosterWords.removeText : rosterWords.removeOneText);
+  const removeText = $derived(sharer === null ? t('removeText') : t('removeOneText'));
   const eraseWords = $derived(eraseStudentWords(ownName ?? row.node));
   let renaming = $state(false);
   let name = $state('');
@@ -44,7 +44,7 @@
       before === null
         ? null
         : {
-            label: rosterWords.renameBack,
+            label: t('renameBack'),
             run: () =>
               void clusterConsole.commands.people(control, {
                 kind: 'rename',
@@ -52,28 +52,28 @@
                 name: before,
               }),
           };
-    toasts.show(rosterWords.renamed(name), 'plain', back, name);
+    toasts.show(t('renamed', { name }), 'plain', back, name);
     onclose();
   }
 
   async function send(kind: 'remove' | 'block'): Promise<void> {
     const [called, isShared] = [ownName ?? row.node, sharer !== null];
     if (!(await clusterConsole.commands.people(control, { kind, ...who, keepMarks: true }))) return;
-    const removed = isShared ? rosterWords.removedOne : rosterWords.removed;
-    if (kind === 'remove') toasts.show(removed(called), 'plain', null, called);
+    const removed = t(isShared ? 'removedOne' : 'removed', { name: called });
+    if (kind === 'remove') toasts.show(removed, 'plain', null, called);
     else reportBlock(called);
     onclose();
   }
 
   function reportBlock(called: string): void {
     const { commands, class: state } = clusterConsole;
-    const text = rosterWords.blocked(called);
+    const text = t('blocked', { name: called });
     if (state?.locked === true) return toasts.show(text, 'plain', null, called);
     const lock = {
-      label: lockWords.lock,
+      label: t('lock.lock'),
       run: () => void commands.send('lock', { kind: 'lock', locked: true }),
     };
-    toasts.show(`${text} ${rosterWords.lockAdvice}`, 'plain', lock, called);
+    toasts.show(`${text} ${t('lockAdvice')}`, 'plain', lock, called);
   }
 
   async function erase(): Promise<void> {
@@ -88,17 +88,17 @@
   {#if renaming}
     <form class="h-wrap" onsubmit={rename}>
       <label>
-        <span class="unseen">{rosterWords.renameLabel}</span>
+        <span class="unseen">{t('renameLabel')}</span>
         <!-- svelte-ignore a11y_autofocus -->
         <input bind:value={name} maxlength="200" autocomplete="off" autofocus />
       </label>
-      <Button size="s" type="submit" tone="primary">{rosterWords.renameButton}</Button>
-      <Button size="s" tone="quiet" onclick={() => (renaming = false)}>{rosterWords.cancel}</Button>
+      <Button size="s" type="submit" tone="primary">{t('renameButton')}</Button>
+      <Button size="s" tone="quiet" onclick={() => (renaming = false)}>{t('cancel')}</Button>
     </form>
   {:else}
     {#if sharer !== null}
       <label class="who">
-        {rosterWords.who}
+        {t('who')}
         <select bind:value={() => sharer.person, (person: string) => (chosen = person)}>
           {#each sharers as { person, name: each } (person)}<option value={person} translate="no"
               >{each}</option
@@ -107,12 +107,12 @@
       </label>
     {/if}
     <div class="row h-wrap">
-      <Button size="s" onclick={() => clusterConsole.select(row.node)}>{rosterWords.inspect}</Button>
+      <Button size="s" onclick={() => clusterConsole.select(row.node)}>{t('inspect')}</Button>
       {#if isPerson}
-        <Button size="s" onclick={startRenaming}>{rosterWords.rename}</Button>
-        <Button size="s" title={removeText} onclick={() => send('remove')}>{rosterWords.remove}</Button>
-        <Button size="s" tone="danger" title={rosterWords.blockText} onclick={() => send('block')}>
-          {rosterWords.block}
+        <Button size="s" onclick={startRenaming}>{t('rename')}</Button>
+        <Button size="s" title={removeText} onclick={() => send('remove')}>{t('remove')}</Button>
+        <Button size="s" tone="danger" title={t('blockText')} onclick={() => send('block')}>
+          {t('block')}
         </Button>
         <!-- A confirmation must not pass to the next student who takes this seat. -->
         {#key ownName}<ConfirmButton size="s" words={eraseWords} onconfirm={() => void erase()} />{/key}
@@ -120,8 +120,8 @@
     </div>
     {#if isPerson}
       <p class="text-xs text-soft">
-        {rosterWords.remove}: {removeText}
-        {rosterWords.block}: {rosterWords.blockText}
+        {t('remove')}: {removeText}
+        {t('block')}: {t('blockText')}
       </p>
     {/if}
     <MoveTo {clusterConsole} node={row.node} />

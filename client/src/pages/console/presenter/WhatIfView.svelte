@@ -18,7 +18,7 @@
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import { WhatIf } from '../../../features/what-if/what-if.svelte.ts';
   import WhatIfPicture from '../../../features/what-if/WhatIfPicture.svelte';
-  import { whatIfWords as words } from '../../../features/what-if/words.ts';
+  import { t as whatIfText } from '../../../features/what-if/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import { t as dashboardText } from '../dashboard/messages.ts';
   import NodeFaults from '../node/NodeFaults.svelte';
@@ -73,7 +73,7 @@
 
 {#snippet alerts()}
   <Refused commands={classroom.cues} control="slide" />
-  {#if isFull}<p role="status">{words.full}</p>{/if}
+  {#if isFull}<p role="status">{whatIfText('full')}</p>{/if}
 {/snippet}
 
 {#snippet gestures(layout: GestureLayout)}
@@ -100,8 +100,8 @@
       {#if run !== null}
         <LinkPanel map={mapViewOf(accountOf(run.simulation, run.situation))} ontap={tapLink} bind:tool />
       {/if}
-      <p>{words.copy}</p>
-      <p>{words.writes}</p>
+      <p>{whatIfText('copy')}</p>
+      <p>{whatIfText('writes')}</p>
       <GestureHints />
     {/if}
   </section>
@@ -120,20 +120,24 @@
 
 {#snippet mainButton()}
   <Button size={wall === null ? 'l' : 's'} tone="primary" onclick={() => classroom.lessonControls.endWhatIf()}
-    >{words.back}</Button
+    >{whatIfText('back')}</Button
   >
 {/snippet}
 
 {#if wall === null}
   <Layout
-    title={words.title}
+    title={whatIfText('title')}
     facts={classroom.slide?.lesson.title ?? ''}
     {alerts}
     {side}
     {buttons}
     {mainButton}
   >
-    <Frame where={[words.onCopy]} headline={whatIfHeadline(run)} statusLabel={statusText('status.title')}>
+    <Frame
+      where={[whatIfText('onCopy')]}
+      headline={whatIfHeadline(run)}
+      statusLabel={statusText('status.title')}
+    >
       <WhatIfPicture {run} overlay={gestures} />
     </Frame>
   </Layout>

@@ -60,7 +60,7 @@
 {:else if room === null}
   <div class="stranger v-stack gap-3">
     <p>{t('notYours')}</p>
-    <div lang="en"><RecoverLink classId={() => id} {onrecovered} /></div>
+    <div><RecoverLink classId={() => id} {onrecovered} /></div>
   </div>
 {:else if shown === 'marks'}
   <Marks {...room} />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { forgetClassroom, recentClassrooms } from '../../../features/lesson-picker/recent.ts';
-  import { accessWords as words } from '../../../features/sign-in/words.ts';
+  import { t as signInText } from '../../../features/sign-in/messages.ts';
   import { forgetSecrets, knownSecrets } from '../../../net/instructor-key.ts';
   import { setSignInToken } from '../../../net/sign-in.ts';
   import Button from '../../../ui/Button.svelte';
@@ -28,12 +28,12 @@
   }
 </script>
 
-<Button tone="quiet" onclick={signOut}>{words.signOut}</Button>
+<Button tone="quiet" onclick={signOut}>{signInText('signOut')}</Button>
 {#if isAsking}
-  <Dialog title={words.signedOut} open onclose={leave}>
-    <p>{words.linksRemain}</p>
-    <p>{words.forgetAdvice}</p>
-    <Button tone="primary" onclick={forget}>{words.forgetLinks}</Button>
-    <Button onclick={leave}>{words.keepLinks}</Button>
+  <Dialog title={signInText('signedOut')} open onclose={leave}>
+    <p>{signInText('linksRemain')}</p>
+    <p>{signInText('forgetAdvice')}</p>
+    <Button tone="primary" onclick={forget}>{signInText('forgetLinks')}</Button>
+    <Button onclick={leave}>{signInText('keepLinks')}</Button>
   </Dialog>
 {/if}

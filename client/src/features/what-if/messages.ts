@@ -1,5 +1,7 @@
-/** Text for trying faults on a copy of a lesson's cluster. */
-export const whatIfWords = {
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** Trying faults on a copy of a lesson’s cluster. */
+export const t = defineMessages({
   title: 'What if?',
   onCopy: 'What if? (on a copy)',
   preparing: 'Copying the cluster…',
@@ -7,4 +9,4 @@ export const whatIfWords = {
   writes: 'After each fault, a client on each side tries to write.',
   full: 'This copy has had enough changes. Undo one, or go back to the lesson and start again.',
   back: 'Back to the lesson',
-} as const;
+});

@@ -1,4 +1,6 @@
-export const accessWords = {
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+export const t = defineMessages({
   title: 'Teacher sign-in',
   why: 'This needs the teacher password. Whoever runs this server can give it to you.',
   students:
@@ -20,4 +22,4 @@ export const accessWords = {
     'This creates a new private link for the class. Once you open its console, the old link stops working and anyone who is teaching with it is disconnected.',
   recoverConfirm: 'Create a new link',
   askOperator: 'Lost the private link? Whoever runs this server can create a new one.',
-} as const;
+});

@@ -1,0 +1,5 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+export const t = defineMessages({
+  notGiven: 'not given',
+});

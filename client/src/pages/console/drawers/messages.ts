@@ -1,0 +1,25 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** The drawers’ tabs, and the controls that belong to no panel. */
+export const t = defineMessages({
+  'tabs.cut': 'Cut',
+  'tabs.quality': 'Slow or lossy',
+  'tabs.node': 'Node',
+  'tabs.groups': 'Groups',
+  'tabs.advanced': 'Advanced',
+  'tabs.people': 'Students',
+  'tabs.clusters': 'Clusters',
+  'tabs.judge': 'Judge',
+  'tabs.operations': 'Requests',
+  'tabs.moments': 'Moments',
+  'tabs.diagram': 'Space-time diagram',
+  'tabs.results': 'Acts so far',
+
+  'time.title': 'Time',
+  'time.step': 'Step',
+  'time.stepText': 'Step runs the next event of the cluster in view, while time is paused.',
+  'time.pace': 'Pace',
+  'time.slower': 'Slower',
+  'time.faster': 'Faster',
+  'time.paceText': '{pace} of real time',
+});

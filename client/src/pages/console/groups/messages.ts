@@ -1,0 +1,31 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** The Groups tab. */
+export const t = defineMessages({
+  title: 'Groups',
+  arrange: 'Quick arrange',
+  'arrangements.whole': 'All together',
+  'arrangements.halves': 'Two halves',
+  'arrangements.majority': 'Majority and minority',
+  'arrangements.thirds': 'Three sides',
+  create: 'New group',
+  createButton: 'Create',
+  taken: 'A group named {name} already exists.',
+  count: '{count, plural, one {# node} other {# nodes}}',
+  empty: 'empty: add a node…',
+  putInto: 'Add a node to group {name}',
+  hide: 'Hide',
+  hideNamed: 'Hide group {name}',
+  hint: 'Drag a node between groups in the picture. With a keyboard, select it and press Shift and an arrow key, or use “Move to” under Node.',
+  links: 'Links between groups',
+  'pair.up': 'up',
+  'pair.cut': 'cut',
+  'pair.there': 'one-way cut →',
+  'pair.back': 'one-way cut ←',
+  'pair.partly': 'partly cut',
+  cut: 'Cut',
+  heal: 'Heal',
+  cutNamed: 'Cut {first} from {second}',
+  healNamed: 'Heal {first} and {second}',
+  moveTo: 'Move to group',
+});

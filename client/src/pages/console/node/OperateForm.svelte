@@ -122,7 +122,7 @@
         }}
       />
     {/each}
-    <Button type="submit" size="s" tone="primary">{nodeWords.run(requestVerb(kind))}</Button>
+    <Button type="submit" size="s" tone="primary">{requestVerb(kind)}</Button>
   </div>
   <datalist id="{id}-keys"
     >{#each keys as each (each)}<option value={each}></option>{/each}</datalist

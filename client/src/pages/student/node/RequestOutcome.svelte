@@ -40,16 +40,16 @@
   <OutcomeMark outcome={mark} size={form === 'brief' ? 24 : 26} />
   <div>
     <p class="line">
-      <span class="request text-strong" lang="en"
+      <span class="request text-strong"
         >{isEntry || (form === 'brief' && isPending) ? operationText(record) : sentence}</span
       >
-      <b class="word text-s" lang="en"><Term text={outcomeName(outcome.kind)} /></b>
+      <b class="word text-s"><Term text={outcomeName(outcome.kind)} /></b>
       {#if isEntry || isPending}<span class="time tabular text-s text-faint">{time}</span>{/if}
     </p>
     {#if result !== '' && (isEntry || !returnsValue(record.kind))}<p class="result text-strong">
         {result}
       </p>{/if}
-    {#if isEntry && (outcome.kind === 'failed' || outcome.kind === 'unknown')}<p lang="en">{sentence}</p>{/if}
+    {#if isEntry && (outcome.kind === 'failed' || outcome.kind === 'unknown')}<p>{sentence}</p>{/if}
     {#if reason !== ''}<p class="reason text-s">{reason}</p>{/if}
     {#if record.error !== null}
       <p class="error text-s text-soft">

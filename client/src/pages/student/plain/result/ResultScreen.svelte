@@ -86,7 +86,7 @@
         <h3>{operationText(operation)}</h3>
         <dl class="text-s">
           <dt class="text-soft">{t('told')}</dt>
-          <dd lang="en">{outcomeText(operation)}</dd>
+          <dd lang={operation.error === null ? undefined : 'en'}>{outcomeText(operation)}</dd>
           <dt class="text-soft">{t('true')}</dt>
           <dd class={['text-strong', { 'text-fail': harmOf(line) !== null }]}>
             {truthText(operation, line)}

@@ -5,7 +5,7 @@ import { entriesOf, isTranslated, readTranslation } from './translation-files.ts
 
 /** In a language's file of lessons, an entry's context is the lesson's ID, and its comment is the line's place. */
 export function lessonTranslationPath(client: string, language: string): string {
-  return path.join(client, '../shared/lessons/translations', `${language}.po`);
+  return path.join(path.dirname(client), 'shared/lessons/translations', `${language}.po`);
 }
 
 /** The lessons whose title is translated, by ID. */

@@ -34,7 +34,7 @@ export class LessonLibrary {
   async load(given: unknown, jobs: Jobs, language?: string): Promise<Lesson> {
     if (typeof given === 'string') return this.#translate(this.#find(given), language);
     const lesson = inOwnTranslation(validateLesson(given, this.#nodesMax), language);
-    await loadLanguage(lesson.language);
+    if (lesson.language !== undefined) await loadLanguage(lesson.language);
     try {
       this.#rehearsals.set(lesson, await jobs.run('checkFile', lesson));
     } catch (error) {

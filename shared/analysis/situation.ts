@@ -1,21 +1,16 @@
-import { componentsOf, cutLayoutOf, isPartitioned } from './network/cuts.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import { membersOf } from '../sim/members.ts';
 import type { NodeId } from '../sim/operation.ts';
-import { NO_KEY, type ReplicaView } from '../sim/protocol.ts';
+import type { ReplicaView } from '../sim/protocol.ts';
 import { storeName } from '../systems/stores/parts.ts';
-import {
-  latestVoters,
-  systemFor,
-  type KeyService,
-  type SideMember,
-  type SideStatus,
-} from '../systems/system.ts';
+import { systemFor, type KeyService, type SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
 import { compareReplicas } from './compare-replicas.ts';
-import { hubsIn } from './hubs.ts';
+import { cutLayoutOf, isPartitioned } from './network/cuts.ts';
+import { findSides, isRunning } from './network/sides.ts';
+import { votesOn, type Votes } from './network/votes.ts';
 import { exactReader, type NodeReader } from './node-reader.ts';
 import { partName } from './part-name.ts';
 
@@ -34,9 +29,6 @@ export type SideReport = SideStatus & {
   /** Null unless the side's state follows from its share of the voters. */
   readonly votes: Votes | null;
 };
-
-/** The voting nodes on a side, and in the whole cluster. `areAllNodes`: every node has a vote. */
-export type Votes = { readonly here: number; readonly of: number; readonly areAllNodes: boolean };
 
 /** The whole cluster in one word. */
 export type Headline =
@@ -147,32 +139,6 @@ export function assess(
   };
 }
 
-export function votesOn(
-  simulation: Simulation,
-  members: readonly SideMember[],
-  { state }: SideStatus,
-): Votes | null {
-  const { system } = simulation.plan;
-  if (system.family !== 'majority' || system.judgeKey !== undefined) return null;
-  const votes = countVotes(simulation, members);
-  // A system may count otherwise, as during a change of members.
-  return 2 * votes.here > votes.of === (state === 'no-quorum') ? null : votes;
-}
-
-/** The voters among some running nodes. Where there are hubs, no other node votes. */
-export function votesAmong(simulation: Simulation, nodes: readonly NodeId[]): Votes {
-  const hubs = hubsIn(simulation)?.nodes.filter((hub) => nodes.includes(hub));
-  const members = (hubs ?? nodes).map((node) => ({ node, view: simulation.world.view(node, NO_KEY) }));
-  return countVotes(simulation, members);
-}
-
-function countVotes({ header, plan }: Simulation, members: readonly SideMember[]): Votes {
-  const initial = membersOf(header);
-  const voters = latestVoters(members, plan.system.voters?.(initial, plan.knobs) ?? initial);
-  const here = members.filter(({ node }) => voters.includes(node)).length;
-  return { here, of: voters.length, areAllNodes: voters.length === header.nodes.length };
-}
-
 /** Its students may sell against the rule, and a replica keeps only one buyer of a seat that was sold twice. */
 function isBoxOffice({ plan: { system, workload } }: Simulation): boolean {
   return system.id === 'box-office' && workload.id === 'seats';
@@ -246,21 +212,6 @@ function takesWrites({ keys }: SideReport, key: string): boolean {
   return service === 'read-write' || service === 'write';
 }
 
-/** Running nodes by what they can reach in both directions, directly or through others, largest side first. */
-export function findSides(world: World): NodeId[][] {
-  const { zones, zoneOf } = cutLayoutOf(world);
-  const running = world.nodes.filter((node) => isRunning(world, node));
-  const firstOf = (zone: number): NodeId => zones[zone]?.[0] ?? '';
-  const components = componentsOf(
-    [...new Set(running.map((node) => zoneOf.get(node) ?? 0))],
-    (one, other) => !world.isCut(firstOf(one), firstOf(other)) && !world.isCut(firstOf(other), firstOf(one)),
-  );
-  return components
-    .map((component) => new Set(component))
-    .map((component) => running.filter((node) => component.has(zoneOf.get(node) ?? 0)))
-    .sort((a, b) => b.length - a.length);
-}
-
 function groupsOf(world: World, nodes: readonly NodeId[]): string[] {
   const members = new Set(nodes);
   return keysOf(world.groups).filter((name) => lookUp(world.groups, name)?.some((node) => members.has(node)));
@@ -280,9 +231,4 @@ function keysToJudge({ header, plan }: Simulation, stored: readonly string[], si
     seenStores.add(store);
     return index < KEYS_SHOWN || isFirstInStore || systemFor(plan.system, key).judgeKey !== undefined;
   });
-}
-
-export function isRunning(world: World, node: NodeId): boolean {
-  const { up, paused } = world.node(node);
-  return up && !paused;
 }

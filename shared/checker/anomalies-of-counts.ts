@@ -3,7 +3,8 @@
 
 import { lookUp } from '../base/table.ts';
 import type { Anomaly, FinalReplicaState } from './anomaly.ts';
-import { byCall, groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
+import { byCall, hasReturned, canonicalText, type Operation } from './history.ts';
+import { groupBy } from '../base/group-by.ts';
 import { Overwrites } from './overwrites.ts';
 import { pastTense, nameOf, seconds } from './phrases.ts';
 

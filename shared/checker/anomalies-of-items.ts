@@ -1,6 +1,7 @@
 import type { Json } from '../base/json.ts';
 import type { Anomaly } from './anomaly.ts';
-import { byCall, groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
+import { byCall, hasReturned, canonicalText, type Operation } from './history.ts';
+import { groupBy } from '../base/group-by.ts';
 import { pastTense, nameOf, seconds, show } from './phrases.ts';
 
 /**

@@ -1,6 +1,7 @@
 import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { Anomaly } from './anomaly.ts';
-import { byCall, groupBy, hasReturned, type Operation } from './history.ts';
+import { byCall, hasReturned, type Operation } from './history.ts';
+import { groupBy } from '../base/group-by.ts';
 import type { Transfer } from './models/bank.ts';
 import { pastTense } from './phrases.ts';
 

@@ -10,13 +10,13 @@ import { doubleSpends, moneyMadeOrLost } from './anomalies-of-money.ts';
 import {
   byCall,
   byKey,
-  groupBy,
   hasReturned,
   isReadOnly,
   canonicalText,
   type History,
   type Operation,
 } from './history.ts';
+import { groupBy } from '../base/group-by.ts';
 import { isText } from './models/index.ts';
 import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { Overwrites } from './overwrites.ts';

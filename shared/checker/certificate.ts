@@ -1,4 +1,5 @@
-import { groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
+import { groupBy } from '../base/group-by.ts';
+import { hasReturned, canonicalText, type Operation } from './history.ts';
 import { valueSeenBy, valueWritten } from './models/register.ts';
 import type { Precedence } from './zones.ts';
 

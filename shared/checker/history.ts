@@ -1,5 +1,6 @@
 // The checker's data model: history lines as they appear in files, and the operations derived from them.
 
+import { groupBy } from '../base/group-by.ts';
 import { canonical, type Json } from '../base/json.ts';
 
 /** The data types whose sequential behaviour a history can be checked against. */
@@ -147,15 +148,4 @@ export function canonicalText(value: Json): string {
 /** Avoids subtraction, because Infinity - Infinity is NaN. */
 function compare(a: number, b: number): number {
   return a === b ? 0 : a < b ? -1 : 1;
-}
-
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
 }

@@ -3,7 +3,6 @@ import { accountsOf } from './accounts.ts';
 import type { Certificate } from './certificate.ts';
 import {
   byKey,
-  groupBy,
   hasReturned,
   isReadOnly,
   canonicalText,
@@ -11,6 +10,7 @@ import {
   type Model,
   type Operation,
 } from './history.ts';
+import { groupBy } from '../base/group-by.ts';
 import { followHint } from './hint.ts';
 import { isText, machineFor } from './models/index.ts';
 import { accessesOf } from './models/transactions.ts';

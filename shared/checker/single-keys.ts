@@ -1,4 +1,5 @@
-import { groupBy, type Model, type Operation } from './history.ts';
+import { groupBy } from '../base/group-by.ts';
+import type { Model, Operation } from './history.ts';
 import { accessesOf } from './models/transactions.ts';
 
 /** The accesses of all transactions to one key, each as a separate operation. */

@@ -4,7 +4,7 @@ import { painterOf } from '../boards/canvas/merge/disputes.ts';
 import type { CellMerge, Dispute } from '../boards/canvas/merge/model.ts';
 import { authorOf } from '../boards/canvas/picture.ts';
 import type { RecordedStroke, RoundRecord, RoundResult } from '../boards/canvas/round-record.ts';
-import { groupBy } from '../checker/history.ts';
+import { groupBy } from '../base/group-by.ts';
 import { lookUp } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { Merge, OwnPart, PublicStroke, StoryRound } from './model.ts';

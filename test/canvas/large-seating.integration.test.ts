@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { dealInGroups } from '#server/classrooms/seating/dealing.ts';
 import { headerOf, setupFrom } from '#server/classrooms/setup/class-setup.ts';
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import { studentNodesOf } from '#shared/round/class-size.ts';
 import { OPENING_NODES, readyForm } from '#shared/round/ready-form.ts';
 import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';

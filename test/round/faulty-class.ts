@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import { chaptersOf } from '#server/classrooms/views/story/class-story.ts';
 import { OwnStories } from '#server/classrooms/views/story/own-story.ts';
 import { reviewRun } from '#shared/story/review-run.ts';

@@ -1,5 +1,5 @@
 import { isClassSized, studentNodesOf } from '#shared/round/class-size.ts';
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import { isReserved } from '#shared/classroom/lookalikes.ts';
 import { cleanName, cleanStudentId } from '../state/names.ts';
 import { offerName } from '#shared/classroom/names-offered.ts';

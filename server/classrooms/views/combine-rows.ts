@@ -1,4 +1,4 @@
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import { isOfferedName } from '#shared/classroom/names-offered.ts';
 import { PersonName, withoutNumber } from '#shared/classroom/person-name.ts';
 import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';

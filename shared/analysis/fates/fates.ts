@@ -1,12 +1,12 @@
 import { clone, equal } from '../../base/json.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { KeySnapshot, Simulation } from '../../engine/api.ts';
 import { keySnapshots, storageViews } from '../../engine/key-snapshot.ts';
 import { wordFor } from '../../histories/roles.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
 import { upgradeSnapshot } from '../legacy-versions.ts';
 import { upgradeView } from '../legacy-views.ts';
-import { isRunning } from '../situation.ts';
+import { isRunning } from '../network/sides.ts';
 import type { Entry, Write } from './account.ts';
 import { KeyHistory } from './key-history.ts';
 import type { Fate, Fates, WriteFate } from './model.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
 import type { StoredValue, Value } from '../../sim/operation.ts';
 import {

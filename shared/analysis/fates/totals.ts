@@ -1,5 +1,5 @@
 import { canonical } from '../../base/json.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
 import type { StoredValue } from '../../sim/operation.ts';
 import { OPENING_BALANCE, OPENING_STOCK } from '../../workloads/programs.ts';

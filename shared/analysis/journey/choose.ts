@@ -1,6 +1,6 @@
 import { equal } from '../../base/json.ts';
 import { keysOf } from '../../base/table.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { servedClassOf } from '../../describe/outcome.ts';
 import { valuesOf } from '../../describe/values.ts';
 import type { World } from '../../engine/api.ts';

@@ -11,7 +11,7 @@ import { leadsKey, servesRegion } from './key-owner.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Transfer } from './model.ts';
 import { DataComparer } from './data-comparer.ts';
-import { isRunning } from '../situation.ts';
+import { isRunning } from '../network/sides.ts';
 
 /** What one node holds of a key. `values` is null if it does not store the key. */
 export type Holding = {

@@ -9,7 +9,7 @@ import { systemFor, type Knobs, type System } from '../../systems/system.ts';
 import { keepsCopies } from '../empty-copy.ts';
 import { upgradeView } from '../legacy-views.ts';
 import type { Votes } from '../review/model.ts';
-import { isRunning } from '../situation.ts';
+import { isRunning } from '../network/sides.ts';
 
 const LEADING_ROLES = ['leader', 'primary', 'master'];
 /** Earlier leaders have long stepped down. */

@@ -3,7 +3,7 @@ import { isFinding } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Operation } from '../../sim/operation.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
-import { isRunning } from '../situation.ts';
+import { isRunning } from '../network/sides.ts';
 import type { SentMessage } from './observations.ts';
 
 /** Later messages of a request repeat the earlier ones. */

@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { cutLayoutOf, isPartitioned } from '../network/cuts.ts';
 import { linksBetween } from '../network/links.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
-import { isRunning } from '../situation.ts';
+import { isRunning } from '../network/sides.ts';
 import type { NetworkState } from './observations.ts';
 
 /** The faults in force. An isolated node is left out of its group, whose links would otherwise all seem partly cut. */

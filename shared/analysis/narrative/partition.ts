@@ -1,7 +1,7 @@
 import type { NetworkAccount } from '../network/account.ts';
 import { isUnserved } from '../network/request-results.ts';
 import { memoizeEach } from '../../base/memoize.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { partitionId } from '../../engine/partition-sides.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';

@@ -7,7 +7,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { KeyService, SideMember, SideStatus, System } from '../../systems/system.ts';
 import { hubsIn } from '../hubs.ts';
 import type { SideView } from '../sides.ts';
-import { votesAmong, votesOn, type ClusterStatus, type SideReport } from '../situation.ts';
+import { votesAmong, votesOn } from './votes.ts';
+import type { ClusterStatus, SideReport } from '../situation.ts';
 import { cutLayoutOf } from './cuts.ts';
 
 export type Obstacle = (typeof OBSTACLES)[number];

@@ -1,5 +1,5 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { failureOf } from '../../describe/failure.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';

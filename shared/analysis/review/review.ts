@@ -1,6 +1,6 @@
 import { canonical } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import type { Cause } from '../control/controls.ts';
 import type { Trace } from '../journey/route.ts';

@@ -1,4 +1,4 @@
-import { isRunning } from '../../analysis/situation.ts';
+import { isRunning } from '../../analysis/network/sides.ts';
 import type { Simulation } from '../../engine/api.ts';
 
 /** How close a cluster is to losing its quorum. `electing`: enough nodes are on, but none of them leads yet. */

@@ -1,4 +1,4 @@
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { lostStrokes, type PictureResult } from './results.ts';
 import { hasError, isDelayed, type Stroke } from './strokes.ts';
 

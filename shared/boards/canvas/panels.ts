@@ -1,7 +1,7 @@
 import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { hubsIn } from '../../analysis/hubs.ts';
 import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
-import { findSides } from '../../analysis/situation.ts';
+import { findSides } from '../../analysis/network/sides.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { harmOf, type CanvasHarm } from './harm.ts';

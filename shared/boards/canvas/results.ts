@@ -1,7 +1,8 @@
 import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { fatesOf } from '../../analysis/fates/fates.ts';
 import type { Fate, Fates } from '../../analysis/fates/model.ts';
-import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
+import { isRunning } from '../../analysis/network/sides.ts';
+import type { ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { distinctData } from '../../engine/key-snapshot.ts';
 import { expectedReplicas } from '../../engine/replicas.ts';

@@ -3,7 +3,7 @@ import { cutLayoutOf, isPartitioned } from '../../analysis/network/cuts.ts';
 import { RoundReview } from '../../analysis/review/model.ts';
 import { FATES } from '../../analysis/fates/model.ts';
 import { disjointGroups, sideName } from '../../analysis/sides.ts';
-import { findSides, isRunning } from '../../analysis/situation.ts';
+import { findSides, isRunning } from '../../analysis/network/sides.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { SenderNodes } from '../../round/sender-nodes.ts';
 import { quorumCountOf } from './drop-out.ts';

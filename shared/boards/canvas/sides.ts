@@ -1,5 +1,5 @@
 import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Stroke } from './strokes.ts';

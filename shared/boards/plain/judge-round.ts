@@ -15,7 +15,7 @@ import { reasonsFor } from '../../analysis/review/model.ts';
 import { reviewRound, type JudgedRequest } from '../../analysis/review/review.ts';
 import { witnessOf } from '../../analysis/review/witness.ts';
 import { resultOf, serviceOf } from '../../analysis/trade-off.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { EscapeWatcher } from './escape.ts';

@@ -1,5 +1,5 @@
 import { isPartitioned } from '../../analysis/network/cuts.ts';
-import { isRunning } from '../../analysis/situation.ts';
+import { isRunning } from '../../analysis/network/sides.ts';
 import { lookUp } from '../../base/table.ts';
 import type { CatchUp } from '../canvas/results.ts';
 import type { Simulation } from '../../engine/api.ts';

@@ -1,4 +1,4 @@
-import { findSides } from '../../analysis/situation.ts';
+import { findSides } from '../../analysis/network/sides.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Command } from '../../engine/command.ts';
 import type { OperationRecord } from '../../sim/operation.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { OperationRecord } from '../../sim/operation.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { copyAt, witnessAmong, type Copy } from './copies.ts';
 import { ShopHarm } from './costs.ts';

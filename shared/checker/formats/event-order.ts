@@ -2,7 +2,8 @@
 // finished before b began" from those times alone, so they must preserve the order of the events.
 
 import { keysOf } from '../../base/table.ts';
-import { groupBy, canonicalText } from '../history.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { canonicalText } from '../history.ts';
 import type { HistoryEvent } from './history-event.ts';
 import { parseTimestamp, UNITS_PER_NANOSECOND, type Timestamp } from './timestamps.ts';
 

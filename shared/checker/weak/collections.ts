@@ -7,12 +7,12 @@ import {
   byCall,
   byClient,
   byKey,
-  groupBy,
   hasReturned,
   canonicalText,
   type History,
   type Operation,
 } from '../history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { isText } from '../models/index.ts';
 
 /**

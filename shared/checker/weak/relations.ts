@@ -2,13 +2,13 @@ import {
   byCall,
   byClient,
   byKey,
-  groupBy,
   hasReturned,
   canonicalText,
   type History,
   type Model,
   type Operation,
 } from '../history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { valueSeenBy, valueWritten } from '../models/register.ts';
 import { isText } from '../models/index.ts';
 import { isWrite, UNWRITTEN, type Sources } from '../sources.ts';

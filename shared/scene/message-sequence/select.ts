@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { canonical, equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { VOTE } from '../../describe/messages/label.ts';
@@ -152,7 +153,7 @@ function thinFanOuts(messages: readonly TracedMessage[]): TracedMessage[] {
     (message) => `${message.from}\n${message.label.word}\n${message.request}\n${fateOf(message)}`,
   );
   const kept = new Set(
-    fanOuts.flatMap((fanOut) => {
+    [...fanOuts.values()].flatMap((fanOut) => {
       const receivers = [...new Set(fanOut.map(({ to }) => to))];
       const stride = Math.ceil(receivers.length / (FAN_OUT_MAX / 2));
       const chosen = new Set(receivers.filter((_, i) => i % stride === 0));
@@ -182,22 +183,11 @@ function latestEpisodes(
   });
   const isRequest = ([first]: readonly TracedMessage[]): number => Number(requests.has(first?.request ?? ''));
   const kept = new Set<TracedMessage>();
-  for (const episode of episodes.reverse().sort((a, b) => isRequest(b) - isRequest(a))) {
+  for (const episode of [...episodes.values()].reverse().sort((a, b) => isRequest(b) - isRequest(a))) {
     const fits = kept.size === 0 || kept.size + episode.length <= MESSAGES_WANTED;
     const essentials =
       isRequest(episode) === 1 || kept.size > MESSAGES_WANTED ? [] : episode.filter(isEffective);
     for (const message of (fits ? episode : essentials).slice(0, MESSAGES_MAX)) kept.add(message);
   }
   return messages.filter((message) => kept.has(message));
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key) ?? [];
-    groups.set(key, group);
-    group.push(item);
-  }
-  return [...groups.values()];
 }

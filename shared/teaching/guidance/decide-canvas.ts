@@ -11,7 +11,7 @@ import { catchUpOf, resultOf, type JudgedStroke } from '../../boards/canvas/resu
 import { impliedOutcome } from '../../boards/canvas/rule-statements.ts';
 import { areOnOneSide, hasGroup, sidesBetweenGroups, type GroupSide } from '../../boards/canvas/sides.ts';
 import { hasError, isDelayed, promisedTwice } from '../../boards/canvas/strokes.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterGrade } from '../questions/asked-question.ts';
 import type { CanvasTopic } from '../questions/question.ts';

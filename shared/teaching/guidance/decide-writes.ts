@@ -1,6 +1,7 @@
 import { isConfirmed } from '../../analysis/narrative/data.ts';
 import { abilityOf, type NamedGroup } from '../../analysis/sides.ts';
-import { assess, isRunning } from '../../analysis/situation.ts';
+import { assess } from '../../analysis/situation.ts';
+import { isRunning } from '../../analysis/network/sides.ts';
 import { keysOf } from '../../base/table.ts';
 import { isWrite } from '../../sim/operation.ts';
 import { mayChangeFaults } from '../rehearsal/replay-to.ts';

@@ -1,7 +1,8 @@
 import { namedSides } from '../../analysis/narrative/partition.ts';
 import { accountOf } from '../../analysis/network/account.ts';
 import { disjointGroups, sideName, type NamedGroup } from '../../analysis/sides.ts';
-import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
+import { isRunning } from '../../analysis/network/sides.ts';
+import type { ClusterStatus } from '../../analysis/situation.ts';
 import { cutLayoutOf, isFlapping } from '../../analysis/network/cuts.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';

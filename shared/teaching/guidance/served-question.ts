@@ -1,6 +1,7 @@
 import { isBroken, linksOf, type GroupLink } from '../../analysis/network/links.ts';
 import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
-import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
+import { isRunning } from '../../analysis/network/sides.ts';
+import type { ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import { SERVED_GROUPS_MAX, TEXT_MAX, type Question } from '../questions/question.ts';

@@ -1,6 +1,6 @@
 import { ownerOf } from '../../analysis/journey/key-owner.ts';
 import { lookUp, type Table } from '../../base/table.ts';
-import { groupBy } from '../../checker/history.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterCommand } from '../../sim/command.ts';
 import { isWrite, type NodeId } from '../../sim/operation.ts';

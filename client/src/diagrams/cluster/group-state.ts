@@ -1,6 +1,7 @@
 import { hubsIn, type Hubs } from '#shared/analysis/hubs.ts';
 import type { GroupAccount, NetworkAccount } from '#shared/analysis/network/account.ts';
-import { findSides, votesAmong, type Votes } from '#shared/analysis/situation.ts';
+import { findSides } from '#shared/analysis/network/sides.ts';
+import { votesAmong, type Votes } from '#shared/analysis/network/votes.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
 import { membersOf } from '#shared/sim/members.ts';
 import type { NodeId } from '#shared/sim/operation.ts';

@@ -1,7 +1,7 @@
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { rankRequests, wasHeldUp, type RankedRequest } from '#shared/analysis/journey/choose.ts';
 import { lookUp } from '#shared/base/table.ts';
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
 import type { RoundSpan } from '#shared/wire/slow-motion.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';

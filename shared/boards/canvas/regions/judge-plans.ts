@@ -7,7 +7,7 @@ import {
   type Step,
 } from '../../../analysis/control/script.ts';
 import { accountOf } from '../../../analysis/network/account.ts';
-import { isRunning } from '../../../analysis/situation.ts';
+import { isRunning } from '../../../analysis/network/sides.ts';
 import { failInvariant } from '../../../base/assert.ts';
 import { lookUp } from '../../../base/table.ts';
 import type { Simulation } from '../../../engine/api.ts';

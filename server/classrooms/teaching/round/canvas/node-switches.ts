@@ -1,4 +1,4 @@
-import { isRunning } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
 import { SWITCH_EVERY_MS } from '#shared/boards/canvas/round.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { Clock } from '../../../../base/clock.ts';

@@ -1,4 +1,4 @@
-import { isRunning } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
 import { randomBelow, randomAt, streamSeed } from '#shared/base/random.ts';
 import { cellKey, cellsIn, strokeValue, type Picture } from '#shared/boards/canvas/picture.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';

@@ -1,4 +1,4 @@
-import { isRunning } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
 import { randomAt, randomBelow } from '#shared/base/random.ts';
 import { BID_EVERY_MS, currentPrice, nextBid } from '#shared/boards/reads/auction.ts';
 import type { Stage } from '#shared/boards/reads/model.ts';

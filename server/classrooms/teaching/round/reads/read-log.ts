@@ -1,4 +1,4 @@
-import { isRunning } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
 import { readRequest } from '#shared/boards/reads/auction.ts';
 import { READS_MAX, type Choice, type Stage } from '#shared/boards/reads/model.ts';
 import { readOfRef, refOfRead, type ReadKey } from '#shared/boards/reads/read-ref.ts';

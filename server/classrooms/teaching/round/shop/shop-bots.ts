@@ -1,4 +1,4 @@
-import { isRunning } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
 import { randomAt, randomBelow, streamSeed } from '#shared/base/random.ts';
 import { studentNodesOf } from '#shared/round/class-size.ts';
 import { FEATURES, type Feature } from '#shared/boards/shop/design.ts';

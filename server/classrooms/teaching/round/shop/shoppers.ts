@@ -1,4 +1,4 @@
-import { isRunning } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
 import type { Entry } from '#shared/engine/command.ts';
 import { ErrandLog, refOf, type Attempt } from '#shared/boards/shop/errands.ts';
 import { nextPriceDrop, priceDroppedAt } from '#shared/boards/shop/price-drop.ts';

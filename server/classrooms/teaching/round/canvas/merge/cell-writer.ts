@@ -1,7 +1,7 @@
-import { isRunning } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
 import { lookUp } from '#shared/base/table.ts';
 import { cellKey, cellOf, type Picture } from '#shared/boards/canvas/picture.ts';
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import type { World } from '#shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import type { Cluster } from '../../../../../clusters/cluster.ts';

@@ -1,5 +1,5 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
-import { isRunning } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
 import {
   distinctChoices,
   hasAnyChoice,
@@ -14,7 +14,7 @@ import { pairRivals, type Attendance } from '#shared/boards/canvas/merge/pairing
 import { isLeftToRule, winnerBy } from '#shared/boards/canvas/merge/rules.ts';
 import type { Picture } from '#shared/boards/canvas/picture.ts';
 import type { CellConflict, PictureResult } from '#shared/boards/canvas/results.ts';
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import type { World } from '#shared/engine/api.ts';
 import type { Clock } from '../../../../../base/clock.ts';
 import type { Cluster } from '../../../../../clusters/cluster.ts';

@@ -1,4 +1,5 @@
-import { isRunning, LEADING_ROLES } from '#shared/analysis/situation.ts';
+import { isRunning } from '#shared/analysis/network/sides.ts';
+import { LEADING_ROLES } from '#shared/analysis/situation.ts';
 import { lookUp } from '#shared/base/table.ts';
 import { plansFor } from '#shared/boards/canvas/regions/goals.ts';
 import { SETTLE_MS, type RegionsView, type TaskRecord } from '#shared/boards/canvas/regions/model.ts';

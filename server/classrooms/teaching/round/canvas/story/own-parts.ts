@@ -1,6 +1,6 @@
 import { lookUp } from '#shared/base/table.ts';
 import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import type { Chapter, ComparisonChapter } from '#shared/story/model.ts';
 import { indexRound, type RoundSource } from '#shared/story/round.ts';
 import type { ActSources, OwnParts } from '../../act-story.ts';

@@ -4,7 +4,7 @@ import { isRevealed } from '#shared/round/phases.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import { isDelayed } from '#shared/boards/canvas/strokes.ts';
 import { verdictOn, type RoundVerdict } from '#shared/boards/canvas/verdict.ts';
-import { groupBy } from '#shared/checker/history.ts';
+import { groupBy } from '#shared/base/group-by.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { OwnStroke, PaintingView } from '#shared/wire/painting.ts';

@@ -10,7 +10,8 @@ const FORMER_ADDRESSES = new Map([['reference/claims.md', 'teaching/claims.html'
 /** By page and heading: the anchors that earlier releases had for that section. */
 const FORMER_ANCHORS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   'teaching/homework.md': { 'play-alone': ['try-it-alone'], 'set-homework': ['the-result-file'] },
-  'teaching/results.md': { 'the-classs-story': ['replays'] },
+  'teaching/free-play.md': { 'reading-the-picture': ['how-a-request-ends', 'what-became-of-a-write'] },
+  'teaching/results.md': { 'the-classs-story': ['replays'], 'grades-and-reports': ['analysing-a-run'] },
   'teaching/scorm.md': { 'the-score': ['what-the-package-reports'] },
   'reference/benchmarks.md': {
     'a-lecture-of-1000': ['box-office-with-1000'],

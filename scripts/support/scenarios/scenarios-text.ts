@@ -50,4 +50,4 @@ A slash separates two writes with different outcomes: first the private key, the
 | *happened*, *unseen* | A write with outcome info took effect, or was never read. |
 | – | The write failed and was never read. |
 
-[Free play](../teaching/free-play.md#what-became-of-a-write) has fewer fates: *overwritten* is “replaced” there, **in conflict** is “conflicting”, **dropped** counts as “lost”, and *unseen* is “not applied” or “unknown”.`;
+[A class](../teaching/symbols.md#what-became-of-a-write) sees fewer fates: *overwritten* is “replaced” there, **in conflict** is “conflicting”, **dropped** counts as “lost”, and *unseen* is “not applied” or “unknown”.`;

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { explain } from '#client/src/text/glossary.ts';
-import { outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
+import { explain as explanationOf } from '#client/src/text/glossary.ts';
 import { SYSTEMS } from '#shared/systems/index.ts';
 import { hasMembership, type RunnableSystem } from '#shared/systems/system.ts';
 import type { OperationRequest } from '#shared/sim/operation.ts';
 import type { ReplicaView } from '#shared/sim/protocol.ts';
 import { Cluster } from './student-support.ts';
 
+const explain = (...tapped: Parameters<typeof explanationOf>) => explanationOf(...tapped).text;
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 /** Settings that make other words appear: each kind of operation, once. */
@@ -84,12 +84,7 @@ test.each(SYSTEMS.map((system) => [system.id, system] as const))(
 test('the words on how operations end, and of how strictly people ask, are explained', () => {
   const [system] = SYSTEMS;
   if (system === undefined) throw new Error('there is no system');
-  const words = [
-    ...(['pending', 'ok', 'not-applied', 'failed', 'unknown'] as const).map(outcomeName),
-    'Term',
-    'linearizable',
-    'serializable',
-  ];
+  const words = ['pending', 'ok', 'not-applied', 'failed', 'unknown', 'Term', 'linearizable', 'serializable'];
   for (const word of words)
     expect(explain('word', word, system), word).not.toBe(explain('word', 'xyzzy', system));
 });

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { GoalProgress } from '#shared/teaching/slide.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Fitted from './Fitted.svelte';
   import { t } from './messages.ts';
 
@@ -10,7 +11,7 @@
 <div class={['goal', { reached: goal.reached > 0 }]}>
   <b>{t('goal')}</b>
   <Fitted maxHeight="calc(3 * var(--unit))"
-    >{#if showsText}<p dir="auto">{goal.text}</p>{/if}</Fitted
+    >{#if showsText}<p dir="auto" lang={lessonLanguage()}>{goal.text}</p>{/if}</Fitted
   >
   <strong class="tabular" role="status"
     >{t('goalProgress', { reached: goal.reached, of: goal.clusters })}</strong

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import type { Snippet } from 'svelte';
 
   /** Names the axes to the left of a plot and below it. */
@@ -7,9 +8,9 @@
 </script>
 
 <div class="chart">
-  <p class="y" dir="auto">{yLabel} →</p>
+  <p class="y" dir="auto" lang={lessonLanguage()}>{yLabel} →</p>
   {@render children()}
-  <p class="x" dir="auto">{xLabel} →</p>
+  <p class="x" dir="auto" lang={lessonLanguage()}>{xLabel} →</p>
 </div>
 
 <style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ExerciseView, ForkView } from '#shared/teaching/slide.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
@@ -46,7 +47,14 @@
 <Fitted maxHeight={!isPictured ? 'none' : 'calc(9.5 * var(--text-room, 1) * var(--unit))'}>
   {#if question.kind === 'choice' && exercise?.hasDetails !== true}
     <div class={['choices', { isPictured }]} style:--rows={Math.ceil(question.choices.length / columns)}>
-      <VoteChart choices={question.choices} {counts} {highlighted} {columns} isNumbered />
+      <VoteChart
+        lang={lessonLanguage()}
+        choices={question.choices}
+        {counts}
+        {highlighted}
+        {columns}
+        isNumbered
+      />
     </div>
   {:else if question.range !== null}
     <!-- The ranges in which answers are counted would hint at the answer. -->

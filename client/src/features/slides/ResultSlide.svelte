@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Card from './Card.svelte';
   import ClassAnswers from './ClassAnswers.svelte';
   import type { ContentOf } from './content.ts';
@@ -22,7 +23,9 @@
       <Fitted>
         <div class={['reasons', { quoted: evidence.length > 0 }]}>
           {#if evidence.length > 0}<Card title={t('evidence')}><Evidence lines={evidence} /></Card>{/if}
-          <Card title={t('why')}><p class="why" dir="auto">{content.explanation}</p></Card>
+          <Card title={t('why')}
+            ><p class="why" dir="auto" lang={lessonLanguage()}>{content.explanation}</p></Card
+          >
         </div>
       </Fitted>
     {:else}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
@@ -19,6 +20,7 @@
     <Fitted maxHeight="calc(4.6 * var(--text-room, 1) * var(--unit))">
       <div data-caption>
         <VoteChart
+          lang={lessonLanguage()}
           layout="strip"
           label={t('classVotes')}
           choices={content.question.choices}

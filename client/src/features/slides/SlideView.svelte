@@ -1,6 +1,7 @@
 <script lang="ts">
   import { unreachable } from '#shared/base/assert.ts';
   import type { Slide } from '#shared/teaching/slide.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { provideMotionStep } from '../../diagrams/stage/motion/stepper.svelte.ts';
   import type { QuestionView } from '../../text/questions.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
@@ -86,7 +87,7 @@
   <Frame
     {where}
     {progress}
-    headline={slideHeadline(display, showsOutcome)}
+    headline={{ ...slideHeadline(display, showsOutcome), lang: lessonLanguage() }}
     isTall={needsTallHeader(content)}
     {join}
     isSlide

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import Card from './Card.svelte';
   import type { ContentOf } from './content.ts';
@@ -17,9 +18,12 @@
 <div class="summary">
   <Fitted>
     {#if takeaway === null}
-      <Card title={t('why')}><p dir="auto">{content.explanation}</p></Card>
+      <Card title={t('why')}><p dir="auto" lang={lessonLanguage()}>{content.explanation}</p></Card>
     {:else if term !== null}
-      <p class="term" dir="auto"><dfn class="text-accent">{term.name}</dfn> {term.definition}</p>
+      <p class="term" dir="auto" lang={lessonLanguage()}>
+        <dfn class="text-accent">{term.name}</dfn>
+        {term.definition}
+      </p>
     {/if}
   </Fitted>
   {#if shares.choices.length > 0}<VoteChart {...shares} />{/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Card from './Card.svelte';
   import Fitted from './Fitted.svelte';
   import { t } from './messages.ts';
@@ -9,8 +10,8 @@
 
 <Fitted>
   <div class="slide" data-caption>
-    <p class="definition" dir="auto">{definition}</p>
-    <Card title={t('why')}><p class="why" dir="auto">{why}</p></Card>
+    <p class="definition" dir="auto" lang={lessonLanguage()}>{definition}</p>
+    <Card title={t('why')}><p class="why" dir="auto" lang={lessonLanguage()}>{why}</p></Card>
   </div>
 </Fitted>
 

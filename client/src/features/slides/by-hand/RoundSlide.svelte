@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { teamInitial, teamName } from '../../../text/teams/team-names.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
@@ -28,7 +29,7 @@
             >
           {/if}
           {#if choice !== undefined && clusters.length <= DETAILED_MAX}
-            <p class="choice" dir="auto">{choice}</p>
+            <p class="choice" dir="auto" lang={lessonLanguage()}>{choice}</p>
           {:else if clusters.length <= NODES_SHOWN_MAX}
             <div class="nodes">
               {#each nodes as node (node)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import QuestionBar from '../poll/QuestionBar.svelte';
   import Decisions from './Decisions.svelte';
   import ForkOptions from './ForkOptions.svelte';
@@ -21,7 +22,7 @@
 {#if say !== null}
   <section>
     <h2>{t('say')}</h2>
-    <p class="lead" dir="auto">{say}</p>
+    <p class="lead" dir="auto" lang={lessonLanguage()}>{say}</p>
   </section>
 {/if}
 {#if slide.fork !== undefined && poll === null}
@@ -61,7 +62,7 @@
     <section>
       <h2>{t('faq')}</h2>
       {#each notes.faq as { question, answer }, index (index)}
-        <p dir="auto"><b>{question}</b> {answer}</p>
+        <p dir="auto" lang={lessonLanguage()}><b>{question}</b> {answer}</p>
       {/each}
     </section>
   {/if}

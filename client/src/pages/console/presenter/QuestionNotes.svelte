@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { PresenterNotes } from '#shared/teaching/slide.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import VoteChart from '../../../ui/VoteChart.svelte';
   import { t } from './messages.ts';
 
@@ -9,7 +10,7 @@
   let isShown = $state(false);
 </script>
 
-<p dir="auto">{question.text}</p>
+<p dir="auto" lang={lessonLanguage()}>{question.text}</p>
 <button
   class="text-accent text-strong"
   type="button"
@@ -21,6 +22,7 @@
 {#if isShown}
   <div class="text-s">
     <VoteChart
+      lang={lessonLanguage()}
       choices={question.choices}
       counts={question.counts}
       highlighted={question.choices.flatMap((choice, index) => (choice === question.expected ? index : []))}

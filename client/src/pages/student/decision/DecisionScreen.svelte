@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { pointsText, teamTitle } from '../../../features/decisions/team-text.ts';
   import { spokenDecision } from '../../../text/decisions.ts';
   import Button from '../../../ui/Button.svelte';
@@ -133,7 +134,7 @@
     {#if stage === 'playing'}<p class="soft">
         {turn?.isWaiting === true ? t('waiting') : t('readyText')}
       </p>{/if}
-    {#if caption !== null}<p dir="auto">{caption}</p>{/if}
+    {#if caption !== null}<p dir="auto" lang={lessonLanguage()}>{caption}</p>{/if}
     {#if stage === 'played' && student.seat.nodeView !== null}
       <NodeOverview nodeView={student.seat.nodeView} />
     {/if}

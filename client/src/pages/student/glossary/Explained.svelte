@@ -9,7 +9,8 @@
 </script>
 
 {#if tapped !== null}
+  {@const { text, lang } = explain(tapped.kind, tapped.of, system, tapped.outcomeClass)}
   <Dialog open title={tapped.text} {onclose}>
-    <p>{explain(tapped.kind, tapped.of, system, tapped.outcomeClass)}</p>
+    <p {lang}>{text}</p>
   </Dialog>
 {/if}

@@ -1,3 +1,4 @@
+import { withTranslation } from '../../../net/with-translation.ts';
 import type { Tapped } from '../../../text/glossary.ts';
 import type Explained from './Explained.svelte';
 
@@ -8,7 +9,7 @@ class Glossary {
 
   async open(tapped: Tapped): Promise<void> {
     this.tapped = tapped;
-    this.Dialog ??= (await import('./Explained.svelte')).default;
+    this.Dialog ??= (await withTranslation('glossary', () => import('./Explained.svelte'))).default;
   }
 }
 

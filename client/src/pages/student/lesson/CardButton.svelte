@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import type { LessonCard } from './focus.ts';
   import type { LessonActivity } from './lesson-activity.svelte.ts';
   import { t } from '../messages.ts';
@@ -24,7 +25,7 @@
   <p class="progress text-s text-strong" role="status">
     {#if lesson.progress !== null}{t(lesson.progress === 'retrying' ? 'tapRetrying' : 'tapSending')}{/if}
   </p>
-  <button type="button" dir="auto" disabled={lesson.progress !== null} onclick={play}>
+  <button type="button" dir="auto" lang={lessonLanguage()} disabled={lesson.progress !== null} onclick={play}>
     {card.button}
   </button>
 </section>

@@ -2,6 +2,7 @@
   import { onDestroy } from 'svelte';
   import { isInStep } from '#shared/describe/outcome.ts';
   import type { StudentLessonView } from '#shared/teaching/slide.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { teamName } from '../../../text/teams/team-names.ts';
   import Button from '../../../ui/Button.svelte';
   import { Narration } from '../../../ui/narration.ts';
@@ -68,11 +69,13 @@
 
 {#snippet heading(label: string, text: string)}
   <p class="label" dir="auto">{label}</p>
-  <h2 class={{ long: text.length > 60 }} dir="auto">{text}</h2>
+  <h2 class={{ long: text.length > 60 }} dir="auto" lang={lessonLanguage()}>{text}</h2>
 {/snippet}
 
 {#snippet given()}
-  {#if step?.given}<p class="given text-accent"><b>{t('given')}</b> <bdi>{step.given}</bdi></p>{/if}
+  {#if step?.given}<p class="given text-accent">
+      <b>{t('given')}</b> <bdi lang={lessonLanguage()}>{step.given}</bdi>
+    </p>{/if}
 {/snippet}
 
 {#snippet premise()}
@@ -133,7 +136,9 @@
       {@render node()}
     {:else if focus.kind === 'watch'}
       <h2>{t('watch')}</h2>
-      {#if activity.caption !== null}<p class="caption" dir="auto">{activity.caption}</p>{/if}
+      {#if activity.caption !== null}<p class="caption" dir="auto" lang={lessonLanguage()}>
+          {activity.caption}
+        </p>{/if}
       {#if activity.hasTurnAhead}<p class="ahead tint-accent text-accent">{t('turnAhead')}</p>{/if}
       {@render node()}
     {:else if activity.section === 'lobby'}
@@ -159,8 +164,8 @@
       </div>
       {#if step?.term}
         <dl class="card v-stack gap-1">
-          <dt class="text-l text-accent text-strong" dir="auto">{step.term.name}</dt>
-          <dd dir="auto">{step.term.definition}</dd>
+          <dt class="text-l text-accent text-strong" dir="auto" lang={lessonLanguage()}>{step.term.name}</dt>
+          <dd dir="auto" lang={lessonLanguage()}>{step.term.definition}</dd>
         </dl>
       {/if}
       {#if isSummary}

@@ -43,7 +43,7 @@
       <span class="request text-strong"
         >{isEntry || (form === 'brief' && isPending) ? operationText(record) : sentence}</span
       >
-      <b class="word text-s"><Term text={outcomeName(outcome.kind)} /></b>
+      <b class="word text-s"><Term text={outcomeName(outcome.kind)} of={outcome.kind} /></b>
       {#if isEntry || isPending}<span class="time tabular text-s text-faint">{time}</span>{/if}
     </p>
     {#if result !== '' && (isEntry || !returnsValue(record.kind))}<p class="result text-strong">

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { check } from '../../../ui/icons.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
@@ -35,7 +36,7 @@
         onclick={() => onanswer(index)}
       >
         <b class="centered">{index + 1}</b>
-        <span class="text" dir="auto">{text}</span>
+        <span class="text" dir="auto" lang={lessonLanguage()}>{text}</span>
         {#if index === mine}<span class="tick centered"><Icon path={check} size={16} /></span>{/if}
       </button>
     </li>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { type QuestionView, numberText } from '../../../text/questions.ts';
   import Choices from './Choices.svelte';
   import NumberAnswer from './NumberAnswer.svelte';
@@ -44,7 +45,12 @@
     <div class="prompt">
       <p class="label text-s text-accent">{label}</p>
       {@render children?.()}
-      <h2 id="question" class={{ long: hasPicture || question.text.length > 110 }} dir="auto">
+      <h2
+        id="question"
+        class={{ long: hasPicture || question.text.length > 110 }}
+        dir="auto"
+        lang={lessonLanguage()}
+      >
         {question.text}
       </h2>
       {@render premise?.()}

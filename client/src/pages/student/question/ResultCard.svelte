@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { check, x } from '../../../ui/icons.ts';
   import { t } from './messages.ts';
@@ -22,8 +23,8 @@
     {/if}
     {takesVotes || verdict === 'neutral' ? t(`verdict.${verdict}`) : t(`goalVerdict.${verdict}`)}
   </h2>
-  <p class="question text-s text-soft" dir="auto">{result.question}</p>
-  <p class="headline" dir="auto">{result.headline}</p>
+  <p class="question text-s text-soft" dir="auto" lang={lessonLanguage()}>{result.question}</p>
+  <p class="headline" dir="auto" lang={lessonLanguage()}>{result.headline}</p>
   {#if result.mine !== null}
     <p class="mine text-soft">{t('label.yourAnswer')} <bdi>{result.mine}</bdi></p>
   {:else if takesVotes}
@@ -32,14 +33,14 @@
   {#if result.changed}<p class="changed tint-info text-s">{t('changed')}</p>{/if}
   {#if result.term !== null}
     <dl class="card v-stack gap-1">
-      <dt class="text-l text-accent" dir="auto">{result.term.name}</dt>
-      <dd dir="auto">{result.term.definition}</dd>
+      <dt class="text-l text-accent" dir="auto" lang={lessonLanguage()}>{result.term.name}</dt>
+      <dd dir="auto" lang={lessonLanguage()}>{result.term.definition}</dd>
     </dl>
   {/if}
   {#if result.explanation !== ''}
     <div class="card v-stack gap-1">
       <h3 class="eyebrow">{t('why')}</h3>
-      <p dir="auto">{result.explanation}</p>
+      <p dir="auto" lang={lessonLanguage()}>{result.explanation}</p>
     </div>
   {/if}
 </section>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { TrialOutcome } from '#shared/teaching/exercises/trial.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Picture from '../../Picture.svelte';
   import Mark from '../Mark.svelte';
   import { isolate } from '#shared/text/lists.ts';
@@ -17,7 +18,7 @@
   <p><Sentence parts={t.parts(team === null ? 'chose' : 'teamChose', choice)} /></p>
   <dl class="card">
     {#each option.cases as { label, passes, text }, i (i)}
-      <dt dir="auto">{label}</dt>
+      <dt dir="auto" lang={lessonLanguage()}>{label}</dt>
       <dd><Mark isGood={passes} {text} /></dd>
     {/each}
   </dl>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { TrialResults } from '#shared/teaching/exercises/trial.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Fitted from '../../Fitted.svelte';
   import Mark from '../Mark.svelte';
   import { formatList } from '#shared/text/lists.ts';
@@ -29,15 +30,18 @@
         {#if hasVotes}<th scope="col" class="who text-soft text-strong"
             >{results.options[0]?.teams === null ? t('votes') : t('teams')}</th
           >{/if}
-        {#each results.cases as label, i (i)}<th class="text-soft text-strong" scope="col" dir="auto"
-            >{label}</th
+        {#each results.cases as label, i (i)}<th
+            class="text-soft text-strong"
+            scope="col"
+            dir="auto"
+            lang={lessonLanguage()}>{label}</th
           >{/each}
       </tr>
     </thead>
     <tbody>
       {#each results.options as { text, votes, teams, cases }, i (i)}
         <tr>
-          <th scope="row" dir="auto">{text}</th>
+          <th scope="row" dir="auto" lang={lessonLanguage()}>{text}</th>
           {#if hasVotes}<td class="who tabular">{teams === null ? votes : teamList(teams)}</td>{/if}
           {#each cases ?? [] as { passes, text }, c (c)}
             <td class={passes ? 'passes' : 'fails'}><Mark isGood={passes} {text} /></td>

@@ -21,9 +21,11 @@
     <section class="card v-stack text-s" aria-label={t('facts')}>
       <h2 class="eyebrow">{t('facts')}</h2>
       <ul class="h-wrap text-soft">
-        {#if view.term !== null}<li><Term text={t('term')} /> <b class="tabular">{view.term}</b></li>{/if}
+        {#if view.term !== null}<li>
+            <Term text={t('term')} of="term" /> <b class="tabular">{view.term}</b>
+          </li>{/if}
         {#each view.facts as [label, text] (label)}
-          <li><Term text={label} /> <b class="tabular">{text}</b></li>
+          <li lang="en"><Term text={label} /> <b class="tabular">{text}</b></li>
         {/each}
       </ul>
     </section>

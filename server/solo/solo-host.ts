@@ -6,6 +6,7 @@ import { DEFAULT_MAX_NODES } from '#shared/teaching/checks/limits.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import { isByHand } from '#shared/teaching/planning/scripts.ts';
 import type { Casting } from '#shared/teaching/planning/single-player.ts';
+import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '#shared/wire/events.ts';
 import type {
@@ -115,7 +116,7 @@ export class SoloHost {
 
   async #open({ opening, isSinglePlayer }: StartRequest): Promise<ClassKeys> {
     const casting = isSinglePlayer && 'lesson' in opening ? await this.#cast(opening) : null;
-    const adapted = casting?.lesson ? await this.#create({ lesson: casting.lesson }) : null;
+    const adapted = casting?.lesson ? await this.#create({ ...opening, lesson: casting.lesson }) : null;
     // The lesson's own facts may not hold with rivals, and it is then played without them.
     const reply = adapted?.status === 201 ? adapted : await this.#create(opening);
     const body: unknown = JSON.parse(reply.parts.join(''));
@@ -164,15 +165,15 @@ export class SoloHost {
   }
 
   /** Null unless the lesson has decisions by hand. */
-  async #cast(opening: { readonly lesson?: unknown }): Promise<Casting | null> {
+  async #cast(opening: { readonly lesson?: unknown; readonly language?: string }): Promise<Casting | null> {
     const { library, pool } = this.#service;
     const jobs = pool.jobsFor({ kind: 'upload', id: LOCAL_ADDRESS });
     try {
-      const { lesson: given } = opening;
+      const { lesson: given, language } = opening;
       const lesson =
         typeof given === 'string'
-          ? await library.load(given, jobs)
-          : validateLesson(given, DEFAULT_MAX_NODES);
+          ? await library.load(given, jobs, language)
+          : inOwnTranslation(validateLesson(given, DEFAULT_MAX_NODES), language);
       return isByHand(lesson.script) ? await jobs.run('castSinglePlayer', lesson) : null;
     } catch (error) {
       // Opening the class reports what is wrong with the lesson.

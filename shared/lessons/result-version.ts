@@ -1,5 +1,7 @@
 import { lookUp } from '../base/table.ts';
+import type { Lesson } from '../teaching/lesson.ts';
 import { contentVersion } from '../teaching/student-copy.ts';
+import { sourceOf } from '../teaching/translation/translate.ts';
 
 /**
  * Built-in lessons that were only reworded: their content version, and the version that their results keep. Add a
@@ -15,8 +17,9 @@ const REWORDED: Readonly<Record<string, string>> = {
   fe85e120: '4e8247be', // 37-nobody-has-both
 };
 
-/** The version that a lesson's homework results name. Marks of different versions are kept apart. */
-export function resultVersion(lesson: object): string {
-  const version = contentVersion(lesson);
+/** The version that a lesson's homework results name, in every language. Marks of different versions are kept apart. */
+export function resultVersion(lesson: Lesson): string {
+  const { language: _language, translations: _translations, ...source } = sourceOf(lesson);
+  const version = contentVersion(source);
   return lookUp(REWORDED, version) ?? version;
 }

@@ -4,6 +4,7 @@ import { deflateSync, strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
 import { COURSE_IDS, findLiveRound } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
+import { languagesOfBuiltIn, translatedTitle } from '#shared/lessons/languages.ts';
 import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
 import { PACKAGE_LIST, PackageList, scormTexts, type PackagedHomework } from '#shared/site/scorm-package.ts';
 import { lookUp } from '#shared/base/table.ts';
@@ -11,8 +12,15 @@ import { checkLesson, parseLesson } from '#shared/teaching/checks/check-lesson.t
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import { withVersion } from '#shared/teaching/lesson-version.ts';
 import { withoutNotes } from '#shared/teaching/student-copy.ts';
+import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
+import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
+import { inScope } from '#shared/text/scope.ts';
+import { builtInLanguages } from '#translations';
 import { readInput } from './input.ts';
 import { ProgramError, reasonOf } from './program.ts';
+
+/** With the languages in which it can be played. */
+type Homework = PackagedHomework & { readonly languages: readonly string[] };
 
 export type Packaged = {
   readonly package: string;
@@ -23,10 +31,13 @@ export type Packaged = {
 
 /**
  * Writes a SCORM package for a course, a built-in lesson or a lesson file. `target`: a ZIP file, or a folder for it.
- * Throws ProgramError.
+ * `language` fixes it for all students, and must be loaded. Throws ProgramError.
  */
-export function exportScorm(built: string, subject: string, target: string): Packaged {
-  const homework = homeworkOf(subject);
+export function exportScorm(built: string, subject: string, target: string, language?: string): Packaged {
+  const homework = inLanguage(
+    inScope({ language }, () => homeworkOf(subject, language)),
+    language,
+  );
   const files = packageFiles(built, homework);
   const zip = zipSync(files);
   const file = path.resolve(target, /\.zip$/i.test(target) ? '' : `${homework.id}-scorm.zip`);
@@ -57,31 +68,47 @@ function packageFiles(built: string, homework: PackagedHomework): Zippable {
   }
 }
 
+function inLanguage(homework: Homework, language: string | undefined): PackagedHomework {
+  if (language === undefined) return homework;
+  const { id, languages, assignment } = homework;
+  if (!languages.includes(language))
+    throw new ProgramError(
+      2,
+      `--language: ${id} is not available in "${language}"; use one of: ${languages.join(', ')}`,
+    );
+  return { ...homework, assignment: `lang=${language}&${assignment}` };
+}
+
 /** The assignments are the fragments that `client/src/features/lesson-picker/links.ts` builds. */
-function homeworkOf(subject: string): PackagedHomework {
+function homeworkOf(subject: string, language: string | undefined): Homework {
+  const languages = [SOURCE_LANGUAGE, ...builtInLanguages().map(({ tag }) => tag)];
   const course = COURSE_IDS.find((id) => id === subject);
   if (course !== undefined)
-    return { id: subject, title: courseTitle(course), assignment: `course=${subject}` };
+    return { id: subject, title: courseTitle(course), assignment: `course=${subject}`, languages };
   const round = findLiveRound(subject);
-  const title = round === null ? lookUp(english, subject)?.title : liveRoundTitle(round.id);
-  if (title !== undefined) return { id: subject, title, assignment: `open=${subject}` };
+  const opened = { id: subject, assignment: `open=${subject}` };
+  if (round !== null) return { ...opened, title: liveRoundTitle(round.id), languages };
+  const title = translatedTitle(subject) ?? lookUp(english, subject)?.title;
+  if (title !== undefined) return { ...opened, title, languages: languagesOfBuiltIn(subject) };
   if (subject !== '-' && !existsSync(subject))
     throw new ProgramError(
       2,
       `${subject}: no such course, lesson or file. Name core-rounds or ten-weeks, a lesson's ID such as 05-both-said-yes, or a lesson file`,
     );
-  return ownHomework(subject);
+  return ownHomework(subject, language);
 }
 
 /** A lesson that cannot be played is refused here, before any student opens it. */
-function ownHomework(file: string): PackagedHomework {
+function ownHomework(file: string, language: string | undefined): Homework {
   try {
     const given: unknown = JSON.parse(readInput(file));
     const lesson = parseLesson(given);
     checkLesson(lesson);
     const json = JSON.stringify(withVersion(withoutNotes(given as object)));
     const data = Buffer.from(deflateSync(strToU8(json))).toString('base64url');
-    return { id: lesson.id, title: lesson.words.title, assignment: `file=${data}` };
+    const { title } = inOwnTranslation(lesson, language).words;
+    const languages = [lesson.language ?? SOURCE_LANGUAGE, ...Object.keys(lesson.translations ?? {})];
+    return { id: lesson.id, title, assignment: `file=${data}`, languages };
   } catch (error) {
     if (error instanceof SyntaxError)
       throw new ProgramError(2, `${file}: is not valid JSON: ${error.message}`);

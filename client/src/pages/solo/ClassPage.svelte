@@ -1,20 +1,32 @@
 <script lang="ts">
   import { onDestroy, untrack, type Component } from 'svelte';
+  import {
+    languagesOf,
+    PAGE_LANGUAGES,
+    startingLanguage,
+  } from '../../features/lesson-picker/lesson-languages.ts';
   import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
+  import { language } from '../../ui/language.svelte.ts';
   import Problem from './Problem.svelte';
   import type { ClassViewProps } from './class-view.ts';
+  import { FIXED_LANGUAGE } from './fixed-language.ts';
   import type { HomeworkHooks } from './homework-hooks.ts';
-  import { t as soloText } from './messages.ts';
+  import { t } from './messages.ts';
   import Player from './player/Player.svelte';
   import { SoloClass, type ClassSpec } from './solo-class.svelte.ts';
-  import { soloWords as t } from './words.ts';
 
   /** Starts or resumes a class in this tab, and shows it or says why not. */
   type Props = { readonly spec: ClassSpec; readonly homework?: HomeworkHooks | null };
   let { spec, homework = null }: Props = $props();
 
-  const solo = new SoloClass(untrack(() => spec));
+  const lesson = untrack(() => ('lesson' in spec.opening ? spec.opening.lesson : null));
+  /** It outranks the page's, which cannot be every language that a lesson file has. */
+  let chosenLanguage = FIXED_LANGUAGE;
+  const solo = new SoloClass(
+    untrack(() => spec),
+    (source) => chosenLanguage ?? startingLanguage(source),
+  );
   const view = untrack(() => loadView(spec)).catch(() => null);
   const { state } = $derived(solo);
   onDestroy(() => solo.close());
@@ -25,6 +37,13 @@
     // In one expression, the build would preload the files of both.
     if (view === 'room') return (await import('./Room.svelte')).default;
     return (await import('./live-class/LiveClass.svelte')).default;
+  }
+
+  function startIn(tag: string): void {
+    chosenLanguage = tag;
+    // The lesson loads its translation again, and is playable without.
+    if (PAGE_LANGUAGES.includes(tag)) language.choose(tag).catch(() => undefined);
+    solo.startOver();
   }
 
   /** A resumed class keeps the lesson that it began with, so only the class knows the version. */
@@ -39,31 +58,34 @@
   {#key state}
     {#await view then View}
       {#if View === null}
-        <Problem title={t.problem.failed} text={common('loadFailed')} />
+        <Problem title={t('problem.failed')} text={common('loadFailed')} />
       {:else}
         <View
           keys={state.keys}
           post={state.post}
           storage={solo.storage}
           homework={homework && withVersion(homework, state.lessonVersion)}
+          languages={lesson === null || FIXED_LANGUAGE !== null ? [] : languagesOf(lesson)}
+          onlanguage={startIn}
+          isBuiltIn={typeof lesson === 'string'}
           onstartover={() => solo.startOver()}
         />
       {/if}
     {/await}
   {/key}
 {:else if state.kind === 'elsewhere'}
-  <Problem title={t.problem.elsewhere} text={t.problem.elsewhereText}>
-    <Button tone="primary" wide onclick={() => solo.useHere()}>{t.problem.useHere}</Button>
+  <Problem title={t('problem.elsewhere')} text={t('problem.elsewhereText')}>
+    <Button tone="primary" wide onclick={() => solo.useHere()}>{t('problem.useHere')}</Button>
   </Problem>
 {:else if state.kind === 'refused'}
-  <Problem title={t.problem.refused} text={t.problem.refusedText(state.message)} />
+  <Problem title={t('problem.refused')} text={t('problem.refusedText', { reason: state.message })} />
 {:else if state.kind === 'failed'}
-  <Problem title={t.problem.failed} text={t.problem.failedText}>
-    <Button tone="primary" wide onclick={() => location.reload()}>{t.problem.reload}</Button>
-    <Button wide onclick={() => solo.startOver()}>{soloText('startOver')}</Button>
+  <Problem title={t('problem.failed')} text={t('problem.failedText')}>
+    <Button tone="primary" wide onclick={() => location.reload()}>{t('problem.reload')}</Button>
+    <Button wide onclick={() => solo.startOver()}>{t('startOver')}</Button>
   </Problem>
 {:else}
-  <p role="status">{t.starting}</p>
+  <p role="status">{t('starting')}</p>
 {/if}
 
 <style>

@@ -1,19 +1,21 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { courseHomeworkLink, type LessonSource } from '../../features/lesson-picker/links.ts';
+  import { startingLanguage } from '../../features/lesson-picker/lesson-languages.ts';
+  import { courseHomeworkLink, inLanguage, type LessonSource } from '../../features/lesson-picker/links.ts';
   import { t as common } from '../../text/messages.ts';
   import { isScormPackage } from '../../ui/site.ts';
   import ClassPage from './ClassPage.svelte';
   import Problem from './Problem.svelte';
   import { parseAddress, type SoloAddress } from './address.ts';
   import { homeworkClass, lessonKey } from './class-specs.ts';
+  import { FIXED_LANGUAGE } from './fixed-language.ts';
   import type { HomeworkHooks } from './homework-hooks.ts';
   import EmbeddedNotice, { needsEmbeddedNotice } from './homework/EmbeddedNotice.svelte';
   import type { AssignedLesson, Assignment } from './homework/assignment.ts';
   import { BrowserProgress } from './homework/browser-progress.svelte.ts';
   import { openProgress } from './homework/open-progress.ts';
   import type { Progress } from './homework/progress.ts';
-  import { soloWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A lesson or a course that a student plays at their own pace, and the page from which they hand it in. */
   type Props = { readonly address: Extract<SoloAddress, { kind: 'course' | 'homework' }> };
@@ -26,7 +28,7 @@
   const opening = open();
 
   async function open() {
-    const progress = await openProgress(loadAssignment);
+    const progress = await openProgress(async () => (await loadAssignment())());
     opened = progress;
     // A student who finishes offline needs the overview, which says to keep the page open.
     if (isScormPackage) loadOverview().catch(() => undefined);
@@ -36,11 +38,12 @@
     return progress;
   }
 
-  async function loadAssignment(): Promise<Assignment> {
+  /** Resolves to a function, because the titles follow the page's language. */
+  async function loadAssignment(): Promise<() => Assignment> {
     const { courseAssignment, lessonAssignment } = await import('./homework/assignment.ts');
-    return address.kind === 'course'
-      ? courseAssignment(address.course)
-      : lessonAssignment(lessonKey(address.lesson), address.lesson);
+    if (address.kind === 'course') return () => courseAssignment(address.course);
+    const { lesson } = address;
+    return () => lessonAssignment(lessonKey(lesson), lesson, FIXED_LANGUAGE ?? startingLanguage(lesson));
   }
 
   const loadOverview = () => Promise.all([import('./homework/Overview.svelte'), loadAssignment()]);
@@ -49,7 +52,8 @@
   function play(lesson: AssignedLesson | null): void {
     playing = lesson?.source ?? null;
     if (address.kind !== 'course' || isScormPackage) return;
-    const { hash } = new URL(courseHomeworkLink(address.course, lesson?.key), location.href);
+    const link = inLanguage(courseHomeworkLink(address.course, lesson?.key), FIXED_LANGUAGE);
+    const { hash } = new URL(link, location.href);
     history.pushState(null, '', location.pathname + location.search + hash);
   }
 
@@ -83,7 +87,7 @@
   onbeforeunload={(event) => opened?.isAtRisk && event.preventDefault()}
 />
 
-{#snippet failed()}<Problem title={t.problem.failed} text={common('loadFailed')} />{/snippet}
+{#snippet failed()}<Problem title={t('problem.failed')} text={common('loadFailed')} />{/snippet}
 
 {#await opening then progress}
   {#if isWarning}
@@ -95,7 +99,7 @@
     {/key}
   {:else}
     {#await loadOverview() then [{ default: Overview }, assignment]}
-      <Overview {assignment} {progress} onplay={play} />
+      <Overview assignment={assignment()} {progress} onplay={play} />
     {:catch}
       {@render failed()}
     {/await}

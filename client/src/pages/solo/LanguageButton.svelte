@@ -4,12 +4,15 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import LanguageChooser from '../../ui/LanguageChooser.svelte';
+  import { FIXED_LANGUAGE } from './fixed-language.ts';
 
   let isChoosing = $state(false);
 </script>
 
-<Button size="s" tone="quiet" aria-label={common('language')} onclick={() => (isChoosing = true)}>
-  {#snippet icon()}<Languages size={20} aria-hidden="true" />{/snippet}
-</Button>
+{#if FIXED_LANGUAGE === null}
+  <Button size="s" tone="quiet" aria-label={common('language')} onclick={() => (isChoosing = true)}>
+    {#snippet icon()}<Languages size={20} aria-hidden="true" />{/snippet}
+  </Button>
+{/if}
 
 <Dialog title={common('language')} bind:open={isChoosing}><LanguageChooser /></Dialog>

@@ -2,8 +2,7 @@
   import SlideView from '../../features/slides/SlideView.svelte';
   import Notes from '../console/presenter/Notes.svelte';
   import type { LessonProps } from '../console/presenter/props.ts';
-  import { t as soloText } from './messages.ts';
-  import { soloWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The wall, and below it the teacher's notes. */
   let { classroom, slide, notes }: LessonProps = $props();
@@ -19,18 +18,18 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="stage" bind:this={stage} tabindex="0" data-scrolls>
-  <section class="wall" aria-label={soloText('wall')} data-slide={slide.index} data-kind={slide.content.kind}>
+  <section class="wall" aria-label={t('wall')} data-slide={slide.index} data-kind={slide.content.kind}>
     {#if slide.content.kind === 'lobby'}
       <div class="cover v-stack gap-3">
         <h2 dir="auto">{slide.lesson.title}</h2>
-        <p>{t.about(slide.lesson.minutes)}</p>
+        <p>{t('about', { minutes: slide.lesson.minutes })}</p>
       </div>
     {:else}
       <SlideView {slide} code="" joinUrl="" poll={classroom.foreground === 'poll' ? classroom.poll : null} />
     {/if}
   </section>
   {#if slide.content.kind !== 'lobby'}
-    <section class="notes" aria-label={t.notes}><Notes {classroom} {slide} {notes} /></section>
+    <section class="notes" aria-label={t('notes')}><Notes {classroom} {slide} {notes} /></section>
   {/if}
 </div>
 

@@ -9,7 +9,7 @@
   import { announceShown } from '../../ui/frame.ts';
   import { keepFocus } from '../../ui/keep-focus.ts';
   import type { PaneHost, PhoneTask } from './pane-host.ts';
-  import { soloWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A student's page whose seat is already taken. It tells solo.html when it needs attention. */
   let { host, index }: { readonly host: PaneHost; readonly index: number } = $props();
@@ -45,12 +45,12 @@
 {#if student.phase === 'seated'}
   <Student {student} />
 {:else if student.ended}
-  <p class="notice v-stack gap-4 text-soft">{t.phone.ended}</p>
+  <p class="notice v-stack gap-4 text-soft">{t('phone.ended')}</p>
 {:else if student.phase !== 'resuming'}
   <div class="notice v-stack gap-4 text-soft">
-    <p>{t.phone.noSeat}</p>
+    <p>{t('phone.noSeat')}</p>
     {#if student.phase === 'joining'}
-      <Button onclick={() => void student.join(null)}>{t.phone.joinAgain}</Button>
+      <Button onclick={() => void student.join(null)}>{t('phone.joinAgain')}</Button>
     {/if}
   </div>
 {/if}

@@ -6,7 +6,7 @@
   import StorageNotice from './homework/StorageNotice.svelte';
   import { closeOnBack } from '../../ui/back-button.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { language } from '../../ui/language.svelte.ts';
+  import { followLessonLanguage } from '../../ui/language.svelte.ts';
   import { pathOf } from '../../ui/router.ts';
   import { serverPath } from '../../ui/server-path.ts';
   import FreePlayControls from './free-play/FreePlayControls.svelte';
@@ -69,8 +69,7 @@
     presenter.close();
   });
 
-  const hasLesson = $derived(lesson !== null);
-  $effect(() => (hasLesson ? language.keep() : undefined));
+  followLessonLanguage(() => lesson?.slide.lesson ?? null);
 
   const places = $derived(wide.current ? 2 : 1);
   $effect(() => {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { languageInFragment } from '../../features/lesson-picker/link-parameters.ts';
   import { LessonLinkError } from '../../features/lesson-picker/links.ts';
   import { t as common } from '../../text/messages.ts';
   import { keepFocus } from '../../ui/keep-focus.ts';
@@ -12,10 +13,13 @@
   import Problem from './Problem.svelte';
   import { parseAddress, type SoloAddress } from './address.ts';
   import { FREE_PLAY_CLASS, rehearsalClass, singlePlayerClass } from './class-specs.ts';
-  import { soloWords as t } from './words.ts';
+  import { FIXED_LANGUAGE } from './fixed-language.ts';
+  import { t } from './messages.ts';
 
   /** solo.html: a class without a server, homework, a lesson's slides, or the teacher's table of results. */
-  const address = readAddress();
+  const opened = readAddress();
+  const isEnglishOnly = 'kind' in opened && (opened.kind === 'results' || opened.kind === 'challenge');
+  const entering = language.enter(isEnglishOnly ? 'english' : 'reader', FIXED_LANGUAGE ?? undefined);
   const loadResults = () => import('./homework/collect/Results.svelte');
   const loadChallenge = () => import('./homework/challenge/ChallengeHomework.svelte');
   const loadDeck = () => import('./deck/DeckPage.svelte');
@@ -38,7 +42,8 @@
   /** A link that differs only in its fragment loads no page. A course follows its own lessons. */
   function onhashchange(): void {
     if (scormAssignment !== null) return;
-    if (courseIn(address) === null || courseIn(address) !== courseIn(readAddress())) location.reload();
+    const isSameCourse = courseIn(opened) !== null && courseIn(opened) === courseIn(readAddress());
+    if (!isSameCourse || languageInFragment(location.hash) !== FIXED_LANGUAGE) location.reload();
   }
 
   function courseIn(one: SoloAddress | LessonLinkError): string | null {
@@ -52,43 +57,47 @@
   {#await loadOpenFile() then { default: OpenFile }}
     <OpenFile {name} {problem} />
   {:catch}
-    <Problem title={t.problem.failed} text={problem ?? common('loadFailed')} />
+    <Problem title={t('problem.failed')} text={problem ?? common('loadFailed')} />
   {/await}
 {/snippet}
 
-{#if address instanceof LessonLinkError}
-  {@render openFile(null, address.message)}
-{:else if address.kind === 'incomplete'}
-  {@render openFile(null, t.problem.incomplete)}
-{:else if address.kind === 'shared'}
-  {@render openFile(address.name)}
-{:else if address.kind === 'results'}
-  {#await loadResults() then { default: Results }}
-    <Results />
-  {:catch}
-    <Problem title={t.problem.failed} text={common('loadFailed')} />
-  {/await}
-{:else if address.kind === 'challenge'}
-  {#await loadChallenge() then { default: ChallengeHomework }}
-    <ChallengeHomework challenge={address.challenge} />
-  {:catch}
-    <Problem title={t.problem.failed} text={common('loadFailed')} />
-  {/await}
-{:else if address.kind === 'deck'}
-  {#await loadDeck() then { default: DeckPage }}
-    <DeckPage lesson={address.lesson} slideId={address.slide} />
-  {:catch}
-    <Problem title={t.problem.failed} text={common('loadFailed')} />
-  {/await}
-{:else if address.kind === 'free'}
-  {#await language.enter('reader') then}<ClassPage spec={FREE_PLAY_CLASS} />{/await}
-{:else if address.kind === 'course' || address.kind === 'homework'}
-  <Homework {address} />
-{:else if address.kind === 'play'}
-  <ClassPage spec={singlePlayerClass(address.lesson)} />
-{:else}
-  <ClassPage spec={rehearsalClass(address.lesson)} />
-{/if}
+{#await entering then}
+  <!-- Read again, so that an error is in the reader's language. -->
+  {@const address = opened instanceof LessonLinkError ? readAddress() : opened}
+  {#if address instanceof LessonLinkError}
+    {@render openFile(null, address.message)}
+  {:else if address.kind === 'incomplete'}
+    {@render openFile(null, t('problem.incomplete'))}
+  {:else if address.kind === 'shared'}
+    {@render openFile(address.name)}
+  {:else if address.kind === 'results'}
+    {#await loadResults() then { default: Results }}
+      <Results />
+    {:catch}
+      <Problem title={t('problem.failed')} text={common('loadFailed')} />
+    {/await}
+  {:else if address.kind === 'challenge'}
+    {#await loadChallenge() then { default: ChallengeHomework }}
+      <ChallengeHomework challenge={address.challenge} />
+    {:catch}
+      <Problem title={t('problem.failed')} text={common('loadFailed')} />
+    {/await}
+  {:else if address.kind === 'deck'}
+    {#await loadDeck() then { default: DeckPage }}
+      <DeckPage lesson={address.lesson} slideId={address.slide} />
+    {:catch}
+      <Problem title={t('problem.failed')} text={common('loadFailed')} />
+    {/await}
+  {:else if address.kind === 'free'}
+    <ClassPage spec={FREE_PLAY_CLASS} />
+  {:else if address.kind === 'course' || address.kind === 'homework'}
+    <Homework {address} />
+  {:else if address.kind === 'play'}
+    <ClassPage spec={singlePlayerClass(address.lesson)} />
+  {:else}
+    <ClassPage spec={rehearsalClass(address.lesson)} />
+  {/if}
+{/await}
 
 <Toasts />
 <LiveRegion />

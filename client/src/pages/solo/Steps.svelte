@@ -4,7 +4,7 @@
   import type { LessonProps } from '../console/presenter/props.ts';
   import Button from '../../ui/Button.svelte';
   import type { PhoneTask } from './pane-host.ts';
-  import { soloWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Back and Next in a rehearsal. When the lesson waits for a phone, it points there. */
   type Props = LessonProps & {
@@ -14,26 +14,25 @@
   };
   let { classroom, slide, notes, task, onphone }: Props = $props();
 
-  const t = soloWords.steps;
   const { lessonControls: controls } = $derived(classroom);
   const due = $derived(slide.isReview ? null : task);
 </script>
 
 {#if due === null || onphone === null}
-  {#if due !== null}<p class="hint tint-info text-strong" role="status">{t.hint[due]}</p>{/if}
+  {#if due !== null}<p class="hint tint-info text-strong" role="status">{t(`steps.hint.${due}`)}</p>{/if}
   <section>
     <StepButtons {classroom} {slide} {notes} variant="bar"><PlayAgainButton {controls} /></StepButtons>
   </section>
 {:else}
-  <div role="group" aria-label={t.label}>
+  <div role="group" aria-label={t('steps.label')}>
     <Button
       aria-disabled={slide.index <= 1 || controls.isBusy}
       onclick={() => slide.index > 1 && controls.back()}
     >
-      {t.back}
+      {t('steps.back')}
     </Button>
     <PlayAgainButton {controls} />
-    <Button tone="primary" wide onclick={onphone}>{t.open[due]}</Button>
+    <Button tone="primary" wide onclick={onphone}>{t(`steps.open.${due}`)}</Button>
   </div>
 {/if}
 

@@ -2,7 +2,6 @@
   import Smartphone from '@lucide/svelte/icons/smartphone';
   import type { PhoneRack } from './phone-rack.svelte.ts';
   import { t } from './messages.ts';
-  import { soloWords } from './words.ts';
 
   /** Chooses the phones in view, and on a narrow screen between them and the stage. */
   type Props = {
@@ -43,7 +42,7 @@
       aria-pressed={(stage === null || wantsPhone) && rack.shown.includes(phone)}
       onclick={() => show(phone)}
     >
-      {#if rack.isWaitedFor(phone)}<i role="img" aria-label={soloWords.waitedFor}></i>{/if}
+      {#if rack.isWaitedFor(phone)}<i role="img" aria-label={t('waitedFor')}></i>{/if}
       {#if stage !== null}<Smartphone size={16} aria-hidden="true" />{/if}
       <bdi>{label}</bdi>
     </button>

@@ -10,5 +10,10 @@ export type ClassViewProps = {
   readonly storage: StorageState;
   /** Null unless the class is somebody's homework. */
   readonly homework: HomeworkHooks | null;
+  /** The languages that the player may choose from before a lesson begins. */
+  readonly languages: readonly string[];
+  /** Starts the lesson again in one of them. */
+  readonly onlanguage: (tag: string) => void;
+  readonly isBuiltIn: boolean;
   readonly onstartover: () => void;
 };

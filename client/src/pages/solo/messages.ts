@@ -20,4 +20,33 @@ export const t = defineMessages({
   startOverText: 'This deletes the current run from your browser and starts a new one.',
   startOverConfirm: 'Delete it and start over',
   cancel: 'Cancel',
+
+  starting: 'Starting…',
+  about: 'About {minutes, plural, one {# minute} other {# minutes}}',
+  notes: 'Teaching notes',
+  waitedFor: 'Waiting for',
+  'steps.label': 'Lesson controls',
+  'steps.back': 'Back',
+  'steps.open.turn': 'Take your turn',
+  'steps.open.vote': 'Answer the question',
+  'steps.open.goal': 'Try it at your nodes',
+  'steps.hint.turn': 'Tap a button on the phone',
+  'steps.hint.vote': 'Answer on the phone',
+  'steps.hint.goal': 'Send requests from the phones to reach the goal',
+  'phone.ended': 'The class has ended.',
+  'phone.noSeat': 'This phone has left the class. A bot plays its node.',
+  'phone.joinAgain': 'Join again',
+
+  'problem.incomplete':
+    'It doesn’t name a lesson or a course that exists. Check that you copied the whole link.',
+  'problem.elsewhere': 'This is open in another tab',
+  'problem.elsewhereText':
+    'It can run in only one tab at a time. Go back to that tab, or continue here from the last saved step.',
+  'problem.useHere': 'Use it here',
+  'problem.refused': 'This lesson can’t be played',
+  'problem.refusedText': 'Send this message to whoever gave you the link: {reason}',
+  'problem.failed': 'Couldn’t start the lesson',
+  'problem.failedText':
+    'Check your connection and reload; saved progress is kept. If that doesn’t help, update your browser. Starting over deletes this run.',
+  'problem.reload': 'Reload',
 });

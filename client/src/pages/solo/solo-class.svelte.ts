@@ -1,4 +1,5 @@
 import type { ClassKeys, StartMessage, WorkerRequest } from '#shared/wire/solo.ts';
+import type { LessonSource } from '../../features/lesson-picker/links.ts';
 import { portTransport, type PostToWorker } from '../../net/port-transport.ts';
 import { useLocalTransport } from '../../net/transport.ts';
 import { SeatTab } from '../student/state/seat-tab.ts';
@@ -8,8 +9,8 @@ import { ClassStorage, type StorageState } from './storage/class-storage.svelte.
 /** Which class a page plays. The same key resumes the same class. */
 export type ClassSpec = {
   readonly key: string;
-  /** The body of `POST /api/classrooms`. */
-  readonly opening: object;
+  /** The body of `POST /api/classrooms`, without a lesson's language. */
+  readonly opening: { readonly lesson: LessonSource } | { readonly system: string };
   /** One person plays one node of a lesson or of a live round. In a room, they hold several phones. */
   readonly view: 'lesson' | 'live-class' | 'room';
   /** It may be deleted to make room for newer classes. */
@@ -33,14 +34,17 @@ export type ClassState =
 export class SoloClass {
   state: ClassState = $state.raw({ kind: 'starting' });
   readonly #spec: ClassSpec;
+  readonly #languageFor: (lesson: LessonSource) => string;
   readonly #tab: SeatTab;
   /** A message on it means that another tab has started the class. */
   readonly #takeovers: BroadcastChannel;
   #run: { readonly worker: Worker; readonly storage: ClassStorage } | null = $state.raw(null);
 
-  constructor(spec: ClassSpec) {
+  /** `languageFor` is asked at each start. A stored class keeps the language that it began in. */
+  constructor(spec: ClassSpec, languageFor: (lesson: LessonSource) => string) {
     const name = `solo:${serverPath('/')}${spec.key}`;
     this.#spec = spec;
+    this.#languageFor = languageFor;
     this.#tab = new SeatTab(name);
     this.#takeovers = new BroadcastChannel(name);
     this.#takeovers.onmessage = () => {
@@ -96,7 +100,8 @@ export class SoloClass {
       useLocalTransport(portTransport(post));
       this.state = { kind: 'running', keys: data.keys, post, lessonVersion: data.lessonVersion };
     };
-    const { opening, view } = this.#spec;
+    const { opening: form, view } = this.#spec;
+    const opening = 'lesson' in form ? { ...form, language: this.#languageFor(form.lesson) } : form;
     post({ kind: 'start', chunks, opening, isSinglePlayer: view !== 'room' }, port2);
   }
 

@@ -4,7 +4,7 @@
   import CopyText from '../../../ui/CopyText.svelte';
   import { serverPath } from '../../../ui/server-path.ts';
   import { isStaticSite } from '../../../ui/site.ts';
-  import { deckWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The link to one slide, and its embed code. */
   const { link, title }: { readonly link: string; readonly title: string } = $props();
@@ -24,16 +24,16 @@
 </script>
 
 <div class="v-stack contained">
-  <b>{t.link}</b>
-  <CopyText label={t.link} text={address} />
+  <b>{t('link')}</b>
+  <CopyText label={t('link')} text={address} />
   <AddressWarning />
-  <b>{t.embedCode}</b>
+  <b>{t('embedCode')}</b>
   {#if isStaticSite}
-    <CopyText label={t.embedCode} text={embedCode} />
+    <CopyText label={t('embedCode')} text={embedCode} />
   {:else}
     <p>
-      {t.needsStaticSite}
-      <a href={serverPath('/manual/operating/static-site.html')} target="_blank">{t.staticSite}</a>
+      {t('needsStaticSite')}
+      <a href={serverPath('/manual/operating/static-site.html')} target="_blank">{t('staticSite')}</a>
     </p>
   {/if}
 </div>

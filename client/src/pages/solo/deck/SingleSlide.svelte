@@ -3,7 +3,7 @@
   import type { Attachment } from 'svelte/attachments';
   import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
   import DeckSlideView from './DeckSlideView.svelte';
-  import { deckWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** One slide that fills its window or frame. Its motion restarts whenever it comes into view. */
   const { slide, title }: { readonly slide: DeckSlide; readonly title: string } = $props();
@@ -38,8 +38,8 @@
   <button
     class="centered text-soft"
     type="button"
-    aria-label={t.playAgain}
-    title={t.playAgain}
+    aria-label={t('playAgain')}
+    title={t('playAgain')}
     onclick={() => plays++}
   >
     <RotateCcw size={18} aria-hidden="true" />

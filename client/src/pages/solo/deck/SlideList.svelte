@@ -1,19 +1,30 @@
 <script lang="ts">
   import type { Deck } from '#shared/teaching/rehearsal/deck.ts';
   import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
-  import { slideLink, type LessonSource } from '../../../features/lesson-picker/links.ts';
+  import { languagesOf } from '../../../features/lesson-picker/lesson-languages.ts';
+  import LinkLanguage from '../../../features/lesson-picker/LinkLanguage.svelte';
+  import {
+    deckLink,
+    inLanguage,
+    slideLink,
+    type LessonSource,
+  } from '../../../features/lesson-picker/links.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Page from '../../../ui/Page.svelte';
   import Segmented from '../../../ui/Segmented.svelte';
+  import { FIXED_LANGUAGE } from '../fixed-language.ts';
   import DeckSlideView from './DeckSlideView.svelte';
   import ShareSlide from './ShareSlide.svelte';
-  import { deckWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** All slides of a lesson at the end of their motion. Each prints on a page of its own. */
   const { deck, lesson }: { readonly deck: Deck; readonly lesson: LessonSource } = $props();
 
-  let version = $state<'questions' | 'answers'>('answers');
+  const VERSIONS = ['questions', 'answers'] as const;
+
+  const versions = $derived(VERSIONS.map((value) => ({ value, label: t(`version.${value}`) })));
+  let version = $state<(typeof VERSIONS)[number]>('answers');
   let sharedLink = $state('');
   let isSharing = $state(false);
   const slides = $derived(deck.slides.filter(({ givesAnswer }) => version === 'answers' || !givesAnswer));
@@ -25,29 +36,37 @@
   }
 </script>
 
-<Page title={t.title(deck.title)} wide>
+<Page title={t('title', { title: deck.title })} wide>
   <div class="tools">
     <h1 dir="auto">{deck.title}</h1>
-    <Segmented label={t.version} hideLabel options={t.versions} bind:value={version} />
-    <Button tone="primary" onclick={() => print()}>{t.print}</Button>
-    <p role="status">{t.pages(slides.length)} {deck.omitted > 0 ? t.omitted(deck.omitted) : ''}</p>
+    <LinkLanguage
+      languages={languagesOf(lesson)}
+      language={FIXED_LANGUAGE}
+      onchoose={(tag) => location.assign(inLanguage(deckLink(lesson), tag))}
+    />
+    <Segmented label={t('version')} hideLabel options={versions} bind:value={version} />
+    <Button tone="primary" onclick={() => print()}>{t('print')}</Button>
+    <p role="status">
+      {t('pages', { count: slides.length })}
+      {deck.omitted > 0 ? t('omitted', { count: deck.omitted }) : ''}
+    </p>
   </div>
   {#each slides as slide, i (slide)}
-    {@const link = slideLink(lesson, slide.id)}
-    <section aria-label={t.slide(i + 1)}>
+    {@const link = inLanguage(slideLink(lesson, slide.id), FIXED_LANGUAGE)}
+    <section aria-label={t('slide', { number: i + 1 })}>
       <div class="tools">
-        <b>{t.slide(i + 1)}</b>
-        <Button size="s" href={link} target="_blank">{t.play}</Button>
-        <Button size="s" aria-haspopup="dialog" onclick={() => share(link)}>{t.share}</Button>
+        <b>{t('slide', { number: i + 1 })}</b>
+        <Button size="s" href={link} target="_blank">{t('play')}</Button>
+        <Button size="s" aria-haspopup="dialog" onclick={() => share(link)}>{t('share')}</Button>
       </div>
       <div class="sheet">
-        <DeckSlideView {slide} title={deck.title} page={t.page(i + 1, slides.length)} />
+        <DeckSlideView {slide} title={deck.title} page="{i + 1} / {slides.length}" />
       </div>
     </section>
   {/each}
 </Page>
 
-<Dialog title={t.share} bind:open={isSharing}><ShareSlide link={sharedLink} title={deck.title} /></Dialog>
+<Dialog title={t('share')} bind:open={isSharing}><ShareSlide link={sharedLink} title={deck.title} /></Dialog>
 
 <style>
   .tools {

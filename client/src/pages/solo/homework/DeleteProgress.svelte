@@ -2,12 +2,11 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { BrowserProgress } from './browser-progress.svelte.ts';
-  import { homeworkWords } from './words.ts';
+  import { t } from './messages.ts';
 
   let { progress, ondelete }: { readonly progress: BrowserProgress; readonly ondelete?: () => void } =
     $props();
 
-  const t = homeworkWords.overview;
   let isOpen = $state(false);
   let hasFailed = $state(false);
 
@@ -21,11 +20,11 @@
   }
 </script>
 
-<Button tone="quiet" size="s" onclick={() => (isOpen = true)}>{t.clear}</Button>
+<Button tone="quiet" size="s" onclick={() => (isOpen = true)}>{t('clear')}</Button>
 
-<Dialog title={t.clearTitle} bind:open={isOpen} onclose={() => (hasFailed = false)}>
-  <p>{t.clearText}</p>
-  {#if hasFailed}<p role="alert"><b>{t.clearFailed}</b></p>{/if}
-  <Button tone="danger" onclick={() => void clear()}>{t.clearConfirm}</Button>
-  <Button onclick={() => (isOpen = false)}>{t.cancel}</Button>
+<Dialog title={t('clearTitle')} bind:open={isOpen} onclose={() => (hasFailed = false)}>
+  <p>{t('clearText')}</p>
+  {#if hasFailed}<p role="alert"><b>{t('clearFailed')}</b></p>{/if}
+  <Button tone="danger" onclick={() => void clear()}>{t('clearConfirm')}</Button>
+  <Button onclick={() => (isOpen = false)}>{t('cancel')}</Button>
 </Dialog>

@@ -25,12 +25,10 @@
   import CopyText from '../../../ui/CopyText.svelte';
   import Page from '../../../ui/Page.svelte';
   import { isScormPackage } from '../../../ui/site.ts';
-  import { homeworkWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Comes before the first step, while moving to a tab of its own still costs nothing. */
   let { oncontinue }: { readonly oncontinue: () => void } = $props();
-
-  const t = homeworkWords.embedded;
 
   function stay(): void {
     writeStorage(SEEN, '', 'tab');
@@ -38,14 +36,14 @@
   }
 </script>
 
-<Page title="{t.title} · {PRODUCT_NAME}">
+<Page title="{t('embedded.title')} · {PRODUCT_NAME}">
   <div class="card v-stack contained gap-4">
-    <h1 class="text-xl">{t.title}</h1>
-    <p role="alert">{isScormPackage ? t.inPackage : t.text}</p>
+    <h1 class="text-xl">{t('embedded.title')}</h1>
+    <p role="alert">{isScormPackage ? t('embedded.inPackage') : t('embedded.text')}</p>
     {#if !isScormPackage}
-      <Button tone="primary" wide href={location.href} target="_blank">{t.ownTab}</Button>
-      <CopyText label={t.link} text={location.href} />
+      <Button tone="primary" wide href={location.href} target="_blank">{t('embedded.ownTab')}</Button>
+      <CopyText label={t('embedded.link')} text={location.href} />
     {/if}
-    <Button wide onclick={stay}>{t.stay}</Button>
+    <Button wide onclick={stay}>{t('embedded.stay')}</Button>
   </div>
 </Page>

@@ -5,9 +5,10 @@
   import Field from '../../../ui/Field.svelte';
   import type { Assignment } from './assignment.ts';
   import type { BrowserProgress } from './browser-progress.svelte.ts';
+  import { t } from './messages.ts';
   import { NAME_MAX, resultFileName, type Program, type ResultFile } from './result-file.ts';
   import { resultText } from './result-text.ts';
-  import { homeworkWords } from './words.ts';
+  import { withUnfinished } from './unfinished.ts';
 
   /** The student's results as a file, or as text where downloads do not work. */
   type Props = {
@@ -18,15 +19,8 @@
     /** Says what the file contains. */
     readonly about?: string;
   };
-  let {
-    assignment,
-    progress,
-    unfinished,
-    program,
-    about = homeworkWords.overview.aboutFile,
-  }: Props = $props();
+  let { assignment, progress, unfinished, program, about }: Props = $props();
 
-  const t = homeworkWords.overview;
   let error = $state<string | null>(null);
   let status = $state<string | null>(null);
   /** The result, where the browser would not copy it. */
@@ -34,7 +28,7 @@
 
   function resultFile(): ResultFile | null {
     status = uncopied = null;
-    error = /[\p{L}\p{N}]/u.test(progress.name) ? null : t.nameMissing;
+    error = /[\p{L}\p{N}]/u.test(progress.name) ? null : t('nameMissing');
     const keys = assignment.lessons.map(({ key }) => key);
     return error === null ? { ...progress.toFile(keys, new Date()), program } : null;
   }
@@ -45,7 +39,7 @@
     if (file === null) return;
     const name = resultFileName(file.name, assignment.title);
     saveText(name, 'application/json', `${JSON.stringify(file, null, 2)}\n`);
-    status = t.saved(name);
+    status = t('saved', { file: name });
   }
 
   async function copy(): Promise<void> {
@@ -53,26 +47,26 @@
     if (file === null) return;
     const text = resultText(file);
     uncopied = (await copyText(text)) ? null : text;
-    status = uncopied === null ? t.copied : t.uncopied;
+    status = uncopied === null ? t('copied') : t('uncopied');
   }
 </script>
 
 <form class="card v-stack contained gap-3" onsubmit={save} novalidate>
-  <h2 class="text-m">{t.handIn}</h2>
-  <Field label={t.name} bind:value={progress.name} {error} maxlength={NAME_MAX} autocomplete="name" />
-  <Button type="submit" tone={unfinished === 0 ? 'primary' : 'plain'} wide>{t.save}</Button>
-  <Button wide onclick={() => void copy()}>{t.copy}</Button>
-  <p class="text-s text-strong" role="status">{status === null ? '' : status + t.unfinished(unfinished)}</p>
+  <h2 class="text-m">{t('handIn')}</h2>
+  <Field label={t('name')} bind:value={progress.name} {error} maxlength={NAME_MAX} autocomplete="name" />
+  <Button type="submit" tone={unfinished === 0 ? 'primary' : 'plain'} wide>{t('save')}</Button>
+  <Button wide onclick={() => void copy()}>{t('copy')}</Button>
+  <p class="text-s text-strong" role="status">{status === null ? '' : withUnfinished(status, unfinished)}</p>
   {#if uncopied !== null}
     <textarea
       translate="no"
       readonly
       rows="4"
-      aria-label={t.resultText}
+      aria-label={t('resultText')}
       value={uncopied}
       onfocus={(event) => event.currentTarget.select()}></textarea>
   {/if}
-  <p class="soft text-s text-strong">{about}</p>
+  <p class="soft text-s text-strong">{about ?? t('aboutFile')}</p>
 </form>
 
 <style>

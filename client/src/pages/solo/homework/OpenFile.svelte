@@ -1,13 +1,14 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { LessonFileError, readLessonFile } from '../../../features/lesson-picker/lesson-file.ts';
-  import { homeworkLink } from '../../../features/lesson-picker/links.ts';
+  import { homeworkLink, inLanguage } from '../../../features/lesson-picker/links.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import Page from '../../../ui/Page.svelte';
   import { serverPath } from '../../../ui/server-path.ts';
   import { isStaticSite } from '../../../ui/site.ts';
+  import { FIXED_LANGUAGE } from '../fixed-language.ts';
   import FileButton from './FileButton.svelte';
-  import { homeworkWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /**
    * Opens homework from a lesson file. `name`: the file that a short link names, which may lie beside the site.
@@ -16,17 +17,16 @@
   type Props = { readonly name: string | null; readonly problem: string | undefined };
   let { name, problem }: Props = $props();
 
-  const t = homeworkWords.openFile;
   const fileName = $derived(name === null ? null : `${name}.json`);
-  const title = $derived(name === null ? t.badLink : t.title);
+  const title = $derived(name === null ? t('openFile.badLink') : t('openFile.title'));
   let isAsking = $state(false);
   let refusal = $state<string | null>(null);
 
   /** The long link keeps the lesson across reloads, and shares its progress with a student who was sent that link. */
   async function open(file: File): Promise<void> {
     const lesson = await readLessonFile(file);
-    if (!('script' in lesson)) throw new LessonFileError(t.noLesson(file.name));
-    location.replace(homeworkLink(lesson));
+    if (!('script' in lesson)) throw new LessonFileError(t('openFile.noLesson', { file: file.name }));
+    location.replace(inLanguage(homeworkLink(lesson), FIXED_LANGUAGE));
   }
 
   async function openHosted(file: string): Promise<void> {
@@ -39,7 +39,8 @@
     if (file !== undefined)
       open(file).catch(
         (error: unknown) =>
-          (refusal = error instanceof LessonFileError ? error.message : t.noLesson(file.name)),
+          (refusal =
+            error instanceof LessonFileError ? error.message : t('openFile.noLesson', { file: file.name })),
       );
   }
 
@@ -54,8 +55,8 @@
     <div class="card v-stack gap-4 break-anywhere">
       <h1 class="text-xl">{title}</h1>
       {#if problem !== undefined}<p role="alert">{problem}</p>{/if}
-      <p>{fileName === null ? t.anyFile : t.named(fileName)}</p>
-      <FileButton label={t.choose} onchoose={choose} />
+      <p>{fileName === null ? t('openFile.anyFile') : t('openFile.named', { file: fileName })}</p>
+      <FileButton label={t('openFile.choose')} onchoose={choose} />
       {#if refusal !== null}<p role="alert"><b>{refusal}</b></p>{/if}
     </div>
   </Page>

@@ -1,7 +1,9 @@
 <script lang="ts">
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import Button from '../../../ui/Button.svelte';
+  import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import Page from '../../../ui/Page.svelte';
+  import { FIXED_LANGUAGE } from '../fixed-language.ts';
   import DeleteProgress from './DeleteProgress.svelte';
   import HandIn from './HandIn.svelte';
   import StorageNotice from './StorageNotice.svelte';
@@ -9,7 +11,8 @@
   import { BrowserProgress } from './browser-progress.svelte.ts';
   import { scoreOf } from './result-file.ts';
   import type { ScormProgress } from './scorm/scorm-progress.svelte.ts';
-  import { homeworkWords } from './words.ts';
+  import { t } from './messages.ts';
+  import { withUnfinished } from './unfinished.ts';
 
   /** The lessons of a homework with the student's results, and how they reach the teacher. */
   type Props = {
@@ -19,48 +22,56 @@
   };
   let { assignment, progress, onplay }: Props = $props();
 
-  const t = homeworkWords.overview;
   const { lessons } = $derived(assignment);
   const unfinished = $derived(lessons.filter(({ key }) => progress.results[key]?.isFinished !== true));
   const hasStarted = $derived(lessons.some(({ key }) => progress.results[key] !== undefined));
+
+  function notStartedText({ minutes, isUntranslated }: AssignedLesson): string {
+    const text = minutes === null ? t('notStarted') : t('minutes', { minutes });
+    return isUntranslated ? `${text} · ${t('inEnglish')}` : text;
+  }
 </script>
 
-<Page title="{t.homework}: {assignment.title} · {PRODUCT_NAME}">
+<Page title="{t('pageTitle', { title: assignment.title })} · {PRODUCT_NAME}">
   <div class="overview v-stack contained gap-3 break-anywhere">
     <div>
-      <p class="eyebrow">{t.homework}</p>
+      <p class="eyebrow">{t('homework')}</p>
       <h1 dir="auto">{assignment.title}</h1>
       <p class="totals soft">
-        <span>{t.finished(lessons.length - unfinished.length, lessons.length, unitOf(assignment))}</span
-        >{#if lessons.length > 1}<span>{t.total(minutesOf(lessons))}</span>{/if}
+        <span
+          >{t(`finished.${unitOf(assignment)}`, {
+            count: lessons.length - unfinished.length,
+            of: lessons.length,
+          })}</span
+        >{#if lessons.length > 1}<span>{t('total', { minutes: minutesOf(lessons) })}</span>{/if}
       </p>
     </div>
     <StorageNotice storage="saved" warning={progress.warning} isHomework />
-    {#each sectionsOf(assignment) as section (section.title)}
+    {#each sectionsOf(assignment) as section, index (index)}
       {#if section.title !== null}
         <div class="totals class">
           <h2 class="text-m">{section.title}</h2>
-          <span class="soft">{t.notStarted(minutesOf(section.lessons))}</span>
+          <span class="soft">{t('minutes', { minutes: minutesOf(section.lessons) })}</span>
         </div>
       {/if}
       <ol class="v-stack contained gap-3 break-anywhere">
         {#each section.lessons as lesson (lesson.key)}
           {@const result = progress.results[lesson.key]}
-          {@const action = result === undefined ? t.start : result.isFinished ? t.review : t.resume}
+          {@const action = result === undefined ? t('start') : result.isFinished ? t('review') : t('resume')}
           <li class="card v-stack gap-3">
             <div>
               <svelte:element this={section.title === null ? 'h2' : 'h3'} class="title" dir="auto"
                 >{lesson.title}</svelte:element
               >
               <p class={result?.isFinished ? 'done' : 'soft'}>
-                {#if result === undefined}{t.notStarted(lesson.minutes)}
-                {:else if result.isFinished}{t.score(scoreOf([result]))}
-                {:else}{t.inProgress}{/if}
+                {#if result === undefined}{notStartedText(lesson)}
+                {:else if result.isFinished}{t('score', scoreOf([result]))}
+                {:else}{t('inProgress')}{/if}
               </p>
             </div>
             <Button
               tone={lesson === unfinished[0] ? 'primary' : 'plain'}
-              aria-label="{action}: {lesson.title}"
+              aria-label={t('action', { action, title: lesson.title })}
               onclick={() => onplay(lesson)}>{action}</Button
             >
           </li>
@@ -71,18 +82,21 @@
       {#if hasStarted}
         <HandIn {assignment} {progress} unfinished={unfinished.length} />
       {:else}
-        <p class="soft">{t.how}</p>
+        <p class="soft">{t('how')}</p>
       {/if}
       <DeleteProgress {progress} />
     {:else}
       {#if progress.storedScore !== null}
-        <p role="status" class="done">{t.reported(progress.storedScore)}{t.unfinished(unfinished.length)}</p>
+        <p role="status" class="done">
+          {withUnfinished(t('reported', { score: progress.storedScore }), unfinished.length)}
+        </p>
       {:else if progress.reporter?.delivery === 'sending'}
-        <p role="status" class="soft">{t.sending}</p>
+        <p role="status" class="soft">{t('sending')}</p>
       {/if}
-      {#if progress.reporter !== null}<p class="soft">{t.howInPackage}</p>{/if}
-      {#if progress.reporter !== null && unfinished.length > 0}<p class="soft">{t.resuming}</p>{/if}
+      {#if progress.reporter !== null}<p class="soft">{t('howInPackage')}</p>{/if}
+      {#if progress.reporter !== null && unfinished.length > 0}<p class="soft">{t('resuming')}</p>{/if}
     {/if}
+    {#if FIXED_LANGUAGE === null}<LanguageChooser />{/if}
   </div>
 </Page>
 

@@ -4,7 +4,7 @@
   import { isScormPackage } from '../../../ui/site.ts';
   import type { StorageState } from '../storage/class-storage.svelte.ts';
   import type { ProgressWarning } from './progress.ts';
-  import { homeworkWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Says that the browser or the course site is not saving progress, and what that means. */
   type Props = {
@@ -13,24 +13,22 @@
     readonly isHomework: boolean;
   };
   let { storage, warning = null, isHomework }: Props = $props();
-
-  const t = homeworkWords.storage;
 </script>
 
 {#if warning !== null && warning !== 'unstored'}
-  <p role="alert">{t[warning]}</p>
+  <p role="alert">{t(`storage.${warning}`)}</p>
 {:else if isScormPackage && storage !== 'saved'}
-  <p role="alert">{t.unresumable}</p>
+  <p role="alert">{t('storage.unresumable')}</p>
 {:else if storage === 'lost'}
   <p role="alert">
-    <b>{t.lost}</b>
-    {t.reload}
+    <b>{t('storage.lost')}</b>
+    {t('storage.reload')}
     <Button size="s" onclick={() => location.reload()}>{common('reload')}</Button>
   </p>
 {:else if storage !== 'saved' || warning !== null}
   <p role="alert">
-    <b>{t[storage === 'saved' ? 'unstored' : storage]}</b>
-    {isHomework ? t.homework : t.trial}
+    <b>{storage === 'saved' ? t('storage.unstored') : t(`storage.${storage}`)}</b>
+    {isHomework ? t('storage.homework') : t('storage.trial')}
   </p>
 {/if}
 

@@ -1,10 +1,14 @@
 import * as v from 'valibot';
+import { keysOf, lookUp } from '#shared/base/table.ts';
 import { CLASS_COURSE_IDS, COURSES, findLiveRound, type CourseId } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
+import { translatedTitle } from '#shared/lessons/languages.ts';
 import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
+import { currentLanguage, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
+import { matchLanguage } from '#shared/text/match-language.ts';
 import type { LessonSource } from '../../../features/lesson-picker/links.ts';
-import { homeworkWords as t } from './words.ts';
+import { t } from './messages.ts';
 
 export type AssignedLesson = {
   /** Its results are stored under this key. */
@@ -12,21 +16,29 @@ export type AssignedLesson = {
   readonly source: LessonSource;
   readonly title: string;
   readonly minutes: number | null;
+  /** A built-in lesson that will run in English although the page is in another language. */
+  readonly isUntranslated: boolean;
 };
 
 export type Assignment = { readonly title: string; readonly lessons: readonly AssignedLesson[] };
 
-const Labelled = v.object({ minutes: v.number(), words: v.object({ title: v.string() }) });
+const Labelled = v.object({
+  minutes: v.number(),
+  language: v.optional(v.string(), SOURCE_LANGUAGE),
+  words: v.object({ title: v.string() }),
+  translations: v.optional(v.record(v.string(), v.record(v.string(), v.string())), {}),
+});
 
 /** Some of an assignment's lessons, under a heading if there are several such sections. */
 export type Section = { readonly title: string | null; readonly lessons: readonly AssignedLesson[] };
 
 export function courseAssignment(course: CourseId): Assignment {
-  return { title: courseTitle(course), lessons: COURSES[course].map((id) => assigned(id, id)) };
+  return { title: courseTitle(course), lessons: COURSES[course].map(assigned) };
 }
 
-export function lessonAssignment(key: string, source: LessonSource): Assignment {
-  const lesson = assigned(key, source);
+/** `language`: the one in which it would start. */
+export function lessonAssignment(key: string, source: LessonSource, language: string): Assignment {
+  const lesson = typeof source === 'string' ? assigned(source) : assignedFile(key, source, language);
   return { title: lesson.title, lessons: [lesson] };
 }
 
@@ -49,18 +61,26 @@ export function unitOf({ lessons }: Assignment): 'lesson' | 'part' {
   return lessons.some(({ source }) => findLiveRound(source) !== null) ? 'part' : 'lesson';
 }
 
-function assigned(key: string, source: LessonSource): AssignedLesson {
-  const round = findLiveRound(source);
-  if (round !== null) return { key, source, title: liveRoundTitle(round.id), minutes: round.minutesAlone };
-  const file =
-    typeof source === 'string'
-      ? { ...LESSONS.find(({ id }) => id === source), words: english[source] }
-      : source;
-  const { success, output } = v.safeParse(Labelled, file);
+/** A built-in lesson or a live round, in the page's language. */
+function assigned(id: string): AssignedLesson {
+  const names = { key: id, source: id };
+  const round = findLiveRound(id);
+  if (round !== null)
+    return { ...names, title: liveRoundTitle(round.id), minutes: round.minutesAlone, isUntranslated: false };
+  const translated = translatedTitle(id);
   return {
-    key,
-    source,
-    title: success ? output.words.title : t.untitled,
-    minutes: success ? output.minutes : null,
+    ...names,
+    title: translated ?? lookUp(english, id)?.title ?? t('untitled'),
+    minutes: LESSONS.find((lesson) => lesson.id === id)?.minutes ?? null,
+    isUntranslated: translated === undefined && currentLanguage() !== SOURCE_LANGUAGE,
   };
+}
+
+function assignedFile(key: string, source: object, language: string): AssignedLesson {
+  const { success, output } = v.safeParse(Labelled, source);
+  if (!success) return { key, source, title: t('untitled'), minutes: null, isUntranslated: false };
+  const { minutes, words, translations, language: own } = output;
+  const lines = lookUp(translations, matchLanguage([language], [own, ...keysOf(translations)])) ?? {};
+  const translated = lookUp(lines, words.title)?.trim() ?? '';
+  return { key, source, title: translated === '' ? words.title : translated, minutes, isUntranslated: false };
 }

@@ -21,7 +21,7 @@ export function lessonResultOf(slide: Slide, questions: readonly PastQuestion[])
   const graded = AFTER_GRADING.includes(slide.section) ? questions.filter(({ gradable }) => gradable) : [];
   return {
     id: slide.lesson.id,
-    title: slide.lesson.title,
+    title: slide.lesson.sourceTitle ?? slide.lesson.title,
     isFinished: slide.index === slide.count - 1,
     questions: graded.map(markOf),
   };
@@ -42,8 +42,10 @@ export function liveRoundResultOf(
   };
 }
 
+/** A question keeps its source's text, so that all languages share a column. The answer is as the student saw it. */
 function markOf(question: PastQuestion): Question {
-  const { text, kind, right, mine, isRight } = question;
+  const { kind, right, mine, isRight } = question;
+  const text = question.sourceText ?? question.text;
   if (kind === 'goal') return { text, answer: null, isRight: (right[0] ?? 0) > 0 };
   const last = mine?.at(-1) ?? null;
   return { text, answer: last === null ? null : ownAnswerText(question, last), isRight };

@@ -30,8 +30,6 @@
   const driver = new LiveClassDriver(keys);
   const narrow = new MediaQuery('(max-width: 50rem), (max-height: 30rem)');
   let wantsWall = $state(false);
-  /** The frames wait for it, because they take their language from this page. */
-  let hasLanguage = $state(false);
   let hasWall = $state(false);
   let hasPhone = $state(false);
   /** A page that the phone has opened, such as the story. */
@@ -57,11 +55,9 @@
     () => opened !== null,
     () => (opened = null),
   );
-  void language.enter('reader').then(() => (hasLanguage = true));
   onDestroy(() => {
     offerPaneHost(undefined);
     driver.close();
-    void language.enter('english');
   });
 
   $effect(() => {
@@ -114,31 +110,28 @@
       isHomework={homework !== null}
     />
   </div>
-  {#if hasLanguage}
-    <main class="wall">
-      <h2 class="text-s text-soft">{t('wallCaption')}</h2>
-      <WallFrame code={keys.code} onshown={() => (hasWall = true)} />
-    </main>
-    <aside class="phone" aria-label={t('phone')}>
-      <h2 class="text-s text-soft"><Sentence parts={t.parts('phoneCaption', { node: node ?? '' })} /></h2>
-      {#key language.chosen}<iframe
-          title={t('phone')}
-          src={paneUrl({ kind: 'phone', index: 0 })}
-          {@attach whenShown(() => (hasPhone = true))}
-        ></iframe>{/key}
-    </aside>
-    {#if opened !== null}
-      {#key opened}<iframe class="page" title={t('story')} src={paneUrl(opened)}></iframe>{/key}
-    {/if}
-    <footer>
-      <Guide {driver} isReady={hasPhone && (hasWall || narrow.current)} onresults={homework && showResults}>
-        {#if narrow.current}
-          <Button onclick={() => (wantsWall = !wantsWall)}>{wantsWall ? t('phone') : soloText('wall')}</Button
-          >
-        {/if}
-      </Guide>
-    </footer>
+  <main class="wall">
+    <h2 class="text-s text-soft">{t('wallCaption')}</h2>
+    <WallFrame code={keys.code} onshown={() => (hasWall = true)} />
+  </main>
+  <aside class="phone" aria-label={t('phone')}>
+    <h2 class="text-s text-soft"><Sentence parts={t.parts('phoneCaption', { node: node ?? '' })} /></h2>
+    {#key language.chosen}<iframe
+        title={t('phone')}
+        src={paneUrl({ kind: 'phone', index: 0 })}
+        {@attach whenShown(() => (hasPhone = true))}
+      ></iframe>{/key}
+  </aside>
+  {#if opened !== null}
+    {#key opened}<iframe class="page" title={t('story')} src={paneUrl(opened)}></iframe>{/key}
   {/if}
+  <footer>
+    <Guide {driver} isReady={hasPhone && (hasWall || narrow.current)} onresults={homework && showResults}>
+      {#if narrow.current}
+        <Button onclick={() => (wantsWall = !wantsWall)}>{wantsWall ? t('phone') : soloText('wall')}</Button>
+      {/if}
+    </Guide>
+  </footer>
 </div>
 
 <style>

@@ -7,7 +7,7 @@
   import { pathOf } from '../../../ui/router.ts';
   import type { Playthrough } from './playthrough.svelte.ts';
   import Turn from './Turn.svelte';
-  import { playerWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The one thing to do next: a card, a decision, or Next. Nothing here skips a turn, a question or a debrief. */
   type Props = {
@@ -41,20 +41,20 @@
 
   const primary = $derived.by((): { label: string; press: (() => void) | null } => {
     const next = (label: string): typeof primary => ({ label, press: () => play.move('next') });
-    if (play.next === 'end') return { label: t.finish, press: onfinish };
-    if (play.next !== 'slide' || isLoading(content)) return { label: t.running, press: null };
-    if (slide.isReview) return next(t.next);
-    if (content.kind === 'lobby') return next(t.start);
-    if (content.kind === 'round') return next(t.reveal);
+    if (play.next === 'end') return { label: t('finish'), press: onfinish };
+    if (play.next !== 'slide' || isLoading(content)) return { label: t('running'), press: null };
+    if (slide.isReview) return next(t('next'));
+    if (content.kind === 'lobby') return next(t('start'));
+    if (content.kind === 'round') return next(t('reveal'));
     if (content.kind === 'question' && content.question.isOpen && content.question.kind !== 'goal') {
       const { progress } = voter.voting;
-      if (progress === 'unsent' || progress === 'edited') return { label: t.finishAnswer, press: null };
+      if (progress === 'unsent' || progress === 'edited') return { label: t('finishAnswer'), press: null };
       const isAnswered = content.question.answered > 0 && voter.voting.mine !== null;
       const [choose, confirm] =
-        slide.fork === undefined ? [t.choose, t.confirm] : [t.chooseOption, t.playOption];
+        slide.fork === undefined ? [t('choose'), t('confirm')] : [t('chooseOption'), t('playOption')];
       return isAnswered && progress === null ? next(confirm) : { label: choose, press: null };
     }
-    return next(content.kind === 'scene' && content.goal !== null ? t.endGoal : t.next);
+    return next(content.kind === 'scene' && content.goal !== null ? t('endGoal') : t('next'));
   });
   /** Decisions come and go during such a slide, and the picture should keep its size. */
   const hasDecisions = $derived(
@@ -67,7 +67,7 @@
   bind:this={area}
   class={{ turn: awaited !== null, roomy: hasDecisions && play.next !== 'slide' }}
   role="group"
-  aria-label={t.controls}
+  aria-label={t('controls')}
   tabindex="-1"
   data-area="actions"
 >
@@ -76,15 +76,15 @@
   {:else}
     <div class="steps">
       {#if slide.index > 0}
-        <Button aria-disabled={!isArmed} onclick={() => isArmed && play.move('back')}>{t.back}</Button>
+        <Button aria-disabled={!isArmed} onclick={() => isArmed && play.move('back')}>{t('back')}</Button>
       {/if}
       {#if hasMotion(content)}
-        <Button aria-label={t.again} title={t.again} onclick={() => play.move('play-again')}>
+        <Button aria-label={t('again')} title={t('again')} onclick={() => play.move('play-again')}>
           {#snippet icon()}<RotateCcw size={20} aria-hidden="true" />{/snippet}
         </Button>
       {/if}
       {#if play.next === 'end' && onfinish === null}
-        <Button tone="primary" wide href={pathOf({ name: 'lessons' })}>{t.moreLessons}</Button>
+        <Button tone="primary" wide href={pathOf({ name: 'lessons' })}>{t('moreLessons')}</Button>
       {:else}
         <Button
           tone={primary.press === null ? 'plain' : 'primary'}

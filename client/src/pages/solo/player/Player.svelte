@@ -3,16 +3,18 @@
   import { progressOf } from '../../../features/slides/content.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
+  import { followLessonLanguage } from '../../../ui/language.svelte.ts';
   import type { ClassViewProps } from '../class-view.ts';
   import { lessonResultOf } from '../homework/lesson-result.ts';
   import StorageNotice from '../homework/StorageNotice.svelte';
   import RoomHeader from '../RoomHeader.svelte';
-  import { soloWords } from '../words.ts';
+  import { t as soloText } from '../messages.ts';
   import Actions from './Actions.svelte';
+  import LessonLanguage from './LessonLanguage.svelte';
   import { nameOf, Playthrough } from './playthrough.svelte.ts';
   import Screen from './Screen.svelte';
   import StepView from './StepView.svelte';
-  import { playerWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A lesson for one person, one screen at a time. */
   const props: ClassViewProps = $props();
@@ -20,6 +22,7 @@
 
   const play = new Playthrough(keys);
   onDestroy(() => play.close());
+  followLessonLanguage(() => play.slide?.lesson ?? null);
 
   const { slide } = $derived(play);
   const index = $derived(slide?.index);
@@ -47,7 +50,7 @@
 <div class="player">
   <RoomHeader {title} onresults={homework?.onleave ?? null} onstartover={props.onstartover}>
     {#if isSeated && index !== 0}<b class="seat tint-accent text-s text-accent" dir="auto"
-        >{t.youAre(nameOf(play.active))}</b
+        >{t('youAre', { name: nameOf(play.active) })}</b
       >{/if}
   </RoomHeader>
   <div class="notice">
@@ -56,7 +59,7 @@
       <div
         class="progress"
         role="img"
-        aria-label={t.step(step, steps)}
+        aria-label={t('step', { step, steps })}
         style:width="{(100 * step) / steps}%"
       ></div>
     {/if}
@@ -68,11 +71,18 @@
   </div>
   {#if slide !== null && isSeated}
     <Screen {slide}>
-      {#key `${slide.index} ${slide.repeats}`}<StepView {play} {slide} />{/key}
+      {#key `${slide.index} ${slide.repeats}`}<StepView {play} {slide}>
+          <LessonLanguage
+            lesson={slide.lesson}
+            languages={slide.isReview ? [] : props.languages}
+            isBuiltIn={props.isBuiltIn}
+            onchoose={props.onlanguage}
+          />
+        </StepView>{/key}
       <Actions {play} {slide} onfinish={homework === null ? null : finish} />
     </Screen>
   {:else}
-    <p class="starting" role="status">{soloWords.starting}</p>
+    <p class="starting" role="status">{soloText('starting')}</p>
   {/if}
 </div>
 
@@ -87,7 +97,7 @@
   }
   .seat {
     flex: none;
-    max-width: 45%;
+    max-width: 35vw;
     padding: 0.1em 0.6em;
     overflow: hidden;
     border-radius: var(--radius-pill);

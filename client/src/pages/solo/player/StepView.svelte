@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { unreachable } from '#shared/base/assert.ts';
   import type { Slide } from '#shared/teaching/slide.ts';
   import { displayOf } from '../../../features/slides/display.ts';
@@ -18,14 +19,20 @@
   import type { Playthrough } from './playthrough.svelte.ts';
 
   /** A slide, worded for one person. Each step fills the areas of `Screen`. */
-  const { play, slide }: { readonly play: Playthrough; readonly slide: Slide } = $props();
+  type Props = {
+    readonly play: Playthrough;
+    readonly slide: Slide;
+    /** Shown on the cover. */
+    readonly children: Snippet;
+  };
+  const { play, slide, children }: Props = $props();
 
   const { content, fork } = $derived(slide);
   const display = $derived(displayOf(slide));
 </script>
 
 {#if display.kind === 'lobby'}
-  <Cover {play} {slide} />
+  <Cover {play} {slide} {children} />
 {:else if display.kind === 'exercise' || display.kind === 'reveal'}
   <ExerciseStep
     student={play.voter}

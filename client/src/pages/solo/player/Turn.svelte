@@ -8,7 +8,7 @@
   import { spokenCard } from '../../student/lesson/focus.ts';
   import { t as lessonText } from '../../student/lesson/messages.ts';
   import type { StudentState } from '../../student/state/student-state.svelte.ts';
-  import { playerWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** One decision or card of the player's node. */
   const props: { readonly student: StudentState; readonly isArmed: boolean } = $props();
@@ -16,8 +16,8 @@
 
   const { card } = lesson;
   const open = turns.turn?.open ?? null;
-  const decision = open && wordDecision(open, seat.nodeView?.id ?? '');
-  const prompt = card?.prompt ?? lessonText('defaultPrompt');
+  const decision = $derived(open && wordDecision(open, seat.nodeView?.id ?? ''));
+  const prompt = $derived(card?.prompt ?? lessonText('defaultPrompt'));
   const sender = new DecisionSender(turns);
   const isReady = $derived(props.isArmed && sender.tap === null && lesson.progress === null);
 
@@ -32,7 +32,7 @@
 </script>
 
 {#if open !== null && decision !== null}
-  <section aria-label={t.yourDecision}>
+  <section aria-label={t('yourDecision')}>
     <h3>{decision.title}</h3>
     <DecisionFacts facts={decision.facts} />
     <div class="options v-stack">
@@ -44,8 +44,8 @@
     </div>
   </section>
 {:else if card !== null}
-  <section aria-label={t.yourTurn}>
-    <p><b>{t.yourTurn}.</b> <bdi>{prompt}</bdi></p>
+  <section aria-label={t('yourTurn')}>
+    <p><b>{t('turnLead')}</b> <bdi>{prompt}</bdi></p>
     <button type="button" class="send" dir="auto" disabled={!isReady} onclick={() => lesson.playCard()}>
       {card.button}
     </button>

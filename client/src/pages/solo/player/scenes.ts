@@ -1,6 +1,6 @@
 import type { Scene, SceneNode } from '#shared/scene/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { playerWords } from './words.ts';
+import { t } from './messages.ts';
 
 /** Names the player's node on the stage. */
 export function withOwnNode(scene: Scene, own: NodeId | undefined): Scene {
@@ -8,7 +8,7 @@ export function withOwnNode(scene: Scene, own: NodeId | undefined): Scene {
     ...part,
     nodes: part.nodes.map((node) =>
       node.ids.length === 1 && node.ids[0] === own
-        ? { ...node, label: playerWords.ownNode(node.label) }
+        ? { ...node, label: t('ownNode', { name: node.label }) }
         : node,
     ),
   });

@@ -2,23 +2,24 @@
   import { untrack } from 'svelte';
   import { SOURCE_LENGTH_MAX, type ChallengeId } from '#shared/challenges/rules.ts';
   import { TASKS } from '#shared/challenges/tasks.ts';
+  import { verdictWords } from '../../../../features/challenges/verdict-words.ts';
   import Workbench from '../../../../features/challenges/Workbench.svelte';
   import { Workspace } from '../../../../features/challenges/workspace.svelte.ts';
   import { PRODUCT_NAME } from '../../../../text/product.ts';
   import Button from '../../../../ui/Button.svelte';
   import Dialog from '../../../../ui/Dialog.svelte';
+  import Sentence from '../../../../ui/Sentence.svelte';
   import SiteHeader from '../../../../ui/SiteHeader.svelte';
   import { BrowserProgress } from '../browser-progress.svelte.ts';
   import DeleteProgress from '../DeleteProgress.svelte';
   import HandIn from '../HandIn.svelte';
   import { homeworkStorageName } from '../progress-storage.ts';
-  import { homeworkWords } from '../words.ts';
-  import { programWords as words } from './words.ts';
+  import { t as homeworkText } from '../messages.ts';
+  import { t } from './messages.ts';
 
   /** One challenge as homework. The draft is stored with other homework, and deleted with it. */
   const { challenge }: { readonly challenge: ChallengeId } = $props();
 
-  const t = homeworkWords.overview;
   const { title } = $derived(TASKS[challenge]);
   const progress = new BrowserProgress();
   const openWorkspace = () => new Workspace(challenge, homeworkStorageName('challenge'));
@@ -33,36 +34,36 @@
   });
 </script>
 
-<svelte:head><title>{t.homework}: {title} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head><title>{homeworkText('pageTitle', { title })} · {PRODUCT_NAME}</title></svelte:head>
 <svelte:window onstorage={(event) => progress.follow(event)} />
 
 <!-- A new editor, because Undo would bring a deleted program back. -->
 {#key workspace}
   <Workbench {workspace}>
     <SiteHeader hasNavigation>
-      <p class="how"><b>{t.homework}.</b> {words.how}</p>
+      <p class="how"><Sentence parts={t.parts('how')} /></p>
       <Button
         size="s"
         tone={verdict === 'passes' ? 'primary' : 'plain'}
         aria-haspopup="dialog"
-        onclick={() => (isHandingIn = true)}>{t.handIn}</Button
+        onclick={() => (isHandingIn = true)}>{homeworkText('handIn')}</Button
       >
     </SiteHeader>
   </Workbench>
 {/key}
 <footer><DeleteProgress {progress} ondelete={() => (workspace = openWorkspace())} /></footer>
 
-<Dialog title={words.dialog} bind:open={isHandingIn}>
+<Dialog title={t('dialog')} bind:open={isHandingIn}>
   {#if source.length > SOURCE_LENGTH_MAX}
-    <p>{words.tooLong(SOURCE_LENGTH_MAX)}</p>
+    <p>{t('tooLong', { max: SOURCE_LENGTH_MAX })}</p>
   {:else if isHandingIn}
-    <p>{words.tested(verdict)}</p>
+    <p>{verdict === null ? t('untested') : t('tested', { verdict: verdictWords[verdict] })}</p>
     <HandIn
       assignment={{ title, lessons: [] }}
       {progress}
       unfinished={0}
       program={{ challenge, source, verdict }}
-      about={words.aboutFile}
+      about={t('aboutFile')}
     />
   {/if}
 </Dialog>

@@ -2,8 +2,8 @@
   import { LOCALE } from '../../../../text/format.ts';
   import Button from '../../../../ui/Button.svelte';
   import { saveBlob, saveText } from '../../../../ui/download.ts';
-  import { programWords as words } from '../challenge/words.ts';
-  import { programsCsv, programsZip, type ProgramRow } from './programs.ts';
+  import { t } from './messages.ts';
+  import { programsCsv, programsZip, reportedVerdict, type ProgramRow } from './programs.ts';
 
   /** Handed-in programs, as text only. */
   const { rows }: { readonly rows: readonly ProgramRow[] } = $props();
@@ -11,18 +11,20 @@
   const dates = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
 </script>
 
-<section class="v-stack contained break-anywhere" aria-label={words.programs}>
+<section class="v-stack contained break-anywhere" aria-label={t('programs.title')}>
   <header class="h-stack h-wrap">
-    <h2>{words.programs}</h2>
-    <Button onclick={() => saveBlob('programs.zip', programsZip(rows))}>{words.savePrograms}</Button>
-    <Button onclick={() => saveText('programs.csv', 'text/csv', programsCsv(rows))}>{words.saveCsv}</Button>
+    <h2>{t('programs.title')}</h2>
+    <Button onclick={() => saveBlob('programs.zip', programsZip(rows))}>{t('programs.saveZip')}</Button>
+    <Button onclick={() => saveText('programs.csv', 'text/csv', programsCsv(rows))}
+      >{t('programs.saveCsv')}</Button
+    >
   </header>
-  <p class="text-s text-soft">{words.unverified}</p>
+  <p class="text-s text-soft">{t('programs.unverified')}</p>
   {#each rows as { name, verdict, savedAt, source, file } (file)}
     <details class="card">
       <summary>
         <bdi translate="no">{name}</bdi>
-        <b class={{ passes: verdict === 'passes' }}>{words.verdictText(verdict)}</b>
+        <b class={{ passes: verdict === 'passes' }}>{reportedVerdict(verdict)}</b>
         <span class="text-s text-soft"><bdi>{file}</bdi> · {dates.format(new Date(savedAt))}</span>
       </summary>
       <pre translate="no" class="mono">{source}</pre>

@@ -9,10 +9,9 @@
   import ResultsTable from './ResultsTable.svelte';
   import { readSubmissions, RESULT_LIMITS, type Submission } from './read-results.ts';
   import { resultsCsv, studentKey, tabulate } from './results-table.ts';
-  import { homeworkWords } from '../words.ts';
+  import { t } from './messages.ts';
 
   /** The teacher drops result files here and gets one table. Nothing leaves the page. */
-  const t = homeworkWords.results;
   let submissions = $state.raw<readonly Submission[]>([]);
   let isOver = $state(false);
   let isTooMany = $state(false);
@@ -38,7 +37,7 @@
 
   async function addPasted(): Promise<void> {
     const text = pasted;
-    await add([new File([text], t.pasted)]);
+    await add([new File([text], t('pasted'))]);
     if (!isTooMany && pasted === text) pasted = '';
   }
 
@@ -59,28 +58,28 @@
     isOver = false;
     const files = [...(event.dataTransfer?.files ?? [])];
     // A selection or a link from another window comes as text.
-    void add(files.length > 0 ? files : [new File([event.dataTransfer?.getData('text') ?? ''], t.pasted)]);
+    void add(files.length > 0 ? files : [new File([event.dataTransfer?.getData('text') ?? ''], t('pasted'))]);
   }}
 />
 
-<Page title="{t.title} · {PRODUCT_NAME}" wide>
+<Page title="{t('title')} · {PRODUCT_NAME}" wide>
   <div class="v-stack contained gap-4">
-    <h1>{t.title}</h1>
-    <p>{t.noProof}</p>
+    <h1>{t('title')}</h1>
+    <p>{t('noProof')}</p>
     <div class={['drop v-stack gap-3', { over: isOver }]}>
-      <p>{t.drop}</p>
-      <FileButton label={t.choose} multiple onchoose={(files) => void add(files)} />
+      <p>{t('drop')}</p>
+      <FileButton label={t('choose')} multiple onchoose={(files) => void add(files)} />
       <label class="v-stack gap-1">
-        {t.paste}
+        {t('paste')}
         <textarea rows="2" spellcheck="false" bind:value={pasted}></textarea>
       </label>
-      {#if pasted.trim() !== ''}<Button onclick={() => void addPasted()}>{t.addPasted}</Button>{/if}
-      <p class="text-s text-soft">{t.private}</p>
+      {#if pasted.trim() !== ''}<Button onclick={() => void addPasted()}>{t('addPasted')}</Button>{/if}
+      <p class="text-s text-soft">{t('private')}</p>
     </div>
-    {#if isTooMany}<p class="problems" role="alert">{t.tooMany(RESULT_LIMITS.files)}</p>{/if}
+    {#if isTooMany}<p class="problems" role="alert">{t('tooMany', { count: RESULT_LIMITS.files })}</p>{/if}
     {#if refused.length > 0}
       <div class="problems" role="alert">
-        <h2>{t.refused(refused.length)}</h2>
+        <h2>{t('refused', { count: refused.length })}</h2>
         <ul>
           {#each refused as line, index (index)}<li>{line}</li>{/each}
         </ul>
@@ -89,18 +88,18 @@
     {#each table.warnings as warning, index (index)}<p class="warning" role="alert">{warning}</p>{/each}
     <div class="summary h-stack h-wrap">
       <p role="status">
-        {#if dropsBeingRead > 0}{t.reading}{:else if submissions.length > 0}{t.summary(
-            new Set(results.map(studentKey)).size,
-            results.length,
-            table.duplicates,
-          )}{/if}
+        {#if dropsBeingRead > 0}{t('reading')}{:else if submissions.length > 0}{t('summary', {
+            students: new Set(results.map(studentKey)).size,
+            count: results.length,
+            duplicates: table.duplicates,
+          })}{/if}
       </p>
       {#if table.rows.length > 0}
         <Button tone="primary" onclick={() => saveText('homework-results.csv', 'text/csv', resultsCsv(table))}
-          >{t.saveCsv}</Button
+          >{t('saveCsv')}</Button
         >
       {/if}
-      {#if submissions.length > 0}<Button onclick={clear}>{t.clear}</Button>{/if}
+      {#if submissions.length > 0}<Button onclick={clear}>{t('clear')}</Button>{/if}
     </div>
     {#if table.rows.length > 0}<ResultsTable {table} />{/if}
     {#if programs.length > 0}<Programs rows={programs} />{/if}

@@ -2,11 +2,10 @@
   import { LOCALE } from '../../../../text/format.ts';
   import Button from '../../../../ui/Button.svelte';
   import { plainName, type Mark, type ResultsTable } from './results-table.ts';
-  import { homeworkWords } from '../words.ts';
+  import { t } from './messages.ts';
 
   let { table }: { readonly table: ResultsTable } = $props();
 
-  const t = homeworkWords.table;
   const dates = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
 
   /** Drawing more cells than this at once makes the page slow to respond. */
@@ -39,13 +38,13 @@
   const hasScores = $derived(table.rows.some(({ of }) => of > 0));
 
   function scoreText({ right, of }: { readonly right: number; readonly of: number }): string {
-    return of === 0 ? '' : t.share(right, of);
+    return of === 0 ? '' : t('table.share', { right, of });
   }
 
   function verdictOf({ isRight, answer }: Mark): string {
-    if (isRight === null) return t.ungraded;
-    if (answer === null) return isRight ? t.reached : t.missed;
-    return isRight ? t.isRight : t.isWrong;
+    if (isRight === null) return t('table.ungraded');
+    if (answer === null) return isRight ? t('table.reached') : t('table.missed');
+    return isRight ? t('table.isRight') : t('table.isWrong');
   }
 </script>
 
@@ -53,32 +52,40 @@
   <div class="pager h-stack h-wrap">
     <input
       type="search"
-      aria-label={t.find}
-      placeholder={t.find}
+      aria-label={t('table.find')}
+      placeholder={t('table.find')}
       bind:value={query}
       oninput={() => (wantedPage = 0)}
     />
-    <p aria-live="polite">{t.page(page * pageSize + 1, page * pageSize + rows.length, found.length)}</p>
-    <Button size="s" disabled={page === 0} onclick={() => (wantedPage = page - 1)}>{t.previous}</Button>
-    <Button size="s" disabled={page === lastPage} onclick={() => (wantedPage = page + 1)}>{t.next}</Button>
+    <p aria-live="polite">
+      {found.length === 0
+        ? t('table.noMatch')
+        : t('table.page', { from: page * pageSize + 1, to: page * pageSize + rows.length, of: found.length })}
+    </p>
+    <Button size="s" disabled={page === 0} onclick={() => (wantedPage = page - 1)}
+      >{t('table.previous')}</Button
+    >
+    <Button size="s" disabled={page === lastPage} onclick={() => (wantedPage = page + 1)}
+      >{t('table.next')}</Button
+    >
   </div>
 {/if}
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section aria-label={t.label} tabindex="0">
+<section aria-label={t('table.label')} tabindex="0">
   <table class="data-table text-s">
     <thead>
       <tr>
-        <th scope="col">{t.name}</th>
-        <th scope="col">{t.finishedCount}</th>
-        {#if hasScores}<th scope="col">{t.right}</th>{/if}
+        <th scope="col">{t('table.name')}</th>
+        <th scope="col">{t('table.finishedCount')}</th>
+        {#if hasScores}<th scope="col">{t('table.right')}</th>{/if}
         {#each parts as part (part)}<th scope="col" class="part"><bdi>{part.title}</bdi></th>{/each}
         {#each columns as { title, text }, index (index)}
           <th scope="col" class="question"
             ><bdi>{title}</bdi> <small dir="auto" title={text}>{text}</small></th
           >
         {/each}
-        <th scope="col">{t.savedAt}</th>
+        <th scope="col">{t('table.savedAt')}</th>
       </tr>
     </thead>
     <tbody>
@@ -93,7 +100,7 @@
           {#each parts as part (part)}
             {@const isFinished = row.progress.get(part)}
             <td class={{ right: isFinished }}>
-              {#if isFinished !== undefined}{isFinished ? t.isFinished : t.isStarted}{/if}
+              {#if isFinished !== undefined}{isFinished ? t('table.isFinished') : t('table.isStarted')}{/if}
             </td>
           {/each}
           {#each columns as column (column)}
@@ -113,7 +120,7 @@
     </tbody>
     {#if hasScores}<tfoot>
         <tr>
-          <th scope="row" colspan={3 + parts.length}>{t.classRight}</th>
+          <th scope="row" colspan={3 + parts.length}>{t('table.classRight')}</th>
           {#each columns as column (column)}<td>{scoreText(column)}</td>{/each}
           <td></td>
         </tr>

@@ -1,8 +1,8 @@
 import { strToU8, zipSync } from 'fflate';
 import { toCsv } from '../../../../features/analysis/csv.ts';
-import { programWords as words } from '../challenge/words.ts';
+import { verdictWords } from '../../../../features/challenges/verdict-words.ts';
 import { slugOf, type Program, type ResultFile } from '../result-file.ts';
-import { homeworkWords } from '../words.ts';
+import { t } from './messages.ts';
 import { bySavingTime, studentKey } from './results-table.ts';
 
 /** `file`: its path in the archive, in a folder that is named after the challenge. */
@@ -28,19 +28,22 @@ export function programRows(files: readonly ResultFile[]): ProgramRow[] {
     });
 }
 
+export function reportedVerdict(verdict: Program['verdict']): string {
+  return verdict === null ? t('programs.notTested') : verdictWords[verdict];
+}
+
 export function programsZip(rows: readonly ProgramRow[]): Blob {
   const archive = zipSync(Object.fromEntries(rows.map(({ file, source }) => [file, strToU8(source)])));
   return new Blob([new Uint8Array(archive)], { type: 'application/zip' });
 }
 
 export function programsCsv(rows: readonly ProgramRow[]): string {
-  const t = homeworkWords.table;
   return toCsv([
-    [t.name, words.challenge, words.verdict, t.savedAt, words.file],
+    [t('table.name'), t('programs.challenge'), t('programs.verdict'), t('table.savedAt'), t('programs.file')],
     ...rows.map(({ name, challenge, verdict, savedAt, file }) => [
       name,
       challenge,
-      words.verdictText(verdict),
+      reportedVerdict(verdict),
       savedAt,
       file,
     ]),

@@ -2,9 +2,7 @@ import { unzipSync } from 'fflate';
 import * as v from 'valibot';
 import { RESULT_FORMAT, RESULT_VERSION, ResultFile } from '../result-file.ts';
 import { resultsInText } from '../result-text.ts';
-import { homeworkWords } from '../words.ts';
-
-const t = homeworkWords.unreadable;
+import { t } from './messages.ts';
 
 export const RESULT_LIMITS = { fileBytes: 1024 * 1024, zipBytes: 64 * 1024 * 1024, files: 2000 } as const;
 
@@ -37,9 +35,9 @@ export async function readSubmissions(files: readonly File[]): Promise<Submissio
 }
 
 async function submissionsIn(file: File): Promise<Iterable<Submission>> {
-  if (file.size > RESULT_LIMITS.zipBytes) return [refuse(file.name, t.tooLarge)];
+  if (file.size > RESULT_LIMITS.zipBytes) return [refuse(file.name, t('unreadable.tooLarge'))];
   const buffer = await file.arrayBuffer().catch(() => null);
-  if (buffer === null) return [refuse(file.name, t.folder)];
+  if (buffer === null) return [refuse(file.name, t('unreadable.folder'))];
   const bytes = new Uint8Array(buffer);
   return isZip(bytes) ? readZip(file.name, bytes) : readFile(file.name, bytes);
 }
@@ -48,26 +46,26 @@ type Entry = { readonly name: string; readonly size: number; readonly index: num
 
 function* readZip(name: string, bytes: Uint8Array): Generator<Submission, void, undefined> {
   const entries = entriesOf(bytes);
-  if (entries === null) return yield refuse(name, t.badZip);
+  if (entries === null) return yield refuse(name, t('unreadable.badZip'));
   // Word and LibreOffice documents are ZIP archives too.
   if (entries.some((entry) => ['[Content_Types].xml', 'mimetype'].includes(entry.name)))
-    return yield refuse(name, t.document);
-  if (entries.length === 0) return yield refuse(name, t.empty);
+    return yield refuse(name, t('unreadable.document'));
+  if (entries.length === 0) return yield refuse(name, t('unreadable.empty'));
   const small = entries.filter(({ size }) => size <= RESULT_LIMITS.fileBytes);
   const total = small.reduce((sum, { size }) => sum + size, 0);
   if (entries.length > RESULT_LIMITS.files || total > RESULT_LIMITS.zipBytes)
-    return yield refuse(name, t.zipTooLarge);
+    return yield refuse(name, t('unreadable.zipTooLarge'));
   for (const batch of batchesOf(small)) {
     const contents = extract(bytes, batch);
     for (const entry of batch) {
       // One damaged entry fails its whole batch.
       const content = (contents ?? extract(bytes, [entry]))?.[entry.name];
       const file = `${name}/${entry.name}`;
-      yield* content === undefined ? [refuse(file, t.badEntry)] : readFile(file, content);
+      yield* content === undefined ? [refuse(file, t('unreadable.badEntry'))] : readFile(file, content);
     }
   }
   for (const entry of entries)
-    if (entry.size > RESULT_LIMITS.fileBytes) yield refuse(`${name}/${entry.name}`, t.tooLarge);
+    if (entry.size > RESULT_LIMITS.fileBytes) yield refuse(`${name}/${entry.name}`, t('unreadable.tooLarge'));
 }
 
 /** Null if the archive is damaged. */
@@ -110,20 +108,20 @@ function extract(zip: Uint8Array, entries: readonly Entry[]): Record<string, Uin
 }
 
 function* readFile(file: string, bytes: Uint8Array): Generator<Submission, void, undefined> {
-  if (bytes.length > RESULT_LIMITS.fileBytes) return yield refuse(file, t.tooLarge);
-  if (isZip(bytes)) return yield refuse(file, t.nestedZip);
+  if (bytes.length > RESULT_LIMITS.fileBytes) return yield refuse(file, t('unreadable.tooLarge'));
+  if (isZip(bytes)) return yield refuse(file, t('unreadable.nestedZip'));
   const text = decode(bytes).trim();
-  if (text === '') return yield refuse(file, t.empty);
-  if (/^(?:\{\\rtf|%PDF)/.test(text)) return yield refuse(file, t.document);
+  if (text === '') return yield refuse(file, t('unreadable.empty'));
+  if (/^(?:\{\\rtf|%PDF)/.test(text)) return yield refuse(file, t('unreadable.document'));
   const value = parseJson(text);
   if (value !== undefined) return yield check(file, value);
   let count = 0;
   for (const copied of resultsInText(text, RESULT_LIMITS.fileBytes)) {
-    const name = t.copiedResult(file, ++count);
-    yield 'value' in copied ? check(name, copied.value) : refuse(name, t.cutShort);
+    const name = t('unreadable.copiedResult', { file, number: ++count });
+    yield 'value' in copied ? check(name, copied.value) : refuse(name, t('unreadable.cutShort'));
   }
-  if (text.includes(RESULT_FORMAT)) yield refuse(file, t.damaged);
-  else if (count === 0) yield refuse(file, t.otherFile);
+  if (text.includes(RESULT_FORMAT)) yield refuse(file, t('unreadable.damaged'));
+  else if (count === 0) yield refuse(file, t('unreadable.otherFile'));
 }
 
 function parseJson(text: string): unknown {
@@ -139,10 +137,15 @@ const Newer = v.object({ version: v.pipe(v.number(), v.gtValue(RESULT_VERSION)) 
 
 function check(file: string, value: unknown): Submission {
   if (!v.is(Marked, value))
-    return refuse(file, v.is(v.object({ script: v.object({}) }), value) ? t.lessonFile : t.otherFile);
-  if (v.is(Newer, value)) return refuse(file, t.newer);
+    return refuse(
+      file,
+      v.is(v.object({ script: v.object({}) }), value)
+        ? t('unreadable.lessonFile')
+        : t('unreadable.otherFile'),
+    );
+  if (v.is(Newer, value)) return refuse(file, t('unreadable.newer'));
   const parsed = v.safeParse(ResultFile, value);
-  return parsed.success ? { file, result: parsed.output } : refuse(file, t.damaged);
+  return parsed.success ? { file, result: parsed.output } : refuse(file, t('unreadable.damaged'));
 }
 
 /** A file that was opened and saved again in an editor may be in UTF-16 or Windows-1252. */

@@ -1,11 +1,11 @@
 import { asciiDigits } from '#shared/base/digits.ts';
 import { PersonName } from '#shared/classroom/person-name.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { toCsv } from '../../../../features/analysis/csv.ts';
 import { questionsOf, scoreOf, type LessonResult, type ResultFile } from '../result-file.ts';
-import { homeworkWords } from '../words.ts';
 import { Attempts } from './attempts.ts';
+import { t } from './messages.ts';
 
-const t = homeworkWords.table;
 const NAMES_SHOWN = 3;
 
 export type Mark = LessonResult['questions'][number];
@@ -97,8 +97,8 @@ export function tabulate(all: readonly ResultFile[]): ResultsTable {
     warnings: sorted.flatMap(({ title, columns, versions, hasTwoKeys }) => {
       const used = versions.filter((version) => columns.has(version));
       return [
-        ...(used.length > 1 ? [t.versions(title, used)] : []),
-        ...(hasTwoKeys ? [t.twoKeys(title)] : []),
+        ...(used.length > 1 ? [versionsWarning(title, used)] : []),
+        ...(hasTwoKeys ? [t('table.twoKeys', { title })] : []),
       ];
     }),
   };
@@ -106,7 +106,10 @@ export function tabulate(all: readonly ResultFile[]): ResultsTable {
 
 /** For each question: 1, 0 or nothing, and then the answer. Finished parts come last, so that the other columns keep their places. */
 export function resultsCsv({ parts, columns, rows }: ResultsTable): string {
-  const questions = columns.flatMap(({ title, text }) => [`${title}: ${text}`, t.answerTo(title, text)]);
+  const questions = columns.flatMap(({ title, text }) => [
+    `${title}: ${text}`,
+    t('table.answerTo', { title, question: text }),
+  ]);
   const lines = rows.map(({ name, finished, right, of, savedAt, notes, marks, progress }) => [
     name,
     ...[finished, right, of].map(String),
@@ -118,9 +121,18 @@ export function resultsCsv({ parts, columns, rows }: ResultsTable): string {
     }),
     ...parts.map((part) => (progress.has(part) ? String(Number(progress.get(part))) : '')),
   ]);
-  const finishedParts = parts.map(({ title }) => t.finishedPart(title));
+  const finishedParts = parts.map(({ title }) => t('table.finishedPart', { title }));
   return toCsv([
-    [t.name, t.finished, t.right, t.graded, t.savedAt, t.notes, ...questions, ...finishedParts],
+    [
+      t('table.name'),
+      t('table.finished'),
+      t('table.right'),
+      t('table.graded'),
+      t('table.savedAt'),
+      t('table.notes'),
+      ...questions,
+      ...finishedParts,
+    ],
     ...lines,
   ]);
 }
@@ -167,7 +179,7 @@ function lessonOf({ id, title, version }: LessonResult, lessons: Map<string, Les
 }
 
 function rowOf({ files, latest, attempts }: Student, neighbours: readonly string[]): StudentRow {
-  const notes = [...(files.length > 1 ? [t.combined(files.length)] : []), ...neighbours];
+  const notes = [...(files.length > 1 ? [t('table.combined', { count: files.length })] : []), ...neighbours];
   const marks = new Map<Column, Mark>();
   const results: LessonResult[] = [];
   const progress = new Map<Part, boolean>();
@@ -180,9 +192,10 @@ function rowOf({ files, latest, attempts }: Student, neighbours: readonly string
     // Results without a version would share the counted one's columns.
     for (const result of [counted, ...others.filter(({ version }) => version !== counted.version)])
       addMarks(lesson, result, marks);
-    if (others.length > 0) notes.push(t.severalVersions(lesson.title, scored(counted), others.map(scored)));
-    else if (counted.version !== lesson.versions.at(-1)) notes.push(t.earlierVersion(lesson.title));
-    if (tried.hasChangedAnswer) notes.push(t.changedAnswer(lesson.title));
+    const { title } = lesson;
+    if (others.length > 0) notes.push(severalVersionsNote(title, counted, others));
+    else if (counted.version !== lesson.versions.at(-1)) notes.push(t('table.earlierVersion', { title }));
+    if (tried.hasChangedAnswer) notes.push(t('table.changedAnswer', { title }));
   }
   const finished = results.filter(({ isFinished }) => isFinished).length;
   return {
@@ -197,14 +210,41 @@ function rowOf({ files, latest, attempts }: Student, neighbours: readonly string
 }
 
 function scored(result: LessonResult): string {
-  return t.scored(scoreOf([result]), result.version);
+  const [score, { version }] = [scoreOf([result]), result];
+  return version === undefined ? t('table.share', score) : t('table.shareInVersion', { ...score, version });
+}
+
+function versionName(version: Version): string {
+  return version === undefined ? t('table.unknownVersion') : t('table.version', { version });
+}
+
+function versionsWarning(title: string, used: readonly Version[]): string {
+  const versions = used.map(versionName).reduce((earlier, later) => t('table.sequence', { earlier, later }));
+  return t('table.versions', { title, count: used.length, versions });
+}
+
+function severalVersionsNote(
+  title: string,
+  counted: LessonResult,
+  uncounted: readonly LessonResult[],
+): string {
+  const others = uncounted
+    .map(scored)
+    .reduce((earlier, later) => t('table.alternatives', { earlier, later }));
+  return t('table.severalVersions', { title, counted: scored(counted), others });
+}
+
+function sameBrowserNote(shown: readonly string[], more: number): string {
+  const names = formatList(shown, 'commas');
+  return more > 0 ? t('table.sameBrowserAndMore', { names, more }) : t('table.sameBrowser', { names });
 }
 
 function addMarks(lesson: Lesson, result: LessonResult, marks: Map<Column, Mark>): void {
   const columns = entry(lesson.columns, result.version, () => new Map<string, Column>());
   for (const [key, mark] of questionsOf(result)) {
     const column = entry(columns, key, () => {
-      const title = lesson.versions.length > 1 ? t.versioned(lesson.title, result.version) : lesson.title;
+      const versioned = t('table.versioned', { title: lesson.title, version: versionName(result.version) });
+      const title = lesson.versions.length > 1 ? versioned : lesson.title;
       return { title, text: mark.text, right: 0, of: 0 };
     });
     marks.set(column, mark);
@@ -236,8 +276,8 @@ function neighbourNotes(students: readonly Student[]): (student: Student) => str
       .slice(0, NAMES_SHOWN);
     const names = shown.map(({ latest }) => latest.name);
     return [
-      ...(hasNamesake ? [t.namesake] : []),
-      ...(names.length > 0 ? [t.sameBrowser(names, sharing.length - 1 - names.length)] : []),
+      ...(hasNamesake ? [t('table.namesake')] : []),
+      ...(names.length > 0 ? [sameBrowserNote(names, sharing.length - 1 - names.length)] : []),
     ];
   };
 }

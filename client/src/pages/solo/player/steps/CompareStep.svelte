@@ -4,7 +4,7 @@
   import Picture from '../../../../features/slides/Picture.svelte';
   import Verdict from '../../../../features/slides/Verdict.svelte';
   import { narrate } from '../../../../ui/narration.ts';
-  import { playerWords as t } from '../words.ts';
+  import { runLabel } from '../own-labels.ts';
   import Lead from './Lead.svelte';
   import Term from './Term.svelte';
 
@@ -26,7 +26,7 @@
   <div class="runs v-stack">
     {#each cards as { labels, cells, scene }, i (i)}
       <section class="card">
-        <h3 dir="auto">{labels.map(t.run).join(' · ')}</h3>
+        <h3 dir="auto">{labels.map(runLabel).join(' · ')}</h3>
         {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
         {#each cells as cell, j (j)}<p class="check">
             <bdi class="text-soft">{columns[j]}</bdi>

@@ -1,25 +1,28 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Slide } from '#shared/teaching/slide.ts';
   import { progressOf } from '../../../../features/slides/content.ts';
   import { narrate } from '../../../../ui/narration.ts';
   import { isScormPackage } from '../../../../ui/site.ts';
-  import { homeworkWords } from '../../homework/words.ts';
+  import { t as homeworkText } from '../../homework/messages.ts';
   import { nameOf, type Playthrough } from '../playthrough.svelte.ts';
-  import { playerWords as t } from '../words.ts';
+  import { t } from '../messages.ts';
 
-  const { play, slide }: { readonly play: Playthrough; readonly slide: Slide } = $props();
+  type Props = { readonly play: Playthrough; readonly slide: Slide; readonly children: Snippet };
+  const { play, slide, children }: Props = $props();
 
-  const nodes = $derived((play.voter.seat.nodeView?.peers.length ?? 0) + 1);
+  const others = $derived(play.voter.seat.nodeView?.peers.length ?? 0);
 </script>
 
 <div class="cover v-stack gap-4 text-soft" {@attach narrate}>
   <h2 dir="auto">{slide.lesson.title}</h2>
   <div class="card">
-    <p class="seat" dir="auto">{t.youAre(nameOf(play.voter))}</p>
-    <p>{t.company(nodes, play.seats.length)}</p>
+    <p class="seat" dir="auto">{t('youAre', { name: nameOf(play.voter) })}</p>
+    <p>{play.seats.length > 1 ? t('severalSeats') : t('company', { others })}</p>
   </div>
-  <p>{t.pace(progressOf(slide).steps)}</p>
-  {#if isScormPackage}<p class="text-s">{homeworkWords.overview.resuming}</p>{/if}
+  <p>{t('pace', { steps: progressOf(slide).steps })}</p>
+  {#if isScormPackage}<p class="text-s">{homeworkText('resuming')}</p>{/if}
+  {@render children()}
 </div>
 
 <style>

@@ -5,9 +5,10 @@
   import { t as roundText } from '../../../../features/slides/by-hand/messages.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
+  import { moveText } from '../../../../text/decisions.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { withOwnNode } from '../scenes.ts';
-  import { playerWords as t } from '../words.ts';
+  import { moverAt } from '../own-labels.ts';
   import Lead from './Lead.svelte';
 
   /** The reveal: the network as it really was, and what the player's moves did. */
@@ -34,7 +35,9 @@
         {roundText('noDamage', { count: report.score.fail, label: labels.fail })}
       {:else}
         <b class="text-fail">{describeDamage(damage)}</b>
-        {damage.move === null ? roundText('byRule') : t.move(damage.move, play.isOwn(damage.move.node))}
+        {damage.move === null
+          ? roundText('byRule')
+          : moveText(damage.move, moverAt(damage.move.node, play.isOwn(damage.move.node)))}
         {#each moreDamage.slice(0, 1) as next, i (i)}<b class="text-fail">{describeDamage(next)}</b>{/each}
         {#if moreDamage.length > 1}{roundText('moreDamage', { count: moreDamage.length - 1 })}{/if}
       {/if}

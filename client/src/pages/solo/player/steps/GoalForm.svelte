@@ -4,7 +4,7 @@
   import Button from '../../../../ui/Button.svelte';
   import Dock from '../../../student/frame/Dock.svelte';
   import { nameOf, type Playthrough } from '../playthrough.svelte.ts';
-  import { playerWords as t } from '../words.ts';
+  import { t } from '../messages.ts';
 
   /** Free requests towards a lesson's goal, from whichever node the player picks. */
   const { play, goal }: { readonly play: Playthrough; readonly goal: GoalProgress } = $props();
@@ -15,8 +15,8 @@
 
 <div data-area="form">
   <GoalBar {goal} showsText />
-  <div class="nodes h-stack h-wrap gap-1" role="group" aria-label={t.sendFrom}>
-    <span aria-hidden="true">{t.sendFrom}</span>
+  <div class="nodes h-stack h-wrap gap-1" role="group" aria-label={t('sendFrom')}>
+    <span aria-hidden="true">{t('sendFrom')}</span>
     {#each seats as student (student)}
       {@const isChosen = student === play.chosen}
       <Button

@@ -4,11 +4,12 @@
   import { t as roundText } from '../../../../features/slides/by-hand/messages.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
-  import { wordDecision } from '../../../../text/decisions.ts';
+  import { deedText, wordDecision } from '../../../../text/decisions.ts';
   import { narrate } from '../../../../ui/narration.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { withOwnNode } from '../scenes.ts';
-  import { playerWords as t } from '../words.ts';
+  import { t } from '../messages.ts';
+  import { moverAt } from '../own-labels.ts';
   import Lead from './Lead.svelte';
 
   /** One decision as its node saw it, and what the node could not know. */
@@ -30,12 +31,15 @@
   <div data-area="detail" {@attach narrate}>
     {#if side !== 'cluster'}
       <section>
-        <p><span class="text-soft">{t.saw(move.node, isOwn)}:</span> <b>{text.title}</b></p>
+        <p>
+          <span class="text-soft">{isOwn ? t('youSaw') : t('botSaw', { node: move.node })}</span>
+          <b>{text.title}</b>
+        </p>
         <DecisionFacts facts={text.facts} />
       </section>
     {/if}
     <p class="outcome">
-      {t.did(move, isOwn)}
+      {deedText(move, moverAt(move.node, isOwn))}
       {damage === null ? text.option(move.option).effect : describeDamage(damage)}
     </p>
   </div>

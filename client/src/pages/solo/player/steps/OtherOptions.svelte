@@ -2,7 +2,7 @@
   import type { ForkView } from '#shared/teaching/slide.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
-  import { playerWords as t } from '../words.ts';
+  import { t } from '../messages.ts';
 
   /** At the end of a branch: the options of its fork that the player has not seen. */
   const { play, fork }: { readonly play: Playthrough; readonly fork: ForkView } = $props();
@@ -10,10 +10,12 @@
 
 {#if fork.options.some(({ isPlayed }) => !isPlayed)}
   <div data-area="form">
-    <div role="group" aria-label={t.otherOptions}>
+    <div role="group" aria-label={t('otherOptions')}>
       {#each fork.options as { text, isPlayed }, option (option)}
         {#if !isPlayed}
-          <Button size="s" onclick={() => play.move('next', option)}>{t.tryOption(text)}</Button>
+          <Button size="s" onclick={() => play.move('next', option)}
+            >{t('tryOption', { option: text })}</Button
+          >
         {/if}
       {/each}
     </div>

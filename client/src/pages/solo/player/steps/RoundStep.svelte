@@ -4,7 +4,7 @@
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
-  import { playerWords as t } from '../words.ts';
+  import { t } from '../messages.ts';
   import Lead from './Lead.svelte';
 
   /** A hidden scene: the player sees only what their node knows. */
@@ -28,7 +28,7 @@
   <div class="track" role="img" aria-label={roundText('progress', { percent: Math.round(100 * share) })}>
     <div style:width="{100 * share}%"></div>
   </div>
-  <p role="status">{content.isPlaying ? t.ownView : t.roundOver}</p>
+  <p role="status">{content.isPlaying ? t('ownView') : t('roundOver')}</p>
 </Lead>
 {#if nodeView !== null}<div data-area="detail"><NodeOverview {nodeView} hasGlossary={false} /></div>{/if}
 

@@ -4,7 +4,7 @@
   import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { withOwnNode } from '../scenes.ts';
-  import { playerWords as t } from '../words.ts';
+  import { runLabel } from '../own-labels.ts';
   import Lead from './Lead.svelte';
 
   type Props = {
@@ -26,7 +26,7 @@
 </script>
 
 <Lead text={content.caption}>
-  {#if content.run !== null}<p class="run"><b dir="auto">{t.run(content.run)}</b></p>{/if}
+  {#if content.run !== null}<p class="run"><b dir="auto">{runLabel(content.run)}</b></p>{/if}
 </Lead>
 <div data-area="picture"><Picture {scene} onmotion={(moves) => (isMoving = moves)} /></div>
 <div data-area="detail">

@@ -2,7 +2,7 @@
   import PointsTable from '../../../../features/slides/by-hand/PointsTable.svelte';
   import { botStandings, teamStandings } from '../../../../features/slides/by-hand/standings.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
-  import { playerWords as t } from '../words.ts';
+  import { t } from '../messages.ts';
   import Lead from './Lead.svelte';
 
   /** The trade-off in each round. One cluster makes no scatter plot, so it is a table with bars. */
@@ -13,7 +13,7 @@
     content.panels.map(({ label, clusters, bots }) => ({
       label,
       rows: [
-        ...clusters.map((score) => ({ ...score, label: t.yourTeam, isOwn: true })),
+        ...clusters.map((score) => ({ ...score, label: t('yourTeam'), isOwn: true })),
         ...bots.map((score) => ({ ...score, isOwn: false })),
       ],
     })),
@@ -28,7 +28,7 @@
   {#if content.points !== undefined}
     <PointsTable
       rounds={content.panels.map(({ label }) => label)}
-      rows={[...teamStandings(content.panels, () => t.yourTeam), ...botStandings(content.panels)]}
+      rows={[...teamStandings(content.panels, () => t('yourTeam')), ...botStandings(content.panels)]}
       hasTotal={content.points === 'teams'}
     />
   {:else}

@@ -3,7 +3,7 @@
   import Picture from '../../../../features/slides/Picture.svelte';
   import { narrate } from '../../../../ui/narration.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
-  import { playerWords as t } from '../words.ts';
+  import { t } from '../messages.ts';
   import Lead from './Lead.svelte';
   import Term from './Term.svelte';
 
@@ -17,5 +17,5 @@
 {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
 <div data-area="detail" {@attach narrate}>
   {#if term !== null}<Term {term} />{/if}
-  {#if score !== undefined && score.of > 0}<p><b>{t.score(score.right, score.of)}</b></p>{/if}
+  {#if score !== undefined && score.of > 0}<p><b>{t('score', score)}</b></p>{/if}
 </div>

@@ -1,0 +1,92 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** The teacher’s table of handed-in results. Its headings are also those of the CSV files. */
+export const t = defineMessages({
+  title: 'Homework results',
+  noProof:
+    'Result files don’t prove who did the work: students type their own names, and a file can be edited or copied. Use them as feedback, not as an exam.',
+  drop: 'Drop your students’ result files here, or a ZIP archive of them.',
+  choose: 'Choose files',
+  paste: 'Or paste results that students copied',
+  addPasted: 'Add pasted results',
+  pasted: 'Pasted text',
+  reading: 'Reading…',
+  private: 'The files stay on this computer. The table is gone when you close the page.',
+  saveCsv: 'Save as CSV',
+  clear: 'Clear',
+  tooMany:
+    'A table holds at most {count, plural, one {# file} other {# files}}, so these weren’t added. Add fewer, or clear the table.',
+  refused: '{count, plural, one {# file} other {# files}} not added',
+  summary:
+    '{students, plural, one {# student} other {# students}} from {count, plural, one {# file} other {# files}}{duplicates, plural, =0 {} one {; # duplicate ignored} other {; # duplicates ignored}}',
+
+  'table.label': 'Results by student',
+  'table.name': 'Name',
+  'table.finished': 'Lessons finished',
+  'table.finishedCount': 'Finished',
+  'table.isFinished': 'Finished',
+  'table.isStarted': 'Started',
+  'table.right': 'Right',
+  'table.graded': 'Questions graded',
+  'table.savedAt': 'Saved',
+  'table.notes': 'Notes',
+  'table.isRight': 'Right',
+  'table.isWrong': 'Wrong',
+  'table.reached': 'Goal reached',
+  'table.missed': 'Goal not reached',
+  'table.ungraded': 'Not graded',
+  'table.classRight': 'Right in the class',
+  'table.find': 'Find a student',
+  'table.previous': 'Previous',
+  'table.next': 'Next',
+  'table.namesake': 'Same name as another row, from a different browser',
+  'table.combined': '{count, plural, one {# file} other {# files}} combined',
+  'table.finishedPart': 'Finished: {title}',
+  'table.answerTo': 'Answer to {title}: {question}',
+  'table.share': '{right} of {of}',
+  'table.page': 'Students {from} to {to} of {of}',
+  'table.noMatch': 'No student matches',
+  'table.version': 'version {version}',
+  'table.unknownVersion': 'version unknown',
+  'table.versioned': '{title} ({version})',
+  'table.sequence': '{earlier}, then {later}',
+  'table.versions':
+    '“{title}” was done in {count} versions, each with its own columns: {versions}. A student’s total counts the latest that they finished.',
+  'table.twoKeys':
+    'In “{title}”, the same answer is right in some files and wrong in others. These files name no version: the lesson may have changed, or the students’ runs ended differently.',
+  'table.shareInVersion': '{right} of {of} in version {version}',
+  'table.alternatives': '{earlier} or {later}',
+  'table.severalVersions': 'Did different versions of “{title}”: {counted} counts, not {others}',
+  'table.earlierVersion': 'Did not do the latest version of “{title}”',
+  'table.changedAnswer': 'Files give different answers in “{title}”: the earliest count',
+  'table.sameBrowser': 'Same browser as {names}',
+  'table.sameBrowserAndMore': 'Same browser as {names} and {more} more',
+
+  'unreadable.tooLarge': 'It is too large to be a result file.',
+  'unreadable.folder': 'It can’t be read. If it is a folder, drop the files in it or a ZIP archive of it.',
+  'unreadable.badZip': 'This ZIP archive is damaged or encrypted. Unpack it and drop the files.',
+  'unreadable.badEntry': 'It is damaged or encrypted. Unpack the archive and drop the file.',
+  'unreadable.cutShort': 'It is incomplete or was changed. Ask the student to copy it again.',
+  'unreadable.zipTooLarge': 'This ZIP archive holds too much. Unpack it and drop the result files.',
+  'unreadable.nestedZip':
+    'It is an archive or a document inside an archive. Unpack it and drop the result file.',
+  'unreadable.document':
+    'It is a document, not a result file. Ask for the .json file from “Save result file”.',
+  'unreadable.empty': 'It is empty. Ask the student to save it again.',
+  'unreadable.damaged': 'This result file is incomplete or was edited. Ask the student to save it again.',
+  'unreadable.lessonFile': 'It is a lesson file, not a result file.',
+  'unreadable.otherFile': 'It is not a result file. Ask for the .json file from “Save result file”.',
+  'unreadable.newer':
+    'It was saved by a newer version of Quorum Call. Open this page on the site that the student used.',
+  'unreadable.copiedResult': '{file}, result {number}',
+
+  'programs.title': 'Programs',
+  'programs.unverified':
+    'Each result is what the student’s browser reported. This page never runs a program. To grade them, save the programs and test them with “quorum-call challenge”.',
+  'programs.challenge': 'Challenge',
+  'programs.verdict': 'Reported result',
+  'programs.notTested': 'Not tested',
+  'programs.file': 'File',
+  'programs.saveZip': 'Save programs as ZIP',
+  'programs.saveCsv': 'Save list as CSV',
+});

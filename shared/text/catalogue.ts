@@ -45,6 +45,11 @@ export function withLanguage<T>(language: ActiveLanguage, work: () => T): T {
   }
 }
 
+/** For exported files, and for a panel that has no translation on a page that has one. */
+export function inEnglish<T>(work: () => T): T {
+  return withLanguage(ENGLISH, work);
+}
+
 /** A key, value or group as readers see it: `blue` may be `blau`. Logic and colours must use the name itself. */
 export function displayName(name: string): string {
   return lookUp(activeLanguage().names ?? {}, name) ?? name;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { judgeScript } from '#shared/analysis/analysed-run.ts';
 import { compare, playOther } from '#client/src/features/analysis/other-runs.ts';
-import { judgeWords } from '#client/src/features/analysis/words.ts';
+import { damageCauseText } from '#client/src/features/analysis/analysis-text.ts';
 import { NO_CHANGE } from '#shared/recording/what-if.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
 
@@ -32,7 +32,7 @@ const kindsIn = ({ judgement }) => judgement.anomalies.map(({ kind }) => kind);
 test('the judge finds what nobody read, and names the moves', () => {
   const judged = judgeScript(script, NOTHING, ignore);
   expect(kindsIn(judged)).toEqual(expect.arrayContaining(['double booking', 'copies differ']));
-  expect(judged.findings.map(judgeWords.cause)).toEqual([
+  expect(judged.findings.map(damageCauseText)).toEqual([
     'n1 sold 2A after hearing from 1 of 3 nodes.',
     expect.stringMatching(/^n3 gave 2A to Ben/),
   ]);

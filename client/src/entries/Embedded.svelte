@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { provideReader } from '../features/analysis/reader.ts';
-  import { judgeWords as words } from '../features/analysis/words.ts';
+  import { t as analysisText } from '../features/analysis/messages.ts';
   import { Inspection } from '../pages/replay/inspect/inspection.svelte.ts';
   import { plainChapter } from '../pages/replay/playback/chapters.ts';
   import { Playback } from '../pages/replay/playback/playback.svelte.ts';
@@ -28,7 +28,12 @@
 
 <PlayerLayout>
   {#snippet children(isWide)}
-    <PlayerBar back={{ href: '#report', label: words.backToReport }} {title} {playback} {inspection} />
+    <PlayerBar
+      back={{ href: '#report', label: analysisText('backToReport') }}
+      {title}
+      {playback}
+      {inspection}
+    />
     <Player {playback} {inspection} {isWide} />
   {/snippet}
 </PlayerLayout>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { operationText } from '../../text/operations.ts';
+  import { requestText } from './describe.ts';
   import { theme } from '../../ui/theme.svelte.ts';
   import type { Diagram } from './diagram-state.svelte.ts';
   import type { DiagramItem } from './emphasis.ts';
@@ -45,7 +45,7 @@
       chosen: diagram.chosen,
       top,
       height,
-      labelOf: (bar) => operationText(bar.operation),
+      labelOf: (bar) => requestText(bar.operation),
     });
   });
 

@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { operationText } from '../../text/operations.ts';
+  import { binText, requestText } from './describe.ts';
+  import { lengthText } from './time-text.ts';
   import { exactTime } from '../../text/format.ts';
-  import { spacetimeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { Diagram } from './diagram-state.svelte.ts';
   import { operationOf } from './emphasis.ts';
   import { startOf } from './events.ts';
@@ -23,11 +24,15 @@
   const isHeaped = $derived(scene.tiles.some(({ bins }) => bins !== null));
   const slotMs = $derived(scene.tiles.find(({ bins }) => bins !== null)?.bins?.slotMs ?? 0);
   const state = $derived.by(() => {
-    if (diagram.failure !== null) return words.failed(diagram.failure);
-    if (diagram.isOverfull) return words.overfull;
-    if (!diagram.isWhole) return words.reading;
-    if (isHeaped) return words.heaped(scene.messages, scene.scale, slotMs);
-    return words.shown(scene.messages, exactTime(diagram.view.from), exactTime(diagram.view.until));
+    if (diagram.failure !== null) return t('failed', { reason: diagram.failure });
+    if (diagram.isOverfull) return t('overfull');
+    if (!diagram.isWhole) return t('reading');
+    if (isHeaped) return t('heaped', { count: scene.messages, scale: scene.scale, slot: lengthText(slotMs) });
+    return t('shown', {
+      count: scene.messages,
+      from: exactTime(diagram.view.from),
+      until: exactTime(diagram.view.until),
+    });
   });
 </script>
 
@@ -37,21 +42,23 @@
   <p class="what" aria-live="polite" tabindex="0">
     {#if item === null && diagram.bin !== null}
       {@const { bin } = diagram}
-      <strong>{words.bin(scene.rows.list[bin.row]?.name ?? '', bin)}</strong>
-    {:else if item === null}<span class="none text-soft">{words.nothingChosen}</span>{:else}
+      <strong>{binText(scene.rows.list[bin.row]?.name ?? '', bin)}</strong>
+    {:else if item === null}<span class="none text-soft">{t('nothingChosen')}</span>{:else}
       <strong>{diagram.teller.item(item)}</strong>
       {#if operation !== null && item.kind === 'message'}
-        <span class="text-soft">{words.ofOperation(`${operation.node}: ${operationText(operation)}`)}</span>
+        <span class="text-soft"
+          >{t('ofOperation', { operation: `${operation.node}: ${requestText(operation)}` })}</span
+        >
       {/if}
     {/if}
   </p>
   {#if diagram.chosen !== null}
     {@const chosen = diagram.chosen}
     <span class="do">
-      <button onclick={() => onseek(startOf(chosen))}>{words.goThere}</button>
+      <button onclick={() => onseek(startOf(chosen))}>{t('goThere')}</button>
       {#if chosen.kind !== 'operation'}
         <button aria-pressed={diagram.emphasis.kind === 'cone'} onclick={() => diagram.showCone()}>
-          {words.cone}
+          {t('cone')}
         </button>
       {/if}
       {#if operation !== null}
@@ -59,10 +66,10 @@
           aria-pressed={diagram.emphasis.kind === 'operation'}
           onclick={() => diagram.followOperation()}
         >
-          {words.followOperation}
+          {t('followOperation')}
         </button>
       {/if}
-      <button onclick={() => diagram.choose(null)}>{words.letGo}</button>
+      <button onclick={() => diagram.choose(null)}>{t('letGo')}</button>
     </span>
   {/if}
   <p class={['state text-xs text-faint', { wait: !diagram.isWhole }]}>{state}</p>

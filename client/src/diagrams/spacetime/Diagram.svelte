@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { GroupView } from '../status/groups.ts';
-  import { spacetimeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { everyFrame, WORK_MS } from '../../ui/frames.ts';
   import Canvas from './Canvas.svelte';
   import ChosenLine from './ChosenLine.svelte';
@@ -67,7 +67,7 @@
   }
 </script>
 
-<section class="diagram v-stack gap-1" aria-label={words.title}>
+<section class="diagram v-stack gap-1" aria-label={t('title')}>
   <Toolbar {diagram} bind:asTable bind:withLegend {at} />
   <div class="field">
     {#if asTable}
@@ -81,8 +81,8 @@
           <div
             class="stage"
             role="application"
-            aria-roledescription={words.roleDescription}
-            aria-label={words.title}
+            aria-roledescription={t('roleDescription')}
+            aria-label={t('title')}
             aria-describedby="spacetime-help"
             tabindex="0"
             onkeydown={onKey}
@@ -97,7 +97,7 @@
   </div>
   <ChosenLine {diagram} {scene} {onseek} />
   {#if withLegend}<Legend />{/if}
-  <p id="spacetime-help" class="unseen">{words.help}</p>
+  <p id="spacetime-help" class="unseen">{t('help')}</p>
 </section>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { exactTime } from '../../text/format.ts';
-  import { spacetimeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { Diagram } from './diagram-state.svelte.ts';
   import type { Rows } from './rows.ts';
 
@@ -21,18 +21,18 @@
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section tabindex="0" aria-label={words.tableCaption(from, until)}>
-  {#if all.length === 0}<p>{words.noEvents}</p>{:else}
+<section tabindex="0" aria-label={t('tableCaption', { from, until })}>
+  {#if all.length === 0}<p>{t('noEvents')}</p>{:else}
     <table class="data-table">
       <caption>
-        {words.tableCaption(from, until)}
-        {all.length > SHOWN ? words.tableCut(SHOWN, all.length) : ''}
+        {t('tableCaption', { from, until })}
+        {all.length > SHOWN ? t('tableCut', { shown: SHOWN, count: all.length }) : ''}
       </caption>
       <thead>
         <tr>
-          <th class="text-soft text-strong break-anywhere" scope="col">{words.columns.at}</th>
-          <th class="text-soft text-strong break-anywhere" scope="col">{words.columns.node}</th>
-          <th class="text-soft text-strong break-anywhere" scope="col">{words.columns.what}</th>
+          <th class="text-soft text-strong break-anywhere" scope="col">{t('columns.at')}</th>
+          <th class="text-soft text-strong break-anywhere" scope="col">{t('columns.node')}</th>
+          <th class="text-soft text-strong break-anywhere" scope="col">{t('columns.what')}</th>
         </tr>
       </thead>
       <tbody>

@@ -1,8 +1,9 @@
 <script lang="ts">
   import { outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
-  import { t } from '../status/messages.ts';
-  import { spacetimeWords as words } from './words.ts';
+  import { t as statusText } from '../status/messages.ts';
+  import { t } from './messages.ts';
   import { HOLLOW, SIGN_PATHS, SIGN_TOKENS, type SignStyle } from './sign-styles.ts';
+  import { inEnglish } from '#shared/text/catalogue.ts';
 
   /** The meaning of the diagram's colours and signs. */
   const ARROWS = [
@@ -16,36 +17,36 @@
   const BARS = ['ok', 'fail', 'info'] as const;
 </script>
 
-<ul aria-label={words.legend}>
+<ul aria-label={t('legend')}>
   {#each ARROWS as [style, token] (style)}
     <li>
       <svg viewBox="0 0 24 12" style:color={`var(${token})`} aria-hidden="true">
         <path class="open" d="M1 6H17" /><path d="M23 6L15 1.5V10.5Z" />
       </svg>
-      {t(`styles.${style}`)}
+      {inEnglish(() => statusText(`styles.${style}`))}
     </li>
   {/each}
   <li>
     <svg viewBox="0 0 24 12" style:color="var(--fail)" aria-hidden="true">
       <path class="open" d="M1 6H18M14 2L22 10M22 2L14 10" />
     </svg>
-    {words.lost}
+    {t('lost')}
   </li>
   <li>
     <svg viewBox="0 0 24 12" style:color="var(--ink)" aria-hidden="true">
       <path class="open" stroke-dasharray="2.2 4" d="M1 6H23" />
     </svg>
-    {words.waiting}
+    {t('waiting')}
   </li>
   {#each BARS as outcome (outcome)}
-    <li><span class={['bar', outcome]}></span>{outcomePhrase(outcome)}</li>
+    <li><span class={['bar', outcome]}></span>{inEnglish(() => outcomePhrase(outcome))}</li>
   {/each}
   {#each SIGNS as style (style)}
     <li>
       <svg class="sign" viewBox="-7 -7 14 14" style:color={`var(${SIGN_TOKENS[style]})`} aria-hidden="true">
         <path class={{ open: HOLLOW.has(style) }} d={SIGN_PATHS[style]} />
       </svg>
-      {words.signs[style]}
+      {t(`signs.${style}`)}
     </li>
   {/each}
 </ul>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { spacetimeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { minus, plus, x } from '../../ui/icons.ts';
@@ -11,7 +11,7 @@
   let { diagram, rows }: { readonly diagram: Diagram; readonly rows: Rows } = $props();
 </script>
 
-<ul aria-label={words.lines}>
+<ul aria-label={t('lines')}>
   {#each rows.list as row, index (row.key)}
     {@const group = groupLabel(row.group)}
     {@const isFirst = row.group !== rows.list[index - 1]?.group}
@@ -19,8 +19,8 @@
       {#if isFirst}
         <button
           class="centered text-faint"
-          aria-label={row.kind === 'group' ? words.expand(group) : words.collapse(group)}
-          title={row.kind === 'group' ? words.expand(group) : words.collapse(group)}
+          aria-label={row.kind === 'group' ? t('expand', { group }) : t('collapse', { group })}
+          title={row.kind === 'group' ? t('expand', { group }) : t('collapse', { group })}
           aria-expanded={row.kind === 'node'}
           onclick={() => diagram.toggleCollapsed(row.group)}
         >
@@ -34,8 +34,8 @@
       {#if row.kind === 'node'}
         <button
           class="hide centered text-faint"
-          aria-label={words.hide(row.name)}
-          title={words.hide(row.name)}
+          aria-label={t('hide', { name: row.name })}
+          title={t('hide', { name: row.name })}
           onclick={() => diagram.toggleHidden(row.name)}
         >
           <Icon path={x} size={14} />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { spacetimeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import Icon from '../../ui/Icon.svelte';
   import { minus, plus, x } from '../../ui/icons.ts';
   import type { Diagram } from './diagram-state.svelte.ts';
@@ -26,45 +26,47 @@
   <button aria-label={label} title={label} onclick={press}><Icon {path} size={18} /></button>
 {/snippet}
 
-<div class="bar h-stack h-wrap gap-1 text-s" role="group" aria-label={words.controls}>
-  {@render button(minus, words.zoomOut, () => diagram.zoom(1.5, around))}
-  {@render button(plus, words.zoomIn, () => diagram.zoom(1 / 1.5, around))}
-  {@render button(LEFT, words.earlier, () => diagram.move(-span * STRIDE))}
-  {@render button(RIGHT, words.later, () => diagram.move(span * STRIDE))}
-  <button onclick={() => diagram.showAll()}>{words.all}</button>
-  <label class="check"><input type="checkbox" bind:checked={diagram.following} /> {words.follow}</label>
-  <label class="check"><input type="checkbox" bind:checked={asTable} /> {words.table}</label>
-  <label class="check"><input type="checkbox" bind:checked={withLegend} /> {words.legend}</label>
+<div class="bar h-stack h-wrap gap-1 text-s" role="group" aria-label={t('controls')}>
+  {@render button(minus, t('zoomOut'), () => diagram.zoom(1.5, around))}
+  {@render button(plus, t('zoomIn'), () => diagram.zoom(1 / 1.5, around))}
+  {@render button(LEFT, t('earlier'), () => diagram.move(-span * STRIDE))}
+  {@render button(RIGHT, t('later'), () => diagram.move(span * STRIDE))}
+  <button onclick={() => diagram.showAll()}>{t('all')}</button>
+  <label class="check"><input type="checkbox" bind:checked={diagram.following} /> {t('follow')}</label>
+  <label class="check"><input type="checkbox" bind:checked={asTable} /> {t('table')}</label>
+  <label class="check"><input type="checkbox" bind:checked={withLegend} /> {t('legend')}</label>
   <span class="search h-stack h-wrap gap-1 text-s">
     <input
       type="search"
-      aria-label={words.search}
-      placeholder={words.searchHint}
+      aria-label={t('search')}
+      placeholder={t('searchHint')}
       bind:value={diagram.query}
       onkeydown={onSearchKey}
     />
     {#if finds !== null}
-      {@render button(LEFT, words.previous, () => diagram.goToFind(-1))}
-      {@render button(RIGHT, words.next, () => diagram.goToFind(1))}
+      {@render button(LEFT, t('previous'), () => diagram.goToFind(-1))}
+      {@render button(RIGHT, t('next'), () => diagram.goToFind(1))}
       <output class="text-soft"
-        >{finds.isCut ? words.foundMany(finds.items.length) : words.found(finds.items.length)}</output
+        >{finds.isCut
+          ? t('foundMany', { count: finds.items.length })
+          : t('found', { count: finds.items.length })}</output
       >
     {/if}
   </span>
   {#if diagram.hidden.size > 0}
     <span class="hidden h-stack h-wrap gap-1 text-s">
-      {words.hidden}
+      {t('hidden')}
       {#each [...diagram.hidden] as node (node)}
         <button
-          aria-label={words.show(node)}
-          title={words.show(node)}
+          aria-label={t('show', { name: node })}
+          title={t('show', { name: node })}
           onclick={() => diagram.toggleHidden(node)}
         >
           {node}
           <Icon path={x} size={14} />
         </button>
       {/each}
-      <button onclick={() => diagram.showHidden()}>{words.showAll}</button>
+      <button onclick={() => diagram.showHidden()}>{t('showAll')}</button>
     </span>
   {/if}
 </div>

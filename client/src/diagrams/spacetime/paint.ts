@@ -1,4 +1,5 @@
-import { spacetimeWords as words, tickTime } from './words.ts';
+import { tickTime } from './time-text.ts';
+import { t } from './messages.ts';
 import type { Palette, PaintOptions } from './palette.ts';
 import { paintTiles } from './paint-tiles.ts';
 import { paintBars, paintInstants, paintSigns } from './paint-items.ts';
@@ -115,7 +116,7 @@ function paintGaps(context: CanvasRenderingContext2D, scene: Scene, palette: Pal
     context.setLineDash([]);
     line(context, x, row.y - 6, x, row.y + 6);
     line(context, right, row.y - 6, right, row.y + 6);
-    label(context, words[span.kind], x + 5, row.y + 1, right - x - 8, palette, context.strokeStyle);
+    label(context, t(span.kind), x + 5, row.y + 1, right - x - 8, palette, context.strokeStyle);
   }
 }
 

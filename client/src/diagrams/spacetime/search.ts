@@ -5,6 +5,7 @@ import type { Teller } from './describe.ts';
 import type { DiagramItem } from './emphasis.ts';
 import { startOf } from './events.ts';
 import type { View } from './view.ts';
+import { inEnglish } from '#shared/text/catalogue.ts';
 
 /** Messages that are read for one search: beyond it typing would stutter. */
 const READ_MAX = 20_000;
@@ -28,7 +29,8 @@ export function search(
   const has = (text: string): boolean => text.toLowerCase().includes(wanted);
   const found: DiagramItem[] = bars.filter(
     ({ operation }) =>
-      operation.id.toLowerCase() === wanted || has(`${operationText(operation)} ${answerText(operation)}`),
+      operation.id.toLowerCase() === wanted ||
+      has(inEnglish(() => `${operationText(operation)} ${answerText(operation)}`)),
   );
   const operations = new Set(found.flatMap((item) => (item.kind === 'operation' ? [item.operation.id] : [])));
   let read = 0;

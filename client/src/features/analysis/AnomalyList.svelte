@@ -3,9 +3,9 @@
   import type { RunAnomaly } from '#shared/analysis/judge.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
-  import { clockTime } from '../../text/format.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { DrawWitness } from './witness.ts';
+  import { noAnomaliesText, timeText } from './analysis-text.ts';
 
   /** Anomalies by the names that people have for them, in the order of time. */
   type Props = {
@@ -19,15 +19,15 @@
 </script>
 
 {#if anomalies.length === 0}
-  <p class="text-s">{words.noAnomalies(gap)}</p>
+  <p class="text-s">{noAnomaliesText(gap)}</p>
 {:else}
   <ul class="text-s">
     {#each anomalies as anomaly, index (index)}
       <li>
         <details>
           <summary class="break-anywhere">
-            <span class="tabular">{clockTime(anomaly.at)}</span>
-            <strong>{words.anomaly[anomaly.kind]}</strong>
+            <span class="tabular">{timeText(anomaly.at)}</span>
+            <strong>{t(`anomaly.${anomaly.kind}`)}</strong>
             <span>{name(anomaly.story)}</span>
           </summary>
           {#if anomaly.operations.length > 0}<Timeline

@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { Analysis } from './analysis.svelte.ts';
   import type { Script } from '#shared/analysis/analysed-run.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import Button from '../../ui/Button.svelte';
   import SystemTable from './SystemTable.svelte';
+  import { availabilityNote } from './analysis-text.ts';
 
   /** The same class under every system. */
   type Props = { readonly analysis: Analysis; readonly script: Script };
@@ -11,23 +12,23 @@
 </script>
 
 <div class="v-stack contained gap-3 text-s">
-  <p>{words.compareText}</p>
+  <p>{t('compareText')}</p>
   <div class="h-wrap">
     <Button tone="primary" disabled={analysis.work !== null} onclick={() => analysis.compare(script)}>
-      {words.compare}
+      {t('compare')}
     </Button>
     {#if analysis.work !== null}
-      <Button tone="quiet" onclick={() => analysis.stop()}>{words.stop}</Button>
+      <Button tone="quiet" onclick={() => analysis.stop()}>{t('stop')}</Button>
     {/if}
   </div>
   {#if analysis.work !== null && analysis.work.kind !== 'live'}
-    <p class="text-soft">{words.working(Math.floor(analysis.work.share * 100))}</p>
+    <p class="text-soft">{t('working', { percent: Math.floor(analysis.work.share * 100) })}</p>
   {/if}
   {#if analysis.rows.length > 0}
     {#if analysis.rows.some((row) => row.error === null && row.bots !== null)}
-      <p class="text-soft">{words.compareBots}</p>
+      <p class="text-soft">{t('compareBots')}</p>
     {/if}
     <SystemTable rows={analysis.rows} />
-    <p class="text-soft">{words.available}</p>
+    <p class="text-soft">{availabilityNote()}</p>
   {/if}
 </div>

@@ -3,7 +3,8 @@
   import type { AppliedDecision } from '#shared/sim/decision.ts';
   import { describeDamage } from '#shared/analysis/damage.ts';
   import Button from '../../ui/Button.svelte';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { damageCauseText, timeText } from './analysis-text.ts';
 
   /** The damage of decisions by hand, each piece with the move behind it. */
   type Props = {
@@ -17,13 +18,15 @@
   {#each findings as finding (finding.id)}
     {@const { moment } = finding}
     <li class="v-stack gap-1 break-anywhere">
-      <p><strong class="text-fail">{describeDamage(finding)}</strong> {words.cause(finding)}</p>
+      <p><strong class="text-fail">{describeDamage(finding)}</strong> {damageCauseText(finding)}</p>
       {#if moment !== null}
-        <Button onclick={() => onreplay(moment)}>{words.replayMove(moment)}</Button>
+        <Button onclick={() => onreplay(moment)}
+          >{t('replayMove', { node: moment.node, time: timeText(moment.opened) })}</Button
+        >
       {/if}
     </li>
   {:else}
-    <li class="v-stack gap-1 break-anywhere">{words.noDamage}</li>
+    <li class="v-stack gap-1 break-anywhere">{t('noDamage')}</li>
   {/each}
 </ul>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { totalDuration, type Interval, type Scorecard } from '#shared/checker/scorecard.ts';
-  import { clockTime } from '../../text/format.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { durationText, timeText, timesText } from './analysis-text.ts';
 
   /** Keys on which replicas differ, over time, with the times of split brain and of no quorum as bands behind. */
   type Props = { readonly scorecard: Scorecard; readonly end: number };
@@ -24,46 +24,48 @@
 {#snippet bands(intervals: readonly Interval[], kind: string, title: string)}
   {#each intervals as { from, until } (from)}
     <rect class={kind} x={x(from)} y="0" width={Math.max(1, x(until) - x(from))} height={HEIGHT}>
-      <title>{title}: {clockTime(from)} – {clockTime(until)}</title>
+      <title>{title}: {timeText(from)} – {timeText(until)}</title>
     </rect>
   {/each}
 {/snippet}
 
 <figure class="text-xs">
-  <figcaption class="text-strong">{words.timeChart}</figcaption>
-  <svg viewBox="0 0 {WIDTH} {HEIGHT + 14}" role="img" aria-label={words.timeChart}>
-    {@render bands(scorecard.withoutQuorum, 'without', words.withoutQuorum)}
-    {@render bands(scorecard.splitBrain, 'split', words.splitBrain)}
+  <figcaption class="text-strong">{t('timeChart')}</figcaption>
+  <svg viewBox="0 0 {WIDTH} {HEIGHT + 14}" role="img" aria-label={t('timeChart')}>
+    {@render bands(scorecard.withoutQuorum, 'without', t('withoutQuorum'))}
+    {@render bands(scorecard.splitBrain, 'split', t('splitBrain'))}
     <path d={line} />
     <text x="2" y="11">{most}</text>
-    <text x="0" y={HEIGHT + 12}>{clockTime(0)}</text>
-    <text class="end" x={WIDTH} y={HEIGHT + 12}>{clockTime(end)}</text>
+    <text x="0" y={HEIGHT + 12}>{timeText(0)}</text>
+    <text class="end" x={WIDTH} y={HEIGHT + 12}>{timeText(end)}</text>
   </svg>
   <dl>
     <div class="split">
-      <dt class="text-soft">{words.splitBrain}</dt>
-      <dd>{words.times(totalDuration(scorecard.splitBrain), scorecard.splitBrain.length)}</dd>
+      <dt class="text-soft">{t('splitBrain')}</dt>
+      <dd>{timesText(totalDuration(scorecard.splitBrain), scorecard.splitBrain.length)}</dd>
     </div>
     <div class="without">
-      <dt class="text-soft">{words.withoutQuorum}</dt>
-      <dd>{words.times(totalDuration(scorecard.withoutQuorum), scorecard.withoutQuorum.length)}</dd>
+      <dt class="text-soft">{t('withoutQuorum')}</dt>
+      <dd>{timesText(totalDuration(scorecard.withoutQuorum), scorecard.withoutQuorum.length)}</dd>
     </div>
     <div>
-      <dt class="text-soft">{words.longestDivergence}</dt>
-      <dd>{words.latency(scorecard.longestDivergence)}</dd>
+      <dt class="text-soft">{t('longestDivergence')}</dt>
+      <dd>{durationText(scorecard.longestDivergence)}</dd>
     </div>
     <div>
-      <dt class="text-soft">{words.conflicts}</dt>
-      <dd>{words.conflictsText(scorecard.conflicts.opened, scorecard.conflicts.merged)}</dd>
+      <dt class="text-soft">{t('conflicts')}</dt>
+      <dd>
+        {t('conflictsText', { opened: scorecard.conflicts.opened, merged: scorecard.conflicts.merged })}
+      </dd>
     </div>
   </dl>
   <details>
-    <summary>{words.timeTable}</summary>
+    <summary>{t('timeTable')}</summary>
     <table>
-      <thead><tr><th scope="col">{words.at}</th><th scope="col">{words.keys}</th></tr></thead>
+      <thead><tr><th scope="col">{t('at')}</th><th scope="col">{t('keys')}</th></tr></thead>
       <tbody>
         {#each scorecard.divergence.slice(0, TABLE_MAX) as { at, keys } (at)}
-          <tr><td>{clockTime(at)}</td><td>{keys}</td></tr>
+          <tr><td>{timeText(at)}</td><td>{keys}</td></tr>
         {/each}
       </tbody>
     </table>

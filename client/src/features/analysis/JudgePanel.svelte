@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { countOf, type ServiceTargets } from '#shared/checker/scorecard.ts';
-  import { canvasNamer } from '../../text/canvas-names.ts';
+  import { canvasNamer, type CanvasNamer } from '../../text/canvas-names.ts';
   import type { Analysis } from './analysis.svelte.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import DivergenceChart from './DivergenceChart.svelte';
   import AnomalyList from './AnomalyList.svelte';
   import TargetsForm from './TargetsForm.svelte';
@@ -12,6 +12,8 @@
   import ScoreTable from './ScoreTable.svelte';
   import VerdictList from './VerdictList.svelte';
   import { witnessesOf } from './witness.ts';
+  import { availabilityNote, untestedText } from './analysis-text.ts';
+  import { inEnglish } from '#shared/text/catalogue.ts';
 
   /** Everything that the judge says of a run. */
   type Props = {
@@ -32,7 +34,8 @@
   const judgement = $derived(analysis.analysed?.judgement ?? null);
   const reader = useReader();
   const { operations, intervals } = $derived(analysis.analysed ?? { operations: [], intervals: [] });
-  const name = $derived(canvasNamer(operations, reader().painter));
+  const namer = $derived(inEnglish(() => canvasNamer(operations, reader().painter)));
+  const name: CanvasNamer = (text) => inEnglish(() => namer(text));
   const drawWitness = $derived(witnessesOf({ operations, intervals }, name));
   const card = $derived(judgement?.scorecard ?? null);
   const sides = $derived(
@@ -40,39 +43,39 @@
     card?.sides.filter(({ lasted, tally }) => lasted >= 1000 || countOf(tally) > 0) ?? [],
   );
   const groups = $derived([
-    ...(card === null ? [] : [{ name: words.everybody, lasted: null, tally: card.everybody }]),
+    ...(card === null ? [] : [{ name: t('everybody'), lasted: null, tally: card.everybody }]),
     ...(card?.groups ?? []).map(({ name, tally }) => ({ name, lasted: null, tally })),
   ]);
 </script>
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section class="judge" aria-label={words.title} tabindex="0">
+<section class="judge" aria-label={t('title')} tabindex="0">
   <div class="v-stack contained gap-3">
     {#if analysis.failure !== null}
-      <p class="failure tint-fail text-fail" role="alert">{words.failed(analysis.failure)}</p>
+      <p class="failure tint-fail text-fail" role="alert">{t('failed', { reason: analysis.failure })}</p>
     {/if}
     {#if analysis.work !== null && analysis.work.kind !== 'live'}
       <p class="work">
-        <progress value={analysis.work.share} aria-label={words.title}></progress>
-        {words.working(Math.floor(analysis.work.share * 100))}
+        <progress value={analysis.work.share} aria-label={t('title')}></progress>
+        {t('working', { percent: Math.floor(analysis.work.share * 100) })}
       </p>
     {/if}
     {@render first?.()}
     {#if judgement !== null && card !== null}
-      <h3>{words.verdicts}</h3>
+      <h3>{t('verdicts')}</h3>
       <VerdictList verdicts={judgement.verdicts} {name} {drawWitness} {at} {onseek} />
-      {#if judgement.untested.length > 0}<p class="note">{words.untested(judgement.untested)}</p>{/if}
-      <h3>{words.anomaliesTitle}</h3>
+      {#if judgement.untested.length > 0}<p class="note">{untestedText(judgement.untested)}</p>{/if}
+      <h3>{t('anomaliesTitle')}</h3>
       <AnomalyList anomalies={judgement.anomalies} {name} {drawWitness} {onseek} gap={judgement.gap} />
-      <h3>{words.scorecard}</h3>
+      <h3>{t('scorecard')}</h3>
       <OutcomeBars rows={sides} />
-      <ScoreTable caption={words.bySide} parts={sides} gap={judgement.gap} />
-      <ScoreTable caption={words.byGroup} parts={groups} gap={judgement.gap} />
-      <p class="note">{words.available}</p>
+      <ScoreTable caption={t('bySide')} parts={sides} gap={judgement.gap} />
+      <ScoreTable caption={t('byGroup')} parts={groups} gap={judgement.gap} />
+      <p class="note">{availabilityNote()}</p>
       <DivergenceChart scorecard={card} {end} />
     {/if}
-    <h3>{words.targets}</h3>
+    <h3>{t('targets')}</h3>
     <TargetsForm {analysis} {ontargets} />
     {@render children?.()}
   </div>

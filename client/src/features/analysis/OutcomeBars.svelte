@@ -1,6 +1,7 @@
 <script lang="ts">
   import { countOf, type Tally } from '#shared/checker/scorecard.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { outcomeColumn, outcomeLegend } from './analysis-text.ts';
 
   /** How operations ended, a bar for each side: as long as many there were. The score table says the same in numbers. */
   type Props = { readonly rows: readonly { readonly name: string; readonly tally: Tally }[] };
@@ -25,12 +26,12 @@
 </script>
 
 <figure>
-  <figcaption class="text-xs text-strong">{words.outcomesChart}</figcaption>
-  <svg viewBox="0 0 {WIDTH} {rows.length * LINE}" role="img" aria-label={words.outcomesChart}>
+  <figcaption class="text-xs text-strong">{t('outcomesChart')}</figcaption>
+  <svg viewBox="0 0 {WIDTH} {rows.length * LINE}" role="img" aria-label={t('outcomesChart')}>
     {#each rows as { name, tally }, index (index)}
       <text x="0" y={index * LINE + 11}>{name}</text>
       {#if countOf(tally) === 0}
-        <text class="none" x={WIDTH} y={index * LINE + 11}>{words.notTested}</text>
+        <text class="none" x={WIDTH} y={index * LINE + 11}>{t('notTested')}</text>
       {/if}
       {#each partsOf(tally) as part (part.kind)}
         {#if part.count > 0}
@@ -41,14 +42,14 @@
             width={Math.max(2, part.width - 1)}
             height="13"
           >
-            <title>{part.count} {words.columns[part.kind]}</title>
+            <title>{part.count} {outcomeColumn(part.kind)}</title>
           </rect>
         {/if}
       {/each}
     {/each}
   </svg>
   <p class="h-wrap gap-3 text-strong text-xs" aria-hidden="true">
-    {#each KINDS as kind (kind)}<span class={kind}>{words.legend[kind]}</span>{/each}
+    {#each KINDS as kind (kind)}<span class={kind}>{outcomeLegend(kind)}</span>{/each}
   </p>
 </figure>
 

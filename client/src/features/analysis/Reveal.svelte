@@ -4,7 +4,7 @@
   import type { RevealedOperation } from './reveal.ts';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { answerText, operationText } from '../../text/operations.ts';
 
   /** Each operation of a node: the answer it was given, beside the truth. */
@@ -17,16 +17,16 @@
   let { node, revealed, name, onseek }: Props = $props();
 
   function styleOf(truth: RevealedOperation['truth']): { mark: string; word: string } {
-    if (truth === 'lost' || truth === 'stale') return { mark: truth, word: words.anomalies[truth] };
+    if (truth === 'lost' || truth === 'stale') return { mark: truth, word: t(`anomalies.${truth}`) };
     return {
       mark: OUTCOME_MARKS[truth],
-      word: truth === 'ok' ? words.asReported : outcomeName(truth),
+      word: truth === 'ok' ? t('asReported') : outcomeName(truth),
     };
   }
 </script>
 
 {#if revealed.length === 0}
-  <p>{words.revealNone(node)}</p>
+  <p>{t('revealNone', { node })}</p>
 {:else}
   <ol class="v-stack text-s">
     {#each revealed as { operation, truth, why } (operation.id)}
@@ -37,11 +37,11 @@
           <strong>{operationText(operation)}</strong>
         </button>
         <p>
-          <span class="label text-soft">{words.believed}</span>
+          <span class="label text-soft">{t('believed')}</span>
           <span>{answerText(operation) || outcomeName('ok')}</span>
         </p>
         <p>
-          <span class="label text-soft">{words.truth}</span>
+          <span class="label text-soft">{t('truth')}</span>
           <span><strong class="verdict">{word}</strong> {name(why ?? '')}</span>
         </p>
       </li>

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { CoverageGap } from '#shared/analysis/coverage.ts';
   import type { Tally } from '#shared/checker/scorecard.ts';
-  import { duration } from '../../text/format.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { durationText, outcomeColumn, shareText, staleCountText } from './analysis-text.ts';
 
   type Part = { readonly name: string; readonly lasted: number | null; readonly tally: Tally };
 
@@ -18,31 +18,30 @@
   type Measure = { readonly name: string; readonly cell: (part: Part) => string; readonly style?: CellStyle };
   type CellStyle = (tally: Tally) => 'untested' | 'bad' | null;
 
-  const { columns } = words;
   const lasted: Measure = {
-    name: columns.lasted,
-    cell: (part) => (part.lasted === null ? '' : duration(part.lasted)),
+    name: t('columns.lasted'),
+    cell: (part) => (part.lasted === null ? '' : durationText(part.lasted)),
   };
   const counted: readonly Measure[] = [
-    { name: columns.ok, cell: ({ tally }) => `${tally.ok}` },
-    { name: columns.fail, cell: ({ tally }) => `${tally.fail}` },
-    { name: columns.info, cell: ({ tally }) => `${tally.info}` },
-    { name: columns.late, cell: ({ tally }) => `${tally.late}` },
-    { name: columns.open, cell: ({ tally }) => `${tally.open}` },
-    { name: columns.down, cell: ({ tally }) => `${tally.down}` },
+    { name: outcomeColumn('ok'), cell: ({ tally }) => `${tally.ok}` },
+    { name: outcomeColumn('fail'), cell: ({ tally }) => `${tally.fail}` },
+    { name: outcomeColumn('info'), cell: ({ tally }) => `${tally.info}` },
+    { name: t('columns.late'), cell: ({ tally }) => `${tally.late}` },
+    { name: outcomeColumn('open'), cell: ({ tally }) => `${tally.open}` },
+    { name: t('columns.down'), cell: ({ tally }) => `${tally.down}` },
     {
-      name: columns.availability,
-      cell: ({ tally }) => words.share(tally.availability),
+      name: t('columns.availability'),
+      cell: ({ tally }) => shareText(tally.availability),
       style: ({ availability }) => (availability === null ? 'untested' : null),
     },
-    { name: columns.median, cell: ({ tally }) => words.latency(tally.median) },
-    { name: columns.p99, cell: ({ tally }) => words.latency(tally.p99) },
+    { name: t('columns.median'), cell: ({ tally }) => durationText(tally.median) },
+    { name: t('columns.p99'), cell: ({ tally }) => durationText(tally.p99) },
     {
-      name: columns.stale,
-      cell: ({ tally }) => words.staleCount(tally.stale, gap),
+      name: t('columns.stale'),
+      cell: ({ tally }) => staleCountText(tally.stale, gap),
       style: badIf(({ stale }) => stale),
     },
-    { name: columns.lost, cell: ({ tally }) => `${tally.lost}`, style: badIf(({ lost }) => lost) },
+    { name: t('columns.lost'), cell: ({ tally }) => `${tally.lost}`, style: badIf(({ lost }) => lost) },
   ];
   const measures = $derived(parts.some((part) => part.lasted !== null) ? [lasted, ...counted] : counted);
 

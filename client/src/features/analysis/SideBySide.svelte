@@ -4,12 +4,19 @@
   import type { AnalysisResult } from '#shared/analysis/analysed-run.ts';
   import type { OtherRun } from './other-runs.ts';
   import { clockTime, duration } from '../../text/format.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import {
+    durationText,
+    outcomeColumn,
+    shareText,
+    staleCountText,
+    timeText,
+    timesText,
+  } from './analysis-text.ts';
 
   /** A changed run beside the original: both scorecards, when they first differ, and what could not be done. */
   type Props = { readonly original: AnalysisResult; readonly other: OtherRun };
   let { original, other }: Props = $props();
-  const { columns } = words;
 
   const rows = $derived.by(() => {
     const before = other.bots?.original ?? original;
@@ -20,46 +27,53 @@
   function textsOf({ scorecard, verdicts, anomalies, gap }: RunJudgement): [name: string, text: string][] {
     const { everybody: tally, withoutQuorum, splitBrain, conflicts } = scorecard;
     const models = verdicts.map(({ consistency, verdict, at }): [string, string] => [
-      words.consistencies[consistency],
-      `${other.bots !== null && verdict === 'vacuous' ? words.tooLittle : words.verdict[verdict]}${at === null ? '' : ` ${words.brokenAt(at)}`}`,
+      t(`consistencies.${consistency}`),
+      `${other.bots !== null && verdict === 'vacuous' ? t('tooLittle') : t(`verdict.${verdict}`)}${at === null ? '' : ` ${t('brokenAt', { time: timeText(at) })}`}`,
     ]);
     return [
-      [columns.ok, String(tally.ok)],
-      [columns.fail, String(tally.fail)],
-      [columns.info, String(tally.info)],
-      [columns.late, String(tally.late)],
-      [columns.open, String(tally.open)],
-      [columns.down, String(tally.down)],
-      [columns.availability, words.share(tally.availability)],
-      [columns.median, words.latency(tally.median)],
-      [columns.p99, words.latency(tally.p99)],
-      [columns.stale, words.staleCount(tally.stale, gap)],
-      [columns.lost, String(tally.lost)],
-      [words.withoutQuorum, words.times(totalDuration(withoutQuorum), withoutQuorum.length)],
-      [words.splitBrain, words.times(totalDuration(splitBrain), splitBrain.length)],
-      [words.longestDivergence, duration(scorecard.longestDivergence)],
-      [words.conflicts, words.conflictsText(conflicts.opened, conflicts.merged)],
+      [outcomeColumn('ok'), String(tally.ok)],
+      [outcomeColumn('fail'), String(tally.fail)],
+      [outcomeColumn('info'), String(tally.info)],
+      [t('columns.late'), String(tally.late)],
+      [outcomeColumn('open'), String(tally.open)],
+      [t('columns.down'), String(tally.down)],
+      [t('columns.availability'), shareText(tally.availability)],
+      [t('columns.median'), durationText(tally.median)],
+      [t('columns.p99'), durationText(tally.p99)],
+      [t('columns.stale'), staleCountText(tally.stale, gap)],
+      [t('columns.lost'), String(tally.lost)],
+      [t('withoutQuorum'), timesText(totalDuration(withoutQuorum), withoutQuorum.length)],
+      [t('splitBrain'), timesText(totalDuration(splitBrain), splitBrain.length)],
+      [t('longestDivergence'), duration(scorecard.longestDivergence)],
+      [t('conflicts'), t('conflictsText', { opened: conflicts.opened, merged: conflicts.merged })],
       ...(original.findings === undefined
         ? []
-        : [[words.anomaliesTitle, String(anomalies.length)] as [string, string]]),
+        : [[t('anomaliesTitle'), String(anomalies.length)] as [string, string]]),
       ...models,
     ];
   }
 </script>
 
 <div class="both v-stack gap-3 text-s">
-  {#if other.from > 0}<p class="text-soft">{words.oneUntil(other.from)}</p>{/if}
+  {#if other.from > 0}<p class="text-soft">{t('oneUntil', { time: clockTime(other.from) })}</p>{/if}
   {#if other.handedOver !== null}
     <p class="text-soft">
-      {words.handedOver(other.title, other.handedOver.carried, other.handedOver.missed)}
+      {t('handedOver', {
+        system: other.title,
+        carried: other.handedOver.carried,
+        missed: other.handedOver.missed,
+      })}
     </p>
   {/if}
-  {#if other.bots !== null}<p class="text-soft">{words.askedByBots(other.bots.asked)}</p>{/if}
-  <p class="text-soft">{other.difference === null ? words.same : words.differs(other.difference.at)}</p>
+  {#if other.bots !== null}<p class="text-soft">{t('askedByBots', { count: other.bots.asked })}</p>{/if}
+  <p class="text-soft">
+    {other.difference === null ? t('same') : t('differs', { time: clockTime(other.difference.at) })}
+  </p>
   <table class="data-table">
     <thead>
       <tr
-        ><td></td><th scope="col">{words.original}</th><th scope="col">{words.changedRun(other.title)}</th
+        ><td></td><th scope="col">{t('original')}</th><th scope="col"
+          >{t('changedRun', { system: other.title })}</th
         ></tr
       >
     </thead>
@@ -75,7 +89,7 @@
   </table>
   {#if other.skipped.length > 0}
     <details>
-      <summary>{words.skipped(other.skipped.length)}</summary>
+      <summary>{t('skipped', { count: other.skipped.length })}</summary>
       <ul>
         {#each other.skipped.slice(0, 50) as { seq, at, reason } (seq)}
           <li><span class="tabular">{clockTime(at)}</span> {reason}</li>

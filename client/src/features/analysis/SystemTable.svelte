@@ -1,33 +1,33 @@
 <script lang="ts">
   import { totalDuration } from '#shared/checker/scorecard.ts';
   import type { SystemRow } from './other-runs.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import VerdictMark from './VerdictMark.svelte';
+  import { durationText, outcomeColumn, shareText, staleCountText, timesText } from './analysis-text.ts';
 
   /** The same class under every system, a line each. */
   let { rows }: { readonly rows: readonly SystemRow[] } = $props();
-  const { columns } = words;
 </script>
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll" tabindex="0" role="group" aria-label={words.compare}>
+<div class="scroll" tabindex="0" role="group" aria-label={t('compare')}>
   <table class="data-table">
     <thead>
       <tr>
-        <th scope="col">{words.system}</th>
-        <th scope="col">{words.linearizable}</th>
-        <th scope="col">{columns.availability}</th>
-        <th scope="col">{columns.ok}</th>
-        <th scope="col">{columns.fail}</th>
-        <th scope="col">{columns.info}</th>
-        <th scope="col">{columns.late}</th>
-        <th scope="col">{columns.median}</th>
-        <th scope="col">{columns.stale}</th>
-        <th scope="col">{columns.lost}</th>
-        <th scope="col">{words.splitBrain}</th>
-        <th scope="col">{words.withoutQuorum}</th>
-        <th scope="col">{words.skippedShort}</th>
+        <th scope="col">{t('system')}</th>
+        <th scope="col">{t('linearizable')}</th>
+        <th scope="col">{t('columns.availability')}</th>
+        <th scope="col">{outcomeColumn('ok')}</th>
+        <th scope="col">{outcomeColumn('fail')}</th>
+        <th scope="col">{outcomeColumn('info')}</th>
+        <th scope="col">{t('columns.late')}</th>
+        <th scope="col">{t('columns.median')}</th>
+        <th scope="col">{t('columns.stale')}</th>
+        <th scope="col">{t('columns.lost')}</th>
+        <th scope="col">{t('splitBrain')}</th>
+        <th scope="col">{t('withoutQuorum')}</th>
+        <th scope="col">{t('skippedShort')}</th>
       </tr>
     </thead>
     <tbody>
@@ -35,27 +35,27 @@
         <tr>
           <th scope="row">{row.title}</th>
           {#if row.error !== null}
-            <td colspan="12" class="error text-soft">{words.cannot}: {row.error}</td>
+            <td colspan="12" class="error text-soft">{t('cannot')}: {row.error}</td>
           {:else}
             {@const { everybody: tally, splitBrain, withoutQuorum } = row.scorecard}
             <td>
               <span class="verdict"
                 ><VerdictMark verdict={row.linearizable.verdict} />
                 {row.bots !== null && row.linearizable.verdict === 'vacuous'
-                  ? words.tooLittle
-                  : words.verdict[row.linearizable.verdict]}</span
+                  ? t('tooLittle')
+                  : t(`verdict.${row.linearizable.verdict}`)}</span
               >
             </td>
-            <td>{words.share(tally.availability)}</td>
+            <td>{shareText(tally.availability)}</td>
             <td>{tally.ok}</td>
             <td>{tally.fail}</td>
             <td>{tally.info}</td>
             <td>{tally.late}</td>
-            <td>{words.latency(tally.median)}</td>
-            <td class={{ bad: tally.stale > 0 }}>{words.staleCount(tally.stale, row.gap)}</td>
+            <td>{durationText(tally.median)}</td>
+            <td class={{ bad: tally.stale > 0 }}>{staleCountText(tally.stale, row.gap)}</td>
             <td class={{ bad: tally.lost > 0 }}>{tally.lost}</td>
-            <td>{words.times(totalDuration(splitBrain), splitBrain.length)}</td>
-            <td>{words.times(totalDuration(withoutQuorum), withoutQuorum.length)}</td>
+            <td>{timesText(totalDuration(splitBrain), splitBrain.length)}</td>
+            <td>{timesText(totalDuration(withoutQuorum), withoutQuorum.length)}</td>
             <td>{row.skipped}</td>
           {/if}
         </tr>

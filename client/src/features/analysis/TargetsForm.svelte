@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { TargetResult, ServiceTargets } from '#shared/checker/scorecard.ts';
   import type { Analysis } from './analysis.svelte.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import VerdictMark from './VerdictMark.svelte';
 
   /** The service targets that a class sets in advance, and whether they were met. */
@@ -24,13 +24,13 @@
 
 {#snippet outcome(which: TargetResult | null)}
   {#if which !== null}
-    <span class="outcome"><VerdictMark verdict={marks[which]} /> {words.kept[which]}</span>
+    <span class="outcome"><VerdictMark verdict={marks[which]} /> {t(`kept.${which}`)}</span>
   {/if}
 {/snippet}
 
 <div class="v-stack gap-1 text-s">
   <label>
-    <span>{words.availabilityAim}</span>
+    <span>{t('availabilityAim')}</span>
     <input
       type="number"
       min="0"
@@ -46,7 +46,7 @@
     {@render outcome(kept.availability)}
   </label>
   <label>
-    <span>{words.windowAim}</span>
+    <span>{t('windowAim')}</span>
     <input
       type="number"
       min="0"

@@ -2,10 +2,10 @@
   import type { ConsistencyVerdict } from '#shared/analysis/judge.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
-  import { clockTime } from '../../text/format.ts';
-  import { judgeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import VerdictMark from './VerdictMark.svelte';
   import type { DrawWitness } from './witness.ts';
+  import { modelsText, timeText } from './analysis-text.ts';
 
   /** The verdict of each model on the run, the strictest first, with the operations that broke it, and when. */
   type Props = {
@@ -34,21 +34,23 @@
       <details>
         <summary>
           <VerdictMark verdict={shown} />
-          <span class="name text-strong">{words.consistencies[verdict.consistency]}</span>
+          <span class="name text-strong">{t(`consistencies.${verdict.consistency}`)}</span>
           <span class="word">
-            {isComing(verdict) ? words.holdsSoFar : words.verdict[shown]}
+            {isComing(verdict) ? t('holdsSoFar') : t(`verdict.${shown}`)}
             {#if verdict.at !== null}
               <span class="tabular">
-                {isComing(verdict) ? words.brokenLater(verdict.at) : words.brokenAt(verdict.at)}
+                {isComing(verdict)
+                  ? t('brokenLater', { time: timeText(verdict.at) })
+                  : t('brokenAt', { time: timeText(verdict.at) })}
               </span>
             {/if}
           </span>
         </summary>
         <div class="body v-stack">
-          <p class="text-soft">{words.meanings[verdict.consistency]}</p>
+          <p class="text-soft">{t(`meanings.${verdict.consistency}`)}</p>
           {#if verdict.story !== null}<p class="story">{name(verdict.story)}</p>{/if}
           {#if verdict.witness.length > 0}
-            <h4 class="text-xs text-soft">{words.witness}</h4>
+            <h4 class="text-xs text-soft">{t('witness')}</h4>
             <Timeline
               timeline={drawWitness(verdict.witness, verdict.consistency === 'linearizable')}
               isList
@@ -57,14 +59,18 @@
           {/if}
           {#if verdict.at !== null && onseek !== null}
             {@const broken = verdict.at}
-            <button onclick={() => onseek(broken)}>{clockTime(broken)}</button>
+            <button onclick={() => onseek(broken)}>{timeText(broken)}</button>
           {/if}
         </div>
       </details>
     </li>
   {/each}
-  {#if open.length > 0}{@render folded('unknown', words.notDecided(open), open)}{/if}
-  {#if untested.length > 0}{@render folded('vacuous', words.notTestedModels(untested.length), untested)}{/if}
+  {#if open.length > 0}{@render folded('unknown', t('notDecided', { models: modelsText(open) }), open)}{/if}
+  {#if untested.length > 0}{@render folded(
+      'vacuous',
+      t('notTestedModels', { count: untested.length }),
+      untested,
+    )}{/if}
 </ul>
 
 {#snippet folded(
@@ -80,7 +86,9 @@
       </summary>
       <div class="body v-stack">
         {#each [...new Set(models.map(({ reason }) => reason))] as reason (reason)}
-          <p>{words.openFor(reason, models)}</p>
+          <p>
+            {t('openFor', { models: modelsText(models.filter((model) => model.reason === reason)), reason })}
+          </p>
         {/each}
       </div>
     </details>

@@ -1,12 +1,15 @@
 import { ANSWER_MAX } from '#shared/checker/served.ts';
 import { outcomeClassOf, servedClassOf } from '#shared/describe/outcome.ts';
 import { isAdministration, type OperationRecord } from '#shared/sim/operation.ts';
-import { judgeWords as words } from './words.ts';
+import { t } from './messages.ts';
 import { answerText, operationText } from '../../text/operations.ts';
 import type { RunJudgement } from '#shared/analysis/judge.ts';
+import { ANSWER_SECONDS } from './analysis-text.ts';
 
 /** The name of the student who sent each operation, by operation id. */
 export type Names = Readonly<Record<string, string>>;
+
+const COLUMNS = ['at', 'node', 'person', 'operation', 'outcome', 'took', 'mark', 'available'] as const;
 
 /** The released CSV format names an outcome by its class. */
 function exportedOutcome(operation: OperationRecord): string {
@@ -27,15 +30,17 @@ export function operationRows(
   const isDown = new Set(down);
   const rows = operations.map((operation) => {
     const { id, node, invoked, returned } = operation;
-    const mark = isLost.has(id) ? words.anomalies.lost : isStale.has(id) ? words.anomalies.stale : '';
+    const mark = isLost.has(id) ? t('anomalies.lost') : isStale.has(id) ? t('anomalies.stale') : '';
     const text = describeOutcome(operation);
     const took = returned === null ? '' : String(returned - invoked);
     const served = isDown.has(id) ? 'down' : isLate.has(id) ? 'late' : servedClassOf(operation);
     const waitedForHeal = served === 'late' && returned !== null && returned - invoked <= ANSWER_MAX;
-    const counts = isAdministration(operation.kind) ? '' : words.countsAs[waitedForHeal ? 'waited' : served];
+    const counts = isAdministration(operation.kind)
+      ? ''
+      : t(`countsAs.${waitedForHeal ? 'waited' : served}`, { seconds: ANSWER_SECONDS });
     return [String(invoked), node, names?.[id] ?? '', operationText(operation), text, took, mark, counts];
   });
-  const table = [[...words.reportColumns], ...rows];
+  const table = [COLUMNS.map((column) => t(`csv.${column}`)), ...rows];
   // Without names there is no column for them.
   return names === null ? table.map((row) => row.filter((_, index) => index !== 2)) : table;
 }

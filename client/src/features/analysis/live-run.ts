@@ -16,7 +16,7 @@ import {
   type RunJudgement,
   type ConsistencyVerdict,
 } from '#shared/analysis/judge.ts';
-import { verdictReasons } from './verdict-words.ts';
+import { t } from './reasons/messages.ts';
 
 /** What changed in a class since the last update. `at`: an operation's index among all of the class's operations. */
 export type LiveUpdate = Omit<AnalysedRun, 'operations' | 'intervals'> & {
@@ -116,11 +116,11 @@ export class LiveRun {
     const base = { consistency: 'linearizable', at: null, story: null, witness: [] } as const;
     switch (finding.kind) {
       case 'ok':
-        return { ...base, verdict: 'ok', reason: verdictReasons.validSoFar };
+        return { ...base, verdict: 'ok', reason: t('validSoFar') };
       case 'vacuous':
-        return { ...base, verdict: 'vacuous', reason: verdictReasons.noReads };
+        return { ...base, verdict: 'vacuous', reason: t('noReads') };
       case 'undecided':
-        return { ...base, verdict: 'unknown', reason: verdictReasons.needsFullHistory };
+        return { ...base, verdict: 'unknown', reason: t('needsFullHistory') };
       case 'violated': {
         const { at, operations } = finding;
         const story = describeWitness('kv', operations, partitionsIn(intervals));
@@ -128,7 +128,7 @@ export class LiveRun {
         return {
           ...base,
           verdict: 'violated',
-          reason: verdictReasons.noValidOrder,
+          reason: t('noValidOrder'),
           at,
           story,
           witness,

@@ -11,7 +11,7 @@ import type { Difference } from '#shared/recording/first-difference.ts';
 import { NO_CHANGE, whatIf, type Change } from '#shared/recording/what-if.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { judgeScript, runOf, type AnalysisResult, type Script } from '#shared/analysis/analysed-run.ts';
-import { verdictReasons } from './verdict-words.ts';
+import { t } from './reasons/messages.ts';
 
 /** A changed run beside the original. */
 export type OtherRun = AnalysisResult & {
@@ -181,9 +181,7 @@ function weigh(judgement: RunJudgement, operations: readonly OperationRecord[], 
   );
   if (reads.length >= READS_MIN) return judgement;
   const verdicts = judgement.verdicts.map((verdict): ConsistencyVerdict => {
-    return verdict.verdict === 'ok'
-      ? { ...verdict, verdict: 'vacuous', reason: verdictReasons.tooFewReads }
-      : verdict;
+    return verdict.verdict === 'ok' ? { ...verdict, verdict: 'vacuous', reason: t('tooFewReads') } : verdict;
   });
   return { ...judgement, verdicts };
 }

@@ -5,7 +5,7 @@ import { outcomeMeaning } from '#shared/describe/outcomes/outcome-text.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import type { System } from '#shared/systems/system.ts';
 import { systemFor } from '#shared/systems/system.ts';
-import { judgeWords as words } from './words.ts';
+import { t } from './messages.ts';
 import type { RunJudgement } from '#shared/analysis/judge.ts';
 
 /** A request's outcome, unless the analysis found that its answer was wrong. */
@@ -65,6 +65,6 @@ function whyOf(operation: OperationRecord, truth: Truth, system: System): string
       return entry?.when ?? outcomeMeaning(truth);
     }
     default:
-      return words.truthReasons[truth];
+      return t(`truthReasons.${truth}`);
   }
 }

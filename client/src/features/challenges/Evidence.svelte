@@ -10,8 +10,8 @@
   import { playRun } from './run/chapters.ts';
   import RunPlayer from './run/RunPlayer.svelte';
   import { witnessOf } from './run/witness.ts';
-  import { runWords } from './run/words.ts';
-  import { challengeWords as words } from './words.ts';
+  import { t as runText } from './run/messages.ts';
+  import { t } from './messages.ts';
 
   /** A report's failing run, or the two runs of the proof, on the stage and as timelines. */
   const { report }: { readonly report: Report } = $props();
@@ -40,21 +40,23 @@
 
 {#if hasPicture}
   <div><RunPlayer runs={runs.map(({ chapters }) => chapters)} /></div>
-  {#if unshownKey !== undefined}<p class="text-xs text-soft">{words.noCopies(unshownKey)}</p>{/if}
+  {#if unshownKey !== undefined}<p class="text-xs text-soft">
+      {t('noCopies', { call: `node.show({ ${unshownKey}: value })` })}
+    </p>{/if}
 {/if}
 <div class="runs" bind:clientWidth={width}>
   {#each runs as { example, chapters, witness, notes }, index (index)}
     <div class="run v-stack contained">
       {#if witness !== null}
-        <h3 class="text-m">{isPair ? runWords.run(index + 1) : words.witness}</h3>
-        {#if isPair}<p>{example.failure?.summary ?? words.rightByChance}</p>{/if}
+        <h3 class="text-m">{isPair ? runText('run', { number: index + 1 }) : t('witness')}</h3>
+        {#if isPair}<p>{example.failure?.summary ?? t('rightByChance')}</p>{/if}
         <div class:lanes={!isList} style:--lanes={witness.lanes.length + Number(witness.copy !== null)}>
           <Timeline timeline={witness} {isList} />
         </div>
       {/if}
       {#if notes.length > 0}
         <details open={witness === null}>
-          <summary>{words.notes(notes.length)}</summary>
+          <summary>{t('notes', { count: notes.length })}</summary>
           <ul translate="no" class="mono text-xs text-soft">
             {#each notes as note, i (i)}<li>{note}</li>{/each}
           </ul>
@@ -62,12 +64,12 @@
       {/if}
       {#if chapters.length > 0}
         <details>
-          <summary>{words.steps(example.schedule.steps.length)}</summary>
+          <summary>{t('steps', { count: example.schedule.steps.length })}</summary>
           <ol>
             {#each example.schedule.steps as step, i (i)}<li>{describeStep(step)}</li>{/each}
           </ol>
         </details>
-        <div><Button size="s" onclick={() => save(example, index)}>{words.saveRecording}</Button></div>
+        <div><Button size="s" onclick={() => save(example, index)}>{t('saveRecording')}</Button></div>
       {/if}
     </div>
   {/each}

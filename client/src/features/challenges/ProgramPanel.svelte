@@ -4,7 +4,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { saveText } from '../../ui/download.ts';
   import CodeEditor from './editor/CodeEditor.svelte';
-  import { challengeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { Workspace } from './workspace.svelte.ts';
 
   /** The editor and its buttons. */
@@ -25,7 +25,7 @@
   <CodeEditor
     source={draft.source}
     snapshot={workspace.editor}
-    label={words.editor}
+    label={t('editor')}
     crashLine={result?.source === draft.source ? result.report.line : null}
     onchange={(source) => (draft.source = source)}
     onsubmit={ontest}
@@ -36,29 +36,33 @@
       tone={progress === null ? 'primary' : 'plain'}
       onclick={progress === null ? ontest : () => tester.cancel()}
     >
-      {progress === null ? words.test : words.cancel}
+      {progress === null ? t('test') : t('cancel')}
     </Button>
     {#if progress === null}
-      <p class="keys">{words.keys}</p>
+      <p class="keys">{t('keys')}</p>
       <Button
         tone="quiet"
         size="s"
         onclick={() => saveText(`${challenge}.js`, 'text/javascript', draft.source)}
       >
-        {words.download}
+        {t('download')}
       </Button>
-      <Button tone="quiet" size="s" onclick={() => (isResetting = true)}>{words.reset.action}</Button>
+      <Button tone="quiet" size="s" onclick={() => (isResetting = true)}>{t('reset.action')}</Button>
     {:else}
-      <label class="tabular">{words.progress(progress)}<progress value={progress.share}></progress></label>
+      <label class="tabular"
+        >{progress.phase === 'shrinking' ? t('shrinking') : t('searching', { runs: progress.runs })}<progress
+          value={progress.share}
+        ></progress></label
+      >
     {/if}
   </div>
-  {#if tester.error !== null}<p role="alert">{words.testFailed(tester.error)}</p>{/if}
-  {#if draft.isUnstored}<p role="alert">{words.unstored}</p>{/if}
+  {#if tester.error !== null}<p role="alert">{t('testFailed', { message: tester.error })}</p>{/if}
+  {#if draft.isUnstored}<p role="alert">{t('unstored')}</p>{/if}
 </div>
 
-<Dialog title={words.reset.title} bind:open={isResetting}>
-  <p>{words.reset.text}</p>
-  <Button tone="danger" onclick={reset}>{words.reset.confirm}</Button>
+<Dialog title={t('reset.title')} bind:open={isResetting}>
+  <p>{t('reset.text')}</p>
+  <Button tone="danger" onclick={reset}>{t('reset.confirm')}</Button>
 </Dialog>
 
 <style>

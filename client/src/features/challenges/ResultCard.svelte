@@ -3,7 +3,7 @@
   import type { Report } from '#shared/challenges/report.ts';
   import { RULES } from '#shared/challenges/rules.ts';
   import Evidence from './Evidence.svelte';
-  import { challengeWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   type Props = { readonly report: Report; readonly isOutdated: boolean; readonly afterPass?: Snippet };
   const { report, isOutdated, afterPass }: Props = $props();
@@ -23,14 +23,14 @@
   }
 </script>
 
-<section class="card v-stack contained gap-3" aria-label={words.result} {@attach reveal}>
+<section class="card v-stack contained gap-3" aria-label={t('result')} {@attach reveal}>
   <header class={verdict}>
-    <h2 class="text-l text-fail">{words.verdicts[verdict]}</h2>
+    <h2 class="text-l text-fail">{t(`verdicts.${verdict}`)}</h2>
     <p>{report.summary}</p>
   </header>
-  {#if isOutdated}<p class="text-s text-soft">{words.outdated}</p>{/if}
+  {#if isOutdated}<p class="text-s text-soft">{t('outdated')}</p>{/if}
   {#if verdict === 'passes'}{@render afterPass?.()}{/if}
-  {#if isProof}<p>{words.proof}</p>{/if}
+  {#if isProof}<p>{t('proof')}</p>{/if}
   <Evidence {report} />
 </section>
 

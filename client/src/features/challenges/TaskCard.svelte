@@ -2,10 +2,21 @@
   import type { Task } from '#shared/challenges/tasks.ts';
   import Button from '../../ui/Button.svelte';
   import { serverPath } from '../../ui/server-path.ts';
-  import { challengeWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A challenge's task, the API, and hints on request. */
   let { task, hintsShown = $bindable() }: { readonly task: Task; hintsShown: number } = $props();
+
+  const API = [
+    ['node.id, node.peers, node.all', 'names'],
+    ['node.on(type, handler)', 'on'],
+    ['node.send(to, body)', 'send'],
+    ['node.ask(to, body, ms = 1000)', 'ask'],
+    ['throw { code, text }', 'throw'],
+    ['node.show(table)', 'show'],
+    ['setTimeout, setInterval, Date.now', 'time'],
+    ['console.error(…)', 'notes'],
+  ] as const;
 </script>
 
 {#snippet marked(text: string)}
@@ -16,16 +27,16 @@
 <div class="task v-stack contained">
   {#each task.text as paragraph, i (i)}<p>{@render marked(paragraph)}</p>{/each}
   <details>
-    <summary>{words.api.title}</summary>
+    <summary>{t('api.title')}</summary>
     <dl>
-      {#each words.api.entries as [name, meaning] (name)}
+      {#each API as [name, key] (key)}
         <dt><code translate="no">{name}</code></dt>
-        <dd class="text-s text-soft">{meaning}</dd>
+        <dd class="text-s text-soft">{t(`api.${key}`)}</dd>
       {/each}
     </dl>
-    <a href={serverPath('/manual/reference/challenges.html')} target="_blank">{words.api.more}</a>
+    <a href={serverPath('/manual/reference/challenges.html')} target="_blank">{t('api.more')}</a>
   </details>
-  <ol class="v-stack contained" aria-label={words.hints} aria-live="polite">
+  <ol class="v-stack contained" aria-label={t('hints')} aria-live="polite">
     {#each task.hints.slice(0, hintsShown) as hint, i (i)}<li class="callout tint-info">
         {@render marked(hint)}
       </li>{/each}
@@ -33,7 +44,7 @@
   {#if hintsShown < task.hints.length}
     <div>
       <Button size="s" onclick={() => hintsShown++}
-        >{words.showHint(hintsShown + 1, task.hints.length)}</Button
+        >{t('showHint', { number: hintsShown + 1, count: task.hints.length })}</Button
       >
     </div>
   {/if}

@@ -6,7 +6,7 @@
   import ProgramPanel from './ProgramPanel.svelte';
   import ResultCard from './ResultCard.svelte';
   import TaskCard from './TaskCard.svelte';
-  import { challengeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import type { Workspace } from './workspace.svelte.ts';
 
   /** One challenge: its task, the editor and the latest result. Create a new one for another challenge. */
@@ -32,7 +32,7 @@
     const report = await tester.test(source);
     if (report === null) return;
     workspace.isTaskOpen = false;
-    announce(`${words.verdicts[report.verdict]}. ${report.summary}`);
+    announce(`${t(`verdicts.${report.verdict}`)}. ${report.summary}`);
     draft.recordTest(source, report.verdict);
   }
 </script>
@@ -49,7 +49,7 @@
     <details class="card" bind:open={workspace.isTaskOpen}>
       <summary
         ><h1>{task.title}</h1>
-        <span class="text-s text-soft">{words.taskAndHints}</span></summary
+        <span class="text-s text-soft">{t('taskAndHints')}</span></summary
       >
       <TaskCard {task} bind:hintsShown={workspace.hintsShown} />
     </details>

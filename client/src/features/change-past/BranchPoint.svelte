@@ -1,6 +1,6 @@
 <script lang="ts">
   import { clockTime } from '../../text/format.ts';
-  import { judgeWords as words } from '../analysis/words.ts';
+  import { t as analysisText } from '../analysis/messages.ts';
   import type { KeyMoment } from '../../moments/key-moments.ts';
   import Button from '../../ui/Button.svelte';
 
@@ -19,22 +19,24 @@
 </script>
 
 <fieldset class="h-stack h-wrap">
-  <legend>{words.differentFrom}</legend>
-  <output class="tabular">{from === 0 ? words.theBeginning : clockTime(from)}</output>
+  <legend>{analysisText('differentFrom')}</legend>
+  <output class="tabular">{from === 0 ? analysisText('theBeginning') : clockTime(from)}</output>
   <Button size="s" disabled={Math.floor(at) === from} onclick={() => onchange(Math.floor(at))}>
-    {words.fromHere(at)}
+    {analysisText('fromHere', { time: clockTime(at) })}
   </Button>
-  <Button size="s" disabled={from === 0} onclick={() => onchange(0)}>{words.fromTheBeginning}</Button>
+  <Button size="s" disabled={from === 0} onclick={() => onchange(0)}
+    >{analysisText('fromTheBeginning')}</Button
+  >
   {#if turns.length > 0}
     <select
-      aria-label={words.turningPoint}
+      aria-label={analysisText('turningPoint')}
       value=""
       onchange={({ currentTarget }) => {
         onchange(Number(currentTarget.value));
         currentTarget.value = '';
       }}
     >
-      <option value="" disabled>{words.turningPoint}</option>
+      <option value="" disabled>{analysisText('turningPoint')}</option>
       {#each turns as turn, index (index)}
         <option value={Math.floor(turn.at)}>{clockTime(turn.at)} {turn.text}</option>
       {/each}

@@ -9,7 +9,7 @@
   import { FaultList } from '../../moments/faults.ts';
   import type { KeyMoment } from '../../moments/key-moments.ts';
   import Button from '../../ui/Button.svelte';
-  import { judgeWords as words } from '../analysis/words.ts';
+  import { t as analysisText } from '../analysis/messages.ts';
   import SettingFields from '../cluster-setup/SettingFields.svelte';
   import BranchPoint from './BranchPoint.svelte';
   import type { ChangedRun } from './changed-run.svelte.ts';
@@ -102,18 +102,18 @@
 
 <div class="v-stack contained gap-3 text-s" lang="en">
   <label class="h-stack text-strong">
-    <span>{words.system}</span>
+    <span>{analysisText('system')}</span>
     <select
       value={system}
       onchange={({ currentTarget }) => setSystem(switchTo(header, currentTarget.value, from))}
     >
       {#each systems as { id, title } (id)}
-        <option value={id}>{id === header.system ? words.asRecorded(title) : title}</option>
+        <option value={id}>{id === header.system ? analysisText('asRecorded', { title }) : title}</option>
       {/each}
     </select>
   </label>
   <details>
-    <summary>{words.knobs}</summary>
+    <summary>{analysisText('knobs')}</summary>
     {#key system}
       <SettingFields
         {knobs}
@@ -125,7 +125,7 @@
   </details>
   {#if faults.length > 0}
     <fieldset>
-      <legend>{words.faults}</legend>
+      <legend>{analysisText('faults')}</legend>
       <FaultChoice entries={faults} {edits} {from} {end} onchange={setEntry} />
     </fieldset>
   {/if}
@@ -137,18 +137,18 @@
         onchange={({ currentTarget }) =>
           replace(({ kind }) => kind === 'rule', currentTarget.checked ? { kind: 'rule', at: from } : null)}
       />
-      {words.followRule(departures.length)}
+      {analysisText('followRule', { count: departures.length })}
     </label>
     <details>
-      <summary>{words.singleDecisions}</summary>
+      <summary>{analysisText('singleDecisions')}</summary>
       <FaultChoice entries={departures} {moves} {edits} {from} {end} onchange={setEntry} />
     </details>
   {/if}
   <!-- A large cluster's nodes are too small to tap. -->
   <details>
-    <summary>{words.anyNode}</summary>
+    <summary>{analysisText('anyNode')}</summary>
     <div class="h-wrap">
-      <select aria-label={words.anyNode} bind:value={chosenNode}>
+      <select aria-label={analysisText('anyNode')} bind:value={chosenNode}>
         {#each header.nodes as node (node)}<option>{node}</option>{/each}
       </select>
       {#each ['crash', 'restart', 'isolate'] as const as kind (kind)}
@@ -162,10 +162,10 @@
     </div>
   </details>
   <details>
-    <summary>{words.laterStart}</summary>
+    <summary>{analysisText('laterStart')}</summary>
     <BranchPoint {at} {moments} {from} onchange={startAt} />
   </details>
-  {#if systemEdit !== undefined && from > 0}<p class="text-soft">{words.replaces}</p>{/if}
+  {#if systemEdit !== undefined && from > 0}<p class="text-soft">{analysisText('replaces')}</p>{/if}
   {#if changed.result !== null}
     {#key changed.result}<ExpertFigures {recording} outcome={changed.result} />{/key}
   {/if}

@@ -6,7 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import { Analysis } from '../analysis/analysis.svelte.ts';
   import SideBySide from '../analysis/SideBySide.svelte';
-  import { judgeWords as words } from '../analysis/words.ts';
+  import { t as analysisText } from '../analysis/messages.ts';
 
   /** The judge's verdicts on both runs. They take far longer than the totals, so they are computed on request. */
   const { recording, outcome }: { readonly recording: Recording; readonly outcome: ChangeOutcome } = $props();
@@ -27,15 +27,15 @@
 </script>
 
 {#if analysis.other !== null && analysis.analysed !== null}
-  <h3>{words.figures}</h3>
-  <p class="text-soft">{words.figuresScope}</p>
+  <h3>{analysisText('figures')}</h3>
+  <p class="text-soft">{analysisText('figuresScope')}</p>
   <SideBySide original={analysis.analysed} other={analysis.other} />
 {:else if analysis.work !== null}
   <div class="h-wrap">
-    <p class="text-soft">{words.working(Math.floor(100 * analysis.work.share))}</p>
-    <Button tone="quiet" onclick={() => analysis.stop()}>{words.stop}</Button>
+    <p class="text-soft">{analysisText('working', { percent: Math.floor(100 * analysis.work.share) })}</p>
+    <Button tone="quiet" onclick={() => analysis.stop()}>{analysisText('stop')}</Button>
   </div>
 {:else}
   {#if analysis.failure !== null}<p class="text-fail" role="alert">{analysis.failure}</p>{/if}
-  <div><Button onclick={judge}>{words.figures}</Button></div>
+  <div><Button onclick={judge}>{analysisText('figures')}</Button></div>
 {/if}

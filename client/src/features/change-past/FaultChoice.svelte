@@ -3,8 +3,10 @@
   import type { AppliedDecision } from '#shared/sim/decision.ts';
   import type { Entry } from '#shared/engine/command.ts';
   import type { Edit } from '#shared/what-if/edit.ts';
-  import { judgeWords as words } from '../analysis/words.ts';
+  import { t as analysisText } from '../analysis/messages.ts';
   import { describeCommand } from '../../text/commands.ts';
+  import { moveText } from '../../text/decisions.ts';
+  import { clockTime } from '../../text/format.ts';
 
   /** The faults of a recording: each can be left out, or come at another time; one that stands already can end. */
   type Props = {
@@ -34,7 +36,8 @@
 <ul>
   {#each entries as entry (entry.seq)}
     {@const move = moveOf(entry, moves)}
-    {@const text = move === undefined ? describeCommand(entry.command) : words.choiceAt(move)}
+    {@const text =
+      move === undefined ? describeCommand(entry.command) : `${clockTime(move.opened)} ${moveText(move)}`}
     {@const edit = edits.findLast((one) => 'seq' in one && one.seq === entry.seq)}
     {@const isOut = edit !== undefined && edit.kind !== 'move'}
     <li class={['h-stack', { out: isOut }]}>
@@ -44,7 +47,7 @@
           checked={isOut}
           onchange={({ currentTarget }) => leaveOut(entry, currentTarget.checked)}
         />
-        <span>{entry.at < from ? words.endsThen(text) : text}</span>
+        <span>{entry.at < from ? analysisText('endsThen', { fault: text }) : text}</span>
       </label>
       {#if entry.at >= from && entry.command.kind !== 'decide'}<input
           type="number"
@@ -52,7 +55,7 @@
           max={end / 1000}
           step="0.1"
           disabled={isOut}
-          aria-label={words.faultTime(text)}
+          aria-label={analysisText('faultTime', { fault: text })}
           value={(edit?.kind === 'move' ? edit.at : entry.at) / 1000}
           onchange={({ currentTarget }) => reschedule(entry, currentTarget.valueAsNumber)}
         />

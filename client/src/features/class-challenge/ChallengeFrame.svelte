@@ -3,7 +3,8 @@
   import type { Point, ChallengeRound } from '#shared/challenges/class/round.ts';
   import { TASKS } from '#shared/challenges/tasks.ts';
   import Frame from '../slides/Frame.svelte';
-  import { plotWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { partitionText, scoreText } from './round-text.ts';
 
   /** The frame around the class's plot or, with a `point`, around its run. */
   type Props = Pick<ComponentProps<typeof Frame>, 'join' | 'isPage' | 'children'> & {
@@ -13,8 +14,8 @@
   const { round, point, ...frame }: Props = $props();
 
   const text = $derived(
-    point === null ? words.partition(round) : `${words.wholeRun} ${words.score(round, point)}`,
+    point === null ? partitionText(round) : `${t('wholeRun')} ${scoreText(round, point)}`,
   );
 </script>
 
-<Frame where={[words.name, TASKS[round.challenge].title]} headline={{ text }} {...frame} />
+<Frame where={[t('name'), TASKS[round.challenge].title]} headline={{ text }} {...frame} />

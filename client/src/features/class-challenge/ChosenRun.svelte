@@ -7,7 +7,7 @@
   import { retryLoad } from '../../net/retry-load.ts';
   import { playRun, type Seek } from '../challenges/run/chapters.ts';
   import RunPlayer from '../challenges/run/RunPlayer.svelte';
-  import { plotWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Replays the messages behind a point of the plot. Create a new one for another point. */
   type Props = {
@@ -33,12 +33,12 @@
 
 <div class="run">
   {#await loading}
-    <p>{words.loading}</p>
+    <p>{t('loading')}</p>
   {:then { chapters, isAbridged }}
     <RunPlayer runs={[chapters]} {seek} {onseek} />
-    {#if isAbridged}<p>{words.abridged}</p>{/if}
+    {#if isAbridged}<p>{t('abridged')}</p>{/if}
   {:catch}
-    <p role="alert">{words.loadFailed}</p>
+    <p role="alert">{t('loadFailed')}</p>
   {/await}
   {@render children?.()}
 </div>

@@ -3,7 +3,8 @@
   import { requestCount } from '#shared/challenges/class/round-schedule.ts';
   import PlotAxes from '../slides/PlotAxes.svelte';
   import { spotsOf } from './spots.ts';
-  import { plotWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { scoreText } from './round-text.ts';
 
   /** The class's programs by requests answered and stale reads. Each marker is a button. */
   type Props = { readonly plot: Plot; readonly onchoose: (point: Point) => void };
@@ -34,22 +35,22 @@
 </script>
 
 <div class="plot">
-  <PlotAxes xLabel={words.answered} yLabel={words.staleReads}>
+  <PlotAxes xLabel={t('answered')} yLabel={t('staleReads')}>
     <div class="panel">
-      <div class="area tabular text-soft text-strong" role="group" aria-label={words.plot}>
-        <div class="band available tint-ok text-ok"><b>{words.available}</b></div>
-        <div class="band fresh tint-ok text-ok"><b>{words.fresh}</b></div>
+      <div class="area tabular text-soft text-strong" role="group" aria-label={t('plot')}>
+        <div class="band available tint-ok text-ok"><b>{t('available')}</b></div>
+        <div class="band fresh tint-ok text-ok"><b>{t('fresh')}</b></div>
         {#each ticks(staleMax) as tick (tick)}
           <div class="rule" aria-hidden="true" style:bottom={y(tick)}><span>{tick}</span></div>
         {/each}
         {#each ticks(requests) as tick (tick)}
           <span class="tick" aria-hidden="true" style:left={x(tick)}>{tick}</span>
         {/each}
-        <div class="ideal" aria-hidden="true">★<b>{words.ideal}</b></div>
+        <div class="ideal" aria-hidden="true">★<b>{t('ideal')}</b></div>
         {#each spotsOf(points) as { key, points: here } (key)}
           <button
             type="button"
-            aria-label="{words.programs(here.length)}: {words.score(round, here[0])}"
+            aria-label="{t('programs', { count: here.length })}: {scoreText(round, here[0])}"
             style:left={x(here[0].answered + lean(here[0]))}
             style:bottom={y(here[0].staleReads)}
             style:--size="{1.3 + Math.sqrt((here.length - 1) / points.length) * 1.2}em"
@@ -57,12 +58,12 @@
             onclick={() => onchoose(here[0])}>{here.length}</button
           >
         {:else}
-          <p class="empty">{words.empty}</p>
+          <p class="empty">{t('empty')}</p>
         {/each}
       </div>
     </div>
   </PlotAxes>
-  <p class="legend"><b>{words.programs(points.length)}.</b> {words.legend}</p>
+  <p class="legend"><b>{t('programs', { count: points.length })}.</b> {t('legend')}</p>
 </div>
 
 <style>

@@ -5,17 +5,18 @@
   import { operationRows, toCsv, type Names } from '../analysis/csv.ts';
   import type { AnalysisResult, Script } from '#shared/analysis/analysed-run.ts';
   import { saveText } from '../../ui/download.ts';
-  import { judgeWords as words } from '../analysis/words.ts';
+  import { t as analysisText } from '../analysis/messages.ts';
   import type { QuestionView } from '../../text/questions.ts';
   import { fetchQuestions } from '../../net/questions.ts';
   import { ownRoomOf } from '../../net/recordings.ts';
   import { composeClass, composeRun, composeStory, fetchPlayer } from './compose.ts';
   import { reportHtml } from './report.ts';
   import { requesterNames } from './requester-names.ts';
-  import { reportWords } from './words.ts';
+  import { t } from './messages.ts';
   import Button from '../../ui/Button.svelte';
   import { classPath } from '../../ui/router.ts';
   import { toasts } from '../../ui/toast-list.svelte.ts';
+  import { inEnglish } from '#shared/text/catalogue.ts';
 
   /** A class's report and a run's operations, as files. Names go in only where they are known and ticked. */
   type Props = {
@@ -61,7 +62,7 @@
     const stored = recording?.entries ?? [];
     const entries = [...stored, ...script.entries.filter(({ seq }) => seq > stored.length)];
     if (entries.at(-1)?.seq === entries.length) return requesterNames(entries, names);
-    toasts.show(reportWords.namesFailed, 'fail');
+    toasts.show(t('namesFailed'), 'fail');
     return {};
   }
 
@@ -73,11 +74,11 @@
     const composed = isStored ? await composeClass(name, own) : { runs: [own], isPartial: false };
     const story = await composeStory(isStored ? name : null, recording);
     const [runs, isPartial] = [composed.runs, composed.isPartial || story === null];
-    if (isPartial) toasts.show(reportWords.partial, 'fail');
+    if (isPartial) toasts.show(t('partial'), 'fail');
     const player = await fetchPlayer(runs).catch(() => null);
-    if (player === null || recording === null) toasts.show(words.withoutReplay, 'fail');
+    if (player === null || recording === null) toasts.show(analysisText('withoutReplay'), 'fail');
     const questions = await loadQuestions(withNames);
-    if (questions === null) toasts.show(reportWords.questionsFailed, 'fail');
+    if (questions === null) toasts.show(t('questionsFailed'), 'fail');
     saveText(
       `${name}.html`,
       'text/html',
@@ -91,22 +92,22 @@
     saveText(
       `${name}.csv`,
       'text/csv',
-      toCsv(operationRows(analysed.operations, analysed.judgement, requesters)),
+      toCsv(inEnglish(() => operationRows(analysed.operations, analysed.judgement, requesters))),
     );
   }
 </script>
 
 <div class="h-stack h-wrap">
   {#if areNodesNamed || hasQuestions}
-    <label><input type="checkbox" bind:checked={withNames} /> {words.withNames}</label>
+    <label><input type="checkbox" bind:checked={withNames} /> {analysisText('withNames')}</label>
   {/if}
   <Button disabled={preparing} onclick={() => void saveReport()}>
-    {preparing ? words.preparing : words.report}
+    {preparing ? analysisText('preparing') : analysisText('report')}
   </Button>
-  <Button onclick={() => void saveCsv()}>{words.csv}</Button>
+  <Button onclick={() => void saveCsv()}>{analysisText('csv')}</Button>
   {#if isStored}
     <Button tone="quiet" href={classPath(classroomOf(name), 'downloads')} target="_blank"
-      >{reportWords.classDownloads}</Button
+      >{t('classDownloads')}</Button
     >
   {/if}
 </div>

@@ -1,10 +1,10 @@
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { saveText } from '../../ui/download.ts';
 import { toasts } from '../../ui/toast-list.svelte.ts';
-import { judgeWords } from '../analysis/words.ts';
+import { t as analysisText } from '../analysis/messages.ts';
 import { composeClass, composeStory, fetchPlayer } from './compose.ts';
 import { reportHtml } from './report.ts';
-import { reportWords } from './words.ts';
+import { t } from './messages.ts';
 
 /** Saves the report of a stored class, and says what is missing from it. */
 export async function saveClassReport(id: string, questions: readonly PastQuestion[]): Promise<void> {
@@ -13,8 +13,8 @@ export async function saveClassReport(id: string, questions: readonly PastQuesti
     composeStory(id, null),
   ]);
   const isPartial = lacksRuns || story === null;
-  if (isPartial) toasts.show(reportWords.partial, 'fail');
+  if (isPartial) toasts.show(t('partial'), 'fail');
   const player = await fetchPlayer(runs).catch(() => null);
-  if (player === null) toasts.show(judgeWords.withoutReplay, 'fail');
+  if (player === null) toasts.show(analysisText('withoutReplay'), 'fail');
   saveText(`${id}.html`, 'text/html', reportHtml({ story, runs, isPartial, questions, player }));
 }

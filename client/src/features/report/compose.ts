@@ -15,6 +15,7 @@ import { loadComplete, loadPublic } from '../story/story-loader.svelte.ts';
 import type { EnclosedPlayer, ReportContent, ReportedRun, ReportedStory } from './content.ts';
 import { pack } from './packed.ts';
 import { serverPath } from '../../ui/server-path.ts';
+import { language } from '../../ui/language.svelte.ts';
 
 /** Adds a run's lesson and recording to its analysis. */
 export async function composeRun(
@@ -34,8 +35,14 @@ export async function composeStory(
   const story =
     typeof loaded !== 'string' ? loaded.story : loaded === 'none' ? await storyAlone(recording) : null;
   if (story === null) return null;
-  const sections = sectionsOf({ story, own: null }).filter(({ chapter }) => chapter !== null);
-  return { story, sections, ...(await renderStatic(sections)) };
+  // A report is in English, and the page's own components draw its story.
+  const restoreLanguage = language.keep();
+  try {
+    const sections = sectionsOf({ story, own: null }).filter(({ chapter }) => chapter !== null);
+    return { story, sections, ...(await renderStatic(sections)) };
+  } finally {
+    restoreLanguage();
+  }
 }
 
 async function storyAlone(recording: Recording | null): Promise<Story | null> {

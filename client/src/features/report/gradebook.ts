@@ -1,9 +1,10 @@
 import type { Gradebook, Mark } from '#shared/wire/gradebook.ts';
 import { toCsv } from '../analysis/csv.ts';
 import { partTitle } from './scope/scopes.ts';
-import { reportWords } from './words.ts';
+import { t } from './messages.ts';
+import { inEnglish } from '#shared/text/catalogue.ts';
 
-const words = reportWords.gradebook;
+const COLUMNS = ['student', 'questions', 'answered', 'first', 'final'] as const;
 
 /** Whether the CSV file would have more than names. */
 export function hasColumns({ questions, parts = [] }: Gradebook): boolean {
@@ -18,12 +19,10 @@ export function gradebookCsv({ questions, parts = [], students }: Gradebook): st
   const rounds = parts.filter(({ kind }) => kind === 'round');
   const hasIds = students.some(({ studentId }) => studentId !== undefined);
   const head = [
-    ...words.columns,
-    ...questions.map(({ number, lesson, text, isSuperseded }) =>
-      words.question(number, lesson, text, isSuperseded === true),
-    ),
-    ...(hasIds ? [words.studentId] : []),
-    ...rounds.map((round) => words.tookPart(partTitle(round))),
+    ...COLUMNS.map((column) => t(`gradebook.columns.${column}`)),
+    ...questions.map(questionHeading),
+    ...(hasIds ? [t('gradebook.studentId')] : []),
+    ...rounds.map((round) => t('gradebook.tookPart', { round: inEnglish(() => partTitle(round)) })),
   ];
   const rows = byName(students).map(({ name, studentId = '', marks, tookPart = [] }) => {
     return [
@@ -35,6 +34,16 @@ export function gradebookCsv({ questions, parts = [], students }: Gradebook): st
     ];
   });
   return toCsv([head, ...rows]);
+}
+
+function questionHeading({ number, lesson, text, isSuperseded }: Gradebook['questions'][number]): string {
+  const notes = [
+    ...(lesson === null ? [] : [lesson]),
+    ...(isSuperseded === true ? [t('gradebook.superseded')] : []),
+  ];
+  return notes.length === 0
+    ? t('gradebook.question', { number, text })
+    : t('gradebook.questionWithNotes', { number, notes: notes.join(', '), text });
 }
 
 export function byName(students: Gradebook['students']): Gradebook['students'] {

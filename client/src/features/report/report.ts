@@ -1,31 +1,35 @@
 import { capEvidenceOf } from '#shared/analysis/trade-off.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import { planOf } from '#shared/engine/engines.ts';
-import { LOCALE } from '../../text/format.ts';
-import { judgeWords as words } from '../analysis/words.ts';
+import { inEnglish, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
+import { t as analysisText } from '../analysis/messages.ts';
 import { capConclusion } from '../story/conclusion/trade-off-text.ts';
 import type { EnclosedPlayer, ReportContent, ReportedRun, ReportedStory } from './content.ts';
 import { escape } from '../../text/escape.ts';
 import { questionSection } from './questions.ts';
 import { runSection } from './run-section.ts';
 import { heading, table } from './tables.ts';
-import { reportWords } from './words.ts';
+import { t } from './messages.ts';
 
 /** One HTML file that holds everything itself: it opens from a disk, without a server and without a network. */
 export function reportHtml(content: ReportContent): string {
+  return inEnglish(() => documentOf(content));
+}
+
+function documentOf(content: ReportContent): string {
   const { story, runs, isPartial, questions, player } = content;
   const told = story?.story.chapters ?? [];
   const acts = [...new Set([...runs.map(actOf), ...[...told, ...questions].map(({ act }) => act)])].sort(
     (a, b) => a - b,
   );
   const only = runs.length === 1 && acts.length === 1 ? runs[0] : undefined;
-  const title = only === undefined ? reportWords.classTitle : singleRunTitle(only);
+  const title = only === undefined ? t('classTitle') : singleRunTitle(only);
   const parts = [
     only === undefined && story !== null ? overview(story) : '',
     ...acts.map((act) => actSection(act, content)),
   ];
   return `<!doctype html>
-<html lang="${LOCALE}">
+<html lang="${SOURCE_LANGUAGE}">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -38,9 +42,9 @@ ${player === null ? '' : `<style id="desk" media="not all">${player.style.replac
 <body>
 <article id="report">
 <h1>${escape(title)}</h1>
-${isPartial ? `<p><b>${reportWords.partial}</b></p>` : ''}
+${isPartial ? `<p><b>${t('partial')}</b></p>` : ''}
 ${parts.join('\n')}
-<footer>${words.reportFooter}</footer>
+<footer>${analysisText('reportFooter')}</footer>
 </article>
 ${player === null ? '' : enclosed(player, content)}
 </body>
@@ -54,11 +58,11 @@ function actOf({ script }: ReportedRun): number {
 
 function subjectOf({ script, lesson }: ReportedRun): string {
   const system = planOf(script.header).system.title;
-  return lesson === null ? system : reportWords.lessonTitle(lesson.title, system);
+  return lesson === null ? system : t('lessonTitle', { lesson: lesson.title, system });
 }
 
 function singleRunTitle(run: ReportedRun): string {
-  return run.lesson === null ? words.reportTitle(subjectOf(run)) : subjectOf(run);
+  return run.lesson === null ? analysisText('reportTitle', { system: subjectOf(run) }) : subjectOf(run);
 }
 
 /** Each chapter's result, as on the closing screens. */
@@ -75,7 +79,7 @@ function overview({ story, sections }: ReportedStory): string {
   const conclusion = shown === null ? '' : `<p>${capConclusion(shown)}</p>`;
   return rows.length === 0
     ? ''
-    : `<div class="detail">${table([reportWords.overview, ...rows])}${conclusion}</div>`;
+    : `<div class="detail">${table([[t('overview.chapter'), t('overview.result')], ...rows])}${conclusion}</div>`;
 }
 
 /** An act's chapters, and then the tables of its runs. It can have several systems, or nothing but questions. */
@@ -87,7 +91,7 @@ function actSection(act: number, content: ReportContent): string {
   const details = runs
     .filter((run) => actOf(run) === act)
     .flatMap((run, i) => [
-      heading(2, reportWords.details(subjectOf(run))),
+      heading(2, t('details', { subject: subjectOf(run) })),
       introduction(run, content),
       runSection(run, i === 0 ? questions : [], 3),
     ]);
@@ -99,11 +103,13 @@ function introduction(run: ReportedRun, { runs, player }: ReportContent): string
   const { header } = run.script;
   const { id, opened } = header;
   const date =
-    opened === null ? '' : new Date(opened).toLocaleString(LOCALE, { dateStyle: 'long', timeStyle: 'short' });
-  const facts = [date, planOf(header).workload.title, reportWords.cluster(locationOf(id).cluster)];
+    opened === null
+      ? ''
+      : new Date(opened).toLocaleString(SOURCE_LANGUAGE, { dateStyle: 'long', timeStyle: 'short' });
+  const facts = [date, planOf(header).workload.title, t('cluster', { number: locationOf(id).cluster })];
   const label = `<p>${escape(facts.filter((fact) => fact !== '').join(' · '))}</p>`;
   if (player === null || run.recording === null) return label;
-  return `${label}\n<p><a class="open" href="${replayHash(runs.indexOf(run))}">${escape(words.openReplay)}</a></p>`;
+  return `${label}\n<p><a class="open" href="${replayHash(runs.indexOf(run))}">${escape(analysisText('openReplay'))}</a></p>`;
 }
 
 function replayHash(index: number): string {

@@ -4,12 +4,13 @@ import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { momentsOf } from '../../moments/key-moments.ts';
 import { canvasNamer, type CanvasNamer } from '../../text/canvas-names.ts';
 import { clockTime } from '../../text/format.ts';
-import { judgeWords as words } from '../analysis/words.ts';
+import { t as analysisText } from '../analysis/messages.ts';
 import type { ReportedRun } from './content.ts';
 import { escape } from '../../text/escape.ts';
 import { questionSection } from './questions.ts';
 import { heading, list, operationTable, scoreTables, verdictTable } from './tables.ts';
-import { reportWords } from './words.ts';
+import { t } from './messages.ts';
+import { damageCauseText, noAnomaliesText } from '../analysis/analysis-text.ts';
 
 /** A round has dozens, which would fill pages between the chapters. */
 const UNFOLDED_ANOMALIES_MAX = 10;
@@ -18,34 +19,38 @@ const UNFOLDED_ANOMALIES_MAX = 10;
 export function runSection(run: ReportedRun, questions: readonly PastQuestion[], level: number): string {
   const { judgement } = run.analysed;
   const name = canvasNamer(run.analysed.operations, null);
-  const scope = isCanvas(run.script.header) ? `<p>${reportWords.wholeRecording}</p>` : '';
+  const scope = isCanvas(run.script.header) ? `<p>${t('wholeRecording')}</p>` : '';
   const part = (title: string, body: string): string =>
     body === '' ? '' : `${heading(level, title)}\n${body}`;
   return [
     questionSection(questions, level),
-    part(words.scorecard, scope + scoreTables(judgement.scorecard, judgement.gap)),
-    part(words.verdicts, verdictTable(run.analysed, name)),
-    part(words.anomaliesTitle, anomalyList(run, name)),
-    part(words.damage, damageList(run)),
-    part(words.moments, momentList(run)),
-    part(words.operations, folded(run.analysed.operations.length, operationTable(run.analysed, run.names))),
+    part(analysisText('scorecard'), scope + scoreTables(judgement.scorecard, judgement.gap)),
+    part(analysisText('verdicts'), verdictTable(run.analysed, name)),
+    part(analysisText('anomaliesTitle'), anomalyList(run, name)),
+    part(analysisText('damage'), damageList(run)),
+    part(analysisText('moments'), momentList(run)),
+    part(
+      analysisText('operations'),
+      folded(run.analysed.operations.length, operationTable(run.analysed, run.names)),
+    ),
   ].join('\n');
 }
 
 function anomalyList({ analysed: { judgement } }: ReportedRun, name: CanvasNamer): string {
   const lines = judgement.anomalies.map(
-    ({ kind, at, story }) => `<b>${clockTime(at)} ${escape(words.anomaly[kind])}</b> ${escape(name(story))}`,
+    ({ kind, at, story }) =>
+      `<b>${clockTime(at)} ${escape(analysisText(`anomaly.${kind}`))}</b> ${escape(name(story))}`,
   );
-  const anomalies = list(lines, words.noAnomalies(judgement.gap));
+  const anomalies = list(lines, noAnomaliesText(judgement.gap));
   return lines.length > UNFOLDED_ANOMALIES_MAX ? folded(lines.length, anomalies) : anomalies;
 }
 
 function damageList({ analysed: { findings } }: ReportedRun): string {
   if (findings === undefined) return '';
   const lines = findings.map(
-    (finding) => `<b>${escape(describeDamage(finding))}</b> ${escape(words.cause(finding))}`,
+    (finding) => `<b>${escape(describeDamage(finding))}</b> ${escape(damageCauseText(finding))}`,
   );
-  return list(lines, words.noDamage);
+  return list(lines, analysisText('noDamage'));
 }
 
 /** What was done to the cluster. What each node noticed is left to the replay. */
@@ -53,10 +58,10 @@ function momentList({ script }: ReportedRun): string {
   const moments = momentsOf(script.entries.filter(({ command }) => command.kind !== 'presence'));
   return list(
     moments.map(({ at, text }) => `<b>${clockTime(at)}</b> ${escape(text)}`),
-    words.nothing,
+    analysisText('nothing'),
   );
 }
 
 function folded(count: number, markup: string): string {
-  return `<details><summary>${reportWords.showAll(count)}</summary>\n${markup}</details>`;
+  return `<details><summary>${t('showAll', { count })}</summary>\n${markup}</details>`;
 }

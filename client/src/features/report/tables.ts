@@ -10,30 +10,45 @@ import type { CanvasNamer } from '../../text/canvas-names.ts';
 import { duration } from '../../text/format.ts';
 import { outcomeText } from '../../text/operations.ts';
 import { operationRows, type Names } from '../analysis/csv.ts';
-import { judgeWords as words } from '../analysis/words.ts';
+import { t as analysisText } from '../analysis/messages.ts';
 import type { AnalysisResult } from '#shared/analysis/analysed-run.ts';
 import { escape } from '../../text/escape.ts';
-import { reportWords } from './words.ts';
+import { t } from './messages.ts';
+import {
+  availabilityNote,
+  durationText,
+  outcomeColumn,
+  shareText,
+  staleCountText,
+  timeText,
+  timesText,
+} from '../analysis/analysis-text.ts';
 
 /** The verdict of each model that the run has tested. */
 export function verdictTable({ judgement }: AnalysisResult, name: CanvasNamer): string {
   const tested = judgement.verdicts.filter(({ verdict }) => verdict !== 'vacuous');
   const untested = judgement.verdicts.length - tested.length;
   const rows = tested.map(({ consistency, verdict, at, story, reason }) => [
-    words.consistencies[consistency],
-    `${SIGNS[verdict]} ${words.verdict[verdict]}${at === null ? '' : ` ${words.brokenAt(at)}`}`,
+    analysisText(`consistencies.${consistency}`),
+    `${SIGNS[verdict]} ${analysisText(`verdict.${verdict}`)}${at === null ? '' : ` ${analysisText('brokenAt', { time: timeText(at) })}`}`,
     name(story ?? (verdict === 'ok' ? '' : reason)),
   ]);
-  const rest = untested === 0 ? '' : `<p>${escape(reportWords.leftOut(words.notTestedModels(untested)))}</p>`;
+  const rest =
+    untested === 0
+      ? ''
+      : `<p>${escape(t('leftOut', { what: analysisText('notTestedModels', { count: untested }) }))}</p>`;
   return (
-    (rows.length === 0 ? '' : table([[words.consistency, words.verdictColumn, words.why], ...rows])) + rest
+    (rows.length === 0
+      ? ''
+      : table([[analysisText('consistency'), analysisText('verdictColumn'), analysisText('why')], ...rows])) +
+    rest
   );
 }
 
 /** Every request with its outcome and a write's fate, in the words of the screens. */
 export function operationTable({ operations, judgement }: AnalysisResult, names: Names | null): string {
   const fates = [
-    reportWords.fate,
+    t('fate'),
     ...operations.map(({ id }) => judgement.fates.get(id)?.fate.replace('-', ' ') ?? ''),
   ];
   return table(
@@ -48,31 +63,46 @@ export function scoreTables(
   { everybody, sides, groups, ...card }: Scorecard,
   gap: CoverageGap | null,
 ): string {
-  const { columns } = words;
-  const heads = [columns.ok, columns.fail, columns.info, columns.late, columns.open, columns.down];
-  const more = [columns.availability, columns.median, columns.p99, columns.stale, columns.lost];
+  const heads = [
+    outcomeColumn('ok'),
+    outcomeColumn('fail'),
+    outcomeColumn('info'),
+    analysisText('columns.late'),
+    outcomeColumn('open'),
+    analysisText('columns.down'),
+  ];
+  const more = [
+    analysisText('columns.availability'),
+    analysisText('columns.median'),
+    analysisText('columns.p99'),
+    analysisText('columns.stale'),
+    analysisText('columns.lost'),
+  ];
   const line = ({ name, tally }: GroupTally) => [name, ...cellsOf(tally, gap)];
   const rows = [
-    line({ name: words.everybody, nodes: [], tally: everybody }),
+    line({ name: analysisText('everybody'), nodes: [], tally: everybody }),
     ...(sides.length > 1 ? sides.filter(({ tally }) => countOf(tally) > 0) : groups).map(line),
   ];
   const facts = [
-    [words.withoutQuorum, words.times(totalDuration(card.withoutQuorum), card.withoutQuorum.length)],
-    [words.splitBrain, words.times(totalDuration(card.splitBrain), card.splitBrain.length)],
-    [words.longestDivergence, duration(card.longestDivergence)],
-    [words.conflicts, words.conflictsText(card.conflicts.opened, card.conflicts.merged)],
+    [analysisText('withoutQuorum'), timesText(totalDuration(card.withoutQuorum), card.withoutQuorum.length)],
+    [analysisText('splitBrain'), timesText(totalDuration(card.splitBrain), card.splitBrain.length)],
+    [analysisText('longestDivergence'), duration(card.longestDivergence)],
+    [
+      analysisText('conflicts'),
+      analysisText('conflictsText', { opened: card.conflicts.opened, merged: card.conflicts.merged }),
+    ],
   ];
-  return `${table([[sides.length > 1 ? words.bySide : columns.who, ...heads, ...more], ...rows])}<p>${escape(words.available)}</p>${table([['', ''], ...facts])}`;
+  return `${table([[sides.length > 1 ? analysisText('bySide') : analysisText('columns.who'), ...heads, ...more], ...rows])}<p>${escape(availabilityNote())}</p>${table([['', ''], ...facts])}`;
 }
 
 function cellsOf(tally: Tally, gap: CoverageGap | null): string[] {
   const counts = [tally.ok, tally.fail, tally.info, tally.late, tally.open, tally.down].map(String);
-  const latencies = [words.latency(tally.median), words.latency(tally.p99)];
+  const latencies = [durationText(tally.median), durationText(tally.p99)];
   return [
     ...counts,
-    words.share(tally.availability),
+    shareText(tally.availability),
     ...latencies,
-    words.staleCount(tally.stale, gap),
+    staleCountText(tally.stale, gap),
     String(tally.lost),
   ];
 }

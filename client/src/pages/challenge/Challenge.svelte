@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CHALLENGE_IDS } from '#shared/challenges/rules.ts';
   import { TASKS } from '#shared/challenges/tasks.ts';
-  import { challengeWords as words } from '../../features/challenges/words.ts';
+  import { t as challengeText } from '../../features/challenges/messages.ts';
   import Workbench from '../../features/challenges/Workbench.svelte';
   import { workspaceOf } from '../../features/challenges/workspace.svelte.ts';
   import { challengeHomeworkLink } from '../../features/lesson-picker/links.ts';
@@ -34,39 +34,42 @@
   <Page title={common('notFoundTitle')}>
     <h1>{common('notFoundTitle')}</h1>
     <p>{common('notFoundText')}</p>
-    <Button href={pathOf({ name: 'challenge', id: null })} tone="primary">{words.list}</Button>
+    <Button href={pathOf({ name: 'challenge', id: null })} tone="primary">{challengeText('list')}</Button>
   </Page>
 {:else}
   <Workbench workspace={current}>
     {#snippet afterPass()}
       {#if following !== undefined}
         <Button tone="primary" href={pathOf({ name: 'challenge', id: following })}>
-          {words.next(TASKS[following].title)}
+          {challengeText('next', { title: TASKS[following].title })}
         </Button>
       {/if}
     {/snippet}
     <SiteHeader hasNavigation
-      ><Button size="s" aria-haspopup="dialog" onclick={() => (isSharing = true)}>{words.setHomework}</Button
+      ><Button size="s" aria-haspopup="dialog" onclick={() => (isSharing = true)}
+        >{challengeText('setHomework')}</Button
       ></SiteHeader
     >
-    <nav aria-label={words.list}>
+    <nav aria-label={challengeText('list')}>
       {#each ladder as { challenge, draft } (challenge)}
         <a
           class="text-soft text-strong"
           href={pathOf({ name: 'challenge', id: challenge })}
           aria-current={challenge === current.challenge ? 'page' : undefined}
         >
-          {#if draft.hasPassed}<Icon path={check} size={16} /><span class="unseen">{words.passed}:</span>{/if}
+          {#if draft.hasPassed}<Icon path={check} size={16} /><span class="unseen"
+              >{challengeText('passed')}:</span
+            >{/if}
           {TASKS[challenge].title}
         </a>
       {/each}
     </nav>
   </Workbench>
-  <Dialog title={words.setHomework} bind:open={isSharing}>
+  <Dialog title={challengeText('setHomework')} bind:open={isSharing}>
     <HomeworkLink
-      label={words.homeworkLink}
+      label={challengeText('homeworkLink')}
       link={challengeHomeworkLink(current.challenge)}
-      text={words.aboutHomework}
+      text={challengeText('aboutHomework')}
       hasPackage={false}
     />
   </Dialog>

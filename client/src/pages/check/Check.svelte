@@ -1,6 +1,6 @@
 <script lang="ts">
   import { PRODUCT_NAME } from '../../text/product.ts';
-  import { check as t } from './words.ts';
+  import { t } from './messages.ts';
   import Button from '../../ui/Button.svelte';
   import CopyText from '../../ui/CopyText.svelte';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
@@ -20,38 +20,38 @@
     findings = [];
     await runChecks((found) => (findings = found));
     running = false;
-    announce(t[verdictOf(findings)]);
+    announce(t(verdictOf(findings)));
   }
 
-  const networkText = t.copyText(
-    location.hostname,
-    location.port || (location.protocol === 'https:' ? '443' : '80'),
-  );
+  const networkText = t('copyText', {
+    host: location.hostname,
+    port: location.port || (location.protocol === 'https:' ? '443' : '80'),
+  });
 </script>
 
-<Page title="{t.title} · {PRODUCT_NAME}">
+<Page title="{t('title')} · {PRODUCT_NAME}">
   <div class="card v-stack contained gap-4">
-    <h1 class="text-xl">{t.title}</h1>
+    <h1 class="text-xl">{t('title')}</h1>
     <p class="verdict">
-      {#if verdict === null}{t.running}{:else}<b>{t[verdict]}</b>{/if}
+      {#if verdict === null}{t('running')}{:else}<b>{t(verdict)}</b>{/if}
     </p>
     <ul>
       {#each findings as finding (finding.name)}
         <li class="v-stack gap-3">
           <OutcomeMark outcome={finding.class} size={26} />
           <div>
-            <p class="name text-strong">{t.names[finding.name]}</p>
+            <p class="name text-strong">{t(`names.${finding.name}`)}</p>
             <p class="text text-s text-soft">{finding.text}</p>
           </div>
         </li>
       {/each}
     </ul>
-    <Button onclick={run} disabled={running} wide>{t.again}</Button>
+    <Button onclick={run} disabled={running} wide>{t('again')}</Button>
   </div>
   <section class="v-stack contained gap-4">
-    <h2 class="text-m">{t.copyTitle}</h2>
+    <h2 class="text-m">{t('copyTitle')}</h2>
     <p>{networkText}</p>
-    <CopyText text={networkText} label={t.copyTitle} />
+    <CopyText text={networkText} label={t('copyTitle')} />
   </section>
 </Page>
 

@@ -1,11 +1,11 @@
 import { duration } from '../../text/format.ts';
-import { check as t } from './words.ts';
+import { t } from './messages.ts';
 import { measureDelay, probeTransport } from '../../net/probe.ts';
 import { readStorage, writeStorage } from '../../ui/storage.ts';
 
 /** The result of one test. `info`: it works in another way, or will be less comfortable. */
 export type ConnectionCheckResult = {
-  readonly name: keyof typeof t.names;
+  readonly name: 'reach' | 'websocket' | 'polling' | 'delay' | 'storage' | 'awake';
   readonly class: 'ok' | 'fail' | 'info' | 'open';
   readonly text: string;
 };
@@ -22,7 +22,7 @@ export async function runChecks(
     name: ConnectionCheckResult['name'],
     test: () => Promise<Omit<ConnectionCheckResult, 'name'>>,
   ): Promise<void> => {
-    onFindings([...findings, { name, class: 'open', text: t.running }]);
+    onFindings([...findings, { name, class: 'open', text: t('running') }]);
     findings.push({ name, ...(await test()) });
     onFindings([...findings]);
   };
@@ -30,16 +30,20 @@ export async function runChecks(
   let websocket = false;
   await run('reach', async () => {
     delay = await measureDelay();
-    return delay === null ? { class: 'fail', text: t.results.noReach } : { class: 'ok', text: t.results.yes };
+    return delay === null
+      ? { class: 'fail', text: t('results.noReach') }
+      : { class: 'ok', text: t('results.yes') };
   });
   await run('websocket', async () => {
     websocket = await probeTransport('websocket');
-    return websocket ? { class: 'ok', text: t.results.yes } : { class: 'info', text: t.results.wsBlocked };
+    return websocket
+      ? { class: 'ok', text: t('results.yes') }
+      : { class: 'info', text: t('results.wsBlocked') };
   });
   await run('polling', async () => {
     const works = await probeTransport('polling');
-    if (works) return { class: 'ok', text: t.results.yes };
-    return { class: websocket ? 'info' : 'fail', text: t.results.no };
+    if (works) return { class: 'ok', text: t('results.yes') };
+    return { class: websocket ? 'info' : 'fail', text: t('results.no') };
   });
   await run('delay', () => Promise.resolve(describeDelay(delay)));
   await run('storage', () => Promise.resolve(checkStorage()));
@@ -53,19 +57,19 @@ export function verdictOf(findings: readonly ConnectionCheckResult[]): 'good' | 
 }
 
 function describeDelay(delay: number | null): Omit<ConnectionCheckResult, 'name'> {
-  if (delay === null) return { class: 'fail', text: t.results.no };
-  return { class: delay > SLOW_MS ? 'info' : 'ok', text: t.results.delay(duration(delay)) };
+  if (delay === null) return { class: 'fail', text: t('results.no') };
+  return { class: delay > SLOW_MS ? 'info' : 'ok', text: t('results.delay', { time: duration(delay) }) };
 }
 
 function checkStorage(): Omit<ConnectionCheckResult, 'name'> {
   writeStorage('check', 'yes');
   const stored = readStorage('check') === 'yes';
   writeStorage('check', null);
-  return stored ? { class: 'ok', text: t.results.yes } : { class: 'info', text: t.results.storageNo };
+  return stored ? { class: 'ok', text: t('results.yes') } : { class: 'info', text: t('results.storageNo') };
 }
 
 function checkAwake(): Omit<ConnectionCheckResult, 'name'> {
   return 'wakeLock' in navigator
-    ? { class: 'ok', text: t.results.yes }
-    : { class: 'info', text: t.results.awakeNo };
+    ? { class: 'ok', text: t('results.yes') }
+    : { class: 'info', text: t('results.awakeNo') };
 }

@@ -8,7 +8,7 @@ import type {
   OperationFilter,
 } from '#shared/teaching/grading/fact.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
-import { judgeWords } from '../../features/analysis/words.ts';
+import { t as analysisText } from '../../features/analysis/messages.ts';
 import { conditionWords as t } from './words.ts';
 
 /* A lesson's facts in the terms of the forms: as options to pick, and as sentences. */
@@ -184,7 +184,8 @@ function describeSimple(
   if ('held' in fact) return t.held(fact.held, valueText(fact.is));
   if ('survives' in fact) return t.survives(fact.survives, fact.key);
   if ('mishap' in fact) return t.mishap(fact.mishap);
-  if ('verdict' in fact) return t.verdict(judgeWords.consistencies[fact.verdict], fact.is !== 'violated');
+  if ('verdict' in fact)
+    return t.verdict(analysisText(`consistencies.${fact.verdict}`), fact.is !== 'violated');
   if ('divergence' in fact) return t.divergence(describeSpan(fact.divergence));
   return t.split(fact.split);
 }

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { CHOICES, PROPERTIES } from './content.ts';
   import RunLink from './RunLink.svelte';
-  import { revisionWords as t } from './words.ts';
+  import { t } from './messages.ts';
 </script>
 
 <section>
-  <h2>{t.properties}</h2>
+  <h2>{t('properties')}</h2>
   <ul class="v-stack gap-3">
     {#each PROPERTIES as { letter, name, definition, note, evidence } (letter)}
       <li class="card">
@@ -21,8 +21,8 @@
   </ul>
 </section>
 <section>
-  <h2>{t.choices}</h2>
-  <p>{t.pickTwo}</p>
+  <h2>{t('choices')}</h2>
+  <p>{t('pickTwo')}</p>
   <ul class="v-stack gap-3">
     {#each CHOICES as { name, meaning, facts, evidence } (name)}
       <li class="card">

@@ -11,41 +11,41 @@
   import SelfTest from './SelfTest.svelte';
   import SystemTable from './SystemTable.svelte';
   import TwoWorlds from './TwoWorlds.svelte';
-  import { revisionWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What a student needs for an exam. Printed, the test is on the back, and its answers are on the front. */
   const address = hasLastingAddress() ? absoluteLink(pathOf({ name: 'revision' })) : null;
 </script>
 
-<Page title={t.title} wide>
+<Page title={t('title')} wide>
   {#snippet links()}
     <Button onclick={() => print()}>
       {#snippet icon()}<Printer size={18} aria-hidden="true" />{/snippet}
-      {t.print}
+      {t('print')}
     </Button>
   {/snippet}
   <div class="revision">
     <section>
-      <h1>{t.title}</h1>
+      <h1>{t('title')}</h1>
       <div class="theorem">
-        <p><b>{t.theorem}</b></p>
-        <p>{t.why}</p>
+        <p><b>{t('theorem')}</b></p>
+        <p>{t('why')}</p>
       </div>
       <TwoWorlds />
     </section>
     <Definitions />
     <section class="paper answers">
-      <h2>{t.answers}</h2>
+      <h2>{t('answers')}</h2>
       <ol>
         {#each STATEMENTS as { claim, isTrue, reason } (claim)}
-          <li><strong>{isTrue ? t.true : t.false}.</strong> {reason}</li>
+          <li><strong>{isTrue ? t('true') : t('false')}.</strong> {reason}</li>
         {/each}
       </ol>
     </section>
     <SystemTable />
     <section>
-      <h2>{t.checklist}</h2>
-      <p>{t.checklistText}</p>
+      <h2>{t('checklist')}</h2>
+      <p>{t('checklistText')}</p>
       <ul>
         {#each CHECKLIST as { question, advice, evidence } (question)}
           <li><b>{question}</b> {advice} <RunLink {evidence} subject={question} /></li>
@@ -54,7 +54,7 @@
     </section>
     <SelfTest />
     <section>
-      <h2>{t.terms}</h2>
+      <h2>{t('terms')}</h2>
       <dl>
         {#each TERMS as [term, meaning] (term)}
           <dt class="text-strong">{term}</dt>
@@ -62,11 +62,11 @@
         {/each}
       </dl>
     </section>
-    <nav aria-label={t.practise}>
-      <Button href={courseHomeworkLink('core-rounds')}>{t.course}</Button>
-      <Button href={pathOf({ name: 'interview', code: null })}>{t.interview}</Button>
+    <nav aria-label={t('practise')}>
+      <Button href={courseHomeworkLink('core-rounds')}>{t('course')}</Button>
+      <Button href={pathOf({ name: 'interview', code: null })}>{t('interview')}</Button>
     </nav>
-    <p class="paper">{t.online(address)}</p>
+    <p class="paper">{t('online', { address: address ?? t('onStartPage') })}</p>
   </div>
 </Page>
 

@@ -2,19 +2,19 @@
   import Play from '@lucide/svelte/icons/play';
   import type { Evidence } from './content.ts';
   import { evidenceLink } from './evidence-link.ts';
-  import { revisionWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Opens the run that shows a point. It uses a new tab, so that the self-test keeps its answers. */
   let { evidence, subject }: { readonly evidence: Evidence; readonly subject: string } = $props();
 
-  const label = $derived('system' in evidence ? t.results : t.watch);
+  const label = $derived('system' in evidence ? t('results') : t('watch'));
 </script>
 
 <a
   class="text-s text-strong"
   href={evidenceLink(evidence)}
   target="_blank"
-  aria-label={t.linkTo(label, subject)}
+  aria-label={t('linkTo', { action: label, subject })}
 >
   <Play size={14} aria-hidden="true" />{label}
 </a>

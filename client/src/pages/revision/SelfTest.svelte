@@ -2,7 +2,7 @@
   import Button from '../../ui/Button.svelte';
   import { STATEMENTS } from './content.ts';
   import RunLink from './RunLink.svelte';
-  import { revisionWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** An answer reveals its reason. On paper, it has boxes to tick instead. */
   const id = $props.id();
@@ -14,7 +14,7 @@
 </script>
 
 <section>
-  <h2>{t.selfTest}</h2>
+  <h2>{t('selfTest')}</h2>
   <ol class="statements">
     {#each STATEMENTS as { claim, isTrue, reason, evidence }, index (claim)}
       {@const answer = answers[index]}
@@ -27,16 +27,16 @@
                 tone={answer === choice ? 'primary' : 'plain'}
                 aria-pressed={answer === choice}
                 aria-disabled={answer !== undefined}
-                onclick={() => (answers[index] ??= choice)}>{choice ? t.true : t.false}</Button
+                onclick={() => (answers[index] ??= choice)}>{choice ? t('true') : t('false')}</Button
               >
             {/each}
           </div>
-          <span class="paper boxes"><i></i>{t.true} <i></i>{t.false}</span>
+          <span class="paper boxes"><i></i>{t('true')} <i></i>{t('false')}</span>
         </div>
         <div class="screen" aria-live="polite">
           {#if answer !== undefined}
             <p class={['reason callout tint-info', { right: answer === isTrue }]}>
-              <b>{answer === isTrue ? t.right : t.wrong} {t.verdictOn(isTrue)}</b>
+              <b>{answer === isTrue ? t('right') : t('wrong')} {t('verdictOn', { isTrue })}</b>
               {reason}
               <RunLink {evidence} subject={claim} />
             </p>
@@ -47,8 +47,8 @@
   </ol>
   <div class="score screen h-stack h-wrap" aria-live="polite">
     {#if isFinished}
-      <b>{t.score(score, STATEMENTS.length)}</b>
-      <Button onclick={() => (answers = {})}>{t.again}</Button>
+      <b>{t('score', { right: score, count: STATEMENTS.length })}</b>
+      <Button onclick={() => (answers = {})}>{t('again')}</Button>
     {/if}
   </div>
 </section>

@@ -1,26 +1,26 @@
 <script lang="ts">
   import { SYSTEMS } from './content.ts';
   import RunLink from './RunLink.svelte';
-  import { revisionWords as t } from './words.ts';
+  import { t } from './messages.ts';
 </script>
 
 <section>
-  <h2>{t.systems}</h2>
+  <h2>{t('systems')}</h2>
   <table>
     <thead class="text-s text-soft">
       <tr>
-        <th scope="col">{t.system}</th>
-        <th scope="col">{t.usualLabel}</th>
-        <th scope="col">{t.verdict}</th>
-        <th scope="col">{t.behaviour}</th>
+        <th scope="col">{t('system')}</th>
+        <th scope="col">{t('usualLabel')}</th>
+        <th scope="col">{t('verdict')}</th>
+        <th scope="col">{t('behaviour')}</th>
       </tr>
     </thead>
     <tbody>
       {#each SYSTEMS as { name, usualLabel, verdict, behaviour, evidence } (name)}
         <tr>
           <th scope="row" translate="no">{name}</th>
-          <td class="usual" data-label={t.usualLabel}>{usualLabel}</td>
-          <td class="verdict text-accent text-strong" data-label={t.verdict}>{verdict}</td>
+          <td class="usual" data-label={t('usualLabel')}>{usualLabel}</td>
+          <td class="verdict text-accent text-strong" data-label={t('verdict')}>{verdict}</td>
           <td class="behaviour">{behaviour} <RunLink {evidence} subject={name} /></td>
         </tr>
       {/each}

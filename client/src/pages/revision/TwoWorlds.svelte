@@ -1,6 +1,6 @@
 <script lang="ts">
   import Worlds from '../../features/slides/exercises/worlds/Worlds.svelte';
-  import { revisionWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The proof, as the core course draws it: n2 answers from its own copy in both worlds. */
   const values = ['orange', 'blue'] as const;
@@ -11,9 +11,9 @@
 
 <figure class="v-stack contained gap-1">
   <div class="picture">
-    {#await outcome then played}<Worlds outcome={played} {values} />{:catch}<p>{t.noPicture}</p>{/await}
+    {#await outcome then played}<Worlds outcome={played} {values} />{:catch}<p>{t('noPicture')}</p>{/await}
   </div>
-  <figcaption>{t.twoWorlds}</figcaption>
+  <figcaption>{t('twoWorlds')}</figcaption>
 </figure>
 
 <style>

@@ -3,7 +3,7 @@
   import { seconds } from '#shared/checker/phrases.ts';
   import Stage from '../../../diagrams/stage/Stage.svelte';
   import type { Chapter, Seek } from './chapters.ts';
-  import { runWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Plays runs side by side, step by step. They have the same steps, apart from their values. Fills its box. */
   type Props = {
@@ -54,7 +54,7 @@
         <figure>
           <figcaption>
             <span class="tabular"
-              >{runs.length > 1 ? `${words.run(run + 1)}, ` : ''}{seconds(chapter.at)}</span
+              >{runs.length > 1 ? `${t('run', { number: run + 1 })}, ` : ''}{seconds(chapter.at)}</span
             >
             {chapter.caption}
           </figcaption>
@@ -69,17 +69,17 @@
       {/if}
     {/each}
   </div>
-  <div class="steps" role="group" aria-label={words.stepList}>
+  <div class="steps" role="group" aria-label={t('stepList')}>
     {#each { length: count }, step (step)}
       <button
         type="button"
-        aria-label={words.step(step + 1, count)}
+        aria-label={t('step', { number: step + 1, count })}
         aria-current={step === index ? 'step' : undefined}
         title={runs[0]?.[step]?.caption}
         onclick={() => press(step)}>{step + 1}</button
       >
     {/each}
-    <button type="button" class="again" onclick={() => press(null)}>{words.playAgain}</button>
+    <button type="button" class="again" onclick={() => press(null)}>{t('playAgain')}</button>
   </div>
 </div>
 

@@ -10,7 +10,7 @@ import { Replay } from '#shared/recording/replay.ts';
 import { sceneOf, type Scene } from '#shared/scene/scene.ts';
 import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
-import { runWords as words } from './words.ts';
+import { t } from './messages.ts';
 
 /** Reads that are sent within this time of each other share a picture. Virtual milliseconds. */
 const READS_TOGETHER_MS = 500;
@@ -105,16 +105,15 @@ function lastWriteNote(group: Group, operations: readonly OperationRecord[]): st
     )
     .sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0))
     .findLast((operation) => operation.class === 'ok');
-  return write === undefined ? '' : ` ${words.lastWrite(write.key, String(write.value))}`;
+  return write === undefined ? '' : ` ${t('lastWrite', { key: write.key, value: String(write.value) })}`;
 }
 
 function captionOf(group: Group): string {
   const requests = group.flatMap((step) => (step.kind === 'request' ? [step] : []));
   const [kind, ...others] = new Set(requests.map(({ operation }) => describeRequest(operation)));
   if (group.length > 1 && requests.length === group.length && kind !== undefined && others.length === 0)
-    return words.clientsSend(
-      requests.map(({ node }) => node),
-      kind,
-    );
-  return words.steps(group.map(describeAction));
+    return t('clientsSend', { nodes: requests.map(({ node }) => node).join(', '), request: kind });
+  const steps = group.map(describeAction).join('; ');
+  // A node's name keeps its lower case.
+  return `${steps.replace(/^(?!n\d)./, (first) => first.toUpperCase())}.`;
 }

@@ -3,7 +3,7 @@
   import type { Gradebook, GradebookScope } from '#shared/wire/gradebook.ts';
   import Button from '../../../ui/Button.svelte';
   import { coverageText, daysOf, partChoices, weeksOf } from './scopes.ts';
-  import { scopeWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Chooses a day, a round or a lesson, and says what its marks cover. `children` also get a name for the choice. */
   type Props = {
@@ -44,17 +44,17 @@
   <div class="fields v-stack gap-3">
     {#if days.length > 1}
       <label class="v-stack contained gap-1 text-s text-strong">
-        {t.period}
+        {t('period')}
         <select value={periodId} onchange={({ currentTarget }) => void choose(currentTarget.value, partIds)}>
-          <option value="">{t.allDays(days.length)}</option>
+          <option value="">{t('allDays', { days: days.length })}</option>
           {#each periods as { id, label } (id)}<option value={id}>{label}</option>{/each}
         </select>
       </label>
     {/if}
     <label class="v-stack contained gap-1 text-s text-strong">
-      {t.part}
+      {t('part')}
       <select value={partIds} onchange={({ currentTarget }) => void choose(periodId, currentTarget.value)}>
-        <option value="">{t.allParts}</option>
+        <option value="">{t('allParts')}</option>
         {#each choices as { label, parts } (parts.join())}<option value={parts.join()}>{label}</option>{/each}
       </select>
     </label>
@@ -62,12 +62,12 @@
 {/if}
 {#if status === 'failed'}
   <p class="h-stack h-wrap text-s text-fail" role="alert">
-    {t.failed}
-    <Button size="s" onclick={() => void choose(periodId, partIds)}>{t.retry}</Button>
+    {t('failed')}
+    <Button size="s" onclick={() => void choose(periodId, partIds)}>{t('retry')}</Button>
   </p>
 {:else}
   <p class="callout tint-accent text-s break-anywhere" role="status">
-    {status === 'ready' ? coverageText(marks) : t.loading}
+    {status === 'ready' ? coverageText(marks) : t('loading')}
   </p>
 {/if}
 <!-- Nothing can be saved while the marks are those of an earlier choice. -->

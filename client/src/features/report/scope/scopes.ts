@@ -1,8 +1,9 @@
 import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import type { ClassPart, Gradebook } from '#shared/wire/gradebook.ts';
-import { LOCALE } from '../../../text/format.ts';
+import { currentLanguage } from '#shared/text/catalogue.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { roundTitle } from '../../round/round-title.ts';
-import { scopeWords as t } from './words.ts';
+import { t } from './messages.ts';
 
 /** A day or a week in this browser's time zone. `id` suits a file name. */
 export type Period = {
@@ -18,10 +19,14 @@ type WeekInfo = { readonly firstDay: number };
 type LocaleWithWeek = { readonly getWeekInfo?: () => WeekInfo; readonly weekInfo?: WeekInfo };
 
 const MONDAY = 1;
+/** A longer list is counted instead. */
+const LISTED_MAX = 6;
 
 export function partTitle({ kind, title, setup, system, workload }: ClassPart): string {
-  if (kind === 'polls') return t.ownQuestions;
-  return title ?? (setup === undefined ? t.freePlay(system, workload) : roundTitle(setup));
+  if (kind === 'polls') return t('ownQuestions');
+  if (title !== undefined && title !== null) return title;
+  if (setup !== undefined) return roundTitle(setup);
+  return system === undefined ? t('freePlay') : t('freePlayWith', { system, workload: workload ?? '' });
 }
 
 /** The days on which students answered or played, in order. */
@@ -43,7 +48,7 @@ export function weeksOf(days: readonly Period[]): Period[] {
     })
     .map((from) => ({
       id: `week-${isoDate(from)}`,
-      label: t.week(dateText(from)),
+      label: t('week', { firstDay: dateText(from) }),
       from,
       until: midnight(from, 7),
     }));
@@ -56,7 +61,7 @@ export function partChoices({ parts = [] }: Gradebook, period: Period | null): P
   );
   const live = given.filter(({ setup }) => CANVAS_SETUPS.some(({ id }) => id === setup));
   return [
-    ...(live.length > 1 ? [{ label: t.liveClass, parts: live.map(({ id }) => id) }] : []),
+    ...(live.length > 1 ? [{ label: t('liveClass'), parts: live.map(({ id }) => id) }] : []),
     ...given.map((part) => ({ label: partTitle(part), parts: [part.id] })),
   ];
 }
@@ -64,7 +69,16 @@ export function partChoices({ parts = [] }: Gradebook, period: Period | null): P
 export function coverageText(gradebook: Gradebook): string {
   const { parts = [] } = gradebook;
   const days = daysOf(gradebook).map(({ label }) => label);
-  return parts.length === 0 ? t.nothing : t.covers(days, parts.map(partTitle));
+  if (parts.length === 0) return t('nothing');
+  const titles = parts.map((part) => t('quoted', { title: partTitle(part) }));
+  return t('covers', {
+    count: days.length,
+    dates:
+      days.length > LISTED_MAX
+        ? t('dateRange', { first: days[0] ?? '', last: days.at(-1) ?? '' })
+        : days.join('; '),
+    parts: parts.length > LISTED_MAX ? t('partCount', { count: parts.length }) : formatList(titles, 'commas'),
+  });
 }
 
 /** In the browser's locale, from 1 for Monday to 7 for Sunday. Monday if the browser does not say. */
@@ -92,7 +106,7 @@ function isoDate(time: number): string {
 }
 
 function dateText(time: number): string {
-  return new Date(time).toLocaleDateString(LOCALE, {
+  return new Date(time).toLocaleDateString(currentLanguage(), {
     weekday: 'short',
     day: 'numeric',
     month: 'short',

@@ -7,7 +7,7 @@
   import { filledFile, planFill, type FillOptions, type FillPlan } from './fill.ts';
   import { scoredItems } from './score.ts';
   import StudentList from './StudentList.svelte';
-  import { fillWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Chooses the column and the points, previews each student's grade, and saves the file. */
   type Props = { readonly course: CourseGradebook; readonly marks: Gradebook; readonly fileName: string };
@@ -47,8 +47,8 @@
   const combined = $derived(plan?.filled.filter(({ isCombinedByName }) => isCombinedByName) ?? []);
 
   function filledRow({ student, names, points, existing }: FillPlan['filled'][number]): string[] {
-    const grade = existing.length === 0 ? points : t.replacing(points, existing);
-    return [student.name || student.ids.join(', '), t.joinedAs(names), grade];
+    const grade = existing.length === 0 ? points : t('replacing', { points, existing: allOf(existing) });
+    return [student.name || student.ids.join(', '), t('joinedAs', { names: allOf(names) }), grade];
   }
 
   function save(): void {
@@ -59,33 +59,37 @@
     );
     savedPlan = plan;
   }
+
+  function allOf([first = '', ...others]: readonly string[]): string {
+    return others.reduce((all, second) => t('both', { first: all, second }), first);
+  }
 </script>
 
-{#if course.hasRoundedIds}<p role="alert">{t.roundedIds}</p>{/if}
+{#if course.hasRoundedIds}<p role="alert">{t('roundedIds')}</p>{/if}
 {#if !hasNames}
-  <p role="alert">{t.noNames}</p>
+  <p role="alert">{t('noNames')}</p>
 {:else if course.unreadableNames > 0}
-  <p role="alert">{t.unreadableNames(course.unreadableNames)}</p>
+  <p role="alert">{t('unreadableNames', { count: course.unreadableNames })}</p>
 {/if}
 {#if course.advice !== undefined}<p>{fileName} {course.advice}.</p>{/if}
 <div class="fields v-stack gap-3">
   <label>
-    {t.column}
+    {t('column')}
     <select bind:value={columnIndex} onchange={() => (typedMaximum = null)}>
-      <option value={null} disabled>{t.chooseColumn}</option>
+      <option value={null} disabled>{t('chooseColumn')}</option>
       {#each course.columns as each (each.index)}<option value={each.index}>{each.title}</option>{/each}
     </select>
   </label>
   <label>
-    {t.counts}
+    {t('counts')}
     <select bind:value={counts}>
-      <option value="right" disabled={!hasGraded}>{t.right}</option>
-      <option value="answered" disabled={!hasAnswers}>{t.answered}</option>
-      <option value="took-part">{t.tookPart}</option>
+      <option value="right" disabled={!hasGraded}>{t('right')}</option>
+      <option value="answered" disabled={!hasAnswers}>{t('answered')}</option>
+      <option value="took-part">{t('tookPart')}</option>
     </select>
   </label>
   <label>
-    {t.maximum(items, counts === 'took-part')}
+    {t(counts === 'took-part' ? 'pointsForParts' : 'pointsForQuestions', { count: items })}
     <input
       inputmode="decimal"
       disabled={column === null}
@@ -95,63 +99,79 @@
   </label>
   {#if course.isDecimalMarkAssumed}
     <label>
-      {t.decimalMark}
+      {t('decimalMark')}
       <select bind:value={decimalMark}>
-        <option value=",">{t.decimalComma}</option>
-        <option value=".">{t.decimalPoint}</option>
+        <option value=",">{t('decimalComma')}</option>
+        <option value=".">{t('decimalPoint')}</option>
       </select>
     </label>
   {/if}
 </div>
-{#if column?.isActivity === true}<p role="alert">{t.activityColumn}</p>{/if}
+{#if column?.isActivity === true}<p role="alert">{t('activityColumn')}</p>{/if}
 {#if isInvalid}
-  <p role="alert">{t.badMaximum}</p>
+  <p role="alert">{t('badMaximum')}</p>
 {:else if column?.maximum === null}
-  <p role="status">{t.unknownMaximum}</p>
+  <p role="status">{t('unknownMaximum')}</p>
 {:else if column !== null && column.maximum !== maximum}
-  <p role="status">{t.otherMaximum(column.maximum)}</p>
+  <p role="status">{t('otherMaximum', { maximum: column.maximum })}</p>
 {/if}
 {#if plan !== null}
   <div>
     {#if matchesNames || plan.onlyInClass.length > 0}
-      <label class="check"><input type="checkbox" bind:checked={matchesNames} /> {t.matchesNames}</label>
+      <label class="check"><input type="checkbox" bind:checked={matchesNames} /> {t('matchesNames')}</label>
     {/if}
     {#if replacesGrades || plan.kept.length > 0}
-      <label class="check"><input type="checkbox" bind:checked={replacesGrades} /> {t.replacesGrades}</label>
+      <label class="check"
+        ><input type="checkbox" bind:checked={replacesGrades} /> {t('replacesGrades')}</label
+      >
     {/if}
   </div>
   <div>
-    <StudentList open title={t.filled(plan.filled.length, maximum)} rows={plan.filled.map(filledRow)} />
-    <StudentList open isWarning title={t.unconfirmed(unconfirmed.length)} rows={unconfirmed.map(filledRow)} />
-    <StudentList open title={t.combined(combined.length)} rows={combined.map(filledRow)} />
     <StudentList
-      title={t.kept(plan.kept.length)}
+      open
+      title={t('filled', { count: plan.filled.length, maximum })}
+      rows={plan.filled.map(filledRow)}
+    />
+    <StudentList
+      open
+      isWarning
+      title={t('unconfirmed', { count: unconfirmed.length })}
+      rows={unconfirmed.map(filledRow)}
+    />
+    <StudentList open title={t('combined', { count: combined.length })} rows={combined.map(filledRow)} />
+    <StudentList
+      title={t('kept', { count: plan.kept.length })}
       rows={plan.kept.map(({ student, names, existing }) => [
         student.name || student.ids.join(', '),
-        t.joinedAs(names),
-        student.isLocked ? t.locked : t.existing(existing),
+        t('joinedAs', { names: allOf(names) }),
+        student.isLocked ? t('locked') : allOf(existing),
       ])}
     />
     <StudentList
       open
-      title={t.onlyInClass(plan.onlyInClass.length)}
+      title={t('onlyInClass', { count: plan.onlyInClass.length })}
       rows={plan.onlyInClass.map(({ student: { name, studentId }, reason, points }) => [
         studentId === undefined ? name : `${name} (${studentId})`,
-        t.reasons[reason],
+        t(`reasons.${reason}`),
         points,
       ])}
     />
     <StudentList
       open={plan.onlyInFile.length <= 10}
-      title={t.onlyInFile(plan.onlyInFile.length)}
+      title={t('onlyInFile', { count: plan.onlyInFile.length })}
       rows={plan.onlyInFile.map(({ name, ids }) => [name, ids.join(', ')])}
     />
   </div>
-  {#if course.site !== null}<p>{t.onlyFilledRows} {course.site === 'moodle' ? t.moodleImport : ''}</p>{/if}
+  {#if course.site !== null}<p>
+      {t('onlyFilledRows')}
+      {course.site === 'moodle' ? t('moodleImport') : ''}
+    </p>{/if}
 {/if}
 <div class="save h-stack h-wrap gap-3 text-s">
-  <Button tone="primary" disabled={plan === null || plan.filled.length === 0} onclick={save}>{t.save}</Button>
-  <span role="status">{plan !== null && plan === savedPlan ? t.saved(savedName) : ''}</span>
+  <Button tone="primary" disabled={plan === null || plan.filled.length === 0} onclick={save}
+    >{t('save')}</Button
+  >
+  <span role="status">{plan !== null && plan === savedPlan ? t('saved', { fileName: savedName }) : ''}</span>
 </div>
 
 <style>

@@ -4,7 +4,7 @@
   import { readCourseGradebook, type CourseGradebook } from './course-gradebook.ts';
   import { CODE_PAGES, type CodePage } from './encoding.ts';
   import FillForm from './FillForm.svelte';
-  import { fillWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Writes a class's marks into the gradebook that a course site exported. The file never leaves the browser. */
   let { marks }: { readonly marks: Gradebook } = $props();
@@ -19,27 +19,28 @@
     if (codePage === undefined) opened = null;
     error = null;
     try {
-      if (file.size > FILE_MEBIBYTES_MAX * 2 ** 20) throw new FileTextError(t.tooLarge(FILE_MEBIBYTES_MAX));
+      if (file.size > FILE_MEBIBYTES_MAX * 2 ** 20)
+        throw new FileTextError(t('tooLarge', { mebibytes: FILE_MEBIBYTES_MAX }));
       const bytes = new Uint8Array(await file.arrayBuffer());
       opened = { file, course: readCourseGradebook(bytes, marks.students, codePage) };
     } catch (failure) {
-      error = `${file.name} ${failure instanceof FileTextError ? failure.message : t.unreadable}.`;
+      error = `${file.name} ${failure instanceof FileTextError ? failure.message : t('unreadable')}.`;
     }
   }
 </script>
 
-<p>{t.intro}</p>
+<p>{t('intro')}</p>
 <label class="v-stack contained gap-1 text-strong">
-  {t.file}
+  {t('file')}
   <input type="file" onchange={(event) => void open(event.currentTarget.files?.[0])} />
 </label>
 {#if error !== null}<p role="alert">{error}</p>{/if}
 {#if opened !== null}
   {@const { file, course } = opened}
   {#if course.encodingGuess !== null}
-    {#if !course.encodingGuess.isClear}<p role="alert">{t.unclearEncoding}</p>{/if}
+    {#if !course.encodingGuess.isClear}<p role="alert">{t('unclearEncoding')}</p>{/if}
     <label class="v-stack contained gap-1 text-strong">
-      {t.encoding}
+      {t('encoding')}
       <select
         value={course.file.encoding}
         onchange={(event) => void open(file, event.currentTarget.value as CodePage)}

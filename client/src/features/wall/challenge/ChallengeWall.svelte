@@ -3,7 +3,7 @@
   import ChallengeFrame from '../../class-challenge/ChallengeFrame.svelte';
   import ChosenRun from '../../class-challenge/ChosenRun.svelte';
   import ProgramPlot from '../../class-challenge/ProgramPlot.svelte';
-  import { plotWords as words } from '../../class-challenge/words.ts';
+  import { t as plotText } from '../../class-challenge/messages.ts';
   import type { JoinDetails } from '../../slides/join-details.ts';
 
   /** The class's plot, or one run. A choice that is made on the wall itself lasts until the teacher's next. */
@@ -25,7 +25,7 @@
     {#key point.run}
       <ChosenRun code={join.code} {round} {point} seek={playback}>
         {#if playback === null}
-          <button type="button" onclick={() => (localChoice = null)}>{words.back}</button>
+          <button type="button" onclick={() => (localChoice = null)}>{plotText('back')}</button>
         {/if}
       </ChosenRun>
     {/key}

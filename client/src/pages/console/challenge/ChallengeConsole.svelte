@@ -10,7 +10,7 @@
   import ChosenRun from '../../../features/class-challenge/ChosenRun.svelte';
   import ProgramPlot from '../../../features/class-challenge/ProgramPlot.svelte';
   import { nextAtSpot } from '../../../features/class-challenge/spots.ts';
-  import { plotWords } from '../../../features/class-challenge/words.ts';
+  import { t as plotText } from '../../../features/class-challenge/messages.ts';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Crowd from '../acts/Crowd.svelte';
@@ -23,7 +23,7 @@
   import WallLinks from '../shell/WallLinks.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import PartitionEditor from './PartitionEditor.svelte';
-  import { challengeConsoleWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The dashboard during a challenge: what the wall shows, beside the choice of challenge and partition. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly wall: Wall | null; readonly plot: Plot };
@@ -35,9 +35,9 @@
   const isCut = $derived(round.cutOff.length > 0);
   const another = $derived(playback === null ? undefined : nextAtSpot(points, playback.point));
   const advice = $derived.by(() => {
-    if (playback !== null) return words.advice.playing;
-    if (points.length === 0) return words.advice.empty;
-    return isCut ? words.advice.partitioned : words.advice.connected;
+    if (playback !== null) return t('advice.playing');
+    if (points.length === 0) return t('advice.empty');
+    return isCut ? t('advice.partitioned') : t('advice.connected');
   });
 
   function change(changes: Partial<RoundSetup>): Promise<boolean> {
@@ -72,43 +72,43 @@
 
 {#snippet side()}
   <div class="side v-stack contained gap-4" data-scrolls>
-    <SideSection title={words.challenge}>
+    <SideSection title={t('challenge')}>
       <select
-        aria-label={words.challenge}
+        aria-label={t('challenge')}
         value={round.challenge}
         onchange={(event) => void chooseChallenge(event.currentTarget)}
       >
         {#each CLASS_CHALLENGES as id (id)}<option value={id}>{TASKS[id].title}</option>{/each}
       </select>
     </SideSection>
-    <SideSection title={words.partition}>
+    <SideSection title={t('partition')}>
       <PartitionEditor cutOff={round.cutOff} onchange={(cutOff) => void change({ cutOff })} />
-      <p class="text-s text-soft">{words.howToCut}</p>
+      <p class="text-s text-soft">{t('howToCut')}</p>
     </SideSection>
     {#if wall === null}
-      <SideSection title={words.next}>
+      <SideSection title={t('next')}>
         <p>{advice}</p>
-        <p class="text-s text-soft">{words.ungraded}</p>
+        <p class="text-s text-soft">{t('ungraded')}</p>
       </SideSection>
     {/if}
   </div>
 {/snippet}
 
 {#snippet buttons()}
-  <Button onclick={() => void cues.challenge({ kind: 'challenge', setup: null })}>{words.end}</Button>
-  {#if another !== undefined}<Button onclick={() => play(another)}>{words.another}</Button>{/if}
+  <Button onclick={() => void cues.challenge({ kind: 'challenge', setup: null })}>{t('end')}</Button>
+  {#if another !== undefined}<Button onclick={() => play(another)}>{t('another')}</Button>{/if}
 {/snippet}
 {#snippet mainButton()}
   <!-- The button changes its meaning with each press, so the second half of a double click is ignored. -->
   <Button size={wall === null ? 'l' : 's'} tone="primary" onclick={({ detail }) => detail <= 1 && makeMove()}>
-    {playback !== null ? plotWords.back : isCut ? words.heal : words.cut}
+    {playback !== null ? plotText('back') : isCut ? t('heal') : t('cut')}
   </Button>
 {/snippet}
 
 {#if wall === null}
   <Layout
-    title={plotWords.name}
-    facts={words.facts(points.length, summary?.students ?? 0)}
+    title={plotText('name')}
+    facts={t('facts', { programs: points.length, students: summary?.students ?? 0 })}
     {alerts}
     {side}
     {buttons}

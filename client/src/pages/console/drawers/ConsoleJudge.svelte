@@ -2,13 +2,14 @@
   import { onMount, untrack } from 'svelte';
   import type { ServiceTargets } from '#shared/checker/scorecard.ts';
   import { targetFieldsOf } from '#shared/analysis/targets.ts';
-  import { judgeWords as words } from '../../../features/analysis/words.ts';
+  import { t as analysisText } from '../../../features/analysis/messages.ts';
   import { fetchRecording } from '../../../net/recordings.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Files from '../../../features/report/Files.svelte';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
   import JudgePanel from '../../../features/analysis/JudgePanel.svelte';
+  import { timeText } from '../../../features/analysis/analysis-text.ts';
 
   /** Live analysis of the running class, updated every few seconds while it is visible. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -17,6 +18,7 @@
   const JUDGE_EVERY = 2000;
   const { analysis, since, backfill } = $derived(clusterConsole.judge);
   const entries = $derived(backfill.entriesWith(clusterConsole.live.entries));
+  const asOf = $derived(analysis?.analysed?.asOf ?? null);
 
   function judge(inFull: boolean): void {
     if (clusterConsole.live.simulation !== null)
@@ -41,7 +43,7 @@
 </script>
 
 {#if analysis === null}
-  <p>{words.waiting}</p>
+  <p>{analysisText('waiting')}</p>
 {:else}
   <JudgePanel
     {analysis}
@@ -52,16 +54,20 @@
   >
     {#snippet first()}
       <p class="models text-s text-soft">
-        <Button onclick={() => judge(true)}>{words.askAll}</Button>
-        <span>{words.asOf(analysis.analysed?.asOf ?? null)}</span>
+        <Button onclick={() => judge(true)}>{analysisText('askAll')}</Button>
+        <span
+          >{asOf === null
+            ? analysisText('checkedOnRequest')
+            : analysisText('checkedAt', { time: timeText(asOf) })}</span
+        >
       </p>
       {#if since !== null && backfill.recalled === null}
         <p class="models text-s text-soft">
           {#if backfill.share === null}
-            <span>{words.seenSince(since)}</span>
-            <Button onclick={() => clusterConsole.backfill()}>{words.backfill}</Button>
+            <span>{analysisText('seenSince', { time: timeText(since) })}</span>
+            <Button onclick={() => clusterConsole.backfill()}>{analysisText('backfill')}</Button>
           {:else}
-            <span>{words.recollecting(Math.floor(backfill.share * 100))}</span>
+            <span>{analysisText('recollecting', { percent: Math.floor(backfill.share * 100) })}</span>
           {/if}
         </p>
       {/if}
@@ -69,7 +75,7 @@
     {/snippet}
     {#if analysis.analysed !== null && clusterConsole.live.simulation !== null}
       {@const { header } = clusterConsole.live.simulation}
-      <h3>{words.files}</h3>
+      <h3>{analysisText('files')}</h3>
       <Files
         script={{ header, entries, until: clusterConsole.live.now }}
         analysed={analysis.analysed}

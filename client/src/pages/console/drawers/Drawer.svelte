@@ -15,6 +15,8 @@
   type Props = { readonly clusterConsole: ClusterConsole; readonly controls: Controls };
   let { clusterConsole, controls }: Props = $props();
 
+  const UNTRANSLATED: readonly Panel[] = ['judge', 'diagram'];
+
   const { classroom } = $derived(clusterConsole);
   const { drawer } = $derived(classroom);
   const { name, panel } = $derived(drawer);
@@ -60,7 +62,14 @@
       </Button>
     </header>
     {#key shown}
-      <div id="drawer" role="tabpanel" tabindex="0" aria-labelledby="drawer-{shown}" data-scrolls>
+      <div
+        id="drawer"
+        role="tabpanel"
+        tabindex="0"
+        aria-labelledby="drawer-{shown}"
+        lang={UNTRANSLATED.includes(shown) ? 'en' : undefined}
+        data-scrolls
+      >
         {#key clusterConsole}<DrawerPanel {clusterConsole} {controls} panel={shown} />{/key}
       </div>
     {/key}

@@ -3,7 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { Simulation } from '#shared/engine/api.ts';
   import type { NetworkView } from '../../../diagrams/status/network-view.ts';
-  import { spacetimeWords as words } from '../../../diagrams/spacetime/words.ts';
+  import { t as diagramText } from '../../../diagrams/spacetime/messages.ts';
   import { exactTime } from '../../../text/format.ts';
   import { everyFrame } from '../../../ui/frames.ts';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
@@ -49,12 +49,15 @@
   <View {diagram} groups={networkView.groups} {at} onseek={lookAt} onseeksoon={lookAt} explained={false} />
   <p class={['state text-ok text-strong', { back: !diagram.following }]}>
     {#if diagram.following}
-      {words.live}
+      {diagramText('live')}
     {:else}
-      <span role="status">{words.lookingBack}</span>
-      <Button size="s" tone="primary" onclick={() => (diagram.following = true)}>{words.followAgain}</Button>
+      <span role="status">{diagramText('lookingBack')}</span>
+      <Button size="s" tone="primary" onclick={() => (diagram.following = true)}
+        >{diagramText('followAgain')}</Button
+      >
     {/if}
-    <span class="kept text-xs text-faint">{words.keptSince(exactTime(diagram.begin))}</span>
+    <span class="kept text-xs text-faint">{diagramText('keptSince', { time: exactTime(diagram.begin) })}</span
+    >
   </p>
 </div>
 

@@ -2,7 +2,7 @@
   import { RUN_ANOMALY_KINDS } from '#shared/analysis/judge.ts';
   import type { RunPredicate, SimpleFact } from '#shared/teaching/grading/fact.ts';
   import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
-  import { judgeWords } from '../../../features/analysis/words.ts';
+  import { t as analysisText } from '../../../features/analysis/messages.ts';
   import { describeQuantity, factOf, formOf } from '../conditions.ts';
   import ItemsInput from '../fields/ItemsInput.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
@@ -15,6 +15,7 @@
   import { conditionWords as t } from '../words.ts';
   import OutcomeFields from './OutcomeFields.svelte';
   import RequestFilter from './RequestFilter.svelte';
+  import { CONSISTENCIES, type Consistency } from '#shared/checker/consistencies.ts';
 
   /** The fields of a condition about one run. */
   let { fact, onchange }: { readonly fact: SimpleFact; readonly onchange: (fact: RunPredicate) => void } =
@@ -84,7 +85,10 @@
   {:else if 'verdict' in fact}
     <Select
       label={t.labels.model}
-      options={labelledOptions(judgeWords.consistencies)}
+      options={CONSISTENCIES.map((model): Option<Consistency> => [
+        model,
+        analysisText(`consistencies.${model}`),
+      ])}
       value={fact.verdict}
       onchange={(verdict) => onchange({ ...fact, verdict })}
     />

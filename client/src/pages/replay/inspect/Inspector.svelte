@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { planOf } from '#shared/engine/engines.ts';
-  import { spacetimeWords } from '../../../diagrams/spacetime/words.ts';
+  import { t as diagramText } from '../../../diagrams/spacetime/messages.ts';
   import ViewSelect from '../../../diagrams/stage/live/ViewSelect.svelte';
   import { useReader } from '../../../features/analysis/reader.ts';
   import { clockTime } from '../../../text/format.ts';
@@ -58,12 +58,12 @@
 <aside aria-label={t('title')}>
   <div class="h-wrap">
     <Segmented
-      label={spacetimeWords.views}
+      label={diagramText('views')}
       hideLabel
       compact
       options={[
-        { value: 'cluster', label: spacetimeWords.cluster },
-        { value: 'diagram', label: spacetimeWords.diagram },
+        { value: 'cluster', label: diagramText('cluster') },
+        { value: 'diagram', label: diagramText('diagram') },
       ]}
       bind:value={() => inspection.picture, (picture) => inspection.choose({ picture })}
     />

@@ -13,6 +13,7 @@
   import { isSolo } from '../../../ui/site.ts';
   import MarksTable from './MarksTable.svelte';
   import { t } from './messages.ts';
+  import { inEnglish } from '#shared/text/catalogue.ts';
 
   /** A class's marks: on the page, as a file, or in a course site's gradebook. They have names, so this needs the secret. */
   let { code, secret }: OwnRoom = $props();
@@ -49,11 +50,13 @@
           {#if isFilling}
             <Dialog title={t('marks.fill')} wide bind:open={isFilling}>
               <div class="v-stack contained gap-3" lang="en">
-                <p class="callout tint-accent text-s break-anywhere">{coverageText(marks)}</p>
+                <p class="callout tint-accent text-s break-anywhere">
+                  {inEnglish(() => coverageText(marks))}
+                </p>
                 {#await loadFill() then { default: FillGradebook }}
                   <FillGradebook {marks} />
                 {:catch}
-                  <p role="alert">{common('loadFailed')}</p>
+                  <p role="alert">{inEnglish(() => common('loadFailed'))}</p>
                 {/await}
               </div>
             </Dialog>

@@ -19,7 +19,7 @@
   import { promisedIn } from '#shared/analysis/targets.ts';
   import { useReader } from '../../../features/analysis/reader.ts';
   import { canvasNamer } from '../../../text/canvas-names.ts';
-  import { judgeWords as words } from '../../../features/analysis/words.ts';
+  import { t as analysisText } from '../../../features/analysis/messages.ts';
   import type { ReplayRun } from '../run/replay-run.svelte.ts';
   import type { Inspection, ToolTab } from '../inspect/inspection.svelte.ts';
   import type { PlayerTools } from './player-tools.svelte.ts';
@@ -69,11 +69,11 @@
   <JudgePanel {analysis} at={run.at} end={run.end} onseek={(at) => seek(at)} ontargets={null}>
     {#snippet first()}
       {#if analysis.analysed?.findings !== undefined}
-        <h3>{words.damage}</h3>
+        <h3>{analysisText('damage')}</h3>
         <DamageList findings={analysis.analysed.findings} onreplay={replay} />
       {/if}
       {#if revealed !== null && seenBy !== null}
-        <h3>{words.reveal(seenBy)}</h3>
+        <h3>{analysisText('reveal', { node: seenBy })}</h3>
         <Reveal
           node={seenBy}
           {revealed}
@@ -86,7 +86,7 @@
 {:else}
   <!-- A part that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <section class="v-stack gap-3" aria-label={words.title} tabindex="0">
+  <section class="v-stack gap-3" aria-label={analysisText('title')} tabindex="0">
     {#if tab === 'what-if'}
       {#if tools.changed !== null && tools.version === null}
         <ChangeSettings

@@ -27,11 +27,12 @@
   import type { OwnResult } from '#shared/challenges/class/round.ts';
   import Workbench from '../../../features/challenges/Workbench.svelte';
   import { workspaceOf } from '../../../features/challenges/workspace.svelte.ts';
-  import { plotWords } from '../../../features/class-challenge/words.ts';
+  import { t as plotText } from '../../../features/class-challenge/messages.ts';
   import NotMeButton from '../../../features/shared-browser/NotMeButton.svelte';
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import type { StudentState } from '../state/student-state.svelte.ts';
-  import { entryWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { partitionText, scoreText } from '../../../features/class-challenge/round-text.ts';
 
   /** A student's page during a challenge in class. Create a new one for another challenge. */
   const { student, result }: { readonly student: StudentState; readonly result: OwnResult } = $props();
@@ -40,10 +41,10 @@
   const entry = untrack(() => entryOf(student, result.round));
   const { round, score } = $derived(result);
   const status = $derived.by(() => {
-    if (entry.problem !== null) return words.notSent(entry.problem);
-    if (entry.phase === 'running' || entry.phase === 'sending') return words[entry.phase];
-    if (score !== null) return words.onWall(plotWords.score(round, score));
-    return entry.phase === 'done' ? words.sending : words.idle;
+    if (entry.problem !== null) return t('notSent', { reason: entry.problem });
+    if (entry.phase === 'running' || entry.phase === 'sending') return t(entry.phase);
+    if (score !== null) return t('onWall', { score: scoreText(round, score) });
+    return entry.phase === 'done' ? t('sending') : t('idle');
   });
 
   // The server has no score after a new partition or a restart.
@@ -52,7 +53,7 @@
   });
 </script>
 
-<svelte:head><title>{plotWords.name} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head><title>{plotText('name')} · {PRODUCT_NAME}</title></svelte:head>
 
 <SystemBanner connection={student.connection} />
 <Workbench {workspace} ontest={(source) => void entry.enter(round, source)}>
@@ -61,8 +62,8 @@
       role="status"
       class={['callout tint-accent text-s break-anywhere', { problem: entry.problem !== null }]}
     >
-      <b>{words.classRun}</b>
-      {plotWords.partition(round)}
+      <b>{t('classRun')}</b>
+      {partitionText(round)}
       {status}
     </p>
     <NotMeButton name={student.seat.summary?.name} release={() => student.leave({ keepMarks: true })} />

@@ -4,7 +4,7 @@ import type { ChallengeRound } from '#shared/challenges/class/round.ts';
 import { testInWorker } from '../../../features/challenges/test-in-worker.ts';
 import { sendTranscript } from '../../../net/challenge-runs.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
-import { entryWords as words } from './words.ts';
+import { t } from './messages.ts';
 
 /** Plus as much again at random, because a whole class sends at once when the partition changes. */
 const RETRY_MS = 2000;
@@ -53,17 +53,17 @@ export class PlotEntry {
     this.phase = 'running';
     const request = { challenge: round.challenge, source, only: roundSchedule(round) };
     const report = await testInWorker(request, { signal }).catch(() => null);
-    if (report === null) return words.noWorker;
+    if (report === null) return t('noWorker');
     const [example] = report.examples;
     if (example === undefined || report.verdict === 'crashed') return report.summary;
     const transcript = packTranscript(example.recording);
-    if (transcript === null) return words.tooLarge;
+    if (transcript === null) return t('tooLarge');
     this.#source = source;
     writeStorage(this.#storageName, source);
     this.phase = 'sending';
     while (!signal.aborted) {
       const outcome = await sendTranscript(this.#code, this.#token(), { seed: round.seed, transcript });
-      if (outcome !== 'retry') return outcome === 'refused' ? words.refused : null;
+      if (outcome !== 'retry') return outcome === 'refused' ? t('refused') : null;
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS * (1 + Math.random())));
     }
     return null;

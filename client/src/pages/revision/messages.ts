@@ -1,5 +1,7 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
 /** The revision page's headings and controls. What it teaches is in `content.ts`. */
-export const revisionWords = {
+export const t = defineMessages({
   title: 'Revise the CAP theorem',
   print: 'Print',
   theorem: 'During a network partition, a database cannot guarantee both consistency and availability.',
@@ -24,17 +26,17 @@ export const revisionWords = {
   false: 'False',
   right: 'Right.',
   wrong: 'Not quite.',
-  verdictOn: (isTrue: boolean): string => (isTrue ? 'It is true.' : 'It is false.'),
-  score: (right: number, count: number): string => `You got ${right} of ${count} right.`,
+  verdictOn: '{isTrue, select, true {It is true.} other {It is false.}}',
+  score: 'You got {right} of {count} right.',
   again: 'Try again',
   answers: 'Answers to the test overleaf',
   terms: 'Terms',
   watch: 'Watch the run',
   results: 'See the results',
-  linkTo: (action: string, subject: string): string => `${action}: ${subject}`,
+  linkTo: '{action}: {subject}',
   practise: 'Practise',
   course: 'Play the core course',
   interview: 'Interview questions',
-  online: (address: string | null): string =>
-    `To watch the runs behind this sheet, open ${address ?? '“Revision page” on Quorum Call’s start page'}`,
-} as const;
+  online: 'To watch the runs behind this sheet, open {address}',
+  onStartPage: '“Revision page” on Quorum Call’s start page',
+});

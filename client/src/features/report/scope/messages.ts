@@ -1,0 +1,23 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** Choosing which of a class’s marks to show. */
+export const t = defineMessages({
+  period: 'Day',
+  allDays: 'All {days} days',
+  week: 'The week of {firstDay}',
+  part: 'Round or lesson',
+  allParts: 'All of them',
+  liveClass: 'The live class (all its rounds)',
+  ownQuestions: 'Your own questions',
+  freePlay: 'Free play',
+  freePlayWith: 'Free play ({system}, {workload})',
+  loading: 'Loading the marks…',
+  failed: 'Couldn’t load these marks. Check the connection and try again.',
+  retry: 'Try again',
+  nothing: 'Nobody answered or played in this selection.',
+  covers:
+    '{count, plural, =0 {Covers {parts}.} one {Covers {dates}: {parts}.} other {Covers {count} days ({dates}): {parts}.}}',
+  partCount: '{count} rounds and lessons',
+  quoted: '“{title}”',
+  dateRange: '{first} to {last}',
+});

@@ -7,7 +7,7 @@ import { dataViewer } from '../common/data-viewer.ts';
 import type { KeyValue } from './store.ts';
 import type { RaftState } from './types.ts';
 import { isMember, isVoter, votersOf } from './voters.ts';
-import { describeProposal } from './words.ts';
+import { describeProposal } from './descriptions.ts';
 import type { Entry, RaftMessage } from './messages.ts';
 
 export function viewOfKey({ value, modified, via }: Pick<KeyValue, 'value' | 'modified' | 'via'>): DataView {

@@ -19,7 +19,7 @@ import {
 import { changedCart, firstRequest } from './requests.ts';
 import { CONNECTION_REFUSED } from './member-change.ts';
 import type { Reply, Request } from './messages.ts';
-import { describeReply, describeRequest } from './words.ts';
+import { describeReply, describeRequest } from './descriptions.ts';
 
 type Output = DriverOutput<EtcdDriver>;
 

@@ -1,7 +1,7 @@
 import { panic } from './panic.ts';
 import { markDirty } from '../common/step-context.ts';
 import { logEvent, type StepContext } from './step-context.ts';
-import { describeProposal } from './words.ts';
+import { describeProposal } from './descriptions.ts';
 import type { RaftState } from './types.ts';
 import type { Entry } from './messages.ts';
 

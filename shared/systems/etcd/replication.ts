@@ -13,7 +13,7 @@ import { markDirty, send } from '../common/step-context.ts';
 import { logEvent, type StepContext } from './step-context.ts';
 import type { Peer, RaftState } from './types.ts';
 import { isVoter, isMember } from './voters.ts';
-import { describeProposal } from './words.ts';
+import { describeProposal } from './descriptions.ts';
 import type { AppendMessage, Entry, Proposal, TermMessage } from './messages.ts';
 
 /** etcd limits an append by bytes. Entries here are small, so a count is enough. */

@@ -4,7 +4,7 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import { isServed } from './region-moves.ts';
-import { describeFrame } from './words.ts';
+import { describeFrame } from './descriptions.ts';
 import type { Ensemble, HBaseMessage, HBaseState } from './types.ts';
 import type { WalEntry } from './rows.ts';
 

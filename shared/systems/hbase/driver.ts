@@ -27,7 +27,7 @@ import type { HBaseDriver, HBaseDriverKnobs, HBaseDriverState, OpenOperation } f
 import { ensembleOf } from './replica.ts';
 import { resultOf } from './operations.ts';
 import type { HBaseReply } from './types.ts';
-import { describeReply, describeRequest } from './words.ts';
+import { describeReply, describeRequest } from './descriptions.ts';
 
 /**
  * HBase's Java client. It looks up a row's region server in ZooKeeper and caches it. If that server no longer has the

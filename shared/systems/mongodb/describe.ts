@@ -8,7 +8,7 @@ import type { FetchMessage, Message } from './messages.ts';
 import { lastOpTime } from './oplog.ts';
 import type { MemberState } from './types.ts';
 import type { OplogEntry } from './entries.ts';
-import { describeOpTime, describeValue } from './words.ts';
+import { describeOpTime, describeValue } from './descriptions.ts';
 
 /** Packs a configuration's term and version into one ordered number. */
 const VERSIONS_PER_TERM = 1_000_000;

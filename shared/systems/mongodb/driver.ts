@@ -34,7 +34,7 @@ import {
   onMonitorTimer,
 } from './topology.ts';
 import type { OpTime } from './entries.ts';
-import { describeReply, describeRequest } from './words.ts';
+import { describeReply, describeRequest } from './descriptions.ts';
 
 /**
  * MongoDB's Node.js driver. It monitors every member, sends writes to the primary, routes reads by their read

@@ -12,7 +12,7 @@ import { becomePrimary } from './primary.ts';
 import { setTimer, markDirty } from '../common/step-context.ts';
 import { logEvent, send, type StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
-import { describeOpTime } from './words.ts';
+import { describeOpTime } from './descriptions.ts';
 
 /** settings.catchUpTakeoverDelayMillis. */
 const CATCH_UP_TAKEOVER_DELAY_MS = 30_000;

@@ -12,7 +12,7 @@ import { logEvent, type StepContext } from './step-context.ts';
 import { avoidSource, clearSource } from './sync-source.ts';
 import type { RollbackFile } from './types.ts';
 import type { OplogEntry } from './entries.ts';
-import { describeValue } from './words.ts';
+import { describeValue } from './descriptions.ts';
 
 /** Thrown when a rollback would undo committed entries. Only a lost disk can cause that. */
 export class Unrecoverable extends Error {

@@ -9,7 +9,7 @@ import { isSynced, sendToLearner, sendToForwarding } from './learners.ts';
 import { append, lastZxid } from './log.ts';
 import { logEvent, type StepContext } from './step-context.ts';
 import type { Leading, Learner, Transaction } from './types.ts';
-import { describeChange } from './words.ts';
+import { describeChange } from './descriptions.ts';
 import { makeZxid, showZxid } from './zxid.ts';
 
 /** Proposes a change under the next zxid, or drops it if this server is not a serving leader. */

@@ -6,7 +6,7 @@ import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../s
 import type { LeaderBody, LearnerBody, ServerState, Transaction, ZabMessage, ZabState } from './types.ts';
 import { currentVoters, isFixed, isVoter } from './configuration.ts';
 import { appliedZxid, lastZxid } from './log.ts';
-import { describeChange } from './words.ts';
+import { describeChange } from './descriptions.ts';
 import { showZxid } from './zxid.ts';
 
 export function view(state: ZabState, onlyKey?: string): ReplicaView {

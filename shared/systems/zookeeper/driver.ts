@@ -20,7 +20,7 @@ import type { Frame } from './connection.ts';
 import { listContenders } from './lock.ts';
 import { errorText, fail, firstRequest, onAnswer } from './operations.ts';
 import type { NextStep, OpenOperation } from './open-operation.ts';
-import { describeClientFrame, describeServerFrame } from './words.ts';
+import { describeClientFrame, describeServerFrame } from './descriptions.ts';
 
 export type ZooKeeperDriver = {
   readonly knobs: ZooKeeperDriverKnobs;

@@ -1,7 +1,7 @@
 import type { Operation } from '../../sim/operation.ts';
 import type { Answer, ClientRequest } from './api.ts';
 import type { NextStep, OpenOperation } from './open-operation.ts';
-import { absolutePath } from './words.ts';
+import { absolutePath } from './descriptions.ts';
 
 /**
  * The lock recipe of ZooKeeper's documentation, as in Curator's InterProcessMutex. Each contender creates an

@@ -7,7 +7,7 @@ import { markDirty } from '../common/step-context.ts';
 import { logEvent, type StepContext } from './step-context.ts';
 import { applyChange, createTree } from './tree.ts';
 import type { History, Transaction, ZabState } from './types.ts';
-import { describeChange } from './words.ts';
+import { describeChange } from './descriptions.ts';
 import { epochOf, showZxid } from './zxid.ts';
 
 /** The zxid of the last transaction on disk; 0 where there is none. */

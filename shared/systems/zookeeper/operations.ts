@@ -6,7 +6,7 @@ import { failInvariant } from '../../base/assert.ts';
 import { isMembershipChange, type Operation, type StoredValue, type Value } from '../../sim/operation.ts';
 import type { Answer, Znode } from './api.ts';
 import { firstLockRequest, onLockAnswer } from './lock.ts';
-import { absolutePath } from './words.ts';
+import { absolutePath } from './descriptions.ts';
 import type { OpenOperation, NextStep } from './open-operation.ts';
 
 /** An operation's first step. `path` is the znode of the lock that the client holds on this key, if any. */

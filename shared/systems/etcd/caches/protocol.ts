@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../sim/protocol.ts';
 import { withHubs } from '../../common/hubs/with-hubs.ts';
 import { raft } from '../replica.ts';
-import { describeReply, describeRequest } from '../words.ts';
+import { describeReply, describeRequest } from '../descriptions.ts';
 import { cache } from './cache.ts';
 import { member } from './member.ts';
 import type { ProxyMessage } from './messages.ts';

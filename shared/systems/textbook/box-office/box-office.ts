@@ -1,7 +1,7 @@
 // A ticket office whose nodes all sell the same seats. Start at replica.ts. sales.ts holds and sells seats,
 // replication.ts sends the results to the other nodes, conflicts.ts resolves double bookings, driver.ts is the client.
 
-import { STORE_ERRORS } from '../../common/store-words.ts';
+import { STORE_ERRORS } from '../../common/store-descriptions.ts';
 import type { RunnableSystem } from '../../system.ts';
 import { boxOfficeDriver } from './driver.ts';
 import { ERRORS, takenBy } from './errors.ts';

@@ -6,7 +6,7 @@
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { choose, logEvent, markDirty, send, setTimer } from '../../common/step-context.ts';
-import { describeStored } from '../../common/store-words.ts';
+import { describeStored } from '../../common/store-descriptions.ts';
 import type { FactsOf, SaleFacts } from '../../decisions.ts';
 import { discard, ownerOf, publish, releaseHold, store } from './replication.ts';
 import type { Dispute, StepContext, Update, Version } from './types.ts';

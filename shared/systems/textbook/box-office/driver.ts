@@ -4,7 +4,7 @@ import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../../si
 import type { NodeId, Operation, Outcome } from '../../../sim/operation.ts';
 import { takeUnanswered } from '../../common/own-server.ts';
 import { commandOf, resultOf } from '../../common/store-client.ts';
-import { describeCommand, describeStored, STORE_ERRORS } from '../../common/store-words.ts';
+import { describeCommand, describeStored, STORE_ERRORS } from '../../common/store-descriptions.ts';
 import {
   MERGE_MODES,
   SALE_RULES,

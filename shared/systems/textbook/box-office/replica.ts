@@ -3,7 +3,7 @@ import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { DataView, Protocol, ReplicaView } from '../../../sim/protocol.ts';
 import { execute } from '../../common/store.ts';
-import { describeStored } from '../../common/store-words.ts';
+import { describeStored } from '../../common/store-descriptions.ts';
 import { reply, send, dispatchInput, type Handlers } from '../../common/step-context.ts';
 import { onUpdate, reviewDisputes, scheduleReview } from './conflicts.ts';
 import { onAck, ownerOf, publish, retry, scheduleRetry, store } from './replication.ts';

@@ -3,7 +3,7 @@ import { keysOf, lookUp } from '../../../base/table.ts';
 import type { Driver, DriverInput, DriverOutput } from '../../../sim/driver.ts';
 import type { Operation, Outcome } from '../../../sim/operation.ts';
 import { commandOf, resultOf } from '../../common/store-client.ts';
-import { describeCommand, describeStored, STORE_ERRORS } from '../../common/store-words.ts';
+import { describeCommand, describeStored, STORE_ERRORS } from '../../common/store-descriptions.ts';
 import { rolesOf } from './replica.ts';
 import type {
   LeaseDriverShape,

@@ -1,6 +1,6 @@
 import { LEASE_ERRORS, leaseDriver } from './driver.ts';
 import { leaseService, rolesOf } from './replica.ts';
-import { STORE_ERRORS } from '../../common/store-words.ts';
+import { STORE_ERRORS } from '../../common/store-descriptions.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { SideMember, SideStatus, RunnableSystem } from '../../system.ts';
 

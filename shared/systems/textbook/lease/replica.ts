@@ -3,7 +3,7 @@ import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { StepEnvironment, Config, DataView, Input, Effects, Protocol } from '../../../sim/protocol.ts';
 import { execute, isWrite, valueOf } from '../../common/store.ts';
-import { describeStored } from '../../common/store-words.ts';
+import { describeStored } from '../../common/store-descriptions.ts';
 import { logEvent, reply, markDirty, dispatchInput, type StepContextOf } from '../../common/step-context.ts';
 import type { Lease, LeaseKnobs, LeaseReply, LeaseRequest, LeaseShape, LeaseState } from './types.ts';
 

@@ -5,7 +5,7 @@ import type { NodeId, Operation, Outcome } from '../../../sim/operation.ts';
 import { takeUnanswered } from '../../common/own-server.ts';
 import { commandOf, resultOf } from '../../common/store-client.ts';
 import type { Command, Effect } from '../../common/store.ts';
-import { describeCommand, describeStored, STORE_ERRORS } from '../../common/store-words.ts';
+import { describeCommand, describeStored, STORE_ERRORS } from '../../common/store-descriptions.ts';
 import type { OutboxKnobs } from './replica.ts';
 
 export interface OutboxDriverShape extends DriverTypes {

@@ -1,6 +1,6 @@
 import { outboxDriver } from './driver.ts';
 import { outboxStore } from './replica.ts';
-import { STORE_ERRORS } from '../../common/store-words.ts';
+import { STORE_ERRORS } from '../../common/store-descriptions.ts';
 import { availableSystem } from '../available.ts';
 import type { RunnableSystem } from '../../system.ts';
 

@@ -11,7 +11,7 @@ import type {
   ProtocolTypes,
 } from '../../../sim/protocol.ts';
 import { execute, isWrite, valueOf, type Command, type Effect, type Entry } from '../../common/store.ts';
-import { describeCommand, describeStored } from '../../common/store-words.ts';
+import { describeCommand, describeStored } from '../../common/store-descriptions.ts';
 import {
   logEvent,
   reply,

@@ -5,7 +5,7 @@
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { execute, isWrite, type Command } from '../../common/store.ts';
-import { STORE_ERRORS } from '../../common/store-words.ts';
+import { STORE_ERRORS } from '../../common/store-descriptions.ts';
 import { reply, markDirty, send, setTimer } from '../../common/step-context.ts';
 import { isPrimary, applyChange, sendAll, type StepContext } from './step-context.ts';
 import type { Message, PendingWrite, PrimaryState, Reply, Request } from './types.ts';

@@ -1,4 +1,4 @@
-import { STORE_ERRORS } from '../../common/store-words.ts';
+import { STORE_ERRORS } from '../../common/store-descriptions.ts';
 
 /**
  * The error messages of a real XA resource manager and its client, MySQL (MySQL 8.0 Error Message Reference,

@@ -182,7 +182,7 @@ export const t = defineMessages({
   withoutReplay: 'The report leaves out the replay, which isn’t available on this server.',
   openReplay: 'Open the replay',
   backToReport: 'Back to the report',
-  story: 'What happened',
+
   csv: 'Operations (CSV)',
   withNames: 'Include names',
   reportTitle: 'A class with {system}',

@@ -13,7 +13,8 @@ export function outcomeSentence(record: OperationRecord): string {
   if (outcome.kind === 'ok' && returnsValue(record.kind))
     return t('got', { values: valuesText(outcome.values) });
   const parts = { subject: subjectOf(record), done: t(`done.${record.kind}`) };
-  return capitalize(t(outcome.kind === 'not-applied' ? 'failed' : outcome.kind, parts));
+  if (outcome.kind === 'unknown') return t('unknown', parts);
+  return capitalize(t(outcome.kind === 'ok' ? 'ok' : 'failed', parts));
 }
 
 /** Requests that are not best named by their value or key have a subject of their own. */

@@ -70,7 +70,7 @@ export const HANDLERS: Handlers = {
     classroom.studentActions.requestOnCanvas(seat, { isOn, kind: 'switch-node' }),
   ),
 
-  journey: asStudent(({ classroom }, seat, { request }) => classroom.studentActions.journey(seat, request)),
+  journey: asStudent(({ classroom }, seat, request) => classroom.studentActions.journey(seat, request)),
 
   rename: asStudent(({ classroom }, seat, { name }) => classroom.studentActions.rename(seat, name)),
 

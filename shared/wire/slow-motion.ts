@@ -46,13 +46,19 @@ export const SLOW_MOTION_EVENT = {
   text: 'Null unless a round with requests has been revealed. `shown` is the journey that the cue `slow-motion` has put on the wall. It changes no phase, and ends when the class moves on.',
 } as const satisfies ServerEvent;
 
+const JourneyRequest = v.strictObject({
+  request: v.optional(OperationId),
+  isOwnOnly: v.optional(v.boolean()),
+});
+export type JourneyRequest = v.InferOutput<typeof JourneyRequest>;
+
 export const JOURNEY_REQUEST = {
   roles: ['student'],
-  schema: v.strictObject({ request: v.optional(OperationId) }),
+  schema: JourneyRequest,
   reply: Reply({
     journey: uncheckedSchema<Journey>(),
     requests: uncheckedSchema<readonly OperationRecord[]>(),
   }),
   limit: { perSecond: 1, burst: 8 },
-  text: "After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists them, whichever node sent them. `request` may also name any other request of the student's node. Changes nothing.",
+  text: "After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists them, whichever node sent them. A student who sent none gets those of their node instead, and `request` may name any of the node's. `isOwnOnly` turns both off. Changes nothing.",
 } as const satisfies ClientEvent;

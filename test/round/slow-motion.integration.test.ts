@@ -153,7 +153,9 @@ test('a latecomer gets none of their node’s strokes, and their painter gets th
   const latecomer = await room.join();
   await room.comeBack(painter);
   expect([faulty.nodeOf(latecomer), faulty.nodeOf(painter)]).toEqual(['n1', 'n6']);
-  expect(await room.settle(latecomer.send('journey', {}))).toMatchObject({ reason: 'unknown-request' });
+  expect(await room.settle(latecomer.send('journey', { isOwnOnly: true }))).toMatchObject({
+    reason: 'unknown-request',
+  });
   const { requests } = await room.settle(painter.send('journey', {}));
   expect(requests.map(({ id }) => id)).toEqual(['n1-1', 'n1-2']);
   expect(faulty.story().partOf(painter).node).toBe('n1');
@@ -174,7 +176,14 @@ test('in free play, a request stays its sender’s, also after a restart', async
   await faulty.reveal();
   expect([sender, latecomer].map((student) => faulty.viewOf(student).hasRequests)).toEqual([true, false]);
   await room.restart('kill');
-  expect(await room.settle(latecomer.send('journey', {}))).toMatchObject({ reason: 'unknown-request' });
+  expect(await room.settle(latecomer.send('journey', { isOwnOnly: true }))).toMatchObject({
+    reason: 'unknown-request',
+  });
+  // A program written for 0.9.0 still gets the node's requests.
+  expect(await room.settle(latecomer.send('journey', {}))).toMatchObject({
+    journey: { requests: { own: { id: 'n1-1' } } },
+    requests: [{ id: 'n1-1' }],
+  });
   expect((await room.settle(sender.send('journey', {}))).requests).toMatchObject([
     { id: 'n1-1', value: 'red' },
   ]);

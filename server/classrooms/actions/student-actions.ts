@@ -1,6 +1,7 @@
 import type { OperationRequest, Value } from '#shared/sim/operation.ts';
 import { isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
 import type { ClientPayload } from '#shared/wire/events.ts';
+import type { JourneyRequest } from '#shared/wire/slow-motion.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { takeCanvasRequest } from '../activities/canvas-protocol.ts';
@@ -89,7 +90,7 @@ export class StudentActions {
     return takesPart ? this.#takePart(seat, result) : this.#publishAfter(seat, result);
   }
 
-  journey(seat: Seat, request: string | undefined): ReturnType<SlowMotions['ownJourney']> {
+  journey(seat: Seat, request: JourneyRequest): ReturnType<SlowMotions['ownJourney']> {
     return this.#deps.slowMotions.ownJourney(studentAt(seat), request);
   }
 

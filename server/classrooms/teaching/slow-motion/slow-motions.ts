@@ -1,18 +1,21 @@
 import type { Journey } from '#shared/analysis/journey/model.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
-import type { ShownJourney, SlowMotionCue, SlowMotionView } from '#shared/wire/slow-motion.ts';
-import type { Cluster } from '../../../clusters/cluster.ts';
+import type {
+  JourneyRequest,
+  ShownJourney,
+  SlowMotionCue,
+  SlowMotionView,
+} from '#shared/wire/slow-motion.ts';
 import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
 import { Cancelled, isJobError, QueueFull } from '../../../jobs/errors.ts';
 import { describeError } from '../../../monitoring/log.ts';
 import type { BoardDeps, Student } from '../round/board.ts';
 import type { CurrentRounds } from '../round/current-rounds.ts';
 import { NOT_REVEALED } from '../round/refusals.ts';
-import { isSlowToReplay } from '../round/round-replays.ts';
 import type { Rounds } from '../round/rounds.ts';
-import { JourneySource } from './journey-source.ts';
 import { RevealedCluster } from './revealed-cluster.ts';
+import { roundIdOf, RoundTrace } from './round-trace.ts';
 
 /** Seven steps take less than 40 seconds. Real milliseconds. */
 const STEP_MS = 5500;
@@ -45,8 +48,7 @@ type Showing = ShownJourney & { readonly stepAt: number; readonly reveal: Reveal
 /** The slow motions of the revealed round, on the wall and on phones. They are a view, so nothing is stored. */
 export class SlowMotions {
   readonly #deps: Deps;
-  /** The source that has a session, and the ID of its round. */
-  #trace: { readonly id: string; readonly source: JourneySource } | null = null;
+  readonly #trace: RoundTrace;
   #reveal: Reveal | null = null;
   #showing: Showing | null = null;
   /** Counts the cues, so that a slow replay cannot overtake a later one. */
@@ -54,6 +56,7 @@ export class SlowMotions {
 
   constructor(deps: Deps) {
     this.#deps = deps;
+    this.#trace = new RoundTrace(deps);
   }
 
   /** Null unless a round with requests is revealed. */
@@ -97,7 +100,7 @@ export class SlowMotions {
 
   /** `now`: real milliseconds. */
   tick(now: number): void {
-    this.#updateTrace();
+    this.#trace.update(this.#currentRounds()).catch(this.#logFailure);
     const reveal = this.#currentReveal();
     if (reveal !== null && !reveal.isPrepared && now >= reveal.at + this.#preparationDelay)
       this.#prepare(reveal);
@@ -111,18 +114,18 @@ export class SlowMotions {
   /** One of a student's own journeys, and the requests that they can choose from. Throws StoreError. */
   async ownJourney(
     student: Student,
-    id: string | undefined,
+    { request: id, isOwnOnly = false }: JourneyRequest,
   ): Promise<RequestResult<{ journey: Journey; requests: OperationRecord[] }>> {
     const revealed = this.#currentReveal()?.clusters.find((one) => one.cluster === student.cluster);
     if (revealed === undefined) return NOT_REVEALED;
     const own = await revealed.requestsOf(student);
-    // A program may also name any other request of its node.
-    const request =
-      own.find((one) => id === undefined || one.id === id) ??
-      revealed.requests.find((one) => one.id === id && one.node === student.node);
+    // Programs written for 0.9.0 expect the node's requests, whoever sent them.
+    const ofNode = isOwnOnly ? [] : revealed.requestsAt(student.node);
+    const request = [...own, ...ofNode].find((one) => id === undefined || one.id === id);
     if (request === undefined) return UNKNOWN_REQUEST;
     const found = await this.#journeyOf(revealed, request, false);
-    return found.ok ? { ...found, requests: own.slice(0, OWN_REQUESTS_MAX) } : found;
+    const offered = own.length > 0 ? own : ofNode;
+    return found.ok ? { ...found, requests: offered.slice(0, OWN_REQUESTS_MAX) } : found;
   }
 
   #goTo(step: number | null, plays: boolean): RequestResult<object> {
@@ -173,7 +176,7 @@ export class SlowMotions {
     if (this.#reveal?.id === id) return this.#reveal;
     const clusters = this.#deps.act.clusters.map((cluster) => {
       const { from, until = cluster.sequencer.simulation.now } = rounds.board.spanOf(round, cluster);
-      const source = this.#sourceFor(id, cluster, from);
+      const source = this.#trace.sourceFor(id, cluster, from);
       return new RevealedCluster(source, until, () => rounds.board.sendersOf(round, cluster));
     });
     this.#reveal = { id, clusters, at: this.#deps.clock.now(), wasWatched: false, isPrepared: false };
@@ -184,52 +187,16 @@ export class SlowMotions {
     return this.#deps.act.ended ? null : this.#deps.rounds();
   }
 
-  /** A trace takes a thread, of which a class with several clusters would need too many. */
-  get #isWorthTracing(): boolean {
-    const { act } = this.#deps;
-    return act.clusters.length === 1 && isSlowToReplay(act.first.cluster);
-  }
-
-  #sourceFor(id: string, cluster: Cluster, from: number): JourneySource {
-    if (this.#trace?.id === id && this.#trace.source.cluster === cluster && this.#trace.source.from === from)
-      return this.#trace.source;
-    const hasSession = this.#isWorthTracing;
-    const source = new JourneySource(this.#deps, cluster, from, { hasSession });
-    if (hasSession) {
-      this.#closeTrace();
-      this.#trace = { id, source };
-    }
-    return source;
-  }
-
-  /** Traces a large class's round from the heal on, and frees that trace when the class moves on. */
-  #updateTrace(): void {
-    const rounds = this.#currentRounds();
-    if (rounds === null || !hasAllRequests(rounds)) return this.#closeTrace();
-    const [id, round] = [roundIdOf(rounds), rounds.current];
-    if (this.#trace?.id !== id) this.#closeTrace();
-    if (isRevealed(round.phase) || !this.#isWorthTracing) return;
-    const { cluster } = this.#deps.act.first;
-    const source =
-      this.#trace?.source ?? this.#sourceFor(id, cluster, rounds.board.spanOf(round, cluster).from);
-    source.traceAhead().catch(this.#logFailure);
-  }
-
-  #closeTrace(): void {
-    this.#trace?.source.close();
-    this.#trace = null;
-  }
-
   /** A trace begins as soon as the reveal's own replays have ended, but does not wait for those of a comparison. */
   get #preparationDelay(): number {
-    if (this.#trace === null) return PREPARE_AFTER_MS;
+    if (!this.#trace.isOpen) return PREPARE_AFTER_MS;
     return this.#deps.jobs.isBusy() ? TRACE_AFTER_MAX_MS : 0;
   }
 
   /** The suggested journey is found while the class looks at the result. In a large class, that completes the trace. */
   #prepare(reveal: Reveal): void {
     reveal.isPrepared = true;
-    if (this.#trace === null && !hasHarm(reveal)) return;
+    if (!this.#trace.isOpen && !hasHarm(reveal)) return;
     choose(reveal, {})
       .then((chosen) => chosen && this.#journeyOf(chosen.cluster, chosen.request, false))
       .catch(this.#logFailure);
@@ -239,15 +206,6 @@ export class SlowMotions {
     if (!(error instanceof Cancelled))
       this.#deps.log.warn(describeError(error), 'failed to prepare a slow motion');
   };
-}
-
-function roundIdOf({ act, current }: Rounds): string {
-  return `${act} ${current.number}`;
-}
-
-/** In free play, requests go on until the reveal. */
-function hasAllRequests({ current: { phase }, board }: Rounds): boolean {
-  return isRevealed(phase) || (phase === 'catch-up' && board.refuseOperate !== undefined);
 }
 
 function hasHarm({ clusters }: Reveal): boolean {

@@ -2,11 +2,10 @@ import { fatesOf } from '../analysis/fates/fates.ts';
 import { openingValue } from '../analysis/empty-copy.ts';
 import { outcomeOf } from '../describe/outcome.ts';
 import type { OperationRecord, StoredValue } from '../sim/operation.ts';
+import { t } from './messages.ts';
 import type { SceneContext } from './subject.ts';
-import { shorten } from './values.ts';
-import { sceneWords } from './words.ts';
+import { nameOf } from './values.ts';
 
-const words = sceneWords.request;
 const ADDING = ['add', 'append', 'post', 'send'];
 
 /** The values that a read returned. */
@@ -50,7 +49,7 @@ export function readAnomaly(subject: SceneContext, read: OperationRecord): strin
     ? isOldWrite(read, value, others)
     : isOldSum(subject, read, value, others);
   if (!isStale) return null;
-  return isInvented(subject, read.key, value) ? words.neverWritten : words.stale;
+  return isInvented(subject, read.key, value) ? t('request.neverWritten') : t('request.stale');
 }
 
 /** Only a program can return a value that no client sent. */
@@ -102,11 +101,11 @@ function itemAnomaly(
       (other) => other.value !== update.value || other.kind === update.kind || precedes(other, update),
     );
     if (!isLastWord || !precedes(update, read)) continue;
-    const item = shorten(String(update.value));
-    if (update.kind !== 'remove' && !items.includes(update.value)) return words.missing(item);
+    const item = nameOf(update.value);
+    if (update.kind !== 'remove' && !items.includes(update.value)) return t('request.missing', { item });
     // Siblings are not merged yet, so the removal may still win.
     if (update.kind === 'remove' && got.length === 1 && items.includes(update.value))
-      return words.resurrected(item);
+      return t('request.resurrected', { item });
   }
   return null;
 }

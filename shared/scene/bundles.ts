@@ -1,6 +1,6 @@
 import { canonical } from '../base/json.ts';
+import { t } from './messages.ts';
 import type { SceneNode } from './model.ts';
-import { sceneWords as words } from './words.ts';
 
 /** Keeps a large cluster's scene small: nodes that differ only in their IDs are listed as one. */
 export function bundled(nodes: readonly SceneNode[]): SceneNode[] {
@@ -14,7 +14,7 @@ export function bundled(nodes: readonly SceneNode[]): SceneNode[] {
     const look = looks.get(json) ?? canonical(drawn);
     looks.set(json, look);
     const ids = [...(bundles.get(look)?.ids ?? []), ...node.ids];
-    bundles.set(look, ids.length === 1 ? node : { ...node, ids, label: words.nodes(ids.length) });
+    bundles.set(look, ids.length === 1 ? node : { ...node, ids, label: t('nodes', { count: ids.length }) });
   }
   return [...bundles.values()];
 }

@@ -1,6 +1,11 @@
 import type { NodeId } from '../sim/operation.ts';
-import type { Scene, SceneNode, SceneRegion } from './model.ts';
+import type { Scene, SceneNode, SceneRegion, SceneValue } from './model.ts';
 import type { Network } from './message-sequence/model.ts';
+
+/** A value as readers see it. */
+export function shownText({ text, label = text }: Pick<SceneValue, 'text' | 'label'>): string {
+  return label;
+}
 
 /** One for each ID. */
 export function unbundled(nodes: readonly SceneNode[]): SceneNode[] {

@@ -4,14 +4,26 @@ import { pendingWrite } from '../describe/own-copy.ts';
 import type { NodeId } from '../sim/operation.ts';
 import { LOG_VIEW, type LogView, type ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
+import { formatList } from '../text/lists.ts';
+import { t } from './messages.ts';
 import type { Holding, LogEntry, Note, SceneValue } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { SceneContext } from './subject.ts';
-import { ITEMS_MAX, keyLabel, shorten, shownValues, textOf } from './values.ts';
-import { sceneWords as words } from './words.ts';
+import {
+  ITEMS_MAX,
+  keyLabel,
+  nameOf,
+  shorten,
+  shownTextOf,
+  shownValues,
+  textOf,
+  withLabel,
+} from './values.ts';
 
 /** As many log cells as fit on a card. */
 const CELLS_MAX = 3;
+/** More owners of a hint are counted instead of named. */
+const OWNERS_MAX = 2;
 const NUMBER = /^-?\d+$/;
 
 /** What a node reports about itself, in the same terms whichever engine runs it. */
@@ -66,11 +78,13 @@ export function logCells(subject: SceneContext, entries: readonly LogView[]): Lo
     .filter(({ key }) => subject.keys.includes(key))
     .slice(-CELLS_MAX)
     .map(({ key, value, ...cell }) => {
-      const text = textOf(shownValues(subject, key, [value]));
+      const values = shownValues(subject, key, [value]);
+      const { text, label: valueLabel } = withLabel(textOf(values), shownTextOf(values));
       // A word stands for itself; a bare number needs its key.
       return {
         ...cell,
         text,
+        ...(valueLabel !== undefined && { valueLabel }),
         label: NUMBER.test(text) && subject.keys.length > 1 ? keyLabel(subject, key) : null,
       };
     });
@@ -103,7 +117,10 @@ function hintOf(subject: SceneContext, { hints = [] }: ReplicaView, key: string)
   const own = hints.filter((hint) => hint.key === key);
   const last = own.at(-1);
   const [value] = last === undefined ? [] : shownValues(subject, key, last.values);
-  const text = words.keptFor([...new Set(own.map(({ owner }) => subject.label(owner)))]);
+  const owners = [...new Set(own.map(({ owner }) => subject.label(owner)))];
+  const text = t('keptFor', {
+    owners: owners.length > OWNERS_MAX ? t('nodes', { count: owners.length }) : formatList(owners, 'commas'),
+  });
   const tag: Note = { text, tone: 'warning', badge: { icon: 'hint', text } };
   return value && { ...value, tag };
 }
@@ -115,13 +132,13 @@ function changeOf(
 ): Pick<Holding, 'isChanged' | 'was' | 'removed'> {
   const isChanged = old.length > 0 ? textOf(old) !== textOf(values) : isNewCopy;
   const isReplaced = [old, values].every(([first, second]) => first?.items === null && second === undefined);
-  const was = isChanged && isReplaced && old[0]?.isEmpty === false ? textOf(old) : null;
+  const was = isChanged && isReplaced && old[0]?.isEmpty === false ? shownTextOf(old) : null;
   const itemsIn = (carts: readonly SceneValue[]): string[] =>
     carts.flatMap(({ thing, items }) => (thing === 'cart' ? (items ?? []) : []));
   // A long cart hides some items, which must not look removed.
   const isWhole = [...old, ...values].every(({ items }) => (items?.length ?? 0) < ITEMS_MAX);
   const removed = [...new Set(itemsIn(old))].filter((item) => !itemsIn(values).includes(item));
-  return { isChanged, was, ...(isWhole && removed.length > 0 && { removed }) };
+  return { isChanged, was, ...(isWhole && removed.length > 0 && { removed: removed.map(nameOf) }) };
 }
 
 function hasSeveralStores({ simulation }: SceneContext): boolean {

@@ -1,9 +1,9 @@
 import { keysOf, lookUp } from '../base/table.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { isOverwritten } from './anomalies.ts';
+import { t } from './messages.ts';
 import type { Note } from './model.ts';
 import type { SceneContext } from './subject.ts';
-import { sceneWords as words } from './words.ts';
 
 /* What the picture of free play chooses for itself, where no lesson says what matters. */
 
@@ -53,5 +53,5 @@ export function deposedNotes(subject: SceneContext, node: NodeId): Note[] {
   if (subject.options.isLive !== true || plan.system.family !== 'majority' || !isLeader) return [];
   const voters = world.nodes.filter((other) => !NOT_VOTING.includes(subject.view(other).role));
   const hasMajority = 2 * voters.filter((other) => subject.reaches(node, other)).length > voters.length;
-  return hasMajority && (world.leader ?? node) === node ? [] : [{ text: words.deposed, tone: 'warning' }];
+  return hasMajority && (world.leader ?? node) === node ? [] : [{ text: t('deposed'), tone: 'warning' }];
 }

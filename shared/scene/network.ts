@@ -4,12 +4,11 @@ import type { Command } from '../engine/command.ts';
 import type { Traffic } from '../sim/command.ts';
 import { Faults, type Quality } from '../sim/faults.ts';
 import type { NodeId } from '../sim/operation.ts';
+import { t } from './messages.ts';
 import type { Note, Scene, SceneLink } from './model.ts';
 import type { Block } from './overlay.ts';
 import type { SceneContext } from './subject.ts';
-import { duration, sceneWords } from './words.ts';
-
-const words = sceneWords.link;
+import { duration, percent } from './units/units.ts';
 
 /** The links between blocks grow with the square of their number. */
 const BLOCKS_MAX = 10;
@@ -17,6 +16,15 @@ const BLOCKS_MAX = 10;
 const SAMPLE_BLOCKS = 5;
 /** In a larger cluster, nodes are compared by their links to a sample of this size. */
 const PROBES_MAX = 16;
+
+type CutKind =
+  | 'cut'
+  | 'oneWay'
+  | 'clientsOnly'
+  | 'replicasOnly'
+  | 'plannedCut'
+  | 'plannedCutAndHeal'
+  | 'plannedHeal';
 
 /** The links of a cluster as they are, together with the faults that a question announces. */
 export class SceneNetwork {
@@ -84,14 +92,14 @@ export class SceneNetwork {
 
   links(blocks: readonly Block[]): SceneLink[] {
     const first = blocks.map(({ nodes }) => nodes[0] ?? '');
-    const between = (from: number, to: number): SceneLink => ({
-      from,
-      to,
-      ...this.#link(first[from] ?? '', first[to] ?? ''),
-    });
+    const between = (from: number, to: number): SceneLink => {
+      const { kind, ...state } = this.#link(first[from] ?? '', first[to] ?? '');
+      const link = { from, to, ...state };
+      return kind === 'cut' || kind === 'plannedCut' ? this.#markSingle(link, blocks) : link;
+    };
     const all = first.flatMap((_, from) => first.slice(from + 1).map((__, i) => between(from, from + 1 + i)));
     return all
-      .map((link) => this.#markHealed(this.#markSingle(link, blocks), blocks))
+      .map((link) => this.#markHealed(link, blocks))
       .filter(({ from, to, label }) => to === from + 1 || label !== null);
   }
 
@@ -99,7 +107,7 @@ export class SceneNetwork {
   notes(blocks: readonly Block[]): Note[] {
     const [one, other] = blocks.length === 1 ? (blocks[0]?.nodes ?? []) : [];
     const label = one === undefined || other === undefined ? null : this.#qualityLabel(one, other);
-    return label === null ? [] : [{ text: words.everyLink(label), tone: 'plain' }];
+    return label === null ? [] : [{ text: t('link.everyLink', { quality: label }), tone: 'plain' }];
   }
 
   #plan(planned: readonly Command[]): void {
@@ -145,7 +153,7 @@ export class SceneNetwork {
     );
   }
 
-  #link(left: NodeId, right: NodeId): Omit<SceneLink, 'from' | 'to'> {
+  #link(left: NodeId, right: NodeId): Omit<SceneLink, 'from' | 'to'> & { readonly kind: CutKind | null } {
     const { world } = this.#subject.simulation;
     const directions = (traffic: Traffic): SceneLink['cut'] => {
       const isBackward = this.#isCut(right, left, traffic);
@@ -157,17 +165,17 @@ export class SceneNetwork {
     if (cut === 'none') {
       const label = this.#qualityLabel(left, right) ?? this.#qualityLabel(right, left);
       const isPlanned = this.#plannedQuality.has(this.#linkNumber(left, right));
-      return { cut, isSlow: label !== null, isPlanned, label };
+      return { kind: null, cut, isSlow: label !== null, isPlanned, label };
     }
     const isPlanned = (['replicas', 'clients'] as const).every(
       (traffic) => !world.isCut(left, right, traffic) && !world.isCut(right, left, traffic),
     );
-    let label = cut === 'both' ? words.cut : words.oneWay;
-    if (replicas === 'none') label = words.clientsOnly;
-    else if (clients === 'none') label = words.replicasOnly;
-    else if (this.#healsNext) label = isPlanned ? words.plannedCutAndHeal : words.plannedHeal;
-    else if (isPlanned && cut === 'both') label = words.plannedCut;
-    return { cut, isSlow: false, isPlanned, label };
+    let kind: CutKind = cut === 'both' ? 'cut' : 'oneWay';
+    if (replicas === 'none') kind = 'clientsOnly';
+    else if (clients === 'none') kind = 'replicasOnly';
+    else if (this.#healsNext) kind = isPlanned ? 'plannedCutAndHeal' : 'plannedHeal';
+    else if (isPlanned && cut === 'both') kind = 'plannedCut';
+    return { kind, cut, isSlow: false, isPlanned, label: t(`link.${kind}`) };
   }
 
   #qualityLabel(from: NodeId, to: NodeId): string | null {
@@ -178,7 +186,7 @@ export class SceneNetwork {
     };
     const parts = [
       ...(delay > header.network.delay ? [duration(delay)] : []),
-      ...(loss > 0 ? [words.loss(loss / 1_000_000)] : []),
+      ...(loss > 0 ? [t('link.loss', { share: percent(loss / 1_000_000) })] : []),
     ];
     return parts.length === 0 ? null : parts.join(', ');
   }
@@ -186,14 +194,14 @@ export class SceneNetwork {
   /** One broken link divides nothing, so it must not look like a partition. */
   #markSingle(link: SceneLink, blocks: readonly Block[]): SceneLink {
     const ends = [link.from, link.to].flatMap((block) => blocks[block]?.nodes ?? []);
-    if (ends.length !== 2 || (link.label !== words.cut && link.label !== words.plannedCut)) return link;
+    if (ends.length !== 2) return link;
     const isBypassed = blocks.some(
       ({ nodes: [third = ''] }) =>
         !ends.includes(third) &&
         ends.every((end) => !this.#isCut(end, third, 'replicas') && !this.#isCut(third, end, 'replicas')),
     );
     return isBypassed
-      ? { ...link, isSingle: true, label: link.isPlanned ? words.plannedSingle : words.single }
+      ? { ...link, isSingle: true, label: link.isPlanned ? t('link.plannedSingle') : t('link.single') }
       : link;
   }
 
@@ -211,6 +219,6 @@ export class SceneNetwork {
     const wasCut =
       (blocks.length === 2 && (simulation.world.wholeSince ?? 0) > 0) ||
       (options.earlier ?? []).some(wasCutIn);
-    return wasCut ? { ...link, label: words.healed } : link;
+    return wasCut ? { ...link, label: t('link.healed') } : link;
   }
 }

@@ -5,10 +5,12 @@ import type { ReplicaView } from '../sim/protocol.ts';
 import { MAIN_STORE } from '../systems/stores/parts.ts';
 import { holdingsOf, logCells, reportOf } from './holdings.ts';
 import { deposedNotes } from './live.ts';
+import { t } from './messages.ts';
 import type { LogEntry, Note, SceneNode, SceneRequest } from './model.ts';
+import { roleLabel } from './names.ts';
 import type { Overlay } from './overlay.ts';
 import type { SceneContext } from './subject.ts';
-import { sceneWords as words } from './words.ts';
+import { duration } from './units/units.ts';
 
 const LEADING_ROLES = ['leader', 'primary', 'master'];
 const ORDINARY_ROLES = ['follower', 'replica', 'shard'];
@@ -27,7 +29,7 @@ export function sceneNode(
     ids: [node],
     label: subject.label(node),
     status,
-    role: status === 'up' ? role : words.status[status],
+    role: status === 'up' ? role : t(`status.${status}`),
     isLeader: status === 'up' && LEADING_ROLES.includes(view.role) && view.isRefusing !== true,
     isClient: subject.view(node).role === 'client',
     isFocused: subject.options.focus.includes(node),
@@ -66,18 +68,20 @@ function viewInFocus(subject: SceneContext, node: NodeId): ReplicaView {
 
 function roleOf(subject: SceneContext, node: NodeId, view: ReplicaView): string | null {
   const { role, roleName = role, leader } = view;
-  if (ELECTING_ROLES.includes(role)) return words.noLeader;
-  if (LEADING_ROLES.includes(role) && view.isRefusing === true) return words.stopped(roleName);
+  if (ELECTING_ROLES.includes(role)) return t('noLeader');
+  if (LEADING_ROLES.includes(role) && view.isRefusing === true)
+    return t('stopped', { role: roleLabel(roleName) });
   // A story's name for a node can say its role already.
   const name = subject.storyName(node);
   const isOnlyCopy = subject.simulation.plan.system.id === 'single-copy';
-  if (name !== undefined && (role === 'client' || isOnlyCopy || name.toLowerCase() === role)) return null;
+  const repeatsName = name?.toLowerCase() === roleLabel(role).toLowerCase();
+  if (name !== undefined && (role === 'client' || isOnlyCopy || repeatsName)) return null;
   // Where each key has its own master, a replica matters only for the keys that it copies.
   if (role === 'replica' && leader !== null && subject.simulation.plan.system.family === 'owner')
     return subject.keys.some((key) => subject.copies(key).has(node))
-      ? words.replicaOf(subject.label(leader))
+      ? t('replicaOf', { node: subject.label(leader) })
       : null;
-  return ORDINARY_ROLES.includes(role) ? null : roleName;
+  return ORDINARY_ROLES.includes(role) ? null : roleLabel(roleName);
 }
 
 /** The last write of each key that a node has in its log without serving it, such as another server's write-ahead log. */
@@ -102,7 +106,11 @@ function restartNotes(subject: SceneContext, node: NodeId): Note[] {
       from <= at + offset &&
       at + offset < subject.simulation.now,
   );
-  return hasRestarted && subject.isRunning(node) ? [{ text: words.restarted, tone: 'warning' }] : [];
+  return hasRestarted && subject.isRunning(node) ? [{ text: t('restarted'), tone: 'warning' }] : [];
+}
+
+function clockChange(by: number): string {
+  return t(by < 0 ? 'planned.clockBack' : 'planned.clockAhead', { time: duration(Math.abs(by)) });
 }
 
 function plannedNote({ simulation }: SceneContext, command: Command, node: NodeId): Note[] {
@@ -113,11 +121,11 @@ function plannedNote({ simulation }: SceneContext, command: Command, node: NodeI
     case 'restart':
     case 'pause':
     case 'resume':
-      return note(words.planned[command.kind]);
+      return note(t(`planned.${command.kind}`));
     case 'skew':
-      return note(words.planned.clock(command.offset - simulation.world.node(node).clockOffset));
+      return note(clockChange(command.offset - simulation.world.node(node).clockOffset));
     case 'jump':
-      return note(words.planned.clock(command.by));
+      return note(clockChange(command.by));
     default:
       return [];
   }

@@ -116,9 +116,14 @@ export type Holding = {
 export type Thing = 'cart' | 'chat' | 'money' | 'stock' | 'likes' | 'seat';
 
 export type SceneValue = {
+  /** The value as it is stored, which decides its colour in every language. */
   readonly text: string;
+  /** What a translated lesson shows instead of `text`. */
+  readonly label?: string;
   /** The items of a cart, feed or chat; null for a single value. */
   readonly items: readonly string[] | null;
+  /** What a translated lesson shows instead of `items`. */
+  readonly itemLabels?: readonly string[];
   readonly isEmpty: boolean;
   /** Its timestamp, version or lock. */
   readonly tag: Note | null;
@@ -134,6 +139,8 @@ export type SceneValue = {
 export type LogEntry = {
   readonly label: string | null;
   readonly text: string;
+  /** What a translated lesson shows instead of `text`. */
+  readonly valueLabel?: string;
   readonly state: 'committed' | 'uncommitted' | 'rolled-back';
   /** Its position, in a log that all replicas share. */
   readonly index?: number;

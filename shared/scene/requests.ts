@@ -6,15 +6,15 @@ import { isInStep, outcomeOf, type RequestOutcome } from '../describe/outcome.ts
 import { outcomeLabel } from '../describe/causes/outcome-label.ts';
 import { requestLabel } from '../describe/requests/request-label.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
+import { displayName } from '../text/catalogue.ts';
 import { readAnomaly, valuesRead } from './anomalies.ts';
 import { followedRequests, isReplaced } from './live.ts';
+import { t } from './messages.ts';
 import type { SceneOutcome, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { SceneContext } from './subject.ts';
+import { duration } from './units/units.ts';
 import { keyLabel, shorten, shownValues } from './values.ts';
-import { sceneWords } from './words.ts';
-
-const words = sceneWords.request;
 
 /** The latest operations, among which those in the picture are chosen. */
 const CANDIDATES_MAX = 24;
@@ -101,7 +101,7 @@ export function pastRequests(subject: SceneContext, overlay: Overlay): Sent[] {
     const remembered = subject.sawCurrentNetwork(operation)
       ? undefined
       : drawnBefore.findLast((old) => old.id === id);
-    const anomaly = hasRead ? readAnomaly(subject, operation) : lost.has(id) ? words.lost : null;
+    const anomaly = hasRead ? readAnomaly(subject, operation) : lost.has(id) ? t('request.lost') : null;
     // Background load repeats the story's reads all the time. Only those with an anomaly are worth drawing.
     if (overlay.hidesLoad === true && kind === 'read' && story?.isRepeat === true && anomaly === null)
       return [];
@@ -116,7 +116,7 @@ export function pastRequests(subject: SceneContext, overlay: Overlay): Sent[] {
       timing: { sentAt: operation.invoked, ms: (operation.returned ?? simulation.now) - operation.invoked },
       fate: payloadFate(outcome),
       outcomeKind: outcome.kind,
-      outcome: isPlain && isReplaced(subject, operation) ? words.replaced(text) : text,
+      outcome: isPlain && isReplaced(subject, operation) ? t('request.replaced', { outcome: text }) : text,
       got: hasRead ? shownValues(subject, operation.key, valuesRead(operation)) : [],
       // It could give the answer away.
       anomaly: subject.isQuestion ? null : (anomaly ?? detail.anomaly ?? null),
@@ -147,7 +147,7 @@ export function plannedRequests(subject: SceneContext): Sent[] {
       outcome: null,
       got: [],
       anomaly: null,
-      notes: isAfterHeal ? [{ text: sceneWords.planned.afterHeal, tone: 'plain' }] : [],
+      notes: isAfterHeal ? [{ text: t('planned.afterHeal'), tone: 'plain' }] : [],
       meter: null,
     };
     return [{ node, at: subject.options.plannedAt?.[i] ?? subject.simulation.now + 1 + i, request }];
@@ -177,9 +177,9 @@ function outcomeText(
 ): string {
   const label = outcomeLabel(outcome);
   if (outcome.kind !== 'ok') return label;
-  if (kind === 'read') return words.got;
+  if (kind === 'read') return t('request.got');
   const took = (returned ?? invoked) - invoked;
-  return isTimed || took < SLOW ? label : words.after(label, took);
+  return isTimed || took < SLOW ? label : t('request.after', { outcome: label, time: duration(took) });
 }
 
 type AnyRequest = OperationRequest | OperationRecord;
@@ -212,7 +212,7 @@ function storyLabelOf(
 
 function defaultLabel(subject: SceneContext, { kind, key, value = null, to }: AnyRequest): string {
   if (kind === 'write' && subject.keys.length > 1)
-    return shorten(words.writeTo(keyLabel(subject, key), String(value)));
+    return shorten(t('request.writeTo', { key: keyLabel(subject, key), value: displayName(String(value)) }));
   const target = to === undefined ? {} : { to: subject.label(to) };
   return shorten(requestLabel({ kind, key: keyLabel(subject, key), value, ...target }));
 }

@@ -2,7 +2,9 @@ import { lookUp } from '../base/table.ts';
 import type { Simulation } from '../engine/api.ts';
 import { inScope } from '../text/scope.ts';
 import { bundled } from './bundles.ts';
+import { t } from './messages.ts';
 import type { Note, Scene, SceneNode, SceneOptions } from './model.ts';
+import { groupLabel } from './names.ts';
 import { SceneNetwork } from './network.ts';
 import { sceneNode } from './nodes.ts';
 import type { Overlay } from './overlay.ts';
@@ -28,7 +30,6 @@ import { replies } from './views/replies.ts';
 import { seats } from './views/seats.ts';
 import { siblings } from './views/siblings.ts';
 import { votes } from './views/votes.ts';
-import { sceneWords as words } from './words.ts';
 
 export type { Scene, SceneOptions };
 
@@ -100,7 +101,12 @@ function withMessages(subject: SceneContext, scene: Scene, trace: Trace): Scene 
   const omission: Note[] =
     hidden === 0
       ? []
-      : [{ text: words.shownNodes(subject.nodes.size, subject.nodes.size + hidden), tone: 'plain' }];
+      : [
+          {
+            text: t('shownNodes', { shown: subject.nodes.size, all: subject.nodes.size + hidden }),
+            tone: 'plain',
+          },
+        ];
   const summary = [...scene.summary, ...omission];
   const sequence = messageSequenceOf(subject, scene, trace, draw);
   const requests = options.isLive === true ? [] : voteRequestsIn(sequence, trace);
@@ -123,9 +129,10 @@ function stillOf(subject: SceneContext, requestsIn = requestsOf): Scene {
     .filter(({ nodes }) => nodes.length > 0);
   const { blocks, rest } = network.split(inView);
   const requests = requestsIn(subject, overlay);
-  const unplaced: Note[] = rest.length === 0 ? [] : [{ text: words.unplaced(rest.length), tone: 'plain' }];
+  const unplaced: Note[] =
+    rest.length === 0 ? [] : [{ text: t('unplaced', { count: rest.length }), tone: 'plain' }];
   const labelOf = (name: string | null): string | null =>
-    name === null ? null : (subject.storyName(name) ?? words.group(name));
+    name === null ? null : (subject.storyName(name) ?? groupLabel(name));
   const sides = rest.length === 0 ? blocks : [...blocks, { name: null, nodes: rest }];
   return {
     regions: inView.map(({ name, nodes }) => ({

@@ -10,6 +10,7 @@ import {
   type OperationRecord,
 } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
+import { displayName } from '../text/catalogue.ts';
 import { keysOfWorkload, type Workload } from '../workloads/workload.ts';
 import type { SceneOptions } from './model.ts';
 
@@ -55,7 +56,7 @@ export class SceneContext {
   }
 
   label(name: string): string {
-    return this.storyName(name) ?? name;
+    return this.storyName(name) ?? displayName(name);
   }
 
   storyName(name: string): string | undefined {

@@ -1,10 +1,12 @@
 import { openingValue } from '../analysis/empty-copy.ts';
 import { keyName } from '../describe/story-names.ts';
 import type { StoredValue } from '../sim/operation.ts';
+import { displayName } from '../text/catalogue.ts';
+import { shownText } from './contents.ts';
+import { t } from './messages.ts';
 import type { SceneValue } from './model.ts';
 import type { SceneContext } from './subject.ts';
 import { resurrectedIn, thingOf } from './things.ts';
-import { sceneWords as words } from './words.ts';
 
 export const ITEMS_MAX = 5;
 const SIBLINGS_MAX = 3;
@@ -22,9 +24,9 @@ export function shownValues(
   const shown = values.slice(0, SIBLINGS_MAX).map((held): SceneValue => {
     const value = shownValue(held ?? openingValue(workload, key), thing === 'cart');
     const isLock = workload.offers.some(({ kind, keys }) => kind === 'lock' && keys.includes(key));
-    if (isLock && value.isEmpty) return { ...value, text: words.seats.free };
+    if (isLock && value.isEmpty) return { ...value, text: t('free') };
     if (thing === undefined) return value;
-    if (value.isEmpty) return { ...value, thing, ...(thing === 'seat' ? { text: words.seats.free } : {}) };
+    if (value.isEmpty) return { ...value, thing, ...(thing === 'seat' ? { text: t('free') } : {}) };
     if (value.items === null) return thing === 'cart' || thing === 'chat' ? value : { ...value, thing };
     if (thing === 'chat')
       return { ...value, thing, senders: value.items.map((item) => senderOf(subject, key, item)) };
@@ -32,7 +34,9 @@ export function shownValues(
     return { ...value, thing, resurrected: value.items.filter((item) => back.includes(item)) };
   });
   const rest = values.length - shown.length;
-  return rest === 0 ? shown : [...shown, { ...shownValue(null, false), text: words.moreItems(rest) }];
+  return rest === 0
+    ? shown
+    : [...shown, { ...shownValue(null, false), text: t('moreItems', { count: rest }) }];
 }
 
 /** A key without the name of its store. */
@@ -45,6 +49,21 @@ export function shorten(text: string): string {
   return characters.length <= TEXT_MAX ? text : `${characters.slice(0, TEXT_MAX - 1).join('')}…`;
 }
 
+/** One value or item as readers see it. */
+export function nameOf(value: StoredValue): string {
+  return shorten(displayName(String(value)));
+}
+
+/** Leaves out a label that is the text itself, as every label is in English. */
+export function withLabel(text: string, label: string): Pick<SceneValue, 'text' | 'label'> {
+  return label === text ? { text } : { text, label };
+}
+
+export function shownTextOf(values: readonly SceneValue[]): string {
+  return values.map(shownText).join(' | ');
+}
+
+/** For comparing values. Readers get `shownTextOf`. */
 export function textOf(values: readonly SceneValue[]): string {
   return values.map(({ text }) => text).join(' | ');
 }
@@ -61,13 +80,16 @@ function senderOf(subject: SceneContext, key: string, text: string): string | nu
 
 function shownValue(value: StoredValue, isSet: boolean): SceneValue {
   if (value === null || (typeof value === 'object' && value.length === 0))
-    return { text: words.empty, items: null, isEmpty: true, tag: null };
+    return { text: t('empty'), items: null, isEmpty: true, tag: null };
   if (typeof value !== 'object')
-    return { text: shorten(String(value)), items: null, isEmpty: false, tag: null };
+    return { ...withLabel(shorten(String(value)), nameOf(value)), items: null, isEmpty: false, tag: null };
   const all = value.map((item) => shorten(String(item)));
+  const names = new Map(value.map((item) => [shorten(String(item)), nameOf(item)]));
   // A set comes in any order; a list in another order is another list.
   if (isSet) all.sort();
   const hidden = all.length > ITEMS_MAX ? all.length - ITEMS_MAX + 1 : 0;
-  const items = hidden === 0 ? all : [words.moreItems(hidden), ...all.slice(hidden)];
-  return { text: items.join(', '), items, isEmpty: false, tag: null };
+  const items = hidden === 0 ? all : [t('moreItems', { count: hidden }), ...all.slice(hidden)];
+  const itemLabels = items.map((item) => names.get(item) ?? item);
+  const shown = withLabel(items.join(', '), itemLabels.join(', '));
+  return { ...shown, items, ...(shown.label !== undefined && { itemLabels }), isEmpty: false, tag: null };
 }

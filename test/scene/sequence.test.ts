@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { layOut } from '#client/src/diagrams/timeline/layout.ts';
 import { fansOf } from '#client/src/diagrams/timeline/sequence/labels.ts';
 import { layOutChart } from '#client/src/diagrams/timeline/sequence/layout.ts';
-import { describeTimeline } from '#client/src/diagrams/timeline/words.ts';
+import { describeTimeline } from '#client/src/diagrams/timeline/describe.ts';
 import type { Timeline } from '#shared/scene/timeline/model.ts';
 import { BUILT_IN, check } from '../lessons/support.ts';
 import { run, texts } from '../support/scenes.ts';

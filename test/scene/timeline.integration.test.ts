@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { layOut, textKey, type Box } from '#client/src/diagrams/timeline/layout.ts';
-import { describeTimeline } from '#client/src/diagrams/timeline/words.ts';
+import { describeTimeline } from '#client/src/diagrams/timeline/describe.ts';
 import { judgeableOf } from '#shared/histories/judgeable.ts';
 import { checkParts } from '#shared/checker/check.ts';
 import { english } from '#shared/lessons/english/index.ts';

@@ -1,6 +1,6 @@
 import { openingValue } from '#shared/analysis/empty-copy.ts';
 import { lookUp } from '#shared/base/table.ts';
-import { sceneWords } from '#shared/scene/words.ts';
+import { groupLabel } from '#shared/scene/names.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { standInsOf } from '#shared/teaching/planning/node-slides.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
@@ -154,8 +154,7 @@ function ownGoal(driver: LessonDriver, { roster }: LessonRecords, { person, play
       .map((other) => ({
         name: roster.nameOf(other),
         node: storyName(lesson, node),
-        group:
-          group === undefined ? null : (lookUp(lesson.words.labels ?? {}, group) ?? sceneWords.group(group)),
+        group: group === undefined ? null : (lookUp(lesson.words.labels ?? {}, group) ?? groupLabel(group)),
       }));
   });
   const isReached = driver.asked('prediction')?.grades[id]?.right === 0;

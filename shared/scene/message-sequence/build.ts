@@ -1,6 +1,7 @@
 import { canonical, equal } from '../../base/json.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isAdministration, type NodeId } from '../../sim/operation.ts';
+import { currentLanguage } from '../../text/catalogue.ts';
 import type { Scene, SceneNode } from '../model.ts';
 import type { SceneContext } from '../subject.ts';
 import { assignBeats, type SequenceEvent, type Leg } from './beats.ts';
@@ -57,7 +58,7 @@ export function messageSequenceOf(
   const passed =
     options.isLive === true ? moments.findLastIndex(({ at }) => at < simulation.now - LIVE_PAST_MS) : 0;
   const first = Math.max(0, Math.min(passed, moments.length - 2));
-  const look = canonical([options.view?.kind ?? null, options.labels]);
+  const look = canonical([options.view?.kind ?? null, options.labels, currentLanguage()]);
   const known = options.isLive === true ? livePictures.get(trace) : undefined;
   const pictures = new Map<string, Scene>();
   if (options.isLive === true) livePictures.set(trace, pictures);

@@ -4,11 +4,11 @@ import { lookUp } from '../../base/table.ts';
 import { found, OK, wordOf, type MessageLabel } from '../../describe/messages/label.ts';
 import type { SceneContext } from '../subject.ts';
 import { keyLabel, shownValues } from '../values.ts';
-import { sceneWords } from '../words.ts';
+import { t } from './messages.ts';
 import type { SequenceMessage } from './model.ts';
 import type { Trace, TracedMessage } from './trace.ts';
 
-export type MessageContent = Pick<SequenceMessage, 'role' | 'word' | 'values'>;
+export type MessageContent = Pick<SequenceMessage, 'role' | 'word' | 'wordLabel' | 'values'>;
 
 /** What a message says in this picture. */
 export function contentOf(subject: SceneContext, trace: Trace, traced: TracedMessage): MessageContent {
@@ -17,8 +17,11 @@ export function contentOf(subject: SceneContext, trace: Trace, traced: TracedMes
   const values = label.values.length === 0 ? [] : shownValues(subject, key ?? '', label.values);
   // A word stands for itself; a bare number needs its key.
   const needsKey = key !== null && subject.keys.length > 1 && typeof label.values[0] === 'number';
-  const word = wordOf(label) ?? (needsKey ? keyLabel(subject, key) : null);
-  return { role, values, word: word ?? (losesToTimestamp(trace, traced) ? sceneWords.clocks.older : null) };
+  const ownWord = wordOf(label);
+  if (ownWord === null && needsKey) return { role, values, word: keyLabel(subject, key) };
+  const word = ownWord ?? (losesToTimestamp(trace, traced) ? 'older' : null);
+  const wordLabel = word === null ? null : t.lookUp(`word.${word}`);
+  return { role, values, word, ...(wordLabel !== null && wordLabel !== word && { wordLabel }) };
 }
 
 function labelOf(subject: SceneContext, traced: TracedMessage): MessageLabel {

@@ -1,7 +1,8 @@
 import { VOTE, VOTE_REQUEST } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Note, Scene, SceneNode } from '../model.ts';
-import { sceneWords as words } from '../words.ts';
+import { duration } from '../units/units.ts';
+import { t } from './messages.ts';
 import type { MessageSequence } from './model.ts';
 import type { Trace, TracedMessage } from './trace.ts';
 
@@ -52,5 +53,7 @@ function timerNotes(request: TracedMessage, trace: Trace): Note[] {
   if (heartbeatAt === undefined) return [];
   const silence =
     request.sent.at - Math.max(heartbeatAt, trace.messages.findLast(isFromLeader)?.delivered?.at ?? 0);
-  return silence < SILENCE_MIN ? [] : [{ text: words.votes.silence(silence), tone: 'plain', icon: 'clock' }];
+  return silence < SILENCE_MIN
+    ? []
+    : [{ text: t('silence', { time: duration(silence) }), tone: 'plain', icon: 'clock' }];
 }

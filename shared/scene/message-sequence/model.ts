@@ -40,6 +40,8 @@ export type SequenceMessage = {
   readonly role: MessageLabel['role'];
   /** Null where the values say it all. */
   readonly word: string | null;
+  /** What another language shows instead of `word`. */
+  readonly wordLabel?: string;
   readonly values: readonly SceneValue[];
   readonly fate: MessageFate;
   /** The ID of the client request that led to it. */

@@ -1,9 +1,9 @@
 import type { OperationRecord } from '../../sim/operation.ts';
 import type { SceneContext } from '../subject.ts';
 import { quorumRule } from '../views/quorum-rules.ts';
+import { t } from './messages.ts';
 import type { NodeSet } from './model.ts';
 import type { Trace } from './trace.ts';
-import { sequenceWords as words } from './words.ts';
 
 /** The replicas behind the latest successful write of the key in view, and behind the latest read since. */
 export function nodeSetsOf(subject: SceneContext, trace: Trace): NodeSet[] {
@@ -14,7 +14,7 @@ export function nodeSetsOf(subject: SceneContext, trace: Trace): NodeSet[] {
   );
   const setOf = (kind: NodeSet['kind'], operation: OperationRecord | undefined): NodeSet[] => {
     const nodes = operation === undefined ? [] : participants(subject, trace, operation);
-    return nodes.length === 0 ? [] : [{ kind, label: words.set[kind], nodes }];
+    return nodes.length === 0 ? [] : [{ kind, label: t(`set.${kind}`), nodes }];
   };
   return [...setOf('write', write), ...setOf('read', read)];
 }

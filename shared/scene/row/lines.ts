@@ -1,3 +1,5 @@
+import { widthOf } from '../../text/width.ts';
+import { shownText } from '../contents.ts';
 import type { Holding, Meter, Scene, SceneNode, SceneRequest, SceneValue } from '../model.ts';
 
 /* Estimates of how many lines of text the parts of a picture take. A screen measures what it really draws. */
@@ -15,17 +17,18 @@ const DURATION_LETTERS = 10;
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 const countOf = (...parts: unknown[]): number => parts.filter((part) => part != null).length;
-const wrapped = (text: string, letters: number): number => Math.ceil(text.length / letters);
+const wrapped = (text: string, letters: number): number => Math.ceil(widthOf(text) / letters);
 
 /** A count's dots stand beside its text if they fit. */
 function meterLines(meter: Meter | null, letters: number): number {
   if (meter === null) return 0;
-  const isInline = meter.kind === 'count' && DOT_LETTERS * meter.of + meter.text.length <= letters;
+  const isInline = meter.kind === 'count' && DOT_LETTERS * meter.of + widthOf(meter.text) <= letters;
   return isInline ? 1 : 1 + wrapped(meter.text, letters);
 }
 
-function valueLines({ items, text, tag, thing }: SceneValue): number {
-  const lines = items?.length ?? wrapped(text, LETTERS.copy);
+function valueLines(value: SceneValue): number {
+  const { items, tag, thing } = value;
+  const lines = items?.length ?? wrapped(shownText(value), LETTERS.copy);
   return (
     lines * (thing === 'chat' ? 1.2 : 1) +
     (tag === null ? 0 : wrapped(tag.badge?.text ?? tag.text, LETTERS.copy)) +
@@ -36,10 +39,10 @@ function valueLines({ items, text, tag, thing }: SceneValue): number {
 /** Siblings stand side by side if they fit. */
 function holdingLines({ values, label, pending, hint, removed, store, was }: Holding): number {
   const widths = values.map(
-    ({ items, text }) => 2 + Math.max(...(items ?? [text]).map(({ length }) => length)),
+    (value) => 2 + Math.max(...(value.itemLabels ?? value.items ?? [shownText(value)]).map(widthOf)),
   );
   const heights = values.map(valueLines);
-  const isOneRow = sum(widths) + (label?.length ?? 0) <= LETTERS.copy;
+  const isOneRow = sum(widths) + widthOf(label ?? '') <= LETTERS.copy;
   const isUncommitted = [...values, pending].some((value) => value?.state === 'uncommitted');
   const own = isOneRow ? Math.max(1, ...heights) : sum(heights);
   return own + countOf(hint, removed, store, was) + Number(isUncommitted);
@@ -57,11 +60,13 @@ export function copyLines({ holdings, log, role, term, notes, meter }: SceneNode
 
 export function requestLines(request: SceneRequest, letters: number): number {
   const { label, order, fate, outcome, got, notes, meter, anomaly } = request;
-  const values = got.map(({ text, senders = [] }) => text.length + 2 + ICON_LETTERS * senders.length);
+  const values = got.map(
+    (value) => widthOf(shownText(value)) + 2 + ICON_LETTERS * (value.senders?.length ?? 0),
+  );
   const answer =
     outcome === null
       ? 0
-      : ICON_LETTERS + outcome.length + sum(values) + (fate === 'unanswered' ? DURATION_LETTERS : 0);
+      : ICON_LETTERS + widthOf(outcome) + sum(values) + (fate === 'unanswered' ? DURATION_LETTERS : 0);
   // A value that does not fit beside the outcome begins a line of its own.
   const answerLines =
     answer <= letters || got.length === 0

@@ -4,20 +4,21 @@ import type { Command } from '../../engine/command.ts';
 import { Faults } from '../../sim/faults.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { SceneContext } from '../subject.ts';
-import type { Band } from './model.ts';
-import { timelineWords as words } from './words.ts';
+import { duration } from '../units/units.ts';
+import { t } from './messages.ts';
+import type { FaultBand } from './model.ts';
 
 /** Up to this many nodes of a side are named; more are counted. */
 const NAMES_MAX = 3;
 
 type TimedCommand = { readonly at: number; readonly command: Command };
-type Condition = Pick<Band, 'kind' | 'label' | 'sides'>;
+type Condition = Pick<FaultBand, 'kind' | 'label' | 'sides' | 'namesSides'>;
 
 /**
  * The faults of a run, including planned ones. A cluster does not remember past faults, so they are replayed from its
  * script and then corrected by its present state, which an instructor may have changed.
  */
-export function faultBands(subject: SceneContext): Band[] {
+export function faultBands(subject: SceneContext): FaultBand[] {
   const { simulation, options, history } = subject;
   const { now } = simulation;
   const { steps = [], offset = 0 } = options;
@@ -47,8 +48,8 @@ class FaultReplay {
   readonly #subject: SceneContext;
   readonly #network: Faults;
   readonly #stopped = new Map<NodeId, 'crash' | 'freeze'>();
-  readonly #open = new Map<string, Band>();
-  readonly #closed: Band[] = [];
+  readonly #open = new Map<string, FaultBand>();
+  readonly #closed: FaultBand[] = [];
 
   constructor(subject: SceneContext) {
     const { nodes, groups } = subject.simulation.world;
@@ -56,7 +57,7 @@ class FaultReplay {
     this.#network = new Faults(nodes, clone(groups) as Record<string, NodeId[]>);
   }
 
-  get bands(): Band[] {
+  get bands(): FaultBand[] {
     return [...this.#closed, ...this.#open.values()].sort((a, b) => a.from - b.from);
   }
 
@@ -109,7 +110,7 @@ class FaultReplay {
     const conditions: Condition[] = [
       ...this.#partition(),
       ...this.#slowLinks(),
-      ...[...this.#stopped].map(([node, kind]) => ({ kind, label: words[kind], sides: [[node]] })),
+      ...[...this.#stopped].map(([node, kind]) => ({ kind, label: t(kind), sides: [[node]] })),
     ];
     const current = new Map(conditions.map((condition) => [canonical(condition), condition]));
     for (const [key, band] of this.#open) {
@@ -125,24 +126,24 @@ class FaultReplay {
     const outline = partitionOutlineOf(this.#network, this.#subject.simulation.world.nodes);
     if (outline === null) return [];
     const name = this.#partitionName(outline);
-    const label = outline.isFlapping ? words.flapping(name) : name;
-    return [{ kind: 'partition', label, sides: outline.sides }];
+    const label = outline.isFlapping ? t('flapping', { label: name }) : name;
+    return [{ kind: 'partition', label, sides: outline.sides, namesSides: outline.isOneWay }];
   }
 
   #partitionName({ sides, isOneWay, isPartial, onlyTraffic }: PartitionOutline): string {
     const [from = [], to = []] = sides;
-    if (isOneWay) return words.blocked(this.#nameOf(from), this.#nameOf(to));
-    if (onlyTraffic !== null) return onlyTraffic === 'clients' ? words.clientsOnly : words.replicasOnly;
-    if (!isPartial) return words.partition;
-    return sides.flat().length === 2 ? words.single : words.partial;
+    if (isOneWay) return t('blocked', { from: this.#nameOf(from), to: this.#nameOf(to) });
+    if (onlyTraffic !== null) return onlyTraffic === 'clients' ? t('clientsOnly') : t('replicasOnly');
+    if (!isPartial) return t('partition');
+    return sides.flat().length === 2 ? t('single') : t('partial');
   }
 
   #slowLinks(): Condition[] {
     const { world, header } = this.#subject.simulation;
     return slowLinksOf(this.#network, world.nodes, header.network.delay).map(({ delay, loss, sides }) => {
       const labels = [
-        ...(delay === null ? [] : [words.slow(delay)]),
-        ...(loss > 0 ? [words.lossy(loss)] : []),
+        ...(delay === null ? [] : [t('slow', { time: duration(delay) })]),
+        ...(loss > 0 ? [t('lossy', { percent: loss / 10_000 })] : []),
       ];
       return { kind: 'slow', label: labels.join(', '), sides };
     });
@@ -154,5 +155,5 @@ class FaultReplay {
 }
 
 export function sideName(side: readonly NodeId[], label: (node: NodeId) => string): string {
-  return side.length > NAMES_MAX ? words.nodes(side.length) : side.map(label).join(', ');
+  return side.length > NAMES_MAX ? t('nodes', { count: side.length }) : side.map(label).join(', ');
 }

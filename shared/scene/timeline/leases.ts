@@ -1,8 +1,8 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { tookPlace } from '../anomalies.ts';
 import type { SceneContext } from '../subject.ts';
+import { t } from './messages.ts';
 import type { Band } from './model.ts';
-import { timelineWords as words } from './words.ts';
 
 /** The `lease` system's client renews this often per lease. */
 const RENEWALS = 3;
@@ -28,7 +28,7 @@ export function leaseBands(subject: SceneContext, faults: readonly Band[]): Band
           other.key === key && (other.kind === 'lock' || (other.kind === 'unlock' && other.node === node)),
       );
     const limit = next?.returned ?? now;
-    const band = { kind: 'lease', label: words.lease, sides: [[node]], isPlanned: false } as const;
+    const band = { kind: 'lease', label: t('lease'), sides: [[node]], isPlanned: false } as const;
     const bands: Band[] = [];
     let [from, renewed] = [returned, returned];
     for (let at = returned + period; at < limit; at += period) {
@@ -41,14 +41,14 @@ export function leaseBands(subject: SceneContext, faults: readonly Band[]): Band
       if (fault !== undefined) at = fault.until ?? Infinity;
       if (at >= limit) break;
       if (at > renewed + length) {
-        bands.push({ ...band, from, until: renewed + length, label: words.expiring });
+        bands.push({ ...band, from, until: renewed + length, label: t('expiring') });
         from = at;
       }
       renewed = at;
     }
     const last =
       renewed + length < limit
-        ? { until: renewed + length, label: words.expiring }
+        ? { until: renewed + length, label: t('expiring') }
         : { until: next === undefined ? null : limit };
     return [...bands, { ...band, from, ...last }];
   });

@@ -2,7 +2,7 @@ import type { OutcomeClass } from '../../describe/outcome.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Holding, Note, SceneValue } from '../parts.ts';
 
-export type TimelineValue = Pick<SceneValue, 'text' | 'items' | 'isEmpty'>;
+export type TimelineValue = Pick<SceneValue, 'text' | 'label' | 'items' | 'itemLabels' | 'isEmpty'>;
 
 /** Requests and faults over time, as plain data. All times are virtual milliseconds. */
 export type Timeline = {
@@ -39,6 +39,8 @@ export type Arrow = {
   /** `stopped`: by a partition or packet loss. */
   readonly fate: 'delivered' | 'in-flight' | 'stopped' | 'node-down';
   readonly word: string | null;
+  /** What another language shows instead of `word`. */
+  readonly wordLabel?: string;
   readonly values: readonly SceneValue[];
   /** How long it took, if its label says so. */
   readonly delay: number | null;
@@ -89,6 +91,9 @@ export type Band = {
   readonly sides: readonly (readonly NodeId[])[];
   readonly isPlanned: boolean;
 };
+
+/** `namesSides`: its label names its sides already. */
+export type FaultBand = Band & { readonly namesSides?: boolean };
 
 export type CopyStep = {
   /** The request that takes effect here. Null for the value that the copy starts with, and for undrawn writes. */

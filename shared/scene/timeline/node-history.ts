@@ -8,9 +8,9 @@ import type { NodeSample, Trace } from '../message-sequence/trace.ts';
 import { SceneContext } from '../subject.ts';
 import { clocks } from '../views/clocks.ts';
 import { isLocked } from '../views/locks.ts';
-import { sceneWords } from '../words.ts';
+import { t as viewText } from '../views/messages.ts';
+import { t } from './messages.ts';
 import type { NodeState } from './model.ts';
-import { timelineWords as words } from './words.ts';
 
 /** Only a node's latest changes are examined, so that a chart of a busy run stays cheap and legible. */
 const SAMPLES_MAX = 24;
@@ -71,7 +71,8 @@ function withoutOldMessages(holdings: Look['holdings'], before: Look['holdings']
     if (chat?.thing !== 'chat' || siblings.length > 0) return holding;
     const isNew = (_: unknown, i: number): boolean => !old.includes(chat.items?.[i] ?? '');
     const [items, senders] = [chat.items?.filter(isNew) ?? [], chat.senders?.filter(isNew) ?? []];
-    return items.length === 0 ? [] : { ...holding, values: [{ ...chat, items, senders }] };
+    const labels = chat.itemLabels && { itemLabels: chat.itemLabels.filter(isNew) };
+    return items.length === 0 ? [] : { ...holding, values: [{ ...chat, items, senders, ...labels }] };
   });
 }
 
@@ -104,6 +105,6 @@ function showsRole({ simulation: { plan } }: SceneContext, { isLeader }: SceneNo
 function transactionNotes(subject: SceneContext, node: NodeId, isRecovering: boolean): Note[] {
   if (subject.simulation.plan.system.id !== 'two-phase-commit') return [];
   const { doubt = 'wait', isCommitting = false } = reportOf(subject, node).transaction ?? {};
-  if (doubt !== 'wait') return [{ text: sceneWords.accounts.guessed(doubt), tone: 'warning' }];
-  return isRecovering ? [{ text: words.recovered(isCommitting), tone: 'plain' }] : [];
+  if (doubt !== 'wait') return [{ text: viewText('accounts.guessed', { option: doubt }), tone: 'warning' }];
+  return isRecovering ? [{ text: t('recovered', { isCommitted: isCommitting }), tone: 'plain' }] : [];
 }

@@ -5,16 +5,15 @@ import type { Overlay } from '../overlay.ts';
 import { importanceOf, pastRequests, plannedRequests } from '../requests.ts';
 import { SceneContext } from '../subject.ts';
 import { availability } from '../views/availability.ts';
-import { clocks } from '../views/clocks.ts';
+import { clocks, skewText } from '../views/clocks.ts';
 import { lease } from '../views/lease.ts';
-import { sceneWords } from '../words.ts';
 import { faultBands, plannedTime } from './faults.ts';
 import { leaseBands } from './leases.ts';
 import { ticksOf } from './load.ts';
+import { t } from './messages.ts';
 import { isNetworkBand, type Band, type Bar, type Lane, type Timeline } from './model.ts';
 import { singleCopy } from './single-copy.ts';
 import { bandsOn, barOf, bySide, markUnexplained } from './timeline.ts';
-import { timelineWords as words } from './words.ts';
 
 const BARS_MAX = 8;
 const LANES_MAX = 8;
@@ -76,7 +75,7 @@ export function sceneTimeline(step: SceneContext): Timeline {
     summary: [
       ...(shares?.meter == null ? [] : [plainNote(shares.meter)]),
       ...(shares?.summary?.slice(0, -1).map(plainNote) ?? []),
-      ...(omitted > 0 ? [{ text: words.omitted(omitted), tone: 'plain' } as const] : []),
+      ...(omitted > 0 ? [{ text: t('omitted', { count: omitted }), tone: 'plain' } as const] : []),
     ],
   };
 }
@@ -102,7 +101,7 @@ function pastBars(subject: SceneContext, faults: readonly Band[], storySince: nu
       const wasPartitioned = faults.some(
         ({ kind, from }) => kind === 'partition' && from <= operation.invoked,
       );
-      const stamps = notes.map((note) => ({ ...note, text: words.stamped(note.text) }));
+      const stamps = notes.map((note) => ({ ...note, text: t('stamped', { atTime: note.text }) }));
       return { notes: stamps, anomaly: wasPartitioned ? anomaly : null };
     },
   };
@@ -169,7 +168,7 @@ function lanesOf(
 
 function laneNote(subject: SceneContext, node: NodeId, shares: Overlay | null): Note | null {
   const skew = skewOf(subject, node);
-  if (skew !== null) return { text: sceneWords.clocks.skew(skew), tone: 'warning', icon: 'clock' };
+  if (skew !== null) return { text: skewText(skew), tone: 'warning', icon: 'clock' };
   const meter = shares?.node?.(node).meter;
   return meter == null ? null : plainNote(meter);
 }

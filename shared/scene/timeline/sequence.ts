@@ -71,13 +71,13 @@ function participants({ nodes, history }: SceneContext, trace: Trace, from: numb
 /** A message that was stopped and retransmitted has an arrow for each attempt. */
 function arrowsOf(subject: SceneContext, trace: Trace, message: TracedMessage): Arrow[] {
   const { from, to, sent, stopped, resumed, delivered } = message;
-  const { word, values } = contentOf(
+  const { role: _role, ...said } = contentOf(
     subject,
     trace,
     confirmsUpdate(trace, message) ? { ...message, label: OK } : message,
   );
   const isTimed = subject.options.view?.durations === true;
-  const content = { from, to, word, values };
+  const content = { from, to, ...said };
   const attempt = (at: number): Arrow => ({
     ...content,
     sent: at,

@@ -1,8 +1,8 @@
 import { outcomeOf } from '../../describe/outcome.ts';
-import { valueText } from '../../describe/values.ts';
+import { rawValueText, valueText } from '../../describe/values.ts';
 import type { OperationKind, OperationRecord, StoredValue } from '../../sim/operation.ts';
 import { amountOf, tookPlace, valuesRead } from '../anomalies.ts';
-import { shorten } from '../values.ts';
+import { shorten, withLabel } from '../values.ts';
 import type { CopyStep, TimelineValue } from './model.ts';
 
 /** The search visits subsets of the operations, so their number must stay small. */
@@ -63,7 +63,11 @@ export function singleCopy(
 }
 
 export function plainValue(value: StoredValue): TimelineValue {
-  return { text: shorten(valueText(value)), items: null, isEmpty: value === null };
+  return {
+    ...withLabel(shorten(rawValueText(value)), shorten(valueText(value))),
+    items: null,
+    isEmpty: value === null,
+  };
 }
 
 /** An order that respects real time and gives every read its value. It omits uncertain updates where it can. */

@@ -2,16 +2,28 @@ import { outcomeOf, OUTCOME_MARKS, returnsValue } from '../../describe/outcome.t
 import { outcomeLabel } from '../../describe/causes/outcome-label.ts';
 import { requestLabel } from '../../describe/requests/request-label.ts';
 import { lookUp, type Table } from '../../base/table.ts';
-import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import type { NodeId, OperationKind, OperationRecord } from '../../sim/operation.ts';
+import { displayName } from '../../text/catalogue.ts';
 import { valuesRead } from '../anomalies.ts';
+import { duration } from '../units/units.ts';
 import { shorten } from '../values.ts';
 import { sideName } from './faults.ts';
-import { isNetworkBand, type Band, type Bar, type CopyStep, type Timeline } from './model.ts';
+import { t } from './messages.ts';
+import { isNetworkBand, type Band, type Bar, type CopyStep, type FaultBand, type Timeline } from './model.ts';
 import { plainValue, singleCopy } from './single-copy.ts';
-import { timelineWords as words } from './words.ts';
 
 /** A request that took this long says so. Milliseconds. */
 const NOTABLE = 1000;
+/** The labels of these requests leave out their key. */
+const NAMED_BY_VALUE: readonly OperationKind[] = [
+  'write',
+  'add',
+  'remove',
+  'append',
+  'post',
+  'send',
+  'transfer',
+];
 
 type Fault = Pick<Band, 'from' | 'until' | 'sides'> & {
   /** Default: `partition`. */
@@ -35,8 +47,11 @@ export function timelineOf(operations: readonly OperationRecord[], options: Opti
   const hasOneKey = sorted.every(({ key }) => key === sorted[0]?.key);
   const bars = sorted.map((operation) => {
     const text = shorten(requestLabel(operation));
-    const namesKey = hasOneKey || text.includes(operation.key);
-    return { ...barOf(operation), label: namesKey ? text : words.onKey(text, operation.key) };
+    const namesKey = hasOneKey || !NAMED_BY_VALUE.includes(operation.kind);
+    return {
+      ...barOf(operation),
+      label: namesKey ? text : t('onKey', { request: text, key: displayName(operation.key) }),
+    };
   });
   const from = sorted[0]?.invoked ?? 0;
   const now = Math.max(from, ...sorted.map(({ invoked, returned }) => returned ?? invoked));
@@ -44,7 +59,7 @@ export function timelineOf(operations: readonly OperationRecord[], options: Opti
     .filter((fault) => fault.from <= now && (fault.until ?? Infinity) > from)
     .map(({ kind = 'partition', ...fault }): Band => {
       const until = fault.until !== null && fault.until <= now ? fault.until : null;
-      return { kind, label: words[kind], from: fault.from, until, sides: fault.sides, isPlanned: false };
+      return { kind, label: t(kind), from: fault.from, until, sides: fault.sides, isPlanned: false };
     });
   const nodes = [...new Set(sorted.map(({ node }) => node))];
   const copy = history === undefined ? null : singleCopy(sorted, history);
@@ -72,17 +87,22 @@ export function barOf(operation: OperationRecord, timedFrom = NOTABLE): Omit<Bar
     from: invoked,
     until: returned,
     mark: OUTCOME_MARKS[outcome.kind],
-    outcome: took !== null && took >= timedFrom ? words.took(text, took) : text,
+    outcome: took !== null && took >= timedFrom ? withDuration(text, took) : text,
     got: hasValue ? valuesRead(operation).map(plainValue) : [],
     anomaly: null,
     notes: [],
   };
 }
 
+function withDuration(outcome: string, took: number): string {
+  const time = duration(took);
+  return outcome === '' ? t('took', { time }) : t('outcomeTook', { outcome, time });
+}
+
 export function markUnexplained(bars: readonly Bar[], copy: readonly CopyStep[] | null): Bar[] {
   return bars.map((bar) =>
     copy?.some((step) => step.bar === bar.id && !step.isExplained) === true
-      ? { ...bar, anomaly: bar.anomaly ?? words.unexplained }
+      ? { ...bar, anomaly: bar.anomaly ?? t('unexplained') }
       : bar,
   );
 }
@@ -98,15 +118,21 @@ export function bySide(nodes: readonly NodeId[], bands: readonly Band[]): NodeId
 /** The bands that affect some lanes. A label names the sides unless the lanes show them. */
 export function bandsOn(
   lanes: readonly NodeId[],
-  bands: readonly Band[],
+  bands: readonly FaultBand[],
   label: (node: NodeId) => string,
 ): Band[] {
-  return bands.flatMap((band): Band[] => {
+  return bands.flatMap(({ namesSides = false, ...band }): Band[] => {
     const sides = band.sides.map((side) => side.filter((node) => lanes.includes(node)));
     if (sides.flat().length === 0) return [];
     const isEvident = sides.flat().length === lanes.length && sides.every(({ length }) => length > 0);
     const names = band.sides.map((side) => sideName(side, label));
-    const needsNames = isNetworkBand(band) && !isEvident && names.length === 2 && !band.label.includes(':');
-    return [{ ...band, sides, label: needsNames ? words.between(band.label, names) : band.label }];
+    const needsNames = isNetworkBand(band) && !isEvident && names.length === 2 && !namesSides;
+    return [
+      {
+        ...band,
+        sides,
+        label: needsNames ? t('between', { label: band.label, sides: names.join(' | ') }) : band.label,
+      },
+    ];
   });
 }

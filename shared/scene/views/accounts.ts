@@ -6,12 +6,11 @@ import type { Holding, Note } from '../model.ts';
 import { slip, type Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
 import { shownValues } from '../values.ts';
-import { sceneWords } from '../words.ts';
-import { isLocked, LOCKED, locks } from './locks.ts';
+import { isLocked, lockedTag, locks } from './locks.ts';
+import { t } from './messages.ts';
+import { joinWithAnd } from './names.ts';
 
-const words = sceneWords.accounts;
 const ACCOUNTS_PER_NODE = 2;
-const OVERDRAWN: Note = { text: words.overdrawn, tone: 'bad', badge: { icon: 'anomaly', text: '' } };
 
 /** Two-phase commit by hand: every account and their total, and each guess beside what the coordinator had decided. */
 export function accounts(subject: SceneContext): Overlay {
@@ -23,7 +22,7 @@ export function accounts(subject: SceneContext): Overlay {
   const isHeld = ({ node, key }: Account): boolean => isLocked(subject, node, key);
   const holdingOf = (account: Account): Holding => {
     const { node, key, balance } = account;
-    const tag = isHeld(account) ? LOCKED : balance < 0 ? OVERDRAWN : null;
+    const tag = isHeld(account) ? lockedTag() : balance < 0 ? overdrawnTag() : null;
     const values = shownValues(subject, key, [balance]).map((value) => ({ ...value, tag }));
     const pending = pendingOf(subject, reportOf(subject, node), key);
     return {
@@ -54,21 +53,31 @@ export function accounts(subject: SceneContext): Overlay {
       to === undefined
         ? {}
         : {
-            label: words.pays(subject.label(key), subject.label(to), String(value)),
+            label: t('accounts.pays', {
+              payer: subject.label(key),
+              payee: subject.label(to),
+              amount: String(value),
+            }),
             notes: votesOn(subject, node, returned),
           },
     summary: [totalOf(all, chosen.length > 0, all.some(isHeld))],
   };
 }
 
+function overdrawnTag(): Note {
+  return { text: t('accounts.overdrawn'), tone: 'bad', badge: { icon: 'anomaly', text: '' } };
+}
+
 /** `isPartial`: only some of the accounts are drawn, so the text must say that it counts all of them. */
 function totalOf(all: readonly Account[], isPartial: boolean, isUnsettled: boolean): Note {
-  if (isUnsettled) return { text: words.unsettled, tone: 'plain' };
+  if (isUnsettled) return { text: t('accounts.unsettled'), tone: 'plain' };
   const sum = (part: 'opening' | 'balance'): number => all.reduce((total, each) => total + each[part], 0);
   const [balance, opening] = [sum('balance'), sum('opening')];
   const tone = balance === opening ? 'good' : 'bad';
-  if (isPartial) return { text: words.totalOfAll(balance, opening), tone };
-  return { text: tone === 'good' ? words.total(balance) : words.wrongTotal(balance, opening), tone };
+  const sums = { sum: balance, opening };
+  if (isPartial)
+    return { text: t(tone === 'good' ? 'accounts.totalOfAll' : 'accounts.wrongTotalOfAll', sums), tone };
+  return { text: t(tone === 'good' ? 'accounts.total' : 'accounts.wrongTotal', sums), tone };
 }
 
 /** The votes behind the outcome that a coordinator announced at a time. */
@@ -77,9 +86,17 @@ function votesOn(subject: SceneContext, coordinator: NodeId, at: number | null):
   const move = moves.find((one) => one.kind === 'outcome' && one.node === coordinator && one.at === at);
   if (move?.kind !== 'outcome') return [];
   const { no, silent } = move.facts;
-  if (no.length > 0) return [{ text: words.votedNo(no.map((node) => subject.label(node))), tone: 'plain' }];
+  if (no.length > 0)
+    return [
+      {
+        text: t('accounts.votedNo', { nodes: joinWithAnd(no.map((node) => subject.label(node))) }),
+        tone: 'plain',
+      },
+    ];
   if (silent.length > 0) return [];
-  return [{ text: move.option === 'commit' ? words.allYes : words.abortedAnyway, tone: 'plain' }];
+  return [
+    { text: move.option === 'commit' ? t('accounts.allYes') : t('accounts.abortedAnyway'), tone: 'plain' },
+  ];
 }
 
 /** What a node did in doubt about the coordinator that failed last, and the outcome that it could not know. */
@@ -91,8 +108,9 @@ function doubtAt({ simulation, options }: SceneContext, node: NodeId): Note[] {
   const decided = moves.find(
     ({ kind, facts }) => kind === 'outcome' && facts['transaction'] === doubt.facts['transaction'],
   );
-  const own = doubt.option === 'wait' ? words.waited : words.guessed(doubt.option);
-  const text = decided === undefined ? own : `${own}, ${words.decided(decided.option)}`;
+  const own =
+    doubt.option === 'wait' ? t('accounts.waited') : t('accounts.guessed', { option: doubt.option });
+  const text = decided === undefined ? own : t('accounts.decided', { own, option: decided.option });
   if (doubt.option === 'wait') return [slip(text, 'waiting', 'warning', own)];
   if (decided === undefined) return [slip(text, 'unanswered', 'plain', own)];
   return [

@@ -2,9 +2,8 @@ import { isAdministration, type NodeId } from '../../sim/operation.ts';
 import type { Meter, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
-import { sceneWords } from '../words.ts';
-
-const words = sceneWords.availability;
+import { percent } from '../units/units.ts';
+import { t } from './messages.ts';
 
 type Tally = { ok: number; all: number };
 
@@ -38,22 +37,39 @@ export function availability(subject: SceneContext): Overlay {
     tone: tally.all === 0 ? 'plain' : toneOf(tally),
   });
   const verdict = (share: number): Note => {
-    if (total.all === 0 || isQuestion) return { text: words.target(share), tone: 'plain' };
+    if (total.all === 0 || isQuestion)
+      return { text: t('availability.target', { share: percent(share) }), tone: 'plain' };
     const tone = toneOf(total);
-    return { text: tone === 'good' ? words.met(share) : words.missed(share), tone };
+    return {
+      text:
+        tone === 'good'
+          ? t('availability.met', { share: percent(share) })
+          : t('availability.missed', { share: percent(share) }),
+      tone,
+    };
   };
   const { nodes } = simulation.world;
   const running = nodes.filter((node) => subject.isRunning(node)).length;
-  const uptime: Note = { text: words.running(running, nodes.length), tone: 'plain' };
+  const uptime: Note = { text: t('availability.running', { up: running, all: nodes.length }), tone: 'plain' };
   return {
     hidesLoad: true,
     node: (node) => {
       const own = byNode.get(node);
       const holdings = options.view?.keys === undefined ? { holdings: [] } : {};
-      if (own === undefined) return { ...holdings, notes: [{ text: words.notCounted, tone: 'plain' }] };
-      return { ...holdings, meter: own.all === 0 ? null : meterOf(own, words.node(own.ok / own.all)) };
+      if (own === undefined)
+        return { ...holdings, notes: [{ text: t('availability.notCounted'), tone: 'plain' }] };
+      return {
+        ...holdings,
+        meter:
+          own.all === 0 ? null : meterOf(own, t('availability.node', { share: percent(own.ok / own.all) })),
+      };
     },
-    meter: meterOf(total, total.all === 0 ? words.none : words.overall(total.ok, total.all)),
+    meter: meterOf(
+      total,
+      total.all === 0
+        ? t('availability.none')
+        : t('availability.overall', { ...total, share: percent(total.ok / total.all) }),
+    ),
     summary: target === null ? [uptime] : [verdict(target), { ...uptime, isDetail: true }],
   };
 }

@@ -1,15 +1,16 @@
 import { timestampOf } from '../../analysis/legacy-versions.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { displayName } from '../../text/catalogue.ts';
 import { isOverwritten, tookPlace, valuesHeld } from '../anomalies.ts';
 import { reportOf } from '../holdings.ts';
+import { t as sceneText } from '../messages.ts';
 import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
+import { duration, timeOfDay } from '../units/units.ts';
 import { shorten } from '../values.ts';
-import { sceneWords, timeOfDay } from '../words.ts';
-
-const words = sceneWords.clocks;
+import { t } from './messages.ts';
 
 /** A clock that is less far off looks right. Milliseconds. */
 const SKEW_MIN = 1000;
@@ -34,7 +35,7 @@ export function clocks(subject: SceneContext): Overlay {
         wasPartitioned &&
         stamp !== null &&
         isOverwritten(subject, operation)
-          ? sceneWords.request.overwritten
+          ? sceneText('request.overwritten')
           : null;
       return { notes: stamp === null ? [] : [stamp], anomaly };
     },
@@ -45,12 +46,16 @@ export function clocks(subject: SceneContext): Overlay {
 function clockNotes(subject: SceneContext, node: NodeId): Note[] {
   const { now } = subject.simulation;
   const offset = subject.clock(node) - now;
-  const text = words.reading(timeOfDay(now + offset));
+  const text = t('clocks.reading', { time: timeOfDay(now + offset) });
   if (Math.abs(offset) < SKEW_MIN) return [{ text, tone: 'plain', icon: 'clock', skew: 0 }];
   return [
     { text, tone: 'warning', icon: 'clock', skew: offset },
-    { text: words.skew(offset), tone: 'warning' },
+    { text: skewText(offset), tone: 'warning' },
   ];
+}
+
+export function skewText(offset: number): string {
+  return t('clocks.skew', { time: duration(Math.abs(offset)), isSlow: offset < 0 });
 }
 
 function timestampAt(subject: SceneContext, node: NodeId, key: string): number | null {
@@ -67,7 +72,7 @@ function stampOf(subject: SceneContext, operation: OperationRecord): number | nu
 }
 
 function stampNote(time: number | null): Note | null {
-  return time === null ? null : { text: words.stamp(timeOfDay(time)), tone: 'plain' };
+  return time === null ? null : { text: t('clocks.stamp', { time: timeOfDay(time) }), tone: 'plain' };
 }
 
 /** Compares the last two writes, once every copy holds the one with the higher timestamp. */
@@ -84,6 +89,12 @@ function verdict(subject: SceneContext, key: string): Note[] {
   if (winner === undefined || loser === undefined || winner.text === loser.text) return [];
   if (!valuesHeld(subject, key).every((value) => String(value) === winner.text)) return [];
   const describe = ({ text, time }: typeof winner): string =>
-    words.stamped(shorten(text.replaceAll(',', ', ')), timeOfDay(time));
-  return [{ text: words.winner(describe(winner), describe(loser)), tone: 'plain', isDetail: true }];
+    `${shorten(text.split(',').map(displayName).join(', '))} (${timeOfDay(time)})`;
+  return [
+    {
+      text: t('clocks.winner', { winner: describe(winner), loser: describe(loser) }),
+      tone: 'plain',
+      isDetail: true,
+    },
+  ];
 }

@@ -7,7 +7,7 @@ import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
 import { keyLabel } from '../values.ts';
-import { sceneWords as words } from '../words.ts';
+import { t } from './messages.ts';
 
 /** With more balances in a picture, most nodes show only the first account. */
 const BALANCES_MAX = 10;
@@ -60,11 +60,11 @@ function moneyAt(subject: SceneContext, node: NodeId): Note[] {
   }
   return [
     sum === opening
-      ? { text: words.total(sum), tone: 'plain' }
+      ? { text: t('copies.total', { sum }), tone: 'plain' }
       : {
-          text: words.totalWas(sum, opening),
+          text: t('copies.totalWas', { sum, opening }),
           tone: 'bad',
-          badge: { icon: 'anomaly', text: words.was(sum, opening) },
+          badge: { icon: 'anomaly', text: t('copies.was', { sum, opening }) },
         },
   ];
 }
@@ -77,7 +77,9 @@ function confirmedTotal(subject: SceneContext, key: string): Note[] {
   if (sum === 0) return [];
   const label = keyLabel(subject, key);
   if (!updates.some(({ kind }) => kind === 'checkout'))
-    return [{ text: words.confirmed(label, sum), tone: 'plain' }];
+    return [{ text: t('copies.confirmed', { key: label, sum }), tone: 'plain' }];
   const stock = openingValue(subject.simulation.plan.workload, key);
-  return [{ text: words.sold(label, -sum, stock), tone: -sum > (stock ?? Infinity) ? 'bad' : 'plain' }];
+  const sales = { key: label, sold: -sum };
+  const text = stock === null ? t('copies.sold', sales) : t('copies.soldOf', { ...sales, stock });
+  return [{ text, tone: -sum > (stock ?? Infinity) ? 'bad' : 'plain' }];
 }

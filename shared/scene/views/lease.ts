@@ -2,12 +2,11 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { isOverwritten } from '../anomalies.ts';
 import { reportOf } from '../holdings.ts';
+import { t as sceneText } from '../messages.ts';
 import type { Meter, Note } from '../model.ts';
 import type { Block, NodeDetail, Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
-import { sceneWords } from '../words.ts';
-
-const words = sceneWords.lease;
+import { t } from './messages.ts';
 
 /** The lock as the lock service has it. `left`: milliseconds by the service's clock. */
 type Lease = { readonly holder: NodeId; readonly token: number; readonly left: number };
@@ -22,19 +21,23 @@ export function lease(subject: SceneContext): Overlay {
   );
   const hasRivals = believers.filter((node) => subject.isRunning(node)).length > 1;
   const summary: Note[] =
-    hasRivals && !subject.isQuestion ? [{ text: words.rivals(believers.length), tone: 'bad' }] : [];
+    hasRivals && !subject.isQuestion
+      ? [{ text: t('lease.rivals', { count: believers.length }), tone: 'bad' }]
+      : [];
   const withRole = (role: string): NodeId | undefined =>
     simulation.world.nodes.find((node) => subject.view(node).role === role);
   const [service, resource] = [withRole('lock service'), withRole('resource')];
   const belief = (node: NodeId): Note[] =>
-    believers.includes(node) ? [{ text: words.belief, tone: 'plain', isDetail: service !== undefined }] : [];
+    believers.includes(node)
+      ? [{ text: t('lease.belief'), tone: 'plain', isDetail: service !== undefined }]
+      : [];
   if (service === undefined || resource === undefined)
     return { summary, node: (node) => ({ notes: belief(node) }) };
 
   const current = leaseAt(subject, service, lock);
   const isFenced = simulation.plan.knobs['checkTokens'] === true;
   const tokenNotes = (token: number | undefined): Note[] =>
-    isFenced && token !== undefined ? [{ text: words.token(token), tone: 'plain' }] : [];
+    isFenced && token !== undefined ? [{ text: t('lease.token', { token }), tone: 'plain' }] : [];
   const client = (node: NodeId): NodeDetail => {
     const token = grantOf(subject, node, lock, Infinity)?.result?.token;
     return {
@@ -55,18 +58,18 @@ export function lease(subject: SceneContext): Overlay {
       const state: Note =
         holder === null
           ? {
-              text: words.free,
+              text: t('lease.free'),
               tone: 'plain',
-              badge: { icon: 'unlocked', text: sceneWords.seats.free, shape: 'slip' },
+              badge: { icon: 'unlocked', text: sceneText('free'), shape: 'slip' },
             }
           : {
-              text: words.holder(holder),
+              text: t('lease.holder', { node: holder.replaceAll(' ', '\u00a0') }),
               tone: 'plain',
               icon: 'lock',
               badge: { icon: 'lock', text: holder, shape: 'slip' },
             };
       return {
-        label: subject.storyName(node) ?? words.service,
+        label: subject.storyName(node) ?? t('lease.service'),
         role: null,
         holdings: [],
         notes: [state, ...tokenNotes(current?.token)].map((note) => ({ ...note, isDetail: true })),
@@ -81,7 +84,7 @@ export function lease(subject: SceneContext): Overlay {
       const lastToken = last && grantOf(subject, last.node, lock, last.invoked)?.result?.token;
       // A later holder may overwrite it; an earlier one may not.
       const isLost = (lastToken ?? Infinity) < (token ?? 0) && isOverwritten(subject, operation);
-      return { notes: tokenNotes(token), anomaly: isLost ? sceneWords.request.overwritten : null };
+      return { notes: tokenNotes(token), anomaly: isLost ? sceneText('request.overwritten') : null };
     },
   };
 }
@@ -113,19 +116,28 @@ function leaseAt(subject: SceneContext, service: NodeId, lock: string): Lease | 
 }
 
 function leaseMeter({ simulation }: SceneContext, own: Lease | null): Meter {
-  if (own === null) return { kind: 'bar', share: 0, target: null, text: words.expired, tone: 'bad' };
+  if (own === null) return { kind: 'bar', share: 0, target: null, text: t('lease.expired'), tone: 'bad' };
   const share = Math.min(1, own.left / Number(simulation.plan.knobs['leaseMs']));
-  return { kind: 'bar', share, target: null, text: words.left(own.left), tone: 'good' };
+  return {
+    kind: 'bar',
+    share,
+    target: null,
+    text: t('lease.left', { seconds: Math.ceil(own.left / 1000) }),
+    tone: 'good',
+  };
 }
 
 function resourceDetail(subject: SceneContext, node: NodeId, isFenced: boolean): NodeDetail {
   const seen = reportOf(subject, node).highestToken ?? 0;
   const check: Pick<Note, 'text' | 'badge'> =
     seen > 0
-      ? { text: words.highestToken(seen), badge: { icon: 'ok', text: words.lowestToken(seen) } }
-      : { text: words.checksTokens };
+      ? {
+          text: t('lease.highestToken', { token: seen }),
+          badge: { icon: 'ok', text: t('lease.lowestToken', { token: seen }) },
+        }
+      : { text: t('lease.checksTokens') };
   return {
-    label: subject.storyName(node) ?? words.resource,
+    label: subject.storyName(node) ?? t('lease.resource'),
     role: null,
     notes: isFenced ? [{ ...check, tone: 'plain', isDetail: true }] : [],
   };

@@ -4,19 +4,15 @@ import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { valuesHeld } from '../anomalies.ts';
 import { reportOf } from '../holdings.ts';
+import { t as sceneText } from '../messages.ts';
 import type { Note } from '../model.ts';
 import { slip, type NodeDetail, type Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
-import { sceneWords } from '../words.ts';
+import { t } from './messages.ts';
 
-const words = sceneWords.locks;
-
-export const LOCKED: Note = {
-  text: words.locked,
-  tone: 'bad',
-  icon: 'lock',
-  badge: { icon: 'lock', text: '' },
-};
+export function lockedTag(): Note {
+  return { text: t('locks.locked'), tone: 'bad', icon: 'lock', badge: { icon: 'lock', text: '' } };
+}
 
 export function isLocked(subject: SceneContext, node: NodeId, key: string): boolean {
   return lookUp(reportOf(subject, node).data, key)?.isLocked === true;
@@ -28,7 +24,7 @@ export function locks(subject: SceneContext): Overlay {
   const { nodes } = subject.simulation.world;
   const isInDoubt = nodes.some((node) => subject.view(node).role === 'in doubt');
   const isKeyLocked = (key: string): boolean => nodes.some((node) => isLocked(subject, node, key));
-  const doubt: Note[] = isInDoubt ? [{ text: words.inDoubt, tone: 'plain', isDetail: true }] : [];
+  const doubt: Note[] = isInDoubt ? [{ text: t('locks.inDoubt'), tone: 'plain', isDetail: true }] : [];
   return {
     node: (node) => ({
       ...detailOf(subject, node),
@@ -36,14 +32,14 @@ export function locks(subject: SceneContext): Overlay {
       ...(subject.keys.some((key) => subject.copies(key).has(node)) ? {} : { holdings: [] }),
     }),
     // Whether an account can still be read is what a question here asks.
-    tag: (node, key) => (isLocked(subject, node, key) && !subject.isQuestion ? LOCKED : null),
+    tag: (node, key) => (isLocked(subject, node, key) && !subject.isQuestion ? lockedTag() : null),
     request: (operation) => {
       const outcome = outcomeOf(operation, subject.simulation.now);
       const isWaiting = outcome.kind === 'pending' && outcome.waitedMs > OWN_LOCKS_MS;
       const cause = 'cause' in outcome ? outcome.cause : null;
       const hasWaited = isWaiting || cause === 'vote-timeout';
       const isBlocked = hasWaited ? isKeyLocked(operation.key) : cause === 'locked';
-      return { notes: isBlocked ? [{ text: words.blocked, tone: 'bad', icon: 'lock' }] : [] };
+      return { notes: isBlocked ? [{ text: t('locks.blocked'), tone: 'bad', icon: 'lock' }] : [] };
     },
     summary: subject.isQuestion ? [] : subject.keys.some(isKeyLocked) ? doubt : totalOf(subject),
   };
@@ -64,9 +60,10 @@ function totalOf(subject: SceneContext): Note[] {
     sum += balance;
     opening += start;
   }
-  const { total, wrongTotal } = sceneWords.accounts;
   return [
-    sum === opening ? { text: total(sum), tone: 'good' } : { text: wrongTotal(sum, opening), tone: 'bad' },
+    sum === opening
+      ? { text: t('accounts.total', { sum }), tone: 'good' }
+      : { text: t('accounts.wrongTotal', { sum, opening }), tone: 'bad' },
   ];
 }
 
@@ -79,13 +76,16 @@ function detailOf(subject: SceneContext, node: NodeId): NodeDetail {
       command.node === node &&
       command.operation.options?.['crash'] !== undefined,
   );
-  if (willCrash) notes.push({ text: sceneWords.planned.crash, tone: 'warning', icon: 'planned' });
-  if (doubt === 'wait') notes.push(slip(words.prepared, 'ok', 'plain'));
+  if (willCrash) notes.push({ text: sceneText('planned.crash'), tone: 'warning', icon: 'planned' });
+  if (doubt === 'wait') notes.push(slip(t('locks.prepared'), 'ok', 'plain'));
   else if (doubt !== undefined)
-    return { role: null, notes: [slip(sceneWords.accounts.guessed(doubt), 'unanswered', 'warning')] };
-  if (isCommitting === true) notes.push(slip(words.committed, 'ok', 'good'));
+    return { role: null, notes: [slip(t('accounts.guessed', { option: doubt }), 'unanswered', 'warning')] };
+  if (isCommitting === true) notes.push(slip(t('locks.committed'), 'ok', 'good'));
   if (votes === undefined) return { notes };
   const { have, of } = votes;
-  notes.push({ text: words.undecided, tone: 'warning' });
-  return { notes, meter: { kind: 'count', have, need: of, of, text: words.votes(have, of), tone: 'plain' } };
+  notes.push({ text: t('locks.undecided'), tone: 'warning' });
+  return {
+    notes,
+    meter: { kind: 'count', have, need: of, of, text: t('locks.votes', { have, of }), tone: 'plain' },
+  };
 }

@@ -6,11 +6,9 @@ import { quorumOf } from '../../systems/cassandra/consistency.ts';
 import type { Meter, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
-import { sceneWords } from '../words.ts';
 import { copies } from './copies.ts';
+import { t } from './messages.ts';
 import { quorumRule, type QuorumRule } from './quorum-rules.ts';
-
-const words = sceneWords.quorum;
 
 export function quorum(subject: SceneContext): Overlay {
   const rules = new Map<string, QuorumRule | null>();
@@ -62,9 +60,19 @@ function describeRule(subject: SceneContext, { replicas, isMajority, need }: Quo
     const [count = null, ...others] = new Set(sent.map((request) => need(isRead, request.options ?? {})));
     return others.length === 0 ? count : null;
   };
-  if (!isMajority) return words.rule(replicas.length, needed(false), needed(true));
+  if (!isMajority) {
+    const [write, read] = [needed(false), needed(true)];
+    return [
+      t('quorum.replicas', { count: replicas.length }),
+      ...(write === null ? [] : [t('quorum.write', { count: write })]),
+      ...(read === null ? [] : [t('quorum.read', { count: read })]),
+    ].join(' · ');
+  }
   const majority = quorumOf(replicas.length);
-  return (needed(false) === majority ? words.majorityRule : words.majority)(majority, replicas.length);
+  return t(needed(false) === majority ? 'quorum.majorityRule' : 'quorum.majority', {
+    need: majority,
+    of: replicas.length,
+  });
 }
 
 function reachOf(subject: SceneContext, { replicas, isSloppy }: QuorumRule, from: NodeId): number {
@@ -83,7 +91,7 @@ function standInNotes(subject: SceneContext, rule: QuorumRule, operation: Operat
     ([node]) => !rule.replicas.includes(node) && subject.reaches(operation.node, node),
   );
   if (home >= need || home + standIns.length < need) return [];
-  return [{ text: words.withStandIns(home, need - home), tone: 'warning' }];
+  return [{ text: t('quorum.withStandIns', { home, standIns: need - home }), tone: 'warning' }];
 }
 
 function sideMeter(subject: SceneContext, rule: QuorumRule, nodes: readonly NodeId[]): Meter | null {
@@ -101,8 +109,10 @@ function sideMeter(subject: SceneContext, rule: QuorumRule, nodes: readonly Node
     reachOf(subject, rule, leader) >= need;
   // A member's caches turn to another member, so its group may still be served.
   const isMember = hubsIn(subject.simulation)?.nodes.includes(from) ?? false;
-  const shutOutText = isMember ? words.memberOutOfReach(from) : words.leaderOutOfReach;
-  const text = isShutOut ? shutOutText : words.side(have, of, have >= need);
+  const shutOutText = isMember
+    ? t('quorum.memberOutOfReach', { member: from })
+    : t('quorum.leaderOutOfReach');
+  const text = isShutOut ? shutOutText : t('quorum.side', { have, of, isMajority: have >= need });
   return { kind: 'count', have, need, of, text, tone: have >= need && !isShutOut ? 'good' : 'bad' };
 }
 
@@ -120,7 +130,7 @@ function requestMeter(
     have,
     need,
     of,
-    text: tone === 'good' ? words.waitedFor(need, of) : words.request(have, need),
+    text: tone === 'good' ? t('quorum.waitedFor', { need, of }) : t('quorum.request', { have, need }),
     tone,
   });
   // A request is answered as soon as it has the acknowledgements that it needs.

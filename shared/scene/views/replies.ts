@@ -4,10 +4,8 @@ import { amountOf, tookPlace, valuesHeld } from '../anomalies.ts';
 import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
-import { keyLabel, shownValues, textOf } from '../values.ts';
-import { sceneWords } from '../words.ts';
-
-const words = sceneWords.replies;
+import { keyLabel, shownValues, shownTextOf } from '../values.ts';
+import { t } from './messages.ts';
 
 export function replies(subject: SceneContext): Overlay {
   const [key] = subject.keys;
@@ -18,7 +16,7 @@ export function replies(subject: SceneContext): Overlay {
       const hasArrived = operation.returned !== null && tookEffect(subject, operation);
       return {
         notes: journeyOf(subject, operation, hasArrived),
-        anomaly: hasArrived ? words.tookEffect : null,
+        anomaly: hasArrived ? t('replies.tookEffect') : null,
       };
     },
     summary: compare(subject, key),
@@ -32,9 +30,9 @@ function journeyOf(subject: SceneContext, operation: OperationRecord, hasArrived
   const server = subject.view(node).leader;
   if (server === null || server === node || !subject.sawCurrentNetwork(operation)) return [];
   if (!hasArrived && world.isCut(node, server, 'clients'))
-    return [{ text: words.requestLost, tone: 'plain' }];
+    return [{ text: t('replies.requestLost'), tone: 'plain' }];
   const isReplyLost = subject.isRunning(server) && world.isCut(server, node, 'clients');
-  return isReplyLost ? [{ text: words.replyLost, tone: 'plain' }] : [];
+  return isReplyLost ? [{ text: t('replies.replyLost'), tone: 'plain' }] : [];
 }
 
 /** True only where the stored data cannot be explained without this operation. */
@@ -60,13 +58,20 @@ function compare(subject: SceneContext, key: string): Note[] {
   );
   if (updates.every((update) => update.class !== 'info')) return [];
   const told: Note = {
-    text: words.confirmed(updates.filter(tookPlace).length, updates.length),
+    text: t('replies.confirmed', { ok: updates.filter(tookPlace).length, sent: updates.length }),
     tone: 'plain',
     isDetail: true,
   };
   const [stored, ...others] = new Set(
-    [...subject.copies(key).values()].map(({ values }) => textOf(shownValues(subject, key, values))),
+    [...subject.copies(key).values()].map(({ values }) => shownTextOf(shownValues(subject, key, values))),
   );
   if (stored === undefined || others.length > 0) return [told];
-  return [told, { text: words.stored(keyLabel(subject, key), stored), tone: 'plain', isDetail: true }];
+  return [
+    told,
+    {
+      text: t('replies.stored', { key: keyLabel(subject, key), value: stored }),
+      tone: 'plain',
+      isDetail: true,
+    },
+  ];
 }

@@ -2,13 +2,14 @@ import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { asKnownDecision } from '../../systems/decisions.ts';
+import { displayName } from '../../text/catalogue.ts';
+import { formatList } from '../../text/lists.ts';
 import type { Badge, Holding, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
-import { shownValues, textOf } from '../values.ts';
-import { sceneWords } from '../words.ts';
+import { shownTextOf, shownValues, textOf } from '../values.ts';
+import { t } from './messages.ts';
 
-const words = sceneWords.seats;
 const SEATS_MAX = 3;
 const FOLLOWED_ORDERS_MAX = 2;
 const ORDERS_PER_NODE = 4;
@@ -29,7 +30,7 @@ export function seats(subject: SceneContext): Overlay {
   const disputed = isResolving ? twice.filter((seat) => isDisputed(subject, seat)) : [];
   const drawn = chosen ?? (isResolving ? [...new Set([...disputed, ...twice])].slice(0, SEATS_MAX) : []);
   const noteOf = (order: OperationRecord): Note => {
-    const { key } = order;
+    const key = displayName(order.key);
     const outcome = outcomeOf(order);
     const { kind } = outcome;
     const seat = (text: string, icon: Badge['icon'], tone: Tone, short = key): Note => ({
@@ -37,12 +38,14 @@ export function seats(subject: SceneContext): Overlay {
       tone,
       badge: { icon, text: short, shape: 'seat' },
     });
-    if (kind === 'pending') return seat(words.wanted(key), 'waiting', 'plain');
-    if (kind === 'unknown') return seat(words.unknown(key), 'unanswered', 'warning');
-    if ('cause' in outcome && outcome.cause === 'taken') return seat(words.taken(key), 'refused', 'plain');
-    if (kind !== 'ok') return seat(words.refused(key), 'refused', 'warning');
-    if (twice.includes(key)) return seat(words.soldTwice(key), 'anomaly', 'bad', words.double(key));
-    return seat(words.sold(key), 'ok', 'plain');
+    if (kind === 'pending') return seat(t('seats.wanted', { seat: key }), 'waiting', 'plain');
+    if (kind === 'unknown') return seat(t('seats.unknown', { seat: key }), 'unanswered', 'warning');
+    if ('cause' in outcome && outcome.cause === 'taken')
+      return seat(t('seats.taken', { seat: key }), 'refused', 'plain');
+    if (kind !== 'ok') return seat(t('seats.refused', { seat: key }), 'refused', 'warning');
+    if (twice.includes(order.key))
+      return seat(t('seats.soldTwice', { seat: key }), 'anomaly', 'bad', doubled(order.key));
+    return seat(t('seats.sold', { seat: key }), 'ok', 'plain');
   };
   const holdingsAt = (node: NodeId): Holding[] => drawn.map((seat) => holdingAt(subject, node, seat));
   if (chosen !== undefined && options.view?.messages !== undefined) {
@@ -50,8 +53,8 @@ export function seats(subject: SceneContext): Overlay {
       followed: orders,
       node: (node) => ({ holdings: holdingsAt(node) }),
       request: ({ key, value, class: outcome }) => ({
-        label: textOf(shownValues(subject, key, [value])),
-        anomaly: outcome === 'ok' && twice.includes(key) ? words.double(key) : null,
+        label: shownTextOf(shownValues(subject, key, [value])),
+        anomaly: outcome === 'ok' && twice.includes(key) ? doubled(key) : null,
       }),
     };
   }
@@ -75,6 +78,14 @@ export function seats(subject: SceneContext): Overlay {
   };
 }
 
+function doubled(seat: string): string {
+  return `${displayName(seat)}\u00a0×2`;
+}
+
+function listOf(seats: readonly string[]): string {
+  return formatList(seats.map(displayName), 'commas');
+}
+
 function holdingAt(subject: SceneContext, node: NodeId, key: string): Holding {
   const values = shownValues(subject, key, subject.copies(key).get(node)?.values ?? []);
   return { key, label: subject.label(key), values, isChanged: false, was: null };
@@ -92,13 +103,15 @@ function dissent(subject: SceneContext, node: NodeId, drawn: readonly string[]):
     const ownerAt = (holder: NodeId): string => textOf(holdingAt(subject, holder, seat).values);
     return 2 * nodes.filter((other) => ownerAt(other) === ownerAt(node)).length <= nodes.length;
   });
-  return differing.length === 0 ? [] : [{ text: words.differs(differing), tone: 'bad' }];
+  return differing.length === 0
+    ? []
+    : [{ text: t('seats.differs', { seats: listOf(differing) }), tone: 'bad' }];
 }
 
 function doubleSales(twice: readonly string[]): Note {
   return twice.length === 0
-    ? { text: words.noneTwice, tone: 'plain' }
-    : { text: words.twice(twice), tone: 'bad' };
+    ? { text: t('seats.noneTwice'), tone: 'plain' }
+    : { text: t('seats.twice', { seats: listOf(twice) }), tone: 'bad' };
 }
 
 /** What it cost to wait, and whether a silent node answered in the meantime. */
@@ -116,19 +129,21 @@ function waiting({ simulation, options }: SceneContext): Note[] {
   }
   return silentAtFirst.size === 0
     ? []
-    : [{ text: words.waited(silentAtFirst.size, helped.size), tone: 'plain' }];
+    : [{ text: t('seats.waited', { customers: silentAtFirst.size, helped: helped.size }), tone: 'plain' }];
 }
 
 /** Names only the seats that are drawn. */
 function agreement(twice: readonly string[], disputed: readonly string[]): Note[] {
   const named = (all: readonly string[]): readonly string[] =>
-    all.length > SEATS_MAX ? [...all.slice(0, SEATS_MAX), words.more(all.length - SEATS_MAX)] : all;
+    all.length > SEATS_MAX
+      ? [...all.slice(0, SEATS_MAX), t('seats.more', { count: all.length - SEATS_MAX })]
+      : all;
   return disputed.length > 0
     ? [
-        { text: words.disputed(named(disputed)), tone: 'bad' },
-        { text: words.sameChoice, tone: 'plain', isDetail: true },
+        { text: t('seats.disputed', { seats: listOf(named(disputed)) }), tone: 'bad' },
+        { text: t('seats.sameChoice'), tone: 'plain', isDetail: true },
       ]
-    : [{ text: words.settled(named(twice)), tone: 'good' }];
+    : [{ text: t('seats.settled', { seats: listOf(named(twice)) }), tone: 'good' }];
 }
 
 /** The customers who were sold one of `seats`, and whom no copy names as its owner. */
@@ -139,9 +154,9 @@ function losers(subject: SceneContext, orders: readonly OperationRecord[], seats
     );
     return orders
       .filter((order) => order.key === seat && order.class === 'ok')
-      .map(({ value }) => textOf(shownValues(subject, seat, [value])))
-      .filter((customer) => !owners.includes(customer))
-      .map((customer) => words.loses(customer, seat));
+      .map(({ value }) => shownValues(subject, seat, [value]))
+      .filter((customer) => !owners.includes(textOf(customer)))
+      .map((customer) => t('seats.loses', { customer: shownTextOf(customer), seat: displayName(seat) }));
   });
   return texts.length === 0 ? [] : [{ text: texts.join(', '), tone: 'bad' }];
 }

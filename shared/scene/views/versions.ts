@@ -2,9 +2,7 @@ import { lookUp } from '../../base/table.ts';
 import type { Note, SceneValue, VersionTable } from '../model.ts';
 import type { SceneContext } from '../subject.ts';
 import { keyLabel, shownValues } from '../values.ts';
-import { sceneWords } from '../words.ts';
-
-const words = sceneWords.siblings;
+import { t } from './messages.ts';
 
 const VECTOR = /^[^\s:]+:\d+( [^\s:]+:\d+)*$/;
 /** A larger table cannot be read from a distance. */
@@ -37,7 +35,10 @@ export function versionTable(subject: SceneContext, key: string): VersionTable |
   if (writers.length > COLUMNS_MAX) return null;
   return {
     key,
-    title: words.clocks(subject.keys.length > 1 ? keyLabel(subject, key) : null),
+    title:
+      subject.keys.length > 1
+        ? t('siblings.clocksOf', { key: keyLabel(subject, key) })
+        : t('siblings.clocks'),
     writers: writers.map((id) => ({ id, label: subject.label(id) })),
     rows: versions.map((version) => {
       const others = versions.filter((other) => other !== version);
@@ -98,8 +99,8 @@ function earlierVersions({ options }: SceneContext, key: string): Version[] {
 function relationOf(version: Version, versions: readonly Version[]): Note | null {
   const latest = latestOf(versions);
   if (!latest.includes(version))
-    return { text: version.isHeld ? words.outdated : words.replaced, tone: 'plain' };
-  return latest.length === 1 ? null : { text: words.concurrent, tone: 'warning' };
+    return { text: version.isHeld ? t('siblings.outdated') : t('siblings.replaced'), tone: 'plain' };
+  return latest.length === 1 ? null : { text: t('siblings.concurrent'), tone: 'warning' };
 }
 
 function latestOf(versions: readonly Version[]): Version[] {

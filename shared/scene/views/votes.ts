@@ -3,10 +3,9 @@ import { asKnownDecision } from '../../systems/decisions.ts';
 import type { Meter, Note } from '../model.ts';
 import { slip, type NodeDetail, type Overlay } from '../overlay.ts';
 import type { SceneContext } from '../subject.ts';
-import { sceneWords } from '../words.ts';
 import { logOf } from './log.ts';
-
-const words = sceneWords.votes;
+import { t } from './messages.ts';
+import { joinWithAnd } from './names.ts';
 
 type Ballot = { readonly term: number; readonly voter: NodeId; readonly candidate: NodeId };
 
@@ -26,7 +25,7 @@ export function votes(subject: SceneContext): Overlay {
     const inTerm = ballots.filter((ballot) => ballot.term === term);
     const chosen = inTerm.filter(({ voter }) => voter === node).map(({ candidate }) => candidate);
     const have = inTerm.filter(({ candidate }) => candidate === node).length;
-    const text = sceneWords.locks.votes(have, nodes.length);
+    const text = t('locks.votes', { have, of: nodes.length });
     const tone = have >= need ? 'good' : role === 'leader' ? 'bad' : 'plain';
     const meter: Meter = { kind: 'count', have, need, of: nodes.length, text, tone };
     const own = moves.filter(
@@ -36,24 +35,26 @@ export function votes(subject: SceneContext): Overlay {
       move.kind === 'vote' && move.option !== 'grant' ? [subject.label(move.facts.candidate)] : [],
     );
     const notes = chosen.map((candidate) => {
-      const name = candidate === node ? words.itself : subject.label(candidate);
+      const name = subject.label(candidate);
       return slip(
-        words.votedFor(name),
+        candidate === node ? t('votes.forItself') : t('votes.votedFor', { name }),
         'ok',
         chosen.length > 1 ? 'bad' : 'plain',
-        words.ballot(subject.label(candidate)),
+        t('votes.ballot', { name }),
       );
     });
     // It goes without saying that a candidate denies its rivals.
     if (!chosen.includes(node))
-      notes.push(...[...new Set(denied)].map((name) => slip(words.denied(name), 'refused', 'plain')));
+      notes.push(
+        ...[...new Set(denied)].map((name) => slip(t('votes.denied', { name }), 'refused', 'plain')),
+      );
     if (role !== 'leader' && have >= need) {
       if (own.some(({ option }) => option === 'decline'))
-        notes.push({ text: words.declined, tone: 'warning' });
-      else if (leader !== null) notes.push({ text: words.tooLate, tone: 'warning' });
+        notes.push({ text: t('votes.declined'), tone: 'warning' });
+      else if (leader !== null) notes.push({ text: t('votes.tooLate'), tone: 'warning' });
     }
     return {
-      ...(role === 'candidate' ? { role: words.candidate } : {}),
+      ...(role === 'candidate' ? { role: t('votes.candidate') } : {}),
       ...(term === null ? {} : { term }),
       ...(showsValues ? {} : { holdings: [] }),
       ...(showsLogs ? logOf(subject, node) : {}),
@@ -62,7 +63,7 @@ export function votes(subject: SceneContext): Overlay {
     };
   };
   const majority: Note = {
-    text: sceneWords.quorum.majority(need, nodes.length),
+    text: t('quorum.majority', { need, of: nodes.length }),
     tone: 'plain',
     isDetail: true,
   };
@@ -92,6 +93,11 @@ function leadersOf(subject: SceneContext): Note[] {
   );
   const term = Math.max(0, ...leaders.map((node) => subject.view(node).term ?? 0));
   const names = leaders.filter((node) => subject.view(node).term === term).map((node) => subject.label(node));
-  if (names.length === 0) return [{ text: words.noLeader, tone: 'warning' }];
-  return [{ text: words.leaders(names, term), tone: names.length > 1 ? 'bad' : 'good' }];
+  if (names.length === 0) return [{ text: t('votes.noLeader'), tone: 'warning' }];
+  return [
+    {
+      text: t('votes.leaders', { names: joinWithAnd(names), count: names.length, term }),
+      tone: names.length > 1 ? 'bad' : 'good',
+    },
+  ];
 }

@@ -100,8 +100,7 @@
   style:--disc="{DISC}em"
 >
   <div class="field" bind:this={field}>
-    <!-- A scene is worded in shared/scene, for lessons too, so it stays English. -->
-    <div class="picture" lang="en" role="img" aria-label={describeScene(scene)}>
+    <div class="picture" role="img" aria-label={describeScene(scene)}>
       <Backdrop {layout} {showsVerdicts} />
       <Messages trails={elements.trails} {layout} {playhead} />
       {#if row.isCrowd}<Crowd {cards} {layout} {swatches} />{/if}

@@ -6,10 +6,11 @@
   import { namedColour } from '../stage/parts/value-colours.ts';
   import BreakMark from './BreakMark.svelte';
   import LaneName from './LaneName.svelte';
+  import { bandLabel } from './labels.ts';
   import { layOut, textKey, type Box, type Layout, type Size } from './layout.ts';
   import { measureTexts } from './measure.ts';
   import Outcome from './Outcome.svelte';
-  import { timelineWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A timeline with time running to the right. `box` is in em. */
   type Props = {
@@ -59,7 +60,7 @@
     {@const key = textKey('band', i)}
     <div class={['span', band.kind, { planned: band.isPlanned }]} style={place(key)}>
       <div class="inside" data-text={key}>
-        {words.next(band)}
+        {bandLabel(band)}
       </div>
     </div>
   {/each}
@@ -76,7 +77,7 @@
     <div style={place(details)}><div data-text={details}><Outcome {bar} part="details" /></div></div>
   {/each}
   {#if timeline.copy !== null}
-    <div style={place('copy')}><div class="name" data-text="copy">{words.copy}</div></div>
+    <div style={place('copy')}><div class="name" data-text="copy">{t('copy')}</div></div>
     {#each timeline.copy as { value }, i (i)}
       {@const key = textKey('copy', i)}
       {#if value !== null}
@@ -87,7 +88,7 @@
     {/each}
   {/if}
   <div class="time text-faint" style={place('axis')}>
-    <div data-text="axis">{timeline.hasTimestamps ? words.trueTime : words.time}</div>
+    <div data-text="axis">{timeline.hasTimestamps ? t('trueTime') : t('time')}</div>
   </div>
   {#each layout?.axis ?? [] as { x, y, text } (text)}
     <div class="time moment text-faint" style="left:{x}em;top:{y}em">{text}</div>

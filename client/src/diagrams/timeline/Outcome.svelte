@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { shownText } from '#shared/scene/contents.ts';
   import type { Bar } from '#shared/scene/timeline/model.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import NoteLine from '../stage/parts/NoteLine.svelte';
   import SceneIcon from '../stage/parts/SceneIcon.svelte';
   import ValueChip from '../stage/parts/ValueChip.svelte';
@@ -20,7 +22,7 @@
   const SLOW = 1000;
 
   const isSlow = $derived((bar.until ?? Infinity) - bar.from >= SLOW);
-  const isShort = $derived([bar.outcome, ...bar.got.map(({ text }) => text)].join('').length <= SHORT);
+  const isShort = $derived(widthOf([bar.outcome, ...bar.got.map(shownText)].join('')) <= SHORT);
   const isInside = $derived(isShort || (isSlow && bar.got.length === 0));
 </script>
 

@@ -1,10 +1,12 @@
 <script lang="ts">
   import { isNetworkBand, type Band, type Bar, type Timeline } from '#shared/scene/timeline/model.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import NoteLine from '../stage/parts/NoteLine.svelte';
   import ValueChip from '../stage/parts/ValueChip.svelte';
+  import { bandLabel, timeLabel } from './labels.ts';
+  import { t } from './messages.ts';
   import { Moments, sidesOf } from './moments.ts';
   import Outcome from './Outcome.svelte';
-  import { timeLabel, timelineWords as words } from './words.ts';
 
   /** A timeline for a narrow box. Time runs down, with a thin column per lane and a line of text per event. */
   type Props = {
@@ -57,7 +59,7 @@
   {#each lanes as { id, label, ticks }, i (id)}
     <div
       class="name"
-      class:long={label.length * lanes.length > nameRoom}
+      class:long={widthOf(label) * lanes.length > nameRoom}
       style:grid-column={i + 1}
       aria-hidden="true"
     >
@@ -95,14 +97,14 @@
       ></div>
     {/if}
   {/each}
-  <div class="line time" style:grid-row="1" aria-hidden="true">{words.timeDown}</div>
+  <div class="line time" style:grid-row="1" aria-hidden="true">{t('timeDown')}</div>
   {#each lines as { item, moment, at, isEnd }, i (i)}
     {#snippet text()}
       <span class="time">{timeLabel(timeline, at)}</span>
       {#if 'sides' in item}
         <b class={['fault', item.kind]}>
           {isNetworkBand(item) ? '' : nameOf(item)}
-          {isEnd ? words.ends[item.kind] : words.next(item)}
+          {isEnd ? t(`end.${item.kind}`) : bandLabel(item)}
         </b>
       {:else}
         <span><b>{nameOf(item)}</b> {item.label}</span>
@@ -121,7 +123,7 @@
   <div class="notes" style:grid-row={end}>
     {#if changes.length > 0}
       <div class="line">
-        <b>{words.copy}</b>
+        <b>{t('copy')}</b>
         {#each changes as { value }, i (i)}
           {#if i > 0}→{/if}
           {#if value !== null}<ValueChip {value} />{/if}

@@ -3,7 +3,7 @@
   import Lanes from './Lanes.svelte';
   import Rows from './Rows.svelte';
   import Chart from './sequence/Chart.svelte';
-  import { describeTimeline } from './words.ts';
+  import { describeTimeline } from './describe.ts';
 
   /** Fills its box, which must have a height, and scales its text to suit. */
   type Props = {

@@ -1,6 +1,8 @@
 import { isNetworkBand, type Band, type Bar, type Timeline } from '#shared/scene/timeline/model.ts';
+import { widthOf } from '#shared/text/width.ts';
+import { timeLabel } from './labels.ts';
+import { t } from './messages.ts';
 import { Moments, sidesOf, tracksOf } from './moments.ts';
-import { timeLabel, timelineWords } from './words.ts';
 
 /* Lays out a timeline with time running to the right. All lengths are in em. */
 
@@ -295,8 +297,8 @@ class Plan {
     const labels: { x: number; end: number; text: string }[] = [];
     for (const moment of wanted) {
       const isNow = isPlanning && moment === moments.now;
-      const text = isNow ? timelineWords.now : timeLabel(this.#timeline, moments.times[moment] ?? 0);
-      const length = text.length * DIGIT + GAP;
+      const text = isNow ? t('now') : timeLabel(this.#timeline, moments.times[moment] ?? 0);
+      const length = widthOf(text) * DIGIT + GAP;
       const label = { x: x(moment), end: x(moment) + length, text };
       const isFree = labels.every(
         (other) => other.text !== text && (other.end < label.x || label.end < other.x),

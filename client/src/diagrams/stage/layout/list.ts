@@ -1,4 +1,5 @@
 import { sum } from '#shared/scene/row/lines.ts';
+import { widthOf } from '#shared/text/width.ts';
 import { boxAt, clamp, type Box, type Size } from '../../base/geometry.ts';
 import type { Column, Columns } from './columns.ts';
 import { LINE, placeFooter, shareOut, widthFill, type Content, type Placement } from './placement.ts';
@@ -74,7 +75,7 @@ export function placeList(content: Content): Placement {
 function isStacked({ isCrowd, columns }: Columns): boolean {
   return (
     isCrowd ||
-    columns.some(({ label }) => label.split(/\s/).some(({ length }) => length > LETTERS_MAX.beside))
+    columns.some(({ label }) => label.split(/\s/).some((word) => widthOf(word) > LETTERS_MAX.beside))
   );
 }
 
@@ -93,7 +94,7 @@ function plannedHeight(row: Columns, { copyLines, requestLines }: Column): numbe
 function lanesOf({ row, division, sets, size, hasArcs }: Content): Lanes {
   const hasLane = division.cables.length > 0 || (!row.isCrowd && (row.hasMessages || hasArcs));
   const messages = hasLane ? MESSAGES.share * size.width : MESSAGES.none;
-  const name = row.columns.some(({ label }) => label.length > LETTERS_MAX.disc) ? NAME.pill : NAME.disc;
+  const name = row.columns.some(({ label }) => widthOf(label) > LETTERS_MAX.disc) ? NAME.pill : NAME.disc;
   const copyLeft = messages + (isStacked(row) ? 0 : name);
   const shared = size.width - copyLeft - MARGIN - SET * sets.length;
   const hasRequests = row.columns.some(({ requests, requestLines }) => requestLines + requests.length > 0);

@@ -3,7 +3,7 @@ import type { Network } from '#shared/scene/message-sequence/model.ts';
 import { isDivided, partsOf } from '#shared/scene/row/plan.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { Elements } from '../elements.ts';
-import { stageWords as words } from '../words.ts';
+import { t } from '../messages.ts';
 import { linkBetween, sideOf, type Column, type Columns } from './columns.ts';
 
 /** Neighbouring columns that neither a group's border nor a partition divides. */
@@ -117,7 +117,7 @@ function cablesOf(
       cut: 'none',
       isSlow: false,
       isPlanned: false,
-      label: words.connected,
+      label: t('connected'),
     } as const;
     return [{ ...ends, link: link !== undefined && isCut(link) ? link : working }];
   });

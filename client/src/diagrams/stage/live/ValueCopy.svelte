@@ -1,12 +1,14 @@
 <script lang="ts">
+  import { shownText } from '#shared/scene/contents.ts';
   import type { SceneNode } from '#shared/scene/model.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import { colouredHolding, textsOf, versionsOf, type Swatches } from '../marks/crowd-values.ts';
   import { outcomeStyleOf } from '../marks/styles.ts';
   import SceneIcon from '../parts/SceneIcon.svelte';
   import { TONE_COLOURS } from '../parts/tones.ts';
   import { namedColour } from '../parts/value-colours.ts';
   import ValueChip from '../parts/ValueChip.svelte';
-  import { stageWords as words } from '../words.ts';
+  import { t as stageText } from '../messages.ts';
   import { t } from './messages.ts';
 
   /** What a group's nodes hold, above their latest requests. It fills its box. */
@@ -21,7 +23,7 @@
   const keys = $derived(versionsOf(nodes).slice(0, KEYS_MAX));
   const isLarge = $derived.by(() => {
     const values = keys.flatMap(({ versions }) => versions.flatMap((version) => version.values));
-    return values.length === 1 && values.every(({ text }) => text.length <= LARGE_LENGTH_MAX);
+    return values.length === 1 && values.every((value) => widthOf(shownText(value)) <= LARGE_LENGTH_MAX);
   });
   const requests = $derived(
     nodes.flatMap((node) => node.requests).sort((a, b) => (b.timing?.sentAt ?? 0) - (a.timing?.sentAt ?? 0)),
@@ -39,24 +41,25 @@
   <div class="copy">
     <div class={['values', { large: isLarge }]} data-side>
       {#each keys as { holding: { key, label }, versions } (key)}
-        <!-- A scene is worded in shared/scene, for lessons too, so it stays English. -->
-        <p lang="en" data-key={key}>
+        <p data-key={key}>
           {#if label !== null}<bdi class="label text-soft">{label}</bdi>{/if}
           {#each versions.slice(0, VERSIONS_MAX) as { values, node, count }, i (i)}
             {@const colour = swatchOf(key, node)}
             <span class="version">
               {#if colour !== undefined}<i style:background={colour}></i>{/if}
-              {#if versions.length > 1}{words.times(count)}{/if}
+              {#if versions.length > 1}{count}&nbsp;×{/if}
               {#each values as value, j (j)}<span class="value"><ValueChip {value} /></span>{/each}
             </span>
           {/each}
-          {#if versions.length > VERSIONS_MAX}{words.moreValues(versions.length - VERSIONS_MAX)}{/if}
+          {#if versions.length > VERSIONS_MAX}{stageText('moreValues', {
+              count: versions.length - VERSIONS_MAX,
+            })}{/if}
         </p>
       {:else}
         <p class="text-soft">{t('noValues')}</p>
       {/each}
     </div>
-    <ul lang="en">
+    <ul>
       {#each requests.slice(0, REQUESTS_MAX) as request (request.id)}
         {@const { icon, tone } = outcomeStyleOf(request)}
         <li>

@@ -7,7 +7,7 @@
   const { message, order = null }: { readonly message: SequenceMessage; readonly order?: number | null } =
     $props();
 
-  const { word, values } = $derived(message);
+  const { word, wordLabel, values } = $derived(message);
 </script>
 
 <b
@@ -17,7 +17,7 @@
   style:--colour={messageColour(message)}
 >
   {#if order !== null}<span class="order">{order}</span>{/if}
-  {#if word !== null}<span class="word">{word}</span>{/if}
+  {#if word !== null}<span class="word">{wordLabel ?? word}</span>{/if}
   {#each values as value, i (i)}<ValueChip {value} />{/each}
 </b>
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { SceneRequest } from '#shared/scene/model.ts';
+  import { t } from '../messages.ts';
   import MeterView from '../parts/MeterView.svelte';
   import NoteLine from '../parts/NoteLine.svelte';
   import SceneIcon from '../parts/SceneIcon.svelte';
   import { TONE_COLOURS } from '../parts/tones.ts';
   import ValueChip from '../parts/ValueChip.svelte';
-  import { stageWords as words } from '../words.ts';
   import { outcomeStyleOf } from './styles.ts';
 
   /** The requests at one node, each with its order, its rule and its outcome. What is still to come already takes its room. */
@@ -34,6 +34,7 @@
     <!-- A write's tick is the promise that was broken. A wrong read has only its value to show. -->
     {@const isWrongRead = isHarmed && request.isRead}
     {@const ms = request.timing?.ms ?? 0}
+    {@const isTimed = request.fate === 'unanswered' && ms >= LONG_MS && request.meter?.kind !== 'bar'}
     <div
       class={['request', { open: !isAnswered || request.outcome === null, harmed: isHarmed }]}
       data-tone={tone}
@@ -41,7 +42,7 @@
       style:visibility={hiddenUnless(state !== null)}
     >
       <b>
-        {#if request.order !== null}<span class="order">{words.ordinal(request.order)}</span>{/if}
+        {#if request.order !== null}<span class="order">{t('ordinal', { order: request.order })}</span>{/if}
         {#if isNamed}<bdi class="order">{request.sender}:</bdi>{/if}
         <bdi>{request.label}</bdi>
       </b>
@@ -56,16 +57,16 @@
       {#if request.outcome !== null}
         <div class="outcome">
           {#if waitedMs !== null}<b class="timer tabular" class:passing={request.fate !== 'waiting'}
-              ><SceneIcon name="waiting" />{words.waiting(waitedMs)}</b
+              ><SceneIcon name="waiting" />{waitedMs < 1000
+                ? t('waiting')
+                : t('waitingFor', { seconds: Math.floor(waitedMs / 1000) })}</b
             >{/if}
           {#if request.fate !== 'waiting'}
             <div class="answer" style:visibility={hiddenUnless(isAnswered)}>
               <b class:wrong={isWrongRead}
-                ><SceneIcon
-                  name={icon}
-                />{request.outcome}{#if request.fate === 'unanswered' && ms >= LONG_MS && request.meter?.kind !== 'bar'}{words.after(
-                    ms,
-                  )}{/if}</b
+                ><SceneIcon name={icon} />{isTimed
+                  ? t('after', { outcome: request.outcome, seconds: Math.round(ms / 1000) })
+                  : request.outcome}</b
               >
               {#each request.got as value, j (j)}<ValueChip {value} />{/each}
             </div>

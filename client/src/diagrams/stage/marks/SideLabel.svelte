@@ -1,9 +1,10 @@
 <script lang="ts">
+  import { shownText } from '#shared/scene/contents.ts';
   import type { SceneNode } from '#shared/scene/model.ts';
+  import { t } from '../messages.ts';
   import NoteLine from '../parts/NoteLine.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
-  import { partWords } from '../parts/words.ts';
-  import { stageWords as words } from '../words.ts';
+  import { t as partText } from '../parts/messages.ts';
   import { colouredHolding, textsOf, versionsOf, type Swatches } from './crowd-values.ts';
 
   /** What the nodes of one side hold, where they are too many to show it themselves. */
@@ -28,7 +29,7 @@
       .slice(0, NOTES_MAX)
       .map(({ label, note, count }) => ({
         tone: note.tone,
-        text: `${count > 1 ? words.nodes(count) : label}: ${note.text}`,
+        text: `${count > 1 ? t('nodes', { count }) : label}: ${note.text}`,
       }));
   });
 </script>
@@ -42,12 +43,13 @@
           {#if colouredHolding(node)?.key === key && textsOf(node).length > 0}<i
               style:background={swatches.get(textsOf(node)[0] ?? '')?.colour}
             ></i>{/if}
-          {#if versions.length > 1}{words.times(count)}{/if}
+          {#if versions.length > 1}{count}&nbsp;×{/if}
           {#each values as value, j (j)}
             <span class:large={keys.length === 1 && value.items === null}>
               <ValueChip
                 value={{
                   text: value.text,
+                  label: shownText(value),
                   isEmpty: value.isEmpty,
                   items: null,
                   ...(value.state && { state: value.state }),
@@ -57,10 +59,10 @@
           {/each}
         </span>
       {/each}
-      {#if versions.length > VERSIONS_MAX}{words.moreValues(versions.length - VERSIONS_MAX)}{/if}
+      {#if versions.length > VERSIONS_MAX}{t('moreValues', { count: versions.length - VERSIONS_MAX })}{/if}
     </span>
   {:else}
-    <span class="text-faint">{partWords.noCopy}</span>
+    <span class="text-faint">{partText('noCopy')}</span>
   {/each}
   {#if notes.length > 0}
     <div>

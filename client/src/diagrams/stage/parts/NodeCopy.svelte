@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { hasUncommitted } from '#shared/scene/contents.ts';
+  import { hasUncommitted, shownText } from '#shared/scene/contents.ts';
   import type { SceneNode } from '#shared/scene/model.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import MeterView from './MeterView.svelte';
   import NoteLine from './NoteLine.svelte';
   import SceneIcon from './SceneIcon.svelte';
   import ValueChip from './ValueChip.svelte';
-  import { partWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What a node holds, and what it says about itself. */
   type Props = {
@@ -25,7 +26,10 @@
   const holdings = $derived(node.holdings.filter(({ values }) => values.length > 0));
   /** Numbered cells stand side by side if they fit. */
   const isStrip = $derived(
-    node.log.every(({ label, text }) => label === null && text.length * node.log.length <= STRIP_MAX),
+    node.log.every(
+      ({ label, text, valueLabel = text }) =>
+        label === null && widthOf(valueLabel) * node.log.length <= STRIP_MAX,
+    ),
   );
   const isBlank = $derived(
     holdings.length + node.log.length + node.notes.length === 0 && node.meter === null,
@@ -33,7 +37,7 @@
   const isLarge = $derived.by(() => {
     const values = holdings.flatMap(({ values: own, pending }) => [...own, ...(pending ? [pending] : [])]);
     const [value, ...others] = values;
-    const isShort = value?.items === null && value.text.length <= LARGE_MAX;
+    const isShort = value?.items === null && widthOf(shownText(value)) <= LARGE_MAX;
     return isRoomy && isShort && others.length === 0 && holdings[0]?.label === null;
   });
   const hasSeats = $derived(node.notes.filter(({ badge }) => badge?.shape === 'seat').length > 1);
@@ -60,23 +64,26 @@
       {#if pending !== undefined}<ValueChip value={pending} />{/if}
       {#each removed ?? [] as item (item)}<s class="key">{item}</s>{/each}
     </div>
-    {#if showsOldValues && was !== null && pending === undefined}<span class="key">{words.was(was)}</span
+    {#if showsOldValues && was !== null && pending === undefined}<span class="key"
+        >{t('was', { value: was })}</span
       >{/if}
     {#if hint?.tag}<div class="row hint iconless">
         <ValueChip value={hint} /><NoteLine note={hint.tag} />
       </div>{/if}
   {/each}
-  {#if explainsDashes && hasUncommitted(node)}<span class="key">{words.notCommitted}</span>{/if}
-  {#if isBlank && node.holdings.length > 0}<span class="key">{words.noCopy}</span>{/if}
+  {#if explainsDashes && hasUncommitted(node)}<span class="key">{t('notCommitted')}</span>{/if}
+  {#if isBlank && node.holdings.length > 0}<span class="key">{t('noCopy')}</span>{/if}
   {#if node.log.length > 0}
     <div class="row log" class:column={!isStrip}>
-      {#each node.log as { label, text, state, index }, i (i)}
+      {#each node.log as { label, text, valueLabel = text, state, index }, i (i)}
         <div class={isStrip ? 'value' : 'row iconless'}>
           <span class="key"
-            >{#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{words.logCell(index)}{/if}
+            >{#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{index === undefined
+                ? t('log')
+                : `#${index}`}{/if}
             {label}</span
           >
-          <ValueChip value={{ text, state, items: null, isEmpty: false }} />
+          <ValueChip value={{ text, label: valueLabel, state, items: null, isEmpty: false }} />
         </div>
       {/each}
     </div>
@@ -84,7 +91,7 @@
   {#if node.role !== null || node.term !== undefined}
     <div class="row facts">
       {#if node.role !== null}<span class="role">{node.role}</span>{/if}
-      {#if node.term !== undefined}<b>{words.term(node.term)}</b>{/if}
+      {#if node.term !== undefined}<b>{t('term', { term: node.term })}</b>{/if}
     </div>
   {/if}
   {#if node.notes.length > 0}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SceneNode } from '#shared/scene/model.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import SceneIcon from './SceneIcon.svelte';
 
   /** A node in the wall's symbols: a disc with its name, a crown if it leads, and a cross if it is down. */
@@ -24,8 +25,8 @@
     'node',
     node?.status ?? 'absent',
     {
-      pill: label.length > DISC_LETTERS_MAX || node?.isClient,
-      long: label.split(' ').some(({ length }) => length > WHOLE_LETTERS_MAX),
+      pill: widthOf(label) > DISC_LETTERS_MAX || node?.isClient,
+      long: label.split(' ').some((word) => widthOf(word) > WHOLE_LETTERS_MAX),
       leader: node?.isLeader,
       outvoted: isOutvoted,
       focused: node?.isFocused,

@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { shownText } from '#shared/scene/contents.ts';
   import type { SceneValue } from '#shared/scene/model.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import { getOwnerColours } from './owner-colours.ts';
   import SceneIcon from './SceneIcon.svelte';
   import { inkOn } from '../../../ui/ink.ts';
@@ -33,9 +35,10 @@
     />{/if}{#each items ?? [text] as item, i (i)}
     {@const sender = value.senders?.[i]}
     {@const isBack = value.resurrected?.includes(item) === true}
-    <span class="item" class:back={isBack} class:short={item.length <= SHORT_MAX}>
+    {@const shown = items === null ? shownText(value) : (value.itemLabels?.[i] ?? item)}
+    <span class="item" class:back={isBack} class:short={widthOf(shown) <= SHORT_MAX}>
       {#if sender}<span class="sender">{initial(sender)}</span>{/if}<span class="text"
-        >{#if isBack}<SceneIcon name="back" />{/if}{item}{state === 'uncommitted' &&
+        >{#if isBack}<SceneIcon name="back" />{/if}{shown}{state === 'uncommitted' &&
         i === (items?.length ?? 1) - 1
           ? '?'
           : ''}</span

@@ -2,7 +2,7 @@
   import type { VersionTable } from '#shared/scene/model.ts';
   import NoteLine from './NoteLine.svelte';
   import ValueChip from './ValueChip.svelte';
-  import { partWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   const { table }: { readonly table: VersionTable } = $props();
 
@@ -34,7 +34,7 @@
   {#if hasAhead}
     <tfoot class="text-soft">
       <tr>
-        <td colspan={table.writers.length + 2}><span class="key ahead"></span>{words.ahead}</td>
+        <td colspan={table.writers.length + 2}><span class="key ahead"></span>{t('ahead')}</td>
       </tr>
     </tfoot>
   {/if}

@@ -1,5 +1,6 @@
-import type { Holding, SceneNode, SceneValue } from '#shared/scene/model.ts';
-import { partWords as words } from './words.ts';
+import { shownText } from '#shared/scene/contents.ts';
+import type { Holding, LogEntry, SceneNode, SceneValue } from '#shared/scene/model.ts';
+import { t } from './messages.ts';
 
 type Part = string | null | undefined;
 
@@ -8,38 +9,58 @@ export function join(parts: readonly Part[], separator: string): string {
   return parts.filter((part) => typeof part === 'string' && part !== '').join(separator);
 }
 
+/** Joins texts from left to right with a message that takes two. */
+export function chain(
+  [first = '', ...others]: readonly string[],
+  link: (pair: { first: string; second: string }) => string,
+): string {
+  return others.reduce((joined, second) => link({ first: joined, second }), first);
+}
+
+export function joinWithAnd(texts: readonly string[]): string {
+  return chain(texts, (pair) => t('and', pair));
+}
+
 /** Everything on a node's card, for a screen reader. */
 export function describeNode({ label, role, term, holdings, log, notes, meter }: SceneNode): string {
-  const entries = log.map((entry) =>
-    join([words.entry(entry.index), entry.label, entry.text, words.states[entry.state]], ' '),
-  );
   const facts = [
     role,
     ...holdings.map(describeHolding),
-    ...entries,
-    term === undefined ? null : words.term(term),
+    ...log.map(describeEntry),
+    term === undefined ? null : t('term', { term }),
     ...notes.map(({ text }) => text),
     meter?.text,
   ];
   return join([label, join(facts, ', ')], ': ');
 }
 
-export function describeValue({ text, items, senders, resurrected = [], state, tag }: SceneValue): string {
+function describeEntry({ index, label, text, valueLabel = text, state }: LogEntry): string {
+  const entry = index === undefined ? t('entry') : t('numberedEntry', { index });
+  return join([entry, label, valueLabel, t(`state.${state}`)], ' ');
+}
+
+export function describeValue(value: SceneValue): string {
+  const { senders, resurrected = [], state, tag } = value;
+  const items = value.itemLabels ?? value.items;
+  const back = resurrected.map((item) => items?.[value.items?.indexOf(item) ?? -1] ?? item);
   const messages = senders?.map((sender, i) =>
-    sender === null ? items?.[i] : words.from(items?.[i] ?? '', sender),
+    sender === null ? items?.[i] : t('from', { text: items?.[i] ?? '', sender }),
   );
   const remarks = join(
-    [state && words.states[state], ...resurrected.map(words.resurrected), tag?.text],
+    [state && t(`state.${state}`), ...back.map((item) => t('resurrected', { item })), tag?.text],
     ', ',
   );
-  return join([join(messages ?? [text], ', '), remarks && `(${remarks})`], ' ');
+  return join([join(messages ?? [shownText(value)], ', '), remarks && `(${remarks})`], ' ');
 }
 
 function describeHolding(holding: Holding): string {
   const { label, values, store, pending, hint, removed = [], isChanged, was } = holding;
-  if (values.length === 0) return words.noCopy;
-  const held = join([label, words.siblings(values.map(describeValue)), store && words.inStore(store)], ' ');
-  const change = was === null ? (isChanged ? words.changed : null) : words.was(was);
-  const others = [pending && describeValue(pending), hint && words.keeps(describeValue(hint))];
-  return join([words.holds(held), change, ...removed.map(words.removed), ...others], ', ');
+  if (values.length === 0) return t('noCopy');
+  const held = join([label, joinWithAnd(values.map(describeValue)), store && t('inStore', { store })], ' ');
+  const change = was === null ? (isChanged ? t('changed') : null) : t('was', { value: was });
+  const others = [pending && describeValue(pending), hint && t('keeps', { what: describeValue(hint) })];
+  return join(
+    [t('holds', { what: held }), change, ...removed.map((item) => t('removed', { item })), ...others],
+    ', ',
+  );
 }

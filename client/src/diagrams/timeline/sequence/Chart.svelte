@@ -1,17 +1,18 @@
 <script lang="ts">
   import { isNetworkBand, type SequenceChart, type Timeline } from '#shared/scene/timeline/model.ts';
-  import { duration } from '#shared/scene/words.ts';
+  import { duration } from '#shared/scene/units/units.ts';
   import NoteLine from '../../stage/parts/NoteLine.svelte';
   import SceneIcon from '../../stage/parts/SceneIcon.svelte';
   import ValueChip from '../../stage/parts/ValueChip.svelte';
   import { namedColour } from '../../stage/parts/value-colours.ts';
   import BreakMark from '../BreakMark.svelte';
   import LaneName from '../LaneName.svelte';
+  import { bandLabel } from '../labels.ts';
   import type { Box, Size } from '../layout.ts';
   import { measureTexts } from '../measure.ts';
+  import { t } from '../messages.ts';
   import { Moments } from '../moments.ts';
   import Outcome from '../Outcome.svelte';
-  import { timelineWords as words } from '../words.ts';
   import ArrowLine from './ArrowLine.svelte';
   import { fansOf } from './labels.ts';
   import { layOutChart, type ChartLayout } from './layout.ts';
@@ -110,14 +111,14 @@
             <ValueChip {value} />{#if value.tag !== null}<NoteLine note={value.tag} />{/if}
           {/each}
         {/each}
-        {#if isLocked}<span><SceneIcon name="lock" />{words.locked}</span>{/if}
+        {#if isLocked}<span><SceneIcon name="lock" />{t('locked')}</span>{/if}
         {#each notes as note, j (j)}<NoteLine {note} />{/each}
       </div>
     {/each}
     {#each timeline.bands as band, i (i)}
       <div class={['span', band.kind]} style={shape(layout?.strips.get(`band ${i}`))}></div>
       <div class={['text', 'fault', band.kind, { label: isNetworkBand(band) }]} {...text(`band ${i}`)}>
-        {words.next(band)}
+        {bandLabel(band)}
       </div>
     {/each}
     {#each timeline.bars as bar (bar.id)}
@@ -144,9 +145,9 @@
         {/each}
       </g>
     </svg>
-    {#each labels as { word, values, delay }, i (i)}
+    {#each labels as { word, wordLabel, values, delay }, i (i)}
       <div class="text label" {...text(`fan ${i}`)}>
-        {word}{#each values as value, j (j)}<ValueChip {value} />{/each}
+        {wordLabel ?? word}{#each values as value, j (j)}<ValueChip {value} />{/each}
         {#if delay !== null}<span class="time">{duration(delay)}</span>{/if}
       </div>
     {/each}
@@ -155,7 +156,7 @@
         <LaneName {label} {note} />
       </div>
     {/each}
-    <div class="text time" {...text('axis')}>{isUpright ? '↓' : words.time}</div>
+    <div class="text time" {...text('axis')}>{isUpright ? '↓' : t('time')}</div>
     {#each layout?.breaks ?? [] as { x, ms, hasLabel }, i (i)}
       <div style={x <= sweep.position ? corner(x, layout?.axis.y ?? 0) : HIDDEN}>
         <BreakMark />

@@ -3,7 +3,7 @@
   import type { PuzzleRequest } from '#shared/teaching/exercises/moments.ts';
   import { latestWrite, type Placement } from '#shared/teaching/exercises/placement.ts';
   import { coloursOf } from '../../../../diagrams/stage/parts/value-colours.ts';
-  import { timelineWords } from '../../../../diagrams/timeline/words.ts';
+  import { t as timelineText } from '../../../../diagrams/timeline/messages.ts';
   import OutcomeMark from '../../../../ui/OutcomeMark.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';
   import { t } from './messages.ts';
@@ -114,7 +114,7 @@
       >
     {/each}
   </div>
-  <p class="axis" aria-hidden="true"><b>{timelineWords.copy}</b>{timelineWords.time}</p>
+  <p class="axis" aria-hidden="true"><b>{timelineText('copy')}</b>{timelineText('time')}</p>
 </div>
 
 <style>

@@ -1,0 +1,33 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+export const t = defineMessages({
+  time: 'time →',
+  trueTime: 'true time →',
+  timeDown: 'time ↓ not to scale',
+  locked: 'locked',
+  now: 'now',
+  copy: 'One copy',
+  next: 'next: {label}',
+  nextFor: 'next: {label} for {time}',
+  'end.partition': 'healed',
+  'end.slow': 'link restored',
+  'end.crash': 'restarts',
+  'end.freeze': 'wakes up',
+  'end.lease': 'no longer holds the lease',
+
+  title: 'Timeline.',
+  at: 'At {from} s',
+  since: 'From {from} s',
+  span: 'From {from} s to {until} s',
+  versus: '{first} versus {second}',
+  got: 'got {values}',
+  sends: '{sender} sends “{label}”',
+  willSend: '{sender} will send “{label}”',
+  wouldHold: 'One copy would hold {values}',
+  andThen: '{first}, then {second}',
+  unexplained: 'It cannot explain “{label}” by {sender}',
+  'arrow.delivered': '“{what}” from {from} to {to} arrives after {ms} ms',
+  'arrow.in-flight': '“{what}” from {from} to {to} is still on its way',
+  'arrow.stopped': '“{what}” from {from} to {to} does not get through',
+  'arrow.node-down': '“{what}” from {from} to {to} finds it down',
+});

@@ -1,3 +1,0 @@
-export const sequenceWords = {
-  set: { write: 'write set', read: 'read set' },
-};

@@ -1,0 +1,26 @@
+import { defineMessages } from '../../text/define-messages.ts';
+
+export const t = defineMessages({
+  partition: 'partition',
+  single: 'link down',
+  partial: 'partial partition',
+  flapping: 'flapping {label}',
+  clientsOnly: 'clients blocked',
+  replicasOnly: 'copies cannot sync',
+  blocked: 'blocked: {from} → {to}',
+  between: '{label}: {sides}',
+  slow: 'slow link, {time}',
+  lossy: '{percent}% lost',
+  nodes: '{count} nodes',
+  onKey: '{request} ({key})',
+  crash: 'crashed',
+  freeze: 'frozen',
+  lease: 'holds the lease',
+  expiring: 'holds the lease until it expires',
+  took: 'after {time}',
+  outcomeTook: '{outcome} after {time}',
+  stamped: 'stamped {atTime}',
+  recovered: 'restarted, log: {isCommitted, select, true {commit} other {no decision}}',
+  unexplained: 'impossible',
+  omitted: '{count} more {count, plural, one {request is} other {requests are}} not shown',
+});

@@ -3,7 +3,7 @@
   import { closeOnBack } from '../../ui/back-button.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
-  import { fromRunWords as words } from './words.ts';
+  import { t as summaryText } from './text/messages.ts';
   import type { Run } from './script-from-run.ts';
   import { t } from './messages.ts';
 
@@ -27,20 +27,20 @@
 <Dialog title={t('make')} bind:open>
   <div lang="en" style:display="contents">
     {#await prepare()}
-      <p role="status">{words.preparing}</p>
+      <p role="status">{summaryText('preparing')}</p>
     {:then [{ default: RunSummary }, run]}
       {#if run === null}
-        <p role="alert">{words.failed}</p>
+        <p role="alert">{summaryText('failed')}</p>
       {:else}
         <svelte:boundary>
           <RunSummary {run} />
           {#snippet failed(error)}<p role="alert">
-              {words.impossible(error instanceof Error ? error.message : '')}
+              {summaryText('impossible', { reason: error instanceof Error ? error.message : '' })}
             </p>{/snippet}
         </svelte:boundary>
       {/if}
     {:catch}
-      <p role="alert">{words.failed}</p>
+      <p role="alert">{summaryText('failed')}</p>
     {/await}
   </div>
 </Dialog>

@@ -4,7 +4,7 @@
   import { fileFragment } from '../lesson-picker/links.ts';
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
-  import { fromRunWords as t } from './words.ts';
+  import { t } from './text/messages.ts';
   import { lessonFromScript } from './lesson-from-script.ts';
   import { scriptFromRun, type Run } from './script-from-run.ts';
 
@@ -19,18 +19,18 @@
 </script>
 
 {#if lesson === null}
-  <p role="alert">{t.noRequests}</p>
+  <p role="alert">{t('noRequests')}</p>
 {:else if bots.result === null}
-  <p role="status">{t.preparing}</p>
+  <p role="status">{t('preparing')}</p>
 {:else}
   {@const fragment = fileFragment({ ...lesson, expected: bots.result.played?.answer ?? 0 })}
   <p role="status">
-    {t.taken(script.steps.length)}
-    {leftOut > 0 ? t.leftOut(leftOut) : ''}
-    {isShortened ? t.shortened : ''}
+    {t('taken', { steps: script.steps.length })}
+    {leftOut > 0 ? t('leftOut', { count: leftOut }) : ''}
+    {isShortened ? t('shortened') : ''}
   </p>
   <!-- In a new tab, because the class may still be running in this one. -->
   <Button tone="primary" href={pathOf({ name: 'editor', id: null }) + fragment} target="_blank"
-    >{t.open}</Button
+    >{t('open')}</Button
   >
 {/if}

@@ -5,9 +5,7 @@ import { faultsAfter } from '#shared/teaching/grading/grading.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { firstSentence } from '../cluster-setup/families.ts';
 import { systemOf } from './system-of.ts';
-import { fromRunWords } from './words.ts';
-
-const t = fromRunWords.lesson;
+import { t } from './text/messages.ts';
 
 /**
  * A first lesson around a script. Exactly one of its choices comes true in any run with a request; which one is for the
@@ -32,13 +30,13 @@ export function lessonFromScript(script: Script): Lesson {
     ],
     expected: 0,
     words: {
-      title: t.title(title, from !== Infinity),
-      question: t.question(isDuring),
-      choices: [...t.choices],
-      decides: t.decides,
+      title: t('lesson.title', { system: title, hasFault: from !== Infinity }),
+      question: t('lesson.question', { isDuring }),
+      choices: [t('lesson.choices.all'), t('lesson.choices.some'), t('lesson.choices.none')],
+      decides: t('lesson.decides'),
       explains: summary,
-      hint: t.hint,
-      interview: t.interview(title),
+      hint: t('lesson.hint'),
+      interview: t('lesson.interview', { system: title }),
       answer: firstSentence(summary),
     },
   };

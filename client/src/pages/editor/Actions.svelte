@@ -10,7 +10,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { markDownloaded } from './drafts/draft-store.ts';
   import { getSession } from './session.svelte.ts';
-  import { editorWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What can be done with a draft. Only saving works while it has a problem. */
   const session = getSession();
@@ -25,7 +25,7 @@
 
 <div class="actions h-wrap">
   {#if !isStaticSite}<TeachButton
-      label={t.teach}
+      label={t('teach')}
       {lesson}
       title={lesson.words.title}
       disabled={!isReady}
@@ -33,16 +33,16 @@
   <Button href={isReady ? soloLink(lesson) : undefined} target="_blank" disabled={!isReady}
     >{pickerText('tryAlone')}</Button
   >
-  <Button disabled={!isReady} onclick={() => (isSharing = true)}>{t.share}</Button>
+  <Button disabled={!isReady} onclick={() => (isSharing = true)}>{t('share')}</Button>
   <Button href={isReady ? deckLink(lesson) : undefined} target="_blank" disabled={!isReady}
     >{pickerText('slides')}</Button
   >
-  <Button onclick={save}>{t.save}</Button>
+  <Button onclick={save}>{t('save')}</Button>
 </div>
 
-<Dialog title={t.share} bind:open={isSharing}>
+<Dialog title={t('share')} bind:open={isSharing}>
   <HomeworkLink label={pickerText('share.lesson')} link={homeworkLink(lesson)} />
-  <p>{t.shareText}</p>
+  <p>{t('shareText')}</p>
 </Dialog>
 
 <style>

@@ -16,7 +16,7 @@
   import Status from './Status.svelte';
   import { isTextField } from './text-field.ts';
   import UndoButtons from './UndoButtons.svelte';
-  import { checkWords, editorWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The forms of one draft, beside what the bots make of it. */
   let { id, json }: { readonly id: string; readonly json: string } = $props();
@@ -32,7 +32,7 @@
 
   const notices = $derived(
     [draft.failure, draft.conflict, isOpenElsewhere ? ('otherTab' as const) : null].flatMap((name) =>
-      name === null ? [] : t[name],
+      name === null ? [] : t(name),
     ),
   );
 
@@ -75,7 +75,7 @@
   onfocusout={() => (visit = null)}
 />
 
-<h1>{t.title}</h1>
+<h1>{t('title')}</h1>
 <div class="editor">
   <div class="forms v-stack contained">
     <QuestionForm />
@@ -96,10 +96,10 @@
       <UndoButtons />
     </div>
     <section class="card v-stack contained" aria-labelledby="findings">
-      <h2 class="text-m" id="findings">{checkWords.title}</h2>
+      <h2 class="text-m" id="findings">{t('check.title')}</h2>
       <Findings />
       <Actions />
-      <p class="text-xs text-soft">{checkWords.reread} {draft.failure === null ? t.stored : ''}</p>
+      <p class="text-xs text-soft">{t('check.reread')} {draft.failure === null ? t('stored') : ''}</p>
     </section>
   </div>
 </div>

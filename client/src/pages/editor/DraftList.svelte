@@ -6,7 +6,7 @@
   import { deleteDraft, failureOf, listDrafts, type StoredDraft } from './drafts/draft-store.ts';
   import RemoveButton from './fields/RemoveButton.svelte';
   import Row from './fields/Row.svelte';
-  import { editorWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   const Summary = v.pipe(
     v.string(),
@@ -20,7 +20,7 @@
   function summaryOf({ json }: StoredDraft): { title: string; question: string } {
     const parsed = v.safeParse(Summary, json);
     const { title = '', question = '' } = parsed.success ? parsed.output.words : {};
-    return { title: title.trim() === '' ? t.untitled : title, question };
+    return { title: title.trim() === '' ? t('untitled') : title, question };
   }
 
   function remove(): void {
@@ -33,7 +33,7 @@
 <svelte:window onstorage={() => (drafts = listDrafts())} />
 
 {#if drafts.length === 0}
-  <p class="break-anywhere">{t.noDrafts}</p>
+  <p class="break-anywhere">{t('noDrafts')}</p>
 {:else}
   <ul>
     {#each drafts as draft (draft.id)}
@@ -41,20 +41,22 @@
       <li class="break-anywhere">
         <div>
           <a class="text-strong" href={pathOf({ name: 'editor', id: draft.id })}>{title}</a>
-          {#if failureOf(draft.id) !== null}<b class="text-s text-soft">({t.unstored})</b>{/if}
+          {#if failureOf(draft.id) !== null}<b class="text-s text-soft">({t('unstored')})</b>{/if}
           <p class="break-anywhere text-s text-soft">{question}</p>
         </div>
-        <RemoveButton label={t.deleteDraft(title)} onclick={() => (doomed = draft)} />
+        <RemoveButton label={t('deleteDraft', { title })} onclick={() => (doomed = draft)} />
       </li>
     {/each}
   </ul>
 {/if}
 
-<Dialog title={t.deleteTitle} bind:open={() => doomed !== null, () => (doomed = null)}>
-  {#if doomed !== null}<p class="break-anywhere">{t.deleteText(summaryOf(doomed).title)}</p>{/if}
+<Dialog title={t('deleteTitle')} bind:open={() => doomed !== null, () => (doomed = null)}>
+  {#if doomed !== null}<p class="break-anywhere">
+      {t('deleteText', { title: summaryOf(doomed).title })}
+    </p>{/if}
   <Row>
-    <Button onclick={() => (doomed = null)}>{t.keep}</Button>
-    <Button tone="danger" onclick={remove}>{t.delete}</Button>
+    <Button onclick={() => (doomed = null)}>{t('keep')}</Button>
+    <Button tone="danger" onclick={remove}>{t('delete')}</Button>
   </Row>
 </Dialog>
 

@@ -7,7 +7,7 @@
   import DraftEditor from './DraftEditor.svelte';
   import { isNewerDraft, loadDraft } from './drafts/draft-store.ts';
   import EditorStart from './EditorStart.svelte';
-  import { editorWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** `/editor` and `/editor/ID`. */
   let { id }: { readonly id: string | null } = $props();
@@ -17,31 +17,31 @@
 
 {#snippet unusable(reason: string, text: string)}
   <p role="alert">{reason}</p>
-  <Button onclick={() => saveText('lesson.json', 'application/json', text)}>{t.save}</Button>
+  <Button onclick={() => saveText('lesson.json', 'application/json', text)}>{t('save')}</Button>
 {/snippet}
 
-<Page title={t.title} wide>
+<Page title={t('title')} wide>
   {#snippet links()}
-    <nav aria-label={t.title}>
+    <nav aria-label={t('title')}>
       {#if json !== null}<a class="text-s text-strong" href={pathOf({ name: 'editor', id: null })}
-          >{t.allDrafts}</a
+          >{t('allDrafts')}</a
         >{/if}
       <a
         class="text-s text-strong"
         href={serverPath('/manual/teaching/writing-a-lesson.html')}
-        target="_blank">{t.help}</a
+        target="_blank">{t('help')}</a
       >
     </nav>
   {/snippet}
   {#if id === null || json === null}
     <EditorStart {id} />
   {:else if isNewerDraft(json)}
-    {@render unusable(t.newer, json)}
+    {@render unusable(t('newer'), json)}
   {:else}
     <svelte:boundary>
       <DraftEditor {id} {json} />
       {#snippet failed()}
-        {@render unusable(t.damaged, loadDraft(id) ?? json)}
+        {@render unusable(t('damaged'), loadDraft(id) ?? json)}
       {/snippet}
     </svelte:boundary>
   {/if}

@@ -14,7 +14,7 @@
   import Section from './fields/Section.svelte';
   import Select from './fields/Select.svelte';
   import type { Option } from './values.ts';
-  import { editorWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The drafts, and the ways to begin one. An `id` of a built-in lesson or a `#file=` fragment begins one at once. */
   let { id }: { readonly id: string | null } = $props();
@@ -32,7 +32,7 @@
 
   function refuse(name: string, error: unknown): void {
     if (!(error instanceof Error)) throw error;
-    refusal = error instanceof LessonError ? t.refused(name, error.message) : error.message;
+    refusal = error instanceof LessonError ? t('refused', { name, reason: error.message }) : error.message;
   }
 
   function followAddress(): void {
@@ -41,9 +41,9 @@
       const shared = lessonInFragment(location.hash);
       if (builtIn !== undefined) open(draftFromBuiltIn(builtIn.file), 'replace');
       else if (shared !== null) open(draftFromFile(shared), 'replace');
-      else if (id !== null) refusal = t.missing;
+      else if (id !== null) refusal = t('missing');
     } catch (error) {
-      refuse(t.link, error);
+      refuse(t('link'), error);
     }
   }
 
@@ -71,31 +71,31 @@
 
 <div class="start v-stack contained gap-4">
   <header>
-    <h1>{t.title}</h1>
-    <p>{t.lead}</p>
+    <h1>{t('title')}</h1>
+    <p>{t('lead')}</p>
   </header>
   {#if refusal !== null}<PickStatus pick={{ kind: 'refused', text: refusal }} />{/if}
-  <Section title={t.drafts}><DraftList /></Section>
-  <Section title={t.fromBuiltIn}>
+  <Section title={t('drafts')}><DraftList /></Section>
+  <Section title={t('fromBuiltIn')}>
     <Row>
       <Select
-        label={t.builtIn}
+        label={t('builtIn')}
         width={14}
         {options}
         value={chosen}
         onchange={(picked) => (chosen = picked)}
       />
-      <Button tone="primary" href={pathOf({ name: 'editor', id: chosen })}>{t.copy}</Button>
+      <Button tone="primary" href={pathOf({ name: 'editor', id: chosen })}>{t('copy')}</Button>
     </Row>
   </Section>
-  <Section title={t.fromRun} text={t.fromRunText}>
-    <Row><Button href={freePlayLink()}>{t.freePlay}</Button></Row>
+  <Section title={t('fromRun')} text={t('fromRunText')}>
+    <Row><Button href={freePlayLink()}>{t('freePlay')}</Button></Row>
   </Section>
-  <Section title={t.fromFile}>
+  <Section title={t('fromFile')}>
     <input
       type="file"
       accept=".json,application/json"
-      aria-label={t.file}
+      aria-label={t('file')}
       onchange={(event) => void openFile(event)}
     />
   </Section>

@@ -5,7 +5,7 @@
   import { removeOutcome } from './edits.ts';
   import { letterOf } from './problems.ts';
   import { getSession } from './session.svelte.ts';
-  import { checkWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What came of the draft when bots played it, with one-press fixes. */
   const session = getSession();
@@ -20,10 +20,12 @@
 {#if played !== null}
   {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
   {#if lesson.goal !== undefined}
-    <p class="text-s break-anywhere"><b>{answer === null ? t.goalMissed : t.goalReached}</b></p>
+    <p class="text-s break-anywhere">
+      <b>{answer === null ? t('check.goalMissed') : t('check.goalReached')}</b>
+    </p>
   {:else if lesson.number !== undefined}
     {#if answer !== null}<p class="text-s break-anywhere">
-        <b>{t.number(answer, lesson.words.unit ?? '')}</b>
+        <b>{t('check.number', { answer, unit: lesson.words.unit ?? '' })}</b>
       </p>{/if}
   {:else}
     <ul>
@@ -33,7 +35,7 @@
           <p class="text-s break-anywhere">
             <b>{letterOf(i)}</b>
             {lesson.words.choices[i]}:
-            <i>{is === null ? t.untested : is ? t.comesTrue : t.isFalse}</i>
+            <i>{is === null ? t('check.untested') : is ? t('check.comesTrue') : t('check.isFalse')}</i>
           </p>
         </li>
       {/each}
@@ -41,12 +43,12 @@
   {/if}
   {#if answer !== null && lesson.goal === undefined && Math.abs(answer - (lesson.expected ?? 0)) > (lesson.number?.within ?? 0)}
     <Button size="s" disabled={isPlaying} onclick={() => (lesson.expected = answer)}>
-      {t.accept(lesson.number === undefined ? letterOf(answer) : String(answer))}
+      {t('check.accept', { answer: lesson.number === undefined ? letterOf(answer) : String(answer) })}
     </Button>
   {/if}
   {#if untrue.length > 0}
     <Button size="s" disabled={isPlaying} onclick={() => untrue.forEach((id) => removeOutcome(lesson, id))}>
-      {t.removeOutcomes(untrue.length)}
+      {t('check.removeOutcomes', { count: untrue.length })}
     </Button>
   {/if}
 {/if}

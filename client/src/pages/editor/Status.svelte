@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import { getSession } from './session.svelte.ts';
-  import { checkWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Whether the draft is ready, or what is wrong and where. */
   const session = getSession();
@@ -20,10 +20,10 @@
 
 <div class={['status h-stack h-wrap', problem !== null ? 'wrong' : isPlaying ? 'playing' : 'ready']}>
   <p role="status" aria-busy={isPlaying}>
-    <b>{isPlaying ? t.playing : problem === null ? t.ready : t.notReady}</b>
+    <b>{isPlaying ? t('check.playing') : problem === null ? t('check.ready') : t('check.notReady')}</b>
     {#if problem !== null}{problem.where}: {problem.text}{/if}
   </p>
-  {#if problem?.anchor != null}<Button size="s" onclick={() => void show()}>{t.show}</Button>{/if}
+  {#if problem?.anchor != null}<Button size="s" onclick={() => void show()}>{t('check.show')}</Button>{/if}
 </div>
 
 <style>

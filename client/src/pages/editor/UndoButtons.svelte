@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import { isTextField } from './text-field.ts';
   import { getSession } from './session.svelte.ts';
-  import { editorWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Undo and Redo, with their keys. In a text field, the keys keep the browser's own undo of typing. */
   const { draft } = getSession();
@@ -24,11 +24,11 @@
 <div class="v-stack">
   <Button size="s" disabled={!draft.canUndo} onclick={() => draft.undo()}>
     {#snippet icon()}<Undo size={16} aria-hidden="true" />{/snippet}
-    {t.undo}
+    {t('undo')}
   </Button>
   <Button size="s" disabled={!draft.canRedo} onclick={() => draft.redo()}>
     {#snippet icon()}<Redo size={16} aria-hidden="true" />{/snippet}
-    {t.redo}
+    {t('redo')}
   </Button>
 </div>
 

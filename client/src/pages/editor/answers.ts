@@ -1,6 +1,6 @@
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { requestCondition } from './conditions.ts';
-import { defaults } from './words.ts';
+import { t } from './text/edits/messages.ts';
 
 /* Edits of a lesson's answers. Each changes the lesson in place. */
 
@@ -26,11 +26,15 @@ export function defaultAnswers(kind: QuestionKind): Answers {
   switch (kind) {
     case 'choices': {
       const choices = [requestCondition('every'), requestCondition('none')];
-      return { choices, expected: 0, words: { choices: [...defaults.choices] } };
+      return {
+        choices,
+        expected: 0,
+        words: { choices: [t('default.choices.allSucceed'), t('default.choices.noneSucceeds')] },
+      };
     }
     case 'number': {
       const number = { min: 0, max: 10, within: 0, of: { ops: { class: 'ok' as const } } };
-      return { number, expected: 0, words: { choices: [], unit: defaults.unit } };
+      return { number, expected: 0, words: { choices: [], unit: t('default.unit') } };
     }
     case 'goal':
       return { goal: { mishap: 'stale read' }, words: { choices: [] } };
@@ -44,7 +48,7 @@ export function setAnswers(lesson: Lesson, { choices, number, goal, expected, wo
 
 export function addChoice(lesson: Lesson): void {
   lesson.choices?.push({ mishap: 'lost acknowledged write' });
-  lesson.words.choices.push(defaults.choice);
+  lesson.words.choices.push(t('default.choice'));
 }
 
 export function removeChoice(lesson: Lesson, index: number): void {

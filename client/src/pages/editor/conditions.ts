@@ -9,13 +9,37 @@ import type {
 } from '#shared/teaching/grading/fact.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import { t as analysisText } from '../../features/analysis/messages.ts';
-import { conditionWords as t } from './words.ts';
+import { t } from './text/conditions/messages.ts';
 
 /* A lesson's facts in the terms of the forms: as options to pick, and as sentences. */
 
-export type ConditionKind = keyof typeof t.kinds;
-export type Quantity = 'every' | 'last' | 'some' | 'none' | 'exactly' | NumberRange;
-export type OutcomeKind = keyof typeof t.outcomes;
+export const CONDITION_KINDS = [
+  'requests',
+  'held',
+  'distinct',
+  'mishap',
+  'verdict',
+  'split',
+  'all',
+  'any',
+  'not',
+] as const;
+export const QUANTITIES = ['every', 'last', 'some', 'none', 'exactly'] as const;
+export const OUTCOME_KINDS = [
+  'succeeds',
+  'fails',
+  'refused',
+  'unknown',
+  'returns',
+  'items',
+  'stale',
+  'lost',
+  'sent',
+] as const;
+
+export type ConditionKind = (typeof CONDITION_KINDS)[number];
+export type Quantity = (typeof QUANTITIES)[number] | NumberRange;
+export type OutcomeKind = (typeof OUTCOME_KINDS)[number];
 
 type RequestFact = Extract<RunPredicate, { ops: OperationFilter }>;
 
@@ -124,31 +148,34 @@ export function outlineOf(given: RunPredicate, runs: RunTitles = {}): { text: st
   const fact = withoutNegation(given);
   const parts = 'all' in fact ? fact.all : 'any' in fact ? fact.any : [];
   if (parts.length < 2) return { text: `${describeFact(fact, runs)}.`, items: [] };
-  return { text: 'all' in fact ? t.allOf : t.anyOf, items: parts.map((part) => describeFact(part, runs)) };
+  return {
+    text: 'all' in fact ? t('allOf') : t('anyOf'),
+    items: parts.map((part) => describeFact(part, runs)),
+  };
 }
 
 /** A fact as a clause: "every read at n1 during the fault returns red". */
 export function describeFact(given: RunPredicate, runs: RunTitles = {}, isNested = false): string {
   const fact = withoutNegation(given);
   const inRun = (clause: string, run: string | undefined): string =>
-    run === undefined || run === MAIN_RUN ? clause : t.inRun(clause, lookUp(runs, run) ?? run);
+    run === undefined || run === MAIN_RUN ? clause : t('inRun', { clause, run: lookUp(runs, run) ?? run });
   const list = (parts: readonly RunPredicate[], word: string): string => {
     const text = parts.map((part) => describeFact(part, runs, parts.length > 1)).join(word);
     return isNested && parts.length > 1 ? `(${text})` : text;
   };
-  if ('all' in fact) return list(fact.all, t.and);
-  if ('any' in fact) return list(fact.any, t.or);
+  if ('all' in fact) return list(fact.all, t('and'));
+  if ('any' in fact) return list(fact.any, t('or'));
   if ('not' in fact) {
-    if ('mishap' in fact.not) return inRun(t.noMishap(fact.not.mishap), fact.not.run);
+    if ('mishap' in fact.not) return inRun(t('noMishap', { kind: fact.not.mishap }), fact.not.run);
     const clause = describeFact(fact.not, runs, true);
-    return 'are' in fact.not || 'is' in fact.not ? t.notEvery(clause) : t.not(clause);
+    return 'are' in fact.not || 'is' in fact.not ? t('notEvery', { clause }) : t('not', { clause });
   }
-  if ('none' in fact) return t.inNoRun(describeFact(fact.none, runs, true));
+  if ('none' in fact) return t('inNoRun', { clause: describeFact(fact.none, runs, true) });
   if ('greater' in fact) {
     const [larger = '', smaller = ''] = fact.greater.map(({ share, run }) =>
       inRun(describeWhich(share), run),
     );
-    return t.greater(larger, smaller);
+    return t('greater', { larger, smaller });
   }
   return inRun(describeSimple(fact), fact.run);
 }
@@ -176,40 +203,44 @@ function describeSimple(
 ): string {
   if ('ops' in fact) {
     const { quantity, count, which, outcome } = formOf(fact);
-    const many = quantity === 'exactly' ? t.exactly(count) : describeQuantity(quantity);
+    const many = quantity === 'exactly' ? t('exactly', { count }) : describeQuantity(quantity);
     return `${many} ${describeWhich(which)} ${describeOutcome(outcome)}`;
   }
-  if ('share' in fact) return t.share(describeWhich(fact.share), describeSpan(fact));
-  if ('distinct' in fact) return t.distinct(fact.held, fact.distinct);
-  if ('held' in fact) return t.held(fact.held, valueText(fact.is));
-  if ('survives' in fact) return t.survives(fact.survives, fact.key);
-  if ('mishap' in fact) return t.mishap(fact.mishap);
+  if ('share' in fact) return t('share', { which: describeWhich(fact.share), span: describeSpan(fact) });
+  if ('distinct' in fact) return t('distinct', { key: fact.held, count: fact.distinct });
+  if ('held' in fact) return t('held', { key: fact.held, value: valueText(fact.is) });
+  if ('survives' in fact) return t('survives', { item: fact.survives, key: fact.key });
+  if ('mishap' in fact) return t('mishap', { kind: fact.mishap });
   if ('verdict' in fact)
-    return t.verdict(analysisText(`consistencies.${fact.verdict}`), fact.is !== 'violated');
-  if ('divergence' in fact) return t.divergence(describeSpan(fact.divergence));
-  return t.split(fact.split);
+    return t('verdict', {
+      model: analysisText(`consistencies.${fact.verdict}`),
+      holds: fact.is !== 'violated',
+    });
+  if ('divergence' in fact) return t('divergence', { span: describeSpan(fact.divergence) });
+  return t('split', { occurs: fact.split });
 }
 
 export function describeQuantity(quantity: Quantity): string {
-  return typeof quantity === 'string' ? t.quantities[quantity] : describeSpan(quantity);
+  return typeof quantity === 'string' ? t(`quantities.${quantity}`) : describeSpan(quantity);
 }
 
 function describeSpan({ min, max }: NumberRange): string {
-  return t.span(min, max);
+  if (max === undefined) return t('atLeast', { min: min ?? 0 });
+  return min === undefined ? t('atMost', { max }) : t('range', { min, max });
 }
 
 function describeWhich(given: OperationFilter): string {
   const {
-    which: { kind = t.request, value, key, at, phase },
+    which: { kind = t('request'), value, key, at, phase },
     outcome,
   } = splitWhich(given);
   return [
-    [kind].flat().join(t.or),
-    value === undefined ? '' : t.ofValue(valueText(value)),
-    key === undefined ? '' : t.onKey(key),
-    at === undefined ? '' : t.at([at].flat().join(t.or)),
-    phase === undefined ? '' : t.phases[phase],
-    Object.keys(outcome).length === 0 ? '' : t.that(describeOutcome(outcome)),
+    [kind].flat().join(t('or')),
+    value === undefined ? '' : t('ofValue', { value: valueText(value) }),
+    key === undefined ? '' : t('onKey', { key }),
+    at === undefined ? '' : t('at', { places: [at].flat().join(t('or')) }),
+    phase === undefined ? '' : t(`phases.${phase}`),
+    Object.keys(outcome).length === 0 ? '' : t('that', { clause: describeOutcome(outcome) }),
   ]
     .filter((part) => part !== '')
     .join(' ');
@@ -217,23 +248,23 @@ function describeWhich(given: OperationFilter): string {
 
 export function describeOutcome(outcome: OutcomeFilter): string {
   const kind = outcomeKindOf(outcome);
-  if (kind !== null && outcome.got === undefined) return t.outcomes[kind];
+  if (kind !== null && outcome.got === undefined) return t(`outcomes.${kind}`);
   const { class: classes = [], got, has = [], lacks = [], values, took, error, stale, lost } = outcome;
-  const byClass = { ok: t.outcomes.succeeds, fail: t.outcomes.refused, info: t.outcomes.unknown };
+  const byClass = { ok: t('outcomes.succeeds'), fail: t('outcomes.refused'), info: t('outcomes.unknown') };
   return [
     [classes]
       .flat()
       .map((one) => byClass[one])
-      .join(t.or),
-    got === undefined ? '' : t.returns(valueText(got)),
-    has.length === 0 ? '' : t.has(valueText(has)),
-    lacks.length === 0 ? '' : t.lacks(valueText(lacks)),
-    values === undefined ? '' : t.values(values),
-    took === undefined ? '' : t.took(describeSpan(took)),
-    error === undefined ? '' : t.error(error),
-    stale === undefined ? '' : stale ? t.outcomes.stale : t.notStale,
-    lost === undefined ? '' : lost ? t.outcomes.lost : t.notLost,
+      .join(t('or')),
+    got === undefined ? '' : t('returns', { value: valueText(got) }),
+    has.length === 0 ? '' : t('has', { items: valueText(has) }),
+    lacks.length === 0 ? '' : t('lacks', { items: valueText(lacks) }),
+    values === undefined ? '' : t('values', { count: values }),
+    took === undefined ? '' : t('took', { span: describeSpan(took) }),
+    error === undefined ? '' : t('error', { text: error }),
+    stale === undefined ? '' : stale ? t('outcomes.stale') : t('notStale'),
+    lost === undefined ? '' : lost ? t('outcomes.lost') : t('notLost'),
   ]
     .filter((part) => part !== '')
-    .join(t.and);
+    .join(t('and'));
 }

@@ -7,11 +7,12 @@ import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import type { CreatableKind } from '#shared/teaching/slides/kind.ts';
 import { createSlide, slideKind } from '#shared/teaching/slides/kinds.ts';
 import type { ScriptStep } from '#shared/simulate/script.ts';
+import { formatList } from '#shared/text/lists.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { withAnswersMarked } from './answers.ts';
 import { orphanedExercises } from './exercises.ts';
 import { pruneForks } from './forks.ts';
-import { defaults, sideEffectWords } from './words.ts';
+import { t } from './text/edits/messages.ts';
 
 /* Edits that touch several parts of a lesson. Each changes the lesson in place. */
 
@@ -30,7 +31,7 @@ export function setSystem(lesson: Lesson, system: string): SideEffect {
   }
   setSettings(lesson, undefined);
   script.system = system;
-  return reset.length === 0 ? null : sideEffectWords.settingsReset(reset);
+  return reset.length === 0 ? null : t('settingsReset', { names: formatList(reset) });
 }
 
 /** A run that was named after its system is renamed with it. */
@@ -43,7 +44,7 @@ export function setRunSystem(lesson: Lesson, name: string, system: string): Side
   const reset = Object.keys(run.knobs ?? {});
   run.system = system;
   run.knobs = {};
-  return reset.length === 0 ? null : sideEffectWords.settingsReset(reset);
+  return reset.length === 0 ? null : t('settingsReset', { names: formatList(reset) });
 }
 
 export function setSettings({ script, runs = {} }: Lesson, knobs: Lesson['script']['knobs']): void {
@@ -103,7 +104,7 @@ export function replaceStep(lesson: Lesson, index: number, step: ScriptStep): Si
     ...(lesson.slides ?? []).map((slide) => ('view' in slide ? slide.view : pictureOf(slide)?.view)),
   ].flatMap((view) => (view?.keys?.includes(old.key) === true ? [view] : []));
   for (const view of emptied) view.keys = undefined;
-  return emptied.length === 0 ? null : sideEffectWords.allKeysShown(old.key);
+  return emptied.length === 0 ? null : t('allKeysShown', { key: old.key });
 }
 
 /** The texts of a slide, created if it has none yet. */
@@ -129,7 +130,7 @@ function removeSlides(lesson: Lesson, isRemoved: (slide: SlideSpec) => boolean):
   const { removed, sideEffect } = pruneForks(lesson, [...chosen, ...orphans]);
   for (const slide of removed) if ('id' in slide) delete words.slides?.[slide.id];
   lesson.slides = slides.filter((slide) => !removed.includes(slide));
-  return sideEffect ?? (orphans.length === 0 ? null : sideEffectWords.exerciseRemoved);
+  return sideEffect ?? (orphans.length === 0 ? null : t('exerciseRemoved'));
 }
 
 export function removeSlide(lesson: Lesson, id: string): SideEffect {
@@ -152,7 +153,7 @@ export function splitSlide(lesson: Lesson, index: number): void {
 /** Gives the slide an ID and a caption. The caller inserts it. */
 function newSlide(lesson: Lesson, kind: CreatableKind, shows: Excerpt): SlideSpec {
   const id = unusedName(kind, Object.keys(lesson.words.slides ?? {}));
-  slideWords(lesson, id).caption = defaults.captions[kind];
+  slideWords(lesson, id).caption = t(`default.captions.${kind}`);
   return createSlide(kind, id, shows, lesson);
 }
 
@@ -173,7 +174,7 @@ export function useAutomaticSlides(lesson: Lesson): SideEffect {
   lesson.asks = questionTime(lesson.slides ?? []);
   removeSlides(lesson, () => true);
   lesson.slides = undefined;
-  return sideEffectWords.slidesReplaced;
+  return t('slidesReplaced');
 }
 
 /** Turns the automatic slides into slides that can be edited. Throws LessonError. */
@@ -212,7 +213,7 @@ export function removeRun(lesson: Lesson, name: string): SideEffect {
   if (lesson.summary?.run === name) lesson.summary = undefined;
   const forkChanges = removeSlides(lesson, (slide) => emptied.has(slide));
   const removed = before - countSlidesAndPictures(lesson);
-  return removed === 0 ? null : [sideEffectWords.slidesRemoved(removed), forkChanges ?? []].flat().join(' ');
+  return removed === 0 ? null : [t('slidesRemoved', { count: removed }), forkChanges ?? []].flat().join(' ');
 }
 
 function countSlidesAndPictures(lesson: Lesson): number {

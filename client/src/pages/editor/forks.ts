@@ -2,7 +2,7 @@ import { lookUp } from '#shared/base/table.ts';
 import { branchOf } from '#shared/teaching/planning/forks.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import type { SlideSpec } from '#shared/teaching/slide-spec.ts';
-import { sideEffectWords } from './words.ts';
+import { t } from './text/edits/messages.ts';
 
 /** The text of the option that leads to a slide; undefined outside a branch. */
 export function optionText({ slides = [], words }: Lesson, index: number): string | undefined {
@@ -31,12 +31,12 @@ export function pruneForks(
     if (selected.includes(fork) || fork.branches.length < 2) {
       removed.push(fork);
       for (const slide of kept) if ('branch' in slide) slide.branch = undefined;
-      changes.add(sideEffectWords.forkRemoved);
+      changes.add(t('forkRemoved'));
       continue;
     }
     const options = lookUp(words.slides ?? {}, fork.id)?.options ?? {};
     for (const branch of emptied) {
-      changes.add(sideEffectWords.optionRemoved(lookUp(options, branch) ?? branch));
+      changes.add(t('optionRemoved', { option: lookUp(options, branch) ?? branch }));
       delete options[branch];
     }
   }

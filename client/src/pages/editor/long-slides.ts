@@ -4,7 +4,7 @@ import type { Lesson } from '#shared/teaching/lesson.ts';
 import { slideId } from '#shared/teaching/slide-spec.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
 import { allSlides } from '#shared/teaching/slides/outline.ts';
-import { formWords, problemWords } from './words.ts';
+import { t } from './text/places/messages.ts';
 
 export type SlideLength = { readonly name: string; readonly words: number; readonly max: number };
 
@@ -17,9 +17,8 @@ export function longSlides(lesson: Lesson): SlideLength[] {
         spec,
         lesson,
       );
-      const name =
-        index > (lesson.slides?.length ?? 0) ? lookUp<string>(formWords.unnumbered, spec.kind) : undefined;
-      return { name: name ?? problemWords.slide(index), words: countWords(texts.join(' ')), max };
+      const name = index > (lesson.slides?.length ?? 0) ? t.lookUp(`unnumbered.${spec.kind}`) : null;
+      return { name: name ?? t('slide', { number: index }), words: countWords(texts.join(' ')), max };
     })
     .filter(({ words, max }) => words > max);
 }

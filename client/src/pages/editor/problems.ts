@@ -1,11 +1,13 @@
 import { unreachable } from '#shared/base/assert.ts';
 import { findLookalikeKey, visibleForm } from '#shared/simulate/lookalike-keys.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
+import { formatList } from '#shared/text/lists.ts';
 import type { DryRun, Problem } from '../../features/lesson-picker/dry-run.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { UNMARKED } from './answers.ts';
 import { actionLabel } from './steps.ts';
-import { fieldLabels, problemWords as t } from './words.ts';
+import { t } from './text/problems/messages.ts';
+import { t as placeText } from './text/places/messages.ts';
 
 /** A problem in the terms of the forms. `anchor`: the `Place` that shows it; null if none does. */
 export type LocatedProblem = {
@@ -13,6 +15,30 @@ export type LocatedProblem = {
   readonly where: string;
   readonly text: string;
 };
+
+/** The fields of a lesson file that have a `Place` of their own. A field comes before the one that contains it. */
+const FIELD_ANCHORS = [
+  'id',
+  'minutes',
+  'words.title',
+  'words.question',
+  'words.unit',
+  'words.headline',
+  'words.explains',
+  'words.decides',
+  'words.hint',
+  'words.interview',
+  'words.answer',
+  'words.term',
+  'words.apply',
+  'choices',
+  'number',
+  'goal',
+  'script.until',
+  'script',
+  'slides',
+  'runs',
+] as const;
 
 /** A mistake that bots cannot find. A server accepts look-alike texts, so that existing lesson files keep working. */
 export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
@@ -22,15 +48,15 @@ export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
     { anchor: 'words.apply', texts: words.apply?.choices ?? [], right: apply?.expected },
   ] as const;
   for (const { anchor, texts, right } of questions) {
-    const text = right === UNMARKED ? t.unmarked : describeDuplicate(texts);
-    if (text !== null) return { anchor, where: fieldLabels[anchor], text };
+    const text = right === UNMARKED ? t('unmarked') : describeDuplicate(texts);
+    if (text !== null) return { anchor, where: placeText(`field.${anchor}`), text };
   }
   const lookalike = findLookalikeKey(script.steps);
   if (lookalike === null) return null;
   const { place, key, earlier, differsIn } = lookalike;
   const problem = {
     place: `script.${place}`,
-    text: t.lookalike[differsIn](key, earlier.key, earlier.step + 1),
+    text: t(`lookalike.${differsIn}`, { key, earlier: earlier.key, step: earlier.step + 1 }),
   };
   return locateProblem({ problem, played: null }, lesson);
 }
@@ -38,7 +64,9 @@ export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
 function describeDuplicate(texts: readonly string[]): string | null {
   const seen = texts.map((text) => visibleForm(text).toLowerCase());
   const second = seen.findIndex((text, i) => text !== '' && seen.indexOf(text) < i);
-  return second === -1 ? null : t.sameText(letterOf(seen.indexOf(seen[second] ?? '')), letterOf(second));
+  return second === -1
+    ? null
+    : t('sameText', { first: letterOf(seen.indexOf(seen[second] ?? '')), second: letterOf(second) });
 }
 
 export function locateProblem({ problem, played }: DryRun, lesson: Lesson): LocatedProblem | null {
@@ -48,8 +76,12 @@ export function locateProblem({ problem, played }: DryRun, lesson: Lesson): Loca
     const letters = played.choices.flatMap((is, i) => (is === true ? letterOf(i) : []));
     return {
       anchor: 'choices',
-      where: t.choices,
-      text: t.wrongChoices(letters, letterOf(lesson.expected ?? 0)),
+      where: placeText('field.choices'),
+      text: t('wrongChoices', {
+        count: letters.length,
+        right: formatList(letters),
+        expected: letterOf(lesson.expected ?? 0),
+      }),
     };
   }
   const isUntrue = /^slides\[\d+\]\.when$/.test(place) && played !== null;
@@ -58,7 +90,7 @@ export function locateProblem({ problem, played }: DryRun, lesson: Lesson): Loca
   return {
     anchor,
     where: field === '' ? where : `${where} (${field})`,
-    text: isUntrue ? t.untrue : reword(problem),
+    text: isUntrue ? t('untrue') : reword(problem),
   };
 }
 
@@ -69,7 +101,7 @@ export function letterOf(index: number): string {
 /** The forms' name for a field of the file. */
 function fieldName(place: string, field: string): string {
   const isInRule = /^(?:choices\[|goal|number\.of)|\.when\b/.test(place);
-  return isInRule && field !== '' ? t.rule : (t.fields[field] ?? field);
+  return isInRule && field !== '' ? t('rule') : (t.lookUp(`fields.${field}`) ?? field);
 }
 
 function anchorOf(
@@ -79,27 +111,28 @@ function anchorOf(
   const [listed = '', list, digits] =
     /^(script\.steps|slides|choices|words\.choices)\[(\d+)\]/.exec(place) ?? [];
   const [index, rest] = [Number(digits), place.slice(listed.length)];
-  if (list === 'script.steps') return [listed, t.step(index + 1), rest];
-  if (list === 'slides') return [listed, t.slide(index + 1), rest];
-  if (list !== undefined) return [`choices[${index}]`, t.choice(letterOf(index)), rest];
+  if (list === 'script.steps') return [listed, placeText('step', { number: index + 1 }), rest];
+  if (list === 'slides') return [listed, placeText('slide', { number: index + 1 }), rest];
+  if (list !== undefined)
+    return [`choices[${index}]`, placeText('choice', { letter: letterOf(index) }), rest];
 
   const [named = '', table, name = ''] = /^(words\.slides|runs|words\.runs)\.([^.]+)/.exec(place) ?? [];
   const after = place.slice(named.length);
   if (table === 'words.slides') {
     const at = slides.findIndex((slide) => ('id' in slide ? slide.id : slide.kind) === name);
     return at === -1
-      ? ['slides', fieldLabels.slides, `.${name}${after}`]
-      : [`slides[${at}]`, t.slide(at + 1), after];
+      ? ['slides', placeText('field.slides'), `.${name}${after}`]
+      : [`slides[${at}]`, placeText('slide', { number: at + 1 }), after];
   }
-  if (table !== undefined) return [`runs.${name}`, t.run(words.runs?.[name] ?? name), after];
+  if (table !== undefined)
+    return [`runs.${name}`, placeText('run', { name: words.runs?.[name] ?? name }), after];
 
-  if (place === 'expected') return ['number', fieldLabels.number, `.${place}`];
-  if (/^apply\b/.test(place)) return ['words.apply', fieldLabels['words.apply'], place.slice('apply'.length)];
-  const labelled = Object.entries(fieldLabels).filter(
-    ([one]) => place === one || place.startsWith(`${one}.`),
-  );
-  const [anchor, label] = labelled.sort(([a], [b]) => b.length - a.length)[0] ?? [null, t.lesson];
-  return [anchor, label, place.slice(anchor?.length ?? 0)];
+  if (place === 'expected') return ['number', placeText('field.number'), `.${place}`];
+  if (/^apply\b/.test(place))
+    return ['words.apply', placeText('field.words.apply'), place.slice('apply'.length)];
+  const anchor = FIELD_ANCHORS.find((one) => place === one || place.startsWith(`${one}.`));
+  if (anchor === undefined) return [null, placeText('lesson'), place];
+  return [anchor, placeText(`field.${anchor}`), place.slice(anchor.length)];
 }
 
 /** Servers speak of the file, with its lengths, IDs and milliseconds; the forms have texts, titles and seconds. */
@@ -108,28 +141,32 @@ function reword({ place, text, detail }: Problem): string {
   const isTime = /(?:^asks|\.(?:at|until|from|offset))$/.test(place);
   switch (detail.code) {
     case 'empty':
-      return t.empty;
+      return t('empty');
     case 'empty-list':
-      return t.emptyList;
+      return t('emptyList');
     case 'too-long':
-      return t.tooLong(detail.length, detail.max);
+      return t('tooLong', { length: detail.length, max: detail.max });
     case 'too-small':
-      return isTime ? t.tooEarly(detail.value / 1000, detail.min / 1000) : text;
+      return isTime ? t('tooEarly', { seconds: detail.value / 1000, min: detail.min / 1000 }) : text;
     case 'too-large':
-      return isTime ? t.tooLate(detail.value / 1000, detail.max / 1000) : text;
+      return isTime ? t('tooLate', { seconds: detail.value / 1000, max: detail.max / 1000 }) : text;
     case 'unsupported-action':
-      return t.unsupported(
-        systemOf({ system: detail.system })?.title ?? detail.system,
-        actionLabel(detail.action),
-      );
+      return t('unsupported', {
+        system: systemOf({ system: detail.system })?.title ?? detail.system,
+        action: actionLabel(detail.action),
+      });
     case 'after-end':
-      return t.afterEnd(detail.end / 1000);
+      return t('afterEnd', { seconds: detail.end / 1000 });
     case 'scene-end':
-      return t.sceneEnd(detail.value / 1000, detail.after / 1000, detail.max / 1000);
+      return t('sceneEnd', {
+        seconds: detail.value / 1000,
+        after: detail.after / 1000,
+        max: detail.max / 1000,
+      });
     case 'not-played-yet':
-      return t.notPlayedYet(detail.played / 1000);
+      return t('notPlayedYet', { seconds: detail.played / 1000 });
     case 'step-not-shown':
-      return t.stepNotShown(detail.step + 1);
+      return t('stepNotShown', { step: detail.step + 1 });
     default:
       return unreachable(detail);
   }

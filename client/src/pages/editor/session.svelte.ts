@@ -6,7 +6,7 @@ import { withAnswersMarked } from './answers.ts';
 import type { Draft } from './drafts/draft.svelte.ts';
 import { endAfterSteps } from './edits.ts';
 import { findAuthoringProblem, locateProblem, type LocatedProblem } from './problems.ts';
-import { sideEffectWords } from './words.ts';
+import { t } from './text/edits/messages.ts';
 
 /** A draft, and what the bots say about it. While they play, the previous findings stay in view. */
 export class EditorSession {
@@ -50,7 +50,7 @@ export class EditorSession {
     const to = endAfterSteps(script, from);
     this.#extension = { from, to };
     if (to === script.until) return;
-    this.draft.report(sideEffectWords.endMoved(script.until / 1000, to / 1000));
+    this.draft.report(t('endMoved', { from: script.until / 1000, to: to / 1000 }));
     script.until = to;
   }
 }

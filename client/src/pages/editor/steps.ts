@@ -7,7 +7,7 @@ import { kindsOf, offerOf, type Workload } from '#shared/workloads/workload.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { nodesOf } from './edits.ts';
 import type { Option } from './values.ts';
-import { formWords } from './words.ts';
+import { t } from './forms/messages.ts';
 
 type Places = { readonly at: number; readonly node: string; readonly from: string; readonly to: string };
 
@@ -36,13 +36,9 @@ function isEventKind(kind: string): kind is EventKind {
 
 export const SYSTEM_OPTIONS = currentEngine.systems.map(({ id, title }): Option<string> => [id, title]);
 
-const ACTION_LABELS: Readonly<Record<string, string | undefined>> = {
-  ...Object.fromEntries(OPERATION_KINDS.map((kind) => [kind, requestVerb(kind)])),
-  ...formWords.events,
-};
-
 export function actionLabel(kind: string): string {
-  return ACTION_LABELS[kind] ?? kind;
+  const request = OPERATION_KINDS.find((one) => one === kind);
+  return request === undefined ? (t.lookUp(`events.${kind}`) ?? kind) : requestVerb(request);
 }
 
 function workloadOf({ workload = 'key-value' }: Script): Workload | undefined {

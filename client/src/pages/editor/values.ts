@@ -18,6 +18,9 @@ export function plainOptions<T extends string | number | boolean>(values: readon
   return values.map((value) => [value, String(value)]);
 }
 
-export function labelledOptions<T extends string>(labels: Readonly<Record<T, string>>): Option<T>[] {
-  return (Object.keys(labels) as T[]).map((value) => [value, labels[value]]);
+export function labelledOptions<T extends string>(
+  values: readonly T[],
+  label: (value: T) => string,
+): Option<T>[] {
+  return values.map((value) => [value, label(value)]);
 }

@@ -2,7 +2,7 @@
   import type { Value } from '#shared/sim/operation.ts';
   import { visibleForm } from '#shared/simulate/lookalike-keys.ts';
   import { parseValue } from '../values.ts';
-  import { conditionWords } from '../words.ts';
+  import { t } from '../text/conditions/messages.ts';
   import TextInput from './TextInput.svelte';
 
   /** The items of a cart or a list, separated by commas. */
@@ -21,7 +21,7 @@
 </script>
 
 <TextInput
-  label={conditionWords.labels.items}
+  label={t('labels.items')}
   value={parse(typed).join() === items.join() ? typed : items.join(', ')}
   onchange={(text) => {
     typed = text;

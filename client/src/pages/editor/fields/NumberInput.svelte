@@ -1,6 +1,6 @@
 <script lang="ts">
   import { parseDecimal } from '../../../text/decimal.ts';
-  import { formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
   import Labelled from './Labelled.svelte';
 
   /** A text field, because a browser's number field drops a decimal comma without a word. */
@@ -38,7 +38,14 @@
 
   const stored = $derived(value === undefined ? '' : String(value / (scale ?? 1)));
   const error = $derived(
-    rejected === null || rejected.kept !== value ? null : t.notANumber(rejected.text, stored),
+    rejected === null || rejected.kept !== value
+      ? null
+      : t('notANumber', {
+          text: rejected.text,
+          isEmpty: rejected.text === '',
+          kept: stored,
+          wasEmpty: stored === '',
+        }),
   );
 
   function type(text: string): void {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
 
   /** Names the fields of an object that the form around it does not edit. */
   let { of, edited }: { readonly of: object; readonly edited: readonly string[] } = $props();
@@ -15,4 +15,6 @@
   );
 </script>
 
-{#if fields.length > 0}<p class="text-faint break-anywhere text-xs">{t.preserved(fields.join('; '))}</p>{/if}
+{#if fields.length > 0}<p class="text-faint break-anywhere text-xs">
+    {t('preserved', { fields: fields.join('; ') })}
+  </p>{/if}

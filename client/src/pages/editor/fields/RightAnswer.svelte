@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
 
   /** Marks one answer of a `group` as the right one. */
   type Props = {
@@ -12,7 +12,8 @@
 </script>
 
 <label class="h-stack gap-1"
-  ><input type="radio" name={group} aria-label={t.markRight(label)} {checked} {onchange} /> {t.isRight}</label
+  ><input type="radio" name={group} aria-label={t('markRight', { choice: label })} {checked} {onchange} />
+  {t('isRight')}</label
 >
 
 <style>

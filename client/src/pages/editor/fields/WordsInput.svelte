@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getSession } from '../session.svelte.ts';
-  import { fieldLabels } from '../words.ts';
+  import { t } from '../text/places/messages.ts';
   import Place from './Place.svelte';
   import TextInput from './TextInput.svelte';
 
@@ -20,5 +20,5 @@
 </script>
 
 <Place at="words.{name}">
-  <TextInput label={fieldLabels[`words.${name}`]} value={session.lesson.words[name]} {rows} {onchange} />
+  <TextInput label={t(`field.words.${name}`)} value={session.lesson.words[name]} {rows} {onchange} />
 </Place>

@@ -11,7 +11,8 @@
   import TextInput from '../fields/TextInput.svelte';
   import { letterOf } from '../problems.ts';
   import { getSession } from '../session.svelte.ts';
-  import { formWords as t, problemWords } from '../words.ts';
+  import { t } from './messages.ts';
+  import { t as placeText } from '../text/places/messages.ts';
   import Rule from './Rule.svelte';
 
   const session = getSession();
@@ -28,7 +29,7 @@
 
 <Place at="choices">
   {#each choices as fact, i (i)}
-    {@const label = problemWords.choice(letterOf(i))}
+    {@const label = placeText('choice', { letter: letterOf(i) })}
     <Item at="choices[{i}]" {label}>
       <Row>
         <TextInput
@@ -43,13 +44,13 @@
           onchange={() => (lesson.expected = i)}
         />
         <RemoveButton
-          label={t.removeNamed(label)}
+          label={t('removeChoice', { letter: letterOf(i) })}
           disabled={choices.length <= 2}
           onclick={() => removeChoice(lesson, i)}
         />
       </Row>
       <Rule
-        lead={t.trueIf}
+        lead={t('trueIf')}
         isNeeded={isRuleNeeded(i)}
         {fact}
         onchange={(changed) => (choices[i] = changed)}
@@ -58,7 +59,7 @@
   {/each}
   <Row>
     <Button size="s" disabled={choices.length >= CHOICES_MAX} onclick={() => addChoice(lesson)}
-      >{t.addChoice}</Button
+      >{t('addChoice')}</Button
     >
   </Row>
 </Place>

@@ -13,7 +13,8 @@
   import { letterOf } from '../problems.ts';
   import { getSession } from '../session.svelte.ts';
   import { unlessEmpty } from '../values.ts';
-  import { fieldLabels, formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
+  import { t as placeText } from '../text/places/messages.ts';
 
   const session = getSession();
   const { lesson } = $derived(session);
@@ -26,24 +27,24 @@
   }
 </script>
 
-<Section title={fieldLabels['words.apply']} text={t.closingText}>
+<Section title={placeText('field.words.apply')} text={t('closingText')}>
   <Place at="words.apply">
     {#if apply === undefined}
-      <Row><Button size="s" onclick={add}>{t.addClosing}</Button></Row>
+      <Row><Button size="s" onclick={add}>{t('addClosing')}</Button></Row>
     {:else}
       <TextInput
-        label={t.closingQuestion}
+        label={t('closingQuestion')}
         rows={2}
         value={apply.question}
         onchange={(text) => (apply.question = text)}
       />
       <TextInput
-        label={t.given}
+        label={t('given')}
         value={lesson.words.slides?.['apply']?.given}
         onchange={(text) => (slideWords(lesson, 'apply').given = unlessEmpty(text))}
       />
       {#each apply.choices as choice, i (i)}
-        {@const label = t.closingAnswer(letterOf(i))}
+        {@const label = t('closingAnswer', { letter: letterOf(i) })}
         <Row>
           <TextInput {label} value={choice} onchange={(text) => (apply.choices[i] = text)} />
           <RightAnswer
@@ -53,14 +54,14 @@
             onchange={() => setClosingAnswer(lesson, i)}
           />
           <RemoveButton
-            label={t.removeNamed(label)}
+            label={t('removeAnswer', { letter: letterOf(i) })}
             disabled={apply.choices.length <= 2}
             onclick={() => removeClosingAnswer(lesson, i)}
           />
         </Row>
       {/each}
       <TextInput
-        label={t.closingExplains}
+        label={t('closingExplains')}
         rows={2}
         value={apply.explains}
         onchange={(text) => (apply.explains = text)}
@@ -68,13 +69,13 @@
       {#if recap !== undefined}
         {@const words = lesson.words.slides?.[recap]}
         <TextInput
-          label={t.closingCaption}
+          label={t('closingCaption')}
           value={words?.caption}
           onchange={(text) => (slideWords(lesson, recap).caption = text)}
         />
         {#if closingRun(lesson)?.when !== undefined}
           <TextInput
-            label={t.outcome}
+            label={t('outcome')}
             value={words?.outcome}
             onchange={(text) => (slideWords(lesson, recap).outcome = unlessEmpty(text))}
           />
@@ -82,9 +83,9 @@
       {/if}
       <Row>
         <Button size="s" disabled={apply.choices.length >= CHOICES_MAX} onclick={() => apply.choices.push('')}
-          >{t.addAnswer}</Button
+          >{t('addAnswer')}</Button
         >
-        <Button size="s" onclick={() => removeClosingQuestion(lesson)}>{t.removeClosing}</Button>
+        <Button size="s" onclick={() => removeClosingQuestion(lesson)}>{t('removeClosing')}</Button>
       </Row>
     {/if}
   </Place>

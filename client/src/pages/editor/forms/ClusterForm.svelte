@@ -12,7 +12,7 @@
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
   import { SYSTEM_OPTIONS } from '../steps.ts';
   import { plainOptions, type Option } from '../values.ts';
-  import { formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
   import SystemSettings from './SystemSettings.svelte';
 
   const NODES_OFFERED = 12;
@@ -24,36 +24,41 @@
   const workloads = currentEngine.workloads.map(({ id, title }): Option<string> => [id, title]);
   const counts = plainOptions(Array.from({ length: NODES_OFFERED }, (_, i) => i + 1));
   const groups = $derived<Option<string | undefined>[]>([
-    [undefined, t.noGroup],
+    [undefined, t('noGroup')],
     ...plainOptions([...new Set(['A', 'B', 'C', ...Object.keys(script.groups ?? {})])]),
   ]);
 </script>
 
-<Section title={t.cluster} text={firstSentence(systemOf(script)?.summary ?? '')}>
+<Section title={t('cluster')} text={firstSentence(systemOf(script)?.summary ?? '')}>
   <Place at="script">
     <Row>
       <Select
-        label={t.system}
+        label={t('system')}
         width={14}
         options={SYSTEM_OPTIONS}
         value={script.system}
         onchange={(system) => session.draft.report(setSystem(lesson, system))}
       />
       <Select
-        label={t.workload}
+        label={t('workload')}
         width={9}
         options={workloads}
         value={script.workload ?? 'key-value'}
         onchange={(workload) => (script.workload = workload)}
       />
       <Select
-        label={t.nodes}
+        label={t('nodes')}
         width={4}
         options={counts}
         value={script.nodes}
         onchange={(count) => setNodeCount(lesson, count)}
       />
-      <NumberInput label={t.seed} width={7} value={script.seed} onchange={(seed) => (script.seed = seed)} />
+      <NumberInput
+        label={t('seed')}
+        width={7}
+        value={script.seed}
+        onchange={(seed) => (script.seed = seed)}
+      />
     </Row>
     <SystemSettings
       system={script.system}
@@ -61,11 +66,11 @@
       onchange={(knobs) => setSettings(lesson, knobs)}
     />
     <fieldset>
-      <legend class="text-s text-strong">{t.groups}</legend>
+      <legend class="text-s text-strong">{t('groups')}</legend>
       <div class="v-stack">
         {#each nodesOf(script) as node (node)}
           <Select
-            label={t.groupOf(node)}
+            label={t('groupOf', { node })}
             options={groups}
             value={groupOf(script, node)}
             onchange={(group) => setGroup(lesson, node, group)}

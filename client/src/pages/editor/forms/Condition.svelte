@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
   import Button from '../../../ui/Button.svelte';
-  import { conditionOfKind, describeFact, kindOf, requestCondition } from '../conditions.ts';
+  import { CONDITION_KINDS, conditionOfKind, describeFact, kindOf, requestCondition } from '../conditions.ts';
   import RemoveButton from '../fields/RemoveButton.svelte';
   import Row from '../fields/Row.svelte';
   import Select from '../fields/Select.svelte';
   import { getSession } from '../session.svelte.ts';
   import { keysOf } from '../steps.ts';
   import { labelledOptions } from '../values.ts';
-  import { conditionWords as t } from '../words.ts';
+  import { t } from '../text/conditions/messages.ts';
   import SimpleCondition from './SimpleCondition.svelte';
 
   /** Edits a fact, and the facts that it combines. */
@@ -29,7 +29,9 @@
       facts.length > 1 ? () => onchange(facts.filter((_, j) => j !== i)) : null,
     )}
   {/each}
-  <Row><Button size="s" onclick={() => onchange([...facts, requestCondition('every')])}>{t.add}</Button></Row>
+  <Row
+    ><Button size="s" onclick={() => onchange([...facts, requestCondition('every')])}>{t('add')}</Button></Row
+  >
 {/snippet}
 
 {#snippet condition(
@@ -40,13 +42,13 @@
   <div class="condition v-stack contained">
     <Row>
       <Select
-        label={t.kind}
-        options={labelledOptions(t.kinds)}
+        label={t('kind')}
+        options={labelledOptions(CONDITION_KINDS, (one) => t(`kinds.${one}`))}
         value={kindOf(fact)}
-        other={t.fromFile}
+        other={t('fromFile')}
         onchange={(kind) => onchange(conditionOfKind(kind, fact, key))}
       />
-      {#if onremove !== null}<RemoveButton label={t.remove} onclick={onremove} />{/if}
+      {#if onremove !== null}<RemoveButton label={t('remove')} onclick={onremove} />{/if}
     </Row>
     {#if 'all' in fact}
       {@render parts(fact.all, (all) => onchange({ all }))}

@@ -8,7 +8,8 @@
   import TextInput from '../fields/TextInput.svelte';
   import WordsInput from '../fields/WordsInput.svelte';
   import { getSession } from '../session.svelte.ts';
-  import { fieldLabels, formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
+  import { t as placeText } from '../text/places/messages.ts';
 
   const session = getSession();
   const { lesson } = $derived(session);
@@ -19,14 +20,18 @@
   }
 </script>
 
-<Section title={t.explanation}>
+<Section title={t('explanation')}>
   <WordsInput name="headline" />
   <WordsInput name="explains" rows={3} />
   <Place at="words.term">
     <Row>
-      <TextInput label={t.termName} value={name} onchange={(text) => setTerm({ name: text, definition })} />
       <TextInput
-        label={t.termDefinition}
+        label={t('termName')}
+        value={name}
+        onchange={(text) => setTerm({ name: text, definition })}
+      />
+      <TextInput
+        label={t('termDefinition')}
         width={22}
         rows={2}
         value={definition}
@@ -40,16 +45,16 @@
   <WordsInput name="answer" rows={2} />
   <Place at="minutes">
     <NumberInput
-      label={fieldLabels.minutes}
-      {...lesson.slides && { hint: t.estimatedMinutes(minutesOf(lesson, lesson.slides)) }}
+      label={placeText('field.minutes')}
+      {...lesson.slides && { hint: t('estimatedMinutes', { minutes: minutesOf(lesson, lesson.slides) }) }}
       value={lesson.minutes}
       onchange={(minutes) => (lesson.minutes = minutes)}
     />
   </Place>
   <Place at="id">
     <ExactInput
-      label={fieldLabels.id}
-      hint={t.idHint}
+      label={placeText('field.id')}
+      hint={t('idHint')}
       value={lesson.id}
       onchange={(id) => (lesson.id = id)}
     />

@@ -10,16 +10,17 @@
   import { getSession } from '../session.svelte.ts';
   import { keysOf } from '../steps.ts';
   import { labelledOptions, plainOptions } from '../values.ts';
-  import { formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
   import OutcomeFields from './OutcomeFields.svelte';
   import RequestFilter from './RequestFilter.svelte';
 
-  type MeasureKind = keyof typeof t.measures;
+  const MEASURES = ['ops', 'share', 'took', 'got', 'held', 'divergence'] as const;
+  type MeasureKind = (typeof MEASURES)[number];
 
   const session = getSession();
   const { lesson } = $derived(session);
   const { number } = $derived(lesson);
-  const options = labelledOptions(t.measures);
+  const options = labelledOptions(MEASURES, (one) => t(`measures.${one}`));
   const measure = $derived(number?.of);
   const kind = $derived(options.find(([one]) => measure !== undefined && one in measure)?.[0]);
   const requests = $derived(measure === undefined ? null : requestsOf(measure));
@@ -45,7 +46,7 @@
 {#if number !== undefined}
   <Place at="number">
     <Select
-      label={t.measure}
+      label={t('measure')}
       {options}
       value={kind}
       onchange={(picked) => set(picked, splitWhich(requests ?? {}).which)}
@@ -60,7 +61,7 @@
           />{/if}
       {:else if measure !== undefined && 'held' in measure}
         <Select
-          label={t.key}
+          label={t('key')}
           options={plainOptions(keysOf(lesson.script))}
           value={measure.held}
           onchange={(key) => set('held', {}, key)}
@@ -68,16 +69,16 @@
       {/if}
     </Row>
     <Row>
-      <NumberInput label={t.min} width={8} value={number.min} onchange={(min) => (number.min = min)} />
-      <NumberInput label={t.max} width={8} value={number.max} onchange={(max) => (number.max = max)} />
+      <NumberInput label={t('min')} width={8} value={number.min} onchange={(min) => (number.min = min)} />
+      <NumberInput label={t('max')} width={8} value={number.max} onchange={(max) => (number.max = max)} />
       <NumberInput
-        label={t.expected}
+        label={t('expected')}
         width={8}
         value={lesson.expected}
         onchange={(right) => (lesson.expected = right)}
       />
       <NumberInput
-        label={t.within}
+        label={t('within')}
         width={9}
         value={number.within}
         onchange={(within) => (number.within = within)}

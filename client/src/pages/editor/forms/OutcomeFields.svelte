@@ -1,11 +1,17 @@
 <script lang="ts">
   import type { OutcomeFilter } from '#shared/teaching/grading/fact.ts';
-  import { describeOutcome, outcomeKindOf, OUTCOMES, type OutcomeKind } from '../conditions.ts';
+  import {
+    describeOutcome,
+    OUTCOME_KINDS,
+    outcomeKindOf,
+    OUTCOMES,
+    type OutcomeKind,
+  } from '../conditions.ts';
   import ItemsInput from '../fields/ItemsInput.svelte';
   import Select from '../fields/Select.svelte';
   import ValueInput from '../fields/ValueInput.svelte';
   import { labelledOptions } from '../values.ts';
-  import { conditionWords as t } from '../words.ts';
+  import { t } from '../text/conditions/messages.ts';
 
   /** Picks how the requests of a rule end. */
   let {
@@ -21,9 +27,9 @@
 </script>
 
 <Select
-  label={t.labels.outcome}
+  label={t('labels.outcome')}
   width={12}
-  options={labelledOptions(t.outcomes)}
+  options={labelledOptions(OUTCOME_KINDS, (one) => t(`outcomes.${one}`))}
   value={kind}
   other={describeOutcome(outcome)}
   onchange={pick}
@@ -32,6 +38,10 @@
   {#if Array.isArray(outcome.got)}
     <ItemsInput items={outcome.got} onchange={(got) => onchange({ got })} />
   {:else}
-    <ValueInput label={t.labels.got} value={outcome.got} onchange={(got) => onchange({ got: got ?? null })} />
+    <ValueInput
+      label={t('labels.got')}
+      value={outcome.got}
+      onchange={(got) => onchange({ got: got ?? null })}
+    />
   {/if}
 {/if}

@@ -5,22 +5,24 @@
   import Section from '../fields/Section.svelte';
   import WordsInput from '../fields/WordsInput.svelte';
   import { getSession } from '../session.svelte.ts';
-  import { labelledOptions } from '../values.ts';
-  import { formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
   import ChoicesForm from './ChoicesForm.svelte';
   import NumberForm from './NumberForm.svelte';
   import Rule from './Rule.svelte';
 
   const session = getSession();
   const { lesson } = $derived(session);
-  const options = labelledOptions(t.kinds).map(([value, label]) => ({ value, label }));
+  const options = (['choices', 'number', 'goal'] as const).map((value) => ({
+    value,
+    label: t(`kinds.${value}`),
+  }));
 </script>
 
-<Section title={t.question}>
+<Section title={t('question')}>
   <WordsInput name="title" />
   <WordsInput name="question" rows={2} />
   <Segmented
-    label={t.asks}
+    label={t('asks')}
     compact
     {options}
     bind:value={() => questionKindOf(lesson), (kind) => session.draft.setQuestionKind(kind)}
@@ -29,7 +31,7 @@
     <NumberForm />
   {:else if lesson.goal !== undefined}
     <Place at="goal"
-      ><Rule lead={t.reachedIf} fact={lesson.goal} onchange={(goal) => (lesson.goal = goal)} /></Place
+      ><Rule lead={t('reachedIf')} fact={lesson.goal} onchange={(goal) => (lesson.goal = goal)} /></Place
     >
   {:else}
     <ChoicesForm />

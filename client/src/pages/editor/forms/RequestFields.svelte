@@ -11,7 +11,7 @@
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
   import { keysOf } from '../steps.ts';
   import { plainOptions, type Option } from '../values.ts';
-  import { formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
 
   let { step, onchange }: { readonly step: RequestStep; readonly onchange: (step: RequestStep) => void } =
     $props();
@@ -29,7 +29,7 @@
 
   function choicesOf(name: string): Option<OptionValue | undefined>[] {
     const option = known.find((one) => one.name === name);
-    return [[undefined, t.byDefault], ...plainOptions(option?.kind === 'choice' ? option.choices : [])];
+    return [[undefined, t('byDefault')], ...plainOptions(option?.kind === 'choice' ? option.choices : [])];
   }
 
   function setOption(name: string, value: OptionValue | undefined): void {
@@ -40,24 +40,24 @@
 </script>
 
 <ExactInput
-  label={t.key}
+  label={t('key')}
   width={6}
   suggestions={keysOf(script)}
   value={step.key}
   onchange={(key) => onchange({ ...step, key })}
 />
 {#if has(step.do, 'value')}
-  <ValueInput label={t.value} value={step.value} onchange={(value) => onchange({ ...step, value })} />
+  <ValueInput label={t('value')} value={step.value} onchange={(value) => onchange({ ...step, value })} />
 {/if}
 {#if has(step.do, 'expected')}
   <ValueInput
-    label={t.casExpected}
+    label={t('casExpected')}
     value={step.expected}
     onchange={(expected) => onchange({ ...step, expected: expected ?? null })}
   />
 {/if}
 {#if has(step.do, 'to')}
-  <ExactInput label={t.to} width={6} value={step.to} onchange={(to) => onchange({ ...step, to })} />
+  <ExactInput label={t('to')} width={6} value={step.to} onchange={(to) => onchange({ ...step, to })} />
 {/if}
 {#each names as name (name)}
   {@const value = step.options?.[name]}

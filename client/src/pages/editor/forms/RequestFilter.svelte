@@ -5,7 +5,7 @@
   import { getSession } from '../session.svelte.ts';
   import { keysOf, placesOf } from '../steps.ts';
   import { labelledOptions, plainOptions, type Option } from '../values.ts';
-  import { conditionWords as t } from '../words.ts';
+  import { t } from '../text/conditions/messages.ts';
 
   /** Picks the requests that a rule is about. */
   let {
@@ -18,41 +18,41 @@
   const kinds = $derived([...new Set(script.steps.flatMap((step) => ('key' in step ? [step.do] : [])))]);
 
   function orAny<T>(options: readonly Option<T>[]): Option<T | undefined>[] {
-    return [[undefined, t.any], ...options];
+    return [[undefined, t('any')], ...options];
   }
 </script>
 
 <Select
-  label={t.labels.kind}
+  label={t('labels.kind')}
   width={5}
   options={orAny(plainOptions(kinds))}
   value={which.kind}
   onchange={(kind) => onchange({ ...which, kind })}
 />
 <Select
-  label={t.labels.at}
+  label={t('labels.at')}
   width={4}
   options={orAny(plainOptions(placesOf(script)))}
   value={which.at}
   onchange={(at) => onchange({ ...which, at })}
 />
 <Select
-  label={t.labels.phase}
+  label={t('labels.phase')}
   width={10}
-  options={orAny(labelledOptions(t.phases))}
+  options={orAny(labelledOptions(['before', 'during', 'after'] as const, (phase) => t(`phases.${phase}`)))}
   value={which.phase}
   onchange={(phase) => onchange({ ...which, phase })}
 />
 <Select
-  label={t.labels.key}
+  label={t('labels.key')}
   width={6}
   options={orAny(plainOptions(keysOf(script)))}
   value={which.key}
   onchange={(key) => onchange({ ...which, key })}
 />
 <ValueInput
-  label={t.labels.value}
-  placeholder={t.any}
+  label={t('labels.value')}
+  placeholder={t('any')}
   value={which.value}
   onchange={(value) => onchange({ ...which, value })}
 />

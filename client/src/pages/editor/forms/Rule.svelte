@@ -3,7 +3,7 @@
   import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
   import { outlineOf } from '../conditions.ts';
   import { getSession } from '../session.svelte.ts';
-  import { conditionWords as t } from '../words.ts';
+  import { t } from '../text/conditions/messages.ts';
   import Condition from './Condition.svelte';
 
   /** A fact in plain words, which opens into its form. `lead`: the first words. */
@@ -29,7 +29,7 @@
       <Pencil size={14} aria-hidden="true" />
       {#each items as item, i (i)}<span class="item">{item}</span>{/each}
     {:else}
-      <span class="folded">{t.folded}</span>
+      <span class="folded">{t('folded')}</span>
     {/if}
   </summary>
   {#if open}<Condition {fact} {onchange} />{/if}

@@ -15,7 +15,8 @@
   import TextInput from '../fields/TextInput.svelte';
   import { getSession } from '../session.svelte.ts';
   import { SYSTEM_OPTIONS } from '../steps.ts';
-  import { fieldLabels, formWords as t, problemWords } from '../words.ts';
+  import { t } from './messages.ts';
+  import { t as placeText } from '../text/places/messages.ts';
   import SystemSettings from './SystemSettings.svelte';
 
   const SHOWN_MAX = 2;
@@ -39,28 +40,28 @@
   }
 </script>
 
-<Section title={fieldLabels.runs} text={t.runsText}>
+<Section title={placeText('field.runs')} text={t('runsText')}>
   <Place at="runs">
-    <LongList at="runs." isLong={runs.length > SHOWN_MAX} label={t.showRuns(runs.length)}>
+    <LongList at="runs." isLong={runs.length > SHOWN_MAX} label={t('showRuns', { count: runs.length })}>
       {#if runs.length > 0}
         <TextInput
-          label={t.mainName}
+          label={t('mainName')}
           value={words.runs?.[MAIN_RUN]}
           onchange={(text) => rename(MAIN_RUN, text)}
         />
       {/if}
       {#each runs as [name, run] (name)}
-        {@const label = problemWords.run(words.runs?.[name] ?? name)}
+        {@const label = placeText('run', { name: words.runs?.[name] ?? name })}
         <Item at="runs.{name}" {label}>
           <Row>
             <TextInput
-              label={t.runName}
+              label={t('runName')}
               placeholder={name}
               value={words.runs?.[name]}
               onchange={(text) => rename(name, text)}
             />
             <Select
-              label={t.runSystem}
+              label={t('runSystem')}
               width={12}
               options={SYSTEM_OPTIONS}
               value={run.system ?? script.system}
@@ -68,7 +69,7 @@
             />
             {#if run.until !== undefined}
               <NumberInput
-                label={fieldLabels['script.until']}
+                label={placeText('field.script.until')}
                 width={8}
                 scale={1000}
                 value={run.until}
@@ -76,7 +77,7 @@
               />
             {/if}
             <RemoveButton
-              label={t.removeNamed(label)}
+              label={t('removeRun', { name: words.runs?.[name] ?? name })}
               onclick={() => session.draft.report(removeRun(lesson, name))}
             />
           </Row>
@@ -89,7 +90,8 @@
         </Item>
       {/each}
       <Row
-        ><Button size="s" disabled={runs.length >= LESSON_LIMITS.runs} onclick={add}>{t.addRun}</Button></Row
+        ><Button size="s" disabled={runs.length >= LESSON_LIMITS.runs} onclick={add}>{t('addRun')}</Button
+        ></Row
       >
     </LongList>
   </Place>

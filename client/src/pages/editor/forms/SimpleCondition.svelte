@@ -1,9 +1,10 @@
 <script lang="ts">
   import { RUN_ANOMALY_KINDS } from '#shared/analysis/judge.ts';
+  import { CONSISTENCIES } from '#shared/checker/consistencies.ts';
   import type { RunPredicate, SimpleFact } from '#shared/teaching/grading/fact.ts';
   import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
   import { t as analysisText } from '../../../features/analysis/messages.ts';
-  import { describeQuantity, factOf, formOf } from '../conditions.ts';
+  import { describeQuantity, factOf, formOf, QUANTITIES } from '../conditions.ts';
   import ItemsInput from '../fields/ItemsInput.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Row from '../fields/Row.svelte';
@@ -12,10 +13,9 @@
   import { getSession } from '../session.svelte.ts';
   import { keysOf } from '../steps.ts';
   import { labelledOptions, plainOptions, type Option } from '../values.ts';
-  import { conditionWords as t } from '../words.ts';
+  import { t } from '../text/conditions/messages.ts';
   import OutcomeFields from './OutcomeFields.svelte';
   import RequestFilter from './RequestFilter.svelte';
-  import { CONSISTENCIES, type Consistency } from '#shared/checker/consistencies.ts';
 
   /** The fields of a condition about one run. */
   let { fact, onchange }: { readonly fact: SimpleFact; readonly onchange: (fact: RunPredicate) => void } =
@@ -24,13 +24,15 @@
   const session = getSession();
   const { script, runs = {}, words } = $derived(session.lesson);
   const runOptions = $derived<Option<string | undefined>[]>([
-    [undefined, t.ownRun],
+    [undefined, t('ownRun')],
     ...Object.keys(runs).map((name): Option<string> => [name, words.runs?.[name] ?? name]),
   ]);
-  const verdicts = labelledOptions({ ok: t.holds, violated: t.violated });
+  const verdicts = labelledOptions(['ok', 'violated'], (verdict) =>
+    t(verdict === 'ok' ? 'holds' : 'violated'),
+  );
   const splits: Option<boolean>[] = [
-    [true, t.occurs],
-    [false, t.doesNotOccur],
+    [true, t('occurs')],
+    [false, t('doesNotOccur')],
   ];
 </script>
 
@@ -38,15 +40,15 @@
   {#if 'ops' in fact}
     {@const form = formOf(fact)}
     <Select
-      label={t.labels.quantity}
-      options={labelledOptions(t.quantities)}
+      label={t('labels.quantity')}
+      options={labelledOptions(QUANTITIES, (quantity) => t(`quantities.${quantity}`))}
       value={form.quantity}
       other={describeQuantity(form.quantity)}
       onchange={(quantity) => onchange(factOf({ ...form, quantity }))}
     />
     {#if form.quantity === 'exactly'}
       <NumberInput
-        label={t.labels.count}
+        label={t('labels.count')}
         value={form.count}
         onchange={(count) => onchange(factOf({ ...form, count }))}
       />
@@ -55,14 +57,14 @@
     <OutcomeFields outcome={form.outcome} onchange={(outcome) => onchange(factOf({ ...form, outcome }))} />
   {:else if 'held' in fact}
     <Select
-      label={t.labels.key}
+      label={t('labels.key')}
       options={plainOptions(keysOf(script))}
       value={fact.held}
       onchange={(held) => onchange({ ...fact, held })}
     />
     {#if 'distinct' in fact}
       <NumberInput
-        label={t.labels.distinct}
+        label={t('labels.distinct')}
         value={fact.distinct}
         onchange={(distinct) => onchange({ ...fact, distinct })}
       />
@@ -70,37 +72,34 @@
       <ItemsInput items={fact.is} onchange={(is) => onchange({ ...fact, is })} />
     {:else}
       <ValueInput
-        label={t.labels.held}
+        label={t('labels.held')}
         value={fact.is}
         onchange={(is) => onchange({ ...fact, is: is ?? '' })}
       />
     {/if}
   {:else if 'mishap' in fact}
     <Select
-      label={t.labels.mishap}
+      label={t('labels.mishap')}
       options={plainOptions(RUN_ANOMALY_KINDS)}
       value={fact.mishap}
       onchange={(mishap) => onchange({ ...fact, mishap })}
     />
   {:else if 'verdict' in fact}
     <Select
-      label={t.labels.model}
-      options={CONSISTENCIES.map((model): Option<Consistency> => [
-        model,
-        analysisText(`consistencies.${model}`),
-      ])}
+      label={t('labels.model')}
+      options={labelledOptions(CONSISTENCIES, (model) => analysisText(`consistencies.${model}`))}
       value={fact.verdict}
       onchange={(verdict) => onchange({ ...fact, verdict })}
     />
     <Select
-      label={t.labels.is}
+      label={t('labels.is')}
       options={verdicts}
       value={fact.is ?? 'ok'}
       onchange={(is) => onchange({ ...fact, is })}
     />
   {:else if 'split' in fact}
     <Select
-      label={t.labels.split}
+      label={t('labels.split')}
       options={splits}
       value={fact.split}
       onchange={(split) => onchange({ ...fact, split })}
@@ -108,7 +107,7 @@
   {/if}
   {#if runOptions.length > 1 || fact.run !== undefined}
     <Select
-      label={t.labels.run}
+      label={t('labels.run')}
       width={10}
       options={runOptions}
       value={fact.run === MAIN_RUN ? undefined : fact.run}

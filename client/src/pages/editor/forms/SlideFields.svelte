@@ -14,7 +14,8 @@
   import TextInput from '../fields/TextInput.svelte';
   import { getSession } from '../session.svelte.ts';
   import { unlessEmpty } from '../values.ts';
-  import { defaults, formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
+  import { t as editText } from '../text/edits/messages.ts';
   import Rule from './Rule.svelte';
 
   let { index }: { readonly index: number } = $props();
@@ -49,17 +50,22 @@
 
   function addOutcome(target: { when?: RunPredicate | undefined }): void {
     target.when = requestCondition('every');
-    edit().outcome = defaults.outcome;
+    edit().outcome = editText('default.outcome');
   }
 </script>
 
 {#if 'id' in slide}
-  <TextInput label={t.caption} rows={2} value={words.caption} onchange={(text) => (edit().caption = text)} />
+  <TextInput
+    label={t('caption')}
+    rows={2}
+    value={words.caption}
+    onchange={(text) => (edit().caption = text)}
+  />
 {/if}
 {#each fields as part (part.field)}
   {#if part.field === 'end'}
     <NumberInput
-      label={t.until}
+      label={t('until')}
       scale={1000}
       value={part.of.until}
       onchange={(until) => (part.of.until = until)}
@@ -68,7 +74,7 @@
     <Row>
       {#each ['from', 'until'] as const as end (end)}
         <NumberInput
-          label={t.recapTimes[end]}
+          label={t(`recapTimes.${end}`)}
           scale={1000}
           value={part.of[end]}
           onchange={(time) => (part.of[end] = time)}
@@ -77,38 +83,42 @@
       {/each}
     </Row>
   {:else if part.field === 'given'}
-    <TextInput label={t.given} value={words.given} onchange={(text) => (edit().given = unlessEmpty(text))} />
+    <TextInput
+      label={t('given')}
+      value={words.given}
+      onchange={(text) => (edit().given = unlessEmpty(text))}
+    />
   {:else if part.field === 'split-result'}
-    <Row><Button size="s" onclick={() => splitSlide(lesson, index)}>{t.splitResult}</Button></Row>
+    <Row><Button size="s" onclick={() => splitSlide(lesson, index)}>{t('splitResult')}</Button></Row>
   {:else if part.field === 'options'}
     {#each part.ids as option, i (i)}
       <TextInput
-        label={t.option(i + 1)}
+        label={t('option', { position: i + 1 })}
         value={words.options?.[option]}
         onchange={(text) => (edit().options = { ...words.options, [option]: text })}
       />
     {/each}
   {:else if part.field === 'outcome' && part.of.when !== undefined}
     <TextInput
-      label={t.outcome}
+      label={t('outcome')}
       value={words.outcome}
       onchange={(text) => (edit().outcome = unlessEmpty(text))}
     />
-    <Rule lead={t.shownIf} fact={part.of.when} onchange={(when) => (part.of.when = when)} />
+    <Rule lead={t('shownIf')} fact={part.of.when} onchange={(when) => (part.of.when = when)} />
   {/if}
 {/each}
 {#each Object.entries(cards) as [node, usual] (node)}
   {@const card = words.cards?.[node]}
   <Row>
     <TextInput
-      label={t.button(node)}
+      label={t('button', { node })}
       width={9}
       placeholder={usual}
       value={card?.button}
       onchange={(text) => setCard(node, text, card?.prompt)}
     />
     <TextInput
-      label={t.prompt(node)}
+      label={t('prompt', { node })}
       width={16}
       value={card?.prompt}
       onchange={(text) => setCard(node, card?.button ?? usual, unlessEmpty(text))}
@@ -119,7 +129,7 @@
   <Row>
     {#each ['label', 'yes', 'no'] as const as field (field)}
       <TextInput
-        label={t.check[field]}
+        label={t(`check.${field}`)}
         width={9}
         value={check[field]}
         onchange={(text) => (check[field] = text)}
@@ -127,30 +137,40 @@
     {/each}
   </Row>
 {/each}
-<TextInput label={t.say} rows={2} value={words.say} onchange={(text) => (edit().say = unlessEmpty(text))} />
+<TextInput
+  label={t('say')}
+  rows={2}
+  value={words.say}
+  onchange={(text) => (edit().say = unlessEmpty(text))}
+/>
 {#each words.faq ?? [] as entry, i (i)}
   <Row>
     <TextInput
-      label={t.faqQuestion}
+      label={t('faqQuestion')}
       rows={2}
       value={entry.question}
       onchange={(text) => (entry.question = text)}
     />
-    <TextInput label={t.faqAnswer} rows={2} value={entry.answer} onchange={(text) => (entry.answer = text)} />
-    <RemoveButton label={t.removeNamed(t.faqQuestion)} onclick={() => words.faq?.splice(i, 1)} />
+    <TextInput
+      label={t('faqAnswer')}
+      rows={2}
+      value={entry.answer}
+      onchange={(text) => (entry.answer = text)}
+    />
+    <RemoveButton label={t('removeFaq')} onclick={() => words.faq?.splice(i, 1)} />
   </Row>
 {/each}
 {#if 'id' in slide}
   <Row>
     {#each fields as part (part.field)}
       {#if part.field === 'end'}
-        <Button size="s" onclick={() => splitSlide(lesson, index)}>{t.split}</Button>
+        <Button size="s" onclick={() => splitSlide(lesson, index)}>{t('split')}</Button>
       {:else if part.field === 'outcome' && part.of.when !== undefined}
-        <Button size="s" onclick={() => removeOutcome(lesson, id)}>{t.removeOutcome}</Button>
+        <Button size="s" onclick={() => removeOutcome(lesson, id)}>{t('removeOutcome')}</Button>
       {:else if part.field === 'outcome'}
-        <Button size="s" onclick={() => addOutcome(part.of)}>{t.addOutcome}</Button>
+        <Button size="s" onclick={() => addOutcome(part.of)}>{t('addOutcome')}</Button>
       {/if}
     {/each}
-    <Button size="s" onclick={() => session.draft.report(removeSlide(lesson, id))}>{t.removeSlide}</Button>
+    <Button size="s" onclick={() => session.draft.report(removeSlide(lesson, id))}>{t('removeSlide')}</Button>
   </Row>
 {/if}

@@ -4,7 +4,8 @@
   import Item from '../fields/Item.svelte';
   import { optionText } from '../forks.ts';
   import { getSession } from '../session.svelte.ts';
-  import { formWords as t, problemWords } from '../words.ts';
+  import { t } from './messages.ts';
+  import { t as placeText } from '../text/places/messages.ts';
   import SlideFields from './SlideFields.svelte';
 
   /** A slide's caption, which opens into its picture and its form. `id`: the key of its texts. */
@@ -18,14 +19,15 @@
   let open = $state(false);
 </script>
 
-<Item at="slides[{index}]" label={problemWords.slide(index + 1)}>
+<Item at="slides[{index}]" label={placeText('slide', { number: index + 1 })}>
   <details bind:open>
     <summary class="text-s break-anywhere">
       <b>{index + 1}</b>
-      {#if spec?.kind === 'fork'}<i>{t.fork}:</i>{:else if option !== undefined}<i>{t.inBranch(option)}:</i
+      {#if spec?.kind === 'fork'}<i>{t('fork')}:</i>{:else if option !== undefined}<i
+          >{t('inBranch', { option })}:</i
         >{/if}
-      {t.slideKinds[id] ?? session.lesson.words.slides?.[id]?.caption}
-      {#if played?.isUntrue === true}<span class="text-fail text-strong">{t.untrue}</span>{/if}
+      {t.lookUp(`slideKinds.${id}`) ?? session.lesson.words.slides?.[id]?.caption}
+      {#if played?.isUntrue === true}<span class="text-fail text-strong">{t('untrue')}</span>{/if}
     </summary>
     {#if open}
       <div class="fields v-stack contained gap-3">

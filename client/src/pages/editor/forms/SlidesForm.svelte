@@ -9,29 +9,29 @@
   import { longSlides } from '../long-slides.ts';
   import { getSession } from '../session.svelte.ts';
   import { unlessEmpty } from '../values.ts';
-  import { formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
   import SlideForm from './SlideForm.svelte';
 
   const session = getSession();
   const { lesson, played } = $derived(session);
   const automatic = $derived(
-    played?.slides.flatMap(({ kind, words }) => words.caption ?? t.slideKinds[kind] ?? []) ?? [],
+    played?.slides.flatMap(({ kind, words }) => words.caption ?? t.lookUp(`slideKinds.${kind}`) ?? []) ?? [],
   );
   const tooLong = $derived(longSlides(lesson));
 </script>
 
-<Section title={t.slides} text={lesson.slides === undefined ? t.automatic : t.staged}>
+<Section title={t('slides')} text={lesson.slides === undefined ? t('automatic') : t('staged')}>
   <Place at="slides">
     <TextInput
-      label={t.lobbySay}
+      label={t('lobbySay')}
       rows={2}
       value={lesson.words.slides?.['lobby']?.say}
       onchange={(text) => (slideWords(lesson, 'lobby').say = unlessEmpty(text))}
     />
     {#if lesson.slides === undefined}
       <NumberInput
-        label={t.asksAt}
-        hint={t.asksAtHint}
+        label={t('asksAt')}
+        hint={t('asksAtHint')}
         scale={1000}
         value={lesson.asks}
         onchange={(at) => (lesson.asks = at)}
@@ -42,7 +42,7 @@
       </ol>
       <Row>
         <Button size="s" disabled={session.isPlaying || played === null} onclick={() => useOwnSlides(lesson)}
-          >{t.ownSlides}</Button
+          >{t('ownSlides')}</Button
         >
       </Row>
     {:else}
@@ -51,20 +51,22 @@
       {/each}
       <Row
         ><Button size="s" onclick={() => session.draft.report(useAutomaticSlides(lesson))}
-          >{t.automaticSlides}</Button
+          >{t('automaticSlides')}</Button
         ></Row
       >
     {/if}
     <TextInput
-      label={t.takeaway}
+      label={t('takeaway')}
       value={lesson.words.slides?.['summary']?.takeaway}
       onchange={(text) => (slideWords(lesson, 'summary').takeaway = unlessEmpty(text))}
     />
     {#if tooLong.length > 0}
       <div class="warning tint-info text-s text-info">
-        <p class="text-strong">{t.tooLong}</p>
+        <p class="text-strong">{t('tooLong')}</p>
         <ul>
-          {#each tooLong as { name, words, max } (name)}<li>{t.wordCount(name, words, max)}</li>{/each}
+          {#each tooLong as { name, words, max } (name)}<li>
+              {t('wordCount', { slide: name, words, max })}
+            </li>{/each}
         </ul>
       </div>
     {/if}

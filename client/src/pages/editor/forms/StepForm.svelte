@@ -14,7 +14,8 @@
   import { getSession } from '../session.svelte.ts';
   import { actionLabel, stepKindsOf, stepOfKind, type EditableKind } from '../steps.ts';
   import { plainOptions, type Option } from '../values.ts';
-  import { formWords as t, problemWords } from '../words.ts';
+  import { t } from './messages.ts';
+  import { t as placeText } from '../text/places/messages.ts';
   import FaultFields from './FaultFields.svelte';
   import RequestFields from './RequestFields.svelte';
 
@@ -32,11 +33,11 @@
 
   const session = getSession();
   const { script } = $derived(session.lesson);
-  const label = $derived(problemWords.step(index + 1));
+  const label = $derived(placeText('step', { number: index + 1 }));
   const kinds = $derived(stepKindsOf(script).map((kind): Option<EditableKind> => [kind, actionLabel(kind)]));
   const nodes = $derived<Option<string>[]>([
     ...plainOptions(nodesOf(script)),
-    ...(step.do === 'isolate' ? [[LEADER, t.leader] as const] : []),
+    ...(step.do === 'isolate' ? [[LEADER, t('leader')] as const] : []),
   ]);
   const operation = $derived(session.played?.requests.get(index));
   const onchange = (changed: ScriptStep): void =>
@@ -49,14 +50,14 @@
     <div class="fields v-stack contained gap-1">
       <Row>
         <NumberInput
-          label={t.at}
+          label={t('at')}
           scale={1000}
           value={step.at}
           onchange={(at) => onchange({ ...step, at })}
           onfinish={() => session.fitRunToSteps()}
         />
         <Select
-          label={t.action}
+          label={t('action')}
           width={9}
           options={kinds}
           value={step.do}
@@ -65,7 +66,7 @@
         />
         {#if 'node' in step}
           <Select
-            label={t.node}
+            label={t('node')}
             width={4}
             options={nodes}
             value={step.node}
@@ -83,12 +84,15 @@
           {#if operation !== undefined}
             {@const [outcome, answer] = [OUTCOME_MARKS[outcomeOf(operation).kind], answerText(operation)]}
             <OutcomeMark {outcome} size={16} />
-            <span>{t.withBots} {t.outcomes[outcome]}{answer === '' ? '' : ` (${answer})`}</span>
+            <span>{t('withBots')} {t(`outcomes.${outcome}`)}{answer === '' ? '' : ` (${answer})`}</span>
           {/if}
         </p>
       {/if}
     </div>
-    <RemoveButton label={t.removeNamed(label)} onclick={() => script.steps.splice(index, 1)} />
+    <RemoveButton
+      label={t('removeStep', { number: index + 1 })}
+      onclick={() => script.steps.splice(index, 1)}
+    />
   </div>
 </Item>
 

@@ -7,7 +7,8 @@
   import Section from '../fields/Section.svelte';
   import { getSession } from '../session.svelte.ts';
   import { stepOfKind } from '../steps.ts';
-  import { fieldLabels, formWords as t } from '../words.ts';
+  import { t } from './messages.ts';
+  import { t as placeText } from '../text/places/messages.ts';
   import StepForm from './StepForm.svelte';
 
   /** Virtual milliseconds between the last step and a new one. */
@@ -25,23 +26,23 @@
   }
 </script>
 
-<Section title={t.steps} text={t.stepsText}>
+<Section title={t('steps')} text={t('stepsText')}>
   <LongList
     at="script.steps"
     isLong={script.steps.length > SHOWN_MAX}
-    label={t.showSteps(script.steps.length)}
+    label={t('showSteps', { count: script.steps.length })}
   >
     {#each script.steps as step, index (index)}<StepForm {step} {index} />{/each}
     <Row>
-      <Button size="s" onclick={add}>{t.addStep}</Button>
+      <Button size="s" onclick={add}>{t('addStep')}</Button>
       {#if !isSorted}<Button size="s" onclick={() => script.steps.sort((a, b) => a.at - b.at)}
-          >{t.sort}</Button
+          >{t('sort')}</Button
         >{/if}
     </Row>
   </LongList>
   <Place at="script.until">
     <NumberInput
-      label={fieldLabels['script.until']}
+      label={placeText('field.script.until')}
       scale={1000}
       value={script.until}
       onchange={(until) => (script.until = until)}

@@ -1,0 +1,23 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** What an edit changed besides its own field, and the first text of what it adds to a lesson. */
+export const t = defineMessages({
+  'default.choices.allSucceed': 'Every request succeeds',
+  'default.choices.noneSucceeds': 'No request succeeds',
+  'default.choice': 'A confirmed write is lost',
+  'default.unit': 'requests',
+  'default.captions.scene': 'The run continues.',
+  'default.captions.term': 'Say why it happened.',
+  'default.captions.compare': 'The same requests on another system.',
+  'default.outcome': 'Every request succeeds.',
+  endMoved: 'The run now ends at {to} s instead of {from} s.',
+  settingsReset: 'The previous system’s settings were removed: {names}. Undo brings them back.',
+  allKeysShown: 'No step uses “{key}” any more, so its pictures now show every key.',
+  slidesReplaced: 'Your own slides were removed, with their captions and notes. Undo brings them back.',
+  forkRemoved:
+    'The vote on what to play was removed. Every class now sees the remaining slides of its options.',
+  optionRemoved: 'The option “{option}” had no slide left, and was removed from its vote.',
+  exerciseRemoved: 'The exercise slides that depended on it were removed too.',
+  slidesRemoved:
+    'Also removed: {count, plural, one {# slide or picture} other {# slides or pictures}} of this run. Undo brings everything back.',
+});

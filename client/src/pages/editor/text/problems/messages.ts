@@ -1,0 +1,35 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** A draft’s problems, in the terms of the forms. */
+export const t = defineMessages({
+  rule: 'rule',
+  'fields.do': 'action',
+  'fields.at': 'time',
+  'fields.until': 'end',
+  'fields.knobs': 'settings',
+  'fields.expected': 'expected value',
+  'fields.explains': 'explanation',
+  'fields.say': 'what to say',
+  'fields.min': 'smallest answer',
+  'fields.max': 'largest answer',
+  unmarked: 'no answer is marked as right. Mark one.',
+  sameText: '{first} and {second} have the same text. Change one of them.',
+  unsupported:
+    '“{action}” is not available in {system} with this application. Choose another action, or remove the step.',
+  afterEnd: 'this is after the end of the run, at {seconds} s. Move the step or the end.',
+  tooEarly: 'must be at least {min} s, not {seconds} s.',
+  tooLate: 'must be at most {max} s, not {seconds} s.',
+  sceneEnd: 'must be after {after} s and at most {max} s, not {seconds} s.',
+  notPlayedYet: 'must be at most {seconds} s, because the class has played no further.',
+  stepNotShown: 'step {step} is in no scene. Add a scene after the question.',
+  'lookalike.spaces':
+    '“{key}” looks like “{earlier}” in step {step}, but differs in spaces. Spell them alike.',
+  'lookalike.accents':
+    '“{key}” looks like “{earlier}” in step {step}, but its accents are encoded differently. Spell them alike.',
+  empty: 'this is empty. Enter some text.',
+  emptyList: 'this list is empty. Add at least one item.',
+  tooLong: 'this is {length} characters long. Shorten it to {max} or fewer.',
+  untrue: 'its outcome is not true when bots play the lesson. Change its rule, or remove the outcome.',
+  wrongChoices:
+    '{count, plural, =0 {none of them comes true. Change a rule or the steps so that exactly one does.} one {{right} comes true, but {expected} is marked as the right answer.} other {{right} come true together, and only one may. Make their rules more specific.}}',
+});

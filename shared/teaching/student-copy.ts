@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { digest } from '../base/digest.ts';
 import { keysOf, type Table } from '../base/table.ts';
+import { lineKey } from './translation/lines.ts';
 
 /** A lesson must have these notes, so they cannot be left out. */
 const NO_NOTES = { hint: '-', interview: '-', answer: '-' };
@@ -32,11 +33,11 @@ function withShownWords(lesson: object): object {
 
 /** Keeps only the lines that the lesson still has, so the translation of a note that was since reworded goes too. */
 function translationsUsedBy(lesson: object, translations: Readonly<Table<Table<unknown>>>): object {
-  const texts = new Set(textsIn({ ...lesson, source: undefined, translations: undefined }));
+  const texts = new Set(textsIn({ ...lesson, source: undefined, translations: undefined }).map(lineKey));
   return Object.fromEntries(
     keysOf(translations).map((language) => {
       const lines = translations[language] ?? {};
-      const used = keysOf(lines).filter((line) => texts.has(line));
+      const used = keysOf(lines).filter((line) => texts.has(lineKey(line)));
       return [language, Object.fromEntries(used.map((line) => [line, lines[line]]))];
     }),
   );

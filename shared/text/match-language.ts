@@ -17,7 +17,7 @@ export function matchLanguage(preferred: readonly string[], offered: readonly st
 }
 
 /** `zh-SG` becomes `zh-Hans`. */
-function writtenForm(tag: string): string {
+export function writtenForm(tag: string): string {
   try {
     const { language, script = '' } = new Intl.Locale(tag).maximize();
     return `${language}-${script}`;

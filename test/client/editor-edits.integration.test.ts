@@ -116,10 +116,10 @@ test('bots report every choice and every request', () => {
 
 test('a draft past the size limit is refused, and a file is indented only while that fits', () => {
   expect(play({ ...lesson5(), claims: ['x'.repeat(LESSON_LIMITS.bytes)] }).problem?.text).toContain(
-    'limit is 64 KiB',
+    'limit is 256 KiB',
   );
   expect(lessonFileText({ a: [1] })).toContain('{\n  "version": 1,\n  "a"');
-  expect(lessonFileText({ a: Array(20_000).fill(1) }).length).toBeLessThan(LESSON_LIMITS.bytes);
+  expect(lessonFileText({ a: Array(80_000).fill(1) }).length).toBeLessThan(LESSON_LIMITS.bytes);
 });
 
 test.each<[string, (lesson: Lesson) => unknown]>([

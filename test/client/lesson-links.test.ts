@@ -55,7 +55,7 @@ describe('links to lessons', () => {
   test('may inflate to the size limit of a lesson file, and no further', () => {
     const ofSize = (bytes: number) => fragmentOf(`{"a":"${'x'.repeat(bytes - 8)}"}`);
     expect(lessonInFragment(ofSize(LESSON_LIMITS.bytes))).toHaveProperty('a');
-    expect(() => lessonInFragment(ofSize(LESSON_LIMITS.bytes + 1))).toThrow('limit of 64 KiB');
+    expect(() => lessonInFragment(ofSize(LESSON_LIMITS.bytes + 1))).toThrow('limit of 256 KiB');
   });
 });
 

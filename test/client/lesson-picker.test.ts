@@ -23,7 +23,7 @@ test.each([
   ['"01-who-may-write"', 'must contain one JSON object'],
   [' \n', 'mine.json is empty'],
   [new Uint8Array([0xff, 0xfe, 0x7b, 0, 0x7d, 0]), 'mine.json is encoded as UTF-16: save it as UTF-8'],
-  [`{"a":"${'x'.repeat(65_536)}"}`, 'it is 65 KiB, and the limit for a lesson file is 64 KiB'],
+  [`{"a":"${'x'.repeat(262_144)}"}`, 'it is 257 KiB, and the limit for a lesson file is 256 KiB'],
 ])('bad file %# is refused with its cause', async (content, message) => {
   await expect(readLessonFile(file(content))).rejects.toThrow(message);
 });

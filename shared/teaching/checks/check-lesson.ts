@@ -5,7 +5,7 @@ import { keysOf } from '../../base/table.ts';
 import { describeIssue } from '../../simulate/explain.ts';
 import { findLookalikeKey } from '../../simulate/lookalike-keys.ts';
 import { checkSlides } from './check-slides.ts';
-import { checkTranslations } from './check-translations.ts';
+import { checkLanguages, checkTranslations } from './check-translations.ts';
 import type { RunPredicate, OperationFilter } from '../grading/fact.ts';
 import { find, runOf, type Runs } from '../grading/facts.ts';
 import { LessonError } from './lesson-error.ts';
@@ -31,6 +31,7 @@ export function parseLesson(given: unknown, nodesMax = Infinity): Lesson {
 export function validateLesson(given: unknown, nodesMax: number): Lesson {
   if (isDeeper(given, DEPTH_MAX)) throw new LessonError('', `maximum nesting depth: ${DEPTH_MAX}`);
   refuseNewerLesson(given);
+  checkLanguages(given);
   const parsed = v.safeParse(Lesson, given, { abortEarly: true });
   if (!parsed.success) throw new LessonError(...describeIssue(parsed.issues[0]));
   const lesson = parsed.output;

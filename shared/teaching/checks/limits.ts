@@ -9,6 +9,8 @@ import { MAIN_RUN, placeOfRun, runNames, scriptOf } from '../planning/scripts.ts
 /** The limits on a lesson file. docs/reference/lesson-files.md lists them. */
 export const LESSON_LIMITS = {
   bytes: LESSON_BYTES_MAX,
+  translations: 12,
+  linesPerTranslation: 1000,
   runs: 60,
   /** In a comparison run. The class's own run may have as many as the server allows. */
   nodes: 60,

@@ -3,7 +3,7 @@ import { SOURCE_LANGUAGE } from '../../text/catalogue.ts';
 import { matchLanguage } from '../../text/match-language.ts';
 import type { LessonLines } from '../../text/translations.d.ts';
 import type { Lesson } from '../lesson.ts';
-import { mapTexts, scriptNames } from './lines.ts';
+import { lineKey, mapTexts, scriptNames, translatorOf } from './lines.ts';
 
 /**
  * The lesson as it is played in `language`. Only its words change, so it is graded like its source. A line that `lines`
@@ -11,16 +11,17 @@ import { mapTexts, scriptNames } from './lines.ts';
  */
 export function translateLesson(lesson: Lesson, language: string, lines: LessonLines): Lesson {
   const { translations: _translations, language: from, ...source } = sourceOf(lesson);
+  const translationOf = translatorOf(lines);
   let isTranslated = false;
   const translate = (text: string): string => {
-    const translated = lookUp(lines, text)?.trim() ?? '';
-    isTranslated ||= translated !== '';
-    return translated === '' ? text : translated;
+    const translated = translationOf(text);
+    isTranslated ||= translated !== undefined;
+    return translated ?? text;
   };
   const words = mapTexts(source.words, translate, 'words');
   const names = scriptNames(source)
     .map((name) => [name, translate(name)] as const)
-    .filter(([name, translated]) => name !== translated);
+    .filter(([name, translated]) => lineKey(name) !== lineKey(translated));
   if (!isTranslated) return lesson;
   return {
     ...source,

@@ -204,3 +204,28 @@ test('ordinary gestures change nothing else without a word', async () => {
   await page.waitForFunction((before) => scrollY > before, top);
   await expectNow(setting.inputValue()).toBe(firstSetting);
 });
+
+test('a translation travels in the lesson file, and a class in that language sees it on the wall', async () => {
+  const opened = await open();
+  const editor = await opened.page('/editor/04-one-copy', LAPTOP);
+  await editor.getByRole('radio', { name: 'Translate' }).check();
+  await field(editor, 'Add a language, by name or tag').fill(' FR ');
+  await button(editor, 'Add').click();
+  await editor.getByRole('textbox', { name: /^Title / }).fill('Une seule copie');
+  await editor.getByRole('textbox', { name: /^Question / }).fill('Que lit-on après la coupure ?');
+  await status(editor, 'Ready to teach');
+  await expectAccessible(editor);
+  const [download] = await Promise.all([
+    editor.waitForEvent('download'),
+    button(editor, 'Save as a file').click(),
+  ]);
+  const lesson = JSON.parse(readFileSync(await download.path(), 'utf8'));
+  await editor.close();
+
+  const french = await stage.open({ lesson, language: 'fr' });
+  const [wall, consolePage] = [await french.wall(), await french.page(french.room.consoleUrl, LAPTOP)];
+  await wall.getByText('Une seule copie').first().waitFor();
+  await join(origin(), french.room.code, 'Ada');
+  await pressNextUntil(consolePage, /^Close the vote/);
+  await wall.getByText('Que lit-on après la coupure ?').first().waitFor();
+});

@@ -16,7 +16,8 @@ export async function readRecordingFile(file: File): Promise<FileText> {
   return decodeFile(await bytesOf(file));
 }
 
-async function bytesOf(file: File): Promise<Uint8Array> {
+/** Throws FileTextError. */
+export async function bytesOf(file: File): Promise<Uint8Array> {
   checkFileSize(file.size);
   try {
     return new Uint8Array(await file.arrayBuffer());

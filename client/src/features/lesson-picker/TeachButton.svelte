@@ -11,9 +11,11 @@
     readonly label: string;
     readonly lesson: LessonSource;
     readonly title: string;
+    /** Default: the teacher's own. */
+    readonly language?: string | undefined;
     readonly disabled?: boolean;
   };
-  let { label, lesson, title, disabled = false }: Props = $props();
+  let { label, lesson, title, language, disabled = false }: Props = $props();
 
   let pick = $state.raw<{ kind: 'busy' | 'refused'; text: string } | null>(null);
 
@@ -21,7 +23,7 @@
     if (pick?.kind === 'busy') return;
     pick = { kind: 'busy', text: t('opening') };
     try {
-      await openClass(lesson, title);
+      await openClass(lesson, title, language);
       pick = null;
     } catch (error) {
       const hasReason = error instanceof HttpError && error.message !== '';

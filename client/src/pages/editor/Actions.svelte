@@ -2,19 +2,20 @@
   import { saveText } from '../../ui/download.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { lessonFileText } from '../../features/lesson-picker/lesson-file.ts';
-  import { deckLink, homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
+  import { deckLink, homeworkLink, inLanguage, soloLink } from '../../features/lesson-picker/links.ts';
   import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
   import { t as pickerText } from '../../features/lesson-picker/messages.ts';
   import { isStaticSite } from '../../ui/site.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { markDownloaded } from './drafts/draft-store.ts';
+  import { englishName } from './languages.ts';
   import { getSession } from './session.svelte.ts';
   import { t } from './messages.ts';
 
   /** What can be done with a draft. Only saving works while it has a problem. */
   const session = getSession();
-  const { draft, lesson, isReady } = $derived(session);
+  const { draft, lesson, isReady, playedLanguage } = $derived(session);
   let isSharing = $state(false);
 
   function save(): void {
@@ -28,17 +29,25 @@
       label={t('teach')}
       {lesson}
       title={lesson.words.title}
+      language={playedLanguage ?? undefined}
       disabled={!isReady}
     />{/if}
-  <Button href={isReady ? soloLink(lesson) : undefined} target="_blank" disabled={!isReady}
-    >{pickerText('tryAlone')}</Button
+  <Button
+    href={isReady ? inLanguage(soloLink(lesson), playedLanguage) : undefined}
+    target="_blank"
+    disabled={!isReady}>{pickerText('tryAlone')}</Button
   >
   <Button disabled={!isReady} onclick={() => (isSharing = true)}>{t('share')}</Button>
-  <Button href={isReady ? deckLink(lesson) : undefined} target="_blank" disabled={!isReady}
-    >{pickerText('slides')}</Button
+  <Button
+    href={isReady ? inLanguage(deckLink(lesson), playedLanguage) : undefined}
+    target="_blank"
+    disabled={!isReady}>{pickerText('slides')}</Button
   >
   <Button onclick={save}>{t('save')}</Button>
 </div>
+{#if playedLanguage !== null}<p class="text-s">
+    {t('playedIn', { language: englishName(playedLanguage) })}
+  </p>{/if}
 
 <Dialog title={t('share')} bind:open={isSharing}>
   <HomeworkLink label={pickerText('share.lesson')} link={homeworkLink(lesson)} />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { pathOf } from '../../ui/router.ts';
+  import Segmented from '../../ui/Segmented.svelte';
   import Actions from './Actions.svelte';
   import { Draft } from './drafts/draft.svelte.ts';
   import { watchOtherTabs } from './drafts/other-tabs.ts';
@@ -16,6 +17,7 @@
   import Status from './Status.svelte';
   import { isTextField } from './text-field.ts';
   import UndoButtons from './UndoButtons.svelte';
+  import Untranslated from './Untranslated.svelte';
   import { t } from './messages.ts';
 
   /** The forms of one draft, beside what the bots make of it. */
@@ -29,6 +31,10 @@
   const draft = untrack(() => new Draft(id, json));
   const session = setSession(new EditorSession(draft));
   let isOpenElsewhere = $state(false);
+
+  const views = (['edit', 'translate'] as const).map((value) => ({ value, label: t(`view.${value}`) }));
+  let translateView: Promise<typeof import('./translate/TranslateView.svelte')> | undefined;
+  const loadTranslateView = () => (translateView ??= import('./translate/TranslateView.svelte'));
 
   const notices = $derived(
     [draft.failure, draft.conflict, isOpenElsewhere ? ('otherTab' as const) : null].flatMap((name) =>
@@ -75,16 +81,29 @@
   onfocusout={() => (visit = null)}
 />
 
-<h1>{t('title')}</h1>
+<header class="h-stack h-wrap">
+  <h1>{t('title')}</h1>
+  <Segmented label={t('view')} hideLabel options={views} bind:value={session.view} />
+</header>
 <div class="editor">
   <div class="forms v-stack contained">
-    <QuestionForm />
-    <ClusterForm />
-    <StepsForm />
-    <SlidesForm />
-    <RunsForm />
-    <ExplanationForm />
-    <ClosingForm />
+    {#if session.view === 'translate'}
+      {#await loadTranslateView()}
+        <p>{t('loadingView')}</p>
+      {:then { default: TranslateView }}
+        <TranslateView />
+      {:catch}
+        <p role="alert">{t('viewFailed')}</p>
+      {/await}
+    {:else}
+      <QuestionForm />
+      <ClusterForm />
+      <StepsForm />
+      <SlidesForm />
+      <RunsForm />
+      <ExplanationForm />
+      <ClosingForm />
+    {/if}
   </div>
   <div class="side">
     <div class="status v-stack contained">
@@ -92,12 +111,13 @@
       {#if draft.sideEffect !== null}<p class="notice tint-info text-s" role="alert">
           {draft.sideEffect}
         </p>{/if}
-      <Status />
+      <Status {loadTranslateView} />
       <UndoButtons />
     </div>
     <section class="card v-stack contained" aria-labelledby="findings">
       <h2 class="text-m" id="findings">{t('check.title')}</h2>
       <Findings />
+      <Untranslated />
       <Actions />
       <p class="text-xs text-soft">{t('check.reread')} {draft.failure === null ? t('stored') : ''}</p>
     </section>
@@ -105,8 +125,11 @@
 </div>
 
 <style>
-  h1 {
+  header {
+    gap: var(--space-2) var(--space-6);
     margin-bottom: var(--space-4);
+  }
+  h1 {
     font-size: var(--text-xl);
   }
   .editor {

@@ -20,7 +20,7 @@
   let { id }: { readonly id: string | null } = $props();
 
   /** More than a lesson may have, so that a draft that was saved too large can be opened and shortened. */
-  const DRAFT_KIB_MAX = 256;
+  const DRAFT_KIB_MAX = 1024;
 
   const options = LISTED.map((entry): Option<string> => [entry.id, entry.file.words.title]);
   let chosen = $state(LISTED[0]?.id ?? '');

@@ -1,14 +1,25 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import Button from '../../ui/Button.svelte';
+  import { translationAt } from './problems.ts';
   import { getSession } from './session.svelte.ts';
   import { t } from './messages.ts';
 
   /** Whether the draft is ready, or what is wrong and where. */
+  let { loadTranslateView }: { readonly loadTranslateView: () => Promise<unknown> } = $props();
+
   const session = getSession();
   const { problem, isPlaying } = $derived(session);
 
   async function show(): Promise<void> {
+    const language = translationAt(problem?.anchor ?? '');
+    if (language === null) session.view = 'edit';
+    else {
+      session.openTranslation(language);
+      // The view itself says so if it does not arrive.
+      await loadTranslateView().catch(() => undefined);
+    }
+    await tick();
     const place = document.querySelector('[data-problem]');
     const folded = place?.querySelector(':scope > details');
     if (folded instanceof HTMLDetailsElement) folded.open = true;

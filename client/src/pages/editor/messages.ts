@@ -45,6 +45,13 @@ export const t = defineMessages({
   newer:
     'This draft was saved by a newer release of Quorum Call. Reload the page. If that does not help, save it as a file and open it on an updated site.',
   damaged: 'This draft is damaged and cannot be shown. You can still save it as a file.',
+  view: 'View',
+  'view.edit': 'Edit',
+  'view.translate': 'Translate',
+  loadingView: 'Loading…',
+  viewFailed: 'Couldn’t load this view. Check your connection and reload the page.',
+  playedIn: 'The lesson starts, plays and prints in {language}.',
+  untranslated: '{language}: {count, plural, one {# line} other {# lines}} to translate',
   undo: 'Undo',
   redo: 'Redo',
   save: 'Save as a file',

@@ -5,6 +5,7 @@ import { formatList } from '#shared/text/lists.ts';
 import type { DryRun, Problem } from '../../features/lesson-picker/dry-run.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { UNMARKED } from './answers.ts';
+import { englishName } from './languages.ts';
 import { actionLabel } from './steps.ts';
 import { t } from './text/problems/messages.ts';
 import { t as placeText } from './text/places/messages.ts';
@@ -94,6 +95,11 @@ export function locateProblem({ problem, played }: DryRun, lesson: Lesson): Loca
   };
 }
 
+/** The language of the translation that a place in a lesson file belongs to, if any. */
+export function translationAt(place: string): string | null {
+  return /^translations\.([^.]+)$/.exec(place)?.[1] ?? null;
+}
+
 export function letterOf(index: number): string {
   return String.fromCharCode('A'.charCodeAt(0) + index);
 }
@@ -127,6 +133,8 @@ function anchorOf(
   if (table !== undefined)
     return [`runs.${name}`, placeText('run', { name: words.runs?.[name] ?? name }), after];
 
+  const language = translationAt(place);
+  if (language !== null) return [place, placeText('translation', { language: englishName(language) }), ''];
   if (place === 'expected') return ['number', placeText('field.number'), `.${place}`];
   if (/^apply\b/.test(place))
     return ['words.apply', placeText('field.words.apply'), place.slice('apply'.length)];

@@ -5,6 +5,7 @@ import type { DryRunResult } from '../../features/lesson-picker/dry-run.ts';
 import { withAnswersMarked } from './answers.ts';
 import type { Draft } from './drafts/draft.svelte.ts';
 import { endAfterSteps } from './edits.ts';
+import { ownLanguage } from './languages.ts';
 import { findAuthoringProblem, locateProblem, type LocatedProblem } from './problems.ts';
 import { t } from './text/edits/messages.ts';
 
@@ -12,6 +13,9 @@ import { t } from './text/edits/messages.ts';
 export class EditorSession {
   readonly draft: Draft;
   readonly bots = new BotPlayer();
+  view: 'edit' | 'translate' = $state('edit');
+  /** The translation that was last opened. Undo may have removed it since. */
+  openedLanguage: string | null = $state(null);
   /** What the bots are to play. */
   readonly playableJson: string = $derived.by(() => JSON.stringify(withAnswersMarked(this.lesson)));
   readonly problem: LocatedProblem | null = $derived.by(() => {
@@ -30,6 +34,22 @@ export class EditorSession {
     return this.draft.lesson;
   }
 
+  /** The languages that the draft has a translation in. */
+  get languages(): string[] {
+    return Object.keys(this.lesson.translations ?? {});
+  }
+
+  /** The translation that the Translate view shows. */
+  get shownLanguage(): string | null {
+    return this.languages.find((tag) => tag === this.openedLanguage) ?? this.languages[0] ?? null;
+  }
+
+  /** The language in which the draft is tried and started. Null if it has only its own. */
+  get playedLanguage(): string | null {
+    if (this.languages.length === 0) return null;
+    return this.view === 'translate' ? this.shownLanguage : ownLanguage(this.lesson);
+  }
+
   get played(): DryRunResult | null {
     return this.bots.result?.played ?? null;
   }
@@ -41,6 +61,11 @@ export class EditorSession {
   /** A server would accept the draft as it stands. */
   get isReady(): boolean {
     return !this.isPlaying && this.problem === null;
+  }
+
+  openTranslation(language: string): void {
+    this.view = 'translate';
+    this.openedLanguage = language;
   }
 
   /** Extends the run to a step after its end, and takes that back when the step's time is corrected. */

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { isDeeper } from '#shared/base/json.ts';
 import { describeIssue } from '#shared/simulate/explain.ts';
+import { checkLanguages } from '#shared/teaching/checks/check-translations.ts';
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import { refuseNewerLesson, withVersion } from '#shared/teaching/lesson-version.ts';
 import { Lesson } from '#shared/teaching/lesson.ts';
@@ -16,6 +17,7 @@ const ID_MAX = 40;
 export function draftFromFile(file: object): string {
   if (isDeeper(file, DEPTH_MAX)) throw new LessonError('', `maximum nesting depth: ${DEPTH_MAX}`);
   refuseNewerLesson(file);
+  checkLanguages(file);
   const parsed = v.safeParse(Lesson, withVersion(file));
   if (!parsed.typed) {
     const issue = parsed.issues.find(({ kind }) => kind === 'schema') ?? parsed.issues[0];
@@ -24,7 +26,8 @@ export function draftFromFile(file: object): string {
   // The forms list every node, so they cannot show an absurd number of them.
   const nodesIssue = parsed.issues?.find((issue) => describeIssue(issue)[0] === 'script.nodes');
   if (nodesIssue !== undefined) throw new LessonError(...describeIssue(nodesIssue));
-  return createDraft(JSON.stringify(parsed.output));
+  // Once a translated lesson is edited, it is no longer the translation of its `source`.
+  return createDraft(JSON.stringify({ ...parsed.output, source: undefined }));
 }
 
 /** A copy gets an ID of its own, so that its results are not taken for those of the built-in lesson. */

@@ -28,6 +28,7 @@ export const t = defineMessages({
   'unnumbered.apply-result': 'The answer to the closing question',
   'unnumbered.recap': 'The picture of that answer',
   'unnumbered.summary': 'The summary',
+  translation: '{language} translation',
   lesson: 'The lesson',
   step: 'Step {number}',
   slide: 'Slide {number}',

@@ -1,0 +1,148 @@
+import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { lessonInFragment } from '#client/src/features/lesson-picker/links.ts';
+import DraftEditor from '#client/src/pages/editor/DraftEditor.svelte';
+import { deleteDraft, loadDraft } from '#client/src/pages/editor/drafts/draft-store.ts';
+import { draftFromBuiltIn, draftFromFile } from '#client/src/pages/editor/drafts/new-draft.ts';
+import { groupLines } from '#client/src/pages/editor/translate/line-groups.ts';
+import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
+import { linesOf } from '#shared/teaching/translation/lines.ts';
+import { builtIn, play } from './editor-support.ts';
+
+const { title: TITLE } = builtIn(1).words;
+const TOTAL = linesOf(builtIn(1)).length;
+
+/** The bots' worker, on this thread. */
+class InlineWorker extends EventTarget {
+  postMessage(json: string): void {
+    queueMicrotask(() => this.dispatchEvent(new MessageEvent('message', { data: { result: play(json) } })));
+  }
+  terminate(): void {}
+}
+
+let id = '';
+beforeEach(() => void vi.stubGlobal('Worker', InlineWorker));
+afterEach(() => deleteDraft(id));
+
+const stored = () => JSON.parse(loadDraft(id) ?? '');
+const press = (name: string | RegExp) => fireEvent.click(screen.getByText(name));
+const type = (field: HTMLElement, value: string) => fireEvent.input(field, { target: { value } });
+const fieldBeside = (line: string) =>
+  screen.getByText(line, { selector: '.original' }).nextElementSibling as HTMLTextAreaElement;
+
+function open(changes: object = {}): void {
+  const file = { ...builtIn(1), ...changes };
+  id = draftFromBuiltIn(file);
+  render(DraftEditor, { id, json: loadDraft(id) ?? '' });
+}
+
+async function translate(): Promise<void> {
+  await fireEvent.click(screen.getByLabelText('Translate'));
+  await screen.findByText('Languages');
+}
+
+async function enter(label: RegExp, text: string): Promise<void> {
+  const field = screen.getByLabelText<HTMLInputElement>(label);
+  await type(field, text);
+  await fireEvent.submit(field.form);
+}
+
+test('every line of every built-in lesson is listed once, under a label that is not its place in the file', () => {
+  for (const { file } of CATALOGUE) {
+    const lines = groupLines(file).flatMap((group) => group.lines);
+    expect(lines.map(({ text }) => text).sort()).toEqual(
+      linesOf(file)
+        .map(({ text }) => text)
+        .sort(),
+    );
+    expect(lines.filter(({ label }) => /words\.|undefined/.test(label))).toEqual([]);
+  }
+});
+
+test('languages are added by name or tag, and a malformed tag is explained', async () => {
+  open();
+  await translate();
+  await enter(/^Add a language/, 'Deutsch');
+  expect(screen.getByRole('alert').textContent).toMatch(/the name of a language\. Write de\./);
+  for (const text of ['pt_BR', ' FR ', 'french', 'Arabic']) await enter(/^Add a language/, text);
+  expect(Object.keys(stored().translations)).toEqual(['pt-BR', 'fr', 'ar']);
+  const field = fieldBeside(TITLE);
+  expect([field.getAttribute('lang'), field.getAttribute('dir')]).toEqual(['ar', 'rtl']);
+
+  await enter(/written in/, 'fr');
+  expect(screen.getByRole('alert').textContent).toContain('has a translation into French');
+  await enter(/written in/, 'Dutch');
+  expect(stored().language).toBe('nl');
+});
+
+test('a file with a malformed tag is not opened', () => {
+  expect(() => draftFromFile({ ...builtIn(1), translations: { pt_BR: {} } })).toThrow('Write pt-BR');
+});
+
+test('a typed line is stored, counted and played, and a removed language comes back with Undo', async () => {
+  open({ translations: { fr: { 'An error': 'Une erreur' } } });
+  await translate();
+  await fireEvent.click(screen.getByLabelText('Show only untranslated lines'));
+  expect(screen.queryByText('An error', { selector: '.original' })).toBeNull();
+  await type(fieldBeside(TITLE), 'Le chef');
+  expect(fieldBeside(TITLE).value).toBe('Le chef');
+  screen.getByText(new RegExp(`^${TOTAL - 2} of ${TOTAL} lines are left`));
+  const translations = { fr: { 'An error': 'Une erreur', [TITLE]: 'Le chef' } };
+  expect(stored().translations).toEqual(translations);
+
+  await screen.findByText('Ready to teach.');
+  const { hash } = new URL(screen.getByText('Play alone').closest('a').href);
+  expect(hash).toMatch(/^#lang=fr&/);
+  expect(lessonInFragment(hash)).toMatchObject({ translations });
+
+  await press('Remove French');
+  expect(stored().translations).toBeUndefined();
+  await press('Undo');
+  expect(fieldBeside(TITLE).value).toBe('Le chef');
+});
+
+test('the translation of an edited line is offered for review, and that of a removed line is listed', async () => {
+  open({ translations: { fr: { [TITLE]: 'Le chef', 'Xyzzy quux': 'Disparu' } } });
+  await type(screen.getByLabelText('Title'), `${TITLE}, again`);
+  await press(`French: ${TOTAL} lines to translate`);
+  await screen.findByText('Disparu');
+  const row = within(fieldBeside(`${TITLE}, again`).parentElement.parentElement);
+  row.getByText('Le chef');
+  await fireEvent.click(row.getByText('Use this translation'));
+  await press('Discard all');
+  expect(stored().translations.fr).toEqual({ [`${TITLE}, again`]: 'Le chef' });
+});
+
+test('a copy of a core lesson takes the built-in translation of the lines that are left', async () => {
+  open({ translations: { de: { [TITLE]: 'Mein Titel' } } });
+  await translate();
+  await fireEvent.click(await screen.findByText('Use the built-in translation'));
+  screen.getByText(`All ${TOTAL} lines are translated.`);
+  expect(stored().translations.de).toMatchObject({ [TITLE]: 'Mein Titel', 'An error': 'Einen Fehler' });
+});
+
+test('a problem in a translation blocks the lesson, and a dropped node only warns', async () => {
+  const { question } = builtIn(1).words;
+  open({ translations: { de: {}, fr: { [TITLE]: 'x'.repeat(121), [question]: 'Quoi ?' } } });
+  await screen.findByText(/French translation: the translation of .* is 121 characters long/);
+  await press('Show me');
+  await screen.findByText('The translation is 121 characters long. Shorten it to 120 or fewer.');
+  await type(fieldBeside(TITLE), 'Le chef');
+  await screen.findByText('Ready to teach.');
+  screen.getByText(/^The original has n\d.*, and the translation does not/);
+});
+
+test('a .po file is imported, or refused with its name', async () => {
+  open({ translations: { fr: {} } });
+  await translate();
+  const choose = (encoding: BufferEncoding) => {
+    const bytes = Buffer.from('msgid "An error"\nmsgstr "Un échec"\n', encoding);
+    const files = [new File([bytes], 'fr.po')];
+    return fireEvent.change(screen.getByLabelText('Import .po'), { target: { files } });
+  };
+  await choose('latin1');
+  await screen.findByText(/^Couldn’t import fr.po: it seems to be saved as Windows-1252/);
+  await choose('utf8');
+  await screen.findByText('Imported 1 line from fr.po.');
+  expect(fieldBeside('An error').value).toBe('Un échec');
+});

@@ -5,7 +5,8 @@ import type { MessageSources, Translator } from './message-types.ts';
 export const SOURCE_LANGUAGE = 'en';
 
 type Values = Readonly<Record<string, unknown>>;
-type Message = (values: Values) => string;
+/** A build leaves a message without arguments as a string. */
+type Message = string | ((values: Values) => string);
 export type CompiledMessages = Readonly<Record<string, Message | undefined>>;
 /**
  * One language's messages, by the folder of their catalogue. They are in the order of the English ones, because their
@@ -74,7 +75,7 @@ export function createCatalogue<Sources extends MessageSources>(
   const format = (key: string, values: Values = {}): string => {
     const message = activeLanguage().translation[folder]?.[positions.get(key) ?? -1] ?? english[key];
     // A message that is just one argument returns it as it is, which may be a number.
-    return message === undefined ? key : [message(values)].join('');
+    return typeof message === 'function' ? [message(values)].join('') : (message ?? key);
   };
   return Object.assign((key: string, values?: Values) => stripTags(format(key, values)), {
     parts: (key: string, values?: Values) => splitAtTags(format(key, values)),

@@ -20,10 +20,10 @@ beforeEach(() => stage.keepNarration());
 
 const LANGUAGES = ['es', 'zh-Hans', 'de'];
 const CLASSMATES = ['Kim', 'Noor', 'Luis'];
-const NAMES = [
-  ...['Quorum Call', 'CAP', 'CP', 'AP', 'Ada', ...CLASSMATES],
-  ...['etcd', 'Raft', 'Cassandra', 'Dynamo'],
-];
+const PEOPLE = ['Ada', 'Ben', 'Cleo', ...CLASSMATES];
+const SYSTEMS = ['Quorum Call', 'etcd', 'Raft', 'Cassandra', 'Dynamo'];
+/** Settings as their systems spell them, abbreviations, units and keys, which Chinese textbooks keep as well. */
+const SYMBOLS = 'ALL ONE linearizable serializable ACID AP CAP CP Gossip ms Shift Tab'.split(' ');
 const LITERAL_ERRORS = 'samp, code';
 /** Longer than an election, and than a request waits for its answer. */
 const TIMEOUT_MS = 11_000;
@@ -55,7 +55,7 @@ class Screens implements Audience {
   ) {}
 
   static async open({ room, teacher }: Course, language: string): Promise<Screens> {
-    const text = new TranslatedText(language, NAMES);
+    const text = new TranslatedText(language, [...PEOPLE, ...SYSTEMS, ...SYMBOLS]);
     await teacher.cue({ kind: 'language', language });
     const phone = await room.page(room.room.joinUrl, {
       viewport: { width: 320, height: 568 },
@@ -64,7 +64,9 @@ class Screens implements Audience {
     await phone.getByLabel(text.message('text/join:name')).fill('Ada');
     await press(phone, text.message('text/join:join'));
     await phone.getByRole('heading', { level: 1, name: 'Ada' }).waitFor();
-    const console = await room.page(room.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
+    const console = await room.page(room.room.consoleUrl.replace('#', `?lang=${language}#`), {
+      viewport: { width: 1366, height: 768 },
+    });
     return new Screens(language, text, teacher, { console, wall: await room.wall(), phone });
   }
 

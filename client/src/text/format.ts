@@ -50,11 +50,16 @@ export function paceText(perMille: number): string {
 
 /** A system’s own words about a side, as the sentence that people read: `can serve 3 of 8` has no capital. */
 export function sentence(text: string): string {
-  return capitalize(/[.!?]$/.test(text) ? text : `${text}.`);
+  return capitalize(/[.!?。！？]$/.test(text) ? text : withFullStop(text));
 }
 
+export function withFullStop(text: string): string {
+  return text + (/\p{Script=Han}$/u.test(text) ? '。' : '.');
+}
+
+/** A Spanish sentence may open with `¿` or `¡`. */
 export function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
+  return text.replace(/^[¿¡]?./, (start) => start.toUpperCase());
 }
 
 /** A system's name without what stands in brackets behind it, for where it is read from afar: `Dynamo (2007)`. */

@@ -1,3 +1,4 @@
+import { withFullStop } from '../text/format.ts';
 import { announcements } from './announce.svelte.ts';
 
 /** A screen is made from several of the server's events and from parts that load later. Real milliseconds. */
@@ -87,7 +88,7 @@ export function plainText(sentences: Sentences): string {
   return sentences
     .map((sentence) => sentence?.trim() ?? '')
     .filter((sentence) => sentence !== '')
-    .map((sentence) => (/[.!?:…。！？：][”’"]?$/.test(sentence) ? sentence : `${sentence}.`))
+    .map((sentence) => (/[.!?:…。！？：][”’"]?$/.test(sentence) ? sentence : withFullStop(sentence)))
     .join(' ');
 }
 

@@ -40,6 +40,8 @@ const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)(?:\.([\w-]+))?
 /** The module `#translations`, and a language's two parts in it. */
 const BUILT_IN_ID = /\/shared\/text\/built-in(?:-(messages|lessons)-([\w-]+))?\.compiled$/;
 const BUILT_IN = path.posix.join(path.posix.dirname(RUNTIME), 'built-in');
+/** How the compiler writes a message without arguments. A plain string is smaller. */
+const CONSTANT_MESSAGE = /(?<=: )\(\) => ("(?:[^"\\]|\\.)*")(?=,?$)/gm;
 
 /** The bundles of a build share most catalogues. These spare the later ones the work. */
 const parsedCatalogues: FileCache<Messages> = new Map();
@@ -222,7 +224,7 @@ function compile(
 ): string {
   try {
     const code = compileModule(new MessageFormat(language), encoded);
-    return `${code.replace(/^export default/m, `${declaration} =`)};`;
+    return `${code.replace(CONSTANT_MESSAGE, '$1').replace(/^export default/m, `${declaration} =`)};`;
   } catch (error) {
     // The compiler's own error names neither the file nor the key.
     for (const source of sources) assertValid(source, language);

@@ -1,5 +1,6 @@
 import { keysOf, type Table } from '../../base/table.ts';
 import type { LessonLines } from '../../text/translations.d.ts';
+import { keyValue } from '../../workloads/key-value.ts';
 import type { Lesson } from '../lesson.ts';
 
 /** A text of a lesson that can be translated. */
@@ -51,7 +52,7 @@ export function translatorOf(lines: LessonLines): (line: string) => string | und
 }
 
 /** The keys, values and groups that a lesson's pictures can show. */
-export function scriptNames({ script, runs = {}, slides, view }: Lesson): string[] {
+export function scriptNames({ script, runs = {}, slides, view, goal }: Lesson): string[] {
   const names = new Set<string>();
   mapTexts(
     { script, runs, slides, view },
@@ -64,6 +65,9 @@ export function scriptNames({ script, runs = {}, slides, view }: Lesson): string
   );
   for (const run of [script, ...keysOf(runs).map((name) => runs[name])])
     for (const group of keysOf(run?.groups ?? {})) names.add(group);
+  // A phone offers these for reaching a goal.
+  if (goal !== undefined && (script.workload ?? keyValue.id) === keyValue.id)
+    for (const value of keyValue.offers.flatMap(({ values }) => values)) names.add(String(value));
   return [...names].filter((name) => HAS_WORD.test(name));
 }
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { widthOf } from '#shared/text/width.ts';
   import { type QuestionView, decidingRequestText, numberText, rightIndexes } from '../../text/questions.ts';
   import { t as questionText } from '../../text/questions/messages.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
@@ -41,7 +42,7 @@
 <Frame
   where={[isGoal ? t('goal') : t('poll'), title]}
   {headline}
-  isTall={poll.text.length > SHORT_QUESTION_MAX}
+  isTall={widthOf(poll.text) > SHORT_QUESTION_MAX}
   {join}
   {isPage}
 >

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ExerciseView, ForkView } from '#shared/teaching/slide.ts';
   import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
@@ -26,7 +27,7 @@
   const columns = $derived.by(() => {
     const { choices } = question;
     if (!isPictured) return choices.length <= 4 ? 1 : 2;
-    const longest = Math.max(...choices.map(({ length }) => length));
+    const longest = Math.max(...choices.map(widthOf));
     if (longest * choices.length <= ROW_CHARACTERS) return choices.length;
     return choices.length > 4 && longest * 3 <= ROW_CHARACTERS ? 3 : 2;
   });

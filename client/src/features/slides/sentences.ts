@@ -22,5 +22,5 @@ function hasOpenBracket(text: string): boolean {
   const last = (mark: string): number => text.lastIndexOf(mark);
   // In German, “ closes a quotation.
   const isQuoting = text.includes('„') ? last('„') > last('“') : last('“') > last('”');
-  return isQuoting || last('(') > last(')');
+  return isQuoting || last('«') > last('»') || last('(') > last(')') || last('（') > last('）');
 }

@@ -1,6 +1,7 @@
 import { describeDamage } from '#shared/analysis/damage.ts';
 import type { SlideContent } from '#shared/teaching/slide.ts';
 import type { PrintedContent } from '#shared/teaching/slides/printed-content.ts';
+import { widthOf } from '#shared/text/width.ts';
 import { moveText, wordDecision } from '../../text/decisions.ts';
 import { shownTeamTitle } from '../decisions/team-text.ts';
 import { t as roundText } from './by-hand/messages.ts';
@@ -72,7 +73,7 @@ export function questionHeadline({ question, given }: ContentOf<'question'>): Fr
   const sentences = sentencesOf(question.text);
   const isAsking = (sentence: string): boolean => /[?？]\s*$/u.test(sentence);
   const [first, last] = [sentences.findIndex(isAsking), sentences.findLastIndex(isAsking)];
-  if (first === -1 || question.text.length <= LINE_CHARACTERS)
+  if (first === -1 || widthOf(question.text) <= LINE_CHARACTERS)
     return { ...captionHeadline(question.text), stress };
   const text = sentences
     .slice(first, last + 1)
@@ -85,7 +86,7 @@ export function questionHeadline({ question, given }: ContentOf<'question'>): Fr
 /** Only a vote may have the tall header: its picture has another box than a scene's anyway. */
 export function needsTallHeader(content: SlideContent | PrintedContent): boolean {
   if (content.kind !== 'question') return false;
-  return content.question.text.length + (content.given?.length ?? 0) > QUESTION_CHARACTERS_MAX;
+  return widthOf(content.question.text + (content.given ?? '')) > QUESTION_CHARACTERS_MAX;
 }
 
 export function compareHeadline({ caption, outcome, term }: ContentOf<'compare'>): FrameHeadlineText {

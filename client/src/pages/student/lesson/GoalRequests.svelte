@@ -2,6 +2,7 @@
   import { requestVerb } from '#shared/describe/verbs/request-verb.ts';
   import type { OperationRequest } from '#shared/sim/operation.ts';
   import type { GoalButtons } from '#shared/teaching/slide.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
   import Button from '../../../ui/Button.svelte';
   import type { OwnNodeView } from '../node/own-node-view.ts';
   import { quickWrites } from '../plain/quick-requests.ts';
@@ -39,11 +40,11 @@
     {@const { add, removes } = taggedRequests(nodeView, buttons)}
     <Button disabled={!enabled || add === null} onclick={() => add && addOnce(add)}>
       {requestVerb('add')}
-      {buttons.item}
+      {displayName(buttons.item)}
     </Button>
     <Button disabled={!enabled || removes.length === 0} onclick={() => removes.forEach(onpress)}>
       {requestVerb('remove')}
-      {buttons.item}
+      {displayName(buttons.item)}
     </Button>
   {/if}
 </div>

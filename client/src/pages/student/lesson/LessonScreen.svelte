@@ -3,6 +3,7 @@
   import { isInStep } from '#shared/describe/outcome.ts';
   import type { StudentLessonView } from '#shared/teaching/slide.ts';
   import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import { teamName } from '../../../text/teams/team-names.ts';
   import Button from '../../../ui/Button.svelte';
   import { Narration } from '../../../ui/narration.ts';
@@ -69,7 +70,7 @@
 
 {#snippet heading(label: string, text: string)}
   <p class="label" dir="auto">{label}</p>
-  <h2 class={{ long: text.length > 60 }} dir="auto" lang={lessonLanguage()}>{text}</h2>
+  <h2 class={{ long: widthOf(text) > 60 }} dir="auto" lang={lessonLanguage()}>{text}</h2>
 {/snippet}
 
 {#snippet given()}

@@ -1,5 +1,4 @@
 import type { OwnGoal, PhoneStep } from '#shared/teaching/slide.ts';
-import { displayName } from '#shared/text/catalogue.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
@@ -23,7 +22,7 @@ export function partnersText({ partners, hasStandIns }: OwnGoal): string {
         .filter((partner) => partner.group === group)
         .map(({ name, node }) => (name === null ? node : `${name} (${node})`)),
     );
-    return group === null ? names : t('partners.inGroup', { names, group: displayName(group) });
+    return group === null ? names : t('partners.inGroup', { names, group });
   });
   return t('partners.named', { partners: groups.join('; ') });
 }

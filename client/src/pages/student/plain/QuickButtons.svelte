@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { valueText } from '#shared/describe/values.ts';
   import { requestVerb } from '#shared/describe/verbs/request-verb.ts';
   import type { OperationRequest } from '#shared/sim/operation.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
@@ -28,7 +29,7 @@
   {#each writes as request, index (request.value)}
     <button type="button" class={request.kind} disabled={!enabled} onclick={() => press(request, index)}>
       <i style={fillOf(request.value ?? null)}></i>
-      <span>{requestVerb(request.kind)} <b>{request.value}</b></span>
+      <span>{requestVerb(request.kind)} <b>{valueText(request.value)}</b></span>
     </button>
   {/each}
 </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { check } from '../../../ui/icons.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
@@ -18,7 +19,7 @@
   /** Characters that fit half of a small phone. */
   const SHORT_MAX = 20;
   const isPaired = $derived(
-    isCompact && choices.length > 3 && choices.every(({ length }) => length <= SHORT_MAX),
+    isCompact && choices.length > 3 && choices.every((text) => widthOf(text) <= SHORT_MAX),
   );
 </script>
 

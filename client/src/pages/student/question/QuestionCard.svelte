@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import { type QuestionView, numberText } from '../../../text/questions.ts';
   import Choices from './Choices.svelte';
   import NumberAnswer from './NumberAnswer.svelte';
@@ -47,7 +48,7 @@
       {@render children?.()}
       <h2
         id="question"
-        class={{ long: hasPicture || question.text.length > 110 }}
+        class={{ long: hasPicture || widthOf(question.text) > 110 }}
         dir="auto"
         lang={lessonLanguage()}
       >

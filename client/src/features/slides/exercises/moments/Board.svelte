@@ -1,5 +1,6 @@
 <script lang="ts">
   import { valueText } from '#shared/describe/values.ts';
+  import { shownText } from '#shared/scene/contents.ts';
   import type { PuzzleRequest } from '#shared/teaching/exercises/moments.ts';
   import { latestWrite, type Placement } from '#shared/teaching/exercises/placement.ts';
   import { coloursOf } from '../../../../diagrams/stage/parts/value-colours.ts';
@@ -24,9 +25,7 @@
   const colours = $derived(coloursOf(requests.map(({ shown }) => shown.text)));
   const writes = $derived(
     requests
-      .flatMap(({ isWrite, shown }, i) =>
-        isWrite ? { text: shown.text, at: (placement[i] ?? 0) + 0.5 } : [],
-      )
+      .flatMap(({ isWrite, shown }, i) => (isWrite ? { shown, at: (placement[i] ?? 0) + 0.5 } : []))
       .sort((a, b) => a.at - b.at),
   );
   const percent = (length: number): string => `${(100 * length) / slots}%`;
@@ -70,8 +69,8 @@
     {@const { from, until, isWrite, shown, value } = request}
     {@const slot = placement[i] ?? from}
     {@const held = latestWrite(requests, placement, slot)}
-    {@const heldText = held?.shown.text ?? valueText(null)}
-    {@const action = { client: request.client, isWrite, value: shown.text }}
+    {@const heldText = held ? shownText(held.shown) : valueText(null)}
+    {@const action = { client: request.client, isWrite, value: shownText(shown) }}
     <div
       class={['row', { movable: onmove !== undefined }]}
       role="presentation"
@@ -106,11 +105,11 @@
     </div>
   {/each}
   <div class="copy" aria-hidden="true">
-    {#each writes as { text, at }, i (i)}
+    {#each writes as { shown, at }, i (i)}
       <b
         style:left={percent(at)}
         style:width={percent((writes[i + 1]?.at ?? slots) - at)}
-        style:--value={colours.get(text)}>{text}</b
+        style:--value={colours.get(shown.text)}>{shownText(shown)}</b
       >
     {/each}
   </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { valueText } from '#shared/describe/values.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import { fillOf } from '../../../../features/merge/fill.ts';
   import type { KeyValues } from './key-values.ts';
   import { t } from './messages.ts';
@@ -47,7 +48,7 @@
             {#each items.slice(-shownMax) as item, j (j)}
               {@const text = valueText(item)}
               <li
-                class={{ short: text.length <= SHORT_TEXT }}
+                class={{ short: widthOf(text) <= SHORT_TEXT }}
                 style={fillOf(item)}
                 dir="auto"
                 translate={hasNames ? 'no' : 'yes'}

@@ -2,7 +2,7 @@ import { wordOf } from '#shared/describe/messages/label.ts';
 import { valuesText } from '#shared/describe/values.ts';
 import { isUpkeep, type LogEntry } from '../message-log.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
-import { peersText } from '../panel/message-text.ts';
+import { messageWord, peersText } from '../panel/message-text.ts';
 import { beatOf, SHOWN_MS, trafficOf, type Traffic, type Transfer } from '../panel/traffic.ts';
 import { t } from './messages.ts';
 
@@ -18,11 +18,12 @@ export function requestTrafficOf(nodeView: OwnNodeView): Traffic {
     );
     if (entry === undefined) return null;
     const { label } = entry;
+    const word = wordOf(label);
     const values = label.values.length === 0 ? '' : valuesText(label.values);
     return {
       id: `${label.word} ${beatOf(entry.firstAt)}`,
       kind: label.role === 'ack' || label.role === 'refusal' ? 'reply' : 'data',
-      literal: `“${[wordOf(label), values].filter(Boolean).join(' ')}”`,
+      literal: `“${[word && messageWord(word), values].filter(Boolean).join(' ')}”`,
       text: t(`transfer.${direction}`, { peers: peersText(entry, 1, nodeView.labels) }),
     };
   };

@@ -9,7 +9,7 @@
 
 <div class={['lane', direction, transfer?.kind ?? 'quiet']}>
   <span class="label truncate text-strong"
-    >{#if transfer?.literal !== undefined}<bdi lang="en">{transfer.literal}</bdi>{/if}
+    >{#if transfer?.literal !== undefined}<bdi>{transfer.literal}</bdi>{/if}
     {transfer?.text}</span
   >
   <span class="arrow">

@@ -34,7 +34,7 @@
     <p>
       <small class="text-soft">{t('messages.age', { seconds })}</small>
       <b>{route}</b>
-      {#if text}{text}{:else}<bdi lang="en">{literal}</bdi>{/if}
+      {#if text}{text}{:else}<bdi>{literal}</bdi>{/if}
     </p>
   {:else}
     <p>{t('messages.none')}</p>

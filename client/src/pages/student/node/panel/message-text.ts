@@ -2,6 +2,7 @@ import { openingValue } from '#shared/analysis/empty-copy.ts';
 import { isFinding, type MessageLabel } from '#shared/describe/messages/label.ts';
 import { keyName, nodeName, type Labels } from '#shared/describe/story-names.ts';
 import { valuesText } from '#shared/describe/values.ts';
+import { t as sequenceText } from '#shared/scene/message-sequence/messages.ts';
 import { formatList } from '#shared/text/lists.ts';
 import type { LogEntry } from '../message-log.ts';
 import type { NodeSnapshot } from '../node-snapshot.ts';
@@ -14,16 +15,22 @@ export function peersText({ peers }: Readonly<LogEntry>, namesMax: number, label
   return formatList(sorted.map((peer) => nodeName(labels, peer)));
 }
 
-/** A message in its protocol's own words, such as `write colour: blue`, `ok (colour)` or `colour = blue`. */
+/** The same word as in a lesson's pictures. One of another release's engine stays as it is. */
+export function messageWord(word: string): string {
+  return sequenceText.lookUp(`word.${word}`) ?? word;
+}
+
+/** A message in a few words, such as `write colour: blue`, `ok (colour)` or `colour = blue`. */
 export function literalText(label: MessageLabel, node?: Pick<NodeSnapshot, 'labels' | 'workload'>): string {
-  const { role, word, key, values } = label;
+  const { role, key, values } = label;
+  const word = messageWord(label.word);
   const carried = values.length === 0 ? '' : `: ${valuesText(values)}`;
   if (key === null) return word + carried;
   const name = keyName(node?.labels, key);
   if (isFinding(label)) {
     const opening = node === undefined ? null : openingValue(node.workload, key);
     const value = values.length > 0 ? valuesText(values) : opening;
-    return value === null ? `${name} has no value` : `${name} = ${value}`;
+    return value === null ? t('messages.noValue', { key: name }) : `${name} = ${value}`;
   }
   return role === 'ack' || role === 'refusal' ? `${word} (${name})${carried}` : `${word} ${name}${carried}`;
 }

@@ -37,4 +37,5 @@ export const t = defineMessages({
   'topic.gossip': 'Gossip: “This is what I know about the others.”',
   noAnswer: 'no answer',
   peersMore: 'and {count} more',
+  'messages.noValue': '{key} has no value',
 });

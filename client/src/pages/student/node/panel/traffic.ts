@@ -8,7 +8,7 @@ export type Transfer = {
   /** A `reply` and a `confirmation` set off when their request has arrived. What is `waiting` does not move. */
   readonly kind: 'data' | 'upkeep' | 'reply' | 'confirmation' | 'waiting';
   readonly text: string;
-  /** The message in its protocol's own words, which come before the text and are not translated. */
+  /** What the message says. It comes before the text. */
   readonly literal?: string;
   /** It is drawn as this group's shape. */
   readonly group?: string;

@@ -69,7 +69,7 @@ export function lessonLanguage(): string | undefined {
 /** What the build turns `defineMessages` into: see `scripts/support/messages/plugin.ts`. */
 export function createCatalogue<Sources extends MessageSources>(
   english: CompiledMessages,
-  folder = '',
+  folder: string,
 ): Translator<Sources> {
   const positions = new Map(Object.keys(english).map((key, position) => [key, position]));
   const format = (key: string, values: Values = {}): string => {

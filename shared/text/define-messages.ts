@@ -15,5 +15,11 @@ export function defineMessages<const Sources extends MessageSources>(sources: So
   };
   return createCatalogue(
     Object.fromEntries(Object.entries(sources).map(([key, source]) => [key, compileOnFirstUse(source)])),
+    unbuiltIdOf(sources),
   );
+}
+
+/** What identifies a catalogue in a translation when it runs from source, where it does not know its folder. */
+export function unbuiltIdOf(sources: MessageSources): string {
+  return JSON.stringify(sources);
 }

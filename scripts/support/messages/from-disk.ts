@@ -3,9 +3,10 @@
 import path from 'node:path';
 import MessageFormat from '@messageformat/core';
 import type { Translation } from '#shared/text/catalogue.ts';
+import { unbuiltIdOf } from '#shared/text/define-messages.ts';
 import { encodeTags } from '#shared/text/message-tags.ts';
 import type { BuiltInLanguage } from '#shared/text/translations.d.ts';
-import { findSharedCatalogues, folderOf, readCatalogue } from './catalogue-files.ts';
+import { findSharedCatalogues, readCatalogue } from './catalogue-files.ts';
 import { readLessonTranslations } from './lesson-translations.ts';
 import {
   readTranslation,
@@ -40,7 +41,7 @@ function compileMessages(language: string): Translation {
       const message = translated[key];
       return message === undefined ? undefined : compiler.compile(encodeTags(message));
     });
-    return [folderOf(catalogue), messages] as const;
+    return [unbuiltIdOf(english), messages] as const;
   });
   return Object.fromEntries(folders);
 }

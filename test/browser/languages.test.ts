@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { PHONE } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { teach } from '../support/browser-teacher.ts';
+import { SHORT_LESSON } from '../support/short-lesson.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -62,7 +64,7 @@ test('a language that does not arrive is reported, and can be chosen again', asy
   await expect.poll(() => phone.getByLabel('Dein Name').inputValue()).toBe('Ada');
 });
 
-test('the wall follows the teacher’s choice, phones do not, and a lesson is in English everywhere', async () => {
+test('the wall follows the teacher’s choice, phones do not, and a lesson without a language is in English everywhere', async () => {
   const opened = await openClass();
   const { code, secret, joinUrl } = opened.room;
   const openWall = () => opened.page(`/screen/${code}`, { ...LAPTOP, locale: 'zh-CN' });
@@ -94,4 +96,39 @@ test('the wall follows the teacher’s choice, phones do not, and a lesson is in
   const reply = line.raw('cue', { ref: newRef(), cue: { kind: 'ready-setup', setup: 'split-brain' } });
   expect(await reply).toMatchObject({ ok: true });
   await speak('de', 'de', 'es');
+});
+
+test('a phone keeps its own language until the lesson’s arrives, and downloads no other', async () => {
+  const opened = await stage.open({ lesson: '05-both-said-yes', language: 'de' });
+  const phone = await opened.page(opened.room.joinUrl, { ...PHONE, locale: 'es' });
+  let attempts = 0;
+  await phone.route('**/translation-de*.js*', (route) => {
+    attempts++;
+    return route.abort();
+  });
+  await button(phone, 'Entrar').click();
+  await phone.getByRole('heading', { name: 'Ya estás dentro.' }).waitFor();
+  await expect.poll(() => attempts).toBeGreaterThan(1);
+  await phone.unrouteAll();
+  await phone.getByRole('heading', { name: 'Du bist dabei.' }).waitFor();
+  await expect.poll(languageOf(phone)).toBe('de');
+  await expect.poll(async () => [...new Set(await downloadsOf(phone)())].sort()).toEqual(['de', 'es']);
+});
+
+test('a lesson in a language that the product lacks has English controls, and marks its own text', async () => {
+  const question = 'Que lit n1 ?';
+  const opened = await stage.open({
+    lesson: { ...SHORT_LESSON, language: 'fr', words: { ...SHORT_LESSON.words, question } },
+  });
+  const phone = await opened.page(opened.room.joinUrl, { ...PHONE, locale: 'es' });
+  await button(phone, 'Entrar').click();
+  await phone.getByText('The lesson starts soon.').waitFor();
+  const wall = await opened.wall();
+  const teacher = await teach(stage, opened);
+  await teacher.nextUntil(() => teacher.view().slide.content.kind === 'question');
+  await wall.getByText('Vote on your phone.').waitFor();
+  for (const page of [wall, phone]) {
+    await page.getByRole('heading', { name: question }).and(page.locator(':lang(fr)')).waitFor();
+    await expect.poll(languageOf(page)).toBe('en');
+  }
 });

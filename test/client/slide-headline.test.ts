@@ -18,6 +18,8 @@ test.each([
   [['Ada says “Stop. Wait.” ', 'Ben goes on (he is late. Very late).']],
   [['1. Schritt: „Lesen“, z. B. bei n1. ', 'Dann schreiben.']],
   [['网络分区开始。', '谁还能写入？']],
+  [['她说“停。等一下。”', '本继续（他迟到了。很晚）。']],
+  [['Ada dice «Alto. Espera». ', '¡Ben sigue! ', '¿Qué lee n2?']],
   [['...']],
 ])('a text is split into the sentences %j', (sentences) => {
   expect(sentencesOf(sentences.join(''))).toEqual(sentences);
@@ -29,6 +31,11 @@ test('a caption’s first sentence is the headline, unless all of it fits one li
     text: 'A partition begins.',
     detail: 'The leader writes blue. It waits.',
   });
+});
+
+test('a Chinese character takes the room of two letters', () => {
+  const [text, detail] = ['网络分区开始了，两侧互不相通。', '领导者写入蓝色，然后一直等待。'];
+  expect(captionHeadline(text + detail)).toEqual({ text, detail });
 });
 
 test('a new term opens the sentence, and none of the caption is lost to it', () => {

@@ -42,7 +42,7 @@ export async function expectSameAsWall(oneScreen: Page, wall: Page, screen = '')
     page
       .locator('[data-wall]')
       .evaluate((root: HTMLElement) =>
-        [...root.querySelectorAll<HTMLElement>('[data-stage] [role=img][lang=en]')].reduce(
+        [...root.querySelectorAll<HTMLElement>('[data-stage] .picture[role=img]')].reduce(
           (text, picture) => text.replace(picture.innerText.trim(), () => picture.ariaLabel),
           root.innerText,
         ),

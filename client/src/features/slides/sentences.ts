@@ -22,5 +22,6 @@ function hasOpenBracket(text: string): boolean {
   const last = (mark: string): number => text.lastIndexOf(mark);
   // In German, “ closes a quotation.
   const isQuoting = text.includes('„') ? last('„') > last('“') : last('“') > last('”');
-  return isQuoting || last('«') > last('»') || last('(') > last(')') || last('（') > last('）');
+  const guillemets = text.match(/[«»]/g)?.length ?? 0;
+  return isQuoting || guillemets % 2 === 1 || last('(') > last(')') || last('（') > last('）');
 }

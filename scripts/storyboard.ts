@@ -1,11 +1,15 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import * as v from 'valibot';
 import { textOfFile } from '#shared/base/file-text.ts';
+import { lookUp } from '#shared/base/table.ts';
 import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { LanguageTag } from '#shared/text/language-tag.ts';
+import { builtInLanguageFor } from '#shared/text/scope.ts';
 import { Camera } from './support/storyboard/camera.ts';
 import { buildPages } from './support/storyboard/pages.ts';
 import type { Row } from './support/storyboard/report.ts';
@@ -26,6 +30,7 @@ A LESSON is the number in a built-in lesson's ID, or a lesson file. Default: all
   --filmstrip       also save the motion of each slide as DIR/NAME/NN-KIND-film.png
   --slides 3,7-9    only these slides; the lobby is 0
   --after-round     built-in lessons as the core course gives them, after its live rounds
+  --language de     in this language; a lesson without that translation stays as it is
   --blank-captions  hide captions, outcomes and headlines
   --phone           390×664 instead of 1280×720
   --dark            the dark theme
@@ -38,7 +43,7 @@ process.exitCode = await main();
 async function main(): Promise<number> {
   let options: Options | null;
   try {
-    options = readOptions();
+    options = await readOptions();
   } catch (error) {
     console.error(`${messageOf(error)}\n\n${USAGE}`);
     return 2;
@@ -52,7 +57,8 @@ async function main(): Promise<number> {
     console.error(`Missing: ${BROWSER.title}. Install it, or set ${BROWSER.variable} to its path.`);
     return 1;
   }
-  const server = await startServer(await buildPages(path.dirname(import.meta.dirname)));
+  const isTranslated = options.language !== undefined;
+  const server = await startServer(await buildPages(path.dirname(import.meta.dirname), isTranslated));
   let camera: Camera | undefined;
   const rows: Row[] = [];
   let failures = 0;
@@ -77,7 +83,7 @@ async function main(): Promise<number> {
 }
 
 /** Null for `--help`. */
-function readOptions(): Options | null {
+async function readOptions(): Promise<Options | null> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
@@ -87,6 +93,7 @@ function readOptions(): Options | null {
       filmstrip: { type: 'boolean', default: false },
       'blank-captions': { type: 'boolean', default: false },
       'after-round': { type: 'boolean', default: false },
+      language: { type: 'string' },
       slides: { type: 'string' },
       out: { type: 'string' },
       help: { type: 'boolean', default: false },
@@ -98,10 +105,14 @@ function readOptions(): Options | null {
   if (!Number.isInteger(students) || students < 1 || students > STUDENTS_MAX) {
     throw new Error(`--students must be a whole number from 1 to ${STUDENTS_MAX}.`);
   }
+  const { language } = values;
+  if (language !== undefined && !v.is(LanguageTag, language))
+    throw new Error('--language must be a language tag, such as de, pt-BR or zh-Hans.');
   const names =
     positionals.length > 0 ? positionals : LESSONS.map(({ id }) => String(Number.parseInt(id, 10)));
   return {
-    jobs: names.map((name) => jobOf(name, values['after-round'])),
+    jobs: await Promise.all(names.map((name) => jobOf(name, values['after-round'], language))),
+    language,
     students,
     isDark: values.dark,
     isPhone: values.phone,
@@ -119,7 +130,7 @@ function rangeOf(text: string): [number, number] {
   return [Number(from), Number(to)];
 }
 
-function jobOf(argument: string, isAfterRound: boolean): Job {
+async function jobOf(argument: string, isAfterRound: boolean, language: string | undefined): Promise<Job> {
   if (!/^\d+$/.test(argument)) {
     try {
       return {
@@ -133,7 +144,11 @@ function jobOf(argument: string, isAfterRound: boolean): Job {
   const facts = LESSONS.find(({ id }) => Number.parseInt(id, 10) === Number(argument));
   if (facts === undefined) throw new Error(`There is no lesson ${argument}.`);
   const file = { ...facts, words: english[facts.id] };
-  return { name: facts.id, file: isAfterRound ? afterLiveRound(parseLesson(file)) : file };
+  const given = isAfterRound ? afterLiveRound(parseLesson(file)) : file;
+  const builtIn = builtInLanguageFor(language);
+  const lines = lookUp((await builtIn?.loadLessons()) ?? {}, facts.id);
+  const translations = builtIn && lines && { translations: { [builtIn.tag]: lines } };
+  return { name: facts.id, file: { ...given, ...translations } };
 }
 
 /** npm runs scripts in the project's folder, but people mean the one they are in. */

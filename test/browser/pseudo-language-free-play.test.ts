@@ -10,9 +10,9 @@ const stage = new SteppedStage();
 beforeEach(() => stage.keepNarration());
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 const WALL = { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' } as const;
-/** What people typed, and what the engine calls its systems, workloads, keys and requests. */
+/** What people typed, and what the engine calls its systems, workloads and keys. */
 const NAMES = [
-  ...['Ada', 'cart', 'bread', 'cheese', 'Add'],
+  ...['Ada', 'cart', 'bread', 'cheese'],
   ...[...currentEngine.systems, cart].map(({ title }) => title),
 ];
 

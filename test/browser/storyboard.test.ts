@@ -58,6 +58,10 @@ test('a storyboard of some slides films their motion on a phone, and reports a s
 });
 
 test('a lesson number that does not exist is refused before anything starts', () => {
+  expect(storyboard('1', '--language', 'Deutsch')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('--language must be a language tag'),
+  });
   expect(storyboard('99', '--out', 'unused')).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('There is no lesson 99.') as string,

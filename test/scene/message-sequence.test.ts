@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Scene } from '#shared/scene/scene.ts';
+import { inScope, loadLanguage } from '#shared/text/scope.ts';
 import { nodesIn, run } from '../support/scenes.ts';
 
 const messagesIn = ({ story }: Scene) =>
@@ -250,4 +251,13 @@ test('live play follows a few requests, however many there are', () => {
   };
   expect(followed(12_500)).toEqual(['Write v40', 'Write v60', 'Write v80']);
   expect(followed(13_500)).toEqual(['Write v40', 'Write v60', 'Write v80']);
+});
+
+test('the past pictures of live play follow a change of language', async () => {
+  await loadLanguage('de');
+  const steps = [{ at: 4000, do: 'write', node: 'n1', key: 'colour', value: 'blue' }];
+  const cluster = run({ system: 'cassandra', steps });
+  const emptyCopy = () => heldAt(cluster.at(5000, { since: 3000, isLive: true }), 'n1', 0);
+  expect(emptyCopy()).toBe('empty');
+  expect(inScope({ language: 'de' }, emptyCopy)).toBe('leer');
 });

@@ -83,15 +83,18 @@ export class Camera {
   async catchUp({ index, content }: Slide): Promise<void> {
     const { page } = this.#wall;
     this.#peakArrows = 0;
-    let text = '';
-    if (content.kind === 'lobby') text = `${content.students} student`;
-    if (content.kind === 'question' && content.question.kind !== 'goal')
-      text = `${content.question.answered} of ${content.question.students}`;
+    // Only the numbers are the same in every language, and their order is not.
+    let pattern = '';
+    if (content.kind === 'lobby') pattern = String.raw`${content.students} \D`;
+    if (content.kind === 'question' && content.question.kind !== 'goal') {
+      const { answered, students } = content.question;
+      pattern = String.raw`${answered}\D{1,12}${students}|${students}\D{1,12}${answered}`;
+    }
     const shown = `document.querySelector('[data-slide="${index}"][data-playing="false"]')`;
     // Not waitForFunction: the page's content security policy forbids its eval.
     await page.evaluate(`new Promise((done, fail) => {
       setTimeout(() => fail(new Error('the wall did not reach slide ${index}')), ${TIMEOUT_MS});
-      const look = () => (${shown}?.textContent.includes(${JSON.stringify(text)}) ? done() : setTimeout(look, 10));
+      const look = () => (${shown}?.textContent.match(${JSON.stringify(pattern)}) ? done() : setTimeout(look, 10));
       look();
     }).then(() => ${DRAWN})`);
   }

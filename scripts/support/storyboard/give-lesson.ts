@@ -8,6 +8,7 @@ import { planOf } from '#shared/teaching/planning/plan.ts';
 import { compileRun, MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import type { Slide, SlideQuestion } from '#shared/teaching/slide.ts';
 import { stepsOf } from '#shared/teaching/planning/steps.ts';
+import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
 import type { Camera } from './camera.ts';
 import { PhoneCheck } from './check-phones.ts';
 import type { Server } from './server.ts';
@@ -21,12 +22,12 @@ export async function* giveLesson(
   server: Server,
   camera: Camera,
   file: unknown,
-  students: number,
+  { students, language }: { readonly students: number; readonly language: string | undefined },
 ): AsyncGenerator<{ readonly slide: Slide; readonly id: string; readonly phoneProblems: readonly string[] }> {
   const { clock, origin } = server;
-  const simulated = await SimulatedClass.open(server, file);
+  const simulated = await SimulatedClass.open(server, file, language);
   try {
-    const lesson = v.parse(Lesson, file);
+    const lesson = inOwnTranslation(v.parse(Lesson, file), language);
     const check = new PhoneCheck(planOf(lesson));
     await simulated.admit(students);
     await clock.during('the wall', camera.openWall(origin + simulated.room.screenUrl));

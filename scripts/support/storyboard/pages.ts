@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { Plugin } from 'vite';
 import { loaders } from '../loaders.ts';
 import { messages } from '../messages/plugin.ts';
+import { translatedLanguages, translationPath } from '../messages/translation-files.ts';
 
 type Stamp = { readonly sources: readonly string[]; readonly hash: string };
 
@@ -11,8 +12,8 @@ type Stamp = { readonly sources: readonly string[]; readonly hash: string };
  * Builds the wall's page unless no file that went into it has changed, and returns the folder that a server takes as
  * its root. The product's own build takes several times as long, and every edit of a lesson makes it stale.
  */
-export async function buildPages(project: string): Promise<string> {
-  const root = path.join(project, 'dist/storyboard');
+export async function buildPages(project: string, isTranslated: boolean): Promise<string> {
+  const root = path.join(project, isTranslated ? 'dist/storyboard-translated' : 'dist/storyboard');
   const stampFile = path.join(root, 'sources.json');
   if (existsSync(stampFile)) {
     const { sources, hash } = JSON.parse(readFileSync(stampFile, 'utf8')) as Stamp;
@@ -21,6 +22,8 @@ export async function buildPages(project: string): Promise<string> {
   console.error('Building the wall …');
   rmSync(stampFile, { force: true });
   const files = new Set([path.join(project, 'package-lock.json'), import.meta.filename]);
+  const client = path.join(project, 'client');
+  if (isTranslated) for (const tag of translatedLanguages(client)) files.add(translationPath(client, tag));
   const collectSources: Plugin = {
     name: 'collect-sources',
     buildEnd() {
@@ -31,13 +34,13 @@ export async function buildPages(project: string): Promise<string> {
   await build({
     // The product's configuration would add the manual and the one-tab pages, which contain the server and every lesson.
     configFile: false,
-    root: path.join(project, 'client'),
+    root: client,
     logLevel: 'error',
     plugins: [
       wallOnly,
       svelte({ configFile: path.join(project, 'svelte.config.js') }),
       loaders(),
-      messages({ englishOnly: true }),
+      messages({ englishOnly: !isTranslated }),
       collectSources,
     ],
     build: {

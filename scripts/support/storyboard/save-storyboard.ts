@@ -14,6 +14,8 @@ export type Job = { readonly name: string; readonly file: unknown };
 
 export type StoryboardOptions = CameraOptions & {
   readonly students: number;
+  /** Undefined: each lesson's own. */
+  readonly language: string | undefined;
   /** Null: report only. */
   readonly out: string | null;
   /** Ranges of slide indexes, both ends included. */
@@ -35,7 +37,7 @@ export async function saveStoryboard(
   const jumpCheck = new JumpCheck();
   const rows: Row[] = [];
   const stills: Frame[] = [];
-  for await (const { slide, id, phoneProblems } of giveLesson(server, camera, job.file, options.students)) {
+  for await (const { slide, id, phoneProblems } of giveLesson(server, camera, job.file, options)) {
     const { index, content } = slide;
     if (!options.slides.some(([from, to]) => from <= index && index <= to)) continue;
     const stem = `${String(index).padStart(2, '0')}-${content.kind}`;

@@ -38,11 +38,11 @@ export class SimulatedClass {
   #question = 0;
 
   /** `lesson`: the content of a lesson file. Throws with the server's message if it is refused. */
-  static async open(server: Server, lesson: unknown): Promise<SimulatedClass> {
+  static async open(server: Server, lesson: unknown, language?: string): Promise<SimulatedClass> {
     const request = fetch(`${server.origin}/api/classrooms`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ lesson }),
+      body: JSON.stringify({ lesson, language }),
     });
     const response = await server.clock.during('the class to open', request);
     const body = (await response.json()) as Room & { readonly error?: { readonly message: string } };

@@ -36,6 +36,8 @@ describe('the challenge page', () => {
 
   test('plays a failure, and saves the recording that Node.js makes, which replays without the program', async () => {
     const page = await open('/challenge/counter');
+    const { y, height } = await page.getByRole('button', { name: 'Test', exact: true }).boundingBox();
+    expect(y + height, 'Test is in view').toBeLessThanOrEqual(LAPTOP.viewport.height);
     await page.getByRole('button', { name: 'Show hint 1 of 3' }).click();
     await expect.poll(() => page.getByRole('list', { name: 'Hints' }).getByRole('listitem').count()).toBe(1);
     const report = await testHere({ challenge: 'counter', source: TASKS.counter.starter });

@@ -24,6 +24,7 @@
   const { challenge, draft, tester } = workspace;
   const task = TASKS[challenge];
   const { result } = $derived(tester);
+  let headerHeight = $state(0);
   onMount(() => draft.reload());
 
   async function test(): Promise<void> {
@@ -43,8 +44,8 @@
   onbeforeunload={(event) => draft.isUnstored && event.preventDefault()}
 />
 
-<div class="page">
-  {@render children()}
+<div class="page" style:--header="{headerHeight}px">
+  <div class="header" bind:clientHeight={headerHeight}>{@render children()}</div>
   <main class={['v-stack contained gap-3', { pair: RULES[challenge].test === 'proof' }]}>
     <details class="card" bind:open={workspace.isTaskOpen}>
       <summary
@@ -67,6 +68,9 @@
     max-width: 110rem;
     margin: 0 auto;
     padding: var(--space-2) var(--space-4) var(--space-4);
+  }
+  .header {
+    display: flow-root;
   }
   main {
     align-items: start;
@@ -102,7 +106,8 @@
       position: sticky;
       top: var(--space-3);
       grid-area: 1 / 1 / 3;
-      height: calc(100vh - 5rem);
+      /* Test is in view without scrolling, however tall the page's header is. */
+      height: max(20rem, 100vh - var(--header) - var(--space-2) - var(--space-4));
     }
   }
 </style>

@@ -57,9 +57,6 @@ test('free play has no text outside the catalogues on the wall or the console', 
   await button(page, 'Start this system').waitFor();
   await check('change system', page);
   await page.keyboard.press('Escape');
-  await button(page, 'People').click();
-  await check('drawer', page);
-  await button(page, 'People').click();
 
   await button(page, 'Cut the network').click();
   await button(page, 'Heal the network').waitFor();
@@ -70,6 +67,16 @@ test('free play has no text outside the catalogues on the wall or the console', 
   }
   await shows(wall, 'each without asking the other');
   await check('split brain');
+  for (const drawer of ['More faults', 'People', 'Check this run']) {
+    await button(page, drawer).click();
+    for (const tab of await page.getByRole('tab').all()) {
+      await tab.click();
+      const name = await tab.getAttribute('id');
+      if (name === 'drawer-node') await page.getByRole('tabpanel').getByRole('combobox').selectOption('n1');
+      await check(name, page);
+    }
+    await button(page, drawer).click();
+  }
   await button(page, 'Put to the vote').click();
   await shows(wall, 'of 5 answered');
   // The guide's questions are stored with the class, in English.
@@ -100,4 +107,22 @@ test('free play has no text outside the catalogues on the wall or the console', 
   await button(page, 'End the class').click();
   await Promise.all([shows(wall, 'Gave up consistency'), shows(page, 'The class has ended')]);
   await check('ended');
+});
+
+test('the tabs that have no translation are wholly English on a German console', async () => {
+  const opened = await stage.open({ system: 'vector-clock', workload: 'cart', nodes: 3 });
+  const { code, consoleUrl } = opened.room;
+  const { line } = await stage.clock.request(() => join(opened.origin, code, 'Ada'));
+  const page = await opened.page(consoleUrl.replace('#', '?lang=de#'), LAPTOP);
+  await page.getByRole('button', { name: 'Alle Bedienelemente' }).click();
+  await line.request('operate', { ref: newRef(), request: { kind: 'add', key: 'cart', value: 'bread' } });
+  await stage.clock.pass(1000);
+  await page.getByRole('button', { name: 'Durchlauf prüfen' }).click();
+  const panel = page.locator('[role=tabpanel][lang=en]');
+  await panel.getByRole('rowheader', { name: 'failed' }).first().waitFor();
+  await panel.getByText('0:00.0').first().waitFor();
+
+  await page.getByRole('tab', { name: 'Diagramm' }).click();
+  await panel.getByLabel('Table').check();
+  await panel.getByText('requests: add bread to cart').waitFor();
 });

@@ -1,9 +1,5 @@
 import { currentLanguage } from '#shared/text/catalogue.ts';
 
-/** The locale of the pages that are English only. The live class follows `currentLanguage()`. */
-export const LOCALE = 'en';
-
-const numbers = new Intl.NumberFormat(LOCALE);
 const decimalMarks = new Map<string, string>();
 
 /** `1.5` with the decimal mark of the page's language. */
@@ -12,11 +8,6 @@ export function localDecimal(text: string): string {
   const mark = decimalMarks.get(language) ?? new Intl.NumberFormat(language).format(1.5).charAt(1);
   decimalMarks.set(language, mark);
   return text.replace('.', mark);
-}
-
-/** An English number with its noun: `12 nodes`. Catalogues use ICU's `plural` instead. */
-export function counted(count: number, forms: { readonly one: string; readonly other: string }): string {
-  return `${numbers.format(count)} ${count === 1 ? forms.one : forms.other}`;
 }
 
 /** A span of time as people say it: `43 ms`, `1.2 s`, `14 s`, `2 min 5 s`. */

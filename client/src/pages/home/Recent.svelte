@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LOCALE } from '../../text/format.ts';
+  import { currentLanguage } from '#shared/text/catalogue.ts';
   import { t } from './messages.ts';
   import { fetchClassQuietly } from '../../net/classes.ts';
   import { pathOf } from '../../ui/router.ts';
@@ -9,7 +9,9 @@
 
   /** The classes that were opened here: the way back to a console. */
   let list = $state.raw(recentClassrooms());
-  const dates = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
+  const dates = $derived(
+    new Intl.DateTimeFormat(currentLanguage(), { dateStyle: 'medium', timeStyle: 'short' }),
+  );
 
   /** The name that the teacher gave the class. It is on the server, because any device can change it. */
   async function nameOf(id: string | undefined): Promise<string | null> {

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { SOURCE_LENGTH_MAX, type ChallengeId } from '#shared/challenges/rules.ts';
   import { TASKS } from '#shared/challenges/tasks.ts';
-  import { verdictWords } from '../../../../features/challenges/verdict-words.ts';
+  import { t as challengeText } from '../../../../features/challenges/messages.ts';
   import Workbench from '../../../../features/challenges/Workbench.svelte';
   import { Workspace } from '../../../../features/challenges/workspace.svelte.ts';
   import { PRODUCT_NAME } from '../../../../text/product.ts';
@@ -57,7 +57,7 @@
   {#if source.length > SOURCE_LENGTH_MAX}
     <p>{t('tooLong', { max: SOURCE_LENGTH_MAX })}</p>
   {:else if isHandingIn}
-    <p>{verdict === null ? t('untested') : t('tested', { verdict: verdictWords[verdict] })}</p>
+    <p>{verdict === null ? t('untested') : t('tested', { verdict: challengeText(`verdicts.${verdict}`) })}</p>
     <HandIn
       assignment={{ title, lessons: [] }}
       {progress}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LOCALE } from '../../../../text/format.ts';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import Button from '../../../../ui/Button.svelte';
   import { saveBlob, saveText } from '../../../../ui/download.ts';
   import { t } from './messages.ts';
@@ -8,7 +8,7 @@
   /** Handed-in programs, as text only. */
   const { rows }: { readonly rows: readonly ProgramRow[] } = $props();
 
-  const dates = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
+  const dates = new Intl.DateTimeFormat(SOURCE_LANGUAGE, { dateStyle: 'medium', timeStyle: 'short' });
 </script>
 
 <section class="v-stack contained break-anywhere" aria-label={t('programs.title')}>

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { LOCALE } from '../../../../text/format.ts';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import Button from '../../../../ui/Button.svelte';
   import { plainName, type Mark, type ResultsTable } from './results-table.ts';
   import { t } from './messages.ts';
 
   let { table }: { readonly table: ResultsTable } = $props();
 
-  const dates = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
+  const dates = new Intl.DateTimeFormat(SOURCE_LANGUAGE, { dateStyle: 'medium', timeStyle: 'short' });
 
   /** Drawing more cells than this at once makes the page slow to respond. */
   const CELLS_PER_PAGE = 1200;

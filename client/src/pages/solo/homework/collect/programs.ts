@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { toCsv } from '../../../../features/analysis/csv.ts';
-import { verdictWords } from '../../../../features/challenges/verdict-words.ts';
+import { t as challengeText } from '../../../../features/challenges/messages.ts';
 import { slugOf, type Program, type ResultFile } from '../result-file.ts';
 import { t } from './messages.ts';
 import { bySavingTime, studentKey } from './results-table.ts';
@@ -29,7 +29,7 @@ export function programRows(files: readonly ResultFile[]): ProgramRow[] {
 }
 
 export function reportedVerdict(verdict: Program['verdict']): string {
-  return verdict === null ? t('programs.notTested') : verdictWords[verdict];
+  return verdict === null ? t('programs.notTested') : challengeText(`verdicts.${verdict}`);
 }
 
 export function programsZip(rows: readonly ProgramRow[]): Blob {

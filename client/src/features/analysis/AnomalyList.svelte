@@ -6,6 +6,7 @@
   import { t } from './messages.ts';
   import type { DrawWitness } from './witness.ts';
   import { noAnomaliesText, timeText } from './analysis-text.ts';
+  import { currentLanguage } from '#shared/text/catalogue.ts';
 
   /** Anomalies by the names that people have for them, in the order of time. */
   type Props = {
@@ -30,11 +31,9 @@
             <strong>{t(`anomaly.${anomaly.kind}`)}</strong>
             <span>{name(anomaly.story)}</span>
           </summary>
-          {#if anomaly.operations.length > 0}<Timeline
-              timeline={drawWitness(anomaly.operations, false)}
-              isList
-              {onseek}
-            />{/if}
+          {#if anomaly.operations.length > 0}<div lang={currentLanguage()} style:display="contents">
+              <Timeline timeline={drawWitness(anomaly.operations, false)} isList {onseek} />
+            </div>{/if}
         </details>
       </li>
     {/each}

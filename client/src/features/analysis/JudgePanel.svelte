@@ -36,7 +36,10 @@
   const { operations, intervals } = $derived(analysis.analysed ?? { operations: [], intervals: [] });
   const namer = $derived(inEnglish(() => canvasNamer(operations, reader().painter)));
   const name: CanvasNamer = (text) => inEnglish(() => namer(text));
-  const drawWitness = $derived(witnessesOf({ operations, intervals }, name));
+  // A timeline has a translation of its own, so it follows the page's language.
+  const drawWitness = $derived(
+    witnessesOf({ operations, intervals }, canvasNamer(operations, reader().painter)),
+  );
   const card = $derived(judgement?.scorecard ?? null);
   const sides = $derived(
     // Sides that lasted a moment, and that nobody asked anything of, say nothing.

@@ -6,6 +6,7 @@
   import VerdictMark from './VerdictMark.svelte';
   import type { DrawWitness } from './witness.ts';
   import { modelsText, timeText } from './analysis-text.ts';
+  import { currentLanguage } from '#shared/text/catalogue.ts';
 
   /** The verdict of each model on the run, the strictest first, with the operations that broke it, and when. */
   type Props = {
@@ -51,11 +52,13 @@
           {#if verdict.story !== null}<p class="story">{name(verdict.story)}</p>{/if}
           {#if verdict.witness.length > 0}
             <h4 class="text-xs text-soft">{t('witness')}</h4>
-            <Timeline
-              timeline={drawWitness(verdict.witness, verdict.consistency === 'linearizable')}
-              isList
-              {onseek}
-            />
+            <div lang={currentLanguage()} style:display="contents">
+              <Timeline
+                timeline={drawWitness(verdict.witness, verdict.consistency === 'linearizable')}
+                isList
+                {onseek}
+              />
+            </div>
           {/if}
           {#if verdict.at !== null && onseek !== null}
             {@const broken = verdict.at}

@@ -4,7 +4,6 @@ import type { OperationRecord } from '#shared/sim/operation.ts';
 import { timelineOf } from '#shared/scene/timeline/timeline.ts';
 import type { AnalysisResult } from '#shared/analysis/analysed-run.ts';
 import { withNames, type CanvasNamer } from '../../text/canvas-names.ts';
-import { inEnglish } from '#shared/text/catalogue.ts';
 
 /** Draws the operations that the judge names as evidence. A single copy only explains a breach of linearizability. */
 export type DrawWitness = (ids: readonly string[], hasSingleCopy: boolean) => Timeline;
@@ -20,11 +19,9 @@ export function witnessesOf(
     const keys = new Set(shown.map(({ key }) => key));
     const named = (operation: OperationRecord): OperationRecord =>
       keys.has(operation.key) ? withNames(operation, name) : operation;
-    return inEnglish(() =>
-      timelineOf(shown.map(named), {
-        faults,
-        ...(hasSingleCopy ? { history: operations.map(named) } : {}),
-      }),
-    );
+    return timelineOf(shown.map(named), {
+      faults,
+      ...(hasSingleCopy ? { history: operations.map(named) } : {}),
+    });
   };
 }

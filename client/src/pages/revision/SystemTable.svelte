@@ -46,6 +46,12 @@
   .verdict {
     white-space: nowrap;
   }
+  @media screen and (min-width: 64rem) {
+    th,
+    td {
+      padding-right: var(--space-5);
+    }
+  }
   @media screen and (max-width: 44rem) {
     thead {
       display: none;

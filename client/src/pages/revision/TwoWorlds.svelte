@@ -30,4 +30,11 @@
   .picture :global(section) {
     max-width: 342px;
   }
+  @media screen and (min-width: 64rem) {
+    figure {
+      grid-template-columns: 690px minmax(0, 1fr);
+      gap: var(--space-5);
+      align-items: center;
+    }
+  }
 </style>

@@ -87,6 +87,8 @@ test('free play has no text outside the catalogues on the wall or the console', 
   await stage.clock.request(() => button(page, 'Heal the network').click());
   await stage.clock.pass(10_000);
   await button(page, 'Back to the cluster').click();
+  // So are the labels of the writes that a merge can lose.
+  exempt.push('Add bread', 'Add cheese');
   await button(page, 'Merge together').click();
   await Promise.all([shows(wall, 'of 5 proposed'), shows(page, 'of 5 proposed')]);
   await students[0].line.request('propose', { merge: 1, keep: ['bread'] });
@@ -112,7 +114,7 @@ test('free play has no text outside the catalogues on the wall or the console', 
 test('the tabs that have no translation are wholly English on a German console', async () => {
   const opened = await stage.open({ system: 'vector-clock', workload: 'cart', nodes: 3 });
   const { code, consoleUrl } = opened.room;
-  const { line } = await stage.clock.request(() => join(opened.origin, code, 'Ada'));
+  const { line } = await stage.clock.together(() => join(opened.origin, code, 'Ada'));
   const page = await opened.page(consoleUrl.replace('#', '?lang=de#'), LAPTOP);
   await page.getByRole('button', { name: 'Alle Bedienelemente' }).click();
   await line.request('operate', { ref: newRef(), request: { kind: 'add', key: 'cart', value: 'bread' } });

@@ -121,6 +121,7 @@
   }
   label {
     display: grid;
+    align-content: start;
     gap: 2px;
     font-size: var(--text-s);
     font-weight: 600;

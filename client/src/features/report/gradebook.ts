@@ -15,14 +15,18 @@ export function hasColumns({ questions, parts = [] }: Gradebook): boolean {
  * A row per student in alphabetical order: totals, then 1 or 0 for each question, or nothing without an answer. Student
  * IDs, if there are any, and taking part in each round come last, so that the other columns keep their places.
  */
-export function gradebookCsv({ questions, parts = [], students }: Gradebook): string {
+export function gradebookCsv(gradebook: Gradebook): string {
+  return toCsv(inEnglish(() => gradebookRows(gradebook)));
+}
+
+function gradebookRows({ questions, parts = [], students }: Gradebook): string[][] {
   const rounds = parts.filter(({ kind }) => kind === 'round');
   const hasIds = students.some(({ studentId }) => studentId !== undefined);
   const head = [
     ...COLUMNS.map((column) => t(`gradebook.columns.${column}`)),
     ...questions.map(questionHeading),
     ...(hasIds ? [t('gradebook.studentId')] : []),
-    ...rounds.map((round) => t('gradebook.tookPart', { round: inEnglish(() => partTitle(round)) })),
+    ...rounds.map((round) => t('gradebook.tookPart', { round: partTitle(round) })),
   ];
   const rows = byName(students).map(({ name, studentId = '', marks, tookPart = [] }) => {
     return [
@@ -33,7 +37,7 @@ export function gradebookCsv({ questions, parts = [], students }: Gradebook): st
       ...rounds.map(({ id }) => (tookPart.includes(id) ? '1' : '0')),
     ];
   });
-  return toCsv([head, ...rows]);
+  return [head, ...rows];
 }
 
 function questionHeading({ number, lesson, text, isSuperseded }: Gradebook['questions'][number]): string {

@@ -45,10 +45,8 @@ export function questionRows(questions: readonly PastQuestion[]): string[][] {
 
 /** The file behind Questions (CSV). */
 export function questionsCsv(questions: readonly PastQuestion[]): string {
-  const numeric = [t('columns.rightAlone'), t('columns.rightTalked')];
-  return toCsv(
-    inEnglish(() => questionRows(questions)),
-    { numeric },
+  return inEnglish(() =>
+    toCsv(questionRows(questions), { numeric: [t('columns.rightAlone'), t('columns.rightTalked')] }),
   );
 }
 

@@ -79,6 +79,14 @@ describe('the student’s page', () => {
     }
   });
 
+  test('never loads the tables with which other pages translate a lesson', () => {
+    const read = (name: string) => readFileSync(path.join(built, 'assets', name), 'utf8');
+    const [entry] = /join-[\w-]+\.js/.exec(readFileSync(path.join(built, 'join.html'), 'utf8'));
+    const parts = [...read(entry).matchAll(/"\.\/([\w.-]+\.js)"/g)].map(([, name]) => name);
+    expect(parts.length).toBeGreaterThan(20);
+    expect([entry, ...parts].filter((name) => read(name).includes('built-in-lessons'))).toEqual([]);
+  });
+
   test('leads to other pages by loading them, and they lead back', async () => {
     const page = await stage.newPage();
     await page.goto(`http://127.0.0.1:${stage.server.port}/j`);

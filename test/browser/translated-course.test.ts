@@ -98,13 +98,10 @@ class Screens implements Audience {
     const place = slide ? `${slide.lesson.id} ${String(slide.index).padStart(2, '0')} ${state}` : state;
     if (slide) await this.pages.wall.locator(`[data-slide="${slide.index}"]`).waitFor();
     const inspections = Object.entries(this.pages).map(async ([name, page]) => {
-      await expect
-        .poll(() => page.locator('html').getAttribute('lang'), { message: name })
-        .toBe(this.language);
-      await expect
-        .poll(() => page.getByText(this.text.message('text:loading'), { exact: true }).count())
-        .toBe(0);
-      await page.evaluate('new Promise(requestAnimationFrame)');
+      await page.waitForFunction(isDrawn, {
+        language: this.language,
+        loading: this.text.message('text:loading'),
+      });
       const { texts, overflow } = await readPageText(page, LITERAL_ERRORS);
       for (const text of texts)
         if (!this.english.has(text) && this.text.isEnglish(text)) this.english.set(text, `${name}, ${place}`);
@@ -116,6 +113,11 @@ class Screens implements Audience {
     });
     await Promise.all(inspections);
   }
+}
+
+/** Runs in the page. */
+function isDrawn({ language, loading }: { language: string; loading: string }): boolean {
+  return document.documentElement.lang === language && !document.body.innerText.split('\n').includes(loading);
 }
 
 function press(page: Page, name: string): Promise<void> {

@@ -98,7 +98,10 @@ export function messages({ englishOnly = false } = {}): Plugin {
         },
       },
       handler(id) {
-        if (BUILT_IN_ID.test(id)) return builtInModule(id, englishOnly ? [] : translatedLanguages(CLIENT));
+        // A phone computes no lesson: the server sends it finished text.
+        const isPhone = onlyPage?.endsWith('join.html') === true;
+        if (BUILT_IN_ID.test(id))
+          return builtInModule(id, englishOnly || isPhone ? [] : translatedLanguages(CLIENT));
         const client = path.join(id, '../../..');
         if (LANGUAGES_ID.test(id))
           return englishOnly ? null : languagesModule(path.posix.dirname(id), divisionOf(client));

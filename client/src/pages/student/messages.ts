@@ -97,6 +97,8 @@ export const t = defineMessages({
   'reason.noAnswerFromMany': 'No answer from {count, plural, one {# node} other {# nodes}}.',
   'reason.arrivedLater': '“{value}” reached your node after this read.',
   yourTurn: 'Your turn',
+  mergeStarted: 'Propose how to merge the conflict.',
+  backToCopy: 'Back to your copy',
   backToLesson: 'Back to the lesson',
   tapSending: 'Sending…',
   tapRetrying: 'Not sent yet. Trying again…',

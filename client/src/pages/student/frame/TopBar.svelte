@@ -1,9 +1,7 @@
 <script lang="ts">
-  import { teamName } from '../../../text/teams/team-names.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import { t as common } from '../../../text/messages.ts';
   import { groupName } from '../../../text/names.ts';
-  import { t as playText } from '../plain/messages.ts';
   import { t } from '../messages.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
@@ -19,11 +17,13 @@
     readonly student: StudentState;
     readonly awake: boolean;
     readonly badge: RoleBadge | null;
+    /** Takes the place of the cluster's number. */
+    readonly team?: string | null;
     /** Leads from the node's internals back to the lesson or the copy; null where there is no such way. */
     readonly onback: (() => void) | null;
     readonly onclass: () => void;
   };
-  let { student, awake, badge, onback, onclass }: Props = $props();
+  let { student, awake, badge, team = null, onback, onclass }: Props = $props();
 
   let menuOpen = $state(false);
   let hasFailed = $state(false);
@@ -38,12 +38,11 @@
   const group = $derived(student.group);
   const activity = $derived(student.lesson.activity);
   const place = $derived(activity?.role ?? (group === null ? null : groupName(group)));
-  const isTeam = $derived(activity !== null && Boolean(student.turns.turn ?? activity.step?.teammates));
   const places = $derived([
     ...(badge === null ? [] : [badge.label]),
     ...(place !== null ? [place] : activity === null ? [common('noGroup')] : []),
     ...(part !== null && part.clusters > 1
-      ? [isTeam ? teamName(part.cluster) : t('cluster', { number: part.cluster, total: part.clusters })]
+      ? [team ?? t('cluster', { number: part.cluster, total: part.clusters })]
       : []),
   ]);
 
@@ -63,7 +62,7 @@
     <button
       type="button"
       class="back centered"
-      aria-label={activity === null ? playText('back') : t('backToLesson')}
+      aria-label={t(activity === null ? 'backToCopy' : 'backToLesson')}
       onclick={onback}
     >
       <Icon path={arrowLeft} size={24} />

@@ -1,3 +1,4 @@
+import { teamName } from '../../../text/teams/team-names.ts';
 import LessonStep from '../lesson/LessonStep.svelte';
 import NodeScreen from '../frame/NodeScreen.svelte';
 import type { NodeMode } from './mode.ts';
@@ -6,4 +7,6 @@ export const mode: NodeMode = {
   Screen: LessonStep,
   Inside: NodeScreen,
   hasScreen: ({ foreground }) => foreground !== 'cluster',
+  teamOf: ({ seat: { part }, turns, lesson }) =>
+    part !== null && (turns.turn ?? lesson.activity?.step?.teammates) ? teamName(part.cluster) : null,
 };

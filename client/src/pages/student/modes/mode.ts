@@ -24,6 +24,8 @@ export type NodeMode = {
   /** False while there is only `Inside` to show. */
   readonly hasScreen?: (student: StudentState) => boolean;
   readonly badgeOf?: (nodeView: OwnNodeView) => RoleBadge;
+  /** The name of the student's team, while the clusters play as teams. */
+  readonly teamOf?: (student: StudentState) => string | null;
   /** Rewords a question of the activity's own, whose stored text is English, as its screen shows it. */
   readonly wordQuestion?: (question: QuestionView, student: StudentState) => QuestionView;
   /** Names the activity's current step. A new step brings the student back to `Screen`. */

@@ -11,7 +11,6 @@
   import { showTopOfPage, vibrate } from '../state/attention.ts';
   import { t as common } from '../../../text/messages.ts';
   import { decisionScreen, myClass } from './cards.ts';
-  import { t as playText } from '../plain/messages.ts';
   import { glossary } from '../glossary/glossary.svelte.ts';
   import { focusOf, headlineOf } from '../lesson/focus.ts';
   import { t } from '../messages.ts';
@@ -76,7 +75,7 @@
     untrack(() => {
       showNode(false);
       vibrate();
-      announce(playText('mergeStarted'));
+      announce(t('mergeStarted'));
     });
   });
 
@@ -118,6 +117,7 @@
     {student}
     awake={wakeLock.isHeld}
     badge={(nodeView && mode?.badgeOf?.(nodeView)) ?? null}
+    team={mode?.teamOf?.(student) ?? null}
     onback={hasScreen && isNodeOpen ? () => showNode(false) : null}
     onclass={() => (isClassOpen = true)}
   />

@@ -2,8 +2,6 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 
 export const t = defineMessages({
   reserved: 'Conflict! The class will merge it together.',
-  mergeStarted: 'Propose how to merge the conflict.',
-  back: 'Back to your copy',
 
   'aim.key-value': 'Make everyone read your colour',
   'aim.cart': 'Fill the shared cart',

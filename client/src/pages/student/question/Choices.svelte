@@ -18,8 +18,12 @@
 
   /** Characters that fit half of a small phone. */
   const SHORT_MAX = 20;
+  /** It would break in the middle there. */
+  const LONG_WORD = /\S{11}/;
   const isPaired = $derived(
-    isCompact && choices.length > 3 && choices.every((text) => widthOf(text) <= SHORT_MAX),
+    isCompact &&
+      choices.length > 3 &&
+      choices.every((text) => widthOf(text) <= SHORT_MAX && !LONG_WORD.test(text)),
   );
 </script>
 

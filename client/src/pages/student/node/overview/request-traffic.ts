@@ -1,8 +1,10 @@
 import { wordOf } from '#shared/describe/messages/label.ts';
+import { t as describeText } from '#shared/describe/messages.ts';
 import { valuesText } from '#shared/describe/values.ts';
 import { isUpkeep, type LogEntry } from '../message-log.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
-import { messageWord, peersText } from '../panel/message-text.ts';
+import { peersText } from '../panel/message-text.ts';
+import { messageWord } from '../panel/message-word.ts';
 import { beatOf, SHOWN_MS, trafficOf, type Traffic, type Transfer } from '../panel/traffic.ts';
 import { t } from './messages.ts';
 
@@ -23,7 +25,9 @@ export function requestTrafficOf(nodeView: OwnNodeView): Traffic {
     return {
       id: `${label.word} ${beatOf(entry.firstAt)}`,
       kind: label.role === 'ack' || label.role === 'refusal' ? 'reply' : 'data',
-      literal: `“${[word && messageWord(word), values].filter(Boolean).join(' ')}”`,
+      literal: describeText('quoted', {
+        text: [word && messageWord(word), values].filter(Boolean).join(' '),
+      }),
       text: t(`transfer.${direction}`, { peers: peersText(entry, 1, nodeView.labels) }),
     };
   };

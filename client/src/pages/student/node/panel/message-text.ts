@@ -2,10 +2,10 @@ import { openingValue } from '#shared/analysis/empty-copy.ts';
 import { isFinding, type MessageLabel } from '#shared/describe/messages/label.ts';
 import { keyName, nodeName, type Labels } from '#shared/describe/story-names.ts';
 import { valuesText } from '#shared/describe/values.ts';
-import { t as sequenceText } from '#shared/scene/message-sequence/messages.ts';
 import { formatList } from '#shared/text/lists.ts';
 import type { LogEntry } from '../message-log.ts';
 import type { NodeSnapshot } from '../node-snapshot.ts';
+import { messageWord } from './message-word.ts';
 import { t } from './messages.ts';
 
 /** Names the nodes that a message went to or came from, or counts them if there are more than `namesMax`. */
@@ -13,11 +13,6 @@ export function peersText({ peers }: Readonly<LogEntry>, namesMax: number, label
   if (peers.size > namesMax) return t('messages.nodes', { count: peers.size });
   const sorted = [...peers].sort((a, b) => a.length - b.length || a.localeCompare(b));
   return formatList(sorted.map((peer) => nodeName(labels, peer)));
-}
-
-/** The same word as in a lesson's pictures. One of another release's engine stays as it is. */
-export function messageWord(word: string): string {
-  return sequenceText.lookUp(`word.${word}`) ?? word;
 }
 
 /** A message in a few words, such as `write colour: blue`, `ok (colour)` or `colour = blue`. */

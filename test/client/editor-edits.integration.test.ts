@@ -9,6 +9,7 @@ import { lessonFileText } from '#client/src/features/lesson-picker/lesson-file.t
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { releasedLesson } from '../lessons/support.ts';
+import { actionLabel } from '#client/src/pages/editor/steps.ts';
 import { builtIn, play } from './editor-support.ts';
 
 /** Lesson 5 without its comparison run, which takes most of the time. */
@@ -226,4 +227,12 @@ describe('slides with one idea each', () => {
     expect(longSlides(lesson)).toEqual([]);
     expect(play(lesson).problem).toBeNull();
   });
+});
+
+test('an action that is both a request and an event has the event’s label', () => {
+  expect(['lead', 'write', 'unknown'].map(actionLabel)).toEqual([
+    'Make a node the leader',
+    'Write',
+    'unknown',
+  ]);
 });

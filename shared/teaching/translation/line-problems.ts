@@ -13,6 +13,7 @@ type Translate = ReturnType<typeof translatorOf>;
 const QUOTED_MAX = 60;
 /** `%s` after a digit or before a letter is a percentage. */
 const PLACEHOLDER = /\{[\p{L}\p{N}_]+\}|(?<!\d)%s(?![a-z])/gu;
+const NODE_OR_NUMBER = /\bn\d+\b|\b\d+(?:[.,]\d+)*/g;
 /** The places of texts that students choose between. The match is the same for those of one question. */
 const ALTERNATIVES = /^words\.(?:choices|apply\.choices|runs|slides\.[^.]+\.options)\b|^script$/;
 
@@ -30,9 +31,9 @@ export function lineProblems(lesson: Lesson, lines: LessonLines): LineProblem[] 
 /** The node names and numbers of a line that its translation lacks. It may spell them out, so this is only a warning. */
 export function droppedDetails(line: string, translation: string): string[] {
   const digitsOf = (text: string): string => text.replace(/[.,'\s]/g, '');
-  const details = line.match(/\bn\d+\b|\b\d+(?:[.,]\d+)*/g) ?? [];
+  const details = line.match(NODE_OR_NUMBER) ?? [];
   // Languages group digits in different ways, and a space may also separate two numbers.
-  const kept = [/n?\d+(?:[.,]\d+)*/g, /\d+(?:[.,'\s]\d{3})+/g].flatMap(
+  const kept = [NODE_OR_NUMBER, /\b\d{1,3}(?:[.,'\s]\d{3})+/g].flatMap(
     (pattern) => translation.match(pattern)?.map(digitsOf) ?? [],
   );
   return [...new Set(details)].filter((detail) => !kept.includes(digitsOf(detail)));
@@ -87,7 +88,7 @@ function duplicateProblems(occurrences: readonly Line[], translate: Translate): 
     shown.set(key, earlier);
     if (appearance(earlier) === appearance(text)) return [];
     const [line, other] = translate(text) === undefined ? [earlier, text] : [text, earlier];
-    const problem = `reads the same as ${quoteLine(other)} does in this language, so students could not tell them apart. Change one of them`;
+    const problem = `reads the same as ${quoteLine(other)} does in this language. Change one of them`;
     return [{ line, problem }];
   });
 }

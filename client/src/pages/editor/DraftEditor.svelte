@@ -33,8 +33,9 @@
   let isOpenElsewhere = $state(false);
 
   const views = (['edit', 'translate'] as const).map((value) => ({ value, label: t(`view.${value}`) }));
-  let translateView: Promise<typeof import('./translate/TranslateView.svelte')> | undefined;
-  const loadTranslateView = () => (translateView ??= import('./translate/TranslateView.svelte'));
+  const importTranslateView = () => import('./translate/TranslateView.svelte');
+  let translateView: ReturnType<typeof importTranslateView> | undefined;
+  const loadTranslateView = () => (translateView ??= importTranslateView());
 
   const notices = $derived(
     [draft.failure, draft.conflict, isOpenElsewhere ? ('otherTab' as const) : null].flatMap((name) =>
@@ -85,7 +86,7 @@
   <h1>{t('title')}</h1>
   <Segmented label={t('view')} hideLabel options={views} bind:value={session.view} />
 </header>
-<div class="editor">
+<div class={['editor', { translating: session.view === 'translate' }]}>
   <div class="forms v-stack contained">
     {#if session.view === 'translate'}
       {#await loadTranslateView()}
@@ -140,16 +141,21 @@
   .forms {
     gap: var(--space-4);
   }
-  /* In one column the findings come first, and the status stays at the bottom of the screen. */
+  /* In one column the findings come before the forms, and the status stays at the bottom of the screen. */
   .side {
     display: contents;
   }
   section {
     order: -1;
   }
+  .translating section {
+    order: 0;
+  }
   .status {
     position: sticky;
-    bottom: var(--space-2);
+    bottom: 0;
+    padding-block: var(--space-2);
+    background: var(--ground);
   }
   :global(html):has(.editor) {
     scroll-padding-bottom: 11rem;
@@ -179,6 +185,7 @@
     }
     .status {
       position: static;
+      padding-block: 0;
     }
   }
 </style>

@@ -55,4 +55,10 @@
   a {
     padding: var(--space-3) 0;
   }
+  /* Two links would give a phone's header a third row, and the header leads to the manual anyway. */
+  @media (max-width: 30rem) {
+    a + a {
+      display: none;
+    }
+  }
 </style>

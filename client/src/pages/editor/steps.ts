@@ -38,7 +38,7 @@ export const SYSTEM_OPTIONS = currentEngine.systems.map(({ id, title }): Option<
 
 export function actionLabel(kind: string): string {
   const request = OPERATION_KINDS.find((one) => one === kind);
-  return request === undefined ? (t.lookUp(`events.${kind}`) ?? kind) : requestVerb(request);
+  return t.lookUp(`events.${kind}`) ?? (request === undefined ? kind : requestVerb(request));
 }
 
 function workloadOf({ workload = 'key-value' }: Script): Workload | undefined {

@@ -15,7 +15,7 @@ export function decodePo(bytes: Uint8Array): string {
     utf16 === null ? decodeFile(bytes) : { text: new TextDecoder(utf16).decode(bytes), isClean: true };
   const garbledAt = text.search(GARBLED);
   if (garbledAt === -1) return text;
-  const line = text.slice(0, garbledAt).split(/\r*\n|\r/).length;
+  const line = text.slice(0, garbledAt).split(/\r\n?|\n/).length;
   if (isClean) throw new PoError(t('po.garbled', { line }));
   const declared = /charset=(?!utf-?8|charset)([\w-]+)/i.exec(text)?.[1];
   throw new PoError(t('po.legacy', { encoding: declared ?? t('po.unknownEncoding'), line }));

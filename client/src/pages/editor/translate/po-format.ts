@@ -69,7 +69,7 @@ export function parsePo(source: string): PoEntry[] {
 function fieldsOf(source: string): Field[] {
   const fields: Field[] = [];
   let isFuzzy = false;
-  for (const [index, untrimmed] of source.split(/\r*\n|\r/).entries()) {
+  for (const [index, untrimmed] of source.split(/\r\n?|\n/).entries()) {
     const [content, line] = [untrimmed.trim(), index + 1];
     const keyword = KEYWORD.exec(content)?.[0];
     const last = fields.at(-1);

@@ -22,7 +22,7 @@ export type ListedRound = Omit<RecordedRound, 'text'> & {
 type Sent = { readonly id: string; readonly at: number; readonly sender: string };
 
 /** A story offers this many of a student's requests in one round. */
-const OWN_REQUESTS_MAX = 12;
+export const OWN_REQUESTS_MAX = 12;
 
 /** A round's requests, the most telling first, and who sent each. */
 type RankedRound = Omit<RecordedRound, 'text'> & {

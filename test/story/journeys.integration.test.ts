@@ -245,3 +245,24 @@ test('free play shows requests up to its last reveal, and all of them once it is
   await room.pass(2000);
   expect((await askNow()).body.requests.map(({ value }) => value)).toEqual(['first', 'unrevealed']);
 });
+
+test('in free play, a story offers what its student sent, whoever sits at that node now', async () => {
+  const play = await PlainClass.open('last-write-wins');
+  const { room } = play;
+  const [sender, other] = [play.in('A'), play.in('B')];
+  await play.cut();
+  await play.send(sender, { kind: 'write', key: 'x', value: 'mine' });
+  for (const student of [sender, other]) student.disconnect();
+  await room.pass(20_000);
+  await room.settle(room.teacher.send('people', { kind: 'remove-offline' }));
+  const latecomer = await room.join();
+  await room.comeBack(sender);
+  await play.heal();
+  await play.show('reveal');
+
+  const served = await ServedClass.of(room);
+  const askFor = ({ token }: Screen, query: string) => ask(served, token, `chapter=1-1${query}`);
+  expect(idsOf((await askFor(sender, '&isOwnOnly=true')).body)).toEqual(['n1-1']);
+  expect(refusalOf(await askFor(latecomer, '&isOwnOnly=true'))).toBe('404 unknown-request');
+  expect(idsOf((await askFor(latecomer, '')).body)).toEqual(['n1-1']);
+});

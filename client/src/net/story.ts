@@ -57,7 +57,11 @@ export async function fetchJourney(
   chapter: string,
   request: string | undefined,
 ): ReturnType<JourneyLoader> {
-  const query = new URLSearchParams({ chapter, ...(request !== undefined && { request }) }).toString();
+  const query = new URLSearchParams({
+    chapter,
+    isOwnOnly: 'true',
+    ...(request !== undefined && { request }),
+  }).toString();
   try {
     const response = await ('key' in proof
       ? fetchWith(proof.key, `/api/classes/${encodeURIComponent(proof.id)}/linked-journey?${query}`)

@@ -1,3 +1,4 @@
+import { isRoundOn } from '#shared/boards/stored-round.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { jsonResponse } from '../json-response.ts';
@@ -16,7 +17,7 @@ export const OWN_JOURNEY_ROUTE: ApiRoute = {
     request:
       "Returns one of a student's requests in slow motion, during or after the class. `?chapter=` is the ID of a revealed round or of free play in their story. `?request=` chooses one of `requests`, by default the first.",
     response:
-      "Returns `{journey, requests}`: the journey in the form of `shared/analysis/journey/model.ts`, and up to 12 of their requests in that chapter, the most telling first. In free play, these are their node's requests, up to the last reveal while it goes on. The reply waits for a replay, which can take seconds in a large class.",
+      "Returns `{journey, requests}`: the journey in the form of `shared/analysis/journey/model.ts`, and up to 12 of their requests in that chapter, the most telling first. In free play, which counts up to its last reveal while it goes on, only the last round's senders are stored: the student's own come first, and then their node's that nobody else is known to have sent. If that leaves none, they are the node's, unless the query has `isOwnOnly=true`. The reply waits for a replay, which can take seconds in a large class.",
     errors: `400 \`malformed\`, 403 \`not-allowed\`, 404 \`no-room\`, ${REFUSALS}`,
   },
   handle: journeyHandler(seatedReader),
@@ -71,7 +72,19 @@ async function queryOf(
   const scope = prepared.ownStories.scopeOf(part);
   if (scope === null) throw new ApiError(409, 'not-revealed', 'This chapter has no revealed round.');
   const sender = scope.board === 'plain' ? part.node : person;
-  return { recording, header, scope, sender, request: query.get('request') };
+  const [request, isOwnOnly] = [query.get('request'), query.get('isOwnOnly') === 'true'];
+  return { recording, header, scope, sender, request, isOwnOnly, known: knownSenders(reader, recording) };
+}
+
+/** Free play stores the senders of its last round only, from its reveal on. */
+function knownSenders({ stored, person }: Reader, recording: string): JourneyQuery['known'] {
+  const round = stored.history.all[locationOf(recording).act - 1]?.round;
+  const senders = isRoundOn(round, 'plain') ? round.state.senders?.[recording] : undefined;
+  const byPerson = Object.entries(senders?.byPerson ?? {});
+  return {
+    own: byPerson.flatMap(([sender, sent]) => (sender === person ? sent : [])),
+    others: byPerson.flatMap(([sender, sent]) => (sender === person ? [] : sent)),
+  };
 }
 
 function unknownChapter(): ApiError {

@@ -2,7 +2,7 @@ import type { Journey } from '#shared/analysis/journey/model.ts';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { readHeader } from '#shared/recording/read.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
-import type { ListedRound } from '#shared/story/list-round.ts';
+import { OWN_REQUESTS_MAX, type ListedRound } from '#shared/story/list-round.ts';
 import type { RoundScope } from '#shared/story/round-scope.ts';
 import { RecentMap } from '../../base/recent-map.ts';
 import { JourneyQueue } from '../../classrooms/teaching/slow-motion/journey-queue.ts';
@@ -21,6 +21,9 @@ export type JourneyQuery = {
   readonly scope: RoundScope;
   readonly sender: string;
   readonly request: string | null;
+  /** In free play, `sender` is a node. These are the operation IDs whose senders are known. */
+  readonly known: { readonly own: readonly string[]; readonly others: readonly string[] };
+  readonly isOwnOnly: boolean;
 };
 
 type Round = Pick<ListedRound, 'bySender'> & { readonly journeys: JourneyQueue };
@@ -59,11 +62,13 @@ export class StoryJourneys {
     try {
       const round = await this.#roundOf(query);
       if (round === null) throw cannotReplay();
-      const requests = round.bySender.get(query.sender) ?? [];
-      const request = requests.find(({ id }) => id === (query.request ?? id));
+      const own = ownRequestsIn(round, query);
+      // Programs written for 0.9.0 expect the node's requests, whoever sent them.
+      const ofNode = query.isOwnOnly ? [] : (round.bySender.get(query.sender) ?? []);
+      const request = [...own, ...ofNode].find(({ id }) => id === (query.request ?? id));
       const journey = request && (await round.journeys.get(request, { isUrgent: false }));
       if (!journey) throw unknownRequest();
-      return { journey, requests };
+      return { journey, requests: own.length > 0 ? own : ofNode };
     } catch (error) {
       if (error instanceof ApiError || error instanceof StoreError) throw error;
       if (error instanceof QueueFull || error instanceof Cancelled) throw busy();
@@ -118,4 +123,12 @@ export class StoryJourneys {
       if (--line.count === 0) this.#replays.delete(id);
     }
   }
+}
+
+/** Those that the student is known to have sent, and then their node's that nobody else is known to have sent. */
+function ownRequestsIn({ bySender }: Round, { sender, known }: JourneyQuery): OperationRecord[] {
+  const [own, others] = [new Set(known.own), new Set(known.others)];
+  const sent = own.size === 0 ? [] : [...bySender.values()].flat().filter(({ id }) => own.has(id));
+  const unclaimed = bySender.get(sender)?.filter(({ id }) => !own.has(id) && !others.has(id)) ?? [];
+  return [...sent, ...unclaimed].slice(0, OWN_REQUESTS_MAX);
 }

@@ -132,7 +132,7 @@
           </GroupCard>
         {/if}
       {/each}
-      <Links {map} {cables} {size} markSize={0.9} {isTorn} controls={undefined} />
+      <Links {map} {cables} {size} markSize={0.9} {isTorn} isCrowded={isCompact} controls={undefined} />
       {#key stepId}<Hops paths={hopPathsOf(step, seats, layout)} {size} {isMoving} />{/key}
       <svg viewBox="0 0 {size.width} {size.height}" role="presentation">
         {#if isTorn}
@@ -210,7 +210,10 @@
     justify-content: center;
     height: 1.9em;
   }
+  /* A narrow screen needs two lines. */
   .rule.isCompact {
+    align-items: center;
+    height: 2.9em;
     font-size: 0.85em;
   }
   .field {

@@ -17,7 +17,7 @@
   {:else if rule.kind === 'state' && rule.state === 'in-doubt'}
     <Lock size="1em" aria-hidden="true" />
   {/if}
-  <b class="truncate">{badgeText(rule)}</b>
+  <b>{badgeText(rule)}</b>
 </div>
 
 <style>
@@ -31,7 +31,6 @@
     border-radius: 1em;
     background: var(--surface);
   }
-  /* The text stands outside the gauge, so that a narrow screen shortens it and does not wrap it. */
   .gauge {
     flex: none;
     min-width: 4em;

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { looksOf } from '#client/src/diagrams/journey/versions.ts';
 import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
 import { whyParts } from '#client/src/text/reasons/own-text.ts';
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
@@ -26,6 +27,16 @@ function follow(name: string, at: number) {
   return followRequests(round)[request.id];
 }
 
+/** The slow motion of one request of a random round. */
+function followDrawn(system: string, seed: number, id: string) {
+  const scenario = drawRound(system, seed);
+  const { header, entries, until } = scenario;
+  const request = playScenario(scenario, undefined, Infinity).world.operations.find((one) => one.id === id);
+  const text = textOf(record(header, entries, until, Infinity));
+  const round = { text, from: 0, until: { seq: entries.length, now: until }, requests: [request] };
+  return followRequests(round)[id];
+}
+
 test.each([
   ['riak-quorum', 12_000, /needs 2 of the key’s 3 replicas to store it\. Only 1 answered/],
   ['redis-wait', 12_000, /needs 1 of 1 replica to confirm it\. None answered\. WAIT returns 0/],
@@ -34,7 +45,11 @@ test.each([
   ['two-phase-lock', 14_000, /n\d has voted yes on another transaction, and is in doubt\. It holds the lock/],
   ['stale-colour-again', 14_000, /out of date\. It came from n\d, where a write .* was missing\.$/],
   ['mongodb-majority-read', 13_000, /has the newer write, but a majority read hides it/],
-  ['transfer-half-lost', 12_000, /The credit to “bob” is lost\. “alice” is \d+ in 6 copies\. “bob” is/],
+  [
+    'transfer-half-lost',
+    12_000,
+    /“alice” took effect, and lasts\. The credit to “bob” took effect, and is lost/,
+  ],
   ['couchdb-remove', 12_000, /kept side by side/],
   ['redis-restart', 12_000, /n2 is back\. A node has restarted without its data.*\n.*confirmed, and is lost/],
   [
@@ -67,16 +82,58 @@ test('a failed transfer is more telling than a correct read of a balance', () =>
 test.each([
   ['dynamo', 91, 'n3-6', /It gets red\..* n3 is no replica, but stands in for one/],
   ['primary-replica', 90, 'n5-4', /It is told no\..*“insufficient funds: alice has 15”/],
-  ['riak', 91, 'n1-15', /“alice” is 10 \| 60 in 3 copies\. The conflicting writes are kept side by side/],
+  ['riak', 91, 'n1-15', /“alice” took effect, but the copies do not show whether it lasts/],
   ['vector-clock', 120, 'n3-6', /took effect\. The conflicting writes are kept side by side\.$/],
   ['voldemort', 121, 'n5-3', /but only 2 succeeded”\n/],
-  ['etcd', 90, 'n5-7', /took effect\. Newer writes replace it on each copy/],
+  ['etcd', 90, 'n5-7', /took effect\. Later, newer writes replace it/],
+  ['quorum', 1031, 'n1-7', /is kept\. The debit .* lasts\. The credit to “bob” took effect, and lasts\.$/],
+  [
+    'box-office',
+    2057,
+    'n5-3',
+    /“carol” took effect, and is lost\. The credit to “bob” took effect, but the copies/,
+  ],
+  ['couchdb', 2027, 'n6-2', /Neither its debit nor its credit is on any copy/],
+  ['dynamo', 1009, 'n1-2', /counts as down if it has not answered lately.*\nn1 never got a value/],
+  ['dynamo', 1010, 'n5-5', /tried n4, n1, and n3 in turn\. n4 needs 3[^]*More than one attempt was stored/],
+  ['dynamodb', 1013, 'n6-10', /has to wait\. It must go through the leader, n4\./],
+  ['voldemort', 1049, 'n7-4', /A cut ended 7 s ago[^]*has to wait\. It must read .* Only 1 answered/],
+  ['quorum', 2030, 'n9-3', /has to wait\. It must read the key first/],
+  ['cassandra', 2015, 'n1-2', /Only 3 answered\. It counts itself/],
+  ['mongodb', 1007, 'n5-4', /n8 and n9 have no vote/],
+  ['mongodb', 1006, 'n4-15', /n7 is an arbiter/],
+  ['mongodb', 2007, 'n1-3', /never confirmed\..* It is stored on 6 nodes all the same/],
+  ['couchdb', 2028, 'n4-2', /The picture shows the copies before that/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
-  const scenario = drawRound(system, seed);
-  const { header, entries, until } = scenario;
-  const request = playScenario(scenario, undefined, Infinity).world.operations.find((one) => one.id === id);
-  const text = textOf(record(header, entries, until, Infinity));
-  const round = { text, from: 0, until: { seq: entries.length, now: until }, requests: [request] };
-  const steps = stepTextsOf(followRequests(round)[id]);
+  const steps = stepTextsOf(followDrawn(system, seed, id));
   expect(steps.map((step) => `${step.text} ${step.detail}`).join('\n')).toMatch(expected);
+});
+
+test.each([
+  [
+    'an equal sibling is another write',
+    'dynamo',
+    1010,
+    'n5-5',
+    2,
+    'n2',
+    'red,blue,another write,red,another write',
+  ],
+  ['an equal value that is written later is not the rival’s', 'riak', 3018, 'n6-2', 4, 'n6', 'a later write'],
+  ['a write of the value that is there is shown', 'two-phase-commit', 3045, 'n3-4', 1, 'n1', 'blue'],
+  ['a value that comes back is a later write', 'redis-cluster', 1022, 'n6-3', 3, 'n2', 'a later write'],
+  ['a replica has the write, whatever its label', 'outbox', 2055, 'n6-6', 1, 'n2', 'red'],
+])('in the picture, %s', (_, system, seed, id, step, node, expected) => {
+  const journey = followDrawn(system, seed, id);
+  const looks = looksOf(journey)[journey.steps[step].nodes[node].copy];
+  expect(looks.map(({ text }) => text).join()).toBe(expected);
+});
+
+test('a message that is resent before the picture is not drawn as stopped', () => {
+  const { hops } = followDrawn('vector-clock', 1036, 'n6-7').steps[1];
+  expect(hops.filter(({ isStopped }) => isStopped).map(({ to }) => to)).toEqual(['n2', 'n6']);
+});
+
+test('a write from half a minute later is no rival', () => {
+  expect(followDrawn('zookeeper', 1003, 'n1-1').requests.rival).toBeNull();
 });

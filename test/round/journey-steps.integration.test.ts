@@ -67,7 +67,7 @@ test('a failed write is not credited with an equal value that another student wr
   await write(owner, 'gold', 30_000);
   const { text, holders } = await healAndFollow(failed);
   expect(text).toMatch(/gets an error[^]*Other writes have arrived meanwhile/);
-  expect(text).toContain('The same value in the picture comes from another write.');
+  expect(text).toContain('Some copies have the same value, but from another write.');
   expect(holders.flat()).toEqual([]);
 });
 

@@ -58,13 +58,6 @@ export function fatesOf(simulation: Simulation): Fates {
   return cache.fates;
 }
 
-/** What has become of a write on one of the keys that it changes, apart from rollbacks. Undefined if that is not known. */
-export function fateOnKey(simulation: Simulation, id: string, key: string): Fate | undefined {
-  fatesOf(simulation);
-  const entries = caches.get(simulation)?.keys.get(key)?.entries;
-  return entries?.find(({ operation }) => operation.id === id)?.fate;
-}
-
 function areSame(a: Fates, b: Fates): boolean {
   return (
     a.size === b.size &&

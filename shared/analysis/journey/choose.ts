@@ -6,6 +6,7 @@ import { valuesOf } from '../../describe/values.ts';
 import type { World } from '../../engine/api.ts';
 import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import type { Fates } from '../fates/model.ts';
+import type { Takeover } from './route.ts';
 
 /* Which requests are worth following. This only ranks them: what a journey claims comes from its replay. */
 
@@ -16,6 +17,8 @@ export const WAIT_MS = 1000;
 const REACTION_MS = 3000;
 /** A wait of this length does as much harm as an error. Virtual milliseconds. */
 const LONG_WAIT_MS = 10_000;
+/** A write from another group shows a contrast only if it is this close to the request. Virtual milliseconds. */
+const CONTRAST_MS = 10_000;
 
 const STORING_KINDS: readonly OperationRecord['kind'][] = [
   'write',
@@ -41,6 +44,10 @@ export function hasWaited({ invoked, returned }: OperationRecord): boolean {
 
 export function wasHeldUp(request: OperationRecord): boolean {
   return !isServed(request) || hasWaited(request);
+}
+
+function isStuck(request: OperationRecord): boolean {
+  return !isServed(request) || (request.returned ?? Infinity) - request.invoked > REACTION_MS;
 }
 
 export function isConfirmedWrite(request: OperationRecord): boolean {
@@ -149,7 +156,7 @@ function clarityOf(
   kind: Interest,
   { fates, groupOf, writes, healedAt, isOnHarmedKey, isInHarmedGroup }: Setting,
 ): number {
-  const { id, node, value, invoked, returned } = request;
+  const { id, node, value, invoked } = request;
   const confirmed = writes.filter(isConfirmedWrite);
   const winner = confirmed.find((one) => one.id === fates.get(id)?.cause);
   const meanwhile = confirmed.filter(
@@ -158,7 +165,6 @@ function clarityOf(
   const isContested = (winner === undefined ? meanwhile : [winner]).some(
     (one) => groupOf.get(one.node) !== groupOf.get(node) && !equal(one.value, value),
   );
-  const isStuck = !isServed(request) || (returned ?? Infinity) - invoked > REACTION_MS;
   // A write of the value that is already there changes no picture, and one of the final value seems to have won.
   const write = (kind === 'outdated' ? missedWriteOf(request, writes) : undefined) ?? request;
   const previous = confirmed.findLast(
@@ -168,7 +174,7 @@ function clarityOf(
   const hadTimeToSpread = invoked - (write.returned ?? 0) >= WAIT_MS / 2;
   const mostImportantFirst = [
     invoked + REACTION_MS < (healedAt ?? Infinity),
-    kind === 'unserved' ? isStuck : !hasWaited(request),
+    kind === 'unserved' ? isStuck(request) : !hasWaited(request),
     kind !== 'unserved' || isOnHarmedKey,
     kind !== 'unserved' || isInHarmedGroup,
     kind !== 'outdated' || hadTimeToSpread,
@@ -228,11 +234,12 @@ export function rivalOf(
     readonly fates: Fates;
     readonly since: number;
     readonly fault: FaultSpan;
+    readonly takeovers: readonly Takeover[];
     /** For a stale read: the ID of the write that it missed. */
     readonly missed: string | undefined;
   },
 ): OperationRecord | null {
-  const { world, groupOf, fates, since, fault, missed } = context;
+  const { world, groupOf, fates, since, fault, takeovers, missed } = context;
   const others = world.operations.filter(
     (one) =>
       (touches(one, own.key) || touches(one, own.to ?? own.key)) && one !== own && one.invoked >= since,
@@ -240,7 +247,14 @@ export function rivalOf(
   const writes = others.filter((one) => isConfirmedWrite(one) && one.key === own.key);
   const { fate, cause } = fates.get(own.id) ?? {};
   const winner = others.find(({ id }) => id === cause);
-  if (winner !== undefined && (fate === 'lost' || fate === 'conflicting')) return winner;
+  const isNeighbour = ({ node }: OperationRecord): boolean => groupOf.get(node) === groupOf.get(own.node);
+  const isInFault = ({ invoked }: OperationRecord): boolean => invoked >= fault.from && invoked < fault.until;
+  if (winner !== undefined && fate === 'lost') return winner;
+  if (winner !== undefined && fate === 'conflicting') {
+    // Of several siblings, one from across the fault shows best how the conflict arose.
+    const siblings = [winner, ...writes.filter(({ id }) => fates.get(id)?.fate === 'conflicting')];
+    return siblings.find((one) => !isNeighbour(one) && isInFault(one)) ?? winner;
+  }
   const loser = writes.find(({ id }) => fates.get(id)?.cause === own.id && fates.get(id)?.fate === 'lost');
   if (loser !== undefined) return loser;
   if (missed !== undefined) return others.find(({ id }) => id === missed) ?? null;
@@ -248,15 +262,26 @@ export function rivalOf(
   if (own.class === 'fail' && isServed(own))
     return writes.findLast(({ invoked }) => invoked <= own.invoked) ?? null;
 
-  const isNeighbour = ({ node }: OperationRecord): boolean => groupOf.get(node) === groupOf.get(own.node);
+  // After a takeover, any later write shows that the system has recovered.
+  const isTakenOver = wasHeldUp(own) && takeovers.some(({ at }) => at > own.invoked && at < fault.until);
+  // Otherwise a read competes with no write, and a request that was only slow needs no contrast.
+  if (!isTakenOver && (!isWrite(own) || (wasHeldUp(own) && !isStuck(own)))) return null;
   const distanceOf = ({ invoked }: OperationRecord): number => Math.abs(invoked - own.invoked);
   const candidates = writes
     .filter((one) => !hasWaited(one) && !equal(one.value, own.value))
-    .filter(({ invoked }) => invoked >= fault.from && invoked < fault.until)
+    .filter(isInFault)
     .sort((a, b) => distanceOf(a) - distanceOf(b));
   // If the same group succeeds later in the fault, the system has found a way around it.
-  const retry = candidates.find((one) => isNeighbour(one) && one.invoked > own.invoked);
-  return (wasHeldUp(own) ? retry : undefined) ?? candidates.find((one) => !isNeighbour(one)) ?? null;
+  const retry = candidates.find(
+    (one) =>
+      isNeighbour(one) &&
+      one.invoked > own.invoked &&
+      (one.node !== own.node || one.invoked > (own.returned ?? Infinity)),
+  );
+  const isNear = ({ invoked }: OperationRecord): boolean =>
+    invoked >= own.invoked - CONTRAST_MS && invoked <= (own.returned ?? Infinity) + CONTRAST_MS;
+  const contrast = candidates.find((one) => !isNeighbour(one) && (isTakenOver || isNear(one)));
+  return (wasHeldUp(own) ? retry : undefined) ?? contrast ?? null;
 }
 
 export function groupsByNode({ groups }: World): Map<NodeId, string> {

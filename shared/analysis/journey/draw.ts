@@ -1,17 +1,18 @@
-import { canonical } from '../../base/json.ts';
+import { canonical, equal } from '../../base/json.ts';
 import { memoizeEach } from '../../base/memoize.ts';
-import type { Table } from '../../base/table.ts';
+import { lookUp, type Table } from '../../base/table.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { hubsIn, type Hubs } from '../hubs.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
-import { isConfirmedWrite, showsWrite, WAIT_MS } from './choose.ts';
+import { isConfirmedWrite, showsWrite, storesItsValue, WAIT_MS } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import { regionsOf } from './key-owner.ts';
+import type { KeyProbe } from './key-probe.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
 import { observationsByKey, type Observations, type SentMessage } from './observations.ts';
 import { SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
-import { isUnchangedBy, recognise } from './write-trail.ts';
+import { isRewritten, isUnchangedBy, locate, mayHaveBrought, recognise } from './write-trail.ts';
 
 /* Turns the planned steps into pictures: which nodes are shown, what each holds, and which messages travel. */
 
@@ -54,7 +55,7 @@ export function drawJourney(
   const { own, rival, probe } = observed;
   const { hubs, sample } = layout;
   const shown = new Set([...sample, ...(hubs?.nodes ?? []), ...involvedNodes(observed, planned)]);
-  const versions = new VersionTable(observed);
+  const versions = new VersionTable(observed, planned[0]?.shownAt ?? own.invoked);
   const steps = planned.map((step, index) => ({
     ...drawStep(observed, step, shown, versions),
     ...(hasOtherWrites(observed, planned[index - 1]?.shownAt ?? Infinity, step.shownAt) && {
@@ -72,17 +73,27 @@ export function drawJourney(
     hubs,
     owners: probe.holders,
     ...(regions !== undefined && { regions }),
+    ...membershipOf(probe, hubs === null ? groups.flatMap(({ nodes }) => nodes) : []),
     otherWritesFrom: firstOtherWriteAt(observed, steps[0]?.at ?? own.invoked),
     versions: versions.all,
     steps,
   };
 }
 
+/** The members whose vote and copy do not go together. */
+function membershipOf(probe: KeyProbe, shown: readonly NodeId[]): Pick<Journey, 'nonVoters' | 'arbiters'> {
+  const voters = probe.hasSingleLeader && probe.system.family === 'majority' ? probe.initialVoters : null;
+  if (voters === null) return {};
+  const nonVoters = shown.filter((node) => probe.nodes.includes(node) && !voters.includes(node));
+  const arbiters = shown.filter((node) => voters.includes(node) && probe.status(node).role === 'arbiter');
+  return { ...(nonVoters.length > 0 && { nonVoters }), ...(arbiters.length > 0 && { arbiters }) };
+}
+
 function hasOtherWrites(observed: Observations, after: number, until: number): boolean {
   return observationsByKey(observed)
     .flatMap(({ writes }) => writes)
     .filter((write) => write !== observed.own && write !== observed.rival && isConfirmedWrite(write))
-    .some(({ invoked, returned }) => invoked > after && (returned ?? Infinity) <= until);
+    .some(({ returned }) => (returned ?? Infinity) > after && (returned ?? Infinity) <= until);
 }
 
 /** A write that got no confirmation may arrive at any time. */
@@ -166,15 +177,23 @@ function hopsOf(messages: readonly SentMessage[]): Hop[] {
   return [...hops.values()];
 }
 
+/** Whether a write can be told from its siblings. */
+function isLocatable(write: OperationRecord): boolean {
+  return storesItsValue(write) || write.kind === 'transfer';
+}
+
 /** Lists each version once. */
 class VersionTable {
   readonly all: Version[] = [];
   readonly #indexes = new Map<string, number>();
   readonly #recognise = memoizeEach((write: OperationRecord) => recognise(this.#observed, write));
+  readonly #locate = memoizeEach((write: OperationRecord) => locate(this.#observed, write));
   readonly #observed: Observations;
+  readonly #startAt: number;
   readonly #followed: readonly OperationRecord[];
 
-  constructor(observed: Observations) {
+  constructor(observed: Observations, startAt: number) {
+    this.#startAt = startAt;
     this.#observed = observed;
     this.#followed = [observed.own, observed.rival].filter(
       (one): one is OperationRecord => one !== null && isWrite(one),
@@ -183,11 +202,36 @@ class VersionTable {
 
   ofCopy(change: Change, shownAt: number): number {
     const held = this.#followed.filter((write) => this.isFrom(write, change, shownAt));
-    return this.#indexOf(change.after.values ?? [], change.after.timestamp, held);
+    const { after } = change;
+    const values = after.values ?? [];
+    // A single value may be the result of a write, such as a stock after a sale.
+    const followed = values.map((_, index) =>
+      held.find((write) => values.length === 1 || (isLocatable(write) && this.#locate(write)(after)[index])),
+    );
+    // Only a write that was sent again can be several of the siblings.
+    const distinct = followed.map((write, index) => {
+      const attempts = lookUp(this.#observed.trace.routes, write?.id ?? '')?.attempts.length ?? 0;
+      return attempts > 1 || followed.indexOf(write) === index ? write : undefined;
+    });
+    return this.#indexOf(values, distinct, after.timestamp, this.#isNewerThanStart(change));
+  }
+
+  /** Whether a copy's values were on no node at some time since the start, so that an equal earlier version is another. */
+  #isNewerThanStart(change: Change): boolean {
+    if (change.at <= this.#startAt || change.transfer === 'rollback') return false;
+    const holders = new Set<NodeId>();
+    for (const one of this.#observed.changes) {
+      if (one.at > this.#startAt && holders.size === 0) return true;
+      if (one === change) break;
+      if (equal(one.after.values, change.after.values)) holders.add(one.node);
+      else holders.delete(one.node);
+    }
+    return false;
   }
 
   /** Once a node has lost a write, the same value there comes from another one, unless a retry has just been confirmed. */
   isFrom(write: OperationRecord, change: Change, shownAt: number): boolean {
+    if (isRewritten(this.#observed, write, change, shownAt)) return false;
     if (isUnchangedBy(this.#observed, write, change, shownAt)) return true;
     const { at, node, after } = change;
     const holds = this.#recognise(write);
@@ -198,32 +242,42 @@ class VersionTable {
       (one) => one.node === node && one.at >= since && one.at < at,
     );
     const arrival = earlier.findIndex((one) => holds(one.after));
-    return arrival === -1 || earlier.slice(arrival).every((one) => holds(one.after));
+    const held = [...(arrival === -1 ? [] : earlier.slice(arrival)), change];
+    const isSibling = (after.values?.length ?? 0) > 1;
+    const arrivals = isSibling ? held : held.slice(0, 1);
+    return (
+      held.every((one) => holds(one.after)) &&
+      arrivals.some((one) => mayHaveBrought(this.#observed, write, one))
+    );
   }
 
   ofValues(values: readonly StoredValue[]): number {
-    return this.#indexOf(values, undefined, []);
+    return this.#indexOf(
+      values,
+      values.map(() => undefined),
+    );
   }
 
   /** A hint has no version, so only its value can tell whose it is. */
   ofHint({ at, after }: Change): number {
-    const held = this.#followed.filter((write) => at >= write.invoked && showsWrite(after.hint, write));
-    return this.#indexOf(after.hint ?? [], undefined, held);
+    const values = after.hint ?? [];
+    const followed = values.map((value) =>
+      this.#followed.find((write) => at >= write.invoked && showsWrite([value], write)),
+    );
+    return this.#indexOf(values, followed);
   }
 
-  /** `held`: the followed writes that the values contain. */
+  /** `followed`: for each value, the followed write that it comes from. */
   #indexOf(
     values: readonly StoredValue[],
-    timestamp: number | undefined,
-    held: readonly OperationRecord[],
+    followed: readonly (OperationRecord | undefined)[],
+    timestamp?: number,
+    isNewer = false,
   ): number {
-    const id = canonical([values, timestamp ?? null, held.map((write) => write.id)]);
+    const writers = followed.map((write) => write?.id ?? null);
+    const id = canonical([values, timestamp ?? null, writers, isNewer && writers.includes(null)]);
     const known = this.#indexes.get(id);
     if (known !== undefined) return known;
-    // A single value may be the result of a write, such as a stock after a sale.
-    const followed = values.map((value) =>
-      held.find((write) => values.length === 1 || showsWrite([value], write)),
-    );
     const authors = values.map((value, index) => {
       const [only, ...others] = this.#observed.writes.filter(
         (write) => write.value !== null && write.value === value,

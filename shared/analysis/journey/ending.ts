@@ -11,6 +11,7 @@ import { arrivalsOf, hintsFor, isSurelyFrom, receiversOf, recognise, removalsOf 
 /** The changes by which a write took effect, if no node had stored it by the time of its error, not even as a hint. */
 export function lateArrivalsOf(observed: Observations): Change[] {
   const { own, fate } = observed;
+  if (observed.halves.length > 0) return [];
   if (fate !== 'kept' || isConfirmedWrite(own) || hintsFor(observed, own).length > 0) return [];
   const arrivals = arrivalsOf(observed, own);
   return (arrivals[0]?.at ?? 0) >= (own.returned ?? Infinity) + WAIT_MS ? arrivals : [];
@@ -18,16 +19,24 @@ export function lateArrivalsOf(observed: Observations): Change[] {
 
 /** When the copies first show how a write ended. Later writes would hide it, so this is as early as it can be. */
 export function settledAt(observed: Observations, late: readonly Change[]): number {
-  const { own, fate, end } = observed;
+  const { own, fate, halves, end } = observed;
   if (fate === 'conflicting' || own.returned === null) return end;
   if (fate === 'lost') return Math.max(...lossesOf(observed).map((key) => removalsOf(key).at(-1)?.at ?? end));
+  if (halves.length > 0)
+    return Math.max(
+      ...halves.map(({ outcome, losses, storedAt = 0 }) =>
+        outcome === 'lost' ? (losses.at(-1)?.at ?? 0) : storedAt,
+      ),
+    );
   const firstArrival = fate === 'kept' ? arrivalsOf(observed, own)[0] : undefined;
   return (late.at(-1) ?? firstArrival)?.at ?? 0;
 }
 
 /** The observations of the keys on which the write is lost. */
 function lossesOf(observed: Observations): Observations[] {
-  const lost = observationsByKey(observed).filter(({ probe }) => observed.lostOn.includes(probe.key));
+  const lost = observationsByKey(observed).filter(({ probe }) =>
+    observed.halves.some(({ key, outcome }) => key === probe.key && outcome === 'lost'),
+  );
   return lost.length > 0 ? lost : [observed];
 }
 
@@ -78,6 +87,7 @@ function unconfirmedEnding(observed: Observations, at: number): Ending {
 /** A node that already has a write's value may store it without any visible change. */
 function mayHaveBeenStored(observed: Observations): boolean {
   const { own, changes, messages } = observed;
+  if (hasReachedNoCopy(observed)) return false;
   const holdsOwn = recognise(observed, own);
   const later = changes.filter(({ at }) => at >= own.invoked);
   if (later.some(({ after }) => holdsOwn(after) || showsWrite(after.hint, own))) return true;
@@ -89,6 +99,25 @@ function mayHaveBeenStored(observed: Observations): boolean {
     ...later.filter(({ at }) => at <= until).map(({ node, after }) => [node, after] as const),
   ];
   return holdings.some(([node, { values }]) => reached.includes(node) && showsWrite(values, own));
+}
+
+/** Whether a request's node has no copy, and every message that left it for the request was stopped for good. */
+function hasReachedNoCopy({ own, writes, changes, messages }: Observations): boolean {
+  const sent = messages.get(own.id) ?? [];
+  const isStopped = sent.length > 0 && sent.every((one) => one.isStopped && one.isResent !== true);
+  const hasCopy = changes.some(
+    ({ node, after }) => node === own.node && (after.values ?? after.hint) !== null,
+  );
+  // The messages of two such requests from one client cannot be told apart.
+  const hasTwin = writes.some(
+    ({ id, node, value, invoked, returned }) =>
+      id !== own.id &&
+      node === own.node &&
+      value === own.value &&
+      invoked <= (own.returned ?? Infinity) &&
+      (returned ?? Infinity) >= own.invoked,
+  );
+  return isStopped && !hasCopy && !hasTwin;
 }
 
 /** The change by which a node lost the followed write again. */
@@ -113,16 +142,16 @@ function holdingsAt({ changes }: Observations, at: number): Map<NodeId, Holding>
 }
 
 function lostEnding(observed: Observations): Ending {
-  const { own, rival, lostOn: keys } = observed;
+  const { own, rival } = observed;
   const [lost = observed] = lossesOf(observed);
   if (removalsOf(lost).some(({ transfer }) => transfer === 'rollback'))
-    return { kind: 'lost', rule: 'rollback', keys };
+    return { kind: 'lost', rule: 'rollback' };
   const timestampOf = (write: OperationRecord): number | undefined =>
     write.result?.timestamp ?? arrivalsOf(lost, write)[0]?.after.timestamp;
   const timestamps = { own: timestampOf(own) ?? Infinity, rival: (rival && timestampOf(rival)) ?? -Infinity };
   return timestamps.own < timestamps.rival
-    ? { kind: 'lost', rule: 'timestamp', keys, timestamps }
-    : { kind: 'lost', rule: 'other', keys, ...overwritingOf(lost) };
+    ? { kind: 'lost', rule: 'timestamp', timestamps }
+    : { kind: 'lost', rule: 'other', ...overwritingOf(lost) };
 }
 
 function overwritingOf(observed: Observations): { overwrittenOn?: NodeId[]; isByOlder?: true } {

@@ -1,9 +1,10 @@
 import { failInvariant } from '../../base/assert.ts';
-import type { Table } from '../../base/table.ts';
+import { lookUp, type Table } from '../../base/table.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
 import { recordingOf, type RecordedRound } from '../control/script.ts';
-import { fateOnKey, fatesOf } from '../fates/fates.ts';
-import { groupsByNode, rivalOf, touches } from './choose.ts';
+import { fatesOf } from '../fates/fates.ts';
+import type { Fate } from '../fates/model.ts';
+import { groupsByNode, isConfirmedWrite, rivalOf, touches } from './choose.ts';
 import { drawJourney, layoutOf } from './draw.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
@@ -11,6 +12,7 @@ import { faultSpanAt, type Observations } from './observations.ts';
 import { keysOf, RoundObserver } from './observe-round.ts';
 import { planSteps } from './plan-steps.ts';
 import { judgeReads, type JudgedRead } from './read-verdicts.ts';
+import { followHalf } from './transfer-halves.ts';
 
 export type RequestToFollow = Pick<OperationRecord, 'id' | 'key' | 'to'>;
 
@@ -57,20 +59,26 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
       if (own === undefined || !keysOf(own).every((key) => observer.keys.has(key))) continue;
       const { key, to = key } = own;
       const { verdict, missed } = isWrite(own) ? NOT_A_READ : judgeOf(key)(own);
+      const destination = to === key ? null : observe(to);
+      const judged = fates.get(id)?.fate ?? null;
+      const isTransfer = own.kind === 'transfer' && destination !== null && judged !== 'not-applied';
+      const halves = isTransfer
+        ? [observe(key), destination].map((one) => followHalf(one, own, lookUp(trace.routes, id)))
+        : [];
+      const lost = halves.filter(({ outcome }) => outcome === 'lost');
+      const fate = isTransfer ? transferFate(own, judged, lost.length > 0) : judged;
+      const fault = faultSpanAt(networks, own.invoked);
       const observations: Observations = {
         ...observe(key),
-        destination: to === key ? null : observe(to),
-        lostOn: [...new Set([key, to])].filter((changed) => fateOnKey(simulation, id, changed) === 'lost'),
+        destination,
+        halves,
         own,
-        rival: rivalOf(own, {
-          world,
-          groupOf,
-          fates,
-          since,
-          fault: faultSpanAt(networks, own.invoked),
-          missed,
-        }),
-        fate: fates.get(id)?.fate ?? null,
+        rival:
+          lost.find(({ replacedBy }) => (replacedBy?.invoked ?? -1) >= since)?.replacedBy ??
+          (lost.length > 0 || fate !== judged
+            ? null
+            : rivalOf(own, { world, groupOf, fates, since, fault, takeovers: trace.takeovers, missed })),
+        fate,
         verdict,
         trace,
         networks,
@@ -81,6 +89,12 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
     }
     return journeys;
   };
+}
+
+/** The round's totals show that some transfer is lost, but only its own balances show which. */
+function transferFate(transfer: OperationRecord, judged: Fate | null, hasLostHalf: boolean): Fate | null {
+  if (hasLostHalf && isConfirmedWrite(transfer)) return 'lost';
+  return judged === 'lost' ? 'unknown' : judged;
 }
 
 function oncePerKey<T>(compute: (key: string) => T): (key: string) => T {

@@ -43,7 +43,8 @@ export class MessageLog {
       world.isCut(from, to, body.kind === 'message' ? 'replicas' : 'clients') || !isRunning(world, to);
     const isFailedConnection = isStopped && body.kind === 'request';
     if ((role === 'background' && !isFailedConnection) || isForAnother(label, request)) return;
-    const isAnswer = role === 'ack' || body.kind === 'reply' || isFinding(label);
+    const isDigest = label.word === 'digest' && role !== 'query';
+    const isAnswer = role === 'ack' || body.kind === 'reply' || isFinding(label) || isDigest;
     const kind = role === 'refusal' ? role : isAnswer ? 'answer' : 'data';
     const entry: Entry = { at: sentAt, arrivesAt: flight.at, from, to, kind, isStopped };
     entries.push(entry);

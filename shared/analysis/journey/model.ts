@@ -79,11 +79,10 @@ export type Ending =
   | { readonly kind: 'undone'; readonly by: 'rollback' | 'overwrite'; readonly holders: readonly NodeId[] }
   /** It is in conflict, and some copy holds it beside its rival. */
   | { readonly kind: 'siblings' }
-  /** `rule`: what decided against it. `keys`: those on which it is lost, if that is known. */
+  /** `rule`: what decided against it. */
   | {
       readonly kind: 'lost';
       readonly rule: 'rollback' | 'other';
-      readonly keys: readonly string[];
       /** The nodes that stored it, if other writes overwrote it on all of them. */
       readonly overwrittenOn?: readonly NodeId[];
       /** The rival, which was sent first, arrived later and overwrote it. */
@@ -92,16 +91,27 @@ export type Ending =
   | {
       readonly kind: 'lost';
       readonly rule: 'timestamp';
-      readonly keys: readonly string[];
       readonly timestamps: Readonly<Record<Role, number>>;
     };
+
+/**
+ * What became of a transfer's debit or credit by the end of the round. It is `kept` in every copy's balance, in some of
+ * them (`partial`), or `lost` from all. `stored`: it took effect, and no more can be told. `unseen`: no copy ever had it.
+ */
+export type Half = {
+  readonly key: string;
+  readonly outcome: 'kept' | 'partial' | 'lost' | 'stored' | 'unseen' | 'unknown';
+};
+
+/** A fault that has ended, and how long ago. `nodes`: those that were down; empty for a cut. */
+export type PastFault = { readonly nodes: readonly NodeId[]; readonly agoMs: number };
 
 /** How a request got past a node that its message did not reach: by turning to `next`, which may be the same node again. */
 export type Detour = { readonly silent: NodeId; readonly next: NodeId };
 
 export type StepEvent =
-  /** The cluster before the request. */
-  | { readonly kind: 'start' }
+  /** The cluster before the request. `past`: the faults whose effects the request may still have met. */
+  | { readonly kind: 'start'; readonly past?: readonly PastFault[] }
   /** The network or a node fails after the request was sent. `reason`: what holds the request up from then on. */
   | { readonly kind: 'fault'; readonly reason?: Reason }
   /** `promotion`: a replica makes itself the leader, in a system that may do so without an election. */
@@ -117,6 +127,8 @@ export type StepEvent =
       readonly isUnderWay?: true;
       /** It has sent nothing, and its client is still waiting for an earlier request. */
       readonly isBehindAnother?: true;
+      /** The nodes to which its client handed it in turn, if there were several. */
+      readonly attempts?: readonly NodeId[];
     }
   /** A request that had to wait is answered. `isRetried`: it is confirmed although a first attempt was rolled back. */
   | {
@@ -125,6 +137,7 @@ export type StepEvent =
       readonly missedNewLeader: boolean;
       readonly isRetried: boolean;
       readonly detour?: Detour;
+      readonly attempts?: readonly NodeId[];
       /** What held it up longest, if it was served in the end. */
       readonly obstacle?: Reason;
       /** It failed after a repair, since which none of its messages was sent. */
@@ -151,6 +164,8 @@ export type StepEvent =
   | {
       readonly kind: 'ending';
       readonly ending: Ending;
+      /** Only for a transfer that may have changed something: its debit and its credit. */
+      readonly halves?: readonly Half[];
       readonly reason?: Reason;
       readonly isNotResent?: true;
     };
@@ -186,6 +201,10 @@ export type Journey = {
   readonly owners: readonly NodeId[] | null;
   /** Where each region replicates the key by itself: the replicas in each. */
   readonly regions?: readonly (readonly NodeId[])[];
+  /** Where some members have no vote: those among the nodes shown. */
+  readonly nonVoters?: readonly NodeId[];
+  /** The members that vote, but store nothing. */
+  readonly arbiters?: readonly NodeId[];
   /** From when a write other than the two requests may show in the copies; null if there is none. */
   readonly otherWritesFrom: number | null;
   readonly versions: readonly Version[];

@@ -3,7 +3,7 @@ import type { Fate } from '../fates/model.ts';
 import type { FaultSpan } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import type { KeyProbe } from './key-probe.ts';
-import type { Hop, JourneyStep, ReadVerdict, Stall } from './model.ts';
+import type { Half, Hop, JourneyStep, ReadVerdict, Stall } from './model.ts';
 import type { Trace } from './route.ts';
 
 /* What a replay has observed of one request, its key and the network. Times are virtual milliseconds. */
@@ -25,6 +25,16 @@ export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut'> & {
   readonly down: readonly NodeId[];
 };
 
+/** What an account's copies prove about a transfer's debit or credit. */
+export type HalfTrail = Half & {
+  /** When a copy first had it, in virtual milliseconds. */
+  readonly storedAt: number | undefined;
+  /** The changes by which copies went from a balance with it to one without. */
+  readonly losses: readonly Change[];
+  /** The transfer that wrote the balance to which it gave way last, if that is certain. */
+  readonly replacedBy: OperationRecord | undefined;
+};
+
 export type Observations = {
   readonly own: OperationRecord;
   readonly rival: OperationRecord | null;
@@ -41,8 +51,8 @@ export type Observations = {
   /** By request ID. */
   readonly messages: ReadonlyMap<string, readonly SentMessage[]>;
   readonly end: number;
-  /** The keys on which a lost write is lost, if that is known. */
-  readonly lostOn: readonly string[];
+  /** A transfer's debit and credit. Empty for other requests, and for a transfer that changed nothing. */
+  readonly halves: readonly HalfTrail[];
   /** The key that a transfer goes to. */
   readonly destination: Pick<Observations, 'probe' | 'writes' | 'changes'> | null;
 };

@@ -17,6 +17,8 @@ import { RequestTracer } from './request-tracer.ts';
 
 /** How closely a change of a copy is dated. */
 const LOOK_EVERY_MS = 50;
+/** A larger cluster has too many requests to look before each. */
+const EXACT_NODES_MAX = 12;
 /** Long enough for the slowest system to catch up after the last command. */
 const TAIL_MS = 120_000;
 
@@ -89,6 +91,9 @@ export class RoundObserver {
     const steps = stepsOf(round).filter(({ seq, at }) => seq > this.#seq && at <= end);
     const commandTimes = new Set(steps.filter((step) => !isRequest(step)).map(({ at }) => at));
     const times = new Set([...commandTimes, end]);
+    // What a request finds must not be dated after it.
+    if (simulation.world.nodes.length <= EXACT_NODES_MAX)
+      for (const { at } of steps.filter(isRequest)) times.add(at - 1);
     for (; this.#nextLookAt <= end; this.#nextLookAt += LOOK_EVERY_MS) times.add(this.#nextLookAt);
     const sample = (): void => {
       this.copies.look();

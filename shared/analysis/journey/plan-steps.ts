@@ -1,8 +1,8 @@
 import { lookUp } from '../../base/table.ts';
-import { hasWaited, isServed } from './choose.ts';
+import { hasWaited, isServed, wasHeldUp } from './choose.ts';
 import type { Change } from './copy-history.ts';
 import { endingOf, lateArrivalsOf, settledAt } from './ending.ts';
-import { STEPS_MAX, type StepEvent } from './model.ts';
+import { STEPS_MAX, type PastFault, type StepEvent } from './model.ts';
 import { isWorse, networkChanges, type Observations } from './observations.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
 import { recoveryStep } from './steps/recovery-step.ts';
@@ -24,8 +24,11 @@ import { hintsFor, LOOK_DELAY_MS } from './write-trail.ts';
 /** If there are too many steps, these are left out, in this order. */
 const OPTIONAL_STEPS: readonly StepEvent['kind'][] = ['fault', 'answer', 'hints'];
 
+/** Connections and clients may take this long to recover from a fault. */
+const AFTERMATH_MS = 60_000;
+
 export function planSteps(all: Observations): PlannedStep[] {
-  const { own, trace } = all;
+  const { own, halves, trace } = all;
   const { obstacle, lastObstacle } = lookUp(trace.routes, own.id) ?? {};
   // A request that dies with its node has competed with none.
   const observed = obstacle?.kind === 'down' && own.class === 'fail' ? { ...all, rival: null } : all;
@@ -41,6 +44,7 @@ export function planSteps(all: Observations): PlannedStep[] {
   const ending: StepEvent = {
     kind: 'ending',
     ending: endingOf(observed, late, at),
+    ...(halves.length > 0 && { halves: halves.map(({ key, outcome }) => ({ key, outcome })) }),
     ...(own.returned === null && lastObstacle && { reason: lastObstacle }),
     ...(own.returned === null && isNotResent(observed, own) && { isNotResent: true }),
   };
@@ -83,12 +87,29 @@ function middleSteps(observed: Observations, late: readonly Change[]): PlannedSt
   return [...requests, ...surroundings].filter(({ at }) => at <= until).sort((a, b) => a.at - b.at);
 }
 
-function startStep({ own, networks }: Observations, steps: readonly PlannedStep[]): PlannedStep {
+function startStep(observed: Observations, steps: readonly PlannedStep[]): PlannedStep {
+  const { own, fate, verdict, networks } = observed;
   const justBefore = Math.min(own.invoked, ...steps.map(({ at, beginsAt = at }) => beginsAt)) - 1;
   // Just before a takeover, the old leader may have stepped down already.
   const faultAt = networks.findLast(({ at }) => at <= justBefore)?.at ?? justBefore;
   const at = steps[0]?.event.kind === 'takeover' ? faultAt : justBefore;
-  return { event: { kind: 'start' }, at, shownAt: at, messages: [] };
+  const isHarmed = wasHeldUp(own) || verdict === 'stale' || fate === 'lost' || fate === 'conflicting';
+  const past = isHarmed ? pastFaults(observed, at) : [];
+  return { event: { kind: 'start', ...(past.length > 0 && { past }) }, at, shownAt: at, messages: [] };
+}
+
+/** The last cut and the last crash that ended shortly before a moment. */
+function pastFaults(observed: Observations, at: number): PastFault[] {
+  const recent = networkChanges(observed).filter(
+    ({ after }) => after.at <= at && after.at > at - AFTERMATH_MS,
+  );
+  const heal = recent.findLast(({ before, after }) => before.isCut && !after.isCut);
+  const restarts = recent.map(({ before, after }) => ({
+    nodes: before.down.filter((node) => !after.down.includes(node)),
+    agoMs: at - after.at,
+  }));
+  const restart = restarts.findLast(({ nodes }) => nodes.length > 0);
+  return [...(heal ? [{ nodes: [], agoMs: at - heal.after.at }] : []), ...(restart ? [restart] : [])];
 }
 
 function shortened(steps: readonly PlannedStep[]): PlannedStep[] {

@@ -16,7 +16,7 @@ import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
 import { longestOf, type Reason, type ReasonSpan } from '../review/model.ts';
 import { decidingRule, explainsError, withRule } from '../rules/deciding-rule.ts';
 import type { Rule } from '../rules/model.ts';
-import { fanOutAfter, noteDelivery } from './fan-out.ts';
+import { fanOutAfter, noteDelivery, type FanOut } from './fan-out.ts';
 import { KeyProbe } from './key-probe.ts';
 import { MessageOwners } from './message-owners.ts';
 import { obstacleOf } from './obstacle.ts';
@@ -44,6 +44,10 @@ type Pending = Progress & {
   readonly request: Request;
   readonly probe: KeyProbe;
   lastSent: InFlightMessage | null;
+  /** The nodes to which its client has handed it for coordination, each with that node's latest fan-out. */
+  readonly coordinators: Map<NodeId, FanOut | null>;
+  /** The sender of the last message that its client got. */
+  lastHeard: NodeId | null;
   /** What has held it up, by kind. */
   readonly delays: Map<Reason['kind'], ReasonSpan>;
   /** What held it up once its first messages had had time to arrive. */
@@ -102,6 +106,11 @@ export class RequestTracer {
   }
 
   readonly observe = (event: TimelineEvent): void => {
+    // A command is reported before it takes effect, so this is the last chance to see the network as it was.
+    const changesNetwork = event.kind === 'command' && event.command.kind !== 'operate';
+    // The event that ends a quiet wait also moves the request on, so the look comes first.
+    if (this.#pending.size > 0 && (changesNetwork || event.at >= this.#nextLookAt))
+      this.#lookAtAll(event.at, changesNetwork);
     if (event.kind === 'invoked') {
       const request = this.#begin({ ...event.operation, node: event.node, invoked: event.at });
       this.#input = { node: event.node, at: event.at, request };
@@ -111,16 +120,17 @@ export class RequestTracer {
     else if (event.kind === 'delivered') this.#delivered(event.flight, event.at);
     else if (event.kind === 'waits' || event.kind === 'lost') this.#stopped(event.flight, event.at);
     else if (event.kind === 'finished') this.#finish(event.id, event.at, event.outcome);
-    // A command is reported before it takes effect, so this is the last chance to see the network as it was.
-    const changesNetwork = event.kind === 'command' && event.command.kind !== 'operate';
-    if (event.at < this.#nextLookAt && !changesNetwork) return;
-    this.#nextLookAt = event.at + LOOK_EVERY_MS;
-    for (const pending of this.#pending.values()) {
-      if (changesNetwork || event.at - pending.invoked >= LOOK_EVERY_MS / 2) this.#look(pending, event.at);
-      // What a later fault does to a request must not be told of the time before it.
-      if (changesNetwork) pending.firstObstacle ??= pending.firstRule ?? sightingOf(pending, event.at);
-    }
   };
+
+  #lookAtAll(now: number, changesNetwork: boolean): void {
+    this.#nextLookAt = now + LOOK_EVERY_MS;
+    const at = changesNetwork ? now : now - 1;
+    for (const pending of this.#pending.values()) {
+      if (changesNetwork || at - pending.invoked >= LOOK_EVERY_MS / 2) this.#look(pending, at);
+      // What a later fault does to a request must not be told of the time before it.
+      if (changesNetwork) pending.firstObstacle ??= pending.firstRule ?? sightingOf(pending, at);
+    }
+  }
 
   #begin(request: Request): Pending | null {
     if (isAdministration(request.kind)) return null;
@@ -143,6 +153,8 @@ export class RequestTracer {
       firstRule: null,
       outcome: null,
       lastSent: null,
+      coordinators: new Map(),
+      lastHeard: null,
       delays: new Map(),
       firstObstacle: null,
       last: null,
@@ -175,6 +187,10 @@ export class RequestTracer {
     if (pending === null || !this.#pending.has(pending.request.id)) return;
     const label = this.#labelOf(flight);
     pending.fanOut = fanOutAfter(pending.fanOut, flight, label, !isWrite(pending.request));
+    if (label.isForwarded === true && flight.from === pending.client && !pending.coordinators.has(flight.to))
+      pending.coordinators.set(flight.to, null);
+    if (pending.fanOut?.sender === flight.from && pending.coordinators.has(flight.from))
+      pending.coordinators.set(flight.from, pending.fanOut);
     if (isFromClient && flight.from === pending.client && label.role !== 'background') {
       if (pending.server !== flight.to) pending.leader = null;
       pending.server = flight.to;
@@ -215,6 +231,7 @@ export class RequestTracer {
     this.#owners.delete(flight);
     request.reached.add(to);
     request.stops.delete(to);
+    if (to === request.client) request.lastHeard = flight.from;
     if (request.fanOut !== null) noteDelivery(request.fanOut, flight, this.#labelOf(flight));
     if (request.leader === null && request.reached.size <= HOPS_TO_LEADER && request.probe.leads(to))
       request.leader = to;
@@ -240,6 +257,9 @@ export class RequestTracer {
     if (pending === undefined) return;
     if (outcome.class === 'ok' && pending.last !== null) this.#look(pending, at);
     pending.outcome = outcome;
+    // After a retry, an earlier coordinator may still be the first to answer.
+    if (outcome.class === 'ok' && pending.coordinators.size > 1 && pending.fanOut?.sender !== pending.client)
+      pending.fanOut = pending.coordinators.get(pending.lastHeard ?? '') ?? pending.fanOut;
     if (outcome.class !== 'ok') this.#look(pending, at);
     pending.endedOnTimer = this.#inputAt(pending.client, at) === null;
     this.#routes.set(id, routeOf(pending, at));
@@ -258,13 +278,17 @@ export class RequestTracer {
       if (reason !== null)
         pending.delays.set(reason.kind, { reason, ms: ms + (pending.delays.get(reason.kind)?.ms ?? 0) });
     };
-    if (pending.last !== null) charge(pending.last.reason, at - pending.last.at);
     const obstacle = obstacleOf(pending.probe, pending, this.#takeovers) ?? this.#sharedObstacle(pending);
     const rule = ruleOf(pending, obstacle, false);
     // A lock holds a request up on a healthy network too.
     const isLocked = rule?.kind === 'state' && rule.state === 'in-doubt';
     const seen = obstacle ?? (isLocked ? UNEXPLAINED : null);
     const reason = seen && withRule(seen, rule);
+    const { last } = pending;
+    // A look in the request's first moments saw it before its answers had come in.
+    const wasEarly = last !== null && last.at - pending.invoked < LOOK_EVERY_MS / 2;
+    if (last !== null)
+      charge(wasEarly && pending.outcome === null ? (reason ?? last.reason) : last.reason, at - last.at);
     pending.rule = rule;
     pending.last = { at, reason };
     if (at - pending.invoked >= LOOK_EVERY_MS / 2) {
@@ -314,6 +338,7 @@ function routeOf(pending: Pending, at: number): Route {
     server,
     leader,
     service: { ...serviceOf(pending, at), ...(rule !== null && { rule }) },
+    attempts: pending.request.kind === 'transfer' ? [] : [...pending.coordinators.keys()],
     answeredBy: [...(fanOut?.agreed ?? [])],
     obstacle,
     firstObstacle: first?.reason ?? obstacle,

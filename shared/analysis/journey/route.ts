@@ -46,6 +46,8 @@ export type Route = Pick<Progress, 'server' | 'leader'> & {
   readonly service: Reason;
   /** The other nodes whose answers its last fan-out got. */
   readonly answeredBy: readonly NodeId[];
+  /** The nodes to which its client handed it for coordination, in order. */
+  readonly attempts: readonly NodeId[];
   /** What held it up longest; null if nothing was seen to. */
   readonly obstacle: Reason | null;
   /** What held it up first. */

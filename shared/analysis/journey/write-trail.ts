@@ -1,8 +1,10 @@
 import { equal } from '../../base/json.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { balanceHistoryOf } from './balance-history.ts';
 import { hasWaited, isConfirmedWrite, showsWrite, storesItsValue, WAIT_MS } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { Observations } from './observations.ts';
+import { hasVersionLabels } from './version-labels.ts';
 
 /* Finds one write among the changes of its key's copies. Times are virtual milliseconds. */
 
@@ -13,10 +15,19 @@ export const LOOK_DELAY_MS = 50;
 
 /** Returns a test of whether a copy has a write. Equal values from other writes do not count, as far as versions tell. */
 export function recognise(
-  { writes, changes, messages }: Observations,
+  observed: Observations,
   write: OperationRecord,
 ): (holding: Holding | null) => boolean {
-  if (!writes.includes(write)) return () => false;
+  const placesIn = locate(observed, write);
+  return (holding) => holding !== null && placesIn(holding).includes(true);
+}
+
+/** Like `recognise`, but it tests each of a copy's values, since siblings may be equal. */
+export function locate(observed: Observations, write: OperationRecord): (holding: Holding) => boolean[] {
+  const { writes, changes, messages } = observed;
+  if (!writes.includes(write)) return () => [];
+  const history = write.kind === 'transfer' ? balanceHistoryOf(observed) : null;
+  if (history !== null) return (holding) => history.balancesIn(holding).map(({ author }) => author === write);
   if (!storesItsValue(write)) {
     // What it stores cannot be read from the request, so it is known by the version that appeared while it ran.
     const until = isConfirmedWrite(write) ? (write.returned ?? 0) + LOOK_DELAY_MS : -1;
@@ -30,12 +41,12 @@ export function recognise(
         before !== null && at >= since && at <= until && !isSameVersion(before, after),
     );
     const made = updates.find(({ node }) => node === write.node) ?? updates.at(-1);
-    return (holding) => made !== undefined && holding !== null && isSameVersion(holding, made.after);
+    return (holding) => (made !== undefined && isSameVersion(holding, made.after) ? [true] : []);
   }
   const alike = writes.filter(({ value }) => value === write.value);
   const foreign = versionsOfOthers(changes, write, alike);
   return (holding) =>
-    holding?.values?.some((value, index) => {
+    holding.values?.map((value, index) => {
       if (value === write.value && foreign.has(holding.ids[index] ?? '')) return false;
       const isAuthor = ({ result }: OperationRecord): boolean =>
         (result?.version !== undefined && result.version === holding.ids[index]) ||
@@ -44,7 +55,7 @@ export function recognise(
       return (
         showsWrite([value], write) && (value !== write.value || isAuthor(write) || !alike.some(isAuthor))
       );
-    }) ?? false;
+    }) ?? [];
 }
 
 export function isSameVersion(a: Holding, b: Holding): boolean {
@@ -62,15 +73,20 @@ function versionsOfOthers(
 ): Set<string> {
   const others = alike.filter((one) => one !== write && one.class !== 'fail');
   const isConfirmed = isConfirmedWrite(write);
-  if (others.length === 0 || (isConfirmed && !hasWaited(write))) return new Set();
+  if (others.length === 0) return new Set();
+  const isLabelled = hasVersionLabels(changes);
+  if (!isLabelled && isConfirmed && !hasWaited(write)) return new Set();
   const firstSeen = new Map<string, number>();
   for (const { at, after } of changes) {
-    const id = after.ids[after.values?.indexOf(write.value) ?? -1] ?? '';
-    if (id !== '' && !firstSeen.has(id)) firstSeen.set(id, at);
+    const ids = after.ids.filter((id, index) => id !== '' && after.values?.[index] === write.value);
+    for (const id of ids) if (!firstSeen.has(id)) firstSeen.set(id, at);
   }
+  // A confirmed write of the value that is already there may leave the version as it is.
+  const mayKeepVersion =
+    isConfirmed && !(isLabelled && [...firstSeen.values()].some((at) => isActiveAt(write, at)));
   const isForeign = (at: number): boolean =>
     at < write.invoked
-      ? !isConfirmed
+      ? !mayKeepVersion
       : !isActiveAt(write, at) && others.some((other) => isActiveAt(other, at));
   return new Set([...firstSeen].flatMap(([id, at]) => (isForeign(at) ? id : [])));
 }
@@ -99,6 +115,8 @@ export function removalsOf(observed: Observations): Change[] {
       transfer === 'rollback' && arrivals.some((one) => one.node === node && one.at < at),
   );
   if (rollbacks.length > 0) return rollbacks;
+  const half = observed.halves.find(({ key }) => key === observed.probe.key);
+  if (half !== undefined) return [...half.losses];
   const holdsOwn = recognise(observed, own);
   return changes.filter(({ at, before, after }) => at >= own.invoked && holdsOwn(before) && !holdsOwn(after));
 }
@@ -128,12 +146,44 @@ export function isUnchangedBy(
     change.at < write.invoked && after.timestamp === undefined && equal(after.values, [write.value]);
   if (!isOlder || write.kind !== 'write' || !isConfirmedWrite(write) || at < (write.returned ?? 0))
     return false;
+  if (node === write.node && write.returned === write.invoked) return true;
   const sent = (observed.messages.get(write.id) ?? []).filter(
     ({ to, kind }) => to === node && kind === 'data',
   );
   return (
     sent.length > 0 && sent.every(({ isStopped, arrivesAt = Infinity }) => !isStopped && arrivesAt <= at)
   );
+}
+
+/** Whether a later write of the same value has replaced a write on a node by `at`, without showing a change. */
+export function isRewritten(
+  observed: Observations,
+  write: OperationRecord,
+  change: Change,
+  at: number,
+): boolean {
+  if (write.kind !== 'write' || change.after.values?.length !== 1) return false;
+  return writesAlike(observed, write).some(
+    (later) =>
+      later.invoked > change.at &&
+      isConfirmedWrite(later) &&
+      (later.returned ?? Infinity) + LOOK_DELAY_MS <= at &&
+      [later.node, ...receiversOf(observed, later)].includes(change.node),
+  );
+}
+
+/** Whether a change can have brought a write to its node, which is in doubt where other writes have its value. */
+export function mayHaveBrought(observed: Observations, write: OperationRecord, change: Change): boolean {
+  const { at, before, after } = change;
+  const { version, timestamp } = write.result ?? {};
+  const isNamed =
+    (version !== undefined && after.ids.includes(version)) ||
+    (timestamp !== undefined && timestamp === after.timestamp);
+  if (!storesItsValue(write) || isNamed || isActiveAt(write, at)) return true;
+  const countIn = (holding: Holding | null): number =>
+    holding?.values?.filter((value) => showsWrite([value], write)).length ?? 0;
+  const isOldSibling = (after.values?.length ?? 0) > 1 && countIn(after) <= countIn(before);
+  return !isOldSibling && !writesAlike(observed, write).some((other) => isActiveAt(other, at));
 }
 
 /** Whether a copy's new value comes from this write beyond doubt, and not from another with the same value. */

@@ -84,7 +84,9 @@ export const dynamodb: RuleFinder = (attempt) => {
   if (leader !== undefined) return logRule(attempt, { step: 'commit', node: leader, needed }, members);
   const have = members.filter((node) => probe.reaches(client, node)).length;
   const current = leaders.find((node) => probe.reaches(client, node));
-  if (!isServed && have < needed && current === undefined)
+  // What the client reaches says nothing about a leader that has its quorum elsewhere.
+  const working = leaders.find((one) => members.filter((node) => probe.reaches(one, node)).length >= needed);
+  if (!isServed && have < needed && (current ?? working) === undefined)
     return {
       kind: 'count',
       step: 'majority',
@@ -96,7 +98,11 @@ export const dynamodb: RuleFinder = (attempt) => {
     };
   const isMisrouted = !isServed && asked !== undefined && stops.has(asked) && !leaders.includes(asked);
   if (isMisrouted) return { kind: 'state', state: 'misrouted', node: asked };
-  return roleRule(attempt, 'leader', leaders.find((node) => node === asked) ?? current ?? leaders[0]);
+  return roleRule(
+    attempt,
+    'leader',
+    leaders.find((node) => node === asked) ?? current ?? working ?? leaders[0],
+  );
 };
 
 export const primaryReplica: RuleFinder = (attempt) => {

@@ -115,6 +115,13 @@ export function isUnmet(rule: Rule): boolean {
   return rule.kind === 'state' || rule.node === undefined || rule.stopped !== undefined;
 }
 
+/** Whether the rule is that of a read. Many writes read the key first. */
+export function isReading(rule: Rule): boolean {
+  return rule.kind === 'count'
+    ? rule.step === 'read'
+    : rule.kind === 'state' && rule.state === 'replicas-differ';
+}
+
 export function majorityOf(count: number): number {
   return Math.floor(count / 2) + 1;
 }

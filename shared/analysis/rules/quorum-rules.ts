@@ -93,7 +93,14 @@ export const cassandra: RuleFinder = (attempt) => {
 export const voldemort: RuleFinder = (attempt) => {
   const { knobs } = attempt.probe;
   const needs = { read: Number(knobs['requiredReads']), write: Number(knobs['requiredWrites']) };
-  return clientRule(attempt, needs);
+  const { client, fanOut } = attempt.progress;
+  const replicas = replicasOf(attempt);
+  const place = replicas.indexOf(client);
+  // It tries the replicas in order, until it has enough answers, or for a write until one has taken it.
+  const isAmongFirst = fanOut?.word === 'read' ? place < needs.read : fanOut?.agreed.size !== 0;
+  const hasAskedItself =
+    attempt.outcome !== null || isAmongFirst || place < replicas.indexOf(fanOut?.lastAsked ?? '');
+  return clientRule(attempt, needs, hasAskedItself);
 };
 
 export const textbookQuorum: RuleFinder = (attempt) => {
@@ -110,7 +117,7 @@ export const textbookQuorum: RuleFinder = (attempt) => {
 function clientRule(
   attempt: Attempt,
   needs: Parameters<typeof replicaQuorum>[1],
-  hasAskedItself = true,
+  hasAskedItself: boolean,
 ): Rule {
   const { progress, probe } = attempt;
   const own = { ...attempt, progress: { ...progress, server: progress.client } };

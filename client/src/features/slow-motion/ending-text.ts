@@ -1,5 +1,5 @@
 import { isConfirmedWrite, showsWrite, storesItsValue } from '#shared/analysis/journey/choose.ts';
-import type { Ending, NodeState } from '#shared/analysis/journey/model.ts';
+import type { Ending, Half, NodeState, StepEvent } from '#shared/analysis/journey/model.ts';
 import { shopKeyText } from '../../diagrams/journey/shop-text.ts';
 import { valueCounts } from '../../diagrams/journey/versions.ts';
 import { exactTime } from '../../text/format.ts';
@@ -13,13 +13,60 @@ import { systemTextOf } from './system-text.ts';
 
 type EndingOf<Kind extends Ending['kind']> = Extract<Ending, { kind: Kind }>;
 
-export function endingText(ending: Ending, context: Context): HeadlineText {
+export function endingText(
+  { ending, halves }: Extract<StepEvent, { kind: 'ending' }>,
+  context: Context,
+): HeadlineText {
+  const text = fateText(ending, context);
+  return halves === undefined ? text : transferText(text, ending, halves, context);
+}
+
+/** Balances say little about one transfer among many, so its ending tells of its debit and its credit instead. */
+function transferText(
+  general: HeadlineText,
+  ending: Ending,
+  halves: readonly Half[],
+  context: Context,
+): HeadlineText {
+  const { own } = context.journey.requests;
+  const node = context.nameOf(own.node);
+  const told = halvesText(halves, own.key, ending.kind !== 'kept' && isConfirmedWrite(own));
+  if (ending.kind === 'lost' || ending.kind === 'siblings')
+    return { ...general, detail: join(told, general.detail) };
+  if (!isConfirmedWrite(own))
+    return { text: t('unknown.text', { node }), tone: 'info', detail: join(doubtText(context), told) };
+  if (ending.kind === 'conflicting') return { ...general, detail: join(told, general.detail) };
+  const isKept = halves.every(({ outcome }) => outcome === 'kept');
+  return {
+    text: t(isKept ? 'kept.text' : 'unsettled.text', { node }),
+    tone: 'info',
+    detail: told,
+  };
+}
+
+/** `isInDoubt`: a half that took effect may have been lost since. */
+function halvesText(halves: readonly Half[], source: string, isInDoubt: boolean): string {
+  for (const shared of ['unseen', 'unknown'] as const)
+    if (halves.every(({ outcome }) => outcome === shared)) return t(`halves.${shared}`);
+  return join(
+    ...halves.map(({ key, outcome }) => {
+      const half = t(key === source ? 'debit' : 'credit', { key });
+      return t(`half.${outcome === 'stored' && isInDoubt ? 'unsure' : outcome}`, { half });
+    }),
+  );
+}
+
+function doubtText(context: Context): string {
+  return context.journey.requests.own.returned === null ? unansweredText(context) : t('unknown.detail');
+}
+
+function fateText(ending: Ending, context: Context): HeadlineText {
   const { journey, nameOf } = context;
   const { own } = journey.requests;
   const node = nameOf(own.node);
   const copies = copiesText(context);
   const { kind } = ending;
-  const doubt = own.returned === null ? unansweredText(context) : t('unknown.detail');
+  const doubt = doubtText(context);
   switch (kind) {
     case 'lost':
       return lostText(ending, context);
@@ -51,7 +98,11 @@ export function endingText(ending: Ending, context: Context): HeadlineText {
       return {
         ...text,
         tone: 'fail',
-        detail: join(text.detail, hasUnshownSibling(context) && t('siblings.unshown')),
+        detail: join(
+          text.detail,
+          hasUnshownSibling(context) && t('siblings.unshown'),
+          isStoredTwice(context) && t('storedTwice'),
+        ),
       };
     }
     case 'replaced': {
@@ -101,8 +152,10 @@ function unansweredText({ journey, step }: Context): string {
 
 /** That no copy has a write now would suggest that none ever had it. */
 function unconfirmedCopiesText(context: Context): string {
-  const isAbsent = storesItsValue(context.journey.requests.own) && holdersIn(context).length === 0;
-  if (!isAbsent) return copiesText(context);
+  const { journey, step } = context;
+  if (!storesItsValue(journey.requests.own)) return copiesText(context);
+  const holders = Object.keys(step.nodes).filter((node) => step.nodes[node]?.hasWrite);
+  if (holders.length > 0) return t('storedAnyway', { nodes: nodesText(holders, context) });
   return hasEqualValue(context) ? t('sameValue.maybe') : '';
 }
 
@@ -123,6 +176,16 @@ function hasUnshownSibling(context: Context): boolean {
     .filter(({ length }) => length > 1);
   const isAlone = (isFollowed: readonly boolean[]): boolean => isFollowed.filter(Boolean).length === 1;
   return requests.own.kind === 'write' && siblings.length > 0 && siblings.every(isAlone);
+}
+
+function isStoredTwice(context: Context): boolean {
+  const { versions, requests } = context.journey;
+  const { own, rival } = requests;
+  if (own.kind !== 'write' || rival?.value === own.value) return false;
+  return holdersIn(context).some(({ copy = -1 }) => {
+    const { values = [], isFollowed = [] } = versions[copy] ?? {};
+    return values.filter((value, index) => value === own.value && isFollowed[index]).length > 1;
+  });
 }
 
 function holdersIn(context: Context): NodeState[] {
@@ -165,7 +228,7 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
   const { journey, nameOf } = context;
   const { own, rival } = journey.requests;
   const isGone = storesItsValue(own) && holdersIn(context).length === 0;
-  const halves = own.to === undefined ? [] : ending.keys;
+  const isTransfer = own.kind === 'transfer';
   const causeText = (): string => {
     if (ending.rule === 'rollback') return t('lost.rollback');
     if (ending.rule === 'other' && isGone && ending.overwrittenOn !== undefined) {
@@ -173,6 +236,7 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
       const isByOlder = ending.isByOlder === true;
       return t('lost.overwritten', { nodes, isByOlder, rival: nameOf(rival?.node ?? '') });
     }
+    if (ending.rule === 'other' && isTransfer) return t('lost.balance');
     if (ending.rule !== 'timestamp')
       return t(isGone ? 'lost.other' : storesItsValue(own) ? 'lost.remaining' : 'lost.update');
     const [later, earlier] = [exactTime(ending.timestamps.rival), exactTime(ending.timestamps.own)];
@@ -183,8 +247,7 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
     tone: 'fail',
     term: t(`lost.term.${ending.rule}`),
     detail: join(
-      ...halves.map((key) => t(key === own.key ? 'lost.debit' : 'lost.credit', { key })),
-      !isGone && copiesText(context),
+      !isGone && !isTransfer && copiesText(context),
       causeText(),
       isGone && own.kind === 'write' && hasEqualValue(context) && t('sameValue'),
     ),
@@ -209,7 +272,12 @@ function readText({ verdict }: EndingOf<'read'>, context: Context): HeadlineText
       detail: isServed ? t('read.fresh') : '',
     };
   const text = t(`read.${verdict}`, { node });
-  if (verdict === 'unchecked') return { text, tone: 'info', detail: t('read.unchecked.detail') };
+  if (verdict === 'unchecked')
+    return {
+      text,
+      tone: 'info',
+      detail: join(copiesDiffer(context) && copiesText(context), t('read.unchecked.detail')),
+    };
   if (verdict === 'siblings')
     return { text, tone: 'fail', term: t('siblings.term'), detail: t('siblings.detail') };
   return { text, tone: 'fail', detail: verdict === 'overcounted' ? t('read.overcounted.detail') : '' };

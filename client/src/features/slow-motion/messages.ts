@@ -40,6 +40,11 @@ export const t = defineMessages({
   'network.down': '{count, plural, one {{nodes} is down.} other {{nodes} are down.}}',
   'network.now': 'The faults have changed. {faults}',
   'network.over': 'The faults have ended by now.',
+  'past.cut': 'A cut ended {seconds, number} s ago. Connections and nodes can take a while to recover.',
+  'past.down': '{nodes} restarted {seconds, number} s ago.',
+  nonVoters: '{count, plural, one {{nodes} has} other {{nodes} have}} no vote.',
+  arbiters:
+    '{count, plural, one {{nodes} is an arbiter, which votes but stores} other {{nodes} are arbiters, which vote but store}} no data.',
   'network.healthy': 'The network is healthy.',
   'stored.everywhere': 'Every node has its own copy.',
   'stored.on': 'The key is stored on {nodes}.',
@@ -91,6 +96,18 @@ export const t = defineMessages({
   'waits.leaderRead': 'This read needs the leader too, because another copy may be out of date.',
   'waits.zookeeper': 'A server that is looking for a quorum answers no reads either.',
   'waits.hbase': 'No other server may answer until the master has reassigned the region.',
+  'waits.log': 'The log is written in order, so one write that is stuck holds up all later ones.',
+  'waits.failover':
+    'A replica can take over only once a majority of the masters agrees that the master has failed.',
+  'waits.minReplicas':
+    'The setting minReplicasToWrite demands that, and counts only replicas that have answered lately.',
+  'waits.detector':
+    'A replica counts as down if it has not answered lately, even if it could be reached again.',
+  'waits.nextReplica':
+    'It asks only as many as it needs, and turns to another once one has failed or timed out.',
+  'waits.others': 'It also waits for the other replicas that it has asked, until they answer or time out.',
+  attempts: 'No answer came in time, so its client tried {nodes} in turn.',
+  storedTwice: 'More than one attempt was stored, so the write appears several times.',
   'waits.quorum': 'It asks them one after another, and waits for each until a timeout.',
 
   'election.label': 'Election',
@@ -115,6 +132,7 @@ export const t = defineMessages({
   'recovery.uncut': 'The cut ends.',
   'recovery.restart': '{count, plural, one {{nodes} is back.} other {{nodes} are back.}}',
   'recovery.after': 'That happens {seconds, number} s after the fault ended.',
+  'recovery.before': 'The picture shows the copies before that.',
   'recovery.repair': 'A fault ends.',
   'recovery.meet': 'The copies meet.',
   'rollback.term': 'Rollback',
@@ -150,6 +168,7 @@ export const t = defineMessages({
   'unknown.text': 'The write from {node} was never confirmed.',
   'unknown.detail': 'Its client cannot tell whether it took effect.',
   unanswered: 'When the round ended, it had waited {seconds, number} s without an answer.',
+  storedAnyway: 'It is stored on {nodes} all the same.',
   'undone.overwrite': 'It was stored on {nodes} all the same, until another write overwrote it.',
   'undone.rollback': 'It was stored on {nodes} all the same, until it was rolled back.',
   'stale.text': 'The answer that {node} got was out of date.',
@@ -211,10 +230,11 @@ export const t = defineMessages({
     '{have, plural, =0 {No copy} one {# copy} other {# copies}} out of {of, number}{isSample, select, true { shown} other {}} {have, plural, =0 {has} one {has} other {have}} it.',
   'copies.key': '“{key}” is {values}.',
   'copies.value': '{value} in {count, plural, one {# copy} other {# copies}}',
-  sameValue: 'The same value in the picture comes from another write.',
-  'sameValue.maybe': 'The same value in the picture may come from another write.',
+  sameValue: 'Some copies have the same value, but from another write.',
+  'sameValue.maybe':
+    'Another write had the same value, so the copies do not show whether this one was stored.',
   'siblings.unshown': 'What stands beside it comes from writes that are not shown here.',
-  'replaced.later': 'Newer writes replace it on each copy, as they should.',
+  'replaced.later': 'Later, newer writes replace it, as they should.',
   'stale.lacked': 'It came from {nodes}, where a write that had already been confirmed was missing.',
   'stale.withheld':
     '{nodes} has the newer write, but a majority read hides it until a majority is known to have it.',
@@ -231,8 +251,19 @@ export const t = defineMessages({
   'read.overcounted.detail':
     'It shows more than all requests so far add up to: one of them was applied again.',
   'read.dirty': '{node} got a value whose write had failed.',
-  'lost.debit': 'The debit from “{key}” is lost.',
-  'lost.credit': 'The credit to “{key}” is lost.',
+  debit: 'The debit from “{key}”',
+  credit: 'The credit to “{key}”',
+  'half.kept': '{half} took effect, and lasts.',
+  'half.stored': '{half} took effect.',
+  'half.partial': '{half} took effect, but some copies still lack it when the round ends.',
+  'half.lost': '{half} took effect, and is lost.',
+  'half.unsure': '{half} took effect, but the copies do not show whether it lasts.',
+  'halves.unseen': 'Neither its debit nor its credit is on any copy when the round ends.',
+  'halves.unknown': 'The copies do not show whether its debit or its credit took effect.',
+  'half.unseen': '{half} is on no copy when the round ends.',
+  'half.unknown': '{half} may or may not have taken effect: the copies do not show which.',
+  'lost.balance':
+    'Another transfer had read a balance without it, and that one’s result replaced it. Nobody gets an error.',
   'lost.remaining': 'It is giving way to a version without it. Nobody gets an error.',
   'lost.update': 'The version that stays was made without it. Nobody gets an error.',
 });

@@ -1,9 +1,9 @@
-import type { JourneyStep, Stall } from '#shared/analysis/journey/model.ts';
+import type { JourneyStep, PastFault, Stall } from '#shared/analysis/journey/model.ts';
 import type { GroupLink, LinkState } from '#shared/analysis/network/links.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
-import { join, NAMES_MAX } from './step-context.ts';
+import { join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
 
 export function downNodesIn({ nodes }: JourneyStep): NodeId[] {
   return Object.keys(nodes).filter((node) => nodes[node]?.isDown);
@@ -43,6 +43,13 @@ export function faultSentences(step: JourneyStep): string[] {
     ...linkSentences('slow', slow),
     ...linkSentences('lossy', having('lossy')),
   ];
+}
+
+export function pastFaultText({ nodes, agoMs }: PastFault, context: Context): string {
+  const seconds = Math.max(1, Math.round(agoMs / 1000));
+  return nodes.length === 0
+    ? t('past.cut', { seconds })
+    : t('past.down', { seconds, nodes: nodesText(nodes, context) });
 }
 
 export function stallText({ from, to, isOneWay, others = 0 }: Stall): string {

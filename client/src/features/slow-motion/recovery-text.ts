@@ -30,6 +30,7 @@ export function recoveryText(event: Recovery, context: Context): HeadlineText & 
     detail: join(
       transfer !== null && t(`${transfer}.detail`, { count: updated.length, nodes }),
       afterMs >= NOTABLE_DELAY_MS && t('recovery.after', { seconds: Math.round(afterMs / 1000) }),
+      transfer !== null && updated.length === 0 && t('recovery.before'),
       updated.length > 0 && copiesDiffer(context) && t('copies.differ'),
       handoffAfterMs !== undefined &&
         t('handoffAfter', { seconds: Math.max(1, Math.round(handoffAfterMs / 1000)) }),

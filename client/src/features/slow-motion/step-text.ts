@@ -1,6 +1,6 @@
 import type { Journey, JourneyStep, Role, StepEvent } from '#shared/analysis/journey/model.ts';
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
-import { isUnmet } from '#shared/analysis/rules/model.ts';
+import { isReading, isUnmet } from '#shared/analysis/rules/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
 import { isWrite, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
@@ -15,7 +15,7 @@ import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reaso
 import type { HeadlineText } from '../round/headline.ts';
 import { endingText } from './ending-text.ts';
 import { t } from './messages.ts';
-import { faultSentences, stallText } from './network-text.ts';
+import { faultSentences, pastFaultText, stallText } from './network-text.ts';
 import { showsOtherWrite } from './other-writes.ts';
 import { recoveryText } from './recovery-text.ts';
 import { join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
@@ -99,7 +99,7 @@ function textOf(event: StepEvent, context: Context): StepText {
     case 'recovery':
       return recoveryText(event, context);
     case 'ending': {
-      const text = endingText(event.ending, context);
+      const text = endingText(event, context);
       const reason = untoldText(event.reason, context);
       return {
         label: t('label.ending'),
@@ -137,6 +137,7 @@ function networkText(event: Extract<StepEvent, { kind: 'start' | 'fault' }>, con
     tone: 'info',
     detail: join(
       ...faults.filter((sentence) => !headline.includes(sentence)),
+      ...(event.kind === 'start' ? (event.past ?? []).map((fault) => pastFaultText(fault, context)) : []),
       event.kind === 'start' && placementText(context),
       reason !== undefined && join(t('heldUp'), explanationOf(journey.requests.own, reason, context).detail),
     ),
@@ -146,6 +147,7 @@ function networkText(event: Extract<StepEvent, { kind: 'start' | 'fault' }>, con
 /** Where the key is stored, who leads, and how the system works. */
 function placementText(context: Context): string {
   const { journey, step, nameOf } = context;
+  const { nonVoters = [], arbiters = [] } = journey;
   const shown = journey.groups.flatMap(({ nodes }) => nodes);
   const leaders = shown.filter((node) => step.nodes[node]?.leads);
   const [leader = ''] = leaders.map(nameOf);
@@ -154,6 +156,8 @@ function placementText(context: Context): string {
     leaders.length === 1 &&
       t(journey.system === 'redis-cluster' ? 'stored.owner' : 'stored.leader', { node: leader }),
     leaders.length > 1 && t('stored.leaders', { nodes: nodesText(leaders, context) }),
+    nonVoters.length > 0 && t('nonVoters', { count: nonVoters.length, nodes: nodesText(nonVoters, context) }),
+    arbiters.length > 0 && t('arbiters', { count: arbiters.length, nodes: nodesText(arbiters, context) }),
     systemTextOf(journey.system).design,
   );
 }
@@ -194,13 +198,10 @@ function explanationOf(request: OperationRecord, reason: Reason, { journey, name
   const isInOwnWords = kind === 'stand-in' && standIn !== undefined;
   const text = reasonText(isInOwnWords && rule ? { kind: 'reached', rule } : reason, nameOf(request.node));
   const isCount = rule?.kind === 'count';
-  const isAtRead = isCount
-    ? rule.step === 'read'
-    : rule?.kind === 'state' && rule.state === 'replicas-differ';
   return {
     ...text,
     detail: join(
-      isAtRead && isWrite(request) && t('readsFirst'),
+      rule !== undefined && isReading(rule) && isWrite(request) && t('readsFirst'),
       text.detail,
       isInOwnWords && standIn.detail,
       rule !== undefined && !isServing(kind) && (waits?.(rule, request) ?? leaderReadText(rule, request)),
@@ -256,8 +257,20 @@ function refusalsText({ rule }: Reason, context: Context): string {
   return nodes.length === 0 ? '' : t('saidNo', { count: nodes.length, nodes: nodesText(nodes, context) });
 }
 
+function attemptsText(attempts: readonly NodeId[] | undefined, context: Context): string {
+  return attempts === undefined ? '' : t('attempts', { nodes: nodesText(attempts, context) });
+}
+
 function requestText(
-  { of, isAnswered, reason, stalled, isUnderWay, isBehindAnother }: Extract<StepEvent, { kind: 'request' }>,
+  {
+    of,
+    isAnswered,
+    reason,
+    stalled,
+    isUnderWay,
+    isBehindAnother,
+    attempts,
+  }: Extract<StepEvent, { kind: 'request' }>,
   context: Context,
 ): StepText {
   const { journey, step, nameOf } = context;
@@ -290,6 +303,7 @@ function requestText(
     detail: join(
       gapMs >= LONG_GAP_MS && t('later', { seconds: Math.round(gapMs / 1000), node: nameOf(own.node) }),
       options.length > 0 && t('options', { options: formatList(options) }),
+      attemptsText(attempts, context),
       detail,
       countsOwnCopy(reason, step) && t('ownCopy'),
       answer === 'answered' && ownHintsText(reason, context),
@@ -322,6 +336,7 @@ function answerText(
     missedNewLeader,
     isRetried,
     detour,
+    attempts,
     obstacle,
     isNotResent,
   }: Extract<StepEvent, { kind: 'answer' }>,
@@ -342,6 +357,7 @@ function answerText(
     detail: join(
       isRetried ? t('retried') : missedNewLeader && t('missedNewLeader'),
       delay,
+      attemptsText(attempts, context),
       untoldText(reason, context),
       isNotResent && t('notResent'),
       errorText(request, answer),

@@ -1,4 +1,4 @@
-import type { Rule } from '#shared/analysis/rules/model.ts';
+import { isUnmet, type Rule } from '#shared/analysis/rules/model.ts';
 import { lookUp, type Table } from '#shared/base/table.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { t } from './messages.ts';
@@ -29,6 +29,31 @@ export function leaderReadText(rule: Rule, request: OperationRecord): string {
   return isReadWithoutLeader(rule, request) ? t('waits.leaderRead') : '';
 }
 
+function isRefusedForShortage(rule: Rule): boolean {
+  return rule.kind === 'state' && rule.state === 'too-few-up';
+}
+
+function detectorText(rule: Rule): string {
+  return isRefusedForShortage(rule) ? t('waits.detector') : '';
+}
+
+function voldemortWaitText(rule: Rule): string {
+  if (rule.kind !== 'count') return detectorText(rule);
+  if (!isUnmet(rule)) return t('waits.others');
+  return rule.step === 'read' ? t('waits.nextReplica') : '';
+}
+
+function redisWaitText(rule: Rule): string {
+  if (isRefusedForShortage(rule)) return t('waits.minReplicas');
+  return rule.kind === 'role' && rule.role === 'master' && rule.stopped ? t('waits.failover') : '';
+}
+
+function hbaseWaitText(rule: Rule): string {
+  if (rule.kind !== 'role') return '';
+  if (rule.role === 'logging-server') return t('waits.log');
+  return rule.role === 'region-server' && rule.stopped ? t('waits.hbase') : '';
+}
+
 const withTakeover =
   (system: 'etcd' | 'zookeeper' | 'mongodb' | 'dynamodb' | 'redis-cluster' | 'hbase') => (): SystemText => ({
     design: t(`design.${system}`),
@@ -38,12 +63,14 @@ const withTakeover =
 const withSloppyQuorum = (system: 'dynamo' | 'riak') => (): SystemText => ({
   design: t(`design.${system}`),
   standIn: { detail: t('sloppy.detail') },
+  waits: detectorText,
   hints: { term: t('sloppy.term'), detail: t(`hints.${system}`) },
 });
 
 const withHints = (system: 'cassandra' | 'voldemort') => (): SystemText => ({
   design: t(`design.${system}`),
   hints: { detail: t(`hints.${system}`) },
+  waits: detectorText,
 });
 
 const SYSTEM_TEXTS: Table<() => SystemText> = {
@@ -55,12 +82,8 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
   }),
   mongodb: withTakeover('mongodb'),
   dynamodb: withTakeover('dynamodb'),
-  'redis-cluster': withTakeover('redis-cluster'),
-  hbase: () => ({
-    ...withTakeover('hbase')(),
-    waits: (rule) =>
-      rule.kind === 'role' && rule.role === 'region-server' && rule.stopped ? t('waits.hbase') : '',
-  }),
+  'redis-cluster': () => ({ ...withTakeover('redis-cluster')(), waits: redisWaitText }),
+  hbase: () => ({ ...withTakeover('hbase')(), waits: hbaseWaitText }),
   quorum: () => ({
     design: t('design.quorum'),
     waits: (rule) => (rule.kind === 'count' ? t('waits.quorum') : ''),
@@ -68,7 +91,10 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
   dynamo: withSloppyQuorum('dynamo'),
   riak: withSloppyQuorum('riak'),
   cassandra: withHints('cassandra'),
-  voldemort: withHints('voldemort'),
+  voldemort: () => ({
+    ...withHints('voldemort')(),
+    waits: voldemortWaitText,
+  }),
   couchdb: () => ({
     design: t('design.couchdb'),
     siblings: { term: t('revisions.term'), detail: t('revisions.detail') },

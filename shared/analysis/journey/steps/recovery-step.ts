@@ -94,7 +94,10 @@ function stalledAfter({ own, messages }: Observations, { at, isCut, down }: Netw
   if (isCut || (own.returned ?? Infinity) <= later) return undefined;
   const found = messages
     .get(own.id)
-    ?.find((one) => one.at <= at && (one.queuedUntil ?? 0) > later && !down.includes(one.to));
+    ?.find(
+      (one) =>
+        (one.at <= at || one.stall !== undefined) && (one.queuedUntil ?? 0) > later && !down.includes(one.to),
+    );
   return found && { from: found.from, to: found.to, isOneWay: false };
 }
 

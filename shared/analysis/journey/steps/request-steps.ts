@@ -117,7 +117,7 @@ function lastAttempts(messages: readonly SentMessage[], until: number): SentMess
 export function isNotResent({ networks, messages, end }: Observations, request: OperationRecord): boolean {
   const sent = messages.get(request.id) ?? [];
   const repairedAt = faultSpanAt(networks, request.invoked).until;
-  const hadTime = !isServed(request) && repairedAt + WAIT_MS < (request.returned ?? end);
+  const hadTime = !isServed(request) && repairedAt < (request.returned ?? end);
   const isOver = ({ at, queuedUntil = at }: SentMessage): boolean => queuedUntil < repairedAt;
   return hadTime && sent.some(({ isStopped }) => isStopped) && sent.every(isOver);
 }
@@ -151,11 +151,20 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
     ...spread.map(({ at }) => at),
   );
   const reason = isServed(request) ? service : obstacle;
+  const attempts = route !== undefined && route.attempts.length > 1 && { attempts: route.attempts };
   const changeAt = nextChangeAfter(observed, invoked);
   const isQuick = !hasWaited(request) || (isServed(request) && service.kind === 'stand-in');
   if ((isQuick && answeredAt < changeAt) || (of === 'rival' && returned !== null)) {
-    const event = { kind: 'request', of, isAnswered: true, reason, ...delaysIn(sent, shownAt) } as const;
-    return [{ event, beginsAt: invoked, at: answeredAt, shownAt, messages: sentBy(messages, shownAt) }];
+    const event = {
+      kind: 'request',
+      of,
+      isAnswered: true,
+      reason,
+      ...attempts,
+      ...delaysIn(sent, shownAt),
+    } as const;
+    const drawn = lastAttempts(sentBy(messages, shownAt), shownAt);
+    return [{ event, beginsAt: invoked, at: answeredAt, shownAt, messages: drawn }];
   }
 
   // The wait is shown as the tracer saw it, so that its count and its arrows agree.
@@ -202,7 +211,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
         reason,
         missedNewLeader,
         isRetried,
-        ...(detour && { detour }),
+        ...(detour ? { detour } : attempts),
         ...(isNotable && { obstacle }),
         ...(isNotResent(observed, request) && { isNotResent: true }),
       },

@@ -216,9 +216,10 @@ class VersionTable {
     return this.#indexOf(values, distinct, after.timestamp, this.#isNewerThanStart(change));
   }
 
-  /** Whether a copy's values were on no node at some time since the start, so that an equal earlier version is another. */
+  /** Whether a copy's values have been written since the start, although an earlier version may be equal. */
   #isNewerThanStart(change: Change): boolean {
     if (change.at <= this.#startAt || change.transfer === 'rollback') return false;
+    if (this.#isWrittenAgain(change)) return true;
     const holders = new Set<NodeId>();
     for (const one of this.#observed.changes) {
       if (one.at > this.#startAt && holders.size === 0) return true;
@@ -227,6 +228,25 @@ class VersionTable {
       else holders.delete(one.node);
     }
     return false;
+  }
+
+  /** Whether a node has held something else since the start, and a write since then has brought it this value. */
+  #isWrittenAgain({ at, node, after }: Change): boolean {
+    const { changes, writes } = this.#observed;
+    const isSince = (time: number): boolean => time > this.#startAt && time <= at;
+    return (
+      after.values?.length === 1 &&
+      writes.some(
+        (one) =>
+          isSince(one.invoked) &&
+          isConfirmedWrite(one) &&
+          storesItsValue(one) &&
+          showsWrite(after.values, one),
+      ) &&
+      changes.some(
+        (one) => one.node === node && isSince(one.at) && !equal(one.before?.values ?? null, after.values),
+      )
+    );
   }
 
   /** Once a node has lost a write, the same value there comes from another one, unless a retry has just been confirmed. */

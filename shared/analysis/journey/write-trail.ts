@@ -10,6 +10,8 @@ import { hasVersionLabels } from './version-labels.ts';
 
 /** A hint is stored at the latest when the message to the replica has timed out. */
 const HINT_MS = 15_000;
+/** A retry that was under way at a write's confirmation has been stored by this time. */
+const LATE_VERSION_MS = 3000;
 /** A change of a copy is dated at most this late. */
 export const LOOK_DELAY_MS = 50;
 
@@ -84,10 +86,12 @@ function versionsOfOthers(
   // A confirmed write of the value that is already there may leave the version as it is.
   const mayKeepVersion =
     isConfirmed && !(isLabelled && [...firstSeen.values()].some((at) => isActiveAt(write, at)));
+  // Once a write has made its version, one that appears long afterwards is another's.
+  const lateAt = isConfirmed && !mayKeepVersion ? (write.returned ?? 0) + LATE_VERSION_MS : Infinity;
   const isForeign = (at: number): boolean =>
     at < write.invoked
       ? !mayKeepVersion
-      : !isActiveAt(write, at) && others.some((other) => isActiveAt(other, at));
+      : at > lateAt || (!isActiveAt(write, at) && others.some((other) => isActiveAt(other, at)));
   return new Set([...firstSeen].flatMap(([id, at]) => (isForeign(at) ? id : [])));
 }
 
@@ -182,8 +186,10 @@ export function mayHaveBrought(observed: Observations, write: OperationRecord, c
   if (!storesItsValue(write) || isNamed || isActiveAt(write, at)) return true;
   const countIn = (holding: Holding | null): number =>
     holding?.values?.filter((value) => showsWrite([value], write)).length ?? 0;
-  const isOldSibling = (after.values?.length ?? 0) > 1 && countIn(after) <= countIn(before);
-  return !isOldSibling && !writesAlike(observed, write).some((other) => isActiveAt(other, at));
+  // Without a new sibling or a message, the value is the one that was there.
+  const isOld =
+    countIn(after) <= countIn(before) && ((after.values?.length ?? 0) > 1 || change.from === null);
+  return !isOld && !writesAlike(observed, write).some((other) => isActiveAt(other, at));
 }
 
 /** Whether a copy's new value comes from this write beyond doubt, and not from another with the same value. */

@@ -178,8 +178,9 @@ function waitRule(attempt: Attempt): Rule | null {
   return { ...count, node, have: outcome.result.replicas ?? count.have };
 }
 
-function isRegionOpen({ probe }: Attempt): boolean {
-  return probe.nodes.some((node) => probe.isRunning(node) && servesRegion(probe, probe.status(node)));
+/** The nodes on which the key's region is open. A server that is cut off may not know that it has lost it. */
+function regionServersOf({ probe }: Attempt): string[] {
+  return probe.nodes.filter((node) => probe.isRunning(node) && servesRegion(probe, probe.status(node)));
 }
 
 export const hbase: RuleFinder = (attempt) => {
@@ -193,10 +194,14 @@ export const hbase: RuleFinder = (attempt) => {
   if (!isServed && logStop !== undefined) return roleRule(attempt, 'log-writer', logStop.peer);
   const isLocated = isServed || (fanOut !== null && !fanOut.refused.has(server));
   if (!isLocated)
-    return { kind: 'state', state: isRegionOpen(attempt) ? 'not-located' : 'unassigned', node: client };
-  return roleRule(
-    attempt,
-    isWriting(attempt) && !stops.has(server) ? 'logging-server' : 'region-server',
-    server,
-  );
+    return {
+      kind: 'state',
+      state: regionServersOf(attempt).length > 0 ? 'not-located' : 'unassigned',
+      node: client,
+    };
+  // The retry that follows a reassignment is not always recognised as this request's.
+  const servers = isServed && stops.size > 0 ? regionServersOf(attempt) : [];
+  const serving = servers.includes(server) ? server : (servers.find((node) => !stops.has(node)) ?? server);
+  const role = isWriting(attempt) && !stops.has(serving) ? 'logging-server' : 'region-server';
+  return roleRule(attempt, role, serving);
 };

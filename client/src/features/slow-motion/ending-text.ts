@@ -254,9 +254,15 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
   };
 }
 
-function staleText({ cause, sources }: EndingOf<'stale'>, { nameOf }: Context): string {
+function staleText({ cause, sources }: EndingOf<'stale'>, context: Context): string {
   if (sources.length === 0) return t('stale.missed');
-  return t(`stale.${cause}`, { nodes: formatList(sources.slice(0, NAMES_MAX).map(nameOf)) });
+  const { journey, nameOf } = context;
+  const standIns = sources.filter((node) => journey.owners?.includes(node) === false);
+  const hasStandIns = systemTextOf(journey.system).standIn !== undefined && standIns.length > 0;
+  return join(
+    t(`stale.${cause}`, { nodes: formatList(sources.slice(0, NAMES_MAX).map(nameOf)) }),
+    hasStandIns && t('stale.standIn', { nodes: nodesText(standIns, context) }),
+  );
 }
 
 function readText({ verdict }: EndingOf<'read'>, context: Context): HeadlineText {

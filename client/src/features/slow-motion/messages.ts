@@ -242,6 +242,7 @@ export const t = defineMessages({
   'discarded.text': 'The answer that {node} got misses a confirmed write.',
   'stale.discarded':
     'It came from {nodes}, which had stored that write, and lost it again to a conflicting version.',
+  'stale.standIn': 'The key does not belong on {nodes}, which only stood in for replicas out of reach.',
   'stale.missed': 'It misses a write that had already been confirmed.',
   'read.fresh': 'It misses no write that had been confirmed before it was sent.',
   'read.unchecked': '{node} got its answer.',

@@ -1,13 +1,14 @@
 import { optionsOf } from '#shared/teaching/questions/answers.ts';
 import { kindOf } from '#shared/teaching/exercises/kinds.ts';
 import { applyQuestionOf, predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
-import type { Card, LessonPlan } from '#shared/teaching/planning/plan.ts';
+import type { Card } from '#shared/teaching/planning/plan.ts';
 import { answerText, countsOf } from '#shared/teaching/questions/question-results.ts';
 import type { PresenterNotes } from '#shared/teaching/slide.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { turnout } from '../teaching/turnout.ts';
+import { nextPressOf } from './next-press.ts';
 
 /** What only the teacher sees of a lesson. */
 export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterNotes {
@@ -26,7 +27,7 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
     })),
     sections: [...new Set(plan.slides.map(({ section }) => section))],
     ...(plan.lesson.goal && { hasGoal: true }),
-    next: nextOf(driver, roster),
+    next: nextPressOf(driver, roster),
     canVoteAgain: driver.canVoteAgain,
   };
 }
@@ -61,52 +62,14 @@ function currentQuestion(driver: LessonDriver, roster: Roster): PresenterNotes['
   const ballot = driver.ballots.askedAt(position.shown);
   const question = ballot?.question ?? closing ?? predictionOf(plan.lesson);
   const asked = ballot ?? driver.asked(closing === null ? 'prediction' : 'apply');
-  const expected = ((ballot ?? closing) === null ? rehearsal?.answer : null) ?? question.expected;
+  const isPrediction = (ballot ?? closing) === null;
+  const rehearsedAnswer = isPrediction ? rehearsal?.answer : null;
+  const expected = rehearsedAnswer ?? question.expected;
+  const hasRightAnswer = expected !== undefined && question.goal === undefined;
   return {
     text: question.text,
     choices: optionsOf(question).map(({ text }) => text),
     counts: asked === null ? [] : countsOf(question, turnout(asked, roster).votes),
-    expected: expected === undefined || question.goal !== undefined ? null : answerText(question, expected),
+    expected: hasRightAnswer ? answerText(question, expected) : null,
   };
-}
-
-function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
-  const { plan, position, players } = driver;
-  const isReview = position.shown < position.reached;
-  if (!isReview && driver.isPlaying) {
-    if (players.some(({ cluster }) => cluster.sequencer.simulation.class.held)) return { does: 'resume' };
-    const isWaiting = players.some(({ cards, deciding }) => cards.length + deciding.length > 0);
-    return { does: isWaiting ? 'skip-cards' : 'wait' };
-  }
-  const nextIndex = driver.path.find((slide) => slide > position.shown) ?? -1;
-  const next = plan.slides[nextIndex];
-  if (next === undefined) return { does: 'end' };
-  const asked =
-    (driver.fork ?? driver.exerciseAt(position.shown))?.asked ??
-    driver.ballots.askedAt(position.shown) ??
-    driver.asked('apply') ??
-    driver.asked('prediction');
-  // In the second round the first answers still stand.
-  const vote = !isReview && asked?.is === 'open' ? turnout(asked, roster) : null;
-  const voters = new Set(vote?.votes.flatMap((round) => Object.keys(round))).size;
-  const connected = players.reduce((sum, { cluster }) => sum + cluster.seats.connected, 0);
-  return {
-    does: 'slide',
-    to: slideKind(next.spec).announces(next.spec),
-    ...(next.spec.kind === 'term' ? { beat: 'term' } : {}),
-    ...(!isReview && goalChangeAt(plan, nextIndex)),
-    closesSparseVote: vote !== null && 2 * voters < connected,
-  };
-}
-
-/** What becomes of the lesson's goal as the class reaches a slide. */
-function goalChangeAt(
-  { lesson, slides, steps, questionSlide, gradingSlide }: LessonPlan,
-  index: number,
-): { readonly goal: 'open' | 'close' | 'close-and-heal' } | null {
-  if (lesson.goal === undefined) return null;
-  if (index === questionSlide) return { goal: 'open' };
-  if (index !== gradingSlide) return null;
-  const coming = steps.slice(slides[index - 1]?.stepsEnd, slides[index]?.stepsEnd);
-  return { goal: coming.some(({ command }) => command.kind === 'heal') ? 'close-and-heal' : 'close' };
 }

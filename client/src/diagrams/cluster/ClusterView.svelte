@@ -30,7 +30,7 @@
   import MessageKey from './motion/MessageKey.svelte';
   import Messages from './motion/Messages.svelte';
   import { NodeFlashes } from './motion/node-flashes.ts';
-  import type { LandingFinder } from './motion/sprites.ts';
+  import type { LandingFinder } from './motion/places.ts';
   import { MessageSampler, type EventFeed, type HopKind } from './motion/message-sampler.ts';
   import PartNames from './PartNames.svelte';
   import { seatGroups } from './seats.ts';

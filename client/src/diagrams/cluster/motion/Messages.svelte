@@ -3,7 +3,8 @@
   import { everyFrame } from '../../../ui/frames.ts';
   import { boxStyle } from '../../base/geometry.ts';
   import { SpritePainter } from './sprite-painter.ts';
-  import { motionArea, spritesAt, type Places } from './sprites.ts';
+  import { motionArea, type Places } from './places.ts';
+  import { spritesAt } from './sprites.ts';
   import type { EventFeed, HopKind, MessageSampler } from './message-sampler.ts';
 
   /** A running cluster's messages, in motion above its cards. */

@@ -16,7 +16,7 @@
   import ClusterView from '../../cluster/ClusterView.svelte';
   import Counts from '../../cluster/Counts.svelte';
   import AfterBacklog from '../../cluster/motion/AfterBacklog.svelte';
-  import type { LandingFinder } from '../../cluster/motion/sprites.ts';
+  import type { LandingFinder } from '../../cluster/motion/places.ts';
   import ResultView from '../../cluster/ResultView.svelte';
   import { networkViewOf, type NetworkView } from '../../status/network-view.ts';
 

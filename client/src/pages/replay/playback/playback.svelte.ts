@@ -17,6 +17,9 @@ export const SPEEDS: readonly number[] = [0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10
 /** A longer gap between frames says that the page was hidden. */
 const FRAME_MAX_MS = 250;
 
+/** One animation frame: when it began, and whether it has room for more work. Real milliseconds. */
+type Frame = { readonly realNow: number; readonly clock: () => number; readonly isOutOfTime: () => boolean };
+
 /** Where a player stands in its chapters, and how it moves on. It keeps the replay of the chapter's recording in step. */
 export class Playback {
   isPlaying = $state(false);
@@ -43,8 +46,9 @@ export class Playback {
     const position = this.#position;
     if ('at' in position) return this.run === null ? this.track.opening : { at: position.at };
     const { chapterId, key } = parseStep(position.step);
-    if (key === null || chapterId !== this.chapter.id) return this.track.opening;
-    return this.track.momentAt({ key }) === undefined ? this.track.opening : { key };
+    const namesStepOfChapter = key !== null && chapterId === this.chapter.id;
+    const stepExists = namesStepOfChapter && this.track.momentAt({ key }) !== undefined;
+    return stepExists ? { key } : this.track.opening;
   });
 
   readonly step: StoryStep | null = $derived(this.track.momentAt(this.place)?.step ?? null);
@@ -107,7 +111,8 @@ export class Playback {
 
   toggle(): void {
     this.askForFootage();
-    if (!this.isPlaying && this.#isAtEnd()) this.#position = { step: this.chapters[0]?.id ?? '' };
+    const startsOver = !this.isPlaying && this.#isAtEnd();
+    if (startsOver) this.#position = { step: this.chapters[0]?.id ?? '' };
     this.isPlaying = !this.isPlaying;
   }
 
@@ -158,7 +163,8 @@ export class Playback {
     this.pause();
     const place = this.track.stopBefore(this.place);
     const earlier = this.#neighbour(-1);
-    if (place !== null || earlier === undefined) return this.#goToPlace(place ?? this.track.beginning);
+    if (place !== null) return this.#goToPlace(place);
+    if (earlier === undefined) return this.#goToPlace(this.track.beginning);
     this.openChapter(earlier.id);
     this.#goToPlace(this.track.stopBefore(null) ?? this.track.opening);
   }
@@ -170,23 +176,26 @@ export class Playback {
     const isOutOfTime = (): boolean => clock() > deadline;
     this.#lastTick = realNow;
     if (this.#wantsOutage && this.run !== null) this.#goToPlace({ at: this.track.middleOfOutage });
-    if (this.isPlaying && !this.isLoading) {
-      const hasJustOpened = 'step' in this.#position && parseStep(this.#position.step).key === null;
-      if (hasJustOpened) this.#goToPlace(this.track.beginning);
-      if ('key' in this.place) this.#hold(elapsed * this.speed, realNow);
-      else this.#playFootage(elapsed * this.speed, realNow, clock, isOutOfTime);
-    }
+    if (this.isPlaying && !this.isLoading) this.#play(elapsed * this.speed, { realNow, clock, isOutOfTime });
     this.run?.workInBackground(isOutOfTime, this.track.footage);
   }
 
-  #hold(ms: number, realNow: number): void {
+  #play(ms: number, frame: Frame): void {
+    const hasJustOpened = 'step' in this.#position && parseStep(this.#position.step).key === null;
+    if (hasJustOpened) this.#goToPlace(this.track.beginning);
+    const isAtStep = 'key' in this.place;
+    if (isAtStep) this.#hold(ms, frame);
+    else this.#playFootage(ms, frame);
+  }
+
+  #hold(ms: number, { realNow }: Frame): void {
     const moment = this.track.momentAt(this.place);
     if (moment === undefined) return;
     const isOver = this.#stepTimer.add(ms, realNow) >= moment.holdMs;
     if (isOver) this.#playOn(this.track.continuationOf(moment));
   }
 
-  #playFootage(ms: number, realNow: number, clock: () => number, isOutOfTime: () => boolean): void {
+  #playFootage(ms: number, { realNow, clock, isOutOfTime }: Frame): void {
     const { run, track, place } = this;
     if (run === null) return this.#playOn(null);
     run.show(track.timeOf(place));

@@ -20,6 +20,8 @@ const BROKEN = [
 ];
 /** In these, a request falls back to its own node. */
 const PINNED_SEEDS = { mongodb: [7], dynamodb: [17], 'redis-cluster': [5], hbase: [10] };
+/** In these, a confirmed write must vanish. Without them, a sample might never check how that is reported. */
+const VANISHING_SEEDS = { 'redis-cluster': [11] };
 const NAMES_UNREACHED = ['no-route-to-owner', 'unreachable-server', 'other-replica'];
 
 /** Plays a scenario, and keeps every raw message and the state of every link four times a second. */
@@ -137,7 +139,8 @@ function wasOverwrittenBeforeCrash(write, operations, entries): boolean {
 }
 
 test.each(SYSTEM_IDS)('on %s, reasons and journeys agree with the raw requests and messages', (system) => {
-  for (const seed of new Set([...sweepSeeds(40, 1), ...(PINNED_SEEDS[system] ?? [])])) {
+  const pinned = [PINNED_SEEDS, VANISHING_SEEDS].flatMap((seeds) => seeds[system] ?? []);
+  for (const seed of new Set([...sweepSeeds(40, 1), ...pinned])) {
     const scenario = drawScenario(system, seed);
     const { header, entries, until, description } = scenario;
     const raw = play(scenario);
@@ -176,7 +179,9 @@ test.each(SYSTEM_IDS)('on %s, reasons and journeys agree with the raw requests a
       for (const { text, detail } of stepTextsOf(journeys[id]))
         expect(`${text} ${detail}`, where).not.toMatch(/undefined|null|, ,|^ /);
     }
-    for (const id of writesGoneForGood(raw, system)) {
+    const vanished = writesGoneForGood(raw, system);
+    if (VANISHING_SEEDS[system]?.includes(seed)) expect(vanished, description).not.toEqual([]);
+    for (const id of vanished) {
       const write = operations.find((one) => one.id === id);
       const endings = wasOverwrittenBeforeCrash(write, operations, entries) ? ['lost', 'replaced'] : ['lost'];
       expect(nodes[write.node].tally.lost, `${id} in ${description}`).toBeGreaterThan(0);

@@ -42,7 +42,8 @@ describe.each(SIZES)('on a stage of $width × $height', (size) => {
       expect([from, to]).toEqual([cards[a].hall.port, cards[b].hall.port]);
       expect(cards.filter(({ frame }) => meets(grown(frame, -0.1), [from, to]))).toEqual([]);
     }
-    for (const [one, other] of pairsOf(cables)) expect(distance(one.mark, other.mark)).toBeGreaterThan(2.2);
+    // A mark's button is 2.07 em wide, and 2.32 em under the pointer. The gap between the cards leaves little more.
+    for (const [one, other] of pairsOf(cables)) expect(distance(one.mark, other.mark)).toBeGreaterThan(2.4);
   });
 
   test.each(['square', 'wide', 'full'] as const)('a card with a %s copy keeps its parts apart', (shape) => {

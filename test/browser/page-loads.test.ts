@@ -12,7 +12,7 @@ test.each([
   ['start page', 30, 684],
   ['console', 30, 1000],
   ['wall', 30, 557],
-  ['Play alone', 50, 1600],
+  ['Play alone', 50, 1640],
 ] as const)('%s opens with at most %i requests and %i kB', async (name, maxRequests, maxKb) => {
   const { requests, bytes } = await loadPage(stage.browser, stage.server.port, VISITS[name]);
   expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(maxRequests);

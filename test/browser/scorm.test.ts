@@ -169,3 +169,13 @@ test('a course from the command line lists its lessons, and says when no course 
   await page.goto(host.origin + launch);
   await page.getByText('This page isn’t connected to a course site').waitFor();
 });
+
+test('a package with a fixed language has the files for it, and offers no other', async () => {
+  const browser = await newBrowser();
+  const zip = exportScorm('dist/client', '05-both-said-yes', host.folder, 'zh-Hans').package;
+  const { launch } = await upload(await browser.newPage(), zip, 'chinese');
+  const { frame } = await visit(browser, launch, 'wei');
+  await frame.getByRole('heading', { name: '分区两侧都写入', level: 2 }).waitFor();
+  await frame.getByRole('button', { name: '开始' }).waitFor();
+  await expectNow(frame.getByRole('combobox').count()).toBe(0);
+});

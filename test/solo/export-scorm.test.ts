@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { homeworkLink } from '#client/src/features/lesson-picker/links.ts';
 import { parseAddress } from '#client/src/pages/solo/address.ts';
 import { exportScorm } from '#server/cli/support/scorm-export.ts';
-import { SHORT_LESSON } from '../support/short-lesson.ts';
+import { LESSON_WITH_FRENCH, SHORT_LESSON } from '../support/short-lesson.ts';
 
 let [root, built] = ['', ''];
 
@@ -51,6 +51,13 @@ test('a lesson that students could not play is refused', () => {
   );
   rmSync(path.join(built, 'assets/a.js'));
   expect(write('evening')).toThrow('the built pages are incomplete');
+});
+
+test('a package can be fixed only to a language that its lesson has', () => {
+  const file = lessonFile(JSON.stringify(LESSON_WITH_FRENCH));
+  expect(exportScorm(built, file, root, 'fr').title).toBe('Une écriture manquée');
+  expect(() => exportScorm(built, file, root, 'de')).toThrow('not available in "de"; use one of: en, fr');
+  expect(() => exportScorm(built, '16-redis-neither', root, 'de')).toThrow(/use one of: en$/);
 });
 
 test('an earlier package is replaced, and any other file is not', () => {

@@ -28,6 +28,7 @@ export class SoloTab {
   /** What the browser has stored. */
   chunks;
   keys;
+  lessonVersion;
   failure;
   teacher;
   phones;
@@ -38,7 +39,7 @@ export class SoloTab {
     this.chunks = chunks;
     const [near, far] = channel();
     near.onmessage = ({ data }) => {
-      if (data.kind === 'started') this.keys = data.keys;
+      if (data.kind === 'started') [this.keys, this.lessonVersion] = [data.keys, data.lessonVersion];
       if (data.kind === 'failed') this.failure = data;
       if (data.kind !== 'write') return;
       const { file, index, text } = data.change;

@@ -33,3 +33,17 @@ export const SHORT_LESSON = {
     },
   },
 };
+
+/** The same with a partial translation into a language that no page has. */
+export const LESSON_WITH_FRENCH = {
+  ...SHORT_LESSON,
+  translations: {
+    fr: {
+      [SHORT_LESSON.words.title]: 'Une écriture manquée',
+      [SHORT_LESSON.words.question]: 'n2 écrit vert pendant une partition. Que lit n1 ?',
+      [SHORT_LESSON.words.hint]: 'Demandez comment n1 pourrait le remarquer.',
+      Nothing: 'Rien',
+      green: 'vert',
+    },
+  },
+};

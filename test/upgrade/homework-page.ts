@@ -7,11 +7,23 @@ const TIMEOUT_MS = 90_000;
 /** Just wide enough to show the picture beside the text. */
 export const SMALL_LAPTOP = { viewport: { width: 900, height: 640 }, reducedMotion: 'reduce' } as const;
 
+/** The names of the player's controls. */
+const ENGLISH_LABELS = {
+  task: /^Your (turn|decision)$/,
+  controls: 'Lesson controls',
+  next: /^(Start|Next|See what happened|See what happens|Confirm answer|Show the result)$/,
+  answers: 'Your answer',
+  running: 'Running…',
+  finish: 'Finish',
+  save: 'Save result file',
+};
+
 /** A lesson that one person plays in a browser, such as homework. `frame`: where it is embedded. */
 export class HomeworkPage {
   constructor(
     readonly page: Page,
     readonly frame: Page | FrameLocator = page,
+    readonly labels = ENGLISH_LABELS,
   ) {}
 
   get slide() {
@@ -20,7 +32,7 @@ export class HomeworkPage {
 
   /** The card or decision that the lesson is waiting for. */
   get task() {
-    return this.frame.getByRole('region', { name: /^Your (turn|decision)$/ });
+    return this.frame.getByRole('region', { name: this.labels.task });
   }
 
   /** Plays until there is a task on the slide with this caption. */
@@ -31,14 +43,14 @@ export class HomeworkPage {
 
   /** Plays to the end, and leaves the lesson for the list of results. */
   async finish(): Promise<void> {
-    const finish = this.frame.getByRole('button', { name: 'Finish', exact: true });
+    const finish = this.frame.getByRole('button', { name: this.labels.finish, exact: true });
     await this.playUntil(() => finish.isVisible());
     await finish.click();
   }
 
   async saveResultFile(): Promise<string> {
     const download = this.page.waitForEvent('download');
-    await this.frame.getByRole('button', { name: 'Save result file' }).click();
+    await this.frame.getByRole('button', { name: this.labels.save }).click();
     return (await download).path();
   }
 
@@ -68,19 +80,20 @@ export class HomeworkPage {
 
   /** Gives the page time to react, and a scene that is running up to 1.5 seconds of its own. */
   async #passTime(): Promise<void> {
-    const isRunning = await this.frame.getByText('Running…', { exact: true }).isVisible();
+    const isRunning = await this.frame.getByText(this.labels.running, { exact: true }).isVisible();
     if (!isRunning) return sleep(100);
     for (let step = 0; step < 3; step++) await Promise.all([stepSoloClock(this.page), sleep(50)]);
   }
 
   /** A handle, because a locator would wait and then press whichever button comes next. */
   async #nextTarget() {
-    const { frame } = this;
-    const name = /^(Start|Next|See what happened|See what happens|Confirm answer|Show the result)$/;
-    const answers = frame.getByRole('group', { name: 'Your answer' });
+    const { frame, labels } = this;
+    const answers = frame.getByRole('group', { name: labels.answers });
     const candidates = [
       this.task.getByRole('button', { disabled: false }),
-      frame.getByRole('group', { name: 'Lesson controls' }).getByRole('button', { name, disabled: false }),
+      frame
+        .getByRole('group', { name: labels.controls })
+        .getByRole('button', { name: labels.next, disabled: false }),
       answers
         .filter({ hasNot: frame.getByRole('button', { pressed: true }) })
         .getByRole('button', { pressed: false, disabled: false }),

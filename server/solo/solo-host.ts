@@ -3,10 +3,12 @@ import { resultVersion } from '#shared/lessons/result-version.ts';
 import { validateLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import { DEFAULT_MAX_NODES } from '#shared/teaching/checks/limits.ts';
+import { t } from '#shared/teaching/messages.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import { isByHand } from '#shared/teaching/planning/scripts.ts';
 import type { Casting } from '#shared/teaching/planning/single-player.ts';
 import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
+import { inScope } from '#shared/text/scope.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '#shared/wire/events.ts';
 import type {
@@ -138,7 +140,7 @@ export class SoloHost {
       // Stays connected until its phone takes over.
       const phone = new LocalClient();
       await phone.connect(this.#gateway, code, NEWCOMER);
-      const name = `Phone ${tokens.length + 1}`;
+      const name = inScope({ language: lesson?.language }, () => t('phone', { number: tokens.length + 1 }));
       tokens.push((await demand(phone, 'join', { ref: newSecret(16), name })).token);
       await demand(phone, 'confirm', {});
       for (const node of others.splice(0)) seating.release(node);

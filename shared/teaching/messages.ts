@@ -12,6 +12,7 @@ export const t = defineMessages({
   'caption.leave': '{node} is asked to leave the cluster.',
   'caption.request': '{node} sends a request: {request}.',
 
+  phone: 'Phone {number}',
   round: 'Round {number}',
   'score.ok': 'Requests succeeded',
   'score.fail': 'Requests failed',

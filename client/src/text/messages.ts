@@ -8,7 +8,7 @@ export const t = defineMessages({
   noGroup: 'No group',
   language: 'Language',
   languageNote:
-    'The translations are by an AI model, and no native speaker has reviewed them. Lessons remain in English.',
+    'The translations are by an AI model, and no native speaker has reviewed them. Lessons outside the core course remain in English.',
   languageFailed: 'Couldn’t load that language. Check your connection, then try again.',
   pages: 'Pages',
   lessons: 'Lessons',

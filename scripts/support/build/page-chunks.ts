@@ -24,7 +24,7 @@ const PAGES = {
   'wall-modes': [SHELL, WALL, /\/wall\/(modes\/(?!challenge)|ending\/Ending\.svelte$)/],
   console: [SHELL, /\/pages\/console\/(Console\.svelte$|modes\/(?!challenge))/],
   alone: [SOLO, /\/live-class\/LiveClass\.svelte$/],
-  homework: [SOLO, /\/homework\/(Overview\.svelte|assignment\.ts)$/],
+  homework: [SOLO, /\/homework\/(Overview\.svelte|assignment\.ts)$/, /\/solo\/player\/Player\.svelte$/],
   phone: [PANE, /\/pages\/student\/modes\/(?!challenge)/],
   footage: [
     SHELL,

@@ -17,6 +17,7 @@
   import ToggleLeft from '@lucide/svelte/icons/toggle-left';
   import Vote from '@lucide/svelte/icons/vote';
   import type { Lesson } from '#shared/teaching/lesson.ts';
+  import { currentLanguage, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import { sketchOf } from './sketch.ts';
@@ -46,6 +47,8 @@
   };
 
   const { groups, isPartitioned } = $derived(sketchOf(lesson.script));
+  /** A script's words are English, so other pages show only the colours that they name. */
+  const hasWords = $derived(currentLanguage() === SOURCE_LANGUAGE);
   const Subject = $derived(ICONS[lesson.script.workload ?? ''] ?? ICONS[lesson.view?.kind ?? ''] ?? Database);
 </script>
 
@@ -61,10 +64,10 @@
       {#each nodes as { id, isFaulty, request } (id)}
         <span class={['node centered', { faulty: isFaulty }]}>
           <Subject size={18} />
-          {#if request !== null}
-            {@const colour = namedColour(request)}
+          {@const colour = request === null ? undefined : namedColour(request)}
+          {#if request !== null && (hasWords || colour !== undefined)}
             <span class="request">
-              {#if colour !== undefined}<i style:background-color={colour}></i>{/if}{request}
+              {#if colour !== undefined}<i style:background-color={colour}></i>{/if}{hasWords ? request : ''}
             </span>
           {/if}
         </span>
@@ -114,6 +117,7 @@
     display: flex;
     align-items: center;
     gap: 4px;
+    min-height: 20px;
     padding: 1px 7px;
     border-radius: var(--radius-pill);
     background: var(--ink);

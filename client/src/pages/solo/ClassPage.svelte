@@ -13,7 +13,6 @@
   import { FIXED_LANGUAGE } from './fixed-language.ts';
   import type { HomeworkHooks } from './homework-hooks.ts';
   import { t } from './messages.ts';
-  import Player from './player/Player.svelte';
   import { SoloClass, type ClassSpec } from './solo-class.svelte.ts';
 
   /** Starts or resumes a class in this tab, and shows it or says why not. */
@@ -31,10 +30,10 @@
   const { state } = $derived(solo);
   onDestroy(() => solo.close());
 
-  /** The other two bring the console's code, which a lesson's player does not need. */
+  /** A live round does without a lesson's slides, and a lesson's player without the console's code. */
   async function loadView({ view }: ClassSpec): Promise<Component<ClassViewProps>> {
-    if (view === 'lesson') return Player;
-    // In one expression, the build would preload the files of both.
+    if (view === 'lesson') return (await import('./player/Player.svelte')).default;
+    // In one expression, the build would preload the files of all.
     if (view === 'room') return (await import('./Room.svelte')).default;
     return (await import('./live-class/LiveClass.svelte')).default;
   }

@@ -80,6 +80,7 @@
     margin-inline-end: auto;
   }
   h1 {
+    width: 100%;
     font-size: var(--text-2xl);
     overflow-wrap: anywhere;
   }

@@ -133,4 +133,15 @@
     color: var(--ok);
     font-weight: 600;
   }
+  /* A long German word would break beside the button. */
+  @media (max-width: 22rem) {
+    li {
+      gap: var(--space-2);
+      padding-inline: var(--space-3);
+    }
+    .title,
+    li > :global(.button) {
+      font-size: var(--text-s);
+    }
+  }
 </style>

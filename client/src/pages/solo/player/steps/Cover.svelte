@@ -33,7 +33,7 @@
   }
   .cover h2 {
     color: var(--ink);
-    font-size: var(--type-3xl);
+    font-size: min(var(--type-3xl), 8vw);
     font-weight: 800;
     text-wrap: balance;
   }

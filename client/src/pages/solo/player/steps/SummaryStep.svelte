@@ -13,9 +13,25 @@
   const score = $derived(play.voter.lesson.activity?.score);
 </script>
 
-<Lead text={takeaway ?? content.headline} />
-{#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
-<div data-area="detail" {@attach narrate}>
+{#snippet detail()}
   {#if term !== null}<Term {term} />{/if}
-  {#if score !== undefined && score.of > 0}<p><b>{t('score', score)}</b></p>{/if}
-</div>
+  {#if score !== undefined && score.of > 0}<p class="callout tint-accent"><b>{t('score', score)}</b></p>{/if}
+{/snippet}
+
+{#if scene === null}
+  <div class="summary v-stack gap-4">
+    <Lead text={takeaway ?? content.headline} />
+    <div class="v-stack gap-4" data-area="detail" {@attach narrate}>{@render detail()}</div>
+  </div>
+{:else}
+  <Lead text={takeaway ?? content.headline} />
+  <div data-area="picture"><Picture {scene} /></div>
+  <div data-area="detail" {@attach narrate}>{@render detail()}</div>
+{/if}
+
+<style>
+  .summary {
+    flex: 1;
+    align-content: center;
+  }
+</style>

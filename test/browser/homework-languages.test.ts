@@ -40,7 +40,7 @@ async function open(address: string, locale: string) {
   return page;
 }
 
-test('homework begun in Chinese finishes in Chinese after a reload, and is marked under the English questions', async () => {
+test('homework begun in Chinese finishes in Chinese after a reload, and is marked under the English question', async () => {
   const page = await open(homeworkLink(LESSON), 'zh-CN');
   const homework = new HomeworkPage(page, page, CHINESE_LABELS);
   await page.getByRole('heading', { name: CHINESE_TITLE, level: 2 }).waitFor();
@@ -58,7 +58,7 @@ test('homework begun in Chinese finishes in Chinese after a reload, and is marke
   const overview = new HomeworkPage(page, page, { ...CHINESE_LABELS, save: 'Ergebnisdatei speichern' });
   const [result] = JSON.parse(readFileSync(await overview.saveResultFile(), 'utf8')).lessons;
   expect(result).toMatchObject({ title: english.title, version: '46047183', isFinished: true });
-  expect(result.questions.map(({ text }) => text)).toEqual([english.question, english.apply.question]);
+  expect(result.questions.map(({ text }) => text)).toEqual([english.question]);
 });
 
 test('an English page downloads no translation, and its teacher fixes the language of a printout and an embed', async () => {

@@ -142,8 +142,7 @@ export class LiveClass {
       opened.page(isPseudoLanguage ? inPseudoLanguage(address) : address, context);
     this.console = await open('/lessons', LAPTOP);
     this.teacher = await Teacher.at(this.console);
-    // The list of lessons is in English only.
-    await this.console.getByRole('button', { name: start }).click();
+    await this.console.getByRole('button', { name: this.text(start) }).click();
     await this.shows(this.console, 'Students join at');
     const code = /console\/([^#/?]+)/.exec(this.console.url())[1];
     // The first to join is in A, the minority.

@@ -14,9 +14,10 @@ test('a German teacher opens a class with an English lesson, and the next one is
   await english.getByText('Nicht übersetzt: auf Englisch').waitFor();
   await english.getByRole('button', { name: 'Starten' }).click();
 
+  // The console is in the running lesson's language.
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Another lesson' }).click();
-  await page.getByRole('button', { name: `${TRANSLATED}: Start` }).click();
+  await page.getByRole('button', { name: 'Writing on both sides of a partition: Start' }).click();
   await page.getByRole('heading', { name: TRANSLATED, level: 1 }).waitFor();
 });
 

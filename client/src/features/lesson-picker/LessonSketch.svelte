@@ -62,9 +62,9 @@
     {/if}
     <div class="group" data-group={groupStyle(name ?? 'A').hue}>
       {#each nodes as { id, isFaulty, request } (id)}
+        {@const colour = request === null ? undefined : namedColour(request)}
         <span class={['node centered', { faulty: isFaulty }]}>
           <Subject size={18} />
-          {@const colour = request === null ? undefined : namedColour(request)}
           {#if request !== null && (hasWords || colour !== undefined)}
             <span class="request">
               {#if colour !== undefined}<i style:background-color={colour}></i>{/if}{hasWords ? request : ''}

@@ -78,7 +78,9 @@ test('an English page downloads no translation, and its teacher fixes the langua
   const slides = page.getByRole('region', { name: /^第 \d+ 张$/ });
   const pdf = await page.pdf({ preferCSSPageSize: true });
   await expectNow(slides.count()).toBe(pdf.toString('latin1').match(/\/Type \/Page\b/g).length);
-  expect((await slides.allInnerTexts()).join(' ')).not.toMatch(/\b(the|and|blue|green|write|read)\b/i);
+  await expectNow(slides.allInnerTexts().then((texts) => texts.join(' '))).not.toMatch(
+    /\b(the|and|blue|green|write|read)\b/i,
+  );
 
   await slides.first().getByRole('button', { name: '链接或嵌入' }).click();
   const code = await page.getByRole('textbox', { name: '嵌入代码' }).inputValue();

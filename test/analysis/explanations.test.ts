@@ -145,6 +145,11 @@ test('a message that is resent before the picture is not drawn as stopped', () =
   expect(hops.filter(({ isStopped }) => isStopped).map(({ to }) => to)).toEqual(['n2', 'n6']);
 });
 
+test('an equal value that appears behind a cut is not the rival’s', () => {
+  const { steps, versions } = followDrawn('zookeeper', 4003, 'n6-2');
+  expect(versions[steps[3].nodes['n6'].copy]).toMatchObject({ values: ['blue'], isFollowed: [false] });
+});
+
 test('a write from half a minute later is no rival', () => {
   expect(followDrawn('zookeeper', 1003, 'n1-1').requests.rival).toBeNull();
 });

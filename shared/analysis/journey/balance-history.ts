@@ -60,7 +60,7 @@ export function unanimous<T>(answers: readonly T[]): T | undefined {
 }
 
 function traceBalances({ probe, writes, changes }: Account): BalanceHistory {
-  const isLabelled = hasVersionLabels(changes);
+  const isLabelled = hasVersionLabels({ changes, writes });
   const history = listBalances(changes, isLabelled);
   // A participant of a transaction may learn its outcome long after the client.
   const lagMs = probe.system.kinds.includes('transfer') ? Infinity : LAG_MS;

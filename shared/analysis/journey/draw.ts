@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { canonical, equal } from '../../base/json.ts';
 import { memoizeEach } from '../../base/memoize.ts';
 import { lookUp, type Table } from '../../base/table.ts';
@@ -6,7 +7,7 @@ import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '..
 import { hubsIn, type Hubs } from '../hubs.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
 import { isConfirmedWrite, showsWrite, storesItsValue, WAIT_MS } from './choose.ts';
-import type { Change } from './copy-history.ts';
+import type { Change, Holding } from './copy-history.ts';
 import { regionsOf } from './key-owner.ts';
 import type { KeyProbe } from './key-probe.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
@@ -182,10 +183,14 @@ function isLocatable(write: OperationRecord): boolean {
   return storesItsValue(write) || write.kind === 'transfer';
 }
 
+/** A hall's journeys share one long history for each key. */
+const changesByNode = memoizeEach((changes: readonly Change[]) => groupBy(changes, ({ node }) => node));
+
 /** Lists each version once. */
 class VersionTable {
   readonly all: Version[] = [];
   readonly #indexes = new Map<string, number>();
+  readonly #absences = new Map<string, number>();
   readonly #recognise = memoizeEach((write: OperationRecord) => recognise(this.#observed, write));
   readonly #locate = memoizeEach((write: OperationRecord) => locate(this.#observed, write));
   readonly #observed: Observations;
@@ -219,20 +224,28 @@ class VersionTable {
   /** Whether a copy's values have been written since the start, although an earlier version may be equal. */
   #isNewerThanStart(change: Change): boolean {
     if (change.at <= this.#startAt || change.transfer === 'rollback') return false;
-    if (this.#isWrittenAgain(change)) return true;
+    return this.#isWrittenAgain(change) || this.#absentAt(change.after.values) <= change.at;
+  }
+
+  /** The first moment after the start at which no node has some values. Infinity if one always has. */
+  #absentAt(values: Holding['values']): number {
+    const id = canonical(values);
+    const known = this.#absences.get(id);
+    if (known !== undefined) return known;
     const holders = new Set<NodeId>();
-    for (const one of this.#observed.changes) {
-      if (one.at > this.#startAt && holders.size === 0) return true;
-      if (one === change) break;
-      if (equal(one.after.values, change.after.values)) holders.add(one.node);
-      else holders.delete(one.node);
-    }
-    return false;
+    const next = this.#observed.changes.find(({ at, node, after }) => {
+      if (at > this.#startAt && holders.size === 0) return true;
+      if (equal(after.values, values)) holders.add(node);
+      else holders.delete(node);
+      return false;
+    });
+    this.#absences.set(id, next?.at ?? Infinity);
+    return next?.at ?? Infinity;
   }
 
   /** Whether a node has held something else since the start, and a write since then has brought it this value. */
   #isWrittenAgain({ at, node, after }: Change): boolean {
-    const { changes, writes } = this.#observed;
+    const { writes } = this.#observed;
     const isSince = (time: number): boolean => time > this.#startAt && time <= at;
     return (
       after.values?.length === 1 &&
@@ -243,9 +256,7 @@ class VersionTable {
           storesItsValue(one) &&
           showsWrite(after.values, one),
       ) &&
-      changes.some(
-        (one) => one.node === node && isSince(one.at) && !equal(one.before?.values ?? null, after.values),
-      )
+      this.#changesOn(node).some((one) => isSince(one.at) && !equal(one.before?.values ?? null, after.values))
     );
   }
 
@@ -258,9 +269,7 @@ class VersionTable {
     if (at < write.invoked || !holds(after)) return false;
     const lastTryAt = isConfirmedWrite(write) ? (write.returned ?? 0) - WAIT_MS : 0;
     const since = Math.max(write.invoked, at >= lastTryAt ? lastTryAt : 0);
-    const earlier = this.#observed.changes.filter(
-      (one) => one.node === node && one.at >= since && one.at < at,
-    );
+    const earlier = this.#changesOn(node).filter((one) => one.at >= since && one.at < at);
     const arrival = earlier.findIndex((one) => holds(one.after));
     const held = [...(arrival === -1 ? [] : earlier.slice(arrival)), change];
     const isSibling = (after.values?.length ?? 0) > 1;
@@ -269,6 +278,10 @@ class VersionTable {
       held.every((one) => holds(one.after)) &&
       arrivals.some((one) => mayHaveBrought(this.#observed, write, one))
     );
+  }
+
+  #changesOn(node: NodeId): readonly Change[] {
+    return changesByNode(this.#observed.changes).get(node) ?? [];
   }
 
   ofValues(values: readonly StoredValue[]): number {

@@ -46,7 +46,7 @@ export function locate(observed: Observations, write: OperationRecord): (holding
     return (holding) => (made !== undefined && isSameVersion(holding, made.after) ? [true] : []);
   }
   const alike = writes.filter(({ value }) => value === write.value);
-  const foreign = versionsOfOthers(changes, write, alike);
+  const foreign = versionsOfOthers(observed, write, alike);
   return (holding) =>
     holding.values?.map((value, index) => {
       if (value === write.value && foreign.has(holding.ids[index] ?? '')) return false;
@@ -69,17 +69,17 @@ export function isSameVersion(a: Holding, b: Holding): boolean {
  * time, so they are known by when they first appeared: before it, or just as another was sent or confirmed.
  */
 function versionsOfOthers(
-  changes: readonly Change[],
+  observed: Observations,
   write: OperationRecord,
   alike: readonly OperationRecord[],
 ): Set<string> {
   const others = alike.filter((one) => one !== write && one.class !== 'fail');
   const isConfirmed = isConfirmedWrite(write);
   if (others.length === 0) return new Set();
-  const isLabelled = hasVersionLabels(changes);
+  const isLabelled = hasVersionLabels(observed);
   if (!isLabelled && isConfirmed && !hasWaited(write)) return new Set();
   const firstSeen = new Map<string, number>();
-  for (const { at, after } of changes) {
+  for (const { at, after } of observed.changes) {
     const ids = after.ids.filter((id, index) => id !== '' && after.values?.[index] === write.value);
     for (const id of ids) if (!firstSeen.has(id)) firstSeen.set(id, at);
   }

@@ -19,7 +19,7 @@ import { ENDING_EVENT } from './ending.ts';
 import { Count, uncheckedSchema, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
 import { REVISION_EVENT } from './presses.ts';
-import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
+import { PHRASES_EVENT, PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
 import { ROUND_EVENT, RoundCue } from './round.ts';
 import { SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
@@ -173,6 +173,7 @@ const CLASSROOM_EVENTS = {
   server: {
     question: QUESTION_EVENT,
     prediction: PREDICTION_EVENT,
+    phrases: PHRASES_EVENT,
     lesson: LESSON_EVENT,
     slide: SLIDE_EVENT,
     unmarked: UNMARKED_EVENT,

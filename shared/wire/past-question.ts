@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { Prediction } from '../boards/canvas/prediction.ts';
 import { VOTE_SUBJECTS } from '../boards/canvas/votes.ts';
 import { DecidingRequest } from '../teaching/questions/deciding-request.ts';
+import { QuestionPhrases } from '../teaching/questions/phrase.ts';
 import { Count } from './event.ts';
 import { QuestionKind } from './question.ts';
 
@@ -36,6 +37,8 @@ export const PastQuestion = v.object({
   why: v.nullable(v.string()),
   /** For a canvas prediction: its rule and reason as facts. */
   prediction: v.optional(Prediction),
+  /** For the guide's questions: `text`, `choices` and `why` as messages. */
+  phrases: v.optional(QuestionPhrases),
   /** For a vote on the canvas: what it was about. */
   about: v.optional(v.picklist(VOTE_SUBJECTS)),
   /** A student's own answer in each vote: a choice's index, or a number. Null for everyone else. */

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { Prediction } from '../boards/canvas/prediction.ts';
 import { DecidingRequest } from '../teaching/questions/deciding-request.ts';
+import { QuestionPhrases } from '../teaching/questions/phrase.ts';
 import { Count, type ServerEvent } from './event.ts';
 
 /** A question asks for a choice or a number, or sets the class a goal. */
@@ -59,4 +60,10 @@ export const PREDICTION_EVENT = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({ question: Count, prediction: Prediction }),
   text: 'The rule and, once it is graded, the reason of a canvas prediction as facts. Sent just before the `question` with that number.',
+} as const satisfies ServerEvent;
+
+export const PHRASES_EVENT = {
+  roles: ['student', 'instructor', 'screen'],
+  schema: v.strictObject({ question: Count, phrases: QuestionPhrases }),
+  text: 'The `text`, `choices` and `why` of one of the guide’s questions in free play, as message keys with their arguments. Pages word them in their own language, while `question` stays English. Sent just before the `question` with that number.',
 } as const satisfies ServerEvent;

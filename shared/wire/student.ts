@@ -17,7 +17,7 @@ import {
 import type { FlatInputs } from './frame.ts';
 import { OWN_ROUND_EVENTS } from './own-round.ts';
 import { PAINTING_EVENTS } from './painting.ts';
-import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
+import { PHRASES_EVENT, PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
 import { ACTIVITY_EVENT } from './slides.ts';
 import { JOURNEY_REQUEST } from './slow-motion.ts';
@@ -169,6 +169,7 @@ export const STUDENT_EVENTS = {
     },
     question: QUESTION_EVENT,
     prediction: PREDICTION_EVENT,
+    phrases: PHRASES_EVENT,
     card: {
       roles: ['student'],
       schema: v.strictObject({ request: v.nullable(Request) }),

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { predictionTexts } from '#client/src/features/boards/canvas/prediction/texts.ts';
 import { onQuestion } from '#client/src/net/on-question.ts';
-import { ruleSentences } from '#client/src/text/stroke-rule/rule-text.ts';
+import { reasonText } from '#shared/boards/canvas/prediction-text/reason-text.ts';
 import { Reason, StrokeRule } from '#shared/boards/canvas/prediction.ts';
 import { fullRule } from '#shared/boards/canvas/rule-statements.ts';
+import { ruleSentences } from '#shared/boards/canvas/rule-text/rule-text.ts';
 import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { createSimulation } from '#shared/engine/engines.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
 import { canvasQuestion, premiseOf } from '#shared/teaching/guidance/canvas-question.ts';
-import { reasonText, statementText } from '#shared/teaching/guidance/canvas-words.ts';
 
 const STORED = {
   text: 'Stored text',
@@ -53,26 +53,18 @@ test('a prediction counts voters, not nodes', () => {
   );
 });
 
-test('pages and the stored question have the same English', () => {
+test('every rule and every reason has its sentences', () => {
   const { write, needs, heal, exception } = StrokeRule.entries;
   const rule = { write: 'none', needs: { kind: 'owner' }, heal: 'unsettled' };
   const rules = [
     ...write.options.map((one) => ({ ...rule, write: one })),
     ...heal.options.map((one) => ({ ...rule, heal: one })),
     ...exception.wrapped.options.map((one) => ({ ...rule, exception: one })),
-    ...kindsOf(needs).flatMap((kind) =>
-      [0, 1, 2].map((count) => ({ ...rule, needs: { kind, count, of: 3 } })),
-    ),
+    ...kindsOf(needs).flatMap((kind) => [0, 1, 2].map((count) => ({ ...rule, needs: { kind, count, of: 3 } }))),
   ];
-  for (const statements of rules.map(fullRule))
-    expect(ruleSentences(statements)).toEqual(statements.map(statementText));
+  for (const statements of rules.map(fullRule)) expect(ruleSentences(statements)).toHaveLength(statements.length);
   for (const kind of kindsOf(Reason))
-    for (const count of [1, 2]) {
-      const reason = { kind, count, side: 'A', voters: 2, of: 5 };
-      expect(predictionTexts({ ...STORED, prediction: { premise: null, reason } }).reason).toBe(
-        reasonText(reason),
-      );
-    }
+    expect(reasonText({ kind, count: 2, side: 'A', voters: 2, of: 5 })).toMatch(/^[A-Z2].* .*\.$/);
 });
 
 test('a question without facts keeps its stored text', () => {

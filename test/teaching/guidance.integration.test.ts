@@ -6,6 +6,7 @@ import { evidenceOf } from '#shared/teaching/grading/grading.ts';
 import { decide } from '#shared/teaching/guidance/decide.ts';
 import { suggestQuestion } from '#shared/teaching/guidance/questions.ts';
 import { isSuggested } from '#shared/teaching/guidance/topic.ts';
+import { inEnglish } from '#shared/teaching/guidance/wording.ts';
 import { Question } from '#shared/teaching/questions/question.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 import { moveHint } from '#client/src/pages/console/guidance/move-text.ts';
@@ -17,13 +18,16 @@ const ON_B = request('n3', 'write', 'colour', 'green');
 function ask({ narrative, simulation, entries }: GuidedRun) {
   const question = v.parse(Question, suggestQuestion(narrative, simulation, assess(simulation)));
   const choices = question.choices.map(({ text }) => text);
-  expect(isSuggested(question.text, choices)).toBe(true);
+  expect(isSuggested({ text: question.text, choices })).toBe(true);
   const asked = { at: simulation.now, seq: simulation.seq, isBroken: false };
   const recording = { header: simulation.header, entries, checkpoints: [] };
   return {
     text: question.text,
     choices,
-    ruling: () => decide(question, question.topic, asked, recording, simulation.now),
+    ruling() {
+      const found = decide(question, question.topic, asked, recording, simulation.now);
+      return 'awaits' in found ? found : { ...found, why: inEnglish(found.why) };
+    },
   };
 }
 

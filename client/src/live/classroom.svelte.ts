@@ -12,6 +12,7 @@ import type { RoundView } from '#shared/wire/round.ts';
 import type { SlowMotionView } from '#shared/wire/slow-motion.ts';
 import type { Connection } from '../net/connection.ts';
 import { onQuestion } from '../net/on-question.ts';
+import { inOwnLanguage } from '../text/guide-question.svelte.ts';
 import type { QuestionView } from '../text/questions.ts';
 import type { MergeView } from '#shared/wire/merge.ts';
 import type { LiveCluster } from './live-cluster.svelte.ts';
@@ -24,8 +25,9 @@ type Owner = { readonly name: string; readonly killable: boolean; readonly befor
 export class ClassroomState {
   /** Null until the server sends one. Older servers never do. */
   summary: ServerPayload<'classroom'> | null = $state.raw(null);
+  #receivedQuestion: QuestionView | null = $state.raw(null);
   /** The current question. */
-  question: QuestionView | null = $state.raw(null);
+  readonly question = $derived(this.#receivedQuestion && inOwnLanguage(this.#receivedQuestion));
   /** The lesson's slide; null without a lesson. */
   slide: Slide | null = $state.raw(null);
   /** Sent to consoles only. */
@@ -143,7 +145,7 @@ export class ClassroomState {
       connection.on('round', (round) => (this.#round = round)),
       connection.on('slow-motion', (slowMotion) => (this.#slowMotion = slowMotion)),
       connection.on('ending', (ending) => (this.ending = ending)),
-      onQuestion(connection, (question) => (this.question = question)),
+      onQuestion(connection, (question) => (this.#receivedQuestion = question)),
       connection.on('slide', ({ slide, notes }) => {
         this.slide = slide;
         this.notes = notes;

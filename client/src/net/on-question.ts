@@ -7,16 +7,14 @@ export function onQuestion(
   connection: Pick<Connection, 'on'>,
   handler: (question: QuestionView | null) => void,
 ): () => void {
-  let facts: ServerPayload<'prediction'> | null = null;
+  let facts: ServerPayload<'prediction' | 'phrases'> | null = null;
   const subscriptions = [
     connection.on('prediction', (payload) => (facts = payload)),
-    connection.on('question', ({ question }) =>
-      handler(
-        question !== null && question.number === facts?.question
-          ? { ...question, prediction: facts.prediction }
-          : question,
-      ),
-    ),
+    connection.on('phrases', (payload) => (facts = payload)),
+    connection.on('question', ({ question }) => {
+      const { question: number, ...own } = facts ?? {};
+      handler(question !== null && question.number === number ? { ...question, ...own } : question);
+    }),
   ];
   return () => subscriptions.forEach((unsubscribe) => unsubscribe());
 }

@@ -1,4 +1,5 @@
 import type { Prediction } from '#shared/boards/canvas/prediction.ts';
+import type { QuestionPhrases } from '#shared/teaching/questions/phrase.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { storedOutcomeKind, type DecidingRequest } from '#shared/teaching/questions/deciding-request.ts';
@@ -9,6 +10,8 @@ import { t } from './questions/messages.ts';
 export type QuestionView = NonNullable<ServerPayload<'question'>['question']> & {
   /** The facts of a canvas prediction. */
   readonly prediction?: Prediction;
+  /** The messages of one of the guide's questions. */
+  readonly phrases?: QuestionPhrases;
 };
 
 /** The request that decided a question, in a sentence. */

@@ -1,7 +1,7 @@
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { sharedMessage, type Message } from '../views/publisher.ts';
-import { predictionView, studentQuestion, watcherQuestion } from '../views/question-view.ts';
+import { factMessages, studentQuestion, watcherQuestion } from '../views/question-view.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 const CUES = ['ask', 'again', 'close', 'reveal', 'grade', 'dismiss'] as const;
@@ -36,13 +36,10 @@ export function pollActivity({ stored, act, polls, goals, guide }: ActivityDeps)
       if (shown === null) return [NO_QUESTION];
       // When the class is over, phones list everything that was asked.
       if (viewer.role === 'student' && act.ended) return [NO_QUESTION];
-      const messagesOf = (question: QuestionView, person: PersonId | null): Message[] => {
-        const facts = predictionView(shown, person, roster);
-        return [
-          ...(facts === null ? [] : [sharedMessage('prediction', facts)]),
-          sharedMessage('question', { question }),
-        ];
-      };
+      const messagesOf = (question: QuestionView, person: PersonId | null): Message[] => [
+        ...factMessages(shown, person, roster),
+        sharedMessage('question', { question }),
+      ];
       if (viewer.role !== 'student')
         return messagesOf(watcherQuestion(shown, roster, act.clusters, viewer.role === 'instructor'), null);
       const question = studentQuestion(shown, viewer.person, roster);

@@ -7,7 +7,7 @@ import {
 } from '#shared/teaching/questions/asked-question.ts';
 import { hasActiveFault } from '#shared/teaching/grading/grading.ts';
 import type { Ruling, Undecided } from '#shared/teaching/guidance/ruling.ts';
-import { whyWords } from '#shared/teaching/guidance/words.ts';
+import { phrase } from '#shared/teaching/guidance/wording.ts';
 import type { Question, Topic } from '#shared/teaching/questions/question.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -80,7 +80,8 @@ export class Grader {
     try {
       return await this.#jobs.run('decideQuestion', { question, topic, asked, run }, [engineOf(cluster)]);
     } catch (error) {
-      if (error instanceof JobAborted) return { right: null, why: whyWords.tooLarge, at: run.now };
+      if (error instanceof JobAborted)
+        return { right: null, why: [phrase('unmarked.tooLarge')], at: run.now };
       throw error;
     }
   }

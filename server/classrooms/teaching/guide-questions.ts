@@ -1,4 +1,5 @@
 import { canonical } from '#shared/base/json.ts';
+import { inEnglish } from '#shared/teaching/guidance/wording.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { decideCanvas } from '#shared/teaching/guidance/decide-canvas.ts';
 import type { Ruling, Undecided } from '#shared/teaching/guidance/ruling.ts';
@@ -87,7 +88,10 @@ export class GuideQuestions {
       const rulings = await this.#rulings(shown);
       if (rulings.length === 0 || !isDue(shown.index, rulings)) return;
       const grades = Object.fromEntries(
-        rulings.map(({ cluster, right, why }) => [cluster.id, { right, by: null, why }]),
+        rulings.map(({ cluster, right, why }) => [
+          cluster.id,
+          { right, by: null, why: inEnglish(why), phrases: why },
+        ]),
       );
       await this.#deps.questions.apply({ kind: 'grade', index: shown.index, grades, changed: [] });
     } catch (error) {

@@ -11,6 +11,7 @@ import {
   finalVotes,
   finalVotesOf,
   mistakeIn,
+  phrasesOf,
   predictionFacts,
   voteResults,
 } from '#shared/teaching/questions/question-results.ts';
@@ -49,6 +50,7 @@ export function pastQuestions(
     const { question, votes } = asked;
     const grades = person === null ? allGrades(asked) : [gradeFor(asked, clusters)];
     const prediction = predictionFacts(asked, grades);
+    const phrases = phrasesOf(asked, grades);
     const textScope = history.textScopeOf(asked.role?.act);
     const mistake = inScope(textScope, () => mistakeIn(asked, last, clusters));
     const sourceText = asked === stored ? history.sourceTextOf(asked) : question.text;
@@ -65,6 +67,7 @@ export function pastQuestions(
         unit: question.number?.unit ?? '',
         ...inScope(textScope, () => findingsOf(asked, grades)),
         ...(prediction === null ? {} : { prediction }),
+        ...(phrases !== null && { phrases }),
         ...(question.topic?.kind === 'canvas-vote' && { about: question.topic.about }),
         mine: person === null ? null : finalVotesOf(votes, person).map((vote) => reportedAnswer(asked, vote)),
         isRight: isAnswerRight(asked, last, clusters),

@@ -8,6 +8,7 @@ import {
   findingsOf,
   gradeFor,
   isAnswerRight,
+  phrasesOf,
   predictionFacts,
 } from '#shared/teaching/questions/question-results.ts';
 import { markedQuestion, votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
@@ -16,6 +17,7 @@ import type { Cluster } from '../../clusters/cluster.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import { turnout } from '../teaching/turnout.ts';
+import { sharedMessage, type Message } from './publisher.ts';
 
 type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
 type Shown = { readonly index: number; readonly asked: AskedQuestion };
@@ -91,16 +93,17 @@ export function watcherQuestion(
   };
 }
 
-/** Null unless the question is a canvas prediction. `person`: null for a wall or console. */
-export function predictionView(
-  { index, asked }: Shown,
-  person: PersonId | null,
-  roster: Roster,
-): ServerPayload<'prediction'> | null {
-  if (asked.question.topic?.kind !== 'canvas') return null;
+/** What screens need to word a question in their own language, if anything. `person`: null for a wall or console. */
+export function factMessages({ index, asked }: Shown, person: PersonId | null, roster: Roster): Message[] {
+  if (asked.question.topic?.kind !== 'canvas' && asked.question.phrases === undefined) return [];
   const grades = person === null ? allGrades(asked) : [gradeFor(asked, roster.clustersOf(person))];
-  const prediction = predictionFacts(asked, asked.is === 'graded' ? grades : []);
-  return prediction && { question: index + 1, prediction };
+  const known = asked.is === 'graded' ? grades : [];
+  const [prediction, phrases] = [predictionFacts(asked, known), phrasesOf(asked, known)];
+  const question = index + 1;
+  return [
+    ...(prediction === null ? [] : [sharedMessage('prediction', { question, prediction })]),
+    ...(phrases === null ? [] : [sharedMessage('phrases', { question, phrases })]),
+  ];
 }
 
 function commonPart(

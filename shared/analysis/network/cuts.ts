@@ -146,13 +146,28 @@ export function areCutIn({ zoneOf, blockage }: CutLayout, one: NodeId, other: No
 
 /** Whether no message gets from the speakers to the listeners, and every message the other way. */
 export function isOneWay(world: World, speakers: readonly NodeId[], listeners: readonly NodeId[]): boolean {
+  return isCutBetween(world, speakers, listeners, 'none');
+}
+
+/** Whether no message gets from one set of nodes to the other, or back. */
+export function isCutBothWays(world: World, one: readonly NodeId[], other: readonly NodeId[]): boolean {
+  return isCutBetween(world, one, other, 'cut');
+}
+
+/** The console asks with every update, so this compares zones, of which there are far fewer than nodes. */
+function isCutBetween(
+  world: World,
+  speakers: readonly NodeId[],
+  listeners: readonly NodeId[],
+  wayBack: 'cut' | 'none',
+): boolean {
   const { zoneOf, blockage } = cutLayoutOf(world);
   const zonesOf = (nodes: readonly NodeId[]): number[] => [
     ...new Set(nodes.map((node) => zoneOf.get(node) ?? 0)),
   ];
   const others = zonesOf(listeners);
   return zonesOf(speakers).every((from) =>
-    others.every((to) => blockage(from, to) === 'cut' && blockage(to, from) === 'none'),
+    others.every((to) => blockage(from, to) === 'cut' && blockage(to, from) === wayBack),
   );
 }
 

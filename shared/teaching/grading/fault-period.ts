@@ -4,6 +4,7 @@ import type { Simulation } from '../../engine/api.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { formatList } from '../../text/lists.ts';
+import { textOf } from '../guidance/wording.ts';
 import { t } from '../messages.ts';
 import type { ClusterMoment } from '../questions/asked-question.ts';
 import { hasActiveFault } from './grading.ts';
@@ -53,5 +54,5 @@ export function explainRequests({ plan, world }: Simulation, requests: readonly 
     };
     return name === '' ? t('result.served', served) : t('result.servedOn', { ...served, group: name });
   });
-  return `${rulesOf(plan)?.write ?? ''} ${t('result.servedDuringFault', { counts: formatList(counts) })}`.trim();
+  return `${textOf(rulesOf(plan)?.write ?? []) ?? ''} ${t('result.servedDuringFault', { counts: formatList(counts) })}`.trim();
 }

@@ -1,22 +1,23 @@
 import { assess } from '../../analysis/situation.ts';
+import { t } from '../../boards/canvas/prediction-text/messages.ts';
 import { OUTCOMES, type Premise } from '../../boards/canvas/prediction.ts';
 import { premiseStatements } from '../../boards/canvas/rule-statements.ts';
+import { ruleSentences } from '../../boards/canvas/rule-text/rule-text.ts';
 import { strokeRuleOf } from '../../boards/canvas/stroke-rule.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NamedGroup } from '../../analysis/sides.ts';
 import { TEXT_MAX, type Question } from '../questions/question.ts';
-import { CHOICE_TEXTS, QUESTION_TEXT, statementText } from './canvas-words.ts';
 import { countOn, twoSides, votersOf } from './layout.ts';
 
 /** The prediction before a round of the canvas. Null if the system has no rule to predict from. */
 export function canvasQuestion(simulation: Simulation, picture: number): Question | null {
   const premise = premiseOf(simulation);
   if (premise === null) return null;
-  const sentences = [...premiseStatements(premise).map(statementText), QUESTION_TEXT];
+  const sentences = [...ruleSentences(premiseStatements(premise)), t('question')];
   while (sentences.join(' ').length > TEXT_MAX) sentences.shift();
   return {
     text: sentences.join(' '),
-    choices: OUTCOMES.map((outcome) => ({ text: CHOICE_TEXTS[outcome] })),
+    choices: OUTCOMES.map((outcome) => ({ text: t(`choice.${outcome}`) })),
     topic: { kind: 'canvas', picture, premise },
   };
 }

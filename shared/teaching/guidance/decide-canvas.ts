@@ -1,6 +1,7 @@
 import { sideName } from '../../analysis/sides.ts';
 import { assess } from '../../analysis/situation.ts';
 import { latestPicture } from '../../boards/canvas/picture.ts';
+import { reasonText } from '../../boards/canvas/prediction-text/reason-text.ts';
 import {
   OUTCOMES,
   type PredictedOutcome,
@@ -16,7 +17,6 @@ import type { Simulation } from '../../engine/api.ts';
 import type { ClusterGrade } from '../questions/asked-question.ts';
 import type { CanvasTopic } from '../questions/question.ts';
 import { premiseOf } from './canvas-question.ts';
-import { reasonText } from './canvas-words.ts';
 import { countOn, votersOf } from './layout.ts';
 
 type Strokes = readonly JudgedStroke[];

@@ -8,6 +8,7 @@ import { isRunning } from '../../analysis/network/sides.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isWrite, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { evidenceOf, grade } from '../grading/grading.ts';
+import type { Phrase } from '../questions/phrase.ts';
 import type { Question } from '../questions/question.ts';
 import { mayChangeFaults } from '../rehearsal/replay-to.ts';
 import { CATCH_UP_MS, readCommands } from './attempts.ts';
@@ -15,7 +16,7 @@ import { areSeparated, type Sides } from './layout.ts';
 import { rulesOf } from './rules.ts';
 import type { PartitionReplay, Ruling, Undecided } from './ruling.ts';
 import { HEAL_OUTCOMES, type HealOutcome } from './topic.ts';
-import { whyWords as words } from './words.ts';
+import { phrase } from './wording.ts';
 
 /** Virtual milliseconds between two comparisons of the copies. */
 const STEP_MS = 500;
@@ -31,7 +32,7 @@ type SideAtHeal = {
   readonly confirmed: readonly OperationRecord[];
   readonly copies: readonly (readonly StoredValue[])[];
 };
-type Finding = { readonly outcome: HealOutcome | null; readonly why: string };
+type Finding = { readonly outcome: HealOutcome | null; readonly why: Phrase };
 
 /**
  * What the heal does to the copies of a key. The replay continues from the heal without the later entries, so the class
@@ -45,9 +46,11 @@ export function decideHeal(replay: PartitionReplay, key: string, question: Quest
     if (mayChangeFaults(entry) && !areSeparated(world, sides)) break;
   }
   if (areSeparated(world, sides)) return { awaits: 'heal' };
-  if (isPartitioned(world)) return { right: null, why: words.partlyHealed, at: simulation.now };
+  if (isPartitioned(world))
+    return { right: null, why: [phrase('unmarked.partlyHealed')], at: simulation.now };
   const down = sides.find(({ nodes }) => !nodes.some((node) => isRunning(world, node)));
-  if (down !== undefined) return { right: null, why: words.nodesDown(down.name), at: simulation.now };
+  if (down !== undefined)
+    return { right: null, why: [phrase('unmarked.nodesDown', { side: down.name })], at: simulation.now };
 
   const writes = world.operations.slice(earlierOperations).filter((one) => isWrite(one) && one.key === key);
   const atHeal = sides.map(({ name, nodes }) => ({
@@ -60,16 +63,14 @@ export function decideHeal(replay: PartitionReplay, key: string, question: Quest
   const hasConverged = converge(simulation, sides, key, isLegacy && hasUnknown);
   const { outcome, why }: Finding = hasConverged
     ? classify(simulation, key, atHeal)
-    : { outcome: 'diverged', why: words.diverged };
+    : { outcome: 'diverged', why: phrase('why.diverged') };
   const ruling = {
     right: outcome === null ? null : HEAL_OUTCOMES.indexOf(outcome),
     why: [
-      rulesOf(simulation.plan)?.heal ?? '',
+      ...(rulesOf(simulation.plan)?.heal ?? []),
       why,
-      outcome === 'adopted' && hasUnknown ? words.lateWrites : '',
-    ]
-      .join(' ')
-      .trim(),
+      ...(outcome === 'adopted' && hasUnknown ? [phrase('why.lateWrites')] : []),
+    ],
     at: simulation.now,
   };
   return isLegacy ? { ...ruling, ...legacyChoice(simulation, question, outcome) } : ruling;
@@ -108,25 +109,27 @@ function classify(simulation: Simulation, key: string, sides: readonly SideAtHea
     world.nodes.filter((node) => isRunning(world, node)),
   );
   const [first, second] = sides.filter(({ confirmed }) => confirmed.length > 0);
-  if (first === undefined) return { outcome: null, why: words.confirmedOn([]) };
-  if (versions.length > 1) return { outcome: 'conflict', why: words.conflict };
+  if (first === undefined) return { outcome: null, why: phrase('why.confirmedOnNeither') };
+  if (versions.length > 1) return { outcome: 'conflict', why: phrase('why.conflict') };
   const fates = fatesOf(simulation);
   const hasFate = (fate: Fate) => (side: SideAtHeal) =>
     side.confirmed.some(({ id }) => fates.get(id)?.fate === fate);
   const hasLost = sides.some(hasFate('lost'));
-  if (second === undefined && hasLost) return { outcome: 'overwritten', why: words.discarded(first.name) };
-  if (second === undefined) return { outcome: 'adopted', why: words.adopted(first.name) };
+  if (second === undefined && hasLost)
+    return { outcome: 'overwritten', why: phrase('why.discarded', { side: first.name }) };
+  if (second === undefined) return { outcome: 'adopted', why: phrase('why.adopted', { side: first.name }) };
   const isBlind = sides.every(({ confirmed }) =>
     confirmed.some(({ kind }) => kind === 'write' || kind === 'delete'),
   );
   const sources = sides.filter(({ copies }) => copies.some((copy) => isSame(copy, versions)));
-  if (!isBlind && sources.length === 0) return { outcome: 'combined', why: words.combined };
-  if (!isBlind && !hasLost) return { outcome: null, why: words.indistinguishable };
+  if (!isBlind && sources.length === 0) return { outcome: 'combined', why: phrase('why.combined') };
+  if (!isBlind && !hasLost) return { outcome: null, why: phrase('unmarked.indistinguishable') };
   const [winner, rival] = isBlind ? sides.filter(hasFate('kept')) : sources;
-  if (winner === undefined || rival !== undefined) return { outcome: 'overwritten', why: words.oneVersion };
+  if (winner === undefined || rival !== undefined)
+    return { outcome: 'overwritten', why: phrase('why.oneVersion') };
   return {
     outcome: 'overwritten',
-    why: words.overwritten(winner.name, (winner === first ? second : first).name),
+    why: phrase('why.overwritten', { winner: winner.name, loser: (winner === first ? second : first).name }),
   };
 }
 
@@ -139,5 +142,5 @@ function legacyChoice(
   const count = question.choices?.length ?? 0;
   if (outcome === 'conflict') return { right: count - 2 };
   const { right } = grade(question, { main: evidenceOf(simulation, { from: 0, until: Infinity }, []) });
-  return right === count - 1 ? { right: null, why: words.staleChoices } : { right };
+  return right === count - 1 ? { right: null, why: [phrase('unmarked.staleChoices')] } : { right };
 }

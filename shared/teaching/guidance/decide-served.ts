@@ -10,7 +10,7 @@ import { mayChangeFaults } from '../rehearsal/replay-to.ts';
 import { isOver, PATIENCE_MS } from './attempts.ts';
 import { STEP_MS, type PartitionReplay, type Ruling, type Undecided } from './ruling.ts';
 import { runningGroupsOf } from './served-question.ts';
-import { servedWords, whyWords as words } from './words.ts';
+import { phrase } from './wording.ts';
 
 type ServedTopic = Extract<Topic, { kind: 'served' }>;
 type GroupWrites = { readonly name: string; readonly writes: readonly OperationRecord[] };
@@ -28,7 +28,7 @@ export function decideServed(
 ): Ruling | Undecided {
   const { world } = simulation;
   const [from, earlierOperations] = [simulation.now, world.operations.length];
-  if (!isPartitioned(world)) return { right: null, why: words.alreadyHealed, at: from };
+  if (!isPartitioned(world)) return { right: null, why: [phrase('unmarked.alreadyHealed')], at: from };
   const [groups, cuts] = [runningGroupsOf(world), describeLayout(world)];
   const writesOf = ({ name, nodes }: NamedGroup): GroupWrites => {
     const writes = world.operations
@@ -68,18 +68,20 @@ function describeLayout(world: World): string {
 function judge(tried: readonly GroupWrites[], topic: ServedTopic): Omit<Ruling, 'at'> {
   const namesOf = (groups: readonly GroupWrites[]): string[] => groups.map(({ name }) => name);
   const idle = tried.filter(({ writes }) => writes.length === 0);
-  if (idle.length > 0) return { right: null, why: words.nobodyWrote(namesOf(idle)) };
+  if (idle.length > 0)
+    return { right: null, why: [{ ...phrase('unmarked.nobodyWrote'), alternatives: namesOf(idle) }] };
   const withOptions = tried.find(({ writes }) =>
     writes.every(({ options }) => keysOf(options ?? {}).length > 0),
   );
-  if (withOptions !== undefined) return { right: null, why: words.ownOptions(withOptions.name) };
+  if (withOptions !== undefined)
+    return { right: null, why: [phrase('unmarked.ownOptions', { side: withOptions.name })] };
   const unserved = namesOf(tried.filter(({ writes }) => !writes.some(isConfirmed)));
   // The choices are: every group, all except each of the topic's groups, and anything else.
   const [only, another] = unserved;
-  if (only === undefined) return { right: 0, why: servedWords.allConfirmed };
+  if (only === undefined) return { right: 0, why: [phrase('why.allServed')] };
   const place = another === undefined ? topic.groups.indexOf(only) : -1;
   return {
     right: 1 + (place === -1 ? topic.groups.length : place),
-    why: servedWords.noneConfirmed(unserved),
+    why: [{ ...phrase('why.unserved'), list: unserved }],
   };
 }

@@ -4,12 +4,13 @@ import { assess } from '../../analysis/situation.ts';
 import { isRunning } from '../../analysis/network/sides.ts';
 import { keysOf } from '../../base/table.ts';
 import { isWrite } from '../../sim/operation.ts';
+import type { Phrase } from '../questions/phrase.ts';
 import { mayChangeFaults } from '../rehearsal/replay-to.ts';
 import { attemptsOf, type Attempts } from './attempts.ts';
 import { areSeparated, countOn, describeLayout, votersOf } from './layout.ts';
 import { rulesOf } from './rules.ts';
 import { STEP_MS, type PartitionReplay, type Ruling, type Undecided } from './ruling.ts';
-import { whyWords as words } from './words.ts';
+import { phrase } from './wording.ts';
 
 type BothAttempts = readonly [Attempts, Attempts];
 
@@ -57,13 +58,14 @@ function attemptsNow(replay: PartitionReplay, key: string | undefined): BothAtte
   return [attemptsOn(sides[0]), attemptsOn(sides[1])];
 }
 
-type Explain = (confirming: readonly string[]) => string;
+type Explain = (confirming: readonly string[]) => Phrase[];
 
 function judge(replay: PartitionReplay, attempts: BothAttempts, explain: Explain): Omit<Ruling, 'at'> {
   const idle = attempts.filter(({ writes }) => writes.length === 0).map(({ side }) => side.name);
-  if (idle.length > 0) return { right: null, why: words.nobodyWrote(idle) };
+  if (idle.length > 0)
+    return { right: null, why: [{ ...phrase('unmarked.nobodyWrote'), alternatives: idle }] };
   const [objection] = attempts.flatMap((one) => objectionTo(replay, one) ?? []);
-  if (objection !== undefined) return { right: null, why: objection };
+  if (objection !== undefined) return { right: null, why: [objection] };
   const confirming = attempts.filter(({ writes }) => writes.some(isConfirmed));
   const [only] = confirming;
   // The choices are: only the first side, only the second, both, none.
@@ -72,37 +74,49 @@ function judge(replay: PartitionReplay, attempts: BothAttempts, explain: Explain
 }
 
 /** Why the question's rule and sizes could not have foretold a side's result; null if they could. */
-function objectionTo({ simulation }: PartitionReplay, { side, writes, state }: Attempts): string | null {
+function objectionTo({ simulation }: PartitionReplay, { side, writes, state }: Attempts): Phrase | null {
   const confirmed = writes.filter(isConfirmed);
   const counted = confirmed.length > 0 ? confirmed : writes;
-  if (counted.every(({ options }) => keysOf(options ?? {}).length > 0)) return words.ownOptions(side.name);
+  if (counted.every(({ options }) => keysOf(options ?? {}).length > 0))
+    return phrase('unmarked.ownOptions', { side: side.name });
   if (confirmed.length > 0) return null;
-  if (!side.nodes.every((node) => isRunning(simulation.world, node))) return words.nodesDown(side.name);
+  if (!side.nodes.every((node) => isRunning(simulation.world, node)))
+    return phrase('unmarked.nodesDown', { side: side.name });
   if (side.expected === 'cannot' || (side.expected === 'partly' && state === 'tried')) return null;
-  return side.expected === 'not yet' ? words.electing(side.name) : words.unconfirmed(side.name);
+  return phrase(side.expected === 'not yet' ? 'unmarked.electing' : 'unmarked.unconfirmed', {
+    side: side.name,
+  });
 }
 
 /** Reads the layout now, because a failover may change it before the question is decided. */
 function explainer({ simulation, sides }: PartitionReplay, key: string): Explain {
   const rules = rulesOf(simulation.plan);
-  if (rules === null) return words.confirmedOn;
+  if (rules === null) return (confirming) => [confirmedOn(confirming)];
   const layout = describeLayout(simulation, rules, sides, key);
   const voters = rules.dependsOn === 'majority' ? votersOf(simulation) : [];
   const majority = sides.find((side) => 2 * countOn(side, voters) > voters.length);
   const minority = sides[0] === majority ? sides[1] : sides[0];
-  const all = words.voters(voters.length, voters.length === simulation.world.nodes.length);
+  const electorate = { all: voters.length, allVote: String(voters.length === simulation.world.nodes.length) };
   return (confirming) => {
     if (majority !== undefined && confirming.length === 1 && confirming[0] === majority.name)
-      return words.majority(
-        majority.name,
-        countOn(majority, voters),
-        all,
-        minority.name,
-        countOn(minority, voters),
-      );
-    if (voters.length > 0 && majority === undefined && confirming.length === 0) return words.noMajority(all);
+      return [
+        phrase('why.majority', {
+          ...electorate,
+          side: majority.name,
+          count: countOn(majority, voters),
+          rest: minority.name,
+          others: countOn(minority, voters),
+        }),
+      ];
+    if (voters.length > 0 && majority === undefined && confirming.length === 0)
+      return [phrase('why.noMajority', electorate)];
     if (rules.dependsOn === 'nothing' && confirming.length === 2)
-      return `${rules.write} ${words.independent}`;
-    return `${rules.write} ${layout} ${words.confirmedOn(confirming)}`;
+      return [...rules.write, phrase('why.independent')];
+    return [...rules.write, ...layout, confirmedOn(confirming)];
   };
+}
+
+function confirmedOn([side, second]: readonly string[]): Phrase {
+  if (side === undefined) return phrase('why.confirmedOnNeither');
+  return second === undefined ? phrase('why.confirmedOnOne', { side }) : phrase('why.confirmedOnBoth');
 }

@@ -10,7 +10,7 @@ import { decideServed } from './decide-served.ts';
 import { decideWrites } from './decide-writes.ts';
 import { areSeparated, twoSides, type Sides } from './layout.ts';
 import type { PartitionReplay, Ruling, Undecided } from './ruling.ts';
-import { whyWords as words } from './words.ts';
+import { phrase } from './wording.ts';
 
 /**
  * Answers one of the guide's questions from a recording that has reached the virtual time `now`. The question is about
@@ -30,14 +30,15 @@ export function decide(
   const sides = twoSides(simulation, assess(simulation));
   const isCut = (): boolean => isPartitioned(simulation.world);
   const wasCut = isCut();
-  if (!wasCut && topic.kind === 'heal') return { right: null, why: words.alreadyHealed, at: asked.at };
+  if (!wasCut && topic.kind === 'heal')
+    return { right: null, why: [phrase('unmarked.alreadyHealed')], at: asked.at };
   for (const entry of recording.entries.slice(seq)) {
     if (isCut()) break;
     simulation.apply(entry);
   }
   if (!isCut()) return { awaits: 'cut' };
   if (sides === null || !areSeparated(simulation.world, sides))
-    return { right: null, why: words.otherPartition, at: simulation.now };
+    return { right: null, why: [phrase('unmarked.otherPartition')], at: simulation.now };
   const start = wasCut
     ? findCut(recording, seq, sides)
     : { from: simulation.now, earlierOperations: simulation.world.operations.length };

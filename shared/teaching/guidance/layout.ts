@@ -3,13 +3,14 @@ import { accountOf } from '../../analysis/network/account.ts';
 import { disjointGroups, sideName, type NamedGroup } from '../../analysis/sides.ts';
 import { isRunning } from '../../analysis/network/sides.ts';
 import type { ClusterStatus } from '../../analysis/situation.ts';
-import { cutLayoutOf, isFlapping } from '../../analysis/network/cuts.ts';
+import { isCutBothWays, isFlapping } from '../../analysis/network/cuts.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { latestVoters, type SideMember } from '../../systems/system.ts';
+import type { Phrase } from '../questions/phrase.ts';
 import type { Rules } from './rules.ts';
-import { layoutWords as words } from './words.ts';
+import { phrase, type PhraseKey } from './wording.ts';
 
 /** The running nodes on each side of a partition. */
 export type Sides = readonly [NamedGroup, NamedGroup];
@@ -37,16 +38,7 @@ function firstAndRest(groups: readonly NamedGroup[]): readonly NamedGroup[] {
 
 /** Whether nothing at all gets from one side to the other. */
 export function areSeparated(world: World, [a, b]: Sides): boolean {
-  if (isFlapping(world)) return false;
-  // The console asks with every update, and there are far fewer zones than nodes.
-  const { zoneOf, blockage } = cutLayoutOf(world);
-  const zonesOf = ({ nodes }: NamedGroup): number[] => [
-    ...new Set(nodes.map((node) => zoneOf.get(node) ?? 0)),
-  ];
-  const others = zonesOf(b);
-  return zonesOf(a).every((one) =>
-    others.every((other) => blockage(one, other) === 'cut' && blockage(other, one) === 'cut'),
-  );
+  return !isFlapping(world) && isCutBothWays(world, a.nodes, b.nodes);
 }
 
 export function votersOf({ header, plan, world }: Simulation): readonly NodeId[] {
@@ -59,36 +51,44 @@ export function countOn({ nodes }: NamedGroup, counted: readonly NodeId[]): numb
 }
 
 /** The sides' sizes, and where the nodes are on which a write to `key` depends. */
-export function describeLayout(simulation: Simulation, rules: Rules, sides: Sides, key: string): string {
+export function describeLayout(simulation: Simulation, rules: Rules, sides: Sides, key: string): Phrase[] {
   const [a, b] = sides;
-  const sizes = words.sizes(a.name, a.nodes.length, b.name, b.nodes.length);
-  return `${sizes} ${describeRoles(simulation, rules, sides, key)}`.trim();
+  const sizes = phrase('layout.sizes', { a: a.name, onA: a.nodes.length, b: b.name, onB: b.nodes.length });
+  return [sizes, ...describeRoles(simulation, rules, sides, key)];
 }
 
-function describeRoles(simulation: Simulation, { dependsOn }: Rules, sides: Sides, key: string): string {
+function describeRoles(simulation: Simulation, { dependsOn }: Rules, sides: Sides, key: string): Phrase[] {
   const { header, world, plan } = simulation;
   const [a, b] = sides;
-  const shares = (what: string, nodes: readonly NodeId[]): string =>
-    words.shares(`${nodes.length} ${what}`, a.name, countOn(a, nodes), b.name, countOn(b, nodes));
-  const place = (what: string, side: NamedGroup | undefined): string =>
-    side === undefined ? '' : words.place(what, side.name);
+  const shares = (what: PhraseKey, nodes: readonly NodeId[]): Phrase[] => [
+    phrase(what, {
+      key,
+      count: nodes.length,
+      a: a.name,
+      onA: countOn(a, nodes),
+      b: b.name,
+      onB: countOn(b, nodes),
+    }),
+  ];
+  const place = (what: PhraseKey, side: NamedGroup | undefined): Phrase[] =>
+    side === undefined ? [] : [phrase(what, { key, side: side.name })];
   switch (dependsOn) {
     case 'nothing':
-      return '';
+      return [];
     case 'majority': {
       const voters = votersOf(simulation);
-      return voters.length === a.nodes.length + b.nodes.length ? '' : shares(words.voters, voters);
+      return voters.length === a.nodes.length + b.nodes.length ? [] : shares('layout.voters', voters);
     }
     case 'replicas':
-      return shares(words.replicas(key), plan.system.placement?.(key, membersOf(header), plan.knobs) ?? []);
+      return shares('layout.replicas', plan.system.placement?.(key, membersOf(header), plan.knobs) ?? []);
     case 'owner':
       return place(
-        words.owner(key),
+        'layout.owner',
         sides.find((side) => serves(simulation, side, key)),
       );
     case 'primary':
       return place(
-        words.primary,
+        'layout.primary',
         sides.find(({ nodes }) => nodes.some((node) => world.view(node).role === 'primary')),
       );
   }

@@ -7,8 +7,16 @@ import { attemptsIn, focusKey, writeOffer } from './attempts.ts';
 import { describeLayout, twoSides, type Sides } from './layout.ts';
 import { rulesOf, type Rules } from './rules.ts';
 import { whoIsServed } from './served-question.ts';
-import { HEAL_OUTCOMES } from './topic.ts';
-import { questionWords as words } from './words.ts';
+import { HEAL_OUTCOMES, type HealOutcome } from './topic.ts';
+import { phrase, questionOf, type PhraseKey } from './wording.ts';
+
+const HEAL_CHOICES: Readonly<Record<HealOutcome, PhraseKey>> = {
+  adopted: 'choice.adopted',
+  overwritten: 'choice.overwritten',
+  conflict: 'choice.conflict',
+  combined: 'choice.combined',
+  diverged: 'choice.diverged',
+};
 
 /** A prediction that the next moves will decide; null if the run offers none now. */
 export function suggestQuestion(
@@ -31,23 +39,20 @@ export function suggestQuestion(
 function whoCanWrite(simulation: Simulation, rules: Rules, sides: Sides): Question | null {
   const key = writeOffer(simulation, null)?.keys[0];
   if (key === undefined) return null;
-  const text = `${rules.write} ${describeLayout(simulation, rules, sides, key)} ${words.whoCanWrite}`;
+  const text = [...rules.write, ...describeLayout(simulation, rules, sides, key), phrase('ask.writes')];
   const isPerKey = rules.dependsOn === 'replicas' || rules.dependsOn === 'owner';
-  const choices = [...sides.map(({ name }) => words.only(name)), words.both, words.neither];
-  if (text.length > TEXT_MAX) return null;
-  return {
-    text,
-    choices: choices.map((choice) => ({ text: choice })),
-    topic: { kind: 'writes', ...(isPerKey && { key }) },
-  };
+  const choices = [
+    ...sides.map(({ name }) => phrase('choice.only', { side: name })),
+    phrase('choice.both'),
+    phrase('choice.neither'),
+  ];
+  const question = questionOf(text, choices, { kind: 'writes', ...(isPerKey && { key }) });
+  return question.text.length > TEXT_MAX ? null : question;
 }
 
 /** The choices name no value and no winner, because any tap before the heal can change those. */
 function whatHealDoes(rules: Rules, key: string): Question | null {
   if (rules.heal === null) return null;
-  return {
-    text: `${rules.heal} ${words.whatHealDoes(key)}`,
-    choices: HEAL_OUTCOMES.map((outcome) => ({ text: words.outcomes[outcome] })),
-    topic: { kind: 'heal', key },
-  };
+  const choices = HEAL_OUTCOMES.map((outcome) => phrase(HEAL_CHOICES[outcome]));
+  return questionOf([...rules.heal, phrase('ask.heal', { key })], choices, { kind: 'heal', key });
 }

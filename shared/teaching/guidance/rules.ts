@@ -4,116 +4,99 @@ import type { SystemId } from '../../describe/system-id.ts';
 import type { Plan } from '../../engine/api.ts';
 import type { OperationKind } from '../../sim/operation.ts';
 import type { Knobs } from '../../systems/system.ts';
+import type { Phrase } from '../questions/phrase.ts';
+import { phrase } from './wording.ts';
 
 /** How a system behaves in a partition, in words from which a student can predict it. */
 export type Rules = {
   /** What a write needs. */
-  readonly write: string;
+  readonly write: readonly Phrase[];
   /** What else a student must be told: where the voters, a key's replicas, its owner or the primary are. */
   readonly dependsOn: 'nothing' | 'majority' | 'replicas' | 'owner' | 'primary';
   /** What happens when differing copies meet; null where a key has only one. */
-  readonly heal: string | null;
+  readonly heal: readonly Phrase[] | null;
 };
 
-const LOCAL = { write: 'A node confirms a write without asking any other.', dependsOn: 'nothing' } as const;
-const MAJORITY = { write: 'A write needs a majority of the nodes.', dependsOn: 'majority' } as const;
-const OWNER = {
-  write: 'A write must reach the node that serves its key.',
-  dependsOn: 'owner',
-  heal: null,
-} as const;
-const LEADER_LOG = 'Every node follows the leader’s log.';
-const TIMESTAMPS = 'When two versions meet, the later timestamp wins.';
-const VECTOR_CLOCKS = 'A version replaces another only if its vector clock shows that it has seen it.';
+const LOCAL = { write: [phrase('rule.local')], dependsOn: 'nothing' } as const;
+const MAJORITY = { write: [phrase('rule.majority')], dependsOn: 'majority' } as const;
+const OWNER = { write: [phrase('rule.owner')], dependsOn: 'owner', heal: null } as const;
+const LEADER_LOG = phrase('heal.leaderLog');
+const TIMESTAMPS = phrase('heal.timestamps');
+const VECTOR_CLOCKS = phrase('heal.vectorClocks');
 
 const replicasNeeded = (count: unknown): Omit<Rules, 'heal'> => ({
-  write: `A write needs ${String(count)} of its key’s replicas.`,
+  write: [phrase('rule.replicas', { count: String(count) })],
   dependsOn: 'replicas',
 });
 
-function resolverRule({ resolver }: Knobs): string {
-  if (resolver === 'union') return 'A client that reads concurrent versions merges their items.';
-  return resolver === 'siblings' ? VECTOR_CLOCKS : `${VECTOR_CLOCKS} Readers pick the latest timestamp.`;
+function resolverRule({ resolver }: Knobs): Phrase[] {
+  if (resolver === 'union') return [phrase('heal.union')];
+  return resolver === 'siblings' ? [VECTOR_CLOCKS] : [VECTOR_CLOCKS, phrase('heal.latestRead')];
 }
 
-function primaryRule({ mode, acks, failover }: Knobs): string {
-  const replicas = mode === 'synchronous' ? 'all' : String(acks);
-  const needed = mode === 'asynchronous' ? 'only the primary' : `the primary and ${replicas} of its replicas`;
-  return `A write needs ${needed}. Failover is ${String(failover)}.`;
+function primaryRule({ mode, acks }: Knobs): Phrase {
+  if (mode === 'asynchronous') return phrase('rule.primaryOnly');
+  return mode === 'synchronous'
+    ? phrase('rule.primaryAndAll')
+    : phrase('rule.primaryAndSome', { count: String(acks) });
 }
 
 const RULES: Readonly<Record<SystemId, (knobs: Knobs) => Rules>> = {
   etcd: ({ hubs = 0 }) => ({
     ...MAJORITY,
-    ...(hubs !== 0 && {
-      write: 'A write needs a majority of the members. The other nodes only cache their data.',
-    }),
-    heal: LEADER_LOG,
+    ...(hubs !== 0 && { write: [phrase('rule.members')] }),
+    heal: [LEADER_LOG],
   }),
-  zookeeper: () => ({ ...MAJORITY, heal: LEADER_LOG }),
-  mongodb: () => ({
-    write: 'By default, a write needs a majority of the voting nodes.',
-    dependsOn: 'majority',
-    heal: 'Every node follows the primary’s log, and rolls back what is not in it.',
-  }),
+  zookeeper: () => ({ ...MAJORITY, heal: [LEADER_LOG] }),
+  mongodb: () => ({ write: [phrase('rule.voters')], dependsOn: 'majority', heal: [phrase('heal.rollback')] }),
   quorum: () => ({
-    write: 'Only some nodes store the data and vote. A write needs a majority of them.',
+    write: [phrase('rule.someVote')],
     dependsOn: 'majority',
-    heal: 'Nobody resends a write to a node that missed it.',
+    heal: [phrase('heal.noResend')],
   }),
   dynamo: (knobs) => ({
     ...(knobs['sloppy'] === true
-      ? {
-          write: `A write needs any ${String(knobs['w'])} of the nodes (a sloppy quorum).`,
-          dependsOn: 'nothing',
-        }
+      ? { write: [phrase('rule.sloppy', { count: String(knobs['w']) })], dependsOn: 'nothing' }
       : replicasNeeded(knobs['w'])),
     heal: resolverRule(knobs),
   }),
   dynamodb: ({ mode }) =>
     mode === 'global-eventual'
-      ? { write: 'Each Region confirms a write on its own.', dependsOn: 'nothing', heal: TIMESTAMPS }
-      : { ...replicasNeeded('a majority'), heal: 'Every replica follows its leader’s log.' },
+      ? { write: [phrase('rule.region')], dependsOn: 'nothing', heal: [TIMESTAMPS] }
+      : { write: [phrase('rule.mostReplicas')], dependsOn: 'replicas', heal: [phrase('heal.ownLeaderLog')] },
   cassandra: ({ consistency }) => ({
-    write: `A write needs as many of its key’s replicas as its consistency level says, here ${String(consistency)}.`,
+    write: [phrase('rule.level', { level: String(consistency) })],
     dependsOn: 'replicas',
-    heal: 'In each column the later timestamp wins, and each item of a collection has its own timestamp.',
+    heal: [phrase('heal.columns')],
   }),
   riak: ({ allowMult }) => ({
-    write:
-      'A write needs a majority of its key’s replicas. Others stand in for missing ones only after about a minute.',
+    write: [phrase('rule.mostReplicas'), phrase('rule.standIns')],
     dependsOn: 'replicas',
-    heal: `${allowMult === true ? VECTOR_CLOCKS : TIMESTAMPS} Sets and counters are CRDTs, which merge.`,
+    heal: [allowMult === true ? VECTOR_CLOCKS : TIMESTAMPS, phrase('heal.crdts')],
   }),
   voldemort: (knobs) => ({ ...replicasNeeded(knobs['requiredWrites']), heal: resolverRule(knobs) }),
   couchdb: ({ mode }) => ({
-    ...(mode === 'peers' ? LOCAL : replicasNeeded('one')),
-    heal: 'Edits that have not seen each other become branches of the document’s revision tree.',
+    ...(mode === 'peers' ? LOCAL : { write: [phrase('rule.oneReplica')], dependsOn: 'replicas' }),
+    heal: [phrase('heal.revisions')],
   }),
-  'redis-cluster': () => ({ ...OWNER, heal: 'Every replica copies its current master.' }),
-  hbase: () => ({ ...OWNER, write: `${OWNER.write} That node must also reach the replicas of its log.` }),
+  'redis-cluster': () => ({ ...OWNER, heal: [phrase('heal.master')] }),
+  hbase: () => ({ ...OWNER, write: [...OWNER.write, phrase('rule.ownersLog')] }),
   'single-copy': () => OWNER,
-  'two-phase-commit': () => ({
-    ...OWNER,
-    write: 'A write must reach the node of every key that it changes.',
-  }),
+  'two-phase-commit': () => ({ ...OWNER, write: [phrase('rule.everyOwner')] }),
   lease: () => OWNER,
   'primary-replica': (knobs) => ({
-    write: primaryRule(knobs),
+    write: [primaryRule(knobs), phrase('rule.failover', { failover: String(knobs['failover']) })],
     dependsOn: 'primary',
-    heal: 'Every replica copies the current primary.',
+    heal: [phrase('heal.primary')],
   }),
-  'last-write-wins': () => ({ ...LOCAL, heal: TIMESTAMPS }),
-  'vector-clock': () => ({ ...LOCAL, heal: VECTOR_CLOCKS }),
-  outbox: () => ({
-    ...LOCAL,
-    heal: 'Every node applies the others’ changes in the order in which they arrive.',
-  }),
+  'last-write-wins': () => ({ ...LOCAL, heal: [TIMESTAMPS] }),
+  'vector-clock': () => ({ ...LOCAL, heal: [VECTOR_CLOCKS] }),
+  outbox: () => ({ ...LOCAL, heal: [phrase('heal.arrivalOrder')] }),
   'box-office': ({ prefers }) => ({
     ...(prefers === 'consistency'
-      ? { write: 'Selling a seat needs a majority of the nodes. Other writes do not.', dependsOn: 'majority' }
-      : { write: 'A node confirms a write unless another node objects.', dependsOn: 'nothing' }),
-    heal: 'The nodes exchange what they missed, and each keeps one version of a key.',
+      ? { write: [phrase('rule.seats')], dependsOn: 'majority' }
+      : { write: [phrase('rule.noObjection')], dependsOn: 'nothing' }),
+    heal: [phrase('heal.exchange')],
   }),
 };
 
@@ -129,6 +112,5 @@ export function rulesOf(plan: Plan): Rules | null {
   const conditional =
     mainWrite !== undefined && CONDITIONAL_KINDS.includes(mainWrite.kind) ? strokeRuleOf(plan) : null;
   if (conditional?.write !== 'lightweight-transaction' || conditional.needs.kind !== 'copies') return rules;
-  const write = `A write here is a lightweight transaction, which needs ${conditional.needs.count} of its key’s replicas.`;
-  return { ...rules, write };
+  return { ...rules, write: [phrase('rule.transaction', { count: conditional.needs.count })] };
 }

@@ -1,5 +1,6 @@
 import type { Simulation } from '../../engine/api.ts';
 import type { Entry } from '../../engine/command.ts';
+import type { Phrase } from '../questions/phrase.ts';
 import type { Sides } from './layout.ts';
 
 /** The run is checked at fixed virtual times, so that the ruling does not depend on when it is requested. */
@@ -9,7 +10,7 @@ export const STEP_MS = 1000;
 export type Ruling = {
   /** The right choice; null if the run was no fair test of the question. */
   readonly right: number | null;
-  readonly why: string;
+  readonly why: Phrase[];
   /** The virtual time at which the class can see the outcome. */
   readonly at: number;
 };

@@ -4,10 +4,11 @@ import { isRunning } from '../../analysis/network/sides.ts';
 import type { ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
+import type { Phrase } from '../questions/phrase.ts';
 import { SERVED_GROUPS_MAX, TEXT_MAX, type Question } from '../questions/question.ts';
 import { writeOffer } from './attempts.ts';
 import type { Rules } from './rules.ts';
-import { layoutWords, servedWords as words } from './words.ts';
+import { inEnglish, phrase, questionOf } from './wording.ts';
 
 /** The groups that can send a request. */
 export function runningGroupsOf(world: World): NamedGroup[] {
@@ -34,13 +35,16 @@ export function whoIsServed(
   const holders = groupsWith(plan.system.placement?.(key, membersOf(header), plan.knobs) ?? []);
   const [leading] = groupsWith(leaders);
   const place = isPerKey
-    ? holders.length > 0 && words.storedIn(key, holders)
-    : leading !== undefined && layoutWords.place(words.leader, leading);
-  const question = [place, isPerKey && words.writesTo(key), words.whoIsServed].filter(Boolean).join(' ');
-  // The wall shows the links too, so a long list of them gives way first.
-  const text = [`${rules.write} ${describeCuts(cutLinks)} ${question}`, `${rules.write} ${question}`].find(
-    ({ length }) => length <= TEXT_MAX,
+    ? holders.length > 0 && { ...phrase('layout.storedIn', { key }), list: holders }
+    : leading !== undefined && phrase('layout.leader', { side: leading });
+  const question = [place, isPerKey && phrase('layout.writesTo', { key }), phrase('ask.served')].filter(
+    (sentence) => sentence !== false,
   );
+  // The wall shows the links too, so a long list of them gives way first.
+  const text = [
+    [...rules.write, describeCuts(cutLinks), ...question],
+    [...rules.write, ...question],
+  ].find((sentences) => inEnglish(sentences).length <= TEXT_MAX);
   if (text === undefined) return null;
 
   const names = groups.map(({ name }) => name);
@@ -48,23 +52,20 @@ export function whoIsServed(
   const listed =
     names.length <= SERVED_GROUPS_MAX ? names : names.filter(isAtCut).slice(0, SERVED_GROUPS_MAX);
   const choices = [
-    words.everyGroup,
-    ...listed.map(words.allExcept),
-    listed.length === names.length ? words.severalUnserved : words.noneOfThese,
+    phrase('choice.everyGroup'),
+    ...listed.map((group) => phrase('choice.allExcept', { group })),
+    phrase(listed.length === names.length ? 'choice.severalUnserved' : 'choice.noneOfThese'),
   ];
-  return {
-    text,
-    choices: choices.map((choice) => ({ text: choice })),
-    topic: { kind: 'served', groups: listed, ...(isPerKey && { key }) },
-  };
+  return questionOf(text, choices, { kind: 'served', groups: listed, ...(isPerKey && { key }) });
 }
 
-function describeCuts(links: readonly GroupLink[]): string {
-  return words.cuts(
-    links.map(({ from, to, forward, backward }) => {
-      const { state } = isBroken(forward) ? forward : backward;
-      const ends = isBroken(forward) ? `${from}${isBroken(backward) ? '–' : ' → '}${to}` : `${to} → ${from}`;
-      return state === 'cut' ? ends : `${ends} (${state === 'flapping' ? words.flapping : words.partly})`;
-    }),
-  );
+function describeCuts(links: readonly GroupLink[]): Phrase {
+  const list = links.map(({ from, to, forward, backward }) => {
+    const { state } = isBroken(forward) ? forward : backward;
+    const link = isBroken(forward) ? `${from}${isBroken(backward) ? '–' : ' → '}${to}` : `${to} → ${from}`;
+    return state === 'cut'
+      ? link
+      : phrase(state === 'flapping' ? 'layout.flapping' : 'layout.partly', { link });
+  });
+  return { ...phrase('layout.cuts', { count: links.length }), list };
 }

@@ -1,5 +1,5 @@
 import { isGradable, type Question, type Topic } from '../questions/question.ts';
-import { questionWords as words, servedWords } from './words.ts';
+import type { PhrasedQuestion } from './wording.ts';
 
 /** The choices of the question about the heal. Stored votes depend on this order. */
 export const HEAL_OUTCOMES = ['adopted', 'overwritten', 'conflict', 'combined', 'diverged'] as const;
@@ -9,18 +9,25 @@ export type HealOutcome = (typeof HEAL_OUTCOMES)[number];
 const LEGACY_WRITES = 'During the partition, both sides try to write. Which writes will be confirmed?';
 const LEGACY_HEAL = /^After the heal, what will be stored under “(.+)”\?$/;
 
+/** Releases up to 0.9.0 stored them without phrases. */
+const UNPHRASED_ENDINGS = [
+  'During the partition, which writes will be confirmed?',
+  'Which groups will have a write confirmed?',
+];
+const UNPHRASED_HEAL_CHOICE = 'Only one side confirmed writes, and the other catches up';
+
 /** Null unless this is one of the guide's questions that a replay decides. */
 export function topicOf(question: Question): Topic | null {
   if (question.topic?.kind === 'canvas' || question.topic?.kind === 'canvas-vote') return null;
   return question.topic ?? (isGradable(question) ? legacyTopic(question.text) : null);
 }
 
-/** Released clients refuse new fields, so screens get no topic and recognise the guide's questions by their words. */
-export function isSuggested(text: string, choices: readonly string[]): boolean {
+/** Whether a question on a screen, which has no topic, is one of the guide's. */
+export function isSuggested({ text, choices, phrases }: Omit<PhrasedQuestion, 'why'>): boolean {
   return (
-    text.endsWith(words.whoCanWrite) ||
-    text.endsWith(servedWords.whoIsServed) ||
-    choices[0] === words.outcomes.adopted ||
+    phrases !== undefined ||
+    UNPHRASED_ENDINGS.some((ending) => text.endsWith(ending)) ||
+    choices[0] === UNPHRASED_HEAL_CHOICE ||
     legacyTopic(text) !== null
   );
 }

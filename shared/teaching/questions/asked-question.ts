@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { Reason } from '../../boards/canvas/prediction.ts';
 import { RequestId } from '../../engine/request-id.ts';
 import { DecidingRequest } from './deciding-request.ts';
+import { Phrase } from './phrase.ts';
 import { Question } from './question.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -14,6 +15,8 @@ export const ClusterGrade = v.strictObject({
   witness: v.optional(v.array(v.string())),
   /** The mechanism behind the answer, or the reason why there is none. */
   why: v.optional(v.string()),
+  /** For the guide's questions: the sentences of `why`. */
+  phrases: v.optional(v.array(Phrase)),
   /** For a canvas prediction: the facts behind `why`. */
   reason: v.optional(Reason),
   /** Nothing that the question is about happened after it was asked, so the run before it was graded. */

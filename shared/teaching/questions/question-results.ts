@@ -4,6 +4,7 @@ import { t } from '../messages.ts';
 import { explanationOf, isRight, optionAt, optionsOf } from './answers.ts';
 import type { AskedQuestion, ClusterGrade } from './asked-question.ts';
 import type { DecidingRequest } from './deciding-request.ts';
+import type { QuestionPhrases } from './phrase.ts';
 import { isGradable, type Question } from './question.ts';
 import type { VoteResult } from '../slide.ts';
 
@@ -122,8 +123,19 @@ export function predictionFacts(
   grades: readonly (ClusterGrade | undefined)[],
 ): Prediction | null {
   if (topic?.kind !== 'canvas') return null;
-  const explained = grades.find((grade) => (grade?.right ?? null) !== null) ?? grades[0];
-  return { premise: topic.premise ?? null, reason: explained?.reason ?? null };
+  return { premise: topic.premise ?? null, reason: explainedGrade(grades)?.reason ?? null };
+}
+
+/** The phrases of one of the guide's questions, and of the ruling that `findingsOf` explains. Null for any other. */
+export function phrasesOf(
+  { question: { phrases } }: AskedQuestion,
+  grades: readonly (ClusterGrade | undefined)[],
+): QuestionPhrases | null {
+  return phrases === undefined ? null : { ...phrases, why: explainedGrade(grades)?.phrases ?? null };
+}
+
+function explainedGrade(grades: readonly (ClusterGrade | undefined)[]): ClusterGrade | undefined {
+  return grades.find((grade) => (grade?.right ?? null) !== null) ?? grades[0];
 }
 
 /** Which options of a fork were played; null for any other question. */

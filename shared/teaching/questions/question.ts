@@ -4,12 +4,14 @@ import { VOTE_SUBJECTS } from '../../boards/canvas/votes.ts';
 import { Name } from '../../sim/operation.ts';
 import { RunPredicate } from '../grading/fact.ts';
 import { Measure } from '../grading/measure.ts';
+import { AskedPhrases } from './phrase.ts';
 
 export const TEXT_MAX = 300;
 export const CHOICE_MAX = 120;
 export const CHOICES_MAX = 6;
 export const EXPLAINS_MAX = 1000;
 const UNIT_MAX = 20;
+const PHRASES_MAX = 8000;
 /** Words of a person, of at most so many characters. */
 export const words = (most: number) => v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(most));
 
@@ -96,6 +98,16 @@ export const Question = v.pipe(
     expected: v.optional(v.pipe(v.number(), v.minValue(0))),
     /** The choices of such a question have fixed meanings. The server grades it by itself, unless it is a vote. */
     topic: v.optional(v.variant('kind', [Topic, CanvasTopic, CanvasVoteTopic])),
+    /** For the guide's questions: `text` and `choices` as messages, which screens word in their own language. */
+    phrases: v.optional(
+      v.pipe(
+        AskedPhrases,
+        v.check(
+          (phrases) => JSON.stringify(phrases).length <= PHRASES_MAX,
+          `must be at most ${PHRASES_MAX} characters of JSON`,
+        ),
+      ),
+    ),
     /** `fault`: only the current or next fault counts, and the grade is final. */
     scope: v.optional(v.literal('fault')),
     /** The lesson that asks it. */

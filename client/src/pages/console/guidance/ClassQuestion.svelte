@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { textOf } from '#shared/teaching/guidance/wording.ts';
   import { type QuestionView } from '../../../text/questions.ts';
   import { t as questionText } from '../../../text/questions/messages.ts';
   import Refused from '../shell/Refused.svelte';
@@ -13,7 +14,7 @@
   const { classroom } = $derived(clusterConsole);
   const { cues } = $derived(classroom);
   const asked = $derived(askedIn(clusterConsole));
-  const text = $derived((asked ?? suggestionFor(clusterConsole))?.text);
+  const text = $derived(asked?.text ?? textOf(suggestionFor(clusterConsole)?.phrases?.text ?? []));
 
   function statusOf({ is, answered, choices, right, counts }: QuestionView): string {
     if (is === 'open')
@@ -28,11 +29,11 @@
   }
 </script>
 
-{#if text !== undefined && classroom.poll === asked}
+{#if text !== null && classroom.poll === asked}
   <SideSection title={t('ask')}>
-    <p class="text-s" lang="en">{text}</p>
+    <p class="text-s">{text}</p>
     {#if asked !== null}<p class="status tabular text-strong text-s" role="status">{statusOf(asked)}</p>{/if}
-    {#if asked !== null && asked.why !== null}<p class="text-s" lang="en">{asked.why}</p>{/if}
+    {#if asked !== null && asked.why !== null}<p class="text-s">{asked.why}</p>{/if}
     <Refused commands={cues} control={asked === null ? 'ask' : 'question'} />
   </SideSection>
 {/if}

@@ -26,7 +26,7 @@ function currentPoll(clusterConsole: ClusterConsole): QuestionView | null {
 /** The class's current question, if it is a suggested one. */
 export function askedIn(clusterConsole: ClusterConsole): QuestionView | null {
   const poll = currentPoll(clusterConsole);
-  return poll?.gradable === true && isSuggested(poll.text, poll.choices) ? poll : null;
+  return poll?.gradable === true && isSuggested(poll) ? poll : null;
 }
 
 /** Takes a suggested question to its next state. Null if there is none, or the teacher has asked their own. */

@@ -8,7 +8,7 @@ import { t } from './messages.ts';
 /** The current poll, unless it is one of the round's own, which the large button leads. */
 export function ownPollOf({ poll, progress }: ClassroomState): QuestionView | null {
   const isPartOfRound =
-    (poll?.gradable === true && isSuggested(poll.text, poll.choices)) ||
+    (poll?.gradable === true && isSuggested(poll)) ||
     progress?.isPredictionShown === true ||
     progress?.votes?.some(({ number }) => number === poll?.number);
   return isPartOfRound === true ? null : poll;

@@ -1,4 +1,5 @@
 import { takesVotes } from '#shared/teaching/foreground.ts';
+import { inOwnLanguage } from '../../../text/guide-question.svelte.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { RequestResult, Connection } from '../../../net/connection.ts';
 import { onQuestion } from '../../../net/on-question.ts';
@@ -19,6 +20,7 @@ type PendingVote = {
 /** The class's current question and this student's answer, which is retried for as long as its round is open. */
 export class Voting {
   #question: QuestionView | null = $state.raw(null);
+  readonly #worded = $derived(this.#question && inOwnLanguage(this.#question));
   #pending: PendingVote | null = $state.raw(null);
   #lost: LostVote | null = $state(null);
   #hasDraft = $state(false);
@@ -33,12 +35,12 @@ export class Voting {
   }
 
   get question(): QuestionView | null {
-    return this.#question;
+    return this.#worded;
   }
 
   /** The question, while it takes answers. */
   get openQuestion(): QuestionView | null {
-    return takesVotes(this.#question) ? this.#question : null;
+    return takesVotes(this.#worded) ? this.#worded : null;
   }
 
   get mine(): number | null {

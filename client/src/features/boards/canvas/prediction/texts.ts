@@ -1,7 +1,8 @@
+import { t } from '#shared/boards/canvas/prediction-text/messages.ts';
+import { reasonText } from '#shared/boards/canvas/prediction-text/reason-text.ts';
 import { OUTCOMES, type Prediction, type Reason } from '#shared/boards/canvas/prediction.ts';
 import { premiseStatements } from '#shared/boards/canvas/rule-statements.ts';
-import { ruleSentences } from '../../../../text/stroke-rule/rule-text.ts';
-import { t } from './messages.ts';
+import { ruleSentences } from '#shared/boards/canvas/rule-text/rule-text.ts';
 
 export type PredictionTexts = {
   /** One sentence each. Empty where `question` states the rule itself. */
@@ -30,7 +31,7 @@ export function predictionTexts({ text, choices, right, why, prediction }: Asked
     rule: premise === null ? [] : ruleSentences(premiseStatements(premise)),
     question: premise === null ? text : t('question'),
     choices: OUTCOMES.map((outcome) => t(`choice.${outcome}`)),
-    reason: why === null || reason === null ? why : reasonText(reason, isMarked),
+    reason: why === null || reason === null ? why : rulingText(reason, isMarked),
   };
 }
 
@@ -40,7 +41,7 @@ export function withPredictionTexts<Question extends Asked>(asked: Question): Qu
   return { ...asked, text: [...rule, question].join(' '), choices, why: reason };
 }
 
-function reasonText(reason: Reason, isMarked: boolean): string {
-  const text = t(`reason.${reason.kind}`, { side: '', voters: 0, of: 0, count: 0, ...reason });
+function rulingText(reason: Reason, isMarked: boolean): string {
+  const text = reasonText(reason);
   return isMarked ? text : t('unmarked', { reason: text });
 }

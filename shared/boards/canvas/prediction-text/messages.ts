@@ -1,4 +1,4 @@
-import { defineMessages } from '#shared/text/define-messages.ts';
+import { defineMessages } from '../../../text/define-messages.ts';
 
 export const t = defineMessages({
   question: 'During the cut, both sides paint the same cell. What happens?',

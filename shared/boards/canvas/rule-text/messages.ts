@@ -1,4 +1,4 @@
-import { defineMessages } from '#shared/text/define-messages.ts';
+import { defineMessages } from '../../../text/define-messages.ts';
 
 export const t = defineMessages({
   'write.conditional': 'A stroke is a conditional write: it paints only a blank cell.',

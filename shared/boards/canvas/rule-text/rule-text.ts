@@ -1,4 +1,4 @@
-import type { Statement } from '#shared/boards/canvas/rule-statements.ts';
+import type { Statement } from '../rule-statements.ts';
 import { t } from './messages.ts';
 
 /** One sentence for each statement. */

@@ -74,9 +74,7 @@ class Language {
 
   /** Adds the messages of a part of the page, in this language and any later one. Rejects if they do not arrive. */
   include(part: string): Promise<void> {
-    const added = FILES_OF_PART[part];
-    if (added === undefined) return Promise.resolve();
-    this.#files = [...new Set([...this.#files, ...added])];
+    this.#files = [...new Set([...this.#files, ...(FILES_OF_PART[part] ?? [])])];
     return this.#update();
   }
 

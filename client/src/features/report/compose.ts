@@ -10,7 +10,7 @@ import { loadEngine } from '../../net/load-engine.ts';
 import { fetchRecordedLesson, fetchRecording } from '../../net/recordings.ts';
 import { judgeRecording, reviewRecording } from '../analysis/recall.ts';
 import { sectionsOf } from '../story/sections.ts';
-import { renderStatic } from '../story/saving/static-html.ts';
+import { renderStatic, styleFor } from '../story/saving/static-html.ts';
 import { loadComplete, loadPublic } from '../story/story-loader.svelte.ts';
 import type { EnclosedPlayer, ReportContent, ReportedRun, ReportedStory } from './content.ts';
 import { pack } from './packed.ts';
@@ -39,7 +39,8 @@ export async function composeStory(
   const restoreLanguage = language.keep();
   try {
     const sections = sectionsOf({ story, own: null }).filter(({ chapter }) => chapter !== null);
-    return { story, sections, ...(await renderStatic(sections)) };
+    const drawn = await renderStatic(sections);
+    return { story, sections, chapters: drawn.chapters, style: styleFor([drawn]) };
   } finally {
     restoreLanguage();
   }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { activeLanguage, withLanguage } from '#shared/text/catalogue.ts';
   import { decidingRequestText, happenedIn } from '../../text/questions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { check, x } from '../../ui/icons.ts';
@@ -15,8 +16,8 @@
   }: { readonly questions: readonly Question[]; readonly isBrief?: boolean } = $props();
 </script>
 
-{#snippet reasons({ by, why, lang }: Question)}
-  {#if by !== null}<p>{decidingRequestText(by)}</p>{/if}
+{#snippet reasons({ by, why, lang, names }: Question)}
+  {#if by !== null}<p>{withLanguage({ ...activeLanguage(), names }, () => decidingRequestText(by))}</p>{/if}
   {#if why !== null}<p dir="auto" {lang}>{why}</p>{/if}
 {/snippet}
 

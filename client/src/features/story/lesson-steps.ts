@@ -1,9 +1,8 @@
 import type { LessonChapter, LessonStill, OwnPart } from '#shared/story/model.ts';
+import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { t } from './messages.ts';
 import { momentSteps } from './run-steps.ts';
-import type { Note, Question, Section, StoryStep } from './step.ts';
-
-const QUOTED = { isQuoted: true, lang: 'en' } as const;
+import type { Lang, Note, Question, Section, StoryStep } from './step.ts';
 
 /** A lesson in the order in which the class saw it: its runs, each question with its premise, and the takeaway. */
 export function lessonSteps(
@@ -11,16 +10,20 @@ export function lessonSteps(
   own: OwnPart | null,
   questions: readonly Question[],
 ): Pick<Section, 'steps' | 'outcome'> {
-  const { learned, moments, stills = [] } = chapter;
+  const { learned, moments, stills = [], language: lang = SOURCE_LANGUAGE } = chapter;
   const prediction = questions.find(({ number }) => number === chapter.prediction);
   const isPlaced = ({ number }: Question): boolean => stills.some(({ question }) => question === number);
   const stillsAfter = (matches: (after: number | null) => boolean): StoryStep[] =>
-    stills.filter(({ after }) => matches(after)).flatMap((still) => stillSteps(still, questions, prediction));
+    stills
+      .filter(({ after }) => matches(after))
+      .flatMap((still) => stillSteps(still, questions, prediction, lang));
   const others = questions.filter((question) => question !== prediction && !isPlaced(question));
   const result: StoryStep = {
     key: 'result',
     entrance: 'result',
-    ...(learned === null ? { heading: t('lesson.unfinished') } : { heading: learned.answer, ...QUOTED }),
+    ...(learned === null
+      ? { heading: t('lesson.unfinished') }
+      : { heading: learned.answer, isQuoted: true, lang }),
     notes: [],
     // The prediction's own step has shown its votes.
     questions: prediction === undefined ? others : [{ ...prediction, votes: null }],
@@ -36,14 +39,14 @@ export function lessonSteps(
   return {
     steps: [
       ...(prediction === undefined || isPlaced(prediction) ? [] : votesSteps(prediction, 'question')),
-      ...momentSteps(moments, own).flatMap((step, i) => [...stillsAfter((after) => after === i), step]),
+      ...momentSteps(moments, own, lang).flatMap((step, i) => [...stillsAfter((after) => after === i), step]),
       ...stillsAfter((after) => after !== null && after >= moments.length),
       result,
       ...stillsAfter((after) => after === null),
       ...(prediction === undefined || others.length === 0 ? [] : [more]),
-      ...(learned === null ? [] : takeawaySteps(learned)),
+      ...(learned === null ? [] : takeawaySteps(learned, lang)),
     ],
-    outcome: learned === null ? [] : [quoted('takeaway', takeawayOf(learned))],
+    outcome: learned === null ? [] : [quoted('takeaway', takeawayOf(learned), lang)],
   };
 }
 
@@ -54,33 +57,35 @@ function takeawayOf({ takeaway, question = '', answer }: Learned): string {
   return takeaway ?? `${question} ${answer}`.trim();
 }
 
-function takeawaySteps(learned: Learned): StoryStep[] {
+function takeawaySteps(learned: Learned, lang: Lang): StoryStep[] {
   const { takeaway, term, definition } = learned;
   if (takeaway === null && term === null) return [];
   const terms =
     term === null ? [] : [definition === null ? term : t.parts('lesson.term', { term, definition })];
-  const notes = terms.map((text) => quoted('takeaway', text));
-  return [{ key: 'takeaway', entrance: 'step', heading: takeawayOf(learned), ...QUOTED, notes }];
+  const notes = terms.map((text) => quoted('takeaway', text, lang));
+  return [{ key: 'takeaway', entrance: 'step', heading: takeawayOf(learned), isQuoted: true, lang, notes }];
 }
 
 function stillSteps(
   still: LessonStill,
   questions: readonly Question[],
   prediction: Question | undefined,
+  lang: Lang,
 ): StoryStep[] {
   const { slide, run, caption, lines, outcome, scene } = still;
   const step: StoryStep = {
     key: `slide-${slide}`,
     entrance: 'step',
     heading: caption,
-    ...QUOTED,
+    isQuoted: true,
+    lang,
     ...(run !== null && { label: run }),
     ...(scene !== null && {
-      figure: { kind: 'moment', moment: { kind: 'scene', at: 0, scene, caption, outcome } },
+      figure: { kind: 'moment', moment: { kind: 'scene', at: 0, scene, caption, outcome }, lang },
     }),
     notes: [
-      ...lines.map((line) => quoted('plain', line)),
-      ...(outcome === null ? [] : [quoted('takeaway', outcome)]),
+      ...lines.map((line) => quoted('plain', line, lang)),
+      ...(outcome === null ? [] : [quoted('takeaway', outcome, lang)]),
     ],
   };
   if (still.question === null) return [step];
@@ -104,9 +109,19 @@ function stillSteps(
 function votesSteps(question: Question, entrance: StoryStep['entrance']): StoryStep[] {
   if (question.kind === 'goal') return [];
   const figure = { kind: 'votes', question, showsAnswer: false } as const;
-  return [{ key: 'question', entrance, heading: question.text, ...QUOTED, figure, notes: [] }];
+  return [
+    {
+      key: 'question',
+      entrance,
+      heading: question.text,
+      isQuoted: true,
+      lang: question.lang,
+      figure,
+      notes: [],
+    },
+  ];
 }
 
-function quoted(kind: Note['kind'], text: Note['text']): Note {
-  return { kind, text, lang: 'en' };
+function quoted(kind: Note['kind'], text: Note['text'], lang: Lang): Note {
+  return { kind, text, lang };
 }

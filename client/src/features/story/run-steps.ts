@@ -4,7 +4,7 @@ import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
 import { t } from './messages.ts';
-import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
+import { plain, type Lang, type Note, type Question, type Section, type StoryStep } from './step.ts';
 import { guaranteeLines, truthText, verdictHeadline } from '../boards/plain/verdict-text.ts';
 
 type Steps = Pick<Section, 'steps' | 'outcome'>;
@@ -42,21 +42,21 @@ export function freePlaySteps(
   return { steps: [...momentSteps(moments, own), ...(isEmpty ? [] : [result])], outcome };
 }
 
-export function momentSteps(moments: readonly Moment[], own: OwnPart | null): StoryStep[] {
+/** `lang`: of a lesson's scenes. */
+export function momentSteps(moments: readonly Moment[], own: OwnPart | null, lang?: Lang): StoryStep[] {
   return moments.map((moment, i): StoryStep => {
     const seat: Note[] =
       i === 0 && own !== null ? [{ kind: 'own', text: t.parts('seat', { node: own.node }) }] : [];
     const common = {
       key: `moment-${i + 1}`,
       entrance: 'step',
-      figure: { kind: 'moment', moment },
+      figure: { kind: 'moment', moment, lang },
       at: moment.at,
     } as const;
     if (moment.kind === 'fact')
       return { ...common, heading: phaseTitle(moment.phase), notes: [plain(factText(moment.fact)), ...seat] };
-    const outcome: Note[] =
-      moment.outcome === null ? [] : [{ kind: 'takeaway', text: moment.outcome, lang: 'en' }];
-    return { ...common, heading: moment.caption, isQuoted: true, lang: 'en', notes: [...outcome, ...seat] };
+    const outcome: Note[] = moment.outcome === null ? [] : [{ kind: 'takeaway', text: moment.outcome, lang }];
+    return { ...common, heading: moment.caption, isQuoted: true, lang, notes: [...outcome, ...seat] };
   });
 }
 

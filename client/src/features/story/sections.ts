@@ -1,6 +1,7 @@
 import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
 import { taskNumber } from '#shared/boards/canvas/regions/setups.ts';
-import type { Chapter, ComparisonChapter, OwnPart } from '#shared/story/model.ts';
+import type { Chapter, ComparisonChapter, LessonChapter, OwnPart } from '#shared/story/model.ts';
+import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { shortTitle } from '../../text/format.ts';
 import { conclusionOf, isOfRegions } from '../boards/canvas/comparison/comparison-text.ts';
 import { t as comparisonText } from '../boards/canvas/comparison/messages.ts';
@@ -40,7 +41,7 @@ export function sectionsOf(loaded: LoadedStory): Section[] {
         : []),
     ];
     const title = chapterTitle(chapter);
-    const lang = chapter.kind === 'lesson' ? 'en' : undefined;
+    const lang = chapter.kind === 'lesson' ? (chapter.language ?? SOURCE_LANGUAGE) : undefined;
     const [first = { key: 'notice', entrance: 'step', heading: title, notes: [], questions }, ...rest] =
       steps;
     return {
@@ -61,6 +62,13 @@ function inOwnCluster(chapter: Chapter, part: OwnPart | null): Chapter {
   if (part?.cluster === undefined || (chapter.kind !== 'lesson' && chapter.kind !== 'free-play'))
     return chapter;
   return { ...chapter, ...part.cluster, recording: part.recording };
+}
+
+/** Whether it is a lesson that was given in a language of its own, in which the whole chapter is then shown. */
+export function hasOwnLanguage(
+  chapter: Chapter | null,
+): chapter is LessonChapter & { readonly language: string } {
+  return chapter?.kind === 'lesson' && chapter.language !== undefined;
 }
 
 /** A chapter's name, as the class knew it. */

@@ -5,8 +5,8 @@ import type { MarkKind } from '../../diagrams/canvas/marks.ts';
 import type { MapView } from '../../diagrams/map/model.ts';
 import type { MessagePart } from '#shared/text/message-types.ts';
 
-/** Set on text that stays English in every language, such as a lesson's, so that screen readers pronounce it. */
-export type Lang = 'en' | undefined;
+/** Set on text that keeps its own language on any page, such as a lesson's, so that screen readers pronounce it. */
+export type Lang = string | undefined;
 
 /** One screen of a story, in words and pictures. The player shows one at a time, and a saved file all of them. */
 export type StoryStep = {
@@ -20,7 +20,7 @@ export type StoryStep = {
   readonly tone?: 'ok' | 'fail' | 'info' | 'plain';
   /** The standard term for what the heading says. */
   readonly term?: string | undefined;
-  /** The heading is a lesson's or a teacher's text, which is not translated. */
+  /** The heading is a lesson's or a teacher's text, which the page does not translate. */
   readonly isQuoted?: boolean;
   /** Of the heading. */
   readonly lang?: Lang;
@@ -42,7 +42,7 @@ export type Figure =
   | { readonly kind: 'votes'; readonly question: Question; readonly showsAnswer: boolean }
   | { readonly kind: 'cut' | 'result' | 'merge'; readonly round: StoryRound; readonly own: OwnPart | null }
   | { readonly kind: 'board'; readonly Picture: Component<object>; readonly props: object }
-  | { readonly kind: 'moment'; readonly moment: Moment }
+  | { readonly kind: 'moment'; readonly moment: Moment; readonly lang?: Lang }
   | { readonly kind: 'comparison'; readonly chapter: ComparisonChapter; readonly own: OwnPart | null };
 
 /** `own`: about the reader. `takeaway`: what to remember. */

@@ -1,9 +1,11 @@
 <script lang="ts">
   import { untrack, type ComponentProps, type Snippet } from 'svelte';
+  import { hasOwnLanguage } from '../../features/story/sections.ts';
   import type { StoryStep } from '../../features/story/step.ts';
   import { retryLoad } from '../../net/retry-load.ts';
   import { everyFrame } from '../../ui/frames.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
+  import { followLessonLanguage } from '../../ui/language.svelte.ts';
   import { announceMoments } from './announce-moments.svelte.ts';
   import type { Inspection } from './inspect/inspection.svelte.ts';
   import type Inspector from './inspect/Inspector.svelte';
@@ -44,6 +46,9 @@
   const view = $derived(clusterAt === null || RunScreen === undefined ? null : (run?.view ?? null));
   const isInspecting = $derived(inspection.isOpen && run !== null);
 
+  followLessonLanguage(() =>
+    hasOwnLanguage(chapter.chapter) ? chapter.chapter : (opened?.scenes?.[0]?.textScope ?? null),
+  );
   $effect.pre(() => playback.sync(inspection.isOpen));
   $effect(() => everyFrame((realNow) => playback.tick(realNow, () => performance.now())));
   $effect(() => {

@@ -3,15 +3,17 @@
   import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
   import Stage from '../../../diagrams/stage/Stage.svelte';
   import Picture from '../../slides/Picture.svelte';
+  import type { Lang } from '../step.ts';
 
   /** A cluster at one moment, as the wall drew it. Its text scales with its box, so a saved copy fits any screen. */
-  const { moment, isStill }: { readonly moment: Moment; readonly isStill: boolean } = $props();
+  type Props = { readonly moment: Moment; readonly lang: Lang; readonly isStill: boolean };
+  const { moment, lang, isStill }: Props = $props();
 
   provideMotionStep(() => (isStill ? LAST_FRAME : undefined));
 </script>
 
 <div class="frame">
-  <div class="box" lang={moment.kind === 'scene' ? 'en' : undefined}>
+  <div class="box" {lang}>
     {#if moment.kind === 'scene'}<Picture scene={moment.scene} />{:else}<Stage scene={moment.scene} />{/if}
   </div>
 </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { currentLanguage } from '#shared/text/catalogue.ts';
   import type { Section } from '../step.ts';
   import StepView from '../StepView.svelte';
 
@@ -8,7 +9,7 @@
 
 <div class="story">
   {#each sections as { id, title, lang, steps } (id)}
-    <section data-chapter={id}>
+    <section data-chapter={id} lang={currentLanguage()}>
       {#each steps as step, index (step.key)}
         <div class="sheet">
           <!-- Inside the first sheet, so that no page ends with a title. -->

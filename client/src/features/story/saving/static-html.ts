@@ -4,8 +4,11 @@ import type { Section } from '../step.ts';
 import StoryDocument from './StoryDocument.svelte';
 import { inlineSvgAttributes } from './svg-attributes.ts';
 
-/** `chapters`: the markup of each section, by its ID. */
-export type StaticStory = { readonly chapters: ReadonlyMap<string, string>; readonly style: string };
+/** `chapters`: the markup of each section, by its ID. `scopes`: the style scopes of the components in them. */
+export type StaticStory = {
+  readonly chapters: ReadonlyMap<string, string>;
+  readonly scopes: readonly string[];
+};
 
 /** A file cannot load the page's font, so pictures are measured in one that every reader has. */
 const FONT = 'Arial, Helvetica, sans-serif';
@@ -35,13 +38,10 @@ export async function renderStatic(sections: readonly Section[]): Promise<Static
     const chapters = [...host.querySelectorAll<HTMLElement>('[data-chapter]')].map(
       (section) => [section.dataset['chapter'] ?? '', section.outerHTML.replaceAll('<!---->', '')] as const,
     );
-    const scopes = new Set(
-      [...host.querySelectorAll('[class]')].flatMap((one) => one.getAttribute('class')?.match(SCOPE) ?? []),
+    const scopes = [...host.querySelectorAll('[class]')].flatMap(
+      (one) => one.getAttribute('class')?.match(SCOPE) ?? [],
     );
-    return {
-      chapters: new Map(chapters),
-      style: `${styleFor(scopes)}\n:root { --font: ${FONT}; }\n${AT_REST}`,
-    };
+    return { chapters: new Map(chapters), scopes };
   } finally {
     await unmount(story);
     host.remove();
@@ -49,11 +49,12 @@ export async function renderStatic(sections: readonly Section[]): Promise<Static
 }
 
 /** The page's global rules, and those of the components that were used. */
-function styleFor(scopes: ReadonlySet<string>): string {
-  return ownStylesheets()
+export function styleFor(parts: readonly StaticStory[]): string {
+  const scopes = new Set(parts.flatMap((part) => part.scopes));
+  const rules = ownStylesheets()
     .flatMap((sheet) => [...sheet.cssRules])
     .filter((rule) => rule instanceof CSSStyleRule || rule instanceof CSSGroupingRule)
     .map(({ cssText }) => cssText)
-    .filter((text) => (text.match(SCOPE) ?? []).every((scope) => scopes.has(scope)))
-    .join('\n');
+    .filter((text) => (text.match(SCOPE) ?? []).every((scope) => scopes.has(scope)));
+  return [...rules, `:root { --font: ${FONT}; }`, AT_REST].join('\n');
 }

@@ -1,9 +1,11 @@
+import type { LessonChapter } from '#shared/story/model.ts';
 import { currentLanguage } from '#shared/text/catalogue.ts';
 import { escape } from '../../../text/escape.ts';
+import { language, waitForTranslation } from '../../../ui/language.svelte.ts';
 import { t as storyText } from '../messages.ts';
 import { t } from './messages.ts';
-import { sectionsOf } from '../sections.ts';
-import { renderStatic } from './static-html.ts';
+import { hasOwnLanguage, sectionsOf } from '../sections.ts';
+import { renderStatic, styleFor, type StaticStory } from './static-html.ts';
 import type { SavedJourneys } from './saved-journeys.ts';
 import type { LoadedStory } from '../story-loader.svelte.ts';
 
@@ -28,7 +30,10 @@ export async function storyFile(
     const steps = section.steps.flatMap((step) => (journey && step.hasOwnResult ? [step, journey] : step));
     return { ...section, steps };
   });
-  const { chapters, style } = await renderStatic(sections);
+  const parts = [await renderStatic(sections.filter(({ chapter }) => !hasOwnLanguage(chapter)))];
+  for (const lesson of story.chapters.filter(hasOwnLanguage)) parts.push(await renderLesson(loaded, lesson));
+  const chapters = new Map(parts.flatMap((part) => [...part.chapters]));
+  const style = styleFor(parts);
   const title = storyText(own === null ? 'theClass' : 'myClass');
   const opened = new Date(story.opened ?? NaN);
   const date = Number.isNaN(opened.getTime())
@@ -51,11 +56,22 @@ export async function storyFile(
 <h1>${escape(title)}</h1>
 <p><b>${byline.join(' · ')}</b></p>
 ${story.chapters.some(({ kind }) => kind === 'round') ? `<p>${escape(storyText('intro.canvas'))}</p>` : ''}
-${[...chapters.values()].join('\n')}
+${sections.map(({ id }) => chapters.get(id)).join('\n')}
 <footer>${escape(t('footer'))}</footer>
 </main>
 </body>
 </html>
 `;
   return { name: `${own === null ? 'class' : 'my-class'}-${story.id}.html`, html };
+}
+
+/** Components word their text in the page's language, so the page takes the lesson's while it is drawn. */
+async function renderLesson(loaded: LoadedStory, lesson: LessonChapter): Promise<StaticStory> {
+  const restoreLanguage = language.keep(lesson);
+  try {
+    await waitForTranslation(language.include('story'));
+    return await renderStatic(sectionsOf(loaded).filter(({ id }) => id === lesson.id));
+  } finally {
+    restoreLanguage();
+  }
 }

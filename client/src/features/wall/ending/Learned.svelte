@@ -35,8 +35,8 @@
     <div class="lessons">
       <Fitted>
         <ol class={{ columns: lessons.length > ONE_COLUMN_MAX }}>
-          {#each lessons as { title, question, answer, takeaway, term }, index (index)}
-            <li>
+          {#each lessons as { title, question, answer, takeaway, term, language }, index (index)}
+            <li lang={language}>
               <p class="topic">
                 <bdi>{title}</bdi>
                 {#if term !== null}<b class="text-accent" dir="auto">{term}</b>{/if}

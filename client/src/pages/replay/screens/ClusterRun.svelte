@@ -1,6 +1,7 @@
 <script lang="ts">
   import { lineAt } from '#shared/analysis/narrative/chapters.ts';
   import { accountOf } from '#shared/analysis/network/account.ts';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { captionHeadline } from '../../../features/slides/caption-headline.ts';
   import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
   import type { ViewChoice } from '../../../diagrams/stage/live/views.ts';
@@ -18,7 +19,11 @@
     const { at, simulation, situation, networkView } = view;
     if (scene !== null) {
       const stress = at === scene.lastAt ? (scene.outcome ?? '') : '';
-      return { ...captionHeadline(scene.caption), stress, lang: 'en' };
+      return {
+        ...captionHeadline(scene.caption),
+        stress,
+        lang: scene.textScope?.language ?? SOURCE_LANGUAGE,
+      };
     }
     const line = at <= run.surveyed * run.end ? lineAt(run.lines, at) : null;
     return narratedHeadline(writeAvailabilityOf(accountOf(simulation, situation), networkView.groups), line);

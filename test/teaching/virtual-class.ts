@@ -16,6 +16,7 @@ import { Medium, openMemoryStore } from './memory-store.ts';
 const VIEWS = [
   'question',
   'prediction',
+  'phrases',
   'card',
   'activity',
   'slide',
@@ -45,6 +46,8 @@ const LIMITS = { cluster: 300, classroom: 1200 };
 const nothing = () => undefined;
 /** Shared, so that each built-in lesson is rehearsed once for all tests. */
 const library = new LessonLibrary(300);
+export type LessonOptions = { readonly language?: string; readonly isAfterLiveRound?: boolean };
+
 let refs = 0;
 export const newRef = () => `test-ref-${++refs}`;
 
@@ -170,12 +173,12 @@ export class VirtualClass {
   #secret: string;
 
   /** `given`: a lesson's ID or file, or `{ form }` for a class without one. */
-  static async open(given, students = 0): Promise<VirtualClass> {
+  static async open(given, students = 0, options: LessonOptions = {}): Promise<VirtualClass> {
     const room = new VirtualClass();
     room.#start();
     const { header, classOptions } = given.form
       ? setupFrom(given.form, LIMITS, room.clock.wall())
-      : setupWithLesson(await room.#load(given), 300, room.clock.wall());
+      : setupWithLesson(await room.#load(given, options), 300, room.clock.wall());
     const { code, secret } = await room.#registry.create(header, classOptions);
     [room.#code, room.#secret] = [code, secret];
     await room.#connectAll();
@@ -277,8 +280,10 @@ export class VirtualClass {
     return this.cue({ kind: 'slide', move, act: this.teacher.notes.act, from: this.teacher.slide.index });
   }
 
-  async give(given) {
-    return this.settle(this.classroom.instructorActions.startLesson(await this.#load(given), newRef()));
+  async give(given, options: LessonOptions = {}) {
+    return this.settle(
+      this.classroom.instructorActions.startLesson(await this.#load(given, options), newRef()),
+    );
   }
 
   /** Presses Next, each time the slide is over, until the wall shows a slide of this section and kind. */
@@ -349,7 +354,8 @@ export class VirtualClass {
       screen.connect(this.classroom, this.#secret);
   }
 
-  #load(given) {
-    return this.settle(library.load(given, this.#pool.jobsFor({ kind: 'upload', id: 'teacher' })));
+  #load(given, { language, isAfterLiveRound = false }: LessonOptions) {
+    if (isAfterLiveRound) return this.settle(library.afterLiveRound(given, language));
+    return this.settle(library.load(given, this.#pool.jobsFor({ kind: 'upload', id: 'teacher' }), language));
   }
 }

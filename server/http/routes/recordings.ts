@@ -41,7 +41,7 @@ export const RECORDING_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Says which lesson a recording belongs to.',
       response:
-        'Returns `{lesson: {id, title, captions}}`. `captions` is `null` if none were stored. `lesson` is `null` for free play or an unknown ID.',
+        'Returns `{lesson: {id, title, captions}}`. `captions` is `null` if none were stored, and has `textScope: {language, names}` for a translated lesson. `lesson` is `null` for free play or an unknown ID.',
     },
     handle: describeLesson,
   },

@@ -17,7 +17,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: "Lists a class's questions. A question is left out while its vote is open.",
       response: [
-        'Returns `{questions}` in the form of `shared/wire/past-question.ts`.',
+        'Returns `{questions}` in the form of `shared/wire/past-question.ts`. A question of a translated lesson is in that language, and has `language`, `names` (what the translation calls keys and values) and, if it can be marked, the untranslated `sourceText`. The guide’s questions in free play have [`phrases`](wire.md#phrases-student-instructor-screen).',
         '',
         '| Caller | Gets |',
         '|---|---|',
@@ -43,7 +43,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
       request:
         "Returns each student's marks. To cover only some of the class, add `?from=` and `?until=` with times such as `2027-01-11T00:00-05:00`, or `?part=` once for each ID from `parts`. A malformed time is ignored, and the reply then has `warnings`, a list of messages.",
       response:
-        'The reply is `{questions: [{number, lesson, text}], students: [{name, marks}]}`. `marks` has an entry for each graded question: `null` if the student did not answer, otherwise `{first, final}`, which say whether the first and the final vote were right. `first` is `null` if there was no first vote. A student who gave one also has a `studentId`. A question that was graded again in a repeated lesson or round has `isSuperseded: true`, and counts towards no score. Its last attempt has the mark that counts for each student, with `carriedFrom`, a question number, if they earned it earlier. If there are answers without a mark, `polls: [{number, text}]` lists the ungraded polls, and `unmarked` the numbers of the polls and questions that a student answered. `parts: [{id, kind, times}]` lists the lessons, rounds and own questions that are covered, with times in milliseconds since 1970, and `tookPart` has the IDs of those in which a student answered or played. See [which marks count](../teaching/results.md#which-marks-count).',
+        'The reply is `{questions: [{number, lesson, text}], students: [{name, marks}]}`. `marks` has an entry for each graded question: `null` if the student did not answer, otherwise `{first, final}`, which say whether the first and the final vote were right. `first` is `null` if there was no first vote. A student who gave one also has a `studentId`. A question that was graded again in a repeated lesson or round has `isSuperseded: true`, and counts towards no score. Its last attempt has the mark that counts for each student, with `carriedFrom`, a question number, if they earned it earlier. If there are answers without a mark, `polls: [{number, text}]` lists the ungraded polls, and `unmarked` the numbers of the polls and questions that a student answered. `parts: [{id, kind, times}]` lists the lessons, rounds and own questions that are covered, with times in milliseconds since 1970, and `tookPart` has the IDs of those in which a student answered or played. `lesson`, `text` and `parts` are never translated, so a lesson has the same columns in every language. See [which marks count](../teaching/results.md#which-marks-count).',
       errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {

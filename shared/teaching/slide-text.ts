@@ -7,7 +7,12 @@ import { t } from './messages.ts';
 import { isRight } from './questions/answers.ts';
 import type { AskedQuestion } from './questions/asked-question.ts';
 import { comparedRuns } from './rehearsal/compared-runs.ts';
-import { describeOperation, storedOutcomeKind, type DecidingRequest } from './questions/deciding-request.ts';
+import {
+  describeOperation,
+  displayedValues,
+  storedOutcomeKind,
+  type DecidingRequest,
+} from './questions/deciding-request.ts';
 import type { Lesson } from './lesson.ts';
 import type { LessonPlan } from './planning/plan.ts';
 import { allGrades, answerText } from './questions/question-results.ts';
@@ -80,7 +85,7 @@ export function evidenceLine(
     outcome,
     outcomeKind: isRecord ? outcomeOf(source).kind : storedOutcomeKind(source),
     // What a cart or a stock answers to a change is bookkeeping.
-    got: request.kind === 'add' || request.kind === 'checkout' ? null : got,
+    got: request.kind === 'add' || request.kind === 'checkout' ? null : got && displayedValues(got),
     error,
   };
 }

@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest';
 import { predictionTexts } from '#client/src/features/boards/canvas/prediction/texts.ts';
 import { onQuestion } from '#client/src/net/on-question.ts';
-import { reasonText } from '#shared/boards/canvas/prediction-text/reason-text.ts';
 import { Reason, StrokeRule } from '#shared/boards/canvas/prediction.ts';
-import { fullRule } from '#shared/boards/canvas/rule-statements.ts';
-import { ruleSentences } from '#shared/boards/canvas/rule-text/rule-text.ts';
 import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { createSimulation } from '#shared/engine/engines.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
+import { reasonText } from '#shared/teaching/guidance/canvas-prediction/reason-text.ts';
 import { canvasQuestion, premiseOf } from '#shared/teaching/guidance/canvas-question.ts';
+import { fullRule, ruleSentences } from '#shared/teaching/guidance/stroke-rule/rule-statements.ts';
 
 const STORED = {
   text: 'Stored text',
@@ -60,9 +59,12 @@ test('every rule and every reason has its sentences', () => {
     ...write.options.map((one) => ({ ...rule, write: one })),
     ...heal.options.map((one) => ({ ...rule, heal: one })),
     ...exception.wrapped.options.map((one) => ({ ...rule, exception: one })),
-    ...kindsOf(needs).flatMap((kind) => [0, 1, 2].map((count) => ({ ...rule, needs: { kind, count, of: 3 } }))),
+    ...kindsOf(needs).flatMap((kind) =>
+      [0, 1, 2].map((count) => ({ ...rule, needs: { kind, count, of: 3 } })),
+    ),
   ];
-  for (const statements of rules.map(fullRule)) expect(ruleSentences(statements)).toHaveLength(statements.length);
+  for (const statements of rules.map(fullRule))
+    expect(ruleSentences(statements)).toHaveLength(statements.length);
   for (const kind of kindsOf(Reason))
     expect(reasonText({ kind, count: 2, side: 'A', voters: 2, of: 5 })).toMatch(/^[A-Z2].* .*\.$/);
 });

@@ -8,22 +8,55 @@ import { request } from '../support/guided-run.ts';
 import { NoisyClass } from '../support/noisy-class.ts';
 import { VirtualClass, type LessonOptions } from './virtual-class.ts';
 
-/** Their text is for programs, or is a literal error. */
-const UNWORDED_FIELDS = new Set(
-  'kind id key ref is does to beat goal section task stage show tone role state by option options facts class outcomeKind error language names sourceTitle request side verdict'.split(
-    ' ',
-  ),
-);
-/** Names that Chinese textbooks keep. */
-const KEPT_NAMES = /etcd|Raft|Dynamo|Cassandra|CRDT|CAP|Gilbert|Lynch|Brewer/g;
+/** Identifiers, and literal errors. */
+const UNWORDED_FIELDS = new Set([
+  ...[
+    'kind',
+    'id',
+    'key',
+    'ref',
+    'is',
+    'does',
+    'to',
+    'beat',
+    'goal',
+    'section',
+    'sections',
+    'task',
+    'stage',
+    'show',
+  ],
+  ...[
+    'tone',
+    'role',
+    'state',
+    'by',
+    'side',
+    'verdict',
+    'cut',
+    'thing',
+    'fate',
+    'mark',
+    'icon',
+    'outcomeKind',
+  ],
+  ...['request', 'error', 'language', 'names', 'sourceTitle', 'resurrected'],
+]);
+/** A picture keeps the first for its colours and logic, and shows the second. */
+const SHOWN_INSTEAD = { items: 'itemLabels', word: 'wordLabel', text: 'label' };
+/** Names that stay as they are, and the title of a lesson that has no translation. */
+const KEPT_NAMES = /Cleo|etcd|Riak|Kubernetes|Seth|Gilbert|Nancy|Lynch|Quorums and clocks/g;
 
 function englishIn(data: unknown, field = ''): string[] {
-  if (UNWORDED_FIELDS.has(field)) return [];
-  if (typeof data === 'string')
-    return /[a-z]{3}/.test(data.replace(KEPT_NAMES, '')) ? [`${field}: ${data}`] : [];
-  if (typeof data !== 'object' || data === null) return [];
+  if (typeof data === 'string') {
+    const isEnglish = !UNWORDED_FIELDS.has(field) && /[a-z]{3}/.test(data.replace(KEPT_NAMES, ''));
+    return isEnglish ? [`${field}: ${data}`] : [];
+  }
+  if (typeof data !== 'object' || data === null || ['request', 'names'].includes(field)) return [];
   if (Array.isArray(data)) return data.flatMap((item) => englishIn(item, field));
-  return Object.entries(data).flatMap(([name, value]) => englishIn(value, name));
+  return Object.entries(data).flatMap(([name, value]) =>
+    data[SHOWN_INSTEAD[name]] ? [] : englishIn(value, name),
+  );
 }
 
 /** Plays the class's lesson to its end. Each student gives another answer. Returns what the screens were sent. */

@@ -2,7 +2,11 @@ import type { Prediction } from '#shared/boards/canvas/prediction.ts';
 import type { QuestionPhrases } from '#shared/teaching/questions/phrase.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
-import { storedOutcomeKind, type DecidingRequest } from '#shared/teaching/questions/deciding-request.ts';
+import {
+  displayedValues,
+  storedOutcomeKind,
+  type DecidingRequest,
+} from '#shared/teaching/questions/deciding-request.ts';
 import { operationText, optionsText } from './operations.ts';
 import { t } from './questions/messages.ts';
 
@@ -23,7 +27,7 @@ export function decidingRequestText(deciding: DecidingRequest): string {
   if (got === null) return t('by.ok', { node, request });
   return got === ''
     ? t('by.returnedNothing', { node, request })
-    : t('by.returned', { node, request, value: got });
+    : t('by.returned', { node, request, value: displayedValues(got) });
 }
 
 /** A number with the unit that the question's author typed. */

@@ -6,8 +6,7 @@ import {
   type ClusterMoment,
 } from '#shared/teaching/questions/asked-question.ts';
 import { hasActiveFault } from '#shared/teaching/grading/grading.ts';
-import type { Ruling, Undecided } from '#shared/teaching/guidance/ruling.ts';
-import { phrase } from '#shared/teaching/guidance/wording.ts';
+import { tooLargeRuling, type Ruling, type Undecided } from '#shared/teaching/guidance/ruling.ts';
 import type { Question, Topic } from '#shared/teaching/questions/question.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -80,8 +79,7 @@ export class Grader {
     try {
       return await this.#jobs.run('decideQuestion', { question, topic, asked, run }, [engineOf(cluster)]);
     } catch (error) {
-      if (error instanceof JobAborted)
-        return { right: null, why: [phrase('unmarked.tooLarge')], at: run.now };
+      if (error instanceof JobAborted) return tooLargeRuling(run.now);
       throw error;
     }
   }

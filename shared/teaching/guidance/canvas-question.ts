@@ -1,13 +1,12 @@
 import { assess } from '../../analysis/situation.ts';
-import { t } from '../../boards/canvas/prediction-text/messages.ts';
 import { OUTCOMES, type Premise } from '../../boards/canvas/prediction.ts';
-import { premiseStatements } from '../../boards/canvas/rule-statements.ts';
-import { ruleSentences } from '../../boards/canvas/rule-text/rule-text.ts';
 import { strokeRuleOf } from '../../boards/canvas/stroke-rule.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NamedGroup } from '../../analysis/sides.ts';
 import { TEXT_MAX, type Question } from '../questions/question.ts';
+import { t } from './canvas-prediction/messages.ts';
 import { countOn, twoSides, votersOf } from './layout.ts';
+import { premiseStatements, ruleSentences } from './stroke-rule/rule-statements.ts';
 
 /** The prediction before a round of the canvas. Null if the system has no rule to predict from. */
 export function canvasQuestion(simulation: Simulation, picture: number): Question | null {

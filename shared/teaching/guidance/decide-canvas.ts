@@ -1,7 +1,6 @@
 import { sideName } from '../../analysis/sides.ts';
 import { assess } from '../../analysis/situation.ts';
 import { latestPicture } from '../../boards/canvas/picture.ts';
-import { reasonText } from '../../boards/canvas/prediction-text/reason-text.ts';
 import {
   OUTCOMES,
   type PredictedOutcome,
@@ -9,15 +8,16 @@ import {
   type Reason,
 } from '../../boards/canvas/prediction.ts';
 import { catchUpOf, resultOf, type JudgedStroke } from '../../boards/canvas/results.ts';
-import { impliedOutcome } from '../../boards/canvas/rule-statements.ts';
 import { areOnOneSide, hasGroup, sidesBetweenGroups, type GroupSide } from '../../boards/canvas/sides.ts';
 import { hasError, isDelayed, promisedTwice } from '../../boards/canvas/strokes.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterGrade } from '../questions/asked-question.ts';
 import type { CanvasTopic } from '../questions/question.ts';
+import { reasonText } from './canvas-prediction/reason-text.ts';
 import { premiseOf } from './canvas-question.ts';
 import { countOn, votersOf } from './layout.ts';
+import { impliedOutcome } from './stroke-rule/rule-statements.ts';
 
 type Strokes = readonly JudgedStroke[];
 

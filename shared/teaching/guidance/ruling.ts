@@ -2,6 +2,7 @@ import type { Simulation } from '../../engine/api.ts';
 import type { Entry } from '../../engine/command.ts';
 import type { Phrase } from '../questions/phrase.ts';
 import type { Sides } from './layout.ts';
+import { phrase } from './wording.ts';
 
 /** The run is checked at fixed virtual times, so that the ruling does not depend on when it is requested. */
 export const STEP_MS = 1000;
@@ -14,6 +15,11 @@ export type Ruling = {
   /** The virtual time at which the class can see the outcome. */
   readonly at: number;
 };
+
+/** For a run whose replay was aborted at the virtual time `at`. */
+export function tooLargeRuling(at: number): Ruling {
+  return { right: null, why: [phrase('unmarked.tooLarge')], at };
+}
 
 /** What has to happen before it is worth looking again. */
 export type Undecided = { readonly awaits: 'cut' | 'write' | 'time' | 'heal' };

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { OutcomeKind } from '../../describe/outcome.ts';
 import { valuesOf } from '../../describe/values.ts';
 import { Request, type OperationRecord } from '../../sim/operation.ts';
+import { displayName } from '../../text/catalogue.ts';
 
 /** The operation that decided a question, in readable form. */
 export const DecidingRequest = v.strictObject({
@@ -49,6 +50,14 @@ export function storedOutcomeKind({
 }: Pick<DecidingRequest, 'class' | 'applied'>): OutcomeKind {
   if (outcomeClass === 'ok' && applied === false) return 'not-applied';
   return ({ ok: 'ok', fail: 'failed', info: 'unknown' } as const)[outcomeClass];
+}
+
+/** A request's `got` as readers see it. It is stored with the values' own names. */
+export function displayedValues(got: string): string {
+  return got
+    .split(/( \| |, )/)
+    .map(displayName)
+    .join('');
 }
 
 function textOf(value: unknown): string {

@@ -1,7 +1,7 @@
 import type { Chapter, OwnStory } from '#shared/story/model.ts';
 import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
-import { inOwnLanguage } from '../../text/guide-question.svelte.ts';
+import { inOwnLanguage } from '../../net/guide-question.svelte.ts';
 import { ownAnswerText } from '../../text/questions.ts';
 import { predictionTexts } from '../boards/canvas/prediction/texts.ts';
 import { voteTexts } from '../boards/canvas/vote-texts.ts';

@@ -1,8 +1,7 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { resultOf } from '#shared/boards/canvas/results.ts';
-import { premiseStatements } from '#shared/boards/canvas/rule-statements.ts';
-import { ruleSentences } from '#shared/boards/canvas/rule-text/rule-text.ts';
 import { premiseOf } from '#shared/teaching/guidance/canvas-question.ts';
+import { premiseStatements, ruleSentences } from '#shared/teaching/guidance/stroke-rule/rule-statements.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 

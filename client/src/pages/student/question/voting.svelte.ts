@@ -1,5 +1,5 @@
 import { takesVotes } from '#shared/teaching/foreground.ts';
-import { inOwnLanguage } from '../../../text/guide-question.svelte.ts';
+import { inOwnLanguage } from '../../../net/guide-question.svelte.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { RequestResult, Connection } from '../../../net/connection.ts';
 import { onQuestion } from '../../../net/on-question.ts';

@@ -1,8 +1,7 @@
-import { t } from '#shared/boards/canvas/prediction-text/messages.ts';
-import { reasonText } from '#shared/boards/canvas/prediction-text/reason-text.ts';
 import { OUTCOMES, type Prediction, type Reason } from '#shared/boards/canvas/prediction.ts';
-import { premiseStatements } from '#shared/boards/canvas/rule-statements.ts';
-import { ruleSentences } from '#shared/boards/canvas/rule-text/rule-text.ts';
+import { t } from '#shared/teaching/guidance/canvas-prediction/messages.ts';
+import { reasonText } from '#shared/teaching/guidance/canvas-prediction/reason-text.ts';
+import { premiseStatements, ruleSentences } from '#shared/teaching/guidance/stroke-rule/rule-statements.ts';
 
 export type PredictionTexts = {
   /** One sentence each. Empty where `question` states the rule itself. */

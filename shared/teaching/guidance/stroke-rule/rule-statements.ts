@@ -1,5 +1,6 @@
-import type { PredictedOutcome, Premise, StrokeRule } from './prediction.ts';
-import { isExclusive } from './stroke-rule.ts';
+import type { PredictedOutcome, Premise, StrokeRule } from '../../../boards/canvas/prediction.ts';
+import { isExclusive } from '../../../boards/canvas/stroke-rule.ts';
+import { t } from './messages.ts';
 
 /** One sentence of a rule: a message key and its arguments. */
 export type Statement = {
@@ -34,6 +35,11 @@ export function impliedOutcome({
     if (sides.some(({ voters }) => voters < needs.count)) return 'unavailable';
   }
   return OUTCOME_OF_HEAL[heal];
+}
+
+/** One sentence for each statement. */
+export function ruleSentences(statements: readonly Statement[]): string[] {
+  return statements.flatMap(({ key, values }) => t.lookUp(key, values) ?? []);
 }
 
 /** The whole rule, for a teacher who chooses a system. */

@@ -1,6 +1,6 @@
 import type * as Wording from '#shared/teaching/guidance/wording.ts';
 import { currentLanguage, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
-import { withTranslation } from '../net/with-translation.ts';
+import { withTranslation } from './with-translation.ts';
 
 let wording = $state.raw<typeof Wording>();
 

@@ -2,11 +2,16 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { nobodyHasBoth } from '#shared/lessons/37-nobody-has-both.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { pointsOf } from '#shared/teaching/planning/points.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { startServerProcess } from '../support/server-process.ts';
 
 const LESSON = '37-nobody-has-both';
-const WAIT_MS = 60_000;
+const WAIT_MS = 30_000;
 
 function newFolder(): string {
   const folder = mkdtempSync(path.join(tmpdir(), 'lesson-languages-'));
@@ -25,14 +30,16 @@ async function post(url: string, body: object, secret = '') {
 
 const latestSlide = (teacher) => teacher.all('slide').at(-1);
 
-/** Presses Next until the exercise is on the wall. The server words its question, and a worker its task. */
-function playToExercise(teacher) {
+/** The lesson's exercise, whose question the server words, and whose task a worker does. */
+async function exerciseIn(teacher) {
+  const send = (cue) => teacher.request('cue', { ref: newRef(), cue });
+  // Going back from the prediction spares the wait for the scene before the exercise.
+  const points = pointsOf(planOf(parseLesson({ ...nobodyHasBoth, words: english[LESSON] })));
+  await send({ kind: 'point', point: points.findIndex(({ kind }) => kind === 'ask') });
   return vi.waitFor(async () => {
     const { slide, notes } = latestSlide(teacher);
-    if (slide.exercise === undefined && notes.next.does === 'slide') {
-      const cue = { kind: 'slide', move: 'next', act: notes.act, from: slide.index };
-      await teacher.request('cue', { ref: newRef(), cue });
-    }
+    const isExercise = slide.exercise !== undefined && slide.content.kind === 'question';
+    if (!isExercise) await send({ kind: 'slide', move: 'back', act: notes.act, from: slide.index });
     return [slide.content.question.choices[2], slide.exercise.display.task.choices[2]];
   }, WAIT_MS);
 }
@@ -48,7 +55,7 @@ test('a new server process resumes three classes, each in the language in which 
   const { url } = await startServerProcess(env);
   const teachers = await Promise.all(classes.map(({ code, secret }) => connectInstructor(url, code, secret)));
   await teachers[2].request('cue', { ref: newRef(), cue: { kind: 'language', language: 'zh-Hans' } });
-  expect(await Promise.all(teachers.map(playToExercise))).toEqual([
+  expect(await Promise.all(teachers.map(exerciseIn))).toEqual([
     ['Einen Fehler melden', 'Einen Fehler melden'],
     ['Devolver un error', 'Devolver un error'],
     ['Return an error', 'Return an error'],

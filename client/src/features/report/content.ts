@@ -25,7 +25,11 @@ export type ReportedRun = {
 };
 
 /** A story, its chapters in words, and those drawn. */
-export type ReportedStory = StaticStory & { readonly story: Story; readonly sections: readonly Section[] };
+export type ReportedStory = Pick<StaticStory, 'chapters'> & {
+  readonly style: string;
+  readonly story: Story;
+  readonly sections: readonly Section[];
+};
 
 export type ReportContent = {
   /** Null if it could not be loaded. */

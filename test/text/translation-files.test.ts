@@ -34,7 +34,7 @@ test('an update keeps translations and notes, and holds back those whose English
   onTestFinished(() => rmSync(root, { recursive: true }));
   const catalogue = path.join(root, 'client/src/wall/messages.ts');
   const file = path.join(root, 'de.po');
-  const english = { kept: 'Cut', renamed: 'Heal', changed: 'Two cells', added: 'Say "yes"' };
+  const english = { kept: 'Cut', renamed: 'Heal', changed: 'Two cells', added: 'Say "yes"', equal: 'Cut' };
   mkdirSync(path.dirname(catalogue), { recursive: true });
   writeFileSync(catalogue, `import 'x';\nexport const t = defineMessages(${JSON.stringify(english)});`);
   writeFileSync(file, GERMAN);
@@ -53,6 +53,7 @@ test('an update keeps translations and notes, and holds back those whose English
     { msgctxt: 'wall:renamed', msgid: 'Heal', msgstr: ['Verbinden'] },
     { msgctxt: 'wall:changed', msgid: 'Two cells', msgstr: ['Ein Feld'], comments: { flag: 'fuzzy' } },
     { msgctxt: 'wall:added', msgid: 'Say "yes"', msgstr: [''] },
+    { msgctxt: 'wall:equal', msgid: 'Cut', msgstr: [''] },
   ]);
 });
 

@@ -92,17 +92,23 @@ export function translatedMessages(
  * English has changed keeps it marked for review.
  */
 export function updateTranslation(earlier: TranslationFile, catalogues: readonly string[]): TranslationFile {
-  const earlierEntries = entriesOf(earlier);
+  const messages = catalogues.flatMap((catalogue) =>
+    Object.entries(readCatalogue(catalogue)).map(([key, msgid]) => ({
+      msgctxt: contextOf(catalogue, key),
+      msgid,
+    })),
+  );
+  const contexts = new Set(messages.map(({ msgctxt }) => msgctxt));
+  // An equal message that stays where it is lends nothing: an English page would become partly translated.
+  const removed = entriesOf(earlier).filter(
+    (entry) => !contexts.has(entry.msgctxt ?? '') && isTranslated(entry),
+  );
   const translations: TranslationFile['translations'] = {};
-  for (const catalogue of catalogues) {
-    for (const [key, msgid] of Object.entries(readCatalogue(catalogue))) {
-      const msgctxt = contextOf(catalogue, key);
-      const inPlace = earlier.translations[msgctxt] ?? {};
-      const same =
-        inPlace[msgid] ?? earlierEntries.find((entry) => entry.msgid === msgid && isTranslated(entry));
-      const entry = same ?? markForReview(Object.values(inPlace)[0]);
-      translations[msgctxt] = { [msgid]: { ...entry, msgctxt, msgid } };
-    }
+  for (const { msgctxt, msgid } of messages) {
+    const inPlace = earlier.translations[msgctxt] ?? {};
+    const same = inPlace[msgid] ?? removed.find((entry) => entry.msgid === msgid);
+    const entry = same ?? markForReview(Object.values(inPlace)[0]);
+    translations[msgctxt] = { [msgid]: { ...entry, msgctxt, msgid } };
   }
   return { charset: earlier.charset, headers: earlier.headers, translations };
 }

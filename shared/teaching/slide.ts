@@ -69,6 +69,8 @@ export type EvidenceLine = {
 /** One run of a comparison. */
 export type ComparedRun = {
   readonly label: string;
+  /** The lesson has no name for this run, so `label` calls it the class's. */
+  readonly isUnnamedOwnRun?: true;
   /** How the run ended; null where there are too many runs for pictures. */
   readonly scene: Scene | null;
   /** One for each check. `holds` is null where the run did not test it. */
@@ -124,6 +126,8 @@ export type SlideContent =
       readonly scene: Scene | null;
       /** The name of the run; null in a lesson that has only one. */
       readonly run: string | null;
+      /** The lesson has no name for this run, so `run` calls it the class's. */
+      readonly isUnnamedOwnRun?: true;
       readonly isPlaying: boolean;
       /** Cards that time is paused for, and in how many clusters. */
       readonly waiting: readonly {

@@ -21,6 +21,14 @@ test('a German teacher opens a class with an English lesson, and the next one is
   await page.getByRole('heading', { name: TRANSLATED, level: 1 }).waitFor();
 });
 
+test('a live round that a German teacher opens is German on the console', async () => {
+  const page = await stage.newPage({ locale: 'de-AT' });
+  await page.goto(`${origin()}/lessons`);
+  await page.getByRole('button', { name: 'Starten' }).first().click();
+  await page.waitForURL(/console/);
+  await page.getByRole('button', { name: 'Menü' }).waitFor();
+});
+
 test('programs learn which languages a lesson has, and get a translation only if they ask', async () => {
   const get = async (path: string) => (await request(origin(), `GET /api/lessons${path}`)).body;
   const { lessons } = await get('');

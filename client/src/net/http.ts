@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { currentLanguage, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import type { ClusterSetup } from '#shared/recording/cluster-setup.ts';
 import type { Overflow } from '#shared/wire/classroom.ts';
 import { ResumeError } from '#shared/wire/resume-error.ts';
@@ -80,12 +81,13 @@ export function fetchOffer(): Promise<Offer> {
   return fetchJson('/api/systems', Offer);
 }
 
-/** `overflow`: how to handle students when no node is free. */
+/** `overflow`: how to handle students when no node is free. The class gets the page's language. */
 export function openClassroom(form: ClusterSetup & { readonly overflow: Overflow }): Promise<OpenReply> {
+  const language = currentLanguage();
   return fetchJson('/api/classrooms', OpenReply, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(form),
+    body: JSON.stringify(language === SOURCE_LANGUAGE ? form : { ...form, language }),
   });
 }
 

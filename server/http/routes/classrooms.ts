@@ -37,6 +37,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
         '| `overflow` | `refuse` | What happens when every node is taken: `refuse` new students, `share` nodes, or `grow` by another cluster. |',
         "| `knobs`, `stores` | none | The system's settings, and additional stores, as in [scripts](formats.md#script). |",
         '| `network` | `{"delay": 10, "jitter": 5}` | Message delay in milliseconds. |',
+        '| `language` | English | The language of the wall and console, such as `de`. |',
         '| `seed` | random | The seed of the simulation. |',
       ].join('\n'),
       response:
@@ -80,6 +81,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
 
 /** `lesson` is the ID of a built-in lesson, or a lesson file. */
 const WithLesson = v.strictObject({ lesson: v.unknown(), language: v.optional(v.unknown()) });
+const WithLanguage = v.looseObject({ language: v.optional(v.unknown()) });
 const NextLesson = v.strictObject({
   lesson: v.unknown(),
   ref: RequestId,
@@ -97,14 +99,20 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     const given = v.safeParse(WithLesson, body);
     // A file that could not be opened anyway is not worth checking.
     if (given.success && !creations.has(request.address, clock.now())) throw tooManyCreations();
-    const wanted = given.success ? withLanguageTag(given.output) : null;
-    const lesson = wanted && (await loadLesson(context, request, wanted));
+    const { language: requested, ...form } = withLanguageTag(v.is(WithLanguage, body) ? body : {});
+    const lesson = given.success
+      ? await loadLesson(context, request, { lesson: given.output.lesson, language: requested })
+      : null;
     const { header, classOptions } =
       lesson === null
-        ? setupFrom(body, { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES }, clock.wall())
+        ? setupFrom(
+            requested === undefined ? body : form,
+            { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES },
+            clock.wall(),
+          )
         : setupWithLesson(lesson, config.MAX_NODES, clock.wall());
     if (!creations.take(request.address, clock.now())) throw tooManyCreations();
-    const language = builtInLanguageFor(wanted?.language)?.tag;
+    const language = builtInLanguageFor(requested)?.tag;
     const { code, secret } = await registry.create(header, { ...classOptions, language });
     return { status: 201, json: linksOf(code, header.id, secret) };
   } catch (error) {

@@ -22,19 +22,26 @@ export function stillContent({
   still,
 }: RehearsedSlide): Extract<SlideContent, { kind: 'scene' }> {
   const { words, run } = slide;
+  const isSolution = showsSolution(plan, slide);
+  const label = runLabelIfSeveral(plan.lesson, run);
   return {
     kind: 'scene',
     caption: words.caption ?? '',
     outcome: still?.holds === true ? (words.outcome ?? null) : null,
     hasOutcome: words.outcome !== undefined,
     scene: still?.scenes.get(run) ?? null,
-    run: showsSolution(plan, slide) ? t('run.bots') : runLabelIfSeveral(plan.lesson, run),
+    run: isSolution ? t('run.bots') : label,
+    ...(!isSolution && label !== null && ownRunFlag(plan.lesson, run)),
     isPlaying: false,
     waiting: [],
     tally: null,
     disturbance: null,
     goal: null,
   };
+}
+
+function ownRunFlag({ words }: LessonPlan['lesson'], run: string): Pick<ComparedRun, 'isUnnamedOwnRun'> {
+  return run === MAIN_RUN && words.runs?.[MAIN_RUN] === undefined ? { isUnnamedOwnRun: true } : {};
 }
 
 /** Once a goal is set, the class's own run is no longer the rehearsed one. */
@@ -54,7 +61,8 @@ export function compareContent(
       const holds = still?.checks.get(run)?.[i] ?? null;
       return { holds, text: holds === null ? t('untested') : holds ? yes : no };
     });
-    return { label: runLabel(lesson, run), scene: still?.scenes.get(run) ?? null, cells, requests };
+    const scene = still?.scenes.get(run) ?? null;
+    return { label: runLabel(lesson, run), ...ownRunFlag(lesson, run), scene, cells, requests };
   });
   return {
     kind: 'compare',

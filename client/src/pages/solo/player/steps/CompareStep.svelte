@@ -12,10 +12,13 @@
   const { content }: { readonly content: ContentOf<'compare'> } = $props();
 
   const columns = $derived(columnsOf(content.checks));
+  const runs = $derived(
+    content.runs.map((run) => ({ ...run, label: runLabel(run.label, run.isUnnamedOwnRun) })),
+  );
   const cards = $derived(
-    content.runs.every(({ scene }) => scene !== null)
-      ? content.runs.map((run) => ({ labels: [run.label], cells: cellsOf(run), scene: run.scene }))
-      : rowsOf(content.runs).map((row) => ({ ...row, scene: null })),
+    runs.every(({ scene }) => scene !== null)
+      ? runs.map((run) => ({ labels: [run.label], cells: cellsOf(run), scene: run.scene }))
+      : rowsOf(runs).map((row) => ({ ...row, scene: null })),
   );
 </script>
 
@@ -26,7 +29,7 @@
   <div class="runs v-stack">
     {#each cards as { labels, cells, scene }, i (i)}
       <section class="card">
-        <h3 dir="auto">{labels.map(runLabel).join(' · ')}</h3>
+        <h3 dir="auto">{labels.join(' · ')}</h3>
         {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
         {#each cells as cell, j (j)}<p class="check">
             <bdi class="text-soft">{columns[j]}</bdi>

@@ -26,7 +26,9 @@
 </script>
 
 <Lead text={content.caption}>
-  {#if content.run !== null}<p class="run"><b dir="auto">{runLabel(content.run)}</b></p>{/if}
+  {#if content.run !== null}<p class="run">
+      <b dir="auto">{runLabel(content.run, content.isUnnamedOwnRun)}</b>
+    </p>{/if}
 </Lead>
 <div data-area="picture"><Picture {scene} onmotion={(moves) => (isMoving = moves)} /></div>
 <div data-area="detail">

@@ -13,7 +13,19 @@ const API_PATHS = /^\/(api(\/|$)|(healthz|readyz|metrics)\/?$)/i;
 
 /** Room for the fields around a lesson file of the maximum size. */
 const ENVELOPE_BYTES = 128;
-const parseJson = json({ limit: LESSON_LIMITS.bytes + ENVELOPE_BYTES });
+/** Only a lesson file, with its translations, needs more. */
+const FORM_BYTES = 65_536;
+const parseJson = json({
+  limit: LESSON_LIMITS.bytes + ENVELOPE_BYTES,
+  verify(_request, _response, body) {
+    if (body.length > FORM_BYTES + ENVELOPE_BYTES && !body.includes('"lesson"')) throw tooLarge();
+  },
+});
+
+function tooLarge(): ApiError {
+  const limits = `a lesson file may have at most ${LESSON_LIMITS.bytes / 1024} KiB, and a form ${FORM_BYTES / 1024} KiB`;
+  return new ApiError(413, 'malformed', `The request is too large: ${limits}.`);
+}
 
 /** Serves the API from Express, and leaves other paths to the next handler. */
 export function mountApi(api: Api, trustedProxies: number): RequestHandler {
@@ -62,8 +74,7 @@ function readJson(request: Request, response: Response): Promise<unknown> {
     parseJson(request, response, (error?: unknown) => {
       if (!(error instanceof Error)) return resolve(request.body);
       const fault = clientFault(error);
-      const tooLarge = `The request is too large: a lesson file or form may have at most ${LESSON_LIMITS.bytes / 1024} KiB.`;
-      reject(fault?.status === 413 ? new ApiError(413, 'malformed', tooLarge) : (fault ?? error));
+      reject(fault?.status === 413 ? tooLarge() : (fault ?? error));
     });
   });
 }

@@ -7,10 +7,18 @@ export type HygieneTable = {
 
 export function checkHygiene(file: ProjectFile, table: HygieneTable): Fault[] {
   return [
+    ...checkFileName(file),
     ...checkComments(file),
     ...checkAny(file),
     ...(isIn(file.path, table.tests) ? checkFocus(file) : []),
   ];
+}
+
+/** Text outside a catalogue cannot be translated. */
+function checkFileName({ path }: ProjectFile): Fault[] {
+  if (!/[/-]words\.ts$/.test(path)) return [];
+  const message = "put text in the folder's messages.ts, and name other code for its job";
+  return [{ path, line: 1, rule: 'words-file', message }];
 }
 
 const LEFTOVER = /\b(?:TODO|FIXME|XXX)\b/;

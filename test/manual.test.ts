@@ -1,13 +1,18 @@
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { SearchIndex } from '#client/manual/search-index.ts';
+import { snippetOf } from '#client/manual/snippet.ts';
 import { manualFiles } from '#scripts/support/manual/pages.ts';
+import { searchableSections } from '#scripts/support/manual/scripts.ts';
 
-const files = manualFiles(path.join(import.meta.dirname, '../docs'));
+const docs = path.join(import.meta.dirname, '../docs');
+const files = manualFiles(docs);
 const pages = [...files].filter(([file]) => file.endsWith('.html'));
 
 test('every link, anchor and image in the built manual leads to something that is shipped with it', () => {
   const broken = pages.flatMap(([file, html]) => {
-    const body = html.slice(html.indexOf('<main>'));
+    const body = html.slice(html.indexOf('</header>'));
     const links = [...body.matchAll(/ (?:href|src)="(?![a-z]+:)([^"]*)"/g)].map(([, link]) => link);
     return links
       .filter((link) => {
@@ -32,15 +37,60 @@ test('a page that has moved keeps its former address', () => {
   expect(files.get('teaching/claims.html')).toContain('Claims about the CAP theorem');
 });
 
-test.each([
-  ['teaching/homework.html', 'try-it-alone'],
-  ['reference/benchmarks.html', 'the-canvas'],
-  ['internals/architecture.html', 'the-account-and-the-control-replay'],
-  ['internals/stage.html', 'the-map'],
-])('a renamed section of %s keeps its former anchor #%s', (page, anchor) => {
-  expect(files.get(page)).toContain(` id="${anchor}"`);
+test('every released address and anchor still exists', () => {
+  // A line for each file of the last release: its address, and then its anchors.
+  const released = readFileSync(path.join(import.meta.dirname, 'fixtures/manual-addresses.txt'), 'utf8');
+  const missing = released
+    .trim()
+    .split('\n')
+    .flatMap((line) => {
+      const [address, ...anchors] = line.split(' ');
+      const content = files.get(address);
+      if (content === undefined) return [address];
+      return anchors
+        .filter((anchor) => !content.includes(` id="${anchor}"`))
+        .map((anchor) => `${address}#${anchor}`);
+    });
+  expect(missing).toEqual([]);
+});
+
+test('the sidebar marks the page that it is on', () => {
+  const unmarked = pages.filter(([, html]) => !html.includes('aria-current="page"')).map(([file]) => file);
+  // The lessons link to the claims. Any other page belongs in a list of docs/README.md.
+  expect(unmarked.sort()).toEqual(['index.html', 'reference/claims.html', 'teaching/claims.html']);
 });
 
 test('the built manual loads nothing from other hosts', () => {
   expect(pages.filter(([, html]) => /<(script|img|link)[^>]*"(https?:)?\/\//.test(html))).toEqual([]);
+});
+
+describe('the search', async () => {
+  const index = await SearchIndex.of(searchableSections(docs));
+
+  test.each([
+    ['phones cannot connect', 'teaching/troubleshooting.html#phones-cannot-connect'],
+    ['export grades', 'teaching/results.html#grades-and-reports'],
+    ['MongoDB rollback', 'reference/systems/mongodb.html#rollback'],
+    ['How do I restore my backups?', 'operating/backup.html#restore'],
+    ['disrup', 'teaching/troubleshooting.html#a-disruptive-student'],
+    ['dokker', 'operating/installation.html#docker'],
+  ])('“%s” finds %s among the first three', (query, address) => {
+    expect(
+      index
+        .find(query)
+        .slice(0, 3)
+        .map(({ section }) => section.address),
+    ).toContain(address);
+  });
+
+  test('a snippet is the plain text around the match, wherever in the section that is', () => {
+    const match = index.find('lookalike').find(({ section }) => section.heading === 'During class');
+    const parts = snippetOf(match);
+    expect(parts.map(({ text }) => text).join('')).toMatch(/^….* lookalikes such as Ana and Ána/);
+    expect(parts.filter(({ isMatch }) => isMatch)).toEqual([{ text: 'lookalikes', isMatch: true }]);
+  });
+
+  test.each(['', '?!', 'the'])('“%s” finds nothing', (query) => {
+    expect(index.find(query)).toEqual([]);
+  });
 });

@@ -5,6 +5,7 @@ import { mergeConfig, type PluginOption, type UserConfig } from 'vite';
 import { loaders } from '../loaders.ts';
 import { manual } from '../manual/plugin.ts';
 import { messages } from '../messages/plugin.ts';
+import { BROWSERS } from './browsers.ts';
 import { chunkImports } from './chunk-imports.ts';
 import { packageList } from './package-list.ts';
 import { pageChunks } from './page-chunks.ts';
@@ -13,7 +14,6 @@ import { phoneFiles } from './phone-files.ts';
 import { translationHook } from './translation-hook.ts';
 import { withoutEventDocs, withoutSettingDocs } from './without-docs.ts';
 
-const BROWSERS = ['chrome107', 'firefox104', 'safari16'];
 /** On a slow computer, the bundler would warn about how long its plugins took. */
 const checks = { bundlerTimings: false };
 

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import { escape } from './html.ts';
+import type { Page } from './markdown.ts';
 
-/* The manual's header and styles. They are taken from the pages' own, so that the two look alike. */
+/* What surrounds the text of every page. The header and styles are the product's own, so that the two look alike. */
 
 const FONT = '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
 
@@ -21,7 +23,9 @@ export function frameFiles(): Map<string, string | Buffer> {
     readUiFile('styles/tokens.css'),
     contentOf('style', 'Logo.svelte'),
     contentOf('style', 'SiteHeader.svelte'),
-    readFileSync(path.join(import.meta.dirname, 'manual.css'), 'utf8'),
+    ...['manual.css', 'sidebar.css', 'search.css'].map((file) =>
+      readFileSync(path.join(import.meta.dirname, file), 'utf8'),
+    ),
   ];
   return new Map<string, string | Buffer>([
     ['manual.css', styles.join('\n')],
@@ -30,8 +34,42 @@ export function frameFiles(): Map<string, string | Buffer> {
   ]);
 }
 
+/** `client/manual` brings it to life. The panel takes the focus, because Safari gives none to a link that is clicked. */
+const SEARCH_BOX = `<div class="search" role="search">
+<input type="search" aria-label="Search the manual" placeholder="Search the manual" maxlength="200" autocapitalize="none" spellcheck="false">
+<div class="found" tabindex="-1"><p role="status"></p><ol></ol></div>
+</div>`;
+
+/** The whole document. `sidebar` is HTML. */
+export function documentOf({ address, title, body }: Page, sidebar: string): string {
+  const up = '../'.repeat(address.split('/').length - 1);
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escape(title)} · Quorum Call</title>
+<link rel="icon" href="${up}../icon.svg">
+<link rel="stylesheet" href="${up}manual.css">
+<script src="${up}theme.js"></script>
+<script src="${up}page.js" defer></script>
+</head>
+<body>
+<a class="skip" href="${up}${address}#main-text">Skip to the text</a>
+${headerOf(up)}
+<aside class="sidebar">
+${SEARCH_BOX}
+${sidebar}
+</aside>
+<main id="main-text">
+${body}</main>
+</body>
+</html>
+`;
+}
+
 /** `up` leads from the page to the manual's top folder. */
-export function headerOf(up: string): string {
+function headerOf(up: string): string {
   const logo = `<svg viewBox="0 0 32 32" width="32" height="32" aria-hidden="true">${contentOf('svg', 'Logo.svelte')}</svg>`;
   return `<header>
 <a class="home" href="${up}../"><span class="logo">${logo}<span class="name">Quorum Call</span></span></a>

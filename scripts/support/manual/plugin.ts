@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { Plugin } from 'vite';
 import { manualFiles } from './pages.ts';
+import { bundleScript, SCRIPTS } from './scripts.ts';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css',
@@ -13,19 +14,26 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 export function manual(docs: string): Plugin {
   return {
     name: 'manual',
-    generateBundle() {
-      for (const [file, source] of manualFiles(docs)) {
+    async generateBundle() {
+      const files = new Map(manualFiles(docs));
+      for (const script of SCRIPTS) files.set(script, await bundleScript(script, docs));
+      for (const [file, source] of files) {
         this.emitFile({ type: 'asset', fileName: `manual/${file}`, source });
       }
     },
     configureServer({ middlewares }) {
       middlewares.use('/manual', (request, response, next) => {
         const file = (request.url ?? '').slice(1);
-        const content = manualFiles(docs).get(file);
-        if (content === undefined) return next();
-        response.setHeader('Content-Type', CONTENT_TYPES[path.extname(file)] ?? 'text/html');
-        response.end(content);
+        currentContentOf(file, docs).then((content) => {
+          if (content === undefined) return next();
+          response.setHeader('Content-Type', CONTENT_TYPES[path.extname(file)] ?? 'text/html');
+          response.end(content);
+        }, next);
       });
     },
   };
+}
+
+async function currentContentOf(file: string, docs: string): Promise<string | Buffer | undefined> {
+  return SCRIPTS.includes(file) ? await bundleScript(file, docs) : manualFiles(docs).get(file);
 }

@@ -1,0 +1,31 @@
+import type { Match } from './search-index.ts';
+import { piecesOf, termOf, wordsOf } from './terms.ts';
+
+export type SnippetPart = { readonly text: string; readonly isMatch: boolean };
+
+/** In characters. */
+const LENGTH = 170;
+const LEAD = 40;
+
+/** An excerpt from the line of the section that has most of the matched terms. */
+export function snippetOf({ section, terms }: Match): SnippetPart[] {
+  const isMatch = (word: string): boolean => terms.has(termOf(word) ?? '');
+  const termCountOf = (line: string): number => new Set(wordsOf(line).filter(isMatch).map(termOf)).size;
+  const line = section.text
+    .split('\n')
+    .map((text) => ({ text, termCount: termCountOf(text) }))
+    .reduce((best, other) => (other.termCount > best.termCount ? other : best)).text;
+  const pieces = piecesOf(line);
+  const beforeMatch = pieces.slice(0, Math.max(0, pieces.findIndex(isMatch))).join('');
+  const excerpt = excerptAround(line, beforeMatch.length);
+  return piecesOf(excerpt).map((text) => ({ text, isMatch: isMatch(text) }));
+}
+
+/** It begins and ends between words. */
+function excerptAround(line: string, position: number): string {
+  const isNearStart = position < LENGTH / 2;
+  const start = isNearStart ? 0 : line.lastIndexOf(' ', position - LEAD) + 1;
+  const end = line.indexOf(' ', start + LENGTH);
+  const excerpt = end === -1 ? line.slice(start) : `${line.slice(start, end)} …`;
+  return start === 0 ? excerpt : `… ${excerpt}`;
+}

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { OfflineError } from '#client/src/net/import-chunk.ts';
-import { retryLoad } from '#client/src/net/retry-load.ts';
+import { OfflineError, retryLoad } from '#client/src/ui/retry-load.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

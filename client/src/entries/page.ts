@@ -5,7 +5,7 @@ import '../ui/styles/base.css';
 import { mount, type Component } from 'svelte';
 import { installChunkLoader } from '../net/import-chunk.ts';
 import { reloadWhenOutdated } from '../net/outdated.ts';
-import { retryLoad } from '../net/retry-load.ts';
+import { retryLoad } from '../ui/retry-load.ts';
 import { reloadFailedStylesheets } from '../net/stylesheets.ts';
 import { language } from '../ui/language.svelte.ts';
 import { router } from '../ui/router.svelte.ts';

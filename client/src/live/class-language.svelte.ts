@@ -1,4 +1,4 @@
-import { retryLoad } from '../net/retry-load.ts';
+import { retryLoad } from '../ui/retry-load.ts';
 import { followLessonLanguage, language } from '../ui/language.svelte.ts';
 import type { ClassroomState } from './classroom.svelte.ts';
 

@@ -1,3 +1,4 @@
+import { OfflineError } from '../ui/retry-load.ts';
 import { isScormPackage } from '../ui/site.ts';
 import { reloadFailedStylesheets, trackFailedStylesheets } from './stylesheets.ts';
 
@@ -7,9 +8,6 @@ const RELOAD_INTERVAL_MS = 60_000;
 
 const chunks = new Map<string, Promise<unknown>>();
 let freshUrls = 0;
-
-/** A part of the page did not load because the server cannot be reached at all. */
-export class OfflineError extends Error {}
 
 /** The build turns every lazy import into a call of this global: see `scripts/support/build/chunk-imports.ts`. */
 export function installChunkLoader(): void {

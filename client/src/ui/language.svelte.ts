@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '#shared/text/catalogue.ts';
-import { retryLoad } from '../net/retry-load.ts';
+import { retryLoad } from './retry-load.ts';
 import { FILES_OF_PART, TRANSLATED_LANGUAGES } from '../text/languages.ts';
 import { matchLanguage } from '#shared/text/match-language.ts';
 import type { TextScope } from '#shared/text/scope.ts';

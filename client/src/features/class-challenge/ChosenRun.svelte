@@ -4,7 +4,7 @@
   import { roundSchedule } from '#shared/challenges/class/round-schedule.ts';
   import { readTranscript } from '#shared/challenges/class/transcript.ts';
   import { fetchTranscript } from '../../net/challenge-runs.ts';
-  import { retryLoad } from '../../net/retry-load.ts';
+  import { retryLoad } from '../../ui/retry-load.ts';
   import { playRun, type Seek } from '../challenges/run/chapters.ts';
   import RunPlayer from '../challenges/run/RunPlayer.svelte';
   import { t } from './messages.ts';

@@ -4,7 +4,7 @@
   import { formatRoomCode } from '#shared/classroom/room-code.ts';
   import type { Ending } from '#shared/wire/ending.ts';
   import { fetchEnding } from '../../net/ending.ts';
-  import { retryLoad } from '../../net/retry-load.ts';
+  import { retryLoad } from '../../ui/retry-load.ts';
   import { t as common } from '../../text/messages.ts';
   import { t as questionText } from '../../text/questions/messages.ts';
   import { connectionRefusalText, goneText } from '../../text/refusals/refusal-text.ts';

@@ -6,7 +6,7 @@
   import { provideReader } from '../../features/analysis/reader.ts';
   import type { StoryStep } from '../../features/story/step.ts';
   import type { LoadedStory } from '../../features/story/story-loader.svelte.ts';
-  import { retryLoad } from '../../net/retry-load.ts';
+  import { retryLoad } from '../../ui/retry-load.ts';
   import { t as common } from '../../text/messages.ts';
   import { PRODUCT_NAME } from '../../text/product.ts';
   import { closeOnBack } from '../../ui/back-button.svelte.ts';

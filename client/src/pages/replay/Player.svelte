@@ -2,7 +2,7 @@
   import { untrack, type ComponentProps, type Snippet } from 'svelte';
   import { hasOwnLanguage } from '../../features/story/sections.ts';
   import type { StoryStep } from '../../features/story/step.ts';
-  import { retryLoad } from '../../net/retry-load.ts';
+  import { retryLoad } from '../../ui/retry-load.ts';
   import { everyFrame } from '../../ui/frames.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { followLessonLanguage } from '../../ui/language.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { storyKeyIn } from '../../features/story/story-path.ts';
-  import { retryLoad } from '../../net/retry-load.ts';
+  import { retryLoad } from '../../ui/retry-load.ts';
   import { currentEntry, updateEntry } from '../../ui/history-entry.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { router } from '../../ui/router.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
   import type { Simulation } from '#shared/engine/api.ts';
-  import { retryLoad } from '../../../net/retry-load.ts';
+  import { retryLoad } from '../../../ui/retry-load.ts';
   import { t as common } from '../../../text/messages.ts';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import MergeBoard from '../../merge/MergeBoard.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { retryLoad } from '../../../net/retry-load.ts';
+  import { retryLoad } from '../../../ui/retry-load.ts';
   import Fitted from '../../slides/Fitted.svelte';
   import JoinPanel from '../../slides/JoinPanel.svelte';
   import { t as slideText } from '../../slides/messages.ts';

@@ -6,7 +6,7 @@
   import Frame from '../../../features/slides/Frame.svelte';
   import { shownHeadline } from '../../../features/wall/headline/shown-headline.ts';
   import { whereaboutsOf } from '../../../features/wall/round/whereabouts.ts';
-  import { retryLoad } from '../../../net/retry-load.ts';
+  import { retryLoad } from '../../../ui/retry-load.ts';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import { t } from '../messages.ts';
   import type { ConsoleMode } from '../modes/mode.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { retryLoad } from '../../../net/retry-load.ts';
+  import { retryLoad } from '../../../ui/retry-load.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import type { ModeProps } from '../modes/mode.ts';

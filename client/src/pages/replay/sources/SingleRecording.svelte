@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { retryLoad } from '../../../net/retry-load.ts';
+  import { retryLoad } from '../../../ui/retry-load.ts';
   import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import LoadFailed from '../../../ui/LoadFailed.svelte';

@@ -4,7 +4,7 @@ import type { RequestChoice } from '#shared/story/list-round.ts';
 import type { RoundScope } from '#shared/story/round-scope.ts';
 import type { Edit } from '#shared/what-if/edit.ts';
 import type { ChangedRun } from '../../../features/change-past/changed-run.svelte.ts';
-import { retryLoad } from '../../../net/retry-load.ts';
+import { retryLoad } from '../../../ui/retry-load.ts';
 import { toasts } from '../../../ui/toast-list.svelte.ts';
 import { t } from '../messages.ts';
 import type { OpenTools, SlowMotionView } from '../playback/address.ts';

@@ -14,7 +14,7 @@
   import { prefetch } from '../prefetch.ts';
   import { StudentState } from '../state/student-state.svelte.ts';
   import { SeatToken } from '../state/token.ts';
-  import { retryLoad } from '../../../net/retry-load.ts';
+  import { retryLoad } from '../../../ui/retry-load.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
   import { keepFocus } from '../../../ui/keep-focus.ts';
   import Student from '../Student.svelte';

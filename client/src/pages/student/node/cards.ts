@@ -1,4 +1,4 @@
-import { retryLoad } from '../../../net/retry-load.ts';
+import { retryLoad } from '../../../ui/retry-load.ts';
 import { withTranslation } from '../../../net/with-translation.ts';
 
 export const closingScreens = () => withTranslation('canvas', () => import('../canvas/closing-screens.ts'));

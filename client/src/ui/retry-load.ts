@@ -1,7 +1,8 @@
-import { OfflineError } from './import-chunk.ts';
-
 const MAX_ATTEMPTS = 5;
 const RETRY_DELAY_MS = 1500;
+
+/** A part of the page did not load because the server cannot be reached at all. */
+export class OfflineError extends Error {}
 
 /**
  * Loads something that appears without a tap, so that nobody could ask for it again. An import waits out a lost

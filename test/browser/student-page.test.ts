@@ -65,14 +65,13 @@ describe('the student’s page', () => {
     const scripts = assets
       .filter((name) => name.endsWith('.js') && page.includes(name))
       .map((name) => readFileSync(path.join(built, 'assets', name), 'utf8'));
-    const translations = assets.filter(
-      (name) => /^translation-.*\.js$/.test(name) && scripts.some((script) => script.includes(name)),
+    const mainFiles = assets.filter(
+      (name) => /^translation-[\w-]+\.js$/.test(name) && scripts.some((script) => script.includes(name)),
     );
-    const mainFiles = translations.filter((name) => /^translation-[\w-]+\.js$/.test(name));
     expect(mainFiles.length).toBeGreaterThan(3);
     for (const main of mainFiles) {
-      const language = main.replace(/-[\w-]{8}\.js$/, '');
-      const parts = translations.filter((name) => name.startsWith(`${language}.`));
+      const code = readFileSync(path.join(built, 'assets', main), 'utf8');
+      const parts = assets.filter((name) => /^translation-.*\.js$/.test(name) && code.includes(name));
       expect(parts.length).toBeGreaterThan(3);
       for (const part of parts)
         expect(bytesOf(`assets/${main}`) + bytesOf(`assets/${part}`), part).toBeLessThan(TRANSLATION_MAX);

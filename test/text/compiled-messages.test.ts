@@ -81,10 +81,10 @@ test('a file alone adds a language, in a chunk of its own, and what it lacks fal
   const { bundle, filesWith } = await buildPage();
   expect(filesWith('Felder')).toEqual([expect.stringMatching(/^translation-de-/)]);
   expect(filesWith('new Function')).toEqual([]);
-  const [{ tag, name, files }] = bundle.TRANSLATED_LANGUAGES;
+  const [{ tag, name, load }] = bundle.TRANSLATED_LANGUAGES;
   expect([tag, name]).toEqual(['de', 'Deutsch']);
   expect(bundle.t('cells', { count: 1200 })).toBe('1,200 cells');
-  const { translation } = await files[0]();
+  const { translation } = await load();
   bundle.setLanguageSource(() => ({ tag, translation }));
   expect(bundle.t('cells', { count: 1 })).toBe('1 Feld');
   expect(bundle.t('cells', { count: 1200 })).toBe('1.200 Felder');

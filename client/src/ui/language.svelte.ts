@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
 import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '#shared/text/catalogue.ts';
 import { retryLoad } from './retry-load.ts';
-import { FILES_OF_PART, TRANSLATED_LANGUAGES } from '../text/languages.ts';
+import { TRANSLATED_LANGUAGES } from '../text/languages.ts';
 import { matchLanguage } from '#shared/text/match-language.ts';
 import type { TextScope } from '#shared/text/scope.ts';
 import { readStorage, writeStorage } from './storage.ts';
@@ -28,8 +28,8 @@ class Language {
   #requested = new URLSearchParams(location.search).get('lang') ?? readStorage(SETTING, 'tab');
   #readersChoice = readStorage(SETTING);
   #classChoice = readStorage(CLASS_SETTING, 'tab');
-  /** The positions of the language's files that the page needs so far. */
-  #files: readonly number[] = [0];
+  /** The parts of the page whose messages it needs so far. */
+  readonly #parts = new Set<string>();
   #loaded = $state.raw(ENGLISH);
   /** The languages that parts of the page keep it in. Not state, because a cleanup would read an outdated list. */
   readonly #keepers = new Set<TextScope>();
@@ -74,7 +74,7 @@ class Language {
 
   /** Adds the messages of a part of the page, in this language and any later one. Rejects if they do not arrive. */
   include(part: string): Promise<void> {
-    this.#files = [...new Set([...this.#files, ...(FILES_OF_PART[part] ?? [])])];
+    this.#parts.add(part);
     return this.#update();
   }
 
@@ -113,7 +113,7 @@ class Language {
   async #updateKept(): Promise<void> {
     const wanted = offeredTag([...this.#keepers].at(-1));
     if (wanted === SOURCE_LANGUAGE) return;
-    const loaded = await load(wanted, this.#files);
+    const loaded = await load(wanted, [...this.#parts]);
     if (wanted === offeredTag(this.#kept) && isNews(loaded, this.#loadedForKept))
       this.#loadedForKept = loaded;
   }
@@ -131,7 +131,7 @@ class Language {
 
   async #update(): Promise<void> {
     const wanted = this.#wanted();
-    const [loaded] = await Promise.all([load(wanted, this.#files), this.#updateKept()]);
+    const [loaded] = await Promise.all([load(wanted, [...this.#parts]), this.#updateKept()]);
     if (wanted === this.#wanted() && isNews(loaded, this.#loaded)) this.#loaded = loaded;
   }
 
@@ -151,10 +151,12 @@ export async function waitForTranslation(loading: Promise<void>): Promise<void> 
 }
 
 /** An unknown language means English. */
-async function load(tag: string, positions: readonly number[]): Promise<ActiveLanguage> {
+async function load(tag: string, parts: readonly string[]): Promise<ActiveLanguage> {
   const found = TRANSLATED_LANGUAGES.find((one) => one.tag === tag);
   if (found === undefined) return ENGLISH;
-  const files = await Promise.all(positions.flatMap((position) => found.files[position]?.() ?? []));
+  const main = await found.load();
+  const loaders = parts.flatMap((part) => main.parts[part] ?? []);
+  const files = [main, ...(await Promise.all(loaders.map((loadFile) => loadFile())))];
   return { tag, translation: Object.fromEntries(files.flatMap((file) => Object.entries(file.translation))) };
 }
 

@@ -103,8 +103,7 @@ export function messages({ englishOnly = false } = {}): Plugin {
         if (BUILT_IN_ID.test(id))
           return builtInModule(id, englishOnly || isPhone ? [] : translatedLanguages(CLIENT));
         const client = path.join(id, '../../..');
-        if (LANGUAGES_ID.test(id))
-          return englishOnly ? null : languagesModule(path.posix.dirname(id), divisionOf(client));
+        if (LANGUAGES_ID.test(id)) return englishOnly ? null : languagesModule(path.posix.dirname(id));
         const [, language, part = ''] = TRANSLATION_ID.exec(id) ?? [];
         if (language === undefined) {
           this.addWatchFile(id);
@@ -113,7 +112,10 @@ export function messages({ englishOnly = false } = {}): Plugin {
         const catalogues = divisionOf(client).files.find(({ name }) => name === part)?.catalogues ?? [];
         for (const catalogue of catalogues) this.addWatchFile(catalogue);
         if (language !== PSEUDO_LANGUAGE) this.addWatchFile(translationPath(client, language));
-        return translationModule(catalogues, language, createTranslator(client, language));
+        const code = translationModule(catalogues, language, createTranslator(client, language));
+        return part === ''
+          ? `${code}\n${partsExport(path.posix.dirname(id), language, divisionOf(client))}`
+          : code;
       },
     },
   };
@@ -137,20 +139,27 @@ function catalogueModule(file: string): string {
   ].join('\n');
 }
 
-function languagesModule(folder: string, { files, filesOfPart }: Division): string {
+function languagesModule(folder: string): string {
   const tags = [...translatedLanguages(path.join(folder, '../..')), PSEUDO_LANGUAGE];
   const languages = tags.map((tag) => {
     const name = tag === PSEUDO_LANGUAGE ? null : nativeName(tag);
-    const loaders = files.map((file) => {
-      const suffix = file.name === '' ? '' : `.${file.name}`;
-      return `() => import(${JSON.stringify(`${folder}/translation-${tag}${suffix}.compiled`)})`;
-    });
-    return `{ tag: ${JSON.stringify(tag)}, name: ${JSON.stringify(name)}, files: [${loaders.join(', ')}] }`;
+    return `{ tag: ${JSON.stringify(tag)}, name: ${JSON.stringify(name)}, load: ${loaderOf(folder, tag)} }`;
   });
-  return [
-    `export const TRANSLATED_LANGUAGES = [${languages.join(', ')}];`,
-    `export const FILES_OF_PART = ${JSON.stringify(filesOfPart)};`,
-  ].join('\n');
+  return `export const TRANSLATED_LANGUAGES = [${languages.join(', ')}];`;
+}
+
+function partsExport(folder: string, language: string, { files, filesOfPart }: Division): string {
+  const parts = Object.entries(filesOfPart).map(([part, positions]) => {
+    const loaders = positions.map((position) =>
+      loaderOf(folder, `${language}.${files[position]?.name ?? ''}`),
+    );
+    return `${JSON.stringify(part)}: [${loaders.join(', ')}]`;
+  });
+  return `export const parts = { ${parts.join(', ')} };`;
+}
+
+function loaderOf(folder: string, name: string): string {
+  return `() => import(${JSON.stringify(`${folder}/translation-${name}.compiled`)})`;
 }
 
 function builtInModule(id: string, tags: readonly string[]): string {

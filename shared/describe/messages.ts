@@ -4,5 +4,4 @@ export const t = defineMessages({
   nothing: 'nothing',
   empty: 'empty',
   quoted: '“{text}”',
-  more: '{count} more',
 });

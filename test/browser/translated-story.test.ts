@@ -35,7 +35,8 @@ test('a Chinese lesson stays Chinese in an English reader’s saved file and pla
   await phone.locator('html[lang=en] section[lang=en]').getByText('What to remember').waitFor();
   const chapter = phone.locator('section[lang=zh-Hans]');
   await expectNow(chapter.locator('[lang=en]').count()).toBe(0);
-  expect((await chapter.innerText()).replace(/etcd|Raft/g, '').match(/[a-z]{3,}/g)).toBeNull();
+  const englishWords = chapter.innerText().then((text) => text.replace(/etcd|Raft/g, '').match(/[a-z]{3,}/g));
+  await expectNow(englishWords).toBeNull();
 });
 
 test('console, wall and phones each word the guide’s question in their own language', async () => {

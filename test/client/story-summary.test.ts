@@ -78,7 +78,8 @@ test('a lesson’s text is marked as English, and the page’s own words and a t
   render(StorySummary, { loaded });
   render(StoryDocument, { sections: sectionsOf(loaded) });
 
-  const marked = [...document.body.querySelectorAll('[lang="en"]')];
+  // A saved chapter as a whole has the language of the page's own words, which is English here too.
+  const marked = [...document.body.querySelectorAll('[lang="en"]:not([data-chapter])')];
   expect(
     marked.map(({ textContent }) => textContent.trim()).filter((text) => !text.startsWith('EN ')),
   ).toEqual([]);

@@ -39,6 +39,10 @@ test.each([
     table.columns.map((column) => marks.get(column).isRight),
   );
   expect(second).toEqual(first);
+
+  // One student who hands in both files has not changed an answer.
+  const [both] = tabulate([english, { ...translated, name: 'en', browser: 'en' }]).rows;
+  expect(both.notes).toEqual(['2 files combined']);
 });
 
 test('a lesson that gets rivals for its one player keeps its translation and its version', async () => {

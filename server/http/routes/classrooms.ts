@@ -24,7 +24,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     access: 'signed-in',
     doc: {
       request: [
-        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. With `"language": "zh-Hans"`, the lesson runs in [that language](../teaching/languages.md) if it has such a translation, and otherwise as it was written. It also becomes the language of the wall and console, if they have it. For free play, send these fields:',
+        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. With `"language": "zh-Hans"`, the lesson runs in [that language](../teaching/languages.md) if it has such a translation, and otherwise in English, or as it was written if it has no English. It also becomes the language of the wall and console, if they have it. For free play, send these fields:',
         '',
         '| Field | Default | Meaning |',
         '|---|---|---|',
@@ -70,7 +70,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     access: 'instructor',
     doc: {
       request:
-        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course). The optional `language` works as it does when a classroom opens. The optional `seen` works [as on the socket](wire.md#late-presses).',
+        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course). The optional `language` chooses its translation, as when a classroom opens. The optional `seen` works [as on the socket](wire.md#late-presses).',
       response: 'Returns 201 with `{"ok": true}`.',
       errors:
         '400 `malformed`, 400 `refused` (an invalid lesson), 400 with another [refusal code](wire.md#refusals) if the class cannot start it, 403 `not-allowed` (a wrong secret or no such running class), 409 `stale-press` (the class has changed since `seen`), 503 `overloaded` (too many lesson files are being checked)',

@@ -47,7 +47,9 @@ export function decideCanvas(simulation: Simulation, topic: CanvasTopic): Cluste
     ? { outcome: null, reason: { kind: 'other-rule' } as const }
     : observe(simulation, strokes, stated);
   const right = outcome !== null && outcome === implied ? OUTCOMES.indexOf(outcome) : null;
-  return { right, by: null, why: reasonText(reason), reason };
+  // Pages word `reason` themselves. Programs read `why`, whose counts have never had separators.
+  const why = reasonText(reason).replace(/(?<=\d),(?=\d{3})/g, '');
+  return { right, by: null, why, reason };
 }
 
 /** Two systems can run side by side, and the question states the rule of the first. */

@@ -35,6 +35,13 @@ export function startingLanguage(
   return matchLanguage([...language.preferred, language.chosen], [...candidates, ...others]);
 }
 
+/** In a class, the language that the teacher has chosen for it comes before those of their browser. */
+export function classLessonLanguage(lesson: LessonSource): string {
+  const { chosen } = language;
+  const hasChosen = chosen !== SOURCE_LANGUAGE && languagesOf(lesson).includes(chosen);
+  return hasChosen ? chosen : startingLanguage(lesson);
+}
+
 /** What a language is called in `inLanguage`, by default in itself. */
 export function languageName(tag: string, inLanguage = tag): string {
   try {

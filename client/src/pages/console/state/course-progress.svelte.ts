@@ -6,7 +6,7 @@ import {
   type LiveRound,
 } from '#shared/lessons/courses.ts';
 import { translatedTitle } from '#shared/lessons/languages.ts';
-import { startingLanguage } from '../../../features/lesson-picker/lesson-languages.ts';
+import { classLessonLanguage } from '../../../features/lesson-picker/lesson-languages.ts';
 import { roundName } from '../../../features/round/round-title.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { fetchGiven, giveLesson } from '../../../net/lessons.ts';
@@ -81,7 +81,7 @@ export class CourseProgress extends ControlStatuses {
     const round = roundBefore(lesson);
     const afterLiveRound = round !== null && this.given.includes(round.id);
     const { seen } = this.#presses.stamp();
-    await giveLesson(this.#code, this.#secret(), lesson, startingLanguage(lesson), afterLiveRound, seen);
+    await giveLesson(this.#code, this.#secret(), lesson, classLessonLanguage(lesson), afterLiveRound, seen);
   }
 
   /** Resolves to whether it started. */

@@ -1,7 +1,7 @@
 import type { LiveRound } from '#shared/lessons/courses.ts';
 import { liveRoundTitle } from '#shared/lessons/titles.ts';
 import type { Section, Slide } from '#shared/teaching/slide.ts';
-import { ENGLISH, withLanguage } from '#shared/text/catalogue.ts';
+import { currentLanguage, inEnglish, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { ownAnswerText } from '../../../text/questions.ts';
 import type { LessonResult, Question } from './result-file.ts';
@@ -35,7 +35,7 @@ export function liveRoundResultOf(
 ): LessonResult {
   return {
     id: round.id,
-    title: withLanguage(ENGLISH, () => liveRoundTitle(round.id)),
+    title: inEnglish(() => liveRoundTitle(round.id)),
     version: ROUND_VERSIONS[round.id],
     isFinished,
     questions: questions.filter(({ gradable, isRight }) => gradable && isRight !== null).map(markOf),
@@ -48,5 +48,8 @@ function markOf(question: PastQuestion): Question {
   const text = question.sourceText ?? question.text;
   if (kind === 'goal') return { text, answer: null, isRight: (right[0] ?? 0) > 0 };
   const last = mine?.at(-1) ?? null;
-  return { text, answer: last === null ? null : ownAnswerText(question, last), isRight };
+  if (last === null) return { text, answer: null, isRight };
+  const language = question.lesson === null ? currentLanguage() : (question.language ?? SOURCE_LANGUAGE);
+  const answer = ownAnswerText(question, last);
+  return { text, answer, ...(language !== SOURCE_LANGUAGE && { language }), isRight };
 }

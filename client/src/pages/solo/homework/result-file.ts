@@ -17,7 +17,15 @@ export const LessonResult = v.object({
   isFinished: v.boolean(),
   /** The questions that have been graded. `answer` is null for a goal, and `isRight` where no answer is right. */
   questions: v.pipe(
-    v.array(v.object({ text: Text, answer: v.nullable(Text), isRight: v.nullable(v.boolean()) })),
+    v.array(
+      v.object({
+        text: Text,
+        answer: v.nullable(Text),
+        /** The answer's language, if that is not English. */
+        language: v.optional(Text),
+        isRight: v.nullable(v.boolean()),
+      }),
+    ),
     v.maxLength(QUESTIONS_MAX),
   ),
 });

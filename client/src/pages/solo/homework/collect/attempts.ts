@@ -11,7 +11,7 @@ export class Attempts {
     const index = this.all.findLastIndex((earlier) => isSameVersion(earlier, result));
     const earlier = this.all[index];
     if (earlier === undefined) return void this.all.push(result);
-    this.hasChangedAnswer ||= disagree(earlier, result, (a, b) => a.answer !== b.answer);
+    this.hasChangedAnswer ||= disagree(earlier, result, isOtherAnswer);
     this.all[index] = mergeResults(earlier, result);
   }
 
@@ -20,6 +20,11 @@ export class Attempts {
     const ranked = this.all.toSorted((a, b) => versions.indexOf(a.version) - versions.indexOf(b.version));
     return ranked.findLast(({ isFinished }) => isFinished) ?? ranked.at(-1);
   }
+}
+
+/** In two languages the same choice reads differently, so only its mark can show a change. */
+function isOtherAnswer(a: Question, b: Question): boolean {
+  return a.language === b.language ? a.answer !== b.answer : a.isRight !== b.isRight;
 }
 
 /** Files of release 0.3 name no version. There, one answer with two marks shows that the key has changed. */

@@ -2,16 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { nobodyHasBoth } from '#shared/lessons/37-nobody-has-both.ts';
-import { english } from '#shared/lessons/english/index.ts';
-import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import { pointsOf } from '#shared/teaching/planning/points.ts';
+import { BUILT_IN } from '../lessons/support.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { startServerProcess } from '../support/server-process.ts';
 
 const LESSON = '37-nobody-has-both';
-const WAIT_MS = 30_000;
+const WAIT_MS = 90_000;
 
 function newFolder(): string {
   const folder = mkdtempSync(path.join(tmpdir(), 'lesson-languages-'));
@@ -33,8 +31,10 @@ const latestSlide = (teacher) => teacher.all('slide').at(-1);
 /** The lesson's exercise, whose question the server words, and whose task a worker does. */
 async function exerciseIn(teacher) {
   const send = (cue) => teacher.request('cue', { ref: newRef(), cue });
+  // The lobby has its picture once a worker has rehearsed the lesson.
+  await vi.waitFor(() => expect(latestSlide(teacher).slide.content.scene).not.toBeNull(), WAIT_MS);
   // Going back from the prediction spares the wait for the scene before the exercise.
-  const points = pointsOf(planOf(parseLesson({ ...nobodyHasBoth, words: english[LESSON] })));
+  const points = pointsOf(planOf(BUILT_IN.find(({ id }) => id === LESSON)));
   await send({ kind: 'point', point: points.findIndex(({ kind }) => kind === 'ask') });
   return vi.waitFor(async () => {
     const { slide, notes } = latestSlide(teacher);

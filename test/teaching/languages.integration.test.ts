@@ -9,54 +9,30 @@ import { NoisyClass } from '../support/noisy-class.ts';
 import { VirtualClass, type LessonOptions } from './virtual-class.ts';
 
 /** Identifiers, and literal errors. */
-const UNWORDED_FIELDS = new Set([
-  ...[
-    'kind',
-    'id',
-    'key',
-    'ref',
-    'is',
-    'does',
-    'to',
-    'beat',
-    'goal',
-    'section',
-    'sections',
-    'task',
-    'stage',
-    'show',
-  ],
-  ...[
-    'tone',
-    'role',
-    'state',
-    'by',
-    'side',
-    'verdict',
-    'cut',
-    'thing',
-    'fate',
-    'mark',
-    'icon',
-    'outcomeKind',
-  ],
-  ...['request', 'error', 'language', 'names', 'sourceTitle', 'resurrected'],
-]);
+const UNWORDED_FIELDS = new Set(
+  `kind id key ref is does to beat goal section sections task stage show tone role state by side verdict cut thing fate
+  mark icon class outcomeKind error language sourceTitle resurrected`.split(/\s+/),
+);
 /** A picture keeps the first for its colours and logic, and shows the second. */
 const SHOWN_INSTEAD = { items: 'itemLabels', word: 'wordLabel', text: 'label' };
-/** Names that stay as they are, and the title of a lesson that has no translation. */
-const KEPT_NAMES = /Cleo|etcd|Riak|Kubernetes|Seth|Gilbert|Nancy|Lynch|Quorums and clocks/g;
+/** These have a script's values, which a page looks up in the lesson's `names`. */
+const VALUE_FIELDS = ['value', 'values', 'got', 'item'];
+/** Names that stay as they are, a term in brackets, and the title of a lesson that has no translation. */
+const KEPT_NAMES =
+  /Student \d|Cleo|etcd|Riak|Cassandra|Dynamo|Kubernetes|Seth|Gilbert|Nancy|Lynch|（escrow）|Quorums and clocks/g;
 
-function englishIn(data: unknown, field = ''): string[] {
+function englishIn(data: unknown, names: object, field = ''): string[] {
   if (typeof data === 'string') {
-    const isEnglish = !UNWORDED_FIELDS.has(field) && /[a-z]{3}/.test(data.replace(KEPT_NAMES, ''));
-    return isEnglish ? [`${field}: ${data}`] : [];
+    const isUnworded = UNWORDED_FIELDS.has(field) || (VALUE_FIELDS.includes(field) && data in names);
+    return !isUnworded && /[a-z]{3}/.test(data.replace(KEPT_NAMES, '')) ? [`${field}: ${data}`] : [];
   }
   if (typeof data !== 'object' || data === null || ['request', 'names'].includes(field)) return [];
-  if (Array.isArray(data)) return data.flatMap((item) => englishIn(item, field));
-  return Object.entries(data).flatMap(([name, value]) =>
-    data[SHOWN_INSTEAD[name]] ? [] : englishIn(value, name),
-  );
+  if (Array.isArray(data)) return data.flatMap((item) => englishIn(item, names, field));
+  return Object.entries(data).flatMap(([name, value]) => {
+    // A line of evidence has its outcome's class. Elsewhere, `outcome` is a sentence.
+    const isOutcomeClass = name === 'outcome' && 'action' in data;
+    return isOutcomeClass || data[SHOWN_INSTEAD[name]] ? [] : englishIn(value, names, name);
+  });
 }
 
 /** Plays the class's lesson to its end. Each student gives another answer. Returns what the screens were sent. */
@@ -95,7 +71,7 @@ describe.each([false, true])('after a live round: %s', (isAfterLiveRound) => {
     expect(marksOf(english.room).questions).not.toEqual([]);
     expect(marksOf(chinese.room)).toEqual(marksOf(english.room));
     expect(JSON.stringify(english.seen)).not.toMatch(/\p{Script=Han}/u);
-    expect([...new Set(englishIn(chinese.seen))]).toEqual([]);
+    expect([...new Set(englishIn(chinese.seen, chinese.room.wall.slide.lesson.names))]).toEqual([]);
   });
 });
 

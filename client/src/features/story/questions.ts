@@ -1,7 +1,7 @@
+import { wordQuestion } from '#shared/teaching/guidance/wording.ts';
 import type { Chapter, OwnStory } from '#shared/story/model.ts';
 import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
-import { inOwnLanguage } from '../../net/guide-question.svelte.ts';
 import { ownAnswerText } from '../../text/questions.ts';
 import { predictionTexts } from '../boards/canvas/prediction/texts.ts';
 import { voteTexts } from '../boards/canvas/vote-texts.ts';
@@ -38,7 +38,7 @@ export function mayHaveEarlierAnswer({ number, mine }: PastQuestion, own: OwnSto
 
 export function worded(question: PastQuestion, isOwn: boolean): Question {
   if (question.about !== undefined) return { ...question, ...voteTexts(question.about), rule: [], isOwn };
-  const { rule, question: text, choices, reason } = predictionTexts(inOwnLanguage(question));
+  const { rule, question: text, choices, reason } = predictionTexts(wordQuestion(question));
   return { ...question, text, choices: [...choices], why: reason, rule, isOwn, lang: langOf(question) };
 }
 

@@ -7,8 +7,7 @@
   import { plainResult, proposalForm } from '../node/cards.ts';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import RoundPage from '../round/RoundPage.svelte';
-  import { t as studentText } from '../messages.ts';
-  import { t } from './messages.ts';
+  import { t } from '../messages.ts';
   import PlayScreen from './PlayScreen.svelte';
 
   /** Free play on a phone. Its requests stay open after the reveal, so a student can put the result away. */
@@ -43,7 +42,7 @@
       {#await plainResult() then { default: ResultScreen }}
         <ResultScreen {student} {nodeView} {view}>
           {#snippet buttons()}
-            <Button onclick={() => (dismissed = step)}>{studentText('backToCopy')}</Button>
+            <Button onclick={() => (dismissed = step)}>{t('backToCopy')}</Button>
             {@render inside()}
           {/snippet}
         </ResultScreen>

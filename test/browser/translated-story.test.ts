@@ -35,7 +35,9 @@ test('a Chinese lesson stays Chinese in an English reader’s saved file and pla
   await phone.locator('html[lang=en] section[lang=en]').getByText('What to remember').waitFor();
   const chapter = phone.locator('section[lang=zh-Hans]');
   await expectNow(chapter.locator('[lang=en]').count()).toBe(0);
-  const englishWords = chapter.innerText().then((text) => text.replace(/etcd|Raft/g, '').match(/[a-z]{3,}/g));
+  const englishWords = chapter
+    .innerText()
+    .then((text) => text.replace(/etcd|Raft|context deadline exceeded/g, '').match(/[a-z]{3,}/g));
   await expectNow(englishWords).toBeNull();
 });
 

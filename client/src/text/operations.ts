@@ -1,3 +1,4 @@
+import { displayName } from '#shared/text/catalogue.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { answerTo } from '#shared/boards/canvas/strokes.ts';
 import { outcomeOf } from '#shared/describe/outcome.ts';
@@ -31,8 +32,9 @@ export function optionsText(options: Options | null): string {
 /** An operation as people read it: `write colour = red`. */
 export function operationText(operation: OperationRequest | OperationRecord): string {
   const { kind, to } = operation;
-  const key = keyName(operation.key);
-  if (key !== operation.key && (kind === 'reserve' || kind === 'merge'))
+  const cell = keyName(operation.key);
+  const key = displayName(cell);
+  if (cell !== operation.key && (kind === 'reserve' || kind === 'merge'))
     return t(`stroke.${kind === 'reserve' ? 'paint' : kind}`, {
       key,
       group: authorOf(operation.value ?? '').group,

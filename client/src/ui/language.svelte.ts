@@ -129,9 +129,14 @@ class Language {
     );
   }
 
+  /** Either language is shown once it arrives, also if the other one fails. */
   async #update(): Promise<void> {
+    await Promise.all([this.#updateChosen(), this.#updateKept()]);
+  }
+
+  async #updateChosen(): Promise<void> {
     const wanted = this.#wanted();
-    const [loaded] = await Promise.all([load(wanted, [...this.#parts]), this.#updateKept()]);
+    const loaded = await load(wanted, [...this.#parts]);
     if (wanted === this.#wanted() && isNews(loaded, this.#loaded)) this.#loaded = loaded;
   }
 

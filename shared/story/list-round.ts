@@ -74,11 +74,14 @@ function rankRound(text: string, scope: RoundScope): RankedRound | null {
     const now = Math.min(endsAt, replay.end);
     const simulation = replay.seek(now, Infinity);
     const senders = new Map(sent.map(({ id, sender }) => [id, sender]));
-    const requests = dataOperations(simulation.world.operations).filter(({ id }) => senders.has(id));
-    const ranked = rankRequests(simulation.world, fatesOf(simulation), requests).map(
-      ({ request }) => request,
-    );
     const from = isFreePlay ? 0 : startOfRound(entries, sent[0]?.at ?? now);
+    // In class, the auction's bids also count towards which harm comes first.
+    const isRanked = ({ id, invoked }: OperationRecord): boolean =>
+      senders.has(id) || (scope.board === 'reads' && invoked >= from);
+    const requests = dataOperations(simulation.world.operations).filter(isRanked);
+    const ranked = rankRequests(simulation.world, fatesOf(simulation), requests).flatMap(({ request }) =>
+      senders.has(request.id) ? request : [],
+    );
     return { from, until: { seq: simulation.seq, now }, ranked, senders };
   } catch (error) {
     if (error instanceof ReplayError) return null;

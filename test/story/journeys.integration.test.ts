@@ -176,14 +176,27 @@ test('a round of reads ends before the next, although its reveal is not stored',
   const student = room.students.find(({ latest }) => latest['class'].group === 'A');
   await move('remove-bots');
   const seen = [];
-  for (const choice of ['own', 'majority']) {
+  for (const choices of [['own'], ['majority'], ['own', 'majority']]) {
     await move('warm-up');
     await room.until(() => currentPrice(room.classroom.act.first.cluster.sequencer.simulation.world) >= 25);
     await command(CUT);
     await room.pass(9000);
-    const read = { kind: 'read', stage: 'cut', choice, number: 1 };
-    await room.settle(student.send('round-request', { act: 1, round: round().number, request: read }));
-    await room.pass(10_000);
+    for (const choice of choices) {
+      const read = { kind: 'read', stage: 'cut', choice, number: 1 };
+      await room.settle(student.send('round-request', { act: 1, round: round().number, request: read }));
+      await room.pass(10_000);
+    }
+    // With one stale read and one error, the bids that an isolated leader holds up decide which comes first.
+    if (choices.length > 1) {
+      const { leader, nodes } = room.classroom.act.first.cluster.sequencer.simulation.world;
+      await command({
+        kind: 'cut',
+        from: { nodes: [leader] },
+        to: { nodes: nodes.filter((node) => node !== leader) },
+        oneWay: false,
+      });
+      await room.pass(10_000);
+    }
     await command(HEAL);
     await room.until(() => round().content.canReveal);
     await room.pass(8000);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recordedPicture } from '#client/src/diagrams/stage/picture/recorded-picture.ts';
+import { recordedPicture } from '#client/src/diagrams/picture/recorded-picture.ts';
 import { canvasNamer } from '#client/src/text/canvas-names.ts';
 import { operationText, outcomeText } from '#client/src/text/operations.ts';
 import { judgeScript } from '#shared/analysis/analysed-run.ts';

@@ -6,8 +6,8 @@
   import { saveText } from '../../ui/download.ts';
   import SpokenText from '../../ui/SpokenText.svelte';
   import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
-  import Frame from '../slides/Frame.svelte';
-  import type { FrameHeadlineText } from '../slides/frame-headline.ts';
+  import Frame from '../frame/Frame.svelte';
+  import type { FrameHeadlineText } from '../frame/frame-headline.ts';
   import { headlineOf, shownFigures, systemName } from './change-text.ts';
   import type { ChangedRun } from './changed-run.svelte.ts';
   import ChoiceMenu, { type Menu } from './ChoiceMenu.svelte';

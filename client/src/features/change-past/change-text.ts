@@ -7,7 +7,7 @@ import { capitalize } from '../../text/format.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
 import { shortSystemTitle } from '../cluster-setup/short-system-title.ts';
-import type { FrameHeadlineText } from '../slides/frame-headline.ts';
+import type { FrameHeadlineText } from '../frame/frame-headline.ts';
 import { t } from './messages.ts';
 
 /** Why there is no result: the edits' own problem, a stopped simulation, or a worker that failed. */

@@ -2,7 +2,7 @@
   import type { ComponentProps } from 'svelte';
   import type { Point, ChallengeRound } from '#shared/challenges/class/round.ts';
   import { TASKS } from '#shared/challenges/tasks.ts';
-  import Frame from '../slides/Frame.svelte';
+  import Frame from '../frame/Frame.svelte';
   import { t } from './messages.ts';
   import { partitionText, scoreText } from './round-text.ts';
 

@@ -2,9 +2,9 @@
   import type { MergeView } from '#shared/wire/merge.ts';
   import { valuesText } from '#shared/describe/values.ts';
   import { shorten } from '#shared/scene/values.ts';
-  import Fitted from '../slides/Fitted.svelte';
-  import Frame from '../slides/Frame.svelte';
-  import type { JoinDetails } from '../slides/join-details.ts';
+  import Fitted from '../frame/Fitted.svelte';
+  import Frame from '../frame/Frame.svelte';
+  import type { JoinDetails } from '../frame/join-details.ts';
   import MergeOutcome from './MergeOutcome.svelte';
   import Versions from './Versions.svelte';
   import { t } from './messages.ts';

@@ -3,7 +3,7 @@
   import CompareTable from './CompareTable.svelte';
   import { columnsOf } from './comparison.ts';
   import type { ContentOf } from './content.ts';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
 
   const { content }: { readonly content: ContentOf<'compare'> } = $props();
 

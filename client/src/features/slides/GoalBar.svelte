@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { GoalProgress } from '#shared/teaching/slide.ts';
   import { lessonLanguage } from '#shared/text/catalogue.ts';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
   import { t } from './messages.ts';
 
   /** How many clusters have reached the goal. `showsText`: false where the goal is on the slide already. */

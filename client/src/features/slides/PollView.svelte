@@ -3,9 +3,9 @@
   import { type QuestionView, decidingRequestText, numberText, rightIndexes } from '../../text/questions.ts';
   import { t as questionText } from '../../text/questions/messages.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
-  import Fitted from './Fitted.svelte';
-  import Frame from './Frame.svelte';
-  import type { JoinDetails } from './join-details.ts';
+  import Fitted from '../frame/Fitted.svelte';
+  import Frame from '../frame/Frame.svelte';
+  import type { JoinDetails } from '../frame/join-details.ts';
   import QuestionSlide from './QuestionSlide.svelte';
   import { t } from './messages.ts';
 

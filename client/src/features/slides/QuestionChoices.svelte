@@ -4,7 +4,7 @@
   import { widthOf } from '#shared/text/width.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
   import Turnout from './Turnout.svelte';
   import { t } from './messages.ts';

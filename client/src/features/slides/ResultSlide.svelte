@@ -4,7 +4,7 @@
   import ClassAnswers from './ClassAnswers.svelte';
   import type { ContentOf } from './content.ts';
   import Evidence from './Evidence.svelte';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
   import Notice from './Notice.svelte';
   import Picture from './Picture.svelte';
   import { t } from './messages.ts';

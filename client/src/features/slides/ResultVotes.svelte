@@ -2,7 +2,7 @@
   import { lessonLanguage } from '#shared/text/catalogue.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
   import Notice from './Notice.svelte';
   import { t } from './messages.ts';

@@ -2,7 +2,7 @@
   import { teamTitle } from '../decisions/team-text.ts';
   import { t as roundText } from './by-hand/messages.ts';
   import type { ContentOf } from './content.ts';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
   import Notice from './Notice.svelte';
   import { formatList } from '#shared/text/lists.ts';

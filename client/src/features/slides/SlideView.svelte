@@ -15,8 +15,8 @@
   import RoundSlide from './by-hand/RoundSlide.svelte';
   import SeatsSlide from './by-hand/SeatsSlide.svelte';
   import ExerciseWall from './exercises/ExerciseWall.svelte';
-  import Frame from './Frame.svelte';
-  import JoinPanel from './JoinPanel.svelte';
+  import Frame from '../frame/Frame.svelte';
+  import JoinPanel from '../frame/JoinPanel.svelte';
   import PictureSlide from './PictureSlide.svelte';
   import PollView from './PollView.svelte';
   import QuestionChoices from './QuestionChoices.svelte';

@@ -3,7 +3,7 @@
   import VoteChart from '../../ui/VoteChart.svelte';
   import Card from './Card.svelte';
   import type { ContentOf } from './content.ts';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
   import { sharesOf } from './shares.ts';
   import { t } from './messages.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Card from './Card.svelte';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
   import { t } from './messages.ts';
 
   /** A term without a picture, under its name: what it means, and why the run came out that way. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import ClassAnswers from './ClassAnswers.svelte';
   import type { ContentOf } from './content.ts';
-  import Fitted from './Fitted.svelte';
+  import Fitted from '../frame/Fitted.svelte';
   import Notice from './Notice.svelte';
   import { t } from './messages.ts';
 

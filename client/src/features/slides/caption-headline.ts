@@ -1,6 +1,6 @@
 import type { Term } from '#shared/teaching/slide.ts';
 import { widthOf } from '#shared/text/width.ts';
-import type { FrameHeadlineText } from './frame-headline.ts';
+import type { FrameHeadlineText } from '../frame/frame-headline.ts';
 import { sentencesOf } from './sentences.ts';
 
 /** About this many characters fit the headline's one line at its full size. */

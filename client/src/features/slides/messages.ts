@@ -20,10 +20,6 @@ export const t = defineMessages({
   votes: '{count, plural, one {# vote} other {# votes}}',
   review: 'Looking back',
   progress: 'Step {step} of {steps}',
-  joinAt: 'Join at',
-  newAddress: 'New address',
-  roomCode: 'Class code',
-  qr: 'QR code of {url}',
   joined:
     '{count, plural, =0 {Scan the QR code, or type the address.} one {# student has joined} other {# students have joined}}',
   waitingToTap: 'Paused: waiting for {who} to tap “{button}”',

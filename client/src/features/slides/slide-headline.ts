@@ -8,7 +8,7 @@ import { t as roundText } from './by-hand/messages.ts';
 import { captionHeadline, LINE_CHARACTERS } from './caption-headline.ts';
 import type { ContentOf } from './content.ts';
 import type { Display } from './display.ts';
-import type { FrameHeadlineText } from './frame-headline.ts';
+import type { FrameHeadlineText } from '../frame/frame-headline.ts';
 import { t } from './messages.ts';
 import { sentencesOf } from './sentences.ts';
 

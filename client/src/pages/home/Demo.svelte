@@ -4,7 +4,7 @@
   import { onMount, untrack } from 'svelte';
   import { prefersStillness } from '../../ui/stillness.ts';
   import { provideLinkControls } from '../../diagrams/map/controls.ts';
-  import PictureStage from '../../diagrams/stage/picture/PictureStage.svelte';
+  import PictureStage from '../../diagrams/picture/PictureStage.svelte';
   import { headlineText } from '../../features/boards/canvas/headline-text.ts';
   import Button from '../../ui/Button.svelte';
   import { DemoCluster, PICTURE } from './demo-cluster.ts';

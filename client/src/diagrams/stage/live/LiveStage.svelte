@@ -14,8 +14,8 @@
   import { t } from '../../status/messages.ts';
   import { networkViewOf, type NetworkView } from '../../status/network-view.ts';
   import type { GestureLayout } from '../../base/gesture-layout.ts';
-  import PictureStage from '../picture/PictureStage.svelte';
-  import { recordedPicture } from '../picture/recorded-picture.ts';
+  import PictureStage from '../../picture/PictureStage.svelte';
+  import { recordedPicture } from '../../picture/recorded-picture.ts';
   import Stage from '../Stage.svelte';
   import { hasNodeCards } from './node-cards.ts';
   import SingleLink from './SingleLink.svelte';

@@ -2,8 +2,8 @@
   import type { ComponentProps } from 'svelte';
   import { isPictureHidden, type CanvasRound } from '#shared/boards/canvas/round.ts';
   import { isRevealed } from '#shared/round/phases.ts';
-  import { recordedPicture } from '../../../diagrams/stage/picture/recorded-picture.ts';
-  import PictureStage from '../../../diagrams/stage/picture/PictureStage.svelte';
+  import { recordedPicture } from '../../../diagrams/picture/recorded-picture.ts';
+  import PictureStage from '../../../diagrams/picture/PictureStage.svelte';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 
   /** A class's picture as it is now, or at the past moment that the teacher shows. */

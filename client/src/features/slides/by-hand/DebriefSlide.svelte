@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ContentOf } from '../content.ts';
-  import Fitted from '../Fitted.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
   import Picture from '../Picture.svelte';
   import { shownTeamTitle } from '../../decisions/team-text.ts';
   import { t } from './messages.ts';

@@ -2,7 +2,7 @@
   import DecisionFacts from '../../decisions/DecisionFacts.svelte';
   import { wordDecision } from '../../../text/decisions.ts';
   import type { ContentOf } from '../content.ts';
-  import Fitted from '../Fitted.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
   import Picture from '../Picture.svelte';
   import { shownTeamTitle } from '../../decisions/team-text.ts';
   import { t } from './messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { teamName } from '../../../text/teams/team-names.ts';
   import type { ContentOf } from '../content.ts';
-  import Fitted from '../Fitted.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
   import PointsTable from './PointsTable.svelte';
   import { botStandings, teamStandings } from './standings.ts';
 

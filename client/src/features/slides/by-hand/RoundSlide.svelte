@@ -2,7 +2,7 @@
   import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { teamInitial, teamName } from '../../../text/teams/team-names.ts';
   import type { ContentOf } from '../content.ts';
-  import Fitted from '../Fitted.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
   import { t } from './messages.ts';
 
   /** A round in progress: how far each cluster is, and nothing about its network. */

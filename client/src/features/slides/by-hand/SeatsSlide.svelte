@@ -2,7 +2,7 @@
   import ScoreTiles from '../../decisions/ScoreTiles.svelte';
   import SeatMap from '../../decisions/SeatMap.svelte';
   import type { ContentOf } from '../content.ts';
-  import Fitted from '../Fitted.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
   import { t } from './messages.ts';
 
   /** What a round has left one team with: its hall, and its score. */

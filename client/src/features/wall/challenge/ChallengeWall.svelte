@@ -4,7 +4,7 @@
   import ChosenRun from '../../class-challenge/ChosenRun.svelte';
   import ProgramPlot from '../../class-challenge/ProgramPlot.svelte';
   import { t as plotText } from '../../class-challenge/messages.ts';
-  import type { JoinDetails } from '../../slides/join-details.ts';
+  import type { JoinDetails } from '../../frame/join-details.ts';
 
   /** The class's plot, or one run. A choice that is made on the wall itself lasts until the teacher's next. */
   const { plot, join }: { readonly plot: Plot; readonly join: JoinDetails } = $props();

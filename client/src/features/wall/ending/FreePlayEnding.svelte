@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { capEvidenceOf } from '#shared/analysis/trade-off.ts';
-  import Fitted from '../../slides/Fitted.svelte';
-  import Frame from '../../slides/Frame.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
+  import Frame from '../../frame/Frame.svelte';
   import { isComplete, loadPublic, StoryLoader } from '../../story/story-loader.svelte.ts';
   import StorySummary from '../../story/StorySummary.svelte';
   import { capConclusion } from '../../story/conclusion/trade-off-text.ts';

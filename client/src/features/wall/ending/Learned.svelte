@@ -4,8 +4,8 @@
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
   import VoteChart from '../../../ui/VoteChart.svelte';
-  import Fitted from '../../slides/Fitted.svelte';
-  import Frame from '../../slides/Frame.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
+  import Frame from '../../frame/Frame.svelte';
   import { t as storyText } from '../../story/messages.ts';
   import { overallShares } from './learned.ts';
   import Podium from './Podium.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { retryLoad } from '../../../ui/retry-load.ts';
-  import Fitted from '../../slides/Fitted.svelte';
-  import JoinPanel from '../../slides/JoinPanel.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
+  import JoinPanel from '../../frame/JoinPanel.svelte';
   import { t as slideText } from '../../slides/messages.ts';
   import { t } from '../messages.ts';
   import type { WallModeProps } from '../modes/mode.ts';

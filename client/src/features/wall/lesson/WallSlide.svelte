@@ -3,8 +3,8 @@
   import Stage from '../../../diagrams/stage/Stage.svelte';
   import type { ClassroomState } from '../../../live/classroom.svelte.ts';
   import type { QuestionView } from '../../../text/questions.ts';
-  import Frame from '../../slides/Frame.svelte';
-  import type { JoinDetails } from '../../slides/join-details.ts';
+  import Frame from '../../frame/Frame.svelte';
+  import type { JoinDetails } from '../../frame/join-details.ts';
   import SlideView from '../../slides/SlideView.svelte';
   import { t } from '../messages.ts';
 

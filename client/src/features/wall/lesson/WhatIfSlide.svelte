@@ -3,8 +3,8 @@
   import type { ClusterCommand } from '#shared/sim/command.ts';
   import { t as statusText } from '../../../diagrams/status/messages.ts';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
-  import Frame from '../../slides/Frame.svelte';
-  import type { JoinDetails } from '../../slides/join-details.ts';
+  import Frame from '../../frame/Frame.svelte';
+  import type { JoinDetails } from '../../frame/join-details.ts';
   import { WhatIf } from '../../what-if/what-if.svelte.ts';
   import WhatIfPicture from '../../what-if/WhatIfPicture.svelte';
   import { t as whatIfText } from '../../what-if/messages.ts';

@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { JoinDetails } from '../../slides/join-details.ts';
+import type { JoinDetails } from '../../frame/join-details.ts';
 import type { Wall } from '../state/wall-state.svelte.ts';
 
 export type WallModeProps = { readonly wall: Wall; readonly join: JoinDetails };

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { SetupId } from '#shared/boards/boards.ts';
   import type { ActClusterSummary } from '#shared/wire/classroom.ts';
-  import Fitted from '../../slides/Fitted.svelte';
-  import Frame from '../../slides/Frame.svelte';
-  import type { JoinDetails } from '../../slides/join-details.ts';
+  import Fitted from '../../frame/Fitted.svelte';
+  import Frame from '../../frame/Frame.svelte';
+  import type { JoinDetails } from '../../frame/join-details.ts';
   import { systemName } from '../names.ts';
   import { t } from '../messages.ts';
   import { classShare, roundNames } from '../round/whereabouts.ts';

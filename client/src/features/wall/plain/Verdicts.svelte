@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Replayed, Verdict } from '#shared/boards/plain/model.ts';
   import Guarantees from '../../boards/plain/Guarantees.svelte';
-  import Fitted from '../../slides/Fitted.svelte';
+  import Fitted from '../../frame/Fitted.svelte';
   import { systemName } from '../names.ts';
 
   /** What each system kept and gave up, side by side. */

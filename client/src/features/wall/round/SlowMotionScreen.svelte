@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Frame from '../../slides/Frame.svelte';
+  import Frame from '../../frame/Frame.svelte';
   import { frameOf } from '../../slow-motion/frame.ts';
   import SlowMotionStage from '../../slow-motion/SlowMotionStage.svelte';
   import type { WallModeProps } from '../modes/mode.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Frame from '../../slides/Frame.svelte';
-  import type { FrameHeadlineText } from '../../slides/frame-headline.ts';
-  import type { JoinDetails } from '../../slides/join-details.ts';
+  import Frame from '../../frame/Frame.svelte';
+  import type { FrameHeadlineText } from '../../frame/frame-headline.ts';
+  import type { JoinDetails } from '../../frame/join-details.ts';
   import { clusterCountText } from '../clusters/shown-clusters.ts';
   import { t } from '../messages.ts';
   import type { Wall } from '../state/wall-state.svelte.ts';

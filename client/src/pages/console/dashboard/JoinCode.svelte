@@ -1,6 +1,6 @@
 <script lang="ts">
   import { formatRoomCode } from '#shared/classroom/room-code.ts';
-  import { typedAddress } from '../../../features/slides/join-details.ts';
+  import { typedAddress } from '../../../features/frame/join-details.ts';
   import QrCode from '../../../ui/QrCode.svelte';
   import { t as consoleText } from '../messages.ts';
   import { t } from './messages.ts';

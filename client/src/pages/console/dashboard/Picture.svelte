@@ -3,7 +3,7 @@
   import { provideLinkControls } from '../../../diagrams/map/controls.ts';
   import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
   import { t as statusText } from '../../../diagrams/status/messages.ts';
-  import Frame from '../../../features/slides/Frame.svelte';
+  import Frame from '../../../features/frame/Frame.svelte';
   import { shownHeadline } from '../../../features/wall/headline/shown-headline.ts';
   import { whereaboutsOf } from '../../../features/wall/round/whereabouts.ts';
   import { retryLoad } from '../../../ui/retry-load.ts';

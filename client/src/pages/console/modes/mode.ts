@@ -2,7 +2,7 @@ import type { Component, Snippet } from 'svelte';
 import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
 import type { Service } from '../../../diagrams/map/model.ts';
 import type { HeadlineText } from '../../../features/round/headline.ts';
-import type { JoinDetails } from '../../../features/slides/join-details.ts';
+import type { JoinDetails } from '../../../features/frame/join-details.ts';
 import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 

@@ -13,7 +13,7 @@
   import { cutOff } from '../../../diagrams/stage/live/gesture-commands.ts';
   import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
   import { t as statusText } from '../../../diagrams/status/messages.ts';
-  import Frame from '../../../features/slides/Frame.svelte';
+  import Frame from '../../../features/frame/Frame.svelte';
   import { whatIfHeadline } from '../../../features/wall/headline/what-if-headline.ts';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import { WhatIf } from '../../../features/what-if/what-if.svelte.ts';

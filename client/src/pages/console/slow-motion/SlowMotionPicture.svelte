@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ShownJourney } from '#shared/wire/slow-motion.ts';
   import { t as statusText } from '../../../diagrams/status/messages.ts';
-  import Frame from '../../../features/slides/Frame.svelte';
+  import Frame from '../../../features/frame/Frame.svelte';
   import { frameOf } from '../../../features/slow-motion/frame.ts';
   import SlowMotionStage from '../../../features/slow-motion/SlowMotionStage.svelte';
   import type { ModeProps } from '../modes/mode.ts';

@@ -4,7 +4,7 @@
   import type { Knowledge } from '../run/knowledge.ts';
   import { parseKey } from '#shared/boards/canvas/picture.ts';
   import type { Entry } from '#shared/engine/command.ts';
-  import { recordedPicture } from '../../../diagrams/stage/picture/recorded-picture.ts';
+  import { recordedPicture } from '../../../diagrams/picture/recorded-picture.ts';
   import { useReader } from '../../../features/analysis/reader.ts';
   import { canvasNamer } from '../../../text/canvas-names.ts';
   import type { RunView } from '../run/replay-run.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Chapter } from '#shared/story/model.ts';
-  import Fitted from '../../../features/slides/Fitted.svelte';
+  import Fitted from '../../../features/frame/Fitted.svelte';
   import { pagesOf } from '../../../features/story/boards/boards.ts';
   import RoundPicture from '../../../features/story/figures/RoundPicture.svelte';
   import type { Figure } from '../../../features/story/step.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
   import { strokesIn } from '#shared/boards/canvas/strokes.ts';
-  import PictureStage from '../../../diagrams/stage/picture/PictureStage.svelte';
-  import { recordedPicture } from '../../../diagrams/stage/picture/recorded-picture.ts';
+  import PictureStage from '../../../diagrams/picture/PictureStage.svelte';
+  import { recordedPicture } from '../../../diagrams/picture/recorded-picture.ts';
   import { useReader } from '../../../features/analysis/reader.ts';
   import { headlineText } from '../../../features/boards/canvas/headline-text.ts';
   import { phaseAt } from './recorded-phase.ts';

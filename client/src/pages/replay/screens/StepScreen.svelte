@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import ComparisonBoard from '../../../features/boards/canvas/comparison/ComparisonBoard.svelte';
-  import Fitted from '../../../features/slides/Fitted.svelte';
-  import Frame from '../../../features/slides/Frame.svelte';
+  import Fitted from '../../../features/frame/Fitted.svelte';
+  import Frame from '../../../features/frame/Frame.svelte';
   import { hasText, type StoryStep } from '../../../features/story/step.ts';
   import StepFigure from '../../../features/story/StepFigure.svelte';
   import StepText from '../../../features/story/StepText.svelte';

@@ -3,7 +3,7 @@ import type { Boards, RoundBoardId } from '#shared/boards/boards.ts';
 import type { EventFeed } from '../../../diagrams/cluster/motion/message-sampler.ts';
 import type LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
 import type { Snippet } from 'svelte';
-import type { FrameHeadlineText } from '../../../features/slides/frame-headline.ts';
+import type { FrameHeadlineText } from '../../../features/frame/frame-headline.ts';
 import type { PlayerChapter } from '../playback/chapters.ts';
 import type { ReplayRun, RunView } from '../run/replay-run.svelte.ts';
 

@@ -1,4 +1,4 @@
-import type { FrameHeadlineText } from '../../../features/slides/frame-headline.ts';
+import type { FrameHeadlineText } from '../../../features/frame/frame-headline.ts';
 import type { StoryStep } from '../../../features/story/step.ts';
 
 /** The frame has room for two lines of this many letters. */

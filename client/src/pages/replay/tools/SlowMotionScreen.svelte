@@ -5,7 +5,7 @@
   import type { RoundScope } from '#shared/story/round-scope.ts';
   import { followRequest } from '../../../features/analysis/recall.ts';
   import { clickerMoveOf } from '../../../features/slides/clicker.ts';
-  import Frame from '../../../features/slides/Frame.svelte';
+  import Frame from '../../../features/frame/Frame.svelte';
   import { frameOf } from '../../../features/slow-motion/frame.ts';
   import JourneySteps from '../../../features/slow-motion/JourneySteps.svelte';
   import { t as slowMotionText } from '../../../features/slow-motion/messages.ts';

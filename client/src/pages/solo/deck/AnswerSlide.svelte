@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { AnswerContent } from '#shared/teaching/slides/printed-content.ts';
   import Card from '../../../features/slides/Card.svelte';
-  import Fitted from '../../../features/slides/Fitted.svelte';
+  import Fitted from '../../../features/frame/Fitted.svelte';
   import Picture from '../../../features/slides/Picture.svelte';
   import { t } from '../../../features/slides/messages.ts';
 

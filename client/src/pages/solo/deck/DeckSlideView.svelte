@@ -3,8 +3,8 @@
   import { captionHeadline } from '../../../features/slides/caption-headline.ts';
   import CompareSlide from '../../../features/slides/CompareSlide.svelte';
   import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
-  import Frame from '../../../features/slides/Frame.svelte';
-  import type { FrameHeadlineText } from '../../../features/slides/frame-headline.ts';
+  import Frame from '../../../features/frame/Frame.svelte';
+  import type { FrameHeadlineText } from '../../../features/frame/frame-headline.ts';
   import PictureSlide from '../../../features/slides/PictureSlide.svelte';
   import QuestionChoices from '../../../features/slides/QuestionChoices.svelte';
   import QuestionSlide from '../../../features/slides/QuestionSlide.svelte';

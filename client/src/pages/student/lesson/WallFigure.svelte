@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { PhoneFigure } from '#shared/teaching/slide.ts';
-  import Canvas from '../../../features/slides/Canvas.svelte';
+  import Canvas from '../../../features/frame/Canvas.svelte';
   import CompareTable from '../../../features/slides/CompareTable.svelte';
   import { columnsOf } from '../../../features/slides/comparison.ts';
   import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
-  import Fitted from '../../../features/slides/Fitted.svelte';
+  import Fitted from '../../../features/frame/Fitted.svelte';
   import Picture from '../../../features/slides/Picture.svelte';
   import { markNode } from './mark-node.ts';
 

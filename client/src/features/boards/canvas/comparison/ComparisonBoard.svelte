@@ -5,7 +5,7 @@
   import type { CanvasView } from '#shared/wire/canvas.ts';
   import CanvasGrid from '../../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
-  import Frame from '../../../slides/Frame.svelte';
+  import Frame from '../../../frame/Frame.svelte';
   import Turnout from '../../../slides/Turnout.svelte';
   import VoteChart from '../../../../ui/VoteChart.svelte';
   import { roundTitle } from '../../../round/round-title.ts';

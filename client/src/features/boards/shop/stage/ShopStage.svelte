@@ -3,7 +3,7 @@
   import { scoresOf } from '#shared/boards/shop/costs.ts';
   import type { RoundView } from '#shared/wire/round.ts';
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
-  import Fitted from '../../../slides/Fitted.svelte';
+  import Fitted from '../../../frame/Fitted.svelte';
   import ComparisonBoard from '../ComparisonBoard.svelte';
   import DesignBoard from '../DesignBoard.svelte';
   import ResultBoard from '../ResultBoard.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { QuorumResults } from '#shared/teaching/exercises/quorums.ts';
-  import Fitted from '../../Fitted.svelte';
+  import Fitted from '../../../frame/Fitted.svelte';
   import Picture from '../../Picture.svelte';
   import Mark from '../Mark.svelte';
   import { t } from './messages.ts';

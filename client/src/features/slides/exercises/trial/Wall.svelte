@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { TrialResults } from '#shared/teaching/exercises/trial.ts';
   import { lessonLanguage } from '#shared/text/catalogue.ts';
-  import Fitted from '../../Fitted.svelte';
+  import Fitted from '../../../frame/Fitted.svelte';
   import Mark from '../Mark.svelte';
   import { formatList } from '#shared/text/lists.ts';
   import { teamName } from '../../../../text/teams/team-names.ts';

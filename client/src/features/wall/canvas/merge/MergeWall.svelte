@@ -4,7 +4,7 @@
   import { mergeBoardOf, mergeHeadline } from '../../../boards/canvas/merge/headline/merge-headline.ts';
   import { t as mergeText } from '../../../boards/canvas/merge/messages.ts';
   import { ruleVoteOf } from '../../../boards/canvas/merge/rule-vote.ts';
-  import Fitted from '../../../slides/Fitted.svelte';
+  import Fitted from '../../../frame/Fitted.svelte';
   import Turnout from '../../../slides/Turnout.svelte';
   import type { PhaseProps } from '../phase-props.ts';
   import PictureScreen from '../PictureScreen.svelte';

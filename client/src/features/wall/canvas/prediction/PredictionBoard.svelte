@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import VoteChart from '../../../../ui/VoteChart.svelte';
-  import Fitted from '../../../slides/Fitted.svelte';
+  import Fitted from '../../../frame/Fitted.svelte';
   import { t } from '../messages.ts';
 
   /** The system's rule beside a prediction's choices. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { predictionTexts } from '../../../boards/canvas/prediction/texts.ts';
-  import Fitted from '../../../slides/Fitted.svelte';
+  import Fitted from '../../../frame/Fitted.svelte';
   import { rightIndexes, type QuestionView } from '../../../../text/questions.ts';
   import { t } from '../messages.ts';
   import { sounds } from '../../round/sound/sounds.svelte.ts';

@@ -5,20 +5,20 @@
   import { panelsOf } from '#shared/boards/canvas/panels.ts';
   import { cellOf, positionOf, type Picture } from '#shared/boards/canvas/picture.ts';
   import { promisedTwice } from '#shared/boards/canvas/strokes.ts';
-  import CellPicker from '../../canvas/CellPicker.svelte';
-  import DividedCopy, { LARGEST_PART_SHARE } from '../../canvas/DividedCopy.svelte';
-  import { liveCells } from '../../canvas/live-cells.ts';
-  import { statusOf } from '../../canvas/marks.ts';
-  import { t } from '../../canvas/messages.ts';
-  import PictureCopy from '../../canvas/PictureCopy.svelte';
-  import { HARMFUL, sideMarksOf } from '../../canvas/side-marks.ts';
-  import TotalSymbol from '../../canvas/TotalSymbol.svelte';
-  import ClusterView from '../../cluster/ClusterView.svelte';
-  import Counts from '../../cluster/Counts.svelte';
-  import AfterBacklog from '../../cluster/motion/AfterBacklog.svelte';
-  import type { LandingFinder } from '../../cluster/motion/places.ts';
-  import ResultView from '../../cluster/ResultView.svelte';
-  import { networkViewOf, type NetworkView } from '../../status/network-view.ts';
+  import CellPicker from '../canvas/CellPicker.svelte';
+  import DividedCopy, { LARGEST_PART_SHARE } from '../canvas/DividedCopy.svelte';
+  import { liveCells } from '../canvas/live-cells.ts';
+  import { statusOf } from '../canvas/marks.ts';
+  import { t } from '../canvas/messages.ts';
+  import PictureCopy from '../canvas/PictureCopy.svelte';
+  import { HARMFUL, sideMarksOf } from '../canvas/side-marks.ts';
+  import TotalSymbol from '../canvas/TotalSymbol.svelte';
+  import ClusterView from '../cluster/ClusterView.svelte';
+  import Counts from '../cluster/Counts.svelte';
+  import AfterBacklog from '../cluster/motion/AfterBacklog.svelte';
+  import type { LandingFinder } from '../cluster/motion/places.ts';
+  import ResultView from '../cluster/ResultView.svelte';
+  import { networkViewOf, type NetworkView } from '../status/network-view.ts';
 
   /** A cluster that paints: a copy of the picture in each group's card, and at last the result. It fills its box. */
   type Props = Pick<

@@ -51,12 +51,15 @@ test('a side’s rows mark its old price, its closed feature, and the cards that
   // One more shopper in B looked before the price dropped.
   expect(rowText('B', 'price')).toMatch(/€15 ?5 saw this price/);
   expect(rowText('A', 'stock')).toMatch(/closed ?4 turned away/);
-  expect(rowText('A', 'card')).toMatch(/4 paid ?\d cards also spent in B/);
+  expect(rowText('B', 'stock')).toMatch(
+    /left: ?Lamp 0 ?Console 2 ?Headphones 2 ?2 reserved ?3 told “sold out”/,
+  );
+  expect(rowText('A', 'card')).toMatch(/4 used ?4 paid ?B used the same \d cards/);
 });
 
 test('a shop that is all CP marks no old price and no shared card, and names every closed feature', () => {
   expect(shopDuringCut(all('cp')).detail).toBe(
     'Prices, Stock, and Gift cards are CP, and A has no majority.',
   );
-  expect(document.body.textContent).not.toMatch(/old price|out of date|also spent/);
+  expect(document.body.textContent).not.toMatch(/old price|out of date|the same/);
 });

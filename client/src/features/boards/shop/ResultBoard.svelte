@@ -29,7 +29,6 @@
   const shelves = $derived(
     result.products.map((shelf) => ({
       ...shelf,
-      left: shelf.stock,
       label: resultText(
         shelf.oversold > Math.max(0, shelf.sold - shelf.stock) ? 'result.excess' : 'result.sold',
         shelf,
@@ -63,6 +62,9 @@
           </p>
           {#if anyway > 0}<p>{t('harm.anyway', { count: anyway })}</p>{/if}
         {/each}
+        {#if feature === 'card' && overdrawnCards > 0}
+          <p>{resultText('result.cardsReused', { count: overdrawnCards })}</p>
+        {/if}
         {#if total.tookEffect > 0}<p>{resultText('result.tookEffect', { count: total.tookEffect })}</p>{/if}
       </div>
       <div class="picture">

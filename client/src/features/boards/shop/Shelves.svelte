@@ -3,11 +3,11 @@
   import { t } from './messages.ts';
   import Pictogram from './Pictogram.svelte';
 
-  /** A shelf for each product. What was oversold stands beyond its end. */
+  /** A shelf for each product. What was not sold is an outline, and what was oversold stands beyond its end. */
   type Shelf = {
     readonly product: Product;
     readonly stock: number;
-    readonly left: number;
+    readonly sold: number;
     readonly oversold: number;
     readonly label: string;
   };
@@ -18,13 +18,13 @@
 </script>
 
 <ul>
-  {#each shelves as { product, stock, left, oversold, label } (product)}
+  {#each shelves as { product, stock, sold, oversold, label } (product)}
     <li>
       <Pictogram
         shape={product}
         groups={[
-          { count: left, state: 'plain' },
-          { count: stock - left, state: 'gone' },
+          { count: sold - oversold, state: 'plain' },
+          { count: stock - (sold - oversold), state: 'gone' },
           { count: oversold, state: 'harmed' },
         ]}
         rowsMax={1}

@@ -5,6 +5,7 @@ export const t = defineMessages({
   'result.sold': '{sold, number} of {stock, number} sold',
   'result.excess': '{oversold, number} too many',
   'result.tookEffect': '{count, number} went through anyway.',
+  'result.cardsReused': '{count, plural, one {# card} other {# cards}} used more than once',
   'result.unused': 'Nobody used it.',
   'result.true': 'No answer was wrong.',
   'result.served': 'Nobody was turned away.',

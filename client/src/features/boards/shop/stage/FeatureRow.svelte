@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { Choice, Feature } from '#shared/boards/shop/design.ts';
+  import type { ShopSide } from '#shared/boards/shop/sides.ts';
   import Sentence from '../../../../ui/Sentence.svelte';
   import FeatureTitle from '../FeatureTitle.svelte';
+  import { t as shopText } from '../messages.ts';
   import ShopIcon from '../ShopIcon.svelte';
   import { t } from './messages.ts';
   import type { Parts, Told } from './row-text.ts';
@@ -12,11 +14,12 @@
     readonly choice: Choice;
     /** Null for a CP feature that gives no answers. */
     readonly value: Parts | null;
+    readonly products: ShopSide['products'];
     readonly told: readonly Told[];
     /** Fills the second line until somebody has been told something. */
     readonly note: string;
   };
-  const { feature, choice, value, told, note }: Props = $props();
+  const { feature, choice, value, products, told, note }: Props = $props();
 
   const isOld = $derived(told.some(({ kind }) => kind === 'old'));
 </script>
@@ -26,6 +29,14 @@
   <div class={['value tabular', { 'text-info': isOld }]}>
     {#if feature === 'review' && value !== null}<ShopIcon shape="star" />{/if}
     <span><Sentence parts={value ?? t.parts('closed')} /></span>
+    {#if feature === 'stock' && value !== null}
+      {#each products as { product, left } (product)}
+        <span class="product">
+          <ShopIcon shape={product} /><span class="unseen">{shopText(`product.${product}`)}</span>
+          {left}
+        </span>
+      {/each}
+    {/if}
   </div>
   <p class={['tabular', { many: told.length > 2 }]}>
     {#each told as { kind, parts, tone } (kind)}
@@ -66,6 +77,15 @@
     font-size: var(--type-2xl);
     font-weight: 850;
     letter-spacing: -0.02em;
+  }
+  .product {
+    --icon-fill: none;
+    display: grid;
+    justify-items: center;
+    margin-inline-start: 0.3em;
+    font-size: var(--type-m);
+    font-weight: 850;
+    line-height: 1;
   }
   p {
     display: flex;

@@ -61,6 +61,7 @@
                     {feature}
                     {choice}
                     value={choice === 'cp' && !side.isServed ? null : valueIn(side, feature)}
+                    products={side.products}
                     told={showsAnswers ? toldIn(side, sides, feature, choice === 'ap' && isCut) : []}
                     note={showsAnswers ? noteOn(feature) : ''}
                   />

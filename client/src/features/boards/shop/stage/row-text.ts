@@ -1,5 +1,6 @@
 import type { Feature } from '#shared/boards/shop/design.ts';
 import type { ShopSide } from '#shared/boards/shop/sides.ts';
+import { PURCHASE_COINS } from '#shared/boards/shop/trip.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { t as shopText } from '../messages.ts';
 import { euros } from '../shop-text.ts';
@@ -20,7 +21,7 @@ export function reviewCountOf({ reviews }: ShopSide): number {
   return sum(reviews);
 }
 
-/** What a side's copy holds. */
+/** What a side's copy holds. The row adds each product's count to the stock's. */
 export function valueIn(side: ShopSide, feature: Feature): Parts {
   switch (feature) {
     case 'price':
@@ -30,9 +31,9 @@ export function valueIn(side: ShopSide, feature: Feature): Parts {
       return t.parts('stars', { count, stars: Math.round((10 * stars) / Math.max(1, count)) / 10 });
     }
     case 'stock':
-      return t.parts('left', { left: sum(side.products.map(({ left }) => left)) });
+      return t.parts('left');
     case 'card':
-      return t.parts('coins', { coins: sum(side.cards.map(({ left }) => left)) });
+      return t.parts('cardsUsed', { count: side.cards.filter(({ left }) => left < PURCHASE_COINS).length });
   }
 }
 
@@ -53,11 +54,11 @@ export function toldIn(
     feature === 'price'
       ? priceTold(side, sides, isApart)
       : confirmed > 0 && { kind: 'confirmed', parts: t.parts(`confirmed.${feature}`, { count: confirmed }) },
-    feature === 'card' && isApart && sharedCardsTold(side, sides),
     refused > 0 && {
       kind: 'refused',
       parts: t.parts(feature === 'stock' ? 'soldOut' : 'declined', { count: refused }),
     },
+    feature === 'card' && isApart && sharedCardsTold(side, sides),
     errors > 0 && { kind: 'errors', parts: shopText.parts('harm.errors', { count: errors }), tone: 'fail' },
     waiting > 0 && { kind: 'waiting', parts: t.parts('waiting', { count: waiting }), tone: 'info' },
   ];

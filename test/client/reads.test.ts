@@ -118,6 +118,10 @@ test('the plot puts a stale read below the true price and an error below both, a
       [50, 40],
     ],
     dots,
+    groups: [
+      { choice: 'own', group: 'A', fresh: 1, stale: 2, errors: 0 },
+      { choice: 'majority', group: 'A', fresh: 0, stale: 0, errors: 1 },
+    ],
   };
   const { container } = render(ResultPlot, { plot, summary });
   const [stale, fresh, error] = [...container.querySelectorAll<HTMLElement>('.dot')].map(({ style }) =>
@@ -126,6 +130,10 @@ test('the plot puts a stale read below the true price and an error below both, a
   expect([fresh < stale, stale < error]).toEqual([true, true]);
   expect(container.querySelector('.area path:not(.rule)').getAttribute('d')).toContain(`H50V${fresh}`);
   expect(rows()).toContain('Own copy | 0 | 1 | 0 | 0 ms | 0 ms');
+  expect([...container.querySelectorAll('li')].map(({ textContent }) => textContent.trim())).toEqual([
+    'A got 2 old prices, 1 current price',
+    'A got 1 error',
+  ]);
 });
 
 test.each([

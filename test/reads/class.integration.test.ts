@@ -130,7 +130,13 @@ test.each(sweepCases([4, 30, 130], (size) => size < 130))(
     expect(own[3]).toBeLessThan(own[4]);
     expect(majority).toEqual(['cut', 'majority', 'error', null, own[4], 10_000, true]);
 
-    const { cut, prices, dots } = auction.round().content.plot;
+    const { cut, prices, dots, groups } = auction.round().content.plot;
+    expect(groups).toMatchObject([
+      { choice: 'own', group: 'A', fresh: 0, stale: inA.length, errors: 0 },
+      { choice: 'own', group: 'B', errors: 0 },
+      { choice: 'majority', group: 'A', fresh: 0, stale: 0, errors: inA.length },
+      { choice: 'majority', group: 'B', fresh: students - inA.length, stale: 0, errors: 0 },
+    ]);
     expect(dots.reduce((sum, dot) => sum + dot[4], 0)).toBe(4 * students);
     const toldInCut = (choice: string, group: string) => [
       ...new Set(

@@ -91,6 +91,12 @@ const Plot = v.strictObject({
   prices: v.array(v.strictTuple([Count, v.number()])),
   /** The choice, the reader's group, the column, the price that was told (null for an error), and how many reads. */
   dots: v.array(v.strictTuple([v.picklist(CHOICES), v.string(), Count, Price, Count])),
+  /** What each group was told during the partition. Missing up to release 0.9.0. */
+  groups: v.optional(
+    v.array(
+      v.strictObject({ choice: v.picklist(CHOICES), group: v.string(), fresh: Count, ...ReadsHarm.entries }),
+    ),
+  ),
 });
 export type Plot = v.InferOutput<typeof Plot>;
 

@@ -2,16 +2,19 @@ import type { Simulation } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { disjointGroups } from '../../analysis/sides.ts';
 import { isConfirmedBid } from './auction.ts';
-import { PLOT_COLUMNS, type Choice, type Plot } from './model.ts';
+import { CHOICES, PLOT_COLUMNS, type Choice, type JudgedRead, type Plot, type Stage } from './model.ts';
 import { judgeOf } from './results.ts';
 
 /** The plot begins and ends this long before and after what it shows. Virtual milliseconds. */
 const MARGIN_MS = 1500;
 
+type PlottedRead = { readonly operation: OperationRecord; readonly stage: Stage; readonly choice: Choice };
+type GroupAnswer = { readonly choice: Choice; readonly group: string; readonly verdict: JudgedRead[2] };
+
 /** Null if nobody has read. `cutAt`: the virtual time of the round's first fault. */
 export function plotOf(
   { world, now }: Simulation,
-  reads: readonly { readonly operation: OperationRecord; readonly choice: Choice }[],
+  reads: readonly PlottedRead[],
   cutAt: number,
   heldUp?: ReadonlySet<OperationRecord>,
 ): Plot | null {
@@ -35,14 +38,17 @@ export function plotOf(
   );
   const judge = judgeOf(world.operations, now, heldUp);
   const dots = new Map<string, Plot['dots'][number]>();
-  for (const { operation, choice } of reads) {
+  const answersInCut: GroupAnswer[] = [];
+  for (const { operation, stage, choice } of reads) {
     const { verdict, told } = judge(operation);
+    const group = groupOf.get(operation.node) ?? '';
+    if (stage === 'cut' && group !== '') answersInCut.push({ choice, group, verdict });
     // A copy that has no price yet has no place on the price axis.
     if (verdict !== 'error' && told === null) continue;
     // A fresh answer may include a bid that was confirmed while the read was under way.
     const at = verdict === 'fresh' ? (operation.returned ?? now) : operation.invoked;
     const price = verdict === 'error' ? null : told;
-    const place = [choice, groupOf.get(operation.node) ?? '', columnOf(Math.min(at, until)), price] as const;
+    const place = [choice, group, columnOf(Math.min(at, until)), price] as const;
     dots.set(place.join(), [...place, (dots.get(place.join())?.[4] ?? 0) + 1]);
   }
   return {
@@ -50,5 +56,19 @@ export function plotOf(
     cut: [columnOf(cutAt), columnOf(healedAt)],
     prices: [...prices],
     dots: [...dots.values()],
+    groups: countByGroup(answersInCut),
   };
+}
+
+function countByGroup(answers: readonly GroupAnswer[]): NonNullable<Plot['groups']> {
+  const groups = [...new Set(answers.map(({ group }) => group))].sort();
+  return CHOICES.flatMap((choice) =>
+    groups.flatMap((group) => {
+      const own = answers.filter((answer) => answer.choice === choice && answer.group === group);
+      const count = (verdict: GroupAnswer['verdict']) => own.filter((one) => one.verdict === verdict).length;
+      return own.length === 0
+        ? []
+        : { choice, group, fresh: count('fresh'), stale: count('stale'), errors: count('error') };
+    }),
+  );
 }

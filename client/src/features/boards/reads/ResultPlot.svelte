@@ -1,5 +1,6 @@
 <script lang="ts">
   import { CHOICES, PLOT_COLUMNS, type Plot, type Summary } from '#shared/boards/reads/model.ts';
+  import { formatList } from '#shared/text/lists.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
   import { t } from './messages.ts';
   import ResultTable from './ResultTable.svelte';
@@ -13,6 +14,8 @@
   const Y = { highest: 13, lowest: 76, errorRow: 83, error: 91.5 };
   /** A dot's area shows how many reads coincide, up to this multiple of the usual diameter. */
   const SCALE_MAX = 1.8;
+  /** The worst first. */
+  const ANSWER_KINDS = ['errors', 'stale', 'fresh'] as const;
 
   /** Small dots lie on top of large ones. */
   const dots = $derived(plot.dots.toSorted((a, b) => b[4] - a[4] || b[1].localeCompare(a[1])));
@@ -34,6 +37,14 @@
       )
       .join(''),
   );
+
+  function answersText(counts: Readonly<Record<(typeof ANSWER_KINDS)[number], number>>): string {
+    const kinds = ANSWER_KINDS.filter((kind) => counts[kind] > 0);
+    return formatList(
+      kinds.map((kind) => plotText(`plot.${kind}`, { count: counts[kind] })),
+      'commas',
+    );
+  }
 
   function xOf(column: number): number {
     return (100 * column) / PLOT_COLUMNS;
@@ -84,6 +95,15 @@
         </span>
       {/each}
     </div>
+    <ul style:grid-column={index + 2}>
+      {#each plot.groups?.filter((one) => one.choice === choice) ?? [] as counts (counts.group)}
+        {@const { group } = counts}
+        <li class={['h-stack gap-1', { 'text-fail': counts.stale + counts.errors > counts.fresh }]}>
+          <GroupShape {group} letter={false} />
+          {plotText('plot.got', { group, answers: answersText(counts) })}
+        </li>
+      {/each}
+    </ul>
   {/each}
   <footer class="h-stack h-wrap">
     <span class="h-stack gap-1"><i></i>{plotText('plot.truth')}</span>
@@ -99,7 +119,7 @@
 <style>
   .plots {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / 2.6em repeat(2, minmax(0, 1fr));
+    grid-template: auto minmax(0, 1fr) auto auto / 2.6em repeat(2, minmax(0, 1fr));
     gap: 0.3em 0.5em;
     line-height: 1.2;
   }
@@ -154,13 +174,18 @@
     display: grid;
     translate: -50% -50%;
   }
+  ul {
+    grid-row: 3;
+    font-weight: 700;
+  }
   .dot :global(svg),
-  footer :global(svg) {
+  :is(ul, footer) :global(svg) {
+    flex: none;
     width: 0.85em;
     height: 0.85em;
   }
   footer {
-    grid-area: 3 / 2 / auto / -1;
+    grid-area: 4 / 2 / auto / -1;
     gap: 0 1em;
     font-size: var(--type-s);
   }

@@ -217,7 +217,7 @@ class ReadsBoard implements ServerBoard<'reads'> {
     const { log } = this.#partsOf(round, cluster);
     const reads = log.all.flatMap((read) => {
       const operation = log.operationOf(read);
-      return operation === undefined ? [] : [{ operation, choice: read.choice }];
+      return operation === undefined ? [] : [{ operation, stage: read.stage, choice: read.choice }];
     });
     return plotOf(simulation, reads, round.state.cutAt[cluster.id] ?? simulation.now, heldUp);
   }

@@ -76,7 +76,7 @@
     --in-one-line: min(100cqh / (1.75 * var(--figures)), 100cqw / var(--one-line));
     --in-two-lines: min(100cqh / (2.7 * var(--figures)), 100cqw / var(--two-lines));
     --in-three-lines: min(100cqh / (3.65 * var(--figures)), 100cqw / var(--three-lines));
-    font-size: clamp(0.6em, max(var(--in-one-line), var(--in-two-lines), var(--in-three-lines)), 1em);
+    font-size: clamp(0.5em, max(var(--in-one-line), var(--in-two-lines), var(--in-three-lines)), 1em);
     line-height: 1.05;
   }
   p {

@@ -65,6 +65,9 @@
     border-radius: 0.6em;
     background: var(--surface);
   }
+  .onWall li:only-child {
+    font-size: var(--type-xl);
+  }
   h3 {
     font-size: var(--type-m);
     overflow-wrap: anywhere;

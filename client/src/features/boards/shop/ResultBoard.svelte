@@ -63,7 +63,7 @@
           {#if anyway > 0}<p>{t('harm.anyway', { count: anyway })}</p>{/if}
         {/each}
         {#if feature === 'card' && overdrawnCards > 0}
-          <p>{resultText('result.cardsReused', { count: overdrawnCards })}</p>
+          <p>{resultText('result.cardsReused', { count: overdrawnCards, coins: CARD_COINS })}</p>
         {/if}
         {#if total.tookEffect > 0}<p>{resultText('result.tookEffect', { count: total.tookEffect })}</p>{/if}
       </div>

@@ -3,7 +3,7 @@
   import { t } from './messages.ts';
   import Pictogram from './Pictogram.svelte';
 
-  /** A shelf for each product. What was not sold is an outline, and what was oversold stands beyond its end. */
+  /** A shelf for each product. What was sold leaves an outline, and what was oversold stands beyond its end. */
   type Shelf = {
     readonly product: Product;
     readonly stock: number;
@@ -23,8 +23,8 @@
       <Pictogram
         shape={product}
         groups={[
-          { count: sold - oversold, state: 'plain' },
-          { count: stock - (sold - oversold), state: 'gone' },
+          { count: stock - (sold - oversold), state: 'plain' },
+          { count: sold - oversold, state: 'gone' },
           { count: oversold, state: 'harmed' },
         ]}
         rowsMax={1}

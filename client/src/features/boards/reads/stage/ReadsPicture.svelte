@@ -3,11 +3,11 @@
   import { rightPredictionOf } from '#shared/boards/reads/model.ts';
   import type { RoundView } from '#shared/wire/round.ts';
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
-  import { t as readsText } from '../messages.ts';
   import PredictionChart from '../PredictionChart.svelte';
   import ResultPlot from '../ResultPlot.svelte';
   import ResultTable from '../ResultTable.svelte';
   import { countsSince } from './live-reads.ts';
+  import { t } from './messages.ts';
   import ReadsCluster from './ReadsCluster.svelte';
 
   /** The groups' cards, and after the reveal the result. */
@@ -29,7 +29,7 @@
       </div>
       {#if voters > 0}
         <aside>
-          <h2>{readsText('predicted')}</h2>
+          <h2>{t('predicted')}</h2>
           <PredictionChart votes={summary.votes} right={rightPredictionOf(summary)} />
         </aside>
       {/if}

@@ -25,6 +25,7 @@ export const t = defineMessages({
   'paint.detail': 'Try both buttons. Does your phone agree with the wall?',
   'catch-up.headline': 'The network is healed',
   'catch-up.detail': 'The auction is over. Which of your answers were true?',
+  predicted: 'The class predicted for the smaller side',
   'plot.truth': 'True price',
   'plot.read': 'Answer in {group}',
   'plot.got': '{group} got {answers}',

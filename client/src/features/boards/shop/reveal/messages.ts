@@ -5,10 +5,11 @@ export const t = defineMessages({
   'result.sold': '{sold, number} of {stock, number} sold',
   'result.excess': '{oversold, number} too many',
   'result.tookEffect': '{count, number} went through anyway.',
-  'result.cardsReused': '{count, plural, one {# card} other {# cards}} used more than once',
+  'result.cardsReused':
+    '{count, plural, one {# card paid more than its} other {# cards paid more than their}} {coins, number} coins',
   'result.unused': 'Nobody used it.',
   'result.true': 'No answer was wrong.',
-  'result.served': 'Nobody was turned away.',
+  'result.served': 'Everybody got an answer.',
   'reveal.nobody': 'Nobody shopped during the cut.',
   'reveal.unharmed': 'The cut did no harm this time.',
   'reveal.harmAnyway': 'The harm that you see happens without the cut too.',

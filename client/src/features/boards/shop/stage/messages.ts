@@ -39,7 +39,7 @@ export const t = defineMessages({
   'confirmed.stock': '<b>{count, number}</b> reserved',
   'confirmed.card': '<b>{count, number}</b> paid',
   soldOut: '<b>{count, number}</b> told “sold out”',
-  declined: '<b>{count, number}</b> declined',
+  declined: '<b>{count, number}</b> told “card used”',
   waiting: '<b>{count, number}</b> waiting',
   'total.cp': 'All CP',
   'total.ap': 'All AP',

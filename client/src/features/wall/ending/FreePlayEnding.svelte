@@ -105,4 +105,15 @@
   h2 {
     font-size: var(--type-m);
   }
+
+  @media (orientation: portrait) {
+    .columns {
+      grid-template: none / repeat(auto-fit, minmax(12em, 1fr));
+      grid-auto-flow: row;
+    }
+    dl {
+      grid-area: auto / 1 / auto / -1;
+      padding-left: 0;
+    }
+  }
 </style>

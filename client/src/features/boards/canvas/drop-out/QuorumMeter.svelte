@@ -43,6 +43,7 @@
     font-weight: 750;
   }
   strong {
+    display: block;
     color: var(--tone);
     font-size: var(--type-4xl);
     line-height: 1;

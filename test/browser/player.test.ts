@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { PHONE, Stage } from '../support/browser.ts';
-import { addStoryboardChecks, expectSoundPlayer, smallestText } from './player-sweep.ts';
 
 const stage = new Stage();
 const ROUND = 'Round 2: Split brain';
@@ -13,7 +12,6 @@ const headline = (page: Page) => page.getByRole('main').getByRole('heading').fir
 
 async function open(path: string, options = { viewport: { width: 1280, height: 720 } }): Promise<Page> {
   const page = await stage.newPage(options);
-  await addStoryboardChecks(page);
   await page.goto(`http://127.0.0.1:${stage.server.port}${path}`);
   return page;
 }
@@ -179,54 +177,4 @@ test('playing writes no address, and a clicker works after a speed was chosen', 
   await speed.press('PageDown');
   await page.waitForURL(/step=.*answer/);
   await expectNow(speed.inputValue()).toBe('5');
-});
-
-test('every state of the sample is legible at every size, and keeps the focus', async () => {
-  const page = await open('/replay/sample');
-  const main = page.getByRole('main');
-  const stateOf = async () =>
-    `${await page.locator('footer [aria-current], footer :checked').textContent()}: ${await main.getAttribute('data-step')}`;
-  const isLoaded = () => page.locator('footer .outage').first().waitFor({ state: 'attached' });
-  await button(page, 'Next moment').focus();
-  const states: string[] = [];
-  while (!states.at(-1)?.endsWith('ending')) {
-    if (await button(page, 'Inspect').isEnabled()) await isLoaded();
-    await headline(page).waitFor();
-    states.push(await stateOf());
-    await expectSoundPlayer(page, states.at(-1));
-    await page.keyboard.press('PageDown');
-  }
-  expect(states.length).toBeGreaterThan(30);
-
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await button(page, 'Split brain').click();
-  for (const [control, shown] of [
-    ['Change the past', 'Heal now'],
-    ['Slow motion', 'Next'],
-    ['Back to the class', 'Heal now'],
-    ['Heal now', 'Watch it'],
-    ['Watch it', 'Compare'],
-  ]) {
-    await button(page, control).press('Enter');
-    await button(page, shown).first().waitFor();
-    // The changed run plays, and a clicker pauses it.
-    if (control === 'Watch it') await page.keyboard.press('PageDown');
-    await expectSoundPlayer(page, `after ${control}`);
-  }
-});
-
-test.each([
-  ['a laptop at 200%', { width: 683, height: 330 }],
-  ['a phone held sideways', { width: 844, height: 340 }],
-])('on %s, text keeps its size and Play stays in view', async (_, viewport) => {
-  const page = await open('/replay/sample?step=2-1-2%2Fresult', { viewport });
-  for (const step of ['result', 'cut']) {
-    await page.locator(`main[data-step=${step}]`).waitFor();
-    if (step === 'cut') await button(page, 'Heal now').waitFor();
-    await expect.poll(() => smallestText(page)).toBeGreaterThanOrEqual(11);
-    const play = await button(page, 'Play').boundingBox();
-    expect(play.y + play.height).toBeLessThanOrEqual(viewport.height);
-    await expectNow(page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
-    await page.keyboard.press('PageUp');
-  }
 });

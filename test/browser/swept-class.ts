@@ -7,8 +7,14 @@ import { join, type Seated } from '../support/browser-line.ts';
 import type { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
 import { addLayoutChecks, expectSoundLayout } from '../support/layout-check.ts';
+import { sweepCases } from '../support/sweep.ts';
+import { TranslatedText } from '../support/translated-text.ts';
 
 const LANGUAGES = ['en', 'de'] as const;
+const REVIEWING = [
+  'Checking the recordings…',
+  new TranslatedText('de', []).message('features/wall:reviewing'),
+];
 
 type Teacher = Awaited<ReturnType<typeof teach>>;
 
@@ -60,6 +66,35 @@ export class SweptClass {
   /** Waits until the English wall says `text`, and checks every wall. */
   async check(state: string, text: string | RegExp): Promise<void> {
     await this.wall.getByText(text).first().waitFor();
+    await this.#checkWalls(state);
+  }
+
+  /** Plays the revealed round's typical request, and returns to the result. CI checks only the last step. */
+  async checkSlowMotion(): Promise<void> {
+    await this.teacher.cue({ kind: 'slow-motion' });
+    const shown = () => this.teacher.line.all('slow-motion').at(-1).slowMotion.shown;
+    await this.stage.clock.until('the slow motion', () => shown() !== null);
+    const steps: number[] = [...shown().journey.steps.keys()];
+    for (const step of sweepCases(steps, (step) => step === steps.at(-1))) {
+      await this.teacher.cue({ kind: 'slow-motion-step', step });
+      for (const wall of this.walls)
+        await wall.locator(`li:nth-child(${step + 1})[aria-current=step]`).waitFor();
+      await this.#checkWalls(`slow-motion-${step + 1}`);
+    }
+    await this.teacher.cue({ kind: 'slow-motion-step', step: null });
+  }
+
+  /** Ends the class, and waits until its runs have been reviewed. */
+  async checkEnding(): Promise<void> {
+    await this.teacher.command({ kind: 'end' });
+    for (const [i, wall] of this.walls.entries()) {
+      await wall.locator('a[href*="/replay/"]').waitFor();
+      await wall.getByText(REVIEWING[i]).waitFor({ state: 'detached' });
+    }
+    await this.#checkWalls('ending');
+  }
+
+  async #checkWalls(state: string): Promise<void> {
     const number = String(++this.#states).padStart(2, '0');
     await Promise.all(
       this.walls.map((wall, i) => expectSoundLayout(wall, `${this.name} ${number} ${state} ${LANGUAGES[i]}`)),
@@ -89,23 +124,26 @@ export class SweptClass {
     return this.teacher.cue({ kind: 'round', act, round: round.number, move });
   }
 
+  studentsIn(group: string): Seated[] {
+    return this.students.filter(({ line }) => line.all('class').at(-1).group === group);
+  }
+
   /** All students, or those of one group, send a request at once. `requestOf` gets their place among them. */
   async everybody(
     requestOf: (student: Seated, place: number) => Promise<unknown>,
     group?: string,
   ): Promise<void> {
-    const senders = this.students.filter(
-      ({ line }) => group === undefined || line.all('class').at(-1).group === group,
-    );
+    const senders = group === undefined ? this.students : this.studentsIn(group);
     const replies = await this.stage.clock.together(() => Promise.all(senders.map(requestOf)));
     expect(replies).toContainEqual(expect.objectContaining({ ok: true }));
   }
 
-  sendInRound(requestOf: (place: number, content) => object, group?: string): Promise<void> {
-    return this.everybody(({ line }, place) => {
+  /** A student for whom `requestOf` returns null sends nothing. */
+  sendInRound(requestOf: (place: number, content) => object | null, group?: string): Promise<void> {
+    return this.everybody(async ({ line }, place) => {
       const { act, round } = line.all('own-round').at(-1);
       const request = requestOf(place, round.content);
-      return line.request('round-request', { act, round: round.number, request });
+      return request && line.request('round-request', { act, round: round.number, request });
     }, group);
   }
 

@@ -5,7 +5,7 @@ import { PRODUCTS } from '#shared/boards/shop/trip.ts';
 import { newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
-import { sweepRow } from '../support/sweep.ts';
+import { IS_FULL_SWEEP, sweepRow } from '../support/sweep.ts';
 import { SweptClass } from './swept-class.ts';
 
 const stage = new SteppedStage();
@@ -51,9 +51,21 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await room.check('healed', 'One picture again.');
     await room.moveCanvas('reveal');
     await room.check('reveal', 'predicted it.');
+    if (IS_FULL_SWEEP) await room.checkSlowMotion();
     if (size <= VOTING_NODES_MAX) {
       await room.moveCanvas('drop-out');
       await room.check('drop-out', 'How many nodes can we switch off?');
+    }
+
+    if (IS_FULL_SWEEP) {
+      await room.startSetup('split-brain');
+      await room.teacher.command(CUT);
+      await room.paint();
+      await room.check('split', 'promised to two people');
+      await heal(room);
+      await room.moveCanvas('reveal');
+      await room.check('lost', 'confirmed, then lost');
+      await room.checkSlowMotion();
     }
 
     await room.startSetup('merge');
@@ -63,6 +75,7 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await heal(room);
     await room.moveCanvas('reveal');
     await room.check('disputed', 'versions were kept');
+    if (IS_FULL_SWEEP) await room.checkSlowMotion();
     await room.moveCanvas('merge');
     await room.check('merge', 'Rivals, who keeps your cell?');
     await room.moveCanvas('vote-rule');
@@ -74,6 +87,7 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await room.moveCanvas('compare');
     await stage.clock.until('the comparison', () => room.canvas.comparison !== null);
     await room.check('comparison', 'CAP: ');
+    await room.checkEnding();
   });
 
   test('of Three regions', async () => {
@@ -94,9 +108,11 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await heal(room);
     await room.moveCanvas('reveal');
     await room.check('reveal', 'During the cut');
+    await room.checkSlowMotion();
     await room.moveCanvas('show-plans');
     await room.pass(2000);
     await room.check('checked', 'Works');
+    if (IS_FULL_SWEEP) await room.checkEnding();
   });
 
   test('of the reads', async () => {
@@ -126,8 +142,10 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await stage.clock.until('the replays', () => room.round.content.canReveal);
     await room.moveRound('reveal');
     await room.check('reveal', 'The class predicted');
+    if (IS_FULL_SWEEP) await room.checkSlowMotion();
     await room.startSetup('reads');
     await room.check('again', 'Which read is faster?');
+    if (IS_FULL_SWEEP) await room.checkEnding();
   });
 
   test('of the shop', async () => {
@@ -141,16 +159,21 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await room.check('open', 'Your shop is open.');
     await room.teacher.command(CUT);
     await room.pass(ELECTION_MS);
-    const runErrand = (orderOf: (place: number) => object, group?: string) =>
-      room.sendInRound(
-        (place, { trip }) => ({ kind: 'errand', trip: trip.number, order: orderOf(place), attempt: 1 }),
-        group,
-      );
+    const runErrand = (orderOf: (place: number) => object | null, group?: string) =>
+      room.sendInRound((place, { trip }) => {
+        const order = orderOf(place);
+        return order && { kind: 'errand', trip: trip.number, order, attempt: 1 };
+      }, group);
     await runErrand((place) => ({ feature: 'stock', product: PRODUCTS[place % 2] }));
     await runErrand(() => ({ feature: 'price' }));
     await runErrand((place) => ({ feature: 'review', stars: 3 + (place % 3) }));
-    // One side after the other, so that only the cut lets both spend a card.
-    for (const group of ['A', 'B']) await runErrand(() => ({ feature: 'card' }), group);
+    // B may have more shoppers than cards. They pay in two waves, so that only the cut lets a card be used twice.
+    await runErrand(() => ({ feature: 'card' }), 'A');
+    const waveSize = room.studentsIn('B').length / 2;
+    for (const isFirstWave of [true, false]) {
+      await runErrand((place) => (place < waveSize === isFirstWave ? { feature: 'card' } : null), 'B');
+      await room.pass(1000);
+    }
     await room.pass(6000);
     await room.check('cut', 'Stock is CP, and A has no majority.');
     await heal(room);
@@ -158,8 +181,10 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await stage.clock.until('the replays', () => !room.round.content.isReplaying);
     await room.moveRound('reveal');
     await room.check('reveal', 'Gave up availability');
+    if (IS_FULL_SWEEP) await room.checkSlowMotion();
     await room.moveRound('compare');
     await room.check('comparison', 'Our shop');
+    await room.checkEnding();
   });
 
   test('of free play', async () => {
@@ -184,6 +209,7 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await room.moveRound('reveal');
     await stage.clock.until('the verdict', () => room.round.content.verdicts !== null);
     await room.check('reveal', 'During the cut');
+    await room.checkSlowMotion();
     const others = Array.from({ length: form.nodes - 2 }, (_, i) => `n${i + 3}`);
     await room.teacher.command({
       kind: 'cut',
@@ -193,5 +219,6 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     });
     await room.pass(2000);
     await room.check('divided', size < 14 ? /write/ : /^B1$/);
+    await room.checkEnding();
   });
 });

@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { BrowserContext, Page } from 'playwright-core';
 import { expect } from 'vitest';
 
@@ -19,7 +20,20 @@ const DRAWN = `document.fonts.ready.then(async () => {
   for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
 })`;
 
-type Faults = Record<'clipped' | 'overlapping' | 'brokenWords', string[]>;
+/** Text that a reader scrolls to is not clipped, so a page that scrolls is inspected at this height. */
+const UNROLLED_HEIGHT = 2400;
+
+/** A picture that measures its own text needs further frames, so a page with faults is inspected again. */
+const INSPECTIONS_MAX = 5;
+
+const SOUND = { clipped: [], overlapping: [], brokenWords: [], hasFocus: true };
+
+type LayoutOptions = {
+  /** A selector for the elements that shorten their text on purpose. */
+  readonly shortened?: string;
+  /** The page scrolls on a phone. */
+  readonly scrolls?: boolean;
+};
 
 /** Gives a context's pages the storyboard's checks. Call it before they load. */
 export async function addLayoutChecks(context: BrowserContext): Promise<void> {
@@ -36,20 +50,38 @@ export async function addLayoutChecks(context: BrowserContext): Promise<void> {
  * Resizes a page to every screen size, and fails on text that is clipped, overlaps other text or breaks inside a word,
  * and if nothing has the focus. The checks are soft, so that one run lists the faults of every state.
  */
-export async function expectSoundLayout(page: Page, state: string): Promise<void> {
-  for (const size of SCREEN_SIZES) {
-    await page.setViewportSize(size);
-    await page.evaluate(DRAWN);
-    const name = `${state} ${size.width}x${size.height}`;
-    const { clipped, overlapping } = await page.evaluate<Faults>('inspectSlide()');
-    const brokenWords = await page.evaluate<string[]>('findBrokenWords()');
-    const hasFocus = await page.evaluate(() => document.activeElement !== document.body);
-    expect
-      .soft({ clipped, overlapping, brokenWords, hasFocus }, name)
-      .toEqual({ clipped: [], overlapping: [], brokenWords: [], hasFocus: true });
+export async function expectSoundLayout(
+  page: Page,
+  state: string,
+  options: LayoutOptions = {},
+): Promise<void> {
+  // Starting with the size that the page already has saves a resize.
+  const sizes =
+    page.viewportSize()?.width === SCREEN_SIZES[0].width ? SCREEN_SIZES : SCREEN_SIZES.toReversed();
+  for (const { width, height } of sizes) {
+    await page.setViewportSize({
+      width,
+      height: options.scrolls && width < height ? UNROLLED_HEIGHT : height,
+    });
+    const name = `${state} ${width}x${height}`;
+    let faults = await findFaults(page, options);
+    for (let count = 1; count < INSPECTIONS_MAX && !isDeepStrictEqual(faults, SOUND); count++)
+      faults = await findFaults(page, options);
+    expect.soft(faults, name).toEqual(SOUND);
     if (SCREENSHOTS !== undefined) {
       await mkdir(SCREENSHOTS, { recursive: true });
       await page.screenshot({ path: path.join(SCREENSHOTS, `${name.replaceAll(' ', '_')}.png`) });
     }
   }
+}
+
+function findFaults(page: Page, { shortened = ':not(*)' }: LayoutOptions): Promise<unknown> {
+  return page.evaluate(`${DRAWN}.then(() => {
+    const hidden = document.querySelectorAll(${JSON.stringify(shortened)});
+    for (const { style } of hidden) style.opacity = '0';
+    const { clipped, overlapping } = inspectSlide();
+    const brokenWords = findBrokenWords();
+    for (const { style } of hidden) style.opacity = '';
+    return { clipped, overlapping, brokenWords, hasFocus: document.activeElement !== document.body };
+  })`);
 }

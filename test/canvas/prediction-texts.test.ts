@@ -7,7 +7,11 @@ import { createSimulation } from '#shared/engine/engines.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
 import { reasonText } from '#shared/teaching/guidance/canvas-prediction/reason-text.ts';
 import { canvasQuestion, premiseOf } from '#shared/teaching/guidance/canvas-question.ts';
-import { fullRule, ruleSentences } from '#shared/teaching/guidance/stroke-rule/rule-statements.ts';
+import {
+  fullRule,
+  premiseStatements,
+  ruleSentences,
+} from '#shared/teaching/guidance/stroke-rule/rule-statements.ts';
 
 const STORED = {
   text: 'Stored text',
@@ -50,6 +54,23 @@ test('a prediction counts voters, not nodes', () => {
   expect(textsOf(start('etcd', { knobs: { learners: 2 } })).rule.at(-1)).toBe(
     'A has 2 voting nodes and B has 1.',
   );
+});
+
+test('stored counts of 1,000 or more have no separator, as in every release', () => {
+  const sides = [
+    { name: 'A', voters: 1000 },
+    { name: 'B', voters: 2000 },
+  ] as const;
+  const sentences = kindsOf(StrokeRule.entries.needs).flatMap((kind) => {
+    const rule = { write: 'none', needs: { kind, count: 1000, of: 3000 }, heal: 'unsettled' } as const;
+    return ruleSentences(premiseStatements({ rule, sides }));
+  });
+  expect(sentences).toContain('A has 1000 nodes and B has 2000.');
+  const reasons = kindsOf(Reason).map((kind) =>
+    reasonText({ kind, count: 1000, side: 'A', voters: 1000, of: 3000 }),
+  );
+  expect(reasons).toContain('This time, 1000 strokes waited or got an error.');
+  expect([...sentences, ...reasons].filter((text) => /\d,\d/.test(text))).toEqual([]);
 });
 
 test('every rule and every reason has its sentences', () => {

@@ -47,9 +47,7 @@ export function decideCanvas(simulation: Simulation, topic: CanvasTopic): Cluste
     ? { outcome: null, reason: { kind: 'other-rule' } as const }
     : observe(simulation, strokes, stated);
   const right = outcome !== null && outcome === implied ? OUTCOMES.indexOf(outcome) : null;
-  // Pages word `reason` themselves. Programs read `why`, whose counts have never had separators.
-  const why = reasonText(reason).replace(/(?<=\d),(?=\d{3})/g, '');
-  return { right, by: null, why, reason };
+  return { right, by: null, why: reasonText(reason), reason };
 }
 
 /** Two systems can run side by side, and the question states the rule of the first. */

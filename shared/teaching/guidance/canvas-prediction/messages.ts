@@ -1,5 +1,6 @@
 import { defineMessages } from '../../../text/define-messages.ts';
 
+/** Classes store this English, and programs read it. Counts have no separators, so avoid `#` and `number`. */
 export const t = defineMessages({
   question: 'During the cut, both sides paint the same cell. What happens?',
   'choice.taken': 'One is told “taken” at once',
@@ -7,24 +8,25 @@ export const t = defineMessages({
   'choice.lost': 'Both get it, then one loses it',
   'choice.conflict': 'Both get it, and both keep it',
   'reason.no-majority':
-    '{side} had only {voters, number} of the {of, number} nodes, which is not a majority. So {count, number} of its strokes waited or got an error.',
+    '{side} had only {voters} of the {of} nodes, which is not a majority. So {count} of its strokes waited or got an error.',
   'reason.no-voting-majority':
-    '{side} had only {voters, number} of the {of, number} voting nodes, which is not a majority. So {count, number} of its strokes waited or got an error.',
+    '{side} had only {voters} of the {of} voting nodes, which is not a majority. So {count} of its strokes waited or got an error.',
   'reason.no-member-majority':
-    '{side} had only {voters, number} of the {of, number} members, which is not a majority. So {count, number} of its strokes waited or got an error.',
+    '{side} had only {voters} of the {of} members, which is not a majority. So {count} of its strokes waited or got an error.',
   'reason.unreachable':
-    '{count, plural, one {# stroke} other {# strokes}} waited or got an error, because the nodes that must agree did not answer in time.',
+    '{count, plural, one {{count} stroke} other {{count} strokes}} waited or got an error, because the nodes that must agree did not answer in time.',
   'reason.refused':
-    '{count, plural, one {# stroke} other {# strokes}} got an error, because these settings reject every stroke.',
-  'reason.held-up': 'This time, {count, plural, one {# stroke} other {# strokes}} waited or got an error.',
+    '{count, plural, one {{count} stroke} other {{count} strokes}} got an error, because these settings reject every stroke.',
+  'reason.held-up':
+    'This time, {count, plural, one {{count} stroke} other {{count} strokes}} waited or got an error.',
   'reason.later-won':
-    '{count, plural, one {# cell was} other {# cells were}} promised twice, because neither node had seen the other’s stroke. The later stroke won.',
+    '{count, plural, one {{count} cell was} other {{count} cells were}} promised twice, because neither node had seen the other’s stroke. The later stroke won.',
   'reason.one-kept':
-    '{count, plural, one {# cell was} other {# cells were}} promised twice, because neither node had seen the other’s stroke. Only one of the two survived.',
+    '{count, plural, one {{count} cell was} other {{count} cells were}} promised twice, because neither node had seen the other’s stroke. Only one of the two survived.',
   'reason.both-kept':
-    '{count, plural, one {# cell was} other {# cells were}} promised twice, because neither node had seen the other’s stroke. So neither could replace the other.',
+    '{count, plural, one {{count} cell was} other {{count} cells were}} promised twice, because neither node had seen the other’s stroke. So neither could replace the other.',
   'reason.unsettled':
-    '{count, plural, one {# cell was} other {# cells were}} promised twice, and the copies have not settled who wins.',
+    '{count, plural, one {{count} cell was} other {{count} cells were}} promised twice, and the copies have not settled who wins.',
   'reason.untested': 'No cell was promised twice and no stroke had to wait, so the rule was not tested.',
   'reason.other-rule': 'This cluster follows another rule than the one in the question.',
   unmarked: '{reason} No answer is marked right or wrong.',

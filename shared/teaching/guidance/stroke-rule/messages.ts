@@ -1,5 +1,6 @@
 import { defineMessages } from '../../../text/define-messages.ts';
 
+/** Classes store this English, and programs read it. Counts have no separators, so avoid `#` and `number`. */
 export const t = defineMessages({
   'write.conditional': 'A stroke is a conditional write: it paints only a blank cell.',
   'write.lightweight-transaction': 'A stroke is a lightweight transaction: it paints only a blank cell.',
@@ -14,12 +15,13 @@ export const t = defineMessages({
   'needs.owner': 'The one node in charge of the cell must agree.',
   'needs.all-nodes': 'Every node must agree.',
   'needs.impossible': 'These settings reject every stroke, even without a cut.',
-  'needs.any-nodes': '{count, plural, one {Any one node is} other {Any # nodes are}} enough to say “yours”.',
+  'needs.any-nodes':
+    '{count, plural, one {Any one node is} other {Any {count} nodes are}} enough to say “yours”.',
   'needs.primary':
-    'One node is the primary. It must agree{count, plural, =0 {} one {, and so must # other node} other {, and so must # other nodes}}.',
+    'One node is the primary. It must agree{count, plural, =0 {} one {, and so must {count} other node} other {, and so must {count} other nodes}}.',
   'needs.members':
-    'A node says “yours” only if a majority of the {count, number} members agree. Phones are not members.',
-  'needs.copies': 'Each cell has {of, number} copies, and {count, number} of them must agree.',
+    'A node says “yours” only if a majority of the {count} members agree. Phones are not members.',
+  'needs.copies': 'Each cell has {of} copies, and {count} of them must agree.',
   'exception.stand-ins': 'After about a minute, other nodes stand in for missing copies.',
   'exception.failover': 'After a while, a node on the other side can take over.',
   'exception.fewer-copies': 'After a while, a side carries on with the copies that it has.',
@@ -29,9 +31,9 @@ export const t = defineMessages({
   'heal.replaces-seen': 'When copies meet, a stroke replaces only what its node had seen.',
   'heal.keeps-one': 'When copies meet, each cell keeps one stroke.',
   'heal.unsettled': 'The heal may leave the copies different.',
-  'sides.nodes': '{a} has {inA, plural, one {# node} other {# nodes}} and {b} has {inB, number}.',
-  'sides.members': '{a} has {inA, plural, one {# member} other {# members}} and {b} has {inB, number}.',
+  'sides.nodes': '{a} has {inA, plural, one {{inA} node} other {{inA} nodes}} and {b} has {inB}.',
+  'sides.members': '{a} has {inA, plural, one {{inA} member} other {{inA} members}} and {b} has {inB}.',
   'sides.voters':
-    '{a} has {inA, plural, one {# voting node} other {# voting nodes}} and {b} has {inB, number}.',
+    '{a} has {inA, plural, one {{inA} voting node} other {{inA} voting nodes}} and {b} has {inB}.',
   unmarked: 'The rule cannot predict this, so there are no marks.',
 });

@@ -42,7 +42,7 @@ async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiRe
     address: request.address,
     source: request.source,
     signal: request.signal,
-    readJson: () => request.readJson(),
+    readJson: () => request.readJson(match.route.bodyKind ?? 'form'),
   };
   const { route } = match;
   const respond = async (): Promise<ApiResponse> => {

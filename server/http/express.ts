@@ -1,9 +1,9 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { json, type ErrorRequestHandler, type Request, type RequestHandler, type Response } from 'express';
-import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { sourceOf } from '../access/request-source.ts';
 import { addressOf } from '../access/client-address.ts';
+import { BODY_LIMITS, type BodyKind } from '../base/body-limits.ts';
 import type { Log } from '../monitoring/log.ts';
 import type { Api } from './api.ts';
 import { malformed, noSuchRoute, toApiError } from './errors.ts';
@@ -11,21 +11,7 @@ import { ApiError, type ApiResponse } from './route.ts';
 
 const API_PATHS = /^\/(api(\/|$)|(healthz|readyz|metrics)\/?$)/i;
 
-/** Room for the fields around a lesson file of the maximum size. */
-const ENVELOPE_BYTES = 128;
-/** Only a lesson file, with its translations, needs more. */
-const FORM_BYTES = 65_536;
-const parseJson = json({
-  limit: LESSON_LIMITS.bytes + ENVELOPE_BYTES,
-  verify(_request, _response, body) {
-    if (body.length > FORM_BYTES + ENVELOPE_BYTES && !body.includes('"lesson"')) throw tooLarge();
-  },
-});
-
-function tooLarge(): ApiError {
-  const limits = `a lesson file may have at most ${LESSON_LIMITS.bytes / 1024} KiB, and a form ${FORM_BYTES / 1024} KiB`;
-  return new ApiError(413, 'malformed', `The request is too large: ${limits}.`);
-}
+const JSON_PARSERS = { form: json({ limit: BODY_LIMITS.form }), lesson: json({ limit: BODY_LIMITS.lesson }) };
 
 /** Serves the API from Express, and leaves other paths to the next handler. */
 export function mountApi(api: Api, trustedProxies: number): RequestHandler {
@@ -41,7 +27,7 @@ export function mountApi(api: Api, trustedProxies: number): RequestHandler {
       address: addressOf(request, trustedProxies),
       source: sourceOf(request),
       signal: disconnect.signal,
-      readJson: () => readJson(request, response),
+      readJson: (kind) => readJson(request, response, kind),
     });
     response.set('Cache-Control', 'no-store');
     await send(response, answer);
@@ -69,14 +55,19 @@ async function send(response: Response, answer: ApiResponse): Promise<void> {
   else response.send(answer.text);
 }
 
-function readJson(request: Request, response: Response): Promise<unknown> {
+function readJson(request: Request, response: Response, kind: BodyKind): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    parseJson(request, response, (error?: unknown) => {
+    JSON_PARSERS[kind](request, response, (error?: unknown) => {
       if (!(error instanceof Error)) return resolve(request.body);
       const fault = clientFault(error);
-      reject(fault?.status === 413 ? tooLarge() : (fault ?? error));
+      reject(fault?.status === 413 ? tooLarge(kind) : (fault ?? error));
     });
   });
+}
+
+function tooLarge(kind: BodyKind): ApiError {
+  const kibibytes = Math.floor(BODY_LIMITS[kind] / 1024);
+  return new ApiError(413, 'malformed', `The request is too large. Send at most ${kibibytes} KiB.`);
 }
 
 /** Express marks an error that the client caused with a 4xx status. */

@@ -1,4 +1,5 @@
 import type { RequestSource } from '../access/request-source.ts';
+import type { BodyKind } from '../base/body-limits.ts';
 
 /** An HTTP request, independent of what carried it: Express on a server, or a message port in a browser. */
 export interface ApiRequest {
@@ -12,8 +13,8 @@ export interface ApiRequest {
   readonly source: RequestSource;
   /** Aborted when the client disconnects. */
   readonly signal: AbortSignal;
-  /** Reads the JSON body; undefined if there is none. Throws ApiError. */
-  readJson(): Promise<unknown>;
+  /** Reads the JSON body, up to the size limit of its kind; undefined if there is none. Throws ApiError. */
+  readJson(kind: BodyKind): Promise<unknown>;
 }
 
 export interface ApiResponse {
@@ -28,12 +29,14 @@ export interface ApiResponse {
 }
 
 /** A request that matched a route. */
-export interface RouteRequest extends Pick<ApiRequest, 'address' | 'source' | 'signal' | 'readJson'> {
+export interface RouteRequest extends Pick<ApiRequest, 'address' | 'source' | 'signal'> {
   /** The path's one parameter, such as the value of `:code`; empty if it has none. */
   readonly param: string;
   readonly query: URLSearchParams;
   /** The bearer token, if it has the form of a secret or a seat token. */
   readonly bearer: string | null;
+  /** Reads the JSON body, up to the route's size limit. */
+  readJson(): Promise<unknown>;
 }
 
 /**
@@ -63,6 +66,8 @@ export interface Route<Context> {
   readonly access: Access;
   /** A whole class may call it at once, so its requests queue for the `RequestPacer`. */
   readonly isPaced?: boolean;
+  /** Chooses the size limit of its body. Default: `form`. */
+  readonly bodyKind?: BodyKind;
   /** Markdown for the HTTP API reference. */
   readonly doc: { readonly request: string; readonly response: string; readonly errors?: string };
   /** Throws ApiError to refuse the request. */

@@ -1,6 +1,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { RoomCode } from '#shared/classroom/room-code.ts';
+import { BODY_LIMITS } from '../base/body-limits.ts';
 import { sleep, type Clock } from '../base/clock.ts';
 import { addressOf, setForwardedAddress } from '../access/client-address.ts';
 import type { Owner, SharedOwners } from './owners.ts';
@@ -8,8 +9,6 @@ import { nameIn, type ClassReference } from './named.ts';
 import { MISDIRECTED, FORWARDED_FOR, Pipes, type ProxyOutcome, type ForwardedRequest } from './proxy.ts';
 import { peekBody } from './peek-body.ts';
 
-/** The largest body of a request about a class: a custom lesson. */
-const BODY_MAX = 131_072;
 /** How long a request waits for an unresponsive owner. By then another process can take over. */
 const TIMEOUT_MS = 6000;
 const AGAIN_AFTER_MS = 100;
@@ -174,7 +173,7 @@ export class OwnerRouter {
       here,
       isGone: () => response.destroyed,
       pass: async (target) => {
-        const read = await (body ??= peekBody(request, BODY_MAX));
+        const read = await (body ??= peekBody(request, BODY_LIMITS.lesson));
         if (read === null) {
           response.writeHead(413, { connection: 'close' }).end();
           return 'passed';

@@ -1,8 +1,10 @@
 import { expect, test, vi } from 'vitest';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { Fleet } from '../support/several/fleet.ts';
 import { Trials, type Fault } from '../support/several/trials.ts';
+import { SHORT_LESSON } from '../support/short-lesson.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 
@@ -32,6 +34,19 @@ test('every server lists a class as live that one of them has', async () => {
   for (const { server } of fleet.members) {
     const { recordings } = await (await fetch(`${server.url}/api/recordings`)).json();
     expect(recordings).toMatchObject([{ id, live: true }]);
+  }
+});
+
+test('every server passes on a lesson file of the largest size to the class’s owner', async () => {
+  const fleet = await Fleet.start(2);
+  const { code, secret } = await openClass(fleet.url);
+  for (const { server } of fleet.members) {
+    const response = await fetch(`${server.url}/api/classrooms/${code}/lesson`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${secret}` },
+      body: JSON.stringify({ lesson: SHORT_LESSON, ref: newRef() }).padEnd(LESSON_LIMITS.bytes),
+    });
+    expect(response.status).toBe(201);
   }
 });
 

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { formatIssues } from '#shared/base/format-issues.ts';
 import { formatRoomCode } from '#shared/classroom/room-code.ts';
 import { RequestId } from '#shared/engine/request-id.ts';
 import { LanguageTag } from '#shared/text/language-tag.ts';
@@ -22,6 +23,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     method: 'POST',
     path: '/api/classrooms',
     access: 'signed-in',
+    bodyKind: 'lesson',
     doc: {
       request: [
         'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. With `"language": "zh-Hans"`, the lesson runs in [that language](../teaching/languages.md) if it has such a translation, and otherwise in English, or as it was written if it has no English. It also becomes the language of the wall and console, if they have it. For free play, send these fields:',
@@ -68,6 +70,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     method: 'POST',
     path: '/api/classrooms/:code/lesson',
     access: 'instructor',
+    bodyKind: 'lesson',
     doc: {
       request:
         'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course). The optional `language` chooses its translation, as when a classroom opens. The optional `seen` works [as on the socket](wire.md#late-presses).',
@@ -80,12 +83,11 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
 ];
 
 /** `lesson` is the ID of a built-in lesson, or a lesson file. */
-const WithLesson = v.strictObject({ lesson: v.unknown(), language: v.optional(v.unknown()) });
-const WithLanguage = v.looseObject({ language: v.optional(v.unknown()) });
+const WithLesson = v.strictObject({ lesson: v.unknown() });
 const NextLesson = v.strictObject({
   lesson: v.unknown(),
   ref: RequestId,
-  language: v.optional(v.unknown()),
+  language: v.optional(LanguageTag),
   afterLiveRound: v.optional(v.boolean()),
   seen: v.optional(Seen),
 });
@@ -96,20 +98,14 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
   const overload = context.overload();
   if (overload !== null) throw new ApiError(503, 'overloaded', overload);
   try {
-    const given = v.safeParse(WithLesson, body);
+    const { language: requested, form } = splitLanguage(body);
+    const hasLesson = v.is(WithLesson, form);
     // A file that could not be opened anyway is not worth checking.
-    if (given.success && !creations.has(request.address, clock.now())) throw tooManyCreations();
-    const { language: requested, ...form } = withLanguageTag(v.is(WithLanguage, body) ? body : {});
-    const lesson = given.success
-      ? await loadLesson(context, request, { lesson: given.output.lesson, language: requested })
-      : null;
+    if (hasLesson && !creations.has(request.address, clock.now())) throw tooManyCreations();
+    const lesson = hasLesson ? await loadLesson(context, request, { ...form, language: requested }) : null;
     const { header, classOptions } =
       lesson === null
-        ? setupFrom(
-            requested === undefined ? body : form,
-            { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES },
-            clock.wall(),
-          )
+        ? setupFrom(form, { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES }, clock.wall())
         : setupWithLesson(lesson, config.MAX_NODES, clock.wall());
     if (!creations.take(request.address, clock.now())) throw tooManyCreations();
     const language = builtInLanguageFor(requested)?.tag;
@@ -123,12 +119,12 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
   }
 }
 
-function withLanguageTag<Body extends { readonly language?: unknown }>(
-  body: Body,
-): Body & { readonly language: string | undefined } {
-  const parsed = v.safeParse(v.optional(LanguageTag), body.language);
-  if (parsed.success) return { ...body, language: parsed.output };
-  throw new ApiError(400, 'refused', 'language: must be a language tag, such as de, pt-BR or zh-Hans');
+/** `language` may accompany either a lesson or the form of a cluster. Throws SetupError. */
+function splitLanguage(body: unknown): { readonly language: string | undefined; readonly form: object } {
+  const { language, ...form }: { readonly language?: unknown } = body ?? {};
+  const parsed = v.safeParse(v.optional(LanguageTag), language);
+  if (!parsed.success) throw new SetupError(`language: ${formatIssues(parsed.issues)}`);
+  return { language: parsed.output, form };
 }
 
 function tooManyCreations(): ApiError {
@@ -169,7 +165,7 @@ async function describeClassroom(context: ApiContext, request: RouteRequest): Pr
 }
 
 async function startLesson(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
-  const given = withLanguageTag(await readBody(request, NextLesson));
+  const given = await readBody(request, NextLesson);
   const classroom = await context.registry.find(await guardedCode(context, request));
   if (classroom === null) throw new ApiError(403, 'not-allowed', 'This class has ended. Open a new one.');
   const full = await loadLesson(context, request, given, classroom.closed);

@@ -1,11 +1,13 @@
 import * as v from 'valibot';
 import { digest } from '../base/digest.ts';
 import { keysOf, type Table } from '../base/table.ts';
-import { lineKey } from './translation/lines.ts';
+import { lineKey, mapTexts } from './translation/lines.ts';
 
 /** A lesson must have these notes, so they cannot be left out. */
 const NO_NOTES = { hint: '-', interview: '-', answer: '-' };
 const VERSION_DIGITS = 8;
+/** A script names its groups by keys, as in `script.groups.Europe[0]`. */
+const GROUP_IN_PLACE = /\.groups\.(.+)\[\d+\]$/;
 
 const Worded = v.object({ words: v.object({ slides: v.optional(v.record(v.string(), v.object({}))) }) });
 const WithSource = v.object({ source: v.object({}) });
@@ -33,7 +35,14 @@ function withShownWords(lesson: object): object {
 
 /** Keeps only the lines that the lesson still has, so the translation of a note that was since reworded goes too. */
 function translationsUsedBy(lesson: object, translations: Readonly<Table<Table<unknown>>>): object {
-  const texts = new Set(textsIn({ ...lesson, source: undefined, translations: undefined }).map(lineKey));
+  const texts = new Set<string>();
+  const collect = (text: string, place: string): string => {
+    texts.add(lineKey(text));
+    const group = GROUP_IN_PLACE.exec(place)?.[1];
+    if (group !== undefined) texts.add(lineKey(group));
+    return text;
+  };
+  mapTexts({ ...lesson, source: undefined, translations: undefined }, collect, '');
   return Object.fromEntries(
     keysOf(translations).map((language) => {
       const lines = translations[language] ?? {};
@@ -41,13 +50,6 @@ function translationsUsedBy(lesson: object, translations: Readonly<Table<Table<u
       return [language, Object.fromEntries(used.map((line) => [line, lines[line]]))];
     }),
   );
-}
-
-/** Includes keys, because those name a script's groups. */
-function textsIn(data: unknown): string[] {
-  if (typeof data === 'string') return [data];
-  if (typeof data !== 'object' || data === null) return [];
-  return keysOf(data).flatMap((key) => [key, ...textsIn((data as Table<unknown>)[key])]);
 }
 
 /** Names one version of a lesson. Any change but one to the teacher's notes gives another name. */

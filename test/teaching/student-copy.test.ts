@@ -18,6 +18,16 @@ test('a student’s copy keeps the translations of what students see, and none o
   expect(copy.translations).toEqual({ fr: shownLines });
 });
 
+test('a student’s copy keeps the translation of a group that only the script’s list of groups names', () => {
+  const script = {
+    ...SHORT_LESSON.script,
+    nodes: 3,
+    groups: { ...SHORT_LESSON.script.groups, North: ['n3'] },
+  };
+  const copy = parseLesson(withoutNotes({ ...withLines({ North: 'Nord' }), script }));
+  expect(copy.translations.fr.North).toBe('Nord');
+});
+
 test('a student’s copy of a translated lesson has no notes in its source', () => {
   const copy = parseLesson(withoutNotes(inOwnTranslation(parseLesson(LESSON_WITH_FRENCH), 'fr')));
   expect(copy.source.words.title).toBe(SHORT_LESSON.words.title);

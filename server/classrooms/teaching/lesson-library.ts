@@ -11,7 +11,7 @@ import { predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
 import type { Question } from '#shared/teaching/questions/question.ts';
 import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
 import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
-import { loadLanguage } from '#shared/text/scope.ts';
+import { builtInLanguageFor, loadLanguage } from '#shared/text/scope.ts';
 import { JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 
@@ -68,12 +68,14 @@ export class LessonLibrary {
 
   /** Classes share one object for each translation, and so its plan and rehearsal. */
   async #translate(lesson: Lesson, language: string | undefined): Promise<Lesson> {
-    const translated = await inBuiltInTranslation(lesson, language);
-    if (translated.language === undefined) return lesson;
+    const tag = builtInLanguageFor(language)?.tag;
+    if (tag === undefined) return lesson;
     const known = this.#translations.get(lesson) ?? new Map<string, Lesson>();
     this.#translations.set(lesson, known);
-    if (!known.has(translated.language)) known.set(translated.language, translated);
-    return known.get(translated.language) ?? translated;
+    const translated = known.get(tag) ?? (await inBuiltInTranslation(lesson, tag));
+    // Another class may have translated it meanwhile.
+    if (!known.has(tag)) known.set(tag, translated);
+    return known.get(tag) ?? translated;
   }
 
   #find(id: string): Lesson {

@@ -20,11 +20,13 @@ beforeEach(() => stage.keepNarration());
 
 const LANGUAGES = ['es', 'zh-Hans', 'de'];
 const CLASSMATES = ['Kim', 'Noor', 'Luis'];
-const PEOPLE = ['Ada', 'Ben', 'Cleo', ...CLASSMATES];
-const SYSTEMS = ['Quorum Call', 'etcd', 'Raft', 'Cassandra', 'Dynamo'];
+const PEOPLE = ['Ada', 'Ben', 'Cleo', ...CLASSMATES, 'Seth Gilbert', 'Nancy Lynch'];
+const SYSTEMS = ['Quorum Call', 'etcd', 'Raft', 'Cassandra', 'Dynamo', 'Riak', 'Kubernetes', 'OR-Set'];
 /** Settings as their systems spell them, abbreviations, units and keys, which Chinese textbooks keep as well. */
-const SYMBOLS = 'ALL ONE linearizable serializable ACID AP CAP CP Gossip ms Shift Tab'.split(' ');
+const SYMBOLS = 'ALL ONE linearizable serializable ACID AP CA CAP CP CRDT Gossip ms Shift Tab'.split(' ');
 const LITERAL_ERRORS = 'samp, code';
+/** A sentence for screen readers has no markup around the error that it ends with. */
+const SPOKEN_ERRORS = ['context deadline exceeded'];
 /** Longer than an election, and than a request waits for its answer. */
 const TIMEOUT_MS = 11_000;
 /** A folder in which every checked screen is saved as a picture. */
@@ -55,7 +57,7 @@ class Screens implements Audience {
   ) {}
 
   static async open({ room, teacher }: Course, language: string): Promise<Screens> {
-    const text = new TranslatedText(language, [...PEOPLE, ...SYSTEMS, ...SYMBOLS]);
+    const text = new TranslatedText(language, [...PEOPLE, ...SYSTEMS, ...SYMBOLS, ...SPOKEN_ERRORS]);
     await teacher.cue({ kind: 'language', language });
     const phone = await room.page(room.room.joinUrl, {
       viewport: { width: 320, height: 568 },

@@ -201,7 +201,15 @@
     background: var(--line);
     line-height: 1.6;
     text-align: center;
+    /* Dragging can make a stretch as short as one slot. */
+    text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  @media (max-width: 22rem) {
+    .copy b {
+      font-size: 0.85em;
+      line-height: calc(1.6 / 0.85);
+    }
   }
   .axis {
     justify-content: space-between;

@@ -16,7 +16,7 @@ export type Translation = Readonly<Record<string, readonly (Message | undefined)
 export type ActiveLanguage = {
   readonly tag: string;
   readonly translation: Translation;
-  /** What a translated lesson calls the keys, values and groups of its script. */
+  /** What a translated lesson calls the keys, values and groups of its script. Outside a lesson, those of free play. */
   readonly names?: Readonly<Table<string>> | undefined;
   /** The language of the lesson's own text. The product may have no messages in it. */
   readonly lessonTag?: string | undefined;

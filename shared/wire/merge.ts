@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { Items, Name, type StoredValue, type Value } from '../sim/operation.ts';
-import type { Stake } from '../teaching/merge/round.ts';
+import type { ShownStake } from '../teaching/merge/round.ts';
 import type { CandidateVotes, MergeOption } from '../teaching/merge/tally.ts';
 import { RecordingId } from './act-result.ts';
 import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
@@ -35,14 +35,18 @@ type MergeBallot = {
 /** A merge as consoles and walls see it. */
 export type MergeView = { readonly number: number; readonly cluster: string; readonly key: string } & (
   | (MergeBallot & { readonly phase: 'open' })
-  | { readonly phase: 'discarded'; readonly kept: readonly StoredValue[]; readonly loses: readonly Stake[] }
+  | {
+      readonly phase: 'discarded';
+      readonly kept: readonly StoredValue[];
+      readonly loses: readonly ShownStake[];
+    }
   | (MergeBallot & {
       readonly phase: 'written';
       /** `keep` and `loses` are those of the first write. `versions` are those that are stored now. */
       readonly writes: number;
       readonly confirmed: number;
       readonly keep: readonly Value[];
-      readonly loses: readonly Stake[];
+      readonly loses: readonly ShownStake[];
     })
 );
 

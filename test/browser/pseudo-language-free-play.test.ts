@@ -10,11 +10,8 @@ const stage = new SteppedStage();
 beforeEach(() => stage.keepNarration());
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 const WALL = { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' } as const;
-/** What people typed, and what the engine calls its systems, workloads and keys. */
-const NAMES = [
-  ...['Ada', 'cart', 'bread', 'cheese'],
-  ...[...currentEngine.systems, cart].map(({ title }) => title),
-];
+/** What people typed, and what the engine calls its systems and workloads. */
+const NAMES = ['Ada', ...[...currentEngine.systems, cart].map(({ title }) => title)];
 
 const button = (page: Page, name: string): Locator =>
   page.getByRole('button', { name: pseudo(name, { exact: true }) });
@@ -87,8 +84,6 @@ test('free play has no text outside the catalogues on the wall or the console', 
   await stage.clock.request(() => button(page, 'Heal the network').click());
   await stage.clock.pass(10_000);
   await button(page, 'Back to the cluster').click();
-  // So are the labels of the writes that a merge can lose.
-  exempt.push('Add bread', 'Add cheese');
   await button(page, 'Merge together').click();
   await Promise.all([shows(wall, 'of 5 proposed'), shows(page, 'of 5 proposed')]);
   await students[0].line.request('propose', { merge: 1, keep: ['bread'] });

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from '@messageformat/parser';
 import { describe, expect, test } from 'vitest';
-import { findCatalogues, readCatalogue } from '#scripts/support/messages/catalogue-files.ts';
+import { findCatalogues, readCatalogue, WORKLOAD_NAMES } from '#scripts/support/messages/catalogue-files.ts';
 import { pseudoTranslate } from '#scripts/support/messages/pseudo-language.ts';
 import {
   entriesOf,
@@ -134,7 +134,8 @@ function unusedKeys(catalogue: string, keys: string[]): string[] {
   const hasVariableKey = importers.some(({ name, text }) =>
     new RegExp(`\\b${name}(\\.lookUp)?\\([\\w.]+[),]`).test(text),
   );
-  const spelled = hasVariableKey ? allStrings : stringsIn(importers);
+  const isReadByBuild = catalogue === path.join('client', WORKLOAD_NAMES);
+  const spelled = hasVariableKey || isReadByBuild ? allStrings : stringsIn(importers);
   return keys.filter((key) => !templates.some((template) => template.test(key)) && !spelled.has(key));
 }
 

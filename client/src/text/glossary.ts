@@ -17,7 +17,7 @@ export type Tapped = {
   readonly outcomeClass?: OperationRecord['class'] | undefined;
 };
 
-/** `lang` is set if the sentence has no translation. */
+/** `lang` is set if the sentence is the system's own, in English. */
 type Explanation = { readonly text: string; readonly lang?: string };
 
 /** The words for how a request ended. A protocol's notes use some of them too. */

@@ -4,6 +4,8 @@ type TranslationFile = { readonly translation: Translation };
 
 /** A language's main file names its others, so that an English page does not carry their names. */
 type MainFile = TranslationFile & {
+  /** The keys and values of free play, from `workload-names/messages.ts`. */
+  readonly names: Readonly<Record<string, string>>;
   /** The further files that each part of the page needs. Only the phone has any. */
   readonly parts: Readonly<Record<string, readonly (() => Promise<TranslationFile>)[] | undefined>>;
 };

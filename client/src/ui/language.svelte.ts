@@ -162,7 +162,8 @@ async function load(tag: string, parts: readonly string[]): Promise<ActiveLangua
   const main = await found.load();
   const loaders = parts.flatMap((part) => main.parts[part] ?? []);
   const files = [main, ...(await Promise.all(loaders.map((loadFile) => loadFile())))];
-  return { tag, translation: Object.fromEntries(files.flatMap((file) => Object.entries(file.translation))) };
+  const translation = Object.fromEntries(files.flatMap((file) => Object.entries(file.translation)));
+  return { tag, translation, names: main.names };
 }
 
 function offeredTags(): string[] {

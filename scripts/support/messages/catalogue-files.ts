@@ -7,6 +7,8 @@ export type Messages = Record<string, string>;
 const CATALOGUE_FILE = 'messages.ts';
 /** The `messages.ts` of a simulated system has those of its protocol. */
 export const PROTOCOL_MESSAGES = /\/shared\/systems\//;
+/** Within `client`. The build reads this catalogue itself, and its keys are the workloads' own names. */
+export const WORKLOAD_NAMES = 'src/text/workload-names/messages.ts';
 
 /** The English messages of a `messages.ts`, read without running it. */
 export function readCatalogue(file: string): Messages {

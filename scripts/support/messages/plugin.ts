@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import MessageFormat from '@messageformat/core';
 import compileModule from '@messageformat/core/lib/compile-module.js';
@@ -13,6 +13,7 @@ import {
   isCatalogue,
   PROTOCOL_MESSAGES,
   readCatalogue,
+  WORKLOAD_NAMES,
   type Messages,
 } from './catalogue-files.ts';
 import { divideCatalogues, type Division } from './divide-catalogues.ts';
@@ -112,10 +113,11 @@ export function messages({ englishOnly = false } = {}): Plugin {
         const catalogues = divisionOf(client).files.find(({ name }) => name === part)?.catalogues ?? [];
         for (const catalogue of catalogues) this.addWatchFile(catalogue);
         if (language !== PSEUDO_LANGUAGE) this.addWatchFile(translationPath(client, language));
-        const code = translationModule(catalogues, language, createTranslator(client, language));
-        return part === ''
-          ? `${code}\n${partsExport(path.posix.dirname(id), language, divisionOf(client))}`
-          : code;
+        const translate = createTranslator(client, language);
+        const code = translationModule(catalogues, language, translate);
+        if (part !== '') return code;
+        const parts = partsExport(path.posix.dirname(id), language, divisionOf(client));
+        return [code, parts, namesExport(client, translate)].join('\n');
       },
     },
   };
@@ -156,6 +158,12 @@ function partsExport(folder: string, language: string, { files, filesOfPart }: D
     return `${JSON.stringify(part)}: [${loaders.join(', ')}]`;
   });
   return `export const parts = { ${parts.join(', ')} };`;
+}
+
+function namesExport(client: string, translate: Translator): string {
+  const catalogue = path.join(client, WORKLOAD_NAMES);
+  const names = existsSync(catalogue) ? translate(catalogue, readCatalogue(catalogue)).messages : {};
+  return `export const names = ${JSON.stringify(names)};`;
 }
 
 function loaderOf(folder: string, name: string): string {

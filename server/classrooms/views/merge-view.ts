@@ -3,7 +3,7 @@ import { isConfirmed, writesIn } from '#shared/analysis/narrative/data.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { isMergeable, stakeOf, storedVersions } from '#shared/teaching/merge/conflict.ts';
-import type { MergeRound, Stake } from '#shared/teaching/merge/round.ts';
+import type { MergeRound, ShownStake, Stake } from '#shared/teaching/merge/round.ts';
 import { lostBy, optionsOf, votesIn } from '#shared/teaching/merge/tally.ts';
 import type { MergeView } from '#shared/wire/merge.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -56,15 +56,17 @@ export function mergeMessages({ history, roster }: Sections, act: CurrentAct): M
   return [message('merge', { act: history.number, merge })];
 }
 
-function viewOf(round: MergeRound, simulation: Simulation, students: number): MergeView | null {
-  const { number, cluster, key, phase, decision } = round;
+function viewOf(stored: MergeRound, simulation: Simulation, students: number): MergeView | null {
+  if (stored.phase === 'closed') return null;
+  const round = { ...stored, stakes: withRequests(stored.stakes, simulation) };
+  const { number, cluster, key, phase, decision } = stored;
   const common = { number, cluster, key };
   if (phase === 'discarded') return { ...common, phase, kept: round.versions, loses: round.stakes };
   const proposed = Object.keys(round.proposals).length;
   const ballot = { ...common, proposed, students, votes: votesIn(round), options: optionsOf(round) };
   // Until the requests are recorded, the teacher can press again.
   if (phase === 'open' || phase === 'writing') return { ...ballot, phase: 'open', versions: round.versions };
-  if (phase === 'closed' || decision === null || simulation.now - decision.at > RESULT_MS) return null;
+  if (decision === null || simulation.now - decision.at > RESULT_MS) return null;
   const merges = writesIn(simulation, decision.at, null).filter(
     (one) => one.kind === 'merge' && one.key === key && isConfirmed(one),
   );
@@ -76,7 +78,11 @@ function viewOf(round: MergeRound, simulation: Simulation, students: number): Me
   return { ...ballot, phase, versions, writes: decision.writes.length, confirmed, keep, loses };
 }
 
-function lostIn({ stakes }: MergeRound, simulation: Simulation, merges: readonly OperationRecord[]): Stake[] {
+function lostIn(
+  { stakes }: MergeRound,
+  simulation: Simulation,
+  merges: readonly OperationRecord[],
+): ShownStake[] {
   const fates = fatesOf(simulation);
   const lost = simulation.world.operations.filter(({ id }) => {
     const { fate, cause } = fates.get(id) ?? {};
@@ -85,5 +91,16 @@ function lostIn({ stakes }: MergeRound, simulation: Simulation, merges: readonly
       (stakes.some((stake) => stake.id === id) || merges.some((merge) => merge.id === cause))
     );
   });
-  return lost.map(stakeOf);
+  return withRequests(lost.map(stakeOf), simulation);
+}
+
+function withRequests(stakes: readonly Stake[], { world }: Simulation): ShownStake[] {
+  const ids = new Set(stakes.map(({ id }) => id));
+  const writes = new Map(world.operations.filter(({ id }) => ids.has(id)).map((write) => [write.id, write]));
+  return stakes.map((stake) => {
+    const write = writes.get(stake.id ?? '');
+    if (write === undefined) return stake;
+    const { kind, key, value, to } = write;
+    return { ...stake, request: { kind, key, value, to } };
+  });
 }

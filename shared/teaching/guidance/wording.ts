@@ -1,4 +1,4 @@
-import { ENGLISH, withLanguage } from '../../text/catalogue.ts';
+import { displayName, ENGLISH, withLanguage } from '../../text/catalogue.ts';
 import { formatList } from '../../text/lists.ts';
 import type { Phrase, QuestionPhrases } from '../questions/phrase.ts';
 import type { Question } from '../questions/question.ts';
@@ -56,6 +56,7 @@ function sentenceOf({ key, values, list = [], alternatives = [] }: Phrase): stri
   const [first = '', ...others] = alternatives;
   return t.lookUp(key, {
     ...values,
+    key: displayName(String(values?.['key'] ?? '')),
     list: formatList(list.map((item) => (typeof item === 'string' ? item : (sentenceOf(item) ?? '')))),
     alternatives: others.reduce((one, another) => t('either', { one, another }), first),
   });

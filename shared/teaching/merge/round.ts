@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Items, Name, Value } from '../../sim/operation.ts';
+import { Items, Name, Value, type OperationRequest } from '../../sim/operation.ts';
 
 const Version = v.union([Value, v.pipe(v.array(Value), v.readonly())]);
 
@@ -15,6 +15,11 @@ const Stake = v.strictObject({
   isReplaced: v.optional(v.literal(true)),
 });
 export type Stake = v.InferOutput<typeof Stake>;
+
+/** A stake as screens get it. `label` is stored text, so a page words `request` in its own language instead. */
+export type ShownStake = Stake & {
+  readonly request?: Pick<OperationRequest, 'kind' | 'key' | 'value' | 'to'>;
+};
 
 /** A class's merge of one key, as it is stored. */
 export const MergeRound = v.strictObject({

@@ -1,7 +1,7 @@
 import { canonical } from '../../base/json.ts';
 import type { Value } from '../../sim/operation.ts';
 import { areSets, candidatesOf } from './request.ts';
-import type { MergeRound, Stake } from './round.ts';
+import type { MergeRound, ShownStake, Stake } from './round.ts';
 import { keysOf } from '../../base/table.ts';
 
 /** Each concurrent write adds a version to every replica, so only the most common proposals are written. */
@@ -11,7 +11,7 @@ export const OWN_WRITES_MAX = 6;
 export type MergeOption = {
   readonly by: 'class' | 'latest' | 'union';
   readonly keep: readonly Value[];
-  readonly loses: readonly Stake[];
+  readonly loses: readonly ShownStake[];
 };
 
 /** How many students would keep a candidate. */

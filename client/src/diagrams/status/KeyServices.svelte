@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Table } from '#shared/base/table.ts';
   import type { KeyService } from '#shared/systems/system.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
   import { t } from './messages.ts';
   import { servedKeys } from './key-service.ts';
 
@@ -36,7 +37,7 @@
           <circle r="8" /><path d={SIGNS[service]} />
         </svg>
         <b>{t(`keyServices.${service}`)}</b>
-        {naming(all)}
+        {naming(all.map(displayName))}
       </li>
     {/each}
   </ul>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { MergeView } from '#shared/wire/merge.ts';
-  import { valuesText } from '#shared/describe/values.ts';
+  import { rawValueText, valuesText, valueText } from '#shared/describe/values.ts';
   import { shorten } from '#shared/scene/values.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
   import Fitted from '../frame/Fitted.svelte';
   import Frame from '../frame/Frame.svelte';
   import type { JoinDetails } from '../frame/join-details.ts';
@@ -9,7 +10,7 @@
   import Versions from './Versions.svelte';
   import { t } from './messages.ts';
   import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
-  import { mergeResultText } from './merge-text.ts';
+  import { mergeResultText, stakeLabel } from './merge-text.ts';
 
   /** A merge on the wall: the versions during the vote and the cost after it, or what the system has discarded without asking. */
   type Props = { readonly merge: MergeView; readonly join: JoinDetails; readonly isPage?: boolean };
@@ -17,7 +18,7 @@
 
   const LOSSES_MAX = 3;
   const headline = $derived.by(() => {
-    if (merge.phase === 'open') return t('question', { key: merge.key });
+    if (merge.phase === 'open') return t('question', { key: displayName(merge.key) });
     return merge.phase === 'written' ? mergeResultText(merge) : t('discarded.headline');
   });
 </script>
@@ -43,14 +44,17 @@
         <div class="fates">
           <section>
             <h2>{t('discarded.kept')}</h2>
-            <p>{@render swatch(valuesText(merge.kept))}<bdi>{valuesText(merge.kept)}</bdi></p>
+            <p>
+              {@render swatch(merge.kept.map(rawValueText).join(' | '))}<bdi>{valuesText(merge.kept)}</bdi>
+            </p>
           </section>
           <section class={{ lost: !areReplaced }}>
             <h2>{areReplaced ? t('discarded.replaced') : t('discarded.lost')}</h2>
-            {#each merge.loses.slice(0, LOSSES_MAX) as { item, node, label, isRemoval }, i (i)}
+            {#each merge.loses.slice(0, LOSSES_MAX) as loss, i (i)}
+              {@const { item, node, isRemoval } = loss}
               <p>
                 {@render swatch(String(item))}<bdi
-                  >{shorten(isRemoval || item === null ? label : String(item))}</bdi
+                  >{shorten(isRemoval || item === null ? stakeLabel(loss) : valueText(item))}</bdi
                 >
                 {t('discarded.told', { node })}
               </p>

@@ -1,7 +1,8 @@
+import { requestLabel } from '#shared/describe/requests/request-label.ts';
 import { valueText } from '#shared/describe/values.ts';
 import { shorten } from '#shared/scene/values.ts';
 import type { Value } from '#shared/sim/operation.ts';
-import type { Stake } from '#shared/teaching/merge/round.ts';
+import type { ShownStake } from '#shared/teaching/merge/round.ts';
 import type { MergeView } from '#shared/wire/merge.ts';
 import { listAtMost, listWithRest } from '../../text/narrative/list-with-rest.ts';
 import { t } from './messages.ts';
@@ -9,10 +10,14 @@ import { t } from './messages.ts';
 const NAMED_LOSSES_MAX = 2;
 const NAMED_ITEMS_MAX = 6;
 
+export function stakeLabel({ label, request }: ShownStake): string {
+  return request === undefined ? label : requestLabel(request);
+}
+
 /** The confirmed writes that a merge loses. */
-export function lossesLabel(losses: readonly Stake[]): string {
+export function lossesLabel(losses: readonly ShownStake[]): string {
   if (losses.length === 0) return t('noLosses');
-  const labels = new Set(losses.map(({ label }) => `“${shorten(label)}”`));
+  const labels = new Set(losses.map((loss) => `“${shorten(stakeLabel(loss))}”`));
   return listWithRest([...labels].slice(0, NAMED_LOSSES_MAX), losses.length);
 }
 

@@ -9,6 +9,7 @@ import { shopKeyText, shopRequestText, shopValueText } from '../../diagrams/jour
 import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
 import { formatList } from '#shared/text/lists.ts';
+import { displayName } from '#shared/text/catalogue.ts';
 import { operationText, optionText } from '../../text/operations.ts';
 import { isVote } from '../../text/reasons/rule-text.ts';
 import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reason.ts';
@@ -55,7 +56,7 @@ function networkNews({ step, before = step }: Context): string {
 /** What the journey is about, such as a cell. */
 export function keyTextOf({ requests: { own } }: Journey): string {
   const name = shopKeyText(own) ?? keyName(own.key);
-  return name === own.key ? name : capitalize(name);
+  return name === own.key ? displayName(name) : capitalize(name);
 }
 
 function textOf(event: StepEvent, context: Context): StepText {
@@ -284,7 +285,7 @@ function requestText(
       node,
       isSame: isSecond(of),
       value: valueText(request.value),
-      key: keyName(request.key),
+      key: displayName(keyName(request.key)),
       request: operationText(request),
     });
   const answer = isAnswered ? answerOf(request) : 'waiting';

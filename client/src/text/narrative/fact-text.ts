@@ -8,6 +8,7 @@ import {
 import type { Phase } from '#shared/analysis/narrative/model.ts';
 import type { FaultSummary } from '#shared/analysis/narrative/verdict.ts';
 import { quotedRequest, quotedValue } from '#shared/describe/quotes.ts';
+import { displayName } from '#shared/text/catalogue.ts';
 import { t } from './messages.ts';
 import { sidesLabel } from './sides-label.ts';
 import { listAtMost, listWithRest } from './list-with-rest.ts';
@@ -50,12 +51,12 @@ export function factText(fact: Fact): string {
     case 'promised-twice':
       return t('splitBrain', { explanation: splitBrainText(fact) });
     case 'keys-differ':
-      return t('keysDiffer', { keys: someOf(fact.keys) });
+      return t('keysDiffer', { keys: someOf(fact.keys.map(displayName)) });
     case 'cells-differ':
       return t('cellsDiffer', fact);
     case 'rival-buyers':
       return t(fact.isHealing ? 'rivalBuyersHealing' : 'rivalBuyers', {
-        seats: someOf(fact.seats),
+        seats: someOf(fact.seats.map(displayName)),
         count: fact.seats.length,
       });
     case 'conflict':
@@ -85,8 +86,13 @@ export function factText(fact: Fact): string {
 export function splitBrainText(fact: SplitBrainFact): string {
   if (fact.kind === 'promised-twice') return t('promisedTwice', fact);
   if (fact.kind === 'sold-twice')
-    return t('soldTwice', { seats: someOf(fact.seats), count: fact.seats.length, sides: fact.sides });
-  const { key, writers } = fact;
+    return t('soldTwice', {
+      seats: someOf(fact.seats.map(displayName)),
+      count: fact.seats.length,
+      sides: fact.sides,
+    });
+  const { writers } = fact;
+  const key = displayName(fact.key);
   const [first, second, third] = writers;
   if (first === undefined || second === undefined || writers.length > NAMED_MAX)
     return t('manyWriters', { key, count: writers.length });
@@ -117,7 +123,9 @@ function refusedText({ tallies }: FactOf<'refused'>): string {
   return t('tallies', { clauses: clauses.join('; ') });
 }
 
-function conflictText({ key, versions }: FactOf<'conflict'>): string {
+function conflictText(fact: FactOf<'conflict'>): string {
+  const { versions } = fact;
+  const key = displayName(fact.key);
   if (versions.length > 2) return t('manyVersions', { key, count: versions.length });
   const [first, second] = versions.map(quotedValue);
   return first === undefined || second === undefined
@@ -132,8 +140,10 @@ function lateWriteText({ late, replaced }: FactOf<'late-write'>): string {
     : t('lateWrite', { ...values, late: writeLabel(late) });
 }
 
-function mergedText({ key, losses }: FactOf<'merged'>): string {
-  if (key === null) return t('cellsMerged', losses);
+function mergedText(fact: FactOf<'merged'>): string {
+  const { losses } = fact;
+  if (fact.key === null) return t('cellsMerged', losses);
+  const key = displayName(fact.key);
   return losses.count === 0 ? t('merged', { key }) : t('mergedWithLosses', { key, ...lossValues(losses) });
 }
 

@@ -1,4 +1,5 @@
 import type { CommandMove, NextMove, TargetSides } from '#shared/teaching/guidance/next-move.ts';
+import { displayName } from '#shared/text/catalogue.ts';
 import { sidesLabel } from '../../../text/narrative/sides-label.ts';
 import { t } from './messages.ts';
 
@@ -25,7 +26,8 @@ export function moveHint(move: NextMove): string {
 /** The label of the button that makes a move. */
 export function moveLabel(move: CommandMove): string {
   if (move.kind === 'restore') return t('move.restore');
-  return move.kind === 'read' ? t('move.read', move) : t(`move.${move.kind}`, targetValues(move.sides));
+  if (move.kind === 'read') return t('move.read', { key: displayName(move.key) });
+  return t(`move.${move.kind}`, targetValues(move.sides));
 }
 
 function targetValues(sides: TargetSides): { isBoth: boolean; sides: string } {

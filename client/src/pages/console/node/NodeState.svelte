@@ -1,5 +1,7 @@
 <script lang="ts">
   import { valueText } from '#shared/describe/values.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
+  import { translateNote } from '../../../text/node-notes.ts';
   import { seconds } from '../../../text/faults.ts';
   import { t } from './messages.ts';
   import type { Inspection } from './inspect.ts';
@@ -20,8 +22,7 @@
   const rows = $derived<readonly Row[]>([
     ...(found.term === null ? [] : [[t('term'), String(found.term)] as const]),
     ...(found.term === null ? [] : [[t('knownLeader'), found.leader ?? t('nobody')] as const]),
-    // A system reports its own facts in English.
-    ...found.facts.map((fact): Row => [...fact, 'en']),
+    ...found.facts.map((fact): Row => translateNote(fact) ?? [...fact, 'en']),
     [
       t('clock'),
       found.clockOffset === 0
@@ -49,7 +50,7 @@
       <tbody>
         {#each found.data as { key, values, version } (key)}
           <tr class:siblings={values.length > 1}>
-            <th scope="row">{key}</th>
+            <th scope="row">{displayName(key)}</th>
             <td>
               {#if values.length > 1}<span class="count text-info text-strong"
                   >{t('siblings', { count: values.length })}</span

@@ -3,6 +3,7 @@
   import { isAboutNode, type NodeId } from '#shared/sim/operation.ts';
   import { systemFor } from '#shared/systems/system.ts';
   import { keysOfWorkload, kindsOf, offerOf } from '#shared/workloads/workload.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
   import { t } from './messages.ts';
   import type { ClusterConsole, OperateForm } from '../state/cluster-console.svelte.ts';
   import { has, offersOn, optionsFor, requestFrom } from '../../../features/request-form/request-draft.ts';
@@ -67,7 +68,7 @@
       />
     {:else}
       <select value={chosen} onchange={(event) => onchange(event.currentTarget.value)}>
-        {#each keys as each (each)}<option value={each}>{each}</option>{/each}
+        {#each keys as each (each)}<option value={each}>{displayName(each)}</option>{/each}
       </select>
     {/if}
   </label>

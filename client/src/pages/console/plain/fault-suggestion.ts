@@ -1,6 +1,7 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { isolationOf, tellingFaultOf } from '#shared/teaching/guidance/telling-fault.ts';
+import { displayName } from '#shared/text/catalogue.ts';
 import { MOVE_CONTROL } from '../guidance/next-step.ts';
 import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -29,7 +30,7 @@ function offer({ classroom, commands }: ClusterConsole, simulation: Simulation):
   if (isolation === null) return null;
   const { node, key, command } = isolation;
   return {
-    note: t(`fault.${shows}`, { node, key, seconds }),
+    note: t(`fault.${shows}`, { node, key: displayName(key), seconds }),
     move: {
       label: t('fault.isolate', { node }),
       press: () => commands.isPending(MOVE_CONTROL) || commands.send(MOVE_CONTROL, command),

@@ -2,6 +2,7 @@
   import type { System } from '#shared/systems/system.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import { explain, type Tapped } from '../../../text/glossary.ts';
+  import { translatedExplanation } from './translated-explanation.ts';
 
   /** The word that was tapped, in one plain sentence. */
   type Props = { readonly tapped: Tapped | null; readonly system: System; readonly onclose: () => void };
@@ -10,7 +11,8 @@
 
 {#if tapped !== null}
   {@const { text, lang } = explain(tapped.kind, tapped.of, system, tapped.outcomeClass)}
+  {@const translated = lang === undefined ? text : translatedExplanation(text)}
   <Dialog open title={tapped.text} {onclose}>
-    <p {lang}>{text}</p>
+    <p lang={translated === null ? lang : undefined}>{translated ?? text}</p>
   </Dialog>
 {/if}

@@ -10,6 +10,7 @@
   import Field from '../../../ui/Field.svelte';
   import type { KeyValues } from '../node/copy/key-values.ts';
   import { areSets, candidatesOf, mergeRequest } from '#shared/teaching/merge/request.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
 
   /** Concurrent values become one: choose a value, keep all of them, or write another. */
   type Props = { open: boolean; readonly seat: LocalNode; readonly keyValues: KeyValues };
@@ -59,7 +60,7 @@
   );
 </script>
 
-<Dialog bind:open title={t('merging.title', { key: keyValues.key })}>
+<Dialog bind:open title={t('merging.title', { key: displayName(keyValues.key) })}>
   <form class="v-stack gap-3" onsubmit={submit}>
     <p class="text-s text-soft">{t('merging.text')}</p>
     {#if isSet}

@@ -5,6 +5,7 @@
   import { valueText } from '#shared/describe/values.ts';
   import type { StoredValue, Value } from '#shared/sim/operation.ts';
   import { areSets, candidatesOf } from '#shared/teaching/merge/request.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
   import Button from '../../../ui/Button.svelte';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import type { OpenMerge } from './merging.svelte.ts';
@@ -78,7 +79,7 @@
 </script>
 
 <form onsubmit={propose}>
-  <h2>{t('title', { key: merge.key, versions: versions.length })}</h2>
+  <h2>{t('title', { key: displayName(merge.key), versions: versions.length })}</h2>
   {#if isReading}
     <p role="status">{t('reading')}</p>
   {:else}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { displayName } from '#shared/text/catalogue.ts';
   import { t } from '../messages.ts';
   /** Which key: one of the class's, or one of one's own. Reads as `key = value`. */
   type Props = { readonly keys: readonly string[]; key: string };
@@ -36,7 +37,7 @@
     />
   {:else}
     <select aria-label={t('key')} bind:value={choice} onchange={choose}>
-      {#each keys as one (one)}<option value={one}>{one}</option>{/each}
+      {#each keys as one (one)}<option value={one}>{displayName(one)}</option>{/each}
       <option value={OTHER}>{t('otherKey')}</option>
     </select>
   {/if}

@@ -5,6 +5,7 @@
   import { systemFor, type System } from '#shared/systems/system.ts';
   import { refuseRequest } from '#shared/workloads/request.ts';
   import { isTakenByNodes, keysOfWorkload, type Workload } from '#shared/workloads/workload.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
   import { t as common } from '../../../text/messages.ts';
   import {
     has,
@@ -86,7 +87,7 @@
     if (workload.freeKeys) return '';
     if (transfers) return has(kind, 'to') ? value.trim() : key;
     if (!has(kind, 'value') || valued === undefined) return '';
-    return isTakenByNodes(workload) ? ownValueText(node, name) : value.trim();
+    return isTakenByNodes(workload) ? ownValueText(node, name) : displayName(value.trim());
   }
 </script>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { displayName } from '#shared/text/catalogue.ts';
   import { t } from '../messages.ts';
 
   /** A value by one tap, or typed: the quick ones are radio buttons that scroll sideways on a phone. */
@@ -25,7 +26,7 @@
     {#each values as quick (quick)}
       <label class="chip">
         <input type="radio" name={id} value={quick} bind:group={value} />
-        <span class="centered text-strong">{quick}</span>
+        <span class="centered text-strong">{displayName(quick)}</span>
       </label>
     {/each}
     <input

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { valueText } from '#shared/describe/values.ts';
   import { widthOf } from '#shared/text/width.ts';
+  import { displayName } from '#shared/text/catalogue.ts';
   import { fillOf } from '../../../../features/merge/fill.ts';
   import type { KeyValues } from './key-values.ts';
   import { t } from './messages.ts';
@@ -35,7 +36,7 @@
 
 <section class="h-wrap" aria-label={t('copy')}>
   {#each copies.slice(0, shownMax) as copy (copy.key)}
-    {@const { key, label = key, values, fromRead } = copy}
+    {@const { key, label = displayName(key), values, fromRead } = copy}
     <div class={['key', { wide: details !== undefined && values.length > 1 }]}>
       <h2 class="text-s text-soft">
         {t('copyOf', { key: label, versions: values.length, isFromRead: fromRead })}

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import Term from '../../glossary/Term.svelte';
+  import { withTranslation } from '../../../../net/with-translation.ts';
+  import { t as common } from '../../../../text/messages.ts';
   import type { OwnNodeView } from '../own-node-view.ts';
   import Peers from '../panel/Peers.svelte';
   import { t } from './messages.ts';
@@ -8,6 +9,7 @@
   const { nodeView }: { readonly nodeView: OwnNodeView } = $props();
 
   const { view, work } = $derived(nodeView);
+  const internalState = withTranslation('notes', () => import('./InternalState.svelte'));
 </script>
 
 {#if nodeView.up}
@@ -18,24 +20,10 @@
       </p>{/if}
   </section>
   {#if view.facts.length > 0 || view.term !== null}
-    <section class="card v-stack text-s" aria-label={t('facts')}>
-      <h2 class="eyebrow">{t('facts')}</h2>
-      <ul class="h-wrap text-soft">
-        {#if view.term !== null}<li>
-            <Term text={t('term')} of="term" /> <b class="tabular">{view.term}</b>
-          </li>{/if}
-        {#each view.facts as [label, text] (label)}
-          <li lang="en"><Term text={label} /> <b class="tabular">{text}</b></li>
-        {/each}
-      </ul>
-    </section>
+    {#await internalState then { default: InternalState }}
+      <InternalState {view} />
+    {:catch}
+      <p role="alert">{common('loadFailed')}</p>
+    {/await}
   {/if}
 {/if}
-
-<style>
-  li {
-    min-width: 0;
-    margin-right: var(--space-2);
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -1,0 +1,16 @@
+import { currentLanguage, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
+import { LazyTable } from '../../../net/lazy-table.svelte.ts';
+import { withTranslation } from '../../../net/with-translation.ts';
+
+/** Systems explain their errors in English, so only other languages fetch the catalogue. */
+const FETCHED = new LazyTable({
+  errors: () => withTranslation('errors', () => import('../../../text/error-explanations.ts')),
+});
+
+/** Null if the explanation stays in English. */
+export function translatedExplanation(english: string): string | null {
+  if (currentLanguage() === SOURCE_LANGUAGE) return null;
+  const errors = FETCHED.get('errors');
+  if (errors === null) return '…';
+  return errors === 'failed' ? null : errors.translateExplanation(english);
+}

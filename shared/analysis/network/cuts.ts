@@ -30,15 +30,21 @@ export function isPartitioned({ wholeSince }: Pick<World, 'wholeSince'>): boolea
   return wholeSince === null;
 }
 
-/** Wraps a function of a world's faults and groups, so that it runs again only when those change. */
-export function cachedByFaults<T>(compute: (world: World) => T): (world: World) => T {
-  const cache = new WeakMap<World, Pick<World, 'faults' | 'groups'> & { readonly value: T }>();
+/**
+ * Wraps a function of a world's faults and groups, so that it runs again only when those change. Worlds with the same
+ * `keyOf` share one result.
+ */
+export function cachedByFaults<T>(
+  compute: (world: World) => T,
+  keyOf: (world: World) => object = (world) => world,
+): (world: World) => T {
+  const cache = new WeakMap<object, Pick<World, 'faults' | 'groups'> & { readonly value: T }>();
   return (world) => {
     const { faults, groups } = world;
-    const known = cache.get(world);
+    const known = cache.get(keyOf(world));
     if (known !== undefined && equal(known.faults, faults) && equal(known.groups, groups)) return known.value;
     const value = compute(world);
-    cache.set(world, { faults: [...faults], groups, value });
+    cache.set(keyOf(world), { faults: [...faults], groups, value });
     return value;
   };
 }
@@ -55,7 +61,10 @@ export function isFlapping(world: World): boolean {
   return blockingCutsOf(world).some(({ flap }) => flap !== undefined);
 }
 
-export const cutLayoutOf = cachedByFaults((world) => layOutCuts(world));
+/** Each seek in a recording makes a new world, with the same list of nodes and mostly the same cuts. */
+const lastLayoutOfRun = cachedByFaults(layOutCuts, ({ nodes }) => nodes);
+
+export const cutLayoutOf = cachedByFaults(lastLayoutOfRun);
 
 /** This looks at every link once. What reads the result looks only at pairs of zones, of which there are few. */
 export function layOutCuts(network: Network): CutLayout {
@@ -64,16 +73,11 @@ export function layOutCuts(network: Network): CutLayout {
     return { zones: [nodes], zoneOf: new Map(nodes.map((node) => [node, 0])), blockage: () => 'none' };
   const flags = linkFlagsOf(network);
   const flagsAt = (from: number, to: number): number => flags[from * nodes.length + to] ?? 0;
-  const areAlike = (one: number, other: number): boolean =>
-    nodes.every(
-      (_, third) =>
-        flagsAt(one, third) === flagsAt(other, third) && flagsAt(third, one) === flagsAt(third, other),
-    );
   const firsts: number[] = [];
   const zones: NodeId[][] = [];
   const zoneOf = new Map<NodeId, number>();
   for (const [index, node] of nodes.entries()) {
-    let zone = firsts.findIndex((first) => areAlike(first, index));
+    let zone = firsts.findIndex((first) => haveSameLinks(flags, nodes.length, first, index));
     if (zone === -1) zone = firsts.push(index) - 1;
     (zones[zone] ??= []).push(node);
     zoneOf.set(node, zone);
@@ -106,6 +110,15 @@ function linkFlagsOf(network: Network): Uint8Array {
     for (const link of resolver.linksCutBy(fault)) flags[link] = (flags[link] ?? 0) | flag;
   }
   return flags;
+}
+
+/** A plain loop, because it runs a million times in a hall. */
+function haveSameLinks(flags: Uint8Array, size: number, one: number, other: number): boolean {
+  for (let third = 0; third < size; third++) {
+    if (flags[one * size + third] !== flags[other * size + third]) return false;
+    if (flags[third * size + one] !== flags[third * size + other]) return false;
+  }
+  return true;
 }
 
 function flagOf({ flap, traffic }: Cut, index: number): number {

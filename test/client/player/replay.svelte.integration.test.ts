@@ -5,6 +5,7 @@ import { sourceOf } from '#client/src/pages/replay/playback/stored-recordings.sv
 import { openFile, openText } from '#client/src/pages/replay/run/open.ts';
 import { problemText } from '#client/src/pages/replay/run/problem-text.ts';
 import { ReplayRun } from '#client/src/pages/replay/run/replay-run.svelte.ts';
+import { cutLayoutOf } from '#shared/analysis/network/cuts.ts';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { CHAIN_START, encodeLine, type Line } from '#shared/recording/codec.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
@@ -143,6 +144,35 @@ test('a hall seeks from its snapshots, and shows the same as a replay from the s
   }
   // The third seek goes on from the second.
   expect(resume).toHaveBeenCalledTimes(3);
+});
+
+test('a seek within a partition reuses its layout, and one out of it does not', () => {
+  const run = new ReplayRun(RECORDING);
+  function shownAt(at: number) {
+    run.show(at);
+    const { world } = run.view.simulation;
+    return { world, layout: cutLayoutOf(world) };
+  }
+  const [later, earlier, before] = [12_000, 11_000, 1000].map(shownAt);
+  expect(earlier.world).not.toBe(later.world);
+  expect(earlier.layout).toBe(later.layout);
+  expect([later, before].map(({ layout }) => layout.zones.length)).toEqual([2, 1]);
+});
+
+test('a slow frame allows more work in the background, unless a drag of the slider made it slow', () => {
+  const { run, playback } = playerOf(RECORDING);
+  let spentMs = 0;
+  vi.spyOn(run, 'workInBackground').mockImplementation((isOutOfTime) => {
+    while (!isOutOfTime()) spentMs++;
+  });
+  function workInFrameAt(realNow: number): number {
+    spentMs = 0;
+    playback.tick(realNow, () => spentMs);
+    return spentMs;
+  }
+  expect(workInFrameAt(220)).toBeGreaterThan(100);
+  playback.scrubTo(5000);
+  expect(workInFrameAt(420)).toBeLessThan(16);
 });
 
 test('a moment beyond either end is that end', () => {

@@ -146,6 +146,8 @@ export class Playback {
     const { place, heldMs } = this.track.placeAt(clamp(offset, 0, this.track.length));
     this.#goToPlace(place);
     this.#stepTimer.set(heldMs);
+    // A frame's work grows with the last one's length, and a seek must not make the next frame long too.
+    this.#lastTick = null;
   }
 
   /** Pauses at a time of the chapter's recording, even if that lies in another chapter. */

@@ -13,6 +13,7 @@ import { checkFile, rehearseLesson } from './rehearse.ts';
 import { scoreTranscript } from './score-transcript.ts';
 import { traceAhead, tracedJourneys, traceToEnd } from './trace-round.ts';
 import { finishControl, playControlAhead } from './trip-control.ts';
+import { readTripSteps } from './trip-steps.ts';
 
 /** Everything that a thread can be asked to do. Inputs and outputs are plain data, and are copied between threads. */
 export const TASKS = {
@@ -33,6 +34,7 @@ export const TASKS = {
   tracedJourneys,
   replayStrokes,
   harmedStrokes,
+  readTripSteps,
   playControlAhead,
   finishControl,
   reviewRun,

@@ -2,9 +2,9 @@ import { isSlowToReplay, replayRound, startOfRound, type RoundReplays } from '..
 import { isCut, type Control } from '#shared/analysis/control/controls.ts';
 import type { Step } from '#shared/analysis/control/script.ts';
 import type { Choice } from '#shared/boards/shop/design.ts';
-import { shopStepsOf, stepsOfChoice, type ByChoice } from '#shared/boards/shop/replay.ts';
+import { stepsOfChoice, type ByChoice } from '#shared/boards/shop/replay.ts';
 import { featureOfKey, type Trip } from '#shared/boards/shop/trip.ts';
-import { entriesOf } from '../../../../clusters/cluster-recording.ts';
+import { recordedRunOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { BoardDeps } from '../board.ts';
 import { RunningControl } from './running-control.ts';
@@ -99,7 +99,8 @@ export class TripReplays {
   }
 
   async #steps(): Promise<Step[]> {
-    return shopStepsOf(await entriesOf(this.#deps.store, this.#cluster, this.#deps.clock), this.#trip);
+    const { store, jobs } = this.#deps;
+    return jobs.run('readTripSteps', { run: await recordedRunOf(store, this.#cluster), trip: this.#trip });
   }
 
   async #replay(all: readonly Step[], which: 'chosen' | 'other', control: Control | null): Promise<ByChoice> {

@@ -1,4 +1,5 @@
 import { flushSync } from 'svelte';
+import { networkViewOf } from '#client/src/diagrams/status/network-view.ts';
 import type { Connection } from '#client/src/net/connection.ts';
 import { ConsoleClassroom } from '#client/src/pages/console/state/console-classroom.svelte.ts';
 import { ClusterConsole } from '#client/src/pages/console/state/cluster-console.svelte.ts';
@@ -38,6 +39,7 @@ export class LocalConsole {
     const { live } = this.state;
     live.entries = [...this.run.entries];
     live.now = this.run.simulation.now;
+    live.networkView = networkViewOf(this.run.simulation);
     live.situation = assess(this.run.simulation);
     flushSync();
   }

@@ -51,6 +51,25 @@ describe('faults', () => {
     expect(clusterConsole.commands).toEqual([{ kind: 'isolate', node: 'n2' }]);
   });
 
+  test('the leader to isolate is the running one with the highest term', () => {
+    const clusterConsole = new LocalConsole();
+    const { run } = clusterConsole;
+    const { world } = run.simulation;
+    const former = world.leader;
+    render(FaultPanel, { clusterConsole: clusterConsole.state, kind: 'cut' });
+    run.give({ kind: 'isolate', node: former });
+    run.give({ kind: 'pause', node: former });
+    clusterConsole.show();
+    expect(screen.queryByRole('button', { name: `Isolate the leader (${former})` })).toBeNull();
+
+    run.advance(5000);
+    run.give({ kind: 'resume', node: former });
+    clusterConsole.show();
+    expect(clusterConsole.state.live.situation.leaders).toHaveLength(2);
+    expect(world.leader).not.toBe(former);
+    expect(button(/^Isolate the leader/).textContent).toContain(`(${world.leader})`);
+  });
+
   test('the qualities of a link need a number, and say which', async () => {
     const clusterConsole = new LocalConsole();
     render(FaultPanel, { clusterConsole: clusterConsole.state, kind: 'quality' });

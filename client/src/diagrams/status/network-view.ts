@@ -60,6 +60,12 @@ export function networkViewOf(
   return { groups, nodes, key };
 }
 
+/** The same node as `World.leader`, without reading every replica again. */
+export function leaderAmong(nodes: readonly NodeView[]): NodeId | null {
+  const leaders = nodes.filter(({ state, role }) => state === 'up' && role === 'leader');
+  return leaders.sort((a, b) => (b.term ?? 0) - (a.term ?? 0))[0]?.id ?? null;
+}
+
 function drawNode(
   { world, class: lesson }: Run,
   reader: NodeReader,

@@ -90,10 +90,13 @@ function isSame(a: RosterRow, b: RosterRow): boolean {
   return (Object.keys(b) as (keyof RosterRow)[]).every((field) => a[field] === b[field]);
 }
 
-export function countHere(rows: readonly RosterRow[]): { here: number; away: number; seats: number } {
-  const here = rows.filter((row) => row.presence === 'here').length;
-  const away = rows.filter((row) => row.presence === 'away').length;
+export function countHere(
+  simulation: Simulation | null,
+  people: readonly Person[],
+): { here: number; away: number; seats: number } {
+  if (simulation === null) return { here: 0, away: 0, seats: 0 };
+  const here = people.filter(({ presence }) => presence === 'here').length;
+  const away = people.filter(({ presence }) => presence === 'away').length;
   // With hubs, the empty nodes are a reserve for latecomers, and nobody is missing from them.
-  const hasHubs = rows.some(({ hub }) => hub !== null);
-  return { here, away, seats: hasHubs ? here + away : rows.length };
+  return { here, away, seats: hubsIn(simulation) === null ? simulation.header.nodes.length : here + away };
 }

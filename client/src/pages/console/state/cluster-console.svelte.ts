@@ -2,7 +2,8 @@ import type { ClusterCommand } from '#shared/sim/command.ts';
 import type { System } from '#shared/systems/system.ts';
 import type { Workload } from '#shared/workloads/workload.ts';
 import type { NodeId, OperationRecord, Options } from '#shared/sim/operation.ts';
-import type { NetworkView } from '../../../diagrams/status/network-view.ts';
+import type { Person } from '#shared/wire/watch.ts';
+import { leaderAmong, type NetworkView } from '../../../diagrams/status/network-view.ts';
 import { LiveJudge } from '../../../features/analysis/live-judge.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { LivePast } from '../../../diagrams/spacetime/live-past.ts';
@@ -99,7 +100,7 @@ export class ClusterConsole {
       ? []
       : this.#sideTallies.read(simulation, situation.sides);
   });
-  readonly #readNames = stableResult(() => namesOf(this.roster));
+  readonly #readNames = stableResult(() => namesOf(this.live.people));
   readonly #readClass = stableResult(() => this.live.simulation?.class ?? null);
 
   #lastNetworkView: NetworkView | null = null;
@@ -120,12 +121,9 @@ export class ClusterConsole {
       return this.#roster.read(this.live.simulation, this.#rosterSnapshot, this.history, this.leader);
     }),
   );
-  readonly attendance = $derived(countHere(this.roster));
-  /** Finding it reads every replica, so it is as fresh as the situation. */
-  readonly leader: NodeId | null = $derived.by(() => {
-    void this.live.situation;
-    return this.live.simulation?.world.leader ?? null;
-  });
+  /** Not counted from the roster, which changes with every request and is read only while a drawer shows it. */
+  readonly attendance = $derived.by(() => countHere(this.live.simulation, this.live.people));
+  readonly leader: NodeId | null = $derived.by(() => leaderAmong(this.live.networkView?.nodes ?? []));
   readonly system: System | null = $derived.by(() => this.live.simulation?.plan.system ?? null);
   readonly workload: Workload | null = $derived.by(() => this.live.simulation?.plan.workload ?? null);
   readonly nodes: readonly NodeId[] = $derived.by(() => this.live.simulation?.header.nodes ?? []);
@@ -238,8 +236,8 @@ export class ClusterConsole {
   }
 }
 
-function namesOf(roster: readonly RosterRow[]): Record<NodeId, string> {
+function namesOf(people: readonly Person[]): Record<NodeId, string> {
   const names: Record<NodeId, string> = {};
-  for (const { node, name } of roster) if (name !== null) names[node] = name;
+  for (const { node, name } of people) if (name !== null) names[node] = name;
   return names;
 }

@@ -117,12 +117,13 @@ function hintOf(subject: SceneContext, { hints = [] }: ReplicaView, key: string)
   const own = hints.filter((hint) => hint.key === key);
   const last = own.at(-1);
   const [value] = last === undefined ? [] : shownValues(subject, key, last.values);
+  if (value === undefined) return undefined;
   const owners = [...new Set(own.map(({ owner }) => subject.label(owner)))];
   const text = t('keptFor', {
     owners: owners.length > OWNERS_MAX ? t('nodes', { count: owners.length }) : formatList(owners, 'commas'),
   });
   const tag: Note = { text, tone: 'warning', badge: { icon: 'hint', text } };
-  return value && { ...value, tag };
+  return { ...value, tag };
 }
 
 function changeOf(

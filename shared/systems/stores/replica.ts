@@ -175,9 +175,11 @@ function mergeViews(names: readonly string[], viewIn: (name: string) => ReplicaV
   return Object.defineProperty(merged, 'data', LAZY_DATA) as ReplicaView;
 }
 
-/** Several times faster than `flatMap`, and screens merge every node's views for each picture. */
+/** Several times faster than `flatMap` and `Array.concat`, and screens merge every node's views for each picture. */
 function concat<T>(lists: readonly (readonly T[])[]): T[] {
-  return ([] as T[]).concat(...lists);
+  const all: T[] = [];
+  for (const list of lists) for (const item of list) all.push(item);
+  return all;
 }
 
 type Data = ReplicaView['data'];

@@ -19,6 +19,7 @@ export const t = defineMessages({
   'label.not confirmed': 'not confirmed',
   'node.hints for': 'hints for {node}',
   'node.kept for': 'kept for {node}',
+  'node.outbox for': 'outbox for {node}',
   'node.not confirmed by': 'not confirmed by {node}',
   manyUnconfirmed: 'not confirmed by up to {count} nodes',
   silent: '{node}, which does not answer',

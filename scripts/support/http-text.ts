@@ -19,7 +19,7 @@ const INTRODUCTION = `# HTTP API
 
 The HTTP API opens classrooms and returns results and recordings. A live class runs over [the socket protocol](wire.md).
 
-Requests and replies are JSON unless noted. Send bodies as \`application/json\` in UTF-8, up to 64 KiB, or 256 KiB with a lesson file. \`:code\` is a room code such as \`K7M-2QD\`; case and the hyphen do not matter.
+Requests and replies are JSON unless noted. Send bodies as \`application/json\` in UTF-8, up to 64 KiB, or 256 KiB on the two routes that take a lesson file. \`:code\` is a room code such as \`K7M-2QD\`; case and the hyphen do not matter.
 
 ## Authorisation
 

@@ -48,5 +48,5 @@ test('a phone in free play translates keys, values, its node’s notes and what 
   await phone.locator('samp button').last().click();
   const explanation = phone.getByRole('dialog').getByRole('paragraph');
   await explanation.getByText(/\p{Script=Han}/u).waitFor();
-  expect(await explanation.getAttribute('lang')).toBeNull();
+  await expect.poll(() => explanation.getAttribute('lang')).toBeNull();
 });

@@ -17,6 +17,8 @@ const VOTING_NODES_MAX = 100;
 const TIMEOUT_MS = 11_000;
 /** Longer than etcd takes to notice a cut, and to elect a leader. */
 const ELECTION_MS = 5000;
+/** In the full sweep, the canvas has thirty states. */
+const CANVAS_TEST_MS = 360_000;
 
 async function openLobby(setup: SetupId, size: number): Promise<SweptClass> {
   const room = await SweptClass.open(stage, setup, setupForm(setupOf(setup), 0), size);
@@ -31,7 +33,7 @@ async function heal(room: SweptClass): Promise<void> {
 }
 
 describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every state', (size) => {
-  test('of the canvas', async () => {
+  test('of the canvas', { timeout: CANVAS_TEST_MS }, async () => {
     const room = await openLobby('quorum-loss', size);
     await room.start('quorum-loss', () => room.moveCanvas('clear'));
     await room.pass(3000);

@@ -26,6 +26,9 @@
     many: { margins: 1.9, digit: 0.75, type: 0.8 },
   };
 
+  /** A single word can have wider letters than the estimate's average, and must not break. */
+  const WIDE_WORD = 1.12;
+
   const isMany = $derived(counts.length > 2);
   /** In em. `wrapped`: the label in two lines. */
   const widths = $derived(
@@ -49,7 +52,7 @@
     style:--row-width={widths.reduce((sum, { number, wrapped }) => sum + number + wrapped, 0.5)}
     style:--one-line={widest(({ number, label }) => number + label)}
     style:--two-lines={widest(({ number, label }) => Math.max(number, label))}
-    style:--three-lines={widest(({ number, wrapped }) => Math.max(number, wrapped))}
+    style:--three-lines={widest(({ number, wrapped }) => Math.max(number, WIDE_WORD * wrapped))}
   >
     {#each counts as figure (figure.kind)}
       <p class={figure.isHarm ? 'text-fail' : ''} data-total={figure.kind}>

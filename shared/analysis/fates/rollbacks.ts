@@ -52,6 +52,7 @@ function isAtRisk({ plan, now }: Simulation, entry: Entry): boolean {
 /** Whether `winner` was applied by a primary that a partition had separated from the one that confirmed `write`. */
 function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): boolean {
   if (!areSeparated(write, winner) || !isConfirmedBeforeHeal(simulation, write)) return false;
+  if (hasWaitedForLink(simulation, write)) return false;
   if (isConfirmedBeforeHeal(simulation, winner)) return true;
   // The winner waited for the heal, so it depends on which side led by then.
   const { leaders, wholeSince } = simulation.world;
@@ -65,6 +66,19 @@ function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): b
   return (
     leader.at >= appliedBy(write.operation) ||
     (tookOverWhileWaiting && sideDuring(simulation, write, deposed.node) === write.side?.first)
+  );
+}
+
+/** Whether a write was held up by a flapping link, and so may have been confirmed by the other side's primary. */
+function hasWaitedForLink({ world, writeSnapshots = [] }: Simulation, { operation, side }: Entry): boolean {
+  const waitsForReplicas = operation.options?.['wait'] !== undefined || Number(operation.options?.['w']) > 1;
+  if (waitsForReplicas || appliedBy(operation) - operation.invoked <= PROMPT_MS) return false;
+  // Only flapping moves a node to another side within one partition.
+  return writeSnapshots.some(
+    (other) =>
+      other.side?.partition === side?.partition &&
+      other.side?.first !== side?.first &&
+      world.operations[other.position]?.node === operation.node,
   );
 }
 

@@ -17,8 +17,10 @@
   <ol aria-label={t('steps')}>
     {#each labels as label, index (index)}
       <li class={['truncate', { past: index <= step }]} aria-current={index === step ? 'step' : undefined}>
-        {#if onstep === undefined}{label}{:else}
-          <button type="button" class="truncate" onclick={() => onstep(index)}>{label}</button>
+        {#if onstep === undefined}<span>{label}</span>{:else}
+          <button type="button" class="truncate" aria-label={label} onclick={() => onstep(index)}
+            ><span>{label}</span></button
+          >
         {/if}
       </li>
     {/each}
@@ -31,10 +33,11 @@
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: 0.7em;
     height: 100%;
+    container-type: inline-size;
   }
   ol {
     display: grid;
-    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-columns: minmax(max-content, 1fr);
     grid-auto-flow: column;
     gap: 0.35em;
     margin: 0;
@@ -67,6 +70,21 @@
   [aria-current] {
     color: var(--accent);
     font-weight: 780;
+  }
+  /* Only the present step's label fits. */
+  @container (width < 34em) {
+    ol {
+      display: flex;
+    }
+    li {
+      flex: 1;
+    }
+    [aria-current] {
+      flex: 1 0 auto;
+    }
+    li:not([aria-current]) span {
+      display: none;
+    }
   }
   @media (forced-colors: active) {
     li:not(.past) {

@@ -48,14 +48,14 @@ test.each([
   [
     'transfer-half-lost',
     12_000,
-    /“alice” took effect, and lasts\. The credit to “bob” took effect, and is lost/,
+    /“alice” took effect, and every copy’s .*\. The credit to “bob” took effect, and is lost/,
   ],
   ['couchdb-remove', 12_000, /kept side by side/],
   ['redis-restart', 12_000, /n2 is back\. A node has restarted without its data.*\n.*confirmed, and is lost/],
   [
     'cassandra-hint',
     12_000,
-    /n2 keeps a hint.*\n.*Hints are delivered to n4 and n6\. That happens 3 s after/,
+    /n2 keeps a hint.*\n.*Hints are delivered to n6 and n4\. That happens 3 s after/,
   ],
   ['riak-late-handoff', 90_000, /Replicas compare their data.*Its hints are handed over within 50 s/],
   ['riak-double-count', 80_000, /It gets 10\..*\n.*counts a change twice/],
@@ -82,30 +82,56 @@ test('a failed transfer is more telling than a correct read of a balance', () =>
 test.each([
   ['dynamo', 91, 'n3-6', /It gets red\..* n3 is no replica, but stands in for one/],
   ['primary-replica', 90, 'n5-4', /It is told no\..*“insufficient funds: alice has 15”/],
-  ['riak', 91, 'n1-15', /“alice” took effect, but the copies do not show whether it lasts/],
-  ['vector-clock', 120, 'n3-6', /took effect\. The conflicting writes are kept side by side\.$/],
+  ['riak', 91, 'n1-15', /“alice” took effect\. Whether it lasts could not be traced/],
+  ['vector-clock', 120, 'n3-6', /took effect\. The conflicting writes are kept side by side\. Later, newer/],
   ['voldemort', 121, 'n5-3', /but only 2 succeeded”\n/],
   ['etcd', 90, 'n5-7', /took effect\. Later, newer writes replace it/],
-  ['quorum', 1031, 'n1-7', /is kept\. The debit .* lasts\. The credit to “bob” took effect, and lasts\.$/],
+  [
+    'quorum',
+    1031,
+    'n1-7',
+    /is kept\. The debit .* includes it .*\. The credit to “bob” .* includes it when the round ends\.$/,
+  ],
   [
     'box-office',
     2057,
     'n5-3',
-    /“carol” took effect, and is lost\. The credit to “bob” took effect, but the copies/,
+    /“carol” took effect, and is lost\. The credit to “bob” took effect\. Whether it lasts could/,
   ],
   ['couchdb', 2027, 'n6-2', /Neither its debit nor its credit is on any copy/],
   ['dynamo', 1009, 'n1-2', /counts as down if it has not answered lately.*\nn1 never got a value/],
   ['dynamo', 1010, 'n5-5', /tried n4, n1, and n3 in turn\. n4 needs 3[^]*More than one attempt was stored/],
-  ['dynamodb', 1013, 'n6-10', /has to wait\. It must go through the leader, n4\./],
+  [
+    'dynamodb',
+    1013,
+    'n6-10',
+    /has to wait\. It must read the key first\. It must go through the leader, n4\./,
+  ],
   ['voldemort', 1049, 'n7-4', /A cut ended 7 s ago[^]*has to wait\. It must read .* Only 1 answered/],
   ['quorum', 2030, 'n9-3', /has to wait\. It must read the key first/],
   ['cassandra', 2015, 'n1-2', /Only 3 answered\. It counts itself/],
-  ['hbase', 4025, 'n2-2', /gets its confirmation\. Only n3 serves the key’s region/],
+  [
+    'hbase',
+    4025,
+    'n2-2',
+    /gets its confirmation\. It waited in vain for n1, and then turned to n3\. Only n3 serves/,
+  ],
   ['dynamo', 4010, 'n1-2', /The key does not belong on n8, which only stood in/],
   ['mongodb', 1007, 'n5-4', /n8 and n9 have no vote/],
   ['mongodb', 1006, 'n4-15', /n7 is an arbiter/],
   ['mongodb', 2007, 'n1-3', /never confirmed\..* It is stored on 6 nodes all the same/],
-  ['couchdb', 2028, 'n4-2', /The picture shows the copies before that/],
+  ['outbox', 6054, 'n4-12', /The picture shows the copies before that[^]*until an older write arrived late/],
+  ['dynamo', 6010, 'n7-10', /At least that many answered\. Other nodes stand in[^]*kept side by side/],
+  ['riak', 6019, 'n4-9', /The cut ends\. The connection[^]*At the end: n6 needs 2 .* Only 1 answered/],
+  ['primary-replica', 6039, 'n3-2', /No copy ever applied .* the same value, but from another write/],
+  ['redis-cluster', 8022, 'n2-9', /gets its confirmation[^]*The write from n2 took effect\./],
+  ['single-copy', 7042, 'n2-2', /changed nothing\. It got no further than reading the key/],
+  ['dynamo', 7010, 'n3-5', /n\d, n\d, and n\d keep hints/],
+  ['quorum', 9031, 'n2-13', /was confirmed\. No copy shows it: a newer write was there first/],
+  ['riak', 9019, 'n4-2', /does not allow these options[^]*was never confirmed/],
+  ['dynamo', 6009, 'n1-17', /Earlier writes had already left a conflict/],
+  ['box-office', 9057, 'n1-6', /out of date\..* That write is itself lost later/],
+  ['mongodb', 1, 'n2-18', /was confirmed\. The leader’s copy already had this value/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));
   expect(steps.map((step) => `${step.text} ${step.detail}`).join('\n')).toMatch(expected);
@@ -119,7 +145,7 @@ test.each([
     'n5-5',
     2,
     'n2',
-    'red,blue,another write,red,another write',
+    'red,blue,an earlier write,red,another write',
   ],
   ['an equal value that is written later is not the rival’s', 'riak', 3018, 'n6-2', 4, 'n6', 'a later write'],
   ['a write of the value that is there is shown', 'two-phase-commit', 3045, 'n3-4', 1, 'n1', 'blue'],
@@ -133,6 +159,8 @@ test.each([
     'a later write',
   ],
   ['a value that comes back is a later write', 'redis-cluster', 1022, 'n6-3', 3, 'n2', 'a later write'],
+  ['a write that leaves no version is shown', 'lease', 6051, 'n2-4', 1, 'n2', 'green'],
+  ['a write on a slow link is not there yet', 'dynamodb', 6013, 'n3-3', 1, 'n2', 'an earlier write'],
   ['a replica has the write, whatever its label', 'outbox', 2055, 'n6-6', 1, 'n2', 'red'],
 ])('in the picture, %s', (_, system, seed, id, step, node, expected) => {
   const journey = followDrawn(system, seed, id);
@@ -143,6 +171,20 @@ test.each([
 test('a message that is resent before the picture is not drawn as stopped', () => {
   const { hops } = followDrawn('vector-clock', 1036, 'n6-7').steps[1];
   expect(hops.filter(({ isStopped }) => isStopped).map(({ to }) => to)).toEqual(['n2', 'n6']);
+});
+
+test('an answer that is lost on its way is drawn as stopped', () => {
+  const { hops } = followDrawn('hbase', 6024, 'n2-2').steps[1];
+  expect(hops.map(({ to, isStopped }) => [to, isStopped])).toEqual([
+    ['n1', false],
+    ['n2', true],
+  ]);
+});
+
+test('a message that is resent to a node that is down is drawn as stopped', () => {
+  const { hops } = followDrawn('dynamodb', 9012, 'n2-6').steps[2];
+  expect(hops.filter(({ to, isStopped }) => to === 'n4' && !isStopped)).toEqual([]);
+  expect(hops.some(({ to }) => to === 'n4')).toBe(true);
 });
 
 test('an equal value that appears behind a cut is not the rival’s', () => {

@@ -34,6 +34,7 @@ const OUTCOMES = [
   ...['stale, and its value is written again', 'transfer', 'undone by overwrite', 'overwritten and lost'],
   ...['isolated', 'one-way', 'flapping', 'slow', 'crashed', 'stalled', 'detour', 'retry', 'hints'],
   ...['catch-up', 'late catch-up', 'copies still differ', 'state unassigned'],
+  ...['an equal value from another write', 'unchanged'],
 ];
 
 /** Plays a round, and keeps every message, and each node's copies and links twenty times a second and at `times`. */
@@ -73,6 +74,42 @@ function play({ header, entries, until }, times: number[]) {
     note();
   }
   return { world, messages, moments, rollbacks };
+}
+
+/**
+ * The copies in the same round with a unique value for each write, which shows whose value each one is. Null if there
+ * is no plain write, and for MongoDB, which skips a write of the value that is there.
+ */
+function playUnique({ header, entries, until }, system: string) {
+  const isWrite = ({ command }) => command.operation?.kind === 'write';
+  if (system === 'mongodb' || !entries.some(isWrite)) return null;
+  const simulation = createSimulation(header);
+  const { world } = simulation;
+  const moments = [];
+  const note = (nodes) => {
+    const seen = Object.fromEntries(nodes.map((node) => [node, structuredClone(world.view(node).data)]));
+    moments.push({ at: world.now, copies: { ...moments.at(-1)?.copies, ...seen } });
+  };
+  // A value may last for less than a sample, so each node is also seen just before it gets a message.
+  world.observe = ({ kind, flight, node }) => {
+    if (kind === 'invoked') note([node]);
+    else if (kind === 'delivered' && labelMessage(header, flight.body).role !== 'background')
+      note([flight.to]);
+  };
+  note(world.nodes);
+  for (const entry of [...entries, { at: until }]) {
+    while (simulation.now < entry.at) {
+      simulation.advance(Math.min(entry.at, simulation.now + SAMPLE_MS));
+      note(world.nodes);
+    }
+    if (entry.command === undefined) continue;
+    const { operation } = entry.command;
+    const unique = isWrite(entry) && {
+      operation: { ...operation, value: `${operation.value} ${entry.seq}` },
+    };
+    simulation.apply({ ...entry, command: { ...entry.command, ...unique } });
+  }
+  return { moments, values: new Map(world.operations.map(({ id, value }) => [id, value])) };
 }
 
 const isConfirmed = (one) => one.class === 'ok' && one.returned !== null;
@@ -234,7 +271,7 @@ describe('slow motions of random rounds', () => {
         requests,
       });
       const endings = Object.values(journeys).map(({ steps }) => steps.at(-1).at);
-      const raw = play(round, endings);
+      const raw = { ...play(round, endings), unique: playUnique(round, system) };
       for (const request of requests) {
         const journey = journeys[request.id];
         const claims = [endingClaims(journey, raw, seen), ...stepClaims(journey, round, raw, seen)];

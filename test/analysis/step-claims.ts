@@ -106,7 +106,7 @@ function recoveryClaims({ step, words, journey, round, raw, seen }) {
   if (updated.length === 0) return {};
   const { key, to = key, invoked } = journey.requests.own;
   const since = isRepair ? round.healAt : invoked;
-  const moments = between(raw.moments, since - LAG_MS - SAMPLE_MS, step.at + SAMPLE_MS);
+  const moments = between((raw.unique ?? raw).moments, since - LAG_MS - SAMPLE_MS, step.at + SAMPLE_MS);
   const contentOf = (moment, node) => [key, to].map((one) => valuesOn(moment, node, one)).join(' ');
   const changesOn = (node) =>
     moments.filter((moment, i) => i > 0 && contentOf(moment, node) !== contentOf(moments[i - 1], node));
@@ -146,6 +146,25 @@ function fateClaims({ step: { event, at }, journey, raw, seen }) {
   };
 }
 
+/** Whether the copies that are drawn with the followed write are those that have it. */
+function identityClaims({ step: { at, nodes }, journey, raw: { unique }, seen }) {
+  const { own } = journey.requests;
+  // CouchDB merges equal edits, so unique values give it other conflicts.
+  if (unique === null || own.kind !== 'write' || journey.system === 'couchdb') return {};
+  const near = between(unique.moments, at - LAG_MS - SAMPLE_MS, at + SAMPLE_MS);
+  const drawn = Object.keys(nodes).filter((node) => nodes[node].copy !== undefined);
+  const has = (moment, node) => valuesOn(moment, node, own.key).includes(unique.values.get(own.id));
+  const [holders, others] = [true, undefined].map((mark) =>
+    drawn.filter((node) => nodes[node].hasWrite === mark),
+  );
+  if (others.some((node) => journey.versions[nodes[node].copy].values.includes(own.value)))
+    seen.add('an equal value from another write');
+  return {
+    'the copies drawn with the write have it': holders.every((node) => near.some((one) => has(one, node))),
+    'the copies drawn with other writes lack it': others.every((node) => near.some((one) => !has(one, node))),
+  };
+}
+
 const CLAIMS_BY_KIND = {
   start: networkClaims,
   fault: networkClaims,
@@ -161,6 +180,7 @@ export function stepClaims(journey, round, raw, seen: Set<string>): Record<strin
   const texts = stepTextsOf(journey);
   return journey.steps.map((step, index) => {
     const words = `${texts[index].text} ${texts[index].detail}`;
-    return CLAIMS_BY_KIND[step.event.kind]?.({ step, words, journey, round, raw, seen }) ?? {};
+    const context = { step, words, journey, round, raw, seen };
+    return { ...CLAIMS_BY_KIND[step.event.kind]?.(context), ...identityClaims(context) };
   });
 }

@@ -1,22 +1,30 @@
 import { expect, test } from 'vitest';
-import { shopValueText } from '#client/src/diagrams/journey/shop-text.ts';
+import { boardRequestText, boardValueText } from '#client/src/diagrams/journey/board-text.ts';
 import { looksOf } from '#client/src/diagrams/journey/versions.ts';
+import { readRequest } from '#shared/boards/reads/auction.ts';
 import { byFeature } from '#shared/boards/shop/design.ts';
 import { requestFor, tripFor } from '#shared/boards/shop/trip.ts';
 
-test('a write that appears after the followed one is called a later one', () => {
-  const version = (value: string, isFollowed: boolean) => ({
+test('another write is named by its order, and a value whose writer is unknown by nothing', () => {
+  const version = (value: string, order: string | null, isFollowed = false) => ({
     values: [value],
     authors: ['n1'],
     isFollowed: [isFollowed],
+    orders: [order],
   });
   const looks = looksOf({
     requests: { own: { kind: 'write', key: 'colour', value: 'teal' } },
-    versions: [version('red', false), version('teal', true), version('blue', false)],
+    versions: [
+      version('red', 'earlier'),
+      version('teal', null, true),
+      version('blue', 'later'),
+      version('teal', null),
+    ],
     otherWritesFrom: 2,
-    steps: [0, 1, 2].map((copy) => ({ at: copy, nodes: { n1: { copy } } })),
+    steps: [0, 1, 2, 3].map((copy) => ({ at: copy, nodes: { n1: { copy } } })),
   });
-  expect(looks.flat().map(({ text }) => text)).toEqual(['an earlier write', 'teal', 'a later write']);
+  expect(looks.flat().map(({ text }) => text)).toEqual(['an earlier write', 'teal', 'a later write', 'teal']);
+  expect(looks[3][0].note).toBe('');
 });
 
 test.each([
@@ -30,5 +38,19 @@ test.each([
     30,
   );
   const request = requestFor(trip, order, 'p1', 0);
-  expect(stored.map((value) => shopValueText(request, value))).toEqual(texts);
+  expect(stored.map((value) => boardValueText(request, value))).toEqual(texts);
+});
+
+test('the auction’s requests and prices read as in its round, and free play’s do not', () => {
+  const [own, majority] = [readRequest('own'), readRequest('majority')];
+  const bid = { kind: 'cas', key: own.key, expected: 45, value: 50 };
+  expect(
+    [own, majority, bid, { kind: 'read', key: own.key }].map((one) => boardRequestText(one, 'n1')),
+  ).toEqual([
+    'n1 asks its own copy for the price.',
+    'n1 asks a majority for the price.',
+    'n1 bids €50.',
+    null,
+  ]);
+  expect(boardValueText(own, 40)).toBe('€40');
 });

@@ -8,8 +8,9 @@ import type { TimelineEvent } from '../../sim/timeline.ts';
 import { storeViews } from '../../systems/stores/parts.ts';
 import { keepsCopies } from '../empty-copy.ts';
 import { leadsKey, servesRegion } from './key-owner.ts';
-import { KeyProbe } from './key-probe.ts';
+import { hintedValues, KeyProbe } from './key-probe.ts';
 import type { Transfer } from './model.ts';
+import type { TaggedTwin, WriterIds } from './tagged-twin.ts';
 import { DataComparer } from './data-comparer.ts';
 import { isRunning } from '../network/sides.ts';
 
@@ -20,9 +21,12 @@ export type Holding = {
   readonly ids: readonly string[];
   readonly revision: number | undefined;
   readonly timestamp: number | undefined;
-  /** Stored for a replica that is out of reach. */
+  /** Stored for replicas that are out of reach. */
   readonly hint: readonly StoredValue[] | null;
   readonly leads: boolean;
+  /** Only where the key's values repeat, and the tagged twin can tell them apart. */
+  readonly writerIds?: WriterIds;
+  readonly hintWriterIds?: WriterIds;
 };
 
 /** `from`: the sender of the message that caused it, if one did. `at`: virtual milliseconds. */
@@ -72,6 +76,7 @@ const MARKED_TRANSFERS = { rollback: 'rollback', handoff: 'handoff', repair: 'an
 /** Records how the copies of some keys change, and what changed them. */
 export class CopyHistory {
   readonly #simulation: Simulation;
+  readonly #twin: TaggedTwin | null;
   readonly #keys = new Map<string, WatchedKey>();
   readonly #nodes = new Map<NodeId, WatchedNode>();
   readonly #comparer = new DataComparer();
@@ -81,8 +86,13 @@ export class CopyHistory {
   readonly #repairedAt = new Map<NodeId, number>();
 
   /** `watched`: each key with the nodes at which to watch it. Pass the simulation's events to `observe`. */
-  constructor(simulation: Simulation, watched: ReadonlyMap<string, readonly NodeId[]>) {
+  constructor(
+    simulation: Simulation,
+    watched: ReadonlyMap<string, readonly NodeId[]>,
+    twin: TaggedTwin | null,
+  ) {
     this.#simulation = simulation;
+    this.#twin = twin;
     // The nodes keep the cluster's order, so that a key's history does not depend on which other keys are watched.
     const copiesAt = new Map(simulation.world.nodes.map((node) => [node, new Map<string, WatchedCopy>()]));
     for (const [key, nodes] of watched) {
@@ -107,7 +117,7 @@ export class CopyHistory {
     this.#hasOwners = [...this.#keys.values()].some(
       ({ probe }) => probe.owners !== null || probe.system.family === 'owner',
     );
-    this.look();
+    this.look({ isThorough: true });
   }
 
   /** In order. The first change of each node is its state at the start. */
@@ -137,10 +147,13 @@ export class CopyHistory {
     }
   }
 
-  /** Looks at the nodes that may have changed. Call it often: it dates a change by the present time. */
-  look(): void {
-    const { now } = this.#simulation;
-    for (const [node, watched] of this.#nodes) if (watched.dueAt <= now) this.#lookAt(node, watched);
+  /**
+   * Looks at the nodes that may have changed. Call it often: it dates a change by the present time. `isThorough`: also at
+   * those that have just had a heartbeat.
+   */
+  look({ isThorough }: { readonly isThorough: boolean }): void {
+    const dueBy = this.#simulation.now + (isThorough ? BACKGROUND_DELAY_MS : 0);
+    for (const [node, watched] of this.#nodes) if (watched.dueAt <= dueBy) this.#lookAt(node, watched);
   }
 
   #lookAt(node: NodeId, watched: WatchedNode): void {
@@ -151,7 +164,8 @@ export class CopyHistory {
     for (const copy of this.#mayHaveChanged(watched, last)) {
       const { key, probe, changes } = copy.of;
       const view = probe.view(node, whole);
-      const [before, seen] = [copy.holding, holdingOf(copy.of, node, view)];
+      const shown = holdingOf(copy.of, node, view);
+      const [before, seen] = [copy.holding, { ...shown, ...this.#twin?.writersOn(node, key, shown) }];
       if (before !== null && isSame(before, seen)) continue;
       // A write reaches many nodes in a row, which then share one object.
       const previous = changes.at(-1)?.after;
@@ -167,7 +181,8 @@ export class CopyHistory {
   /** A hall has over a thousand keys, and few of them change between two looks. */
   #mayHaveChanged({ copies, sight }: WatchedNode, last: Sight | null): Iterable<WatchedCopy> {
     if (sight === null || last?.status !== sight.status) return copies.values();
-    const due: WatchedCopy[] = [];
+    // A write of an equal value may leave the data as it is.
+    const due = [...(this.#twin?.keys ?? [])].flatMap((key) => copies.get(key) ?? []);
     for (const [store, after] of sight.tables.entries()) {
       const before = last.tables[store] ?? {};
       const keys =
@@ -201,7 +216,7 @@ function holdingOf({ probe, key }: WatchedKey, node: NodeId, view: ReplicaView):
   const shown = lookUp(view.data, key);
   // A lock on a key that was never written is no value.
   const data = shown?.isLocked === true && shown.values[0] === null ? undefined : shown;
-  const hint = view.hints?.findLast((one) => one.key === key)?.values ?? null;
+  const hint = hintedValues(view, key);
   const isOwner = probe.holders?.includes(node);
   // A Redis replica may migrate to another master.
   const hasMigrated =
@@ -223,7 +238,9 @@ function isSame(a: Holding, b: Holding): boolean {
     a.timestamp === b.timestamp &&
     equal(a.ids, b.ids) &&
     equal(a.values, b.values) &&
-    equal(a.hint, b.hint)
+    equal(a.hint, b.hint) &&
+    (b.writerIds === undefined || equal(a.writerIds ?? null, b.writerIds)) &&
+    (b.hintWriterIds === undefined || equal(a.hintWriterIds ?? null, b.hintWriterIds))
   );
 }
 

@@ -1,19 +1,18 @@
-import { groupBy } from '../../base/group-by.ts';
 import { canonical, equal } from '../../base/json.ts';
 import { memoizeEach } from '../../base/memoize.ts';
-import { lookUp, type Table } from '../../base/table.ts';
+import type { Table } from '../../base/table.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { hubsIn, type Hubs } from '../hubs.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
-import { isConfirmedWrite, showsWrite, storesItsValue, WAIT_MS } from './choose.ts';
+import { isConfirmedWrite, storesItsValue } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import { regionsOf } from './key-owner.ts';
 import type { KeyProbe } from './key-probe.ts';
-import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
+import type { Hop, Journey, JourneyStep, NodeState, Version, WriteOrder } from './model.ts';
 import { observationsByKey, type Observations, type SentMessage } from './observations.ts';
 import { SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
-import { isRewritten, isUnchangedBy, locate, mayHaveBrought, recognise } from './write-trail.ts';
+import { isHinted, locate, recognise } from './write-trail.ts';
 
 /* Turns the planned steps into pictures: which nodes are shown, what each holds, and which messages travel. */
 
@@ -48,11 +47,9 @@ export function layoutOf(simulation: Simulation): Layout {
   };
 }
 
-export function drawJourney(
-  layout: Layout,
-  observed: Observations,
-  planned: readonly PlannedStep[],
-): Journey {
+export function drawJourney(layout: Layout, all: Observations, planned: readonly PlannedStep[]): Journey {
+  const showsRival = planned.some(({ event }) => event.kind === 'request' && event.of === 'rival');
+  const observed = showsRival ? all : { ...all, rival: null };
   const { own, rival, probe } = observed;
   const { hubs, sample } = layout;
   const shown = new Set([...sample, ...(hubs?.nodes ?? []), ...involvedNodes(observed, planned)]);
@@ -143,8 +140,8 @@ function drawStep(
     const { values, hint, leads } = change.after;
     const credited = atDestination?.get(node)?.after.values ?? null;
     nodes[node] = {
-      ...(values !== null && { copy: versions.ofCopy(change, shownAt) }),
-      ...(versions.isFrom(observed.own, change, shownAt) && { hasWrite: true }),
+      ...(values !== null && { copy: versions.ofCopy(change) }),
+      ...(versions.isFrom(observed.own, change) && { hasWrite: true }),
       ...(credited !== null && { destinationCopy: versions.ofValues(credited) }),
       ...(hint !== null && { hint: versions.ofHint(change) }),
       ...(down.includes(node) ? { isDown: true } : leads && { leads }),
@@ -183,9 +180,6 @@ function isLocatable(write: OperationRecord): boolean {
   return storesItsValue(write) || write.kind === 'transfer';
 }
 
-/** A hall's journeys share one long history for each key. */
-const changesByNode = memoizeEach((changes: readonly Change[]) => groupBy(changes, ({ node }) => node));
-
 /** Lists each version once. */
 class VersionTable {
   readonly all: Version[] = [];
@@ -205,26 +199,22 @@ class VersionTable {
     );
   }
 
-  ofCopy(change: Change, shownAt: number): number {
-    const held = this.#followed.filter((write) => this.isFrom(write, change, shownAt));
+  ofCopy(change: Change): number {
+    const held = this.#followed.filter((write) => this.isFrom(write, change));
     const { after } = change;
     const values = after.values ?? [];
     // A single value may be the result of a write, such as a stock after a sale.
     const followed = values.map((_, index) =>
       held.find((write) => values.length === 1 || (isLocatable(write) && this.#locate(write)(after)[index])),
     );
-    // Only a write that was sent again can be several of the siblings.
-    const distinct = followed.map((write, index) => {
-      const attempts = lookUp(this.#observed.trace.routes, write?.id ?? '')?.attempts.length ?? 0;
-      return attempts > 1 || followed.indexOf(write) === index ? write : undefined;
-    });
-    return this.#indexOf(values, distinct, after.timestamp, this.#isNewerThanStart(change));
+    const writers = this.#observed.writersIn(after);
+    const origins = followed.map((write, index) => write ?? writers[index]);
+    return this.#indexOf(values, origins, after.timestamp, this.#isNewerThanStart(change));
   }
 
   /** Whether a copy's values have been written since the start, although an earlier version may be equal. */
-  #isNewerThanStart(change: Change): boolean {
-    if (change.at <= this.#startAt || change.transfer === 'rollback') return false;
-    return this.#isWrittenAgain(change) || this.#absentAt(change.after.values) <= change.at;
+  #isNewerThanStart({ at, after, transfer }: Change): boolean {
+    return at > this.#startAt && transfer !== 'rollback' && this.#absentAt(after.values) <= at;
   }
 
   /** The first moment after the start at which no node has some values. Infinity if one always has. */
@@ -243,45 +233,8 @@ class VersionTable {
     return next?.at ?? Infinity;
   }
 
-  /** Whether a node has held something else since the start, and a write since then has brought it this value. */
-  #isWrittenAgain({ at, node, after }: Change): boolean {
-    const { writes } = this.#observed;
-    const isSince = (time: number): boolean => time > this.#startAt && time <= at;
-    return (
-      after.values?.length === 1 &&
-      writes.some(
-        (one) =>
-          isSince(one.invoked) &&
-          isConfirmedWrite(one) &&
-          storesItsValue(one) &&
-          showsWrite(after.values, one),
-      ) &&
-      this.#changesOn(node).some((one) => isSince(one.at) && !equal(one.before?.values ?? null, after.values))
-    );
-  }
-
-  /** Once a node has lost a write, the same value there comes from another one, unless a retry has just been confirmed. */
-  isFrom(write: OperationRecord, change: Change, shownAt: number): boolean {
-    if (isRewritten(this.#observed, write, change, shownAt)) return false;
-    if (isUnchangedBy(this.#observed, write, change, shownAt)) return true;
-    const { at, node, after } = change;
-    const holds = this.#recognise(write);
-    if (at < write.invoked || !holds(after)) return false;
-    const lastTryAt = isConfirmedWrite(write) ? (write.returned ?? 0) - WAIT_MS : 0;
-    const since = Math.max(write.invoked, at >= lastTryAt ? lastTryAt : 0);
-    const earlier = this.#changesOn(node).filter((one) => one.at >= since && one.at < at);
-    const arrival = earlier.findIndex((one) => holds(one.after));
-    const held = [...(arrival === -1 ? [] : earlier.slice(arrival)), change];
-    const isSibling = (after.values?.length ?? 0) > 1;
-    const arrivals = isSibling ? held : held.slice(0, 1);
-    return (
-      held.every((one) => holds(one.after)) &&
-      arrivals.some((one) => mayHaveBrought(this.#observed, write, one))
-    );
-  }
-
-  #changesOn(node: NodeId): readonly Change[] {
-    return changesByNode(this.#observed.changes).get(node) ?? [];
+  isFrom(write: OperationRecord, { at, after }: Change): boolean {
+    return at >= write.invoked && this.#recognise(write)(after);
   }
 
   ofValues(values: readonly StoredValue[]): number {
@@ -291,34 +244,42 @@ class VersionTable {
     );
   }
 
-  /** A hint has no version, so only its value can tell whose it is. */
   ofHint({ at, after }: Change): number {
     const values = after.hint ?? [];
-    const followed = values.map((value) =>
-      this.#followed.find((write) => at >= write.invoked && showsWrite([value], write)),
+    const origins = values.map((value) =>
+      this.#followed.find((write) => at >= write.invoked && write.value === value && isHinted(after, write)),
     );
-    return this.#indexOf(values, followed);
+    return this.#indexOf(values, origins);
   }
 
-  /** `followed`: for each value, the followed write that it comes from. */
+  /** `origins`: for each value, the write that it comes from, if that is known. */
   #indexOf(
     values: readonly StoredValue[],
-    followed: readonly (OperationRecord | undefined)[],
+    origins: readonly (OperationRecord | undefined)[],
     timestamp?: number,
     isNewer = false,
   ): number {
-    const writers = followed.map((write) => write?.id ?? null);
-    const id = canonical([values, timestamp ?? null, writers, isNewer && writers.includes(null)]);
+    const ids = origins.map((write) => write?.id ?? null);
+    const id = canonical([values, timestamp ?? null, ids, isNewer && ids.includes(null)]);
     const known = this.#indexes.get(id);
     if (known !== undefined) return known;
-    const authors = values.map((value, index) => {
-      const [only, ...others] = this.#observed.writes.filter(
-        (write) => write.value !== null && write.value === value,
-      );
-      return (followed[index] ?? (others.length === 0 ? only : undefined))?.node ?? null;
-    });
-    const isFollowed = followed.map((write) => write !== undefined);
+    const isFollowed = origins.map((write) => write !== undefined && this.#followed.includes(write));
     this.#indexes.set(id, this.all.length);
-    return this.all.push({ values, authors, isFollowed, ...(timestamp !== undefined && { timestamp }) }) - 1;
+    this.all.push({
+      values,
+      authors: origins.map((write) => write?.node ?? null),
+      isFollowed,
+      orders: origins.map((write, index) =>
+        write === undefined || isFollowed[index] ? null : this.#orderOf(write),
+      ),
+      ...(timestamp !== undefined && { timestamp }),
+    });
+    return this.all.length - 1;
+  }
+
+  #orderOf({ invoked }: OperationRecord): WriteOrder {
+    const { own, rival } = this.#observed;
+    const sent = [own.invoked, (rival ?? own).invoked];
+    return invoked < Math.min(...sent) ? 'earlier' : invoked > Math.max(...sent) ? 'later' : 'other';
   }
 }

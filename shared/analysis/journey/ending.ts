@@ -6,7 +6,15 @@ import { isConfirmedWrite, showsWrite, storesItsValue, WAIT_MS } from './choose.
 import type { Change, Holding } from './copy-history.ts';
 import type { Ending } from './model.ts';
 import { observationsByKey, type Observations } from './observations.ts';
-import { arrivalsOf, hintsFor, isSurelyFrom, receiversOf, recognise, removalsOf } from './write-trail.ts';
+import {
+  arrivalsOf,
+  hintsFor,
+  isHinted,
+  LOOK_DELAY_MS,
+  receiversOf,
+  recognise,
+  removalsOf,
+} from './write-trail.ts';
 
 /** The changes by which a write took effect, if no node had stored it by the time of its error, not even as a hint. */
 export function lateArrivalsOf(observed: Observations): Change[] {
@@ -45,16 +53,21 @@ export function endingOf(observed: Observations, late: readonly Change[], at: nu
   const { own, fate, verdict } = observed;
   if (fate === null) return verdict === 'stale' ? staleEnding(observed, at) : { kind: 'read', verdict };
   if (fate === 'lost') return lostEnding(observed);
+  if (isSkipped(observed)) return { kind: 'unchanged' };
   const holdsOwn = recognise(observed, own);
   const isAmongSiblings = (holding: Holding): boolean =>
     (holding.values?.length ?? 0) > 1 && (holdsOwn(holding) || !storesItsValue(own));
   const holdings = observationsByKey(observed).flatMap((key) => [...holdingsAt(key, at).values()]);
   if (fate === 'conflicting' && holdings.some(isAmongSiblings)) return { kind: 'siblings' };
-  if (!isConfirmedWrite(own) && (fate === 'unknown' || fate === 'replaced'))
-    return unconfirmedEnding(observed, at);
+  // A fate goes by values, and may be owed to another write of the same one.
+  const isUnseen =
+    own.kind === 'write' && arrivalsOf(observed, own).length + hintsFor(observed, own).length === 0;
+  const isInDoubt = fate === 'unknown' || fate === 'replaced' || (isUnseen && fate !== 'not-applied');
+  if (!isConfirmedWrite(own) && isInDoubt) return unconfirmedEnding(observed, at);
+  if (isUnseen && fate === 'replaced' && !hasUnattributedValue(observed)) return { kind: 'superseded' };
   // A write counts as kept if its value is there at the end, which may be long after this picture.
   const isOverwritten = holdings.every(
-    ({ values, hint }) => values?.length !== 0 && !showsWrite(values, own) && !showsWrite(hint, own),
+    (holding) => holding.values?.length !== 0 && !showsWrite(holding.values, own) && !isHinted(holding, own),
   );
   const hasCopies = holdings.some(({ values }) => values !== null);
   if (fate === 'kept' && own.kind === 'write' && isConfirmedWrite(own) && hasCopies && isOverwritten)
@@ -63,15 +76,34 @@ export function endingOf(observed: Observations, late: readonly Change[], at: nu
   return arrival === undefined ? { kind: fate } : { kind: 'late', delayMs: arrival.at - (own.returned ?? 0) };
 }
 
+/** Whether MongoDB's primary had a write's value already, and left its copy as it was. */
+function isSkipped(observed: Observations): boolean {
+  const { own, changes, trace } = observed;
+  const leader = lookUp(trace.routes, own.id)?.leader ?? null;
+  const isAnswered = own.kind === 'write' && own.class !== 'fail' && own.returned !== null;
+  if (leader === null || !isAnswered || observed.probe.system.id !== 'mongodb') return false;
+  const until = (own.returned ?? 0) + LOOK_DELAY_MS;
+  const last = changes.findLast(({ at, node }) => node === leader && at <= until);
+  if (last === undefined || !showsWrite(last.after.values, own)) return false;
+  const [writer] = observed.writersIn(last.after);
+  return last.at < own.invoked || (writer !== undefined && writer.invoked < own.invoked);
+}
+
+/** Whether a copy has had the followed write's value from a request that is not known. */
+function hasUnattributedValue({ own, changes, writersIn }: Observations): boolean {
+  return changes.some(
+    ({ at, after }) =>
+      at >= own.invoked && showsWrite(after.values, own) && writersIn(after).includes(undefined),
+  );
+}
+
 /** What the copies show of a write whose client saw an error, or nothing. */
 function unconfirmedEnding(observed: Observations, at: number): Ending {
   const { own, fate } = observed;
   if (own.kind !== 'write' && own.kind !== 'reserve') return { kind: 'unknown' };
   if (fate === 'unknown' && !mayHaveBeenStored(observed)) return { kind: 'never-stored' };
   const holdsOwn = recognise(observed, own);
-  const arrivals = arrivalsOf(observed, own).filter(
-    (one) => one.at <= at && isSurelyFrom(observed, own, one),
-  );
+  const arrivals = arrivalsOf(observed, own).filter((one) => one.at <= at);
   const removals = arrivals.map((arrival) => removalAfter(observed, arrival));
   const isGone =
     removals.every((one) => one !== undefined && one.at <= at) &&
@@ -84,13 +116,13 @@ function unconfirmedEnding(observed: Observations, at: number): Ending {
   return isOverwritten ? { kind: 'undone', by: 'overwrite', holders } : { kind: 'unknown' };
 }
 
-/** A node that already has a write's value may store it without any visible change. */
+/** Without the tagged twin, a node that already has a write's value may store it unseen. */
 function mayHaveBeenStored(observed: Observations): boolean {
   const { own, changes, messages } = observed;
   if (hasReachedNoCopy(observed)) return false;
   const holdsOwn = recognise(observed, own);
   const later = changes.filter(({ at }) => at >= own.invoked);
-  if (later.some(({ after }) => holdsOwn(after) || showsWrite(after.hint, own))) return true;
+  if (later.some(({ after }) => holdsOwn(after) || isHinted(after, own))) return true;
   const reached = [own.node, ...receiversOf(observed, own)];
   const isResent = messages.get(own.id)?.some((one) => one.isResent) === true;
   const until = isResent ? Infinity : (own.returned ?? Infinity);
@@ -98,7 +130,10 @@ function mayHaveBeenStored(observed: Observations): boolean {
     ...holdingsAt(observed, own.invoked),
     ...later.filter(({ at }) => at <= until).map(({ node, after }) => [node, after] as const),
   ];
-  return holdings.some(([node, { values }]) => reached.includes(node) && showsWrite(values, own));
+  return holdings.some(
+    ([node, { values, writerIds }]) =>
+      reached.includes(node) && writerIds === undefined && showsWrite(values, own),
+  );
 }
 
 /** Whether a request's node has no copy, and every message that left it for the request was stopped for good. */
@@ -146,6 +181,8 @@ function lostEnding(observed: Observations): Ending {
   const [lost = observed] = lossesOf(observed);
   if (removalsOf(lost).some(({ transfer }) => transfer === 'rollback'))
     return { kind: 'lost', rule: 'rollback' };
+  const wasSibling = ({ before }: Change): boolean => (before?.values?.length ?? 0) > 1;
+  if (own.kind === 'transfer' && removalsOf(lost).some(wasSibling)) return { kind: 'lost', rule: 'merge' };
   const timestampOf = (write: OperationRecord): number | undefined =>
     write.result?.timestamp ?? arrivalsOf(lost, write)[0]?.after.timestamp;
   const timestamps = { own: timestampOf(own) ?? Infinity, rival: (rival && timestampOf(rival)) ?? -Infinity };
@@ -155,13 +192,14 @@ function lostEnding(observed: Observations): Ending {
 }
 
 function overwritingOf(observed: Observations): { overwrittenOn?: NodeId[]; isByOlder?: true } {
-  const { own, rival } = observed;
+  const { own, writersIn } = observed;
   const arrivals = own.kind === 'write' ? arrivalsOf(observed, own) : [];
-  const certain = arrivals.filter((one) => isSurelyFrom(observed, own, one));
-  if (certain.length === 0 || !certain.every((one) => isOverwrittenAfter(observed, one))) return {};
-  const holdsOlder = rival !== null && rival.invoked < own.invoked ? recognise(observed, rival) : () => false;
-  const isByOlder = certain.every((one) => holdsOlder(removalAfter(observed, one)?.after ?? null));
-  return { overwrittenOn: [...new Set(certain.map(({ node }) => node))], ...(isByOlder && { isByOlder }) };
+  if (arrivals.length === 0 || !arrivals.every((one) => isOverwrittenAfter(observed, one))) return {};
+  const isByOlder = arrivals
+    .flatMap((one) => removalAfter(observed, one) ?? [])
+    .flatMap(({ after }) => writersIn(after))
+    .every((writer) => writer !== undefined && writer.invoked < own.invoked);
+  return { overwrittenOn: [...new Set(arrivals.map(({ node }) => node))], ...(isByOlder && { isByOlder }) };
 }
 
 function staleEnding(observed: Observations, at: number): Ending {

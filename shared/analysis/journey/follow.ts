@@ -8,11 +8,12 @@ import { groupsByNode, isConfirmedWrite, rivalOf, touches } from './choose.ts';
 import { drawJourney, layoutOf } from './draw.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
-import { faultSpanAt, type Observations } from './observations.ts';
+import { faultSpanAt, type KeyObservations, type Observations } from './observations.ts';
 import { keysOf, RoundObserver } from './observe-round.ts';
 import { planSteps } from './plan-steps.ts';
 import { judgeReads, type JudgedRead } from './read-verdicts.ts';
 import { followHalf } from './transfer-halves.ts';
+import { writersOf } from './writers.ts';
 
 export type RequestToFollow = Pick<OperationRecord, 'id' | 'key' | 'to'>;
 
@@ -41,11 +42,14 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
   const operations = new Map(world.operations.map((one) => [one.id, one]));
   const layout = layoutOf(simulation);
   const groupOf = groupsByNode(world);
-  const observe = oncePerKey((key): Pick<Observations, 'probe' | 'writes' | 'changes'> => ({
-    probe: new KeyProbe(simulation, key),
-    writes: world.operations.filter((one) => touches(one, key) && isWrite(one)),
-    changes: copies.changesOf(key),
-  }));
+  const observe = oncePerKey((key): KeyObservations => {
+    const found = {
+      probe: new KeyProbe(simulation, key),
+      writes: world.operations.filter((one) => touches(one, key) && isWrite(one)),
+      changes: copies.changesOf(key),
+    };
+    return { ...found, writersIn: writersOf(found) };
+  });
   const judgeOf = oncePerKey((key) =>
     judgeReads(
       simulation,
@@ -68,17 +72,19 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
       const lost = halves.filter(({ outcome }) => outcome === 'lost');
       const fate = isTransfer ? transferFate(own, judged, lost.length > 0) : judged;
       const fault = faultSpanAt(networks, own.invoked);
+      const rival =
+        lost.find(({ replacedBy }) => (replacedBy?.invoked ?? -1) >= since)?.replacedBy ??
+        (lost.length > 0 || fate !== judged
+          ? null
+          : rivalOf(own, { world, groupOf, fates, since, fault, takeovers: trace.takeovers, missed }));
       const observations: Observations = {
         ...observe(key),
         destination,
         halves,
         own,
-        rival:
-          lost.find(({ replacedBy }) => (replacedBy?.invoked ?? -1) >= since)?.replacedBy ??
-          (lost.length > 0 || fate !== judged
-            ? null
-            : rivalOf(own, { world, groupOf, fates, since, fault, takeovers: trace.takeovers, missed })),
+        rival,
         fate,
+        rivalFate: fates.get(rival?.id ?? '')?.fate ?? null,
         verdict,
         trace,
         networks,

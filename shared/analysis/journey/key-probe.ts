@@ -1,7 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
-import type { NodeId } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import { NO_KEY, type ReplicaView } from '../../sim/protocol.ts';
 import { hubsOf } from '../../systems/common/hubs/layout.ts';
 import { storeName } from '../../systems/stores/parts.ts';
@@ -195,6 +195,12 @@ export class KeyProbe {
     const masters = nodes.filter((one) => this.reaches(node, one) && this.status(one).role === 'master');
     return { here: Math.min(masters.length, of), of, areAllNodes: of === nodes.length };
   }
+}
+
+/** The values of all of a node's hints for a key. Null if it has none. */
+export function hintedValues({ hints = [] }: ReplicaView, key: string): StoredValue[] | null {
+  const forKey = hints.filter((hint) => hint.key === key);
+  return forKey.length === 0 ? null : forKey.flatMap(({ values }) => values);
 }
 
 export function isMajority({ here, of }: Votes): boolean {

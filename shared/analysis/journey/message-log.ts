@@ -1,7 +1,7 @@
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
 import { isFinding } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
-import type { Operation } from '../../sim/operation.ts';
+import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
 import { isRunning } from '../network/sides.ts';
 import type { SentMessage } from './observations.ts';
@@ -17,9 +17,8 @@ export class MessageLog {
   readonly messages = new Map<string, Entry[]>();
   readonly #simulation: Simulation;
   readonly #requests = new Map<string, Operation>();
-  /** The messages that wait in a stalled stream, by sender and number. */
-  readonly #queued = new Map<string, Entry>();
-  #latest: { readonly flight: InFlightMessage; readonly entry: Entry } | null = null;
+  /** The messages that have neither arrived nor been lost, by sender and number. */
+  readonly #underWay = new Map<NodeId, Map<number, Entry>>();
 
   /** Pass the simulation's events to `observe`. */
   constructor(simulation: Simulation) {
@@ -31,8 +30,8 @@ export class MessageLog {
     this.messages.set(request.id, []);
   }
 
-  /** Notes a message that is being sent on behalf of a request. */
-  add(id: string, flight: InFlightMessage): void {
+  /** Notes a message that is being sent on behalf of a request. `isOtherWrite`: its values come from other requests. */
+  add(id: string, flight: InFlightMessage, isOtherWrite: boolean): void {
     const [request, entries] = [this.#requests.get(id), this.messages.get(id)];
     if (request === undefined || entries === undefined || entries.length >= MESSAGES_MAX) return;
     const { header, world } = this.#simulation;
@@ -42,39 +41,50 @@ export class MessageLog {
     const isStopped =
       world.isCut(from, to, body.kind === 'message' ? 'replicas' : 'clients') || !isRunning(world, to);
     const isFailedConnection = isStopped && body.kind === 'request';
-    if ((role === 'background' && !isFailedConnection) || isForAnother(label, request)) return;
+    if ((role === 'background' && !isFailedConnection) || isForAnother(label, request, isOtherWrite)) return;
     const isDigest = label.word === 'digest' && role !== 'query';
     const isAnswer = role === 'ack' || body.kind === 'reply' || isFinding(label) || isDigest;
     const kind = role === 'refusal' ? role : isAnswer ? 'answer' : 'data';
     const entry: Entry = { at: sentAt, arrivesAt: flight.at, from, to, kind, isStopped };
+    if (label.word === 'read') entry.isRead = true;
     entries.push(entry);
-    this.#latest = { flight, entry };
+    this.#underWay.set(
+      from,
+      (this.#underWay.get(from) ?? new Map<number, Entry>()).set(flight.number, entry),
+    );
   }
 
   observe(event: TimelineEvent): void {
-    if (event.kind !== 'waits' && event.kind !== 'lost' && event.kind !== 'resent') return;
+    if (event.kind === 'sent' || !('flight' in event)) return;
     const { from, to, number } = event.flight;
+    const entry = this.#underWay.get(from)?.get(number);
+    if (entry === undefined) return;
     if (event.kind === 'waits') {
-      const latest = this.#latest;
-      if (latest?.flight.from !== from || latest.flight.number !== number) return;
-      const { entry } = latest;
-      if (!entry.isStopped) entry.stall = { from, to, isOneWay: this.#simulation.world.isCut(to, from) };
+      const { world } = this.#simulation;
+      if (!entry.isStopped && !world.isCut(from, to))
+        entry.stall = { from, to, isOneWay: world.isCut(to, from) };
       entry.isStopped = true;
       entry.queuedUntil = Infinity;
-      this.#queued.set(`${from} ${number}`, entry);
       return;
     }
-    const entry = this.#queued.size === 0 ? undefined : this.#queued.get(`${from} ${number}`);
-    if (entry === undefined) return;
-    this.#queued.delete(`${from} ${number}`);
-    entry.queuedUntil = event.at;
+    if (entry.queuedUntil === Infinity) entry.queuedUntil = event.at;
     if (event.kind === 'resent') Object.assign(entry, { isResent: true, arrivesAt: event.flight.at });
+    else this.#underWay.get(from)?.delete(number);
+    // A link may fail while the message is on it.
+    if (event.kind === 'lost') {
+      entry.isStopped = true;
+      delete entry.isResent;
+    }
   }
 }
 
 /** A node that handles one request's message may take the occasion to send another's. */
-function isForAnother({ key, word, values }: MessageLabel, request: Operation): boolean {
+function isForAnother(
+  { key, word, values }: MessageLabel,
+  request: Operation,
+  isOtherWrite: boolean,
+): boolean {
   if (key !== null && key !== request.key && key !== request.to) return true;
   const isPlainWrite = request.kind === 'write' && word === 'write' && values.length > 0;
-  return isPlainWrite && !values.includes(request.value ?? null);
+  return isPlainWrite && (isOtherWrite || !values.includes(request.value ?? null));
 }

@@ -13,12 +13,17 @@ export const STEPS_MAX = 7;
 /** The request that is followed, or the one that it competed with. */
 export type Role = 'own' | 'rival';
 
+/** Before the journey's requests, between them, or after them. */
+export type WriteOrder = 'earlier' | 'other' | 'later';
+
 /** What a node holds under the key. `authors`: for each value, the node whose request wrote it, if that is known. */
 export type Version = {
   readonly values: readonly StoredValue[];
   readonly authors: readonly (NodeId | null)[];
   /** For each value, whether one of the journey's two requests wrote it. */
   readonly isFollowed: readonly boolean[];
+  /** For each value from another request, when that was sent. Null if it is not known which request that was. */
+  readonly orders: readonly (WriteOrder | null)[];
   /** By the writer's own clock, in systems where the later one wins. */
   readonly timestamp?: number;
 };
@@ -71,6 +76,10 @@ export type Ending =
   | { readonly kind: 'read'; readonly verdict: ReadVerdict }
   /** `sources`: the nodes whose copies gave the answer. */
   | { readonly kind: 'stale'; readonly cause: StaleCause; readonly sources: readonly NodeId[] }
+  /** The leader already had its value, and skipped it. */
+  | { readonly kind: 'unchanged' }
+  /** It was confirmed, but no copy was ever seen to have it. */
+  | { readonly kind: 'superseded' }
   /** It was not confirmed, and no copy was ever seen to have it. */
   | { readonly kind: 'never-stored' }
   /** It was not confirmed, and reached its first copy this long after its error. */
@@ -79,13 +88,13 @@ export type Ending =
   | { readonly kind: 'undone'; readonly by: 'rollback' | 'overwrite'; readonly holders: readonly NodeId[] }
   /** It is in conflict, and some copy holds it beside its rival. */
   | { readonly kind: 'siblings' }
-  /** `rule`: what decided against it. */
+  /** `rule`: what decided against it. `merge`: a later transfer chose between its balance and a sibling. */
   | {
       readonly kind: 'lost';
-      readonly rule: 'rollback' | 'other';
+      readonly rule: 'rollback' | 'merge' | 'other';
       /** The nodes that stored it, if other writes overwrote it on all of them. */
       readonly overwrittenOn?: readonly NodeId[];
-      /** The rival, which was sent first, arrived later and overwrote it. */
+      /** Writes that were sent before it arrived after it, and overwrote it. */
       readonly isByOlder?: true;
     }
   | {
@@ -123,6 +132,8 @@ export type StepEvent =
       readonly isAnswered: boolean;
       readonly reason: Reason;
       readonly stalled?: Stall;
+      /** It is a write, and is still reading the key. */
+      readonly hasOnlyRead?: true;
       /** Some of its messages are still on a slow link. */
       readonly isUnderWay?: true;
       /** It has sent nothing, and its client is still waiting for an earlier request. */
@@ -166,8 +177,12 @@ export type StepEvent =
       readonly ending: Ending;
       /** Only for a transfer that may have changed something: its debit and its credit. */
       readonly halves?: readonly Half[];
+      /** The write that a stale read missed does not last. */
+      readonly isRivalLost?: true;
       readonly reason?: Reason;
       readonly isNotResent?: true;
+      /** It is a write that changed nothing, because it got no further than reading the key. */
+      readonly hasOnlyRead?: true;
     };
 
 export type JourneyStep = {

@@ -5,6 +5,7 @@ import type { Change } from './copy-history.ts';
 import type { KeyProbe } from './key-probe.ts';
 import type { Half, Hop, JourneyStep, ReadVerdict, Stall } from './model.ts';
 import type { Trace } from './route.ts';
+import type { WritersIn } from './writers.ts';
 
 /* What a replay has observed of one request, its key and the network. Times are virtual milliseconds. */
 
@@ -15,6 +16,8 @@ export type SentMessage = Omit<Hop, 'wave'> & {
   /** It waited in a stalled stream until then, when it was resent or dropped. */
   readonly queuedUntil?: number;
   readonly isResent?: true;
+  /** It asks for a key's value. */
+  readonly isRead?: true;
   /** Its link was up, but its stream was stalled. */
   readonly stall?: Stall;
 };
@@ -42,10 +45,12 @@ export type Observations = {
   readonly writes: readonly OperationRecord[];
   /** Null for a read. */
   readonly fate: Fate | null;
+  readonly rivalFate: Fate | null;
   /** What the checker says of a read. */
   readonly verdict: ReadVerdict;
   readonly probe: KeyProbe;
   readonly changes: readonly Change[];
+  readonly writersIn: WritersIn;
   readonly trace: Trace;
   readonly networks: readonly NetworkState[];
   /** By request ID. */
@@ -54,8 +59,10 @@ export type Observations = {
   /** A transfer's debit and credit. Empty for other requests, and for a transfer that changed nothing. */
   readonly halves: readonly HalfTrail[];
   /** The key that a transfer goes to. */
-  readonly destination: Pick<Observations, 'probe' | 'writes' | 'changes'> | null;
+  readonly destination: KeyObservations | null;
 };
+
+export type KeyObservations = Pick<Observations, 'probe' | 'writes' | 'changes' | 'writersIn'>;
 
 /** The observations of each key that the request touches. */
 export function observationsByKey(observed: Observations): Observations[] {

@@ -12,11 +12,15 @@ import { MessageLog } from './message-log.ts';
 import { networkOf } from './network-state.ts';
 import type { NetworkState } from './observations.ts';
 import { RequestTracer } from './request-tracer.ts';
+import { keysWithRepeats, TaggedTwin } from './tagged-twin.ts';
 
 /* All times are virtual milliseconds. */
 
-/** How closely a change of a copy is dated. */
-const LOOK_EVERY_MS = 50;
+/** How closely a change of a copy is dated. A message takes longer than this, so a picture shows a cause before its effect. */
+const LOOK_EVERY_MS = 5;
+/** A hall's many copies are too expensive for that. */
+const HALL_LOOK_EVERY_MS = 50;
+const HALL_NODES_MIN = 40;
 /** A larger cluster has too many requests to look before each. */
 const EXACT_NODES_MAX = 12;
 /** Long enough for the slowest system to catch up after the last command. */
@@ -38,7 +42,10 @@ export class RoundObserver {
   readonly tracer: RequestTracer;
   readonly networks: NetworkState[];
   readonly log: MessageLog;
+  /** Null unless a watched key's values repeat. */
+  readonly #twin: TaggedTwin | null;
   readonly #requestCount: number;
+  readonly #lookEveryMs: number;
   /** The last entry that has been played. */
   #seq: number;
   #nextLookAt: number;
@@ -52,15 +59,26 @@ export class RoundObserver {
       start <= 0 ? createSimulation(recording.header) : new Replay(recording).seek(start - 1, Infinity);
     this.simulation = simulation;
     this.since = this.#nextLookAt = simulation.now;
+    this.#lookEveryMs = simulation.world.nodes.length < HALL_NODES_MIN ? LOOK_EVERY_MS : HALL_LOOK_EVERY_MS;
     this.#seq = simulation.seq;
     this.#requestCount = steps.filter(isRequest).length;
     this.networks = [networkOf(simulation)];
-    this.log = new MessageLog(simulation);
-    this.tracer = new RequestTracer(simulation, (id, flight) => this.log.add(id, flight));
     const watched = keys ?? keysIn(steps);
     this.keys = watched;
-    this.copies = new CopyHistory(simulation, nodesToWatch(simulation, steps, watched));
+    const repeating = keysWithRepeats(simulation, steps);
+    const twin = [...repeating].some((key) => watched.has(key))
+      ? new TaggedTwin(simulation, repeating)
+      : null;
+    this.#twin = twin;
+    this.log = new MessageLog(simulation);
+    const isOtherWrite = (id: string): boolean => twin?.isSendingOtherWrite(id) ?? false;
+    this.tracer = new RequestTracer(simulation, {
+      onMessage: (id, flight) => this.log.add(id, flight, isOtherWrite(id)),
+      isOtherWrite,
+    });
+    this.copies = new CopyHistory(simulation, nodesToWatch(simulation, steps, watched), twin);
     simulation.world.observe = (event) => {
+      twin?.observe(event);
       if (event.kind === 'invoked' && keysOf(event.operation).some((key) => watched.has(key)))
         this.log.follow(event.operation);
       this.tracer.observe(event);
@@ -77,7 +95,7 @@ export class RoundObserver {
   /** Plays the part of an unfinished round that no later entry can change. */
   playAhead(round: RoundSoFar): void {
     const settled = endOf(round) - 1;
-    const lastLookAt = settled - ((settled - this.since) % LOOK_EVERY_MS);
+    const lastLookAt = settled - ((settled - this.since) % this.#lookEveryMs);
     if (lastLookAt > this.simulation.now) this.#play(round, lastLookAt);
   }
 
@@ -90,17 +108,21 @@ export class RoundObserver {
     const { simulation } = this;
     const steps = stepsOf(round).filter(({ seq, at }) => seq > this.#seq && at <= end);
     const commandTimes = new Set(steps.filter((step) => !isRequest(step)).map(({ at }) => at));
-    const times = new Set([...commandTimes, end]);
     // What a request finds must not be dated after it.
-    if (simulation.world.nodes.length <= EXACT_NODES_MAX)
-      for (const { at } of steps.filter(isRequest)) times.add(at - 1);
-    for (; this.#nextLookAt <= end; this.#nextLookAt += LOOK_EVERY_MS) times.add(this.#nextLookAt);
-    const sample = (): void => {
-      this.copies.look();
-      if (commandTimes.has(simulation.now)) this.networks.push(networkOf(simulation));
-    };
-    const sampling = { times: [...times].sort((a, b) => a - b), sample };
-    playScript({ simulation, steps, end }, { control: null, sampling });
+    const isSmall = simulation.world.nodes.length <= EXACT_NODES_MAX;
+    const beforeRequests = new Set(isSmall ? steps.filter(isRequest).map(({ at }) => at - 1) : []);
+    const times = new Set([...commandTimes, ...beforeRequests, end]);
+    for (; this.#nextLookAt <= end; this.#nextLookAt += this.#lookEveryMs) times.add(this.#nextLookAt);
+    let played = 0;
+    for (const at of [...times].filter((time) => time >= simulation.now).sort((a, b) => a - b)) {
+      const first = played;
+      while ((steps[played]?.at ?? Infinity) <= at) played++;
+      const due = steps.slice(first, played);
+      this.#twin?.play(due, at);
+      playScript({ simulation, steps: due, end: at }, { control: null });
+      this.copies.look({ isThorough: beforeRequests.has(at) });
+      if (commandTimes.has(at)) this.networks.push(networkOf(simulation));
+    }
     this.#seq = steps.at(-1)?.seq ?? this.#seq;
   }
 }

@@ -6,7 +6,7 @@ import { STEPS_MAX, type PastFault, type StepEvent } from './model.ts';
 import { isWorse, networkChanges, type Observations } from './observations.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
 import { recoveryStep } from './steps/recovery-step.ts';
-import { isNotResent, obstacleFor, requestSteps } from './steps/request-steps.ts';
+import { hasOnlyRead, isNotResent, obstacleFor, requestSteps } from './steps/request-steps.ts';
 import { takeoverStep } from './steps/takeover-step.ts';
 import { hintsFor, LOOK_DELAY_MS } from './write-trail.ts';
 
@@ -36,17 +36,22 @@ export function planSteps(all: Observations): PlannedStep[] {
   const found = middleSteps(observed, late);
   // A picture must not run ahead of the next step. A late arrival belongs to the last one.
   const steps = found.map((step, index) => {
-    const nextAt = found[index + 1]?.at ?? late[0]?.at ?? Infinity;
+    const next = found[index + 1];
+    const beginsAt = step.event.kind === 'takeover' ? next?.beginsAt : undefined;
+    const nextAt = beginsAt ?? next?.at ?? late[0]?.at ?? Infinity;
     return { ...step, shownAt: Math.max(step.at, Math.min(step.shownAt, nextAt - 1)) };
   });
   const overAt = Math.max(...found.map(({ shownAt, endsAt = 0 }) => Math.max(shownAt, endsAt)));
   const at = Math.max(readAt(observed) ?? Math.max(overAt, settledAt(observed, late)), steps.at(-1)?.at ?? 0);
+  const hasFailed = all.fate === 'not-applied' && !isServed(own);
   const ending: StepEvent = {
     kind: 'ending',
     ending: endingOf(observed, late, at),
     ...(halves.length > 0 && { halves: halves.map(({ key, outcome }) => ({ key, outcome })) }),
+    ...(all.verdict === 'stale' && all.rivalFate === 'lost' && { isRivalLost: true }),
     ...(own.returned === null && lastObstacle && { reason: lastObstacle }),
     ...(own.returned === null && isNotResent(observed, own) && { isNotResent: true }),
+    ...(hasFailed && hasOnlyRead(own, all.messages.get(own.id) ?? []) && { hasOnlyRead: true }),
   };
   return shortened([
     startStep(observed, steps),

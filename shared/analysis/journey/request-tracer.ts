@@ -68,8 +68,12 @@ type Pending = Progress & {
 /** The input that a node is processing. `request` is null if it belongs to none. */
 type Input = { readonly node: NodeId; readonly at: number; readonly request: Pending | null };
 
-/** Called for each message that is sent on behalf of a request. */
-export type MessageListener = (id: string, flight: InFlightMessage) => void;
+type Hooks = {
+  /** Called for each message that is sent on behalf of a request. */
+  readonly onMessage?: (id: string, flight: InFlightMessage) => void;
+  /** Whether the message that is being sent carries another write than this one, although their values may be equal. */
+  readonly isOtherWrite?: (id: string) => boolean;
+};
 
 /**
  * Follows every request through a simulation's events. A message belongs to a request if a node sent it in response
@@ -77,7 +81,7 @@ export type MessageListener = (id: string, flight: InFlightMessage) => void;
  */
 export class RequestTracer {
   readonly #simulation: Simulation;
-  readonly #onMessage: MessageListener | undefined;
+  readonly #hooks: Hooks;
   readonly #pending = new Map<string, Pending>();
   readonly #pendingAt = new Map<NodeId, Set<Pending>>();
   readonly #owners = new MessageOwners<Pending>();
@@ -87,9 +91,9 @@ export class RequestTracer {
   #nextLookAt = 0;
 
   /** Pass the simulation's events to `observe`. */
-  constructor(simulation: Simulation, onMessage?: MessageListener) {
+  constructor(simulation: Simulation, hooks: Hooks = {}) {
     this.#simulation = simulation;
-    this.#onMessage = onMessage;
+    this.#hooks = hooks;
     for (const operation of simulation.world.operations)
       if (operation.returned === null) this.#begin(operation);
   }
@@ -183,7 +187,8 @@ export class RequestTracer {
   #sent(flight: InFlightMessage, at: number): void {
     const cause = this.#inputAt(flight.from, at)?.request ?? null;
     const isFromClient = flight.body.kind === 'request';
-    const pending = cause === null || isFromClient ? (this.#resumedBy(flight, cause) ?? cause) : cause;
+    const resumed = cause === null || isFromClient ? this.#resumedBy(flight, cause) : null;
+    const pending = resumed ?? cause ?? this.#hintedBy(flight);
     if (pending === null || !this.#pending.has(pending.request.id)) return;
     const label = this.#labelOf(flight);
     pending.fanOut = fanOutAfter(pending.fanOut, flight, label, !isWrite(pending.request));
@@ -199,7 +204,7 @@ export class RequestTracer {
     pending.lastSent = flight;
     if (flight.at - at >= SLOW_MESSAGE_MS) pending.mishap ??= 'delayed';
     this.#owners.set(flight, pending);
-    this.#onMessage?.(pending.request.id, flight);
+    this.#hooks.onMessage?.(pending.request.id, flight);
   }
 
   /**
@@ -213,7 +218,9 @@ export class RequestTracer {
     if (role === 'background' || (key === null && flight.body.kind !== 'request')) return null;
     const matching = [...waiting].filter(({ request, lastSent }) => {
       const hasKnownValue = request.kind === 'read' || request.kind === 'write';
-      const carriesOther = hasKnownValue && values.length > 0 && !values.includes(request.value ?? null);
+      const hasOtherValue = values.length > 0 && !values.includes(request.value ?? null);
+      const carriesOther =
+        hasKnownValue && (hasOtherValue || this.#hooks.isOtherWrite?.(request.id) === true);
       const hasJustSent = lastSent?.sentAt === flight.sentAt && lastSent.to === flight.to;
       const isItsSecondKey = request === cause?.request && key === request.to;
       return (key === null || key === request.key || isItsSecondKey) && !carriesOther && !hasJustSent;
@@ -221,6 +228,18 @@ export class RequestTracer {
     const asksOneMore = ({ fanOut }: Pending): boolean =>
       fanOut?.word === word && !fanOut.asked.has(flight.to);
     return matching.find((one) => one === cause) ?? matching.find(asksOneMore) ?? matching[0] ?? null;
+  }
+
+  /** The write for which its coordinator turns to a stand-in, once a replica has timed out. */
+  #hintedBy(flight: InFlightMessage): Pending | null {
+    const { word, key, values } = this.#labelOf(flight);
+    if (word !== 'hint') return null;
+    const isCarried = ({ request, fanOut }: Pending): boolean =>
+      fanOut?.sender === flight.from &&
+      request.key === key &&
+      values.includes(request.value ?? null) &&
+      this.#hooks.isOtherWrite?.(request.id) !== true;
+    return [...this.#pending.values()].findLast(isCarried) ?? null;
   }
 
   #delivered(flight: InFlightMessage, at: number): void {

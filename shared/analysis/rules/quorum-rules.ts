@@ -56,7 +56,9 @@ export const riak: RuleFinder = (attempt) => {
     needed: countOf(quorum.step === 'write' ? 'pw' : 'pr', 0),
     among: replicas,
   };
-  if (errorOf(attempt).startsWith('Specified w/dw/pw')) return invalidRule(attempt);
+  // A client that has timed out on one node reports that, although the next one rejects the request.
+  const asksTooMany = errorOf(attempt) !== '' && Math.max(quorum.needed, primaries.needed) > replicas.length;
+  if (asksTooMany || errorOf(attempt).startsWith('Specified w/dw/pw')) return invalidRule(attempt);
   if (errorOf(attempt).includes('-value unsatisfied') && attempt.progress.fanOut?.isForwarded !== false)
     return { kind: 'state', state: 'too-few-up', node: attempt.progress.server, needed: primaries.needed };
   const needsPrimaries = attempt.isServed

@@ -19,7 +19,7 @@
   import { requestStatesAt, ruleAt } from './request-states.ts';
   import RequestPills from './RequestPills.svelte';
   import RuleBadge from './RuleBadge.svelte';
-  import { shopValueText } from './shop-text.ts';
+  import { boardValueText } from './board-text.ts';
   import { looksOf, valueCounts, versionsHeld } from './versions.ts';
 
   /** One step of a journey, on the wall's cards and seats. Each node has the colour of its copy. It fills its box. */
@@ -117,7 +117,7 @@
               {#if !isCompact}
                 <GroupCopies
                   versions={versionsHeld(journey, looks, settled, nodes)}
-                  emptyText={shopValueText(journey.requests.own, null) ?? t('empty')}
+                  emptyText={boardValueText(journey.requests.own, null) ?? t('empty')}
                   hints={nodes.filter((node) => settled.nodes[node]?.hint !== undefined).length}
                   destination={destinationText(settled, nodes)}
                   isSample={nodes.length < nodeCount}

@@ -1,12 +1,12 @@
 import { storesItsValue } from '#shared/analysis/journey/choose.ts';
-import type { Journey, JourneyStep } from '#shared/analysis/journey/model.ts';
+import type { Journey, JourneyStep, WriteOrder } from '#shared/analysis/journey/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesText, valueText } from '#shared/describe/values.ts';
 import type { NodeId, StoredValue } from '#shared/sim/operation.ts';
 import { groupStyle } from '../../ui/groups.ts';
 import { coloursOf } from '../stage/parts/value-colours.ts';
 import { t } from './messages.ts';
-import { shopValueText } from './shop-text.ts';
+import { boardValueText } from './board-text.ts';
 
 /** One value as it is drawn. `group`: on the canvas, the group whose shape it has. `note`: who wrote it. */
 export type ValueLook = {
@@ -31,7 +31,7 @@ export type HeldVersion = {
 /** For each of a journey's versions, the look of each of its values. A stroke is named after its painter's node. */
 export function looksOf({ versions, requests, steps, otherWritesFrom }: Journey): ValueLook[][] {
   const isStroke = parseKey(requests.own.key) !== null;
-  const textOf = (value: StoredValue): string => shopValueText(requests.own, value) ?? valueText(value);
+  const textOf = (value: StoredValue): string => boardValueText(requests.own, value) ?? valueText(value);
   const colours = coloursOf(versions.flatMap(({ values }) => values.map(textOf)));
   const firstSteps = versions.map((_, version) =>
     steps.findIndex(({ nodes }) => Object.values(nodes).some((node) => node?.copy === version)),
@@ -40,20 +40,24 @@ export function looksOf({ versions, requests, steps, otherWritesFrom }: Journey)
     ...firstSteps.filter((_, version) => versions[version]?.isFollowed.includes(true)),
   );
   const followedValues = versions.flatMap(({ values, isFollowed }) => values.filter((_, i) => isFollowed[i]));
-  return versions.map(({ values, authors, isFollowed }, version) =>
+  // Where the writer is not known, it may be one of the journey's own. Only a sum's changes have no such doubt.
+  const orderByStep = (firstStep: number): WriteOrder | null => {
+    if (firstStep === 0) return 'earlier';
+    const isSum = !storesItsValue(requests.own) && requests.own.kind !== 'transfer';
+    const mayBeOthers = (steps[firstStep]?.at ?? Infinity) >= (otherWritesFrom ?? Infinity);
+    if (!isSum || !mayBeOthers) return null;
+    return followedBy >= 0 && firstStep > followedBy ? 'later' : 'other';
+  };
+  return versions.map(({ values, authors, isFollowed, orders }, version) =>
     values.map((value, index): ValueLook => {
       const [text, { group }] = [textOf(value), authorOf(value)];
       const by = t('by', { node: authors[index] ?? group });
       if (isStroke) return { text: by, note: '', colour: `var(--group-${groupStyle(group).hue})`, group };
       if (isFollowed[index] === true) return { text, note: by, colour: colours.get(text) ?? '', group: null };
-      // Unless it is called a later one, it seems to undo a confirmed write.
       const firstStep = firstSteps[version] ?? -1;
-      const isLater = followedBy >= 0 && firstStep > followedBy;
-      // Without another write, a new version is one that a rollback has brought back, or the result of a sum.
-      const isNew = firstStep !== 0 && (steps[firstStep]?.at ?? Infinity) >= (otherWritesFrom ?? Infinity);
-      if (firstStep !== 0 && !isNew && !storesItsValue(requests.own))
-        return { text, note: '', colour: colours.get(text) ?? '', group: null };
-      const age = !isNew ? 'earlierWrite' : isLater ? 'laterWrite' : 'otherWrite';
+      const order = orders[index] ?? orderByStep(firstStep);
+      if (order === null) return { text, note: '', colour: colours.get(text) ?? '', group: null };
+      const age = `${order}Write` as const;
       const other = { colour: OTHER_WRITES[age], group: null, isOther: true } as const;
       // Students choose among a few values, so another's would often look like the followed one.
       if (requests.own.kind === 'write' || followedValues.includes(value))
@@ -94,11 +98,11 @@ export function valueCounts(
   for (const node of nodes) {
     const values = versions[step.nodes[node]?.[place] ?? -1]?.values;
     if (values === undefined) continue;
-    const inShop = shopValueText(requests.own, values[0] ?? null);
-    const value = inShop ?? valuesText(values);
+    const onBoard = boardValueText(requests.own, values[0] ?? null);
+    const value = onBoard ?? valuesText(values);
     counts.set(value, {
       count: (counts.get(value)?.count ?? 0) + 1,
-      isEmpty: inShop === null && values.length === 0,
+      isEmpty: onBoard === null && values.length === 0,
     });
   }
   return [...counts].map(([value, counted]) => ({ value, ...counted })).sort((a, b) => b.count - a.count);

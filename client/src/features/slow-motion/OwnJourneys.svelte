@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { OperationRecord } from '#shared/sim/operation.ts';
-  import { shopKeyText } from '../../diagrams/journey/shop-text.ts';
+  import { boardKeyText } from '../../diagrams/journey/board-text.ts';
   import type { RequestResult } from '../../net/connection.ts';
   import { t as common } from '../../text/messages.ts';
   import { operationText } from '../../text/operations.ts';
@@ -43,7 +43,7 @@
 {#if requests.length > 1}
   <select aria-label={t('request')} bind:value={chosen} onchange={() => (answer = ask(chosen))}>
     {#each requests as request (request.id)}<option value={request.id}
-        >{shopKeyText(request) ?? operationText(request)}</option
+        >{boardKeyText(request) ?? operationText(request)}</option
       >{/each}
   </select>
 {/if}

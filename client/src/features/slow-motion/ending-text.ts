@@ -1,6 +1,6 @@
 import { isConfirmedWrite, showsWrite, storesItsValue } from '#shared/analysis/journey/choose.ts';
 import type { Ending, Half, NodeState, StepEvent } from '#shared/analysis/journey/model.ts';
-import { shopKeyText } from '../../diagrams/journey/shop-text.ts';
+import { boardKeyText } from '../../diagrams/journey/board-text.ts';
 import { valueCounts } from '../../diagrams/journey/versions.ts';
 import { exactTime } from '../../text/format.ts';
 import { formatList } from '#shared/text/lists.ts';
@@ -30,7 +30,7 @@ function transferText(
 ): HeadlineText {
   const { own } = context.journey.requests;
   const node = context.nameOf(own.node);
-  const told = halvesText(halves, own.key, ending.kind !== 'kept' && isConfirmedWrite(own));
+  const told = halvesText(halves, own.key);
   if (ending.kind === 'lost' || ending.kind === 'siblings')
     return { ...general, detail: join(told, general.detail) };
   if (!isConfirmedWrite(own))
@@ -44,14 +44,13 @@ function transferText(
   };
 }
 
-/** `isInDoubt`: a half that took effect may have been lost since. */
-function halvesText(halves: readonly Half[], source: string, isInDoubt: boolean): string {
+function halvesText(halves: readonly Half[], source: string): string {
   for (const shared of ['unseen', 'unknown'] as const)
     if (halves.every(({ outcome }) => outcome === shared)) return t(`halves.${shared}`);
   return join(
     ...halves.map(({ key, outcome }) => {
       const half = t(key === source ? 'debit' : 'credit', { key });
-      return t(`half.${outcome === 'stored' && isInDoubt ? 'unsure' : outcome}`, { half });
+      return t(`half.${outcome}`, { half });
     }),
   );
 }
@@ -100,17 +99,26 @@ function fateText(ending: Ending, context: Context): HeadlineText {
         tone: 'fail',
         detail: join(
           text.detail,
+          hasSiblings({ ...context, step: journey.steps[0] ?? context.step }) && t('siblings.older'),
           hasUnshownSibling(context) && t('siblings.unshown'),
           isStoredTwice(context) && t('storedTwice'),
         ),
       };
     }
     case 'replaced': {
-      const isGone = storesItsValue(own) && holdersIn(context).length === 0;
+      const isGone =
+        storesItsValue(own) && holdersIn(context).length === 0 && equalValueIn(context) !== 'maybe';
       const detail = isGone
-        ? join(t('replaced.detail'), hasEqualValue(context) && t('sameValue'))
+        ? join(
+            t(showsEarlierWrite(context) ? 'replaced.byOlder' : 'replaced.detail'),
+            equalValueText(context),
+          )
         : // A copy without the write may be behind it or already past it, so a count would mislead.
-          join(!storesItsValue(own) && copies, t(hasSiblings(context) ? 'siblings.text' : 'replaced.later'));
+          join(
+            !storesItsValue(own) && copies,
+            hasSiblings(context) && t('siblings.text'),
+            t('replaced.later'),
+          );
       return { text: t('replaced.text', { node }), tone: 'info', detail };
     }
     case 'unknown':
@@ -131,16 +139,27 @@ function fateText(ending: Ending, context: Context): HeadlineText {
       return { text: t('unknown.text', { node }), tone: 'info', detail };
     }
     case 'never-stored': {
-      const detail = join(hasEqualValue(context) && t('sameValue'), doubt);
+      const detail = join(equalValueText(context), doubt);
       return { text: t('never-stored.text', { node }), tone: 'info', detail };
     }
     case 'kept':
       // A sum that other copies have not seen may yet be overwritten by theirs.
       if (own.class === 'ok' && !storesItsValue(own) && copiesDiffer(context))
         return { text: t('replaced.text', { node }), tone: 'info', detail: copies };
+      // A write counts as kept if its value lasts, which may be thanks to another write.
+      if (own.class === 'ok' && holdersIn(context).length === 0 && equalValueIn(context) !== null)
+        return { text: t('unsettled.text', { node }), tone: 'info', detail: equalValueText(context) };
       return own.class === 'ok'
         ? { text: t('kept.text', { node }), tone: 'info', detail: copies }
         : { text: t('kept.unconfirmed', { node }), tone: 'info', detail: join(copies, doubt) };
+    case 'superseded':
+      return { text: t('unsettled.text', { node }), tone: 'info', detail: t('superseded.detail') };
+    case 'unchanged':
+      return {
+        text: t(own.class === 'ok' ? 'unsettled.text' : 'unknown.text', { node }),
+        tone: 'info',
+        detail: t('unchanged.detail'),
+      };
     case 'not-applied':
       return { text: t('not-applied.text', { node }), tone: 'info', detail: '' };
   }
@@ -156,7 +175,7 @@ function unconfirmedCopiesText(context: Context): string {
   if (!storesItsValue(journey.requests.own)) return copiesText(context);
   const holders = Object.keys(step.nodes).filter((node) => step.nodes[node]?.hasWrite);
   if (holders.length > 0) return t('storedAnyway', { nodes: nodesText(holders, context) });
-  return hasEqualValue(context) ? t('sameValue.maybe') : '';
+  return equalValueText(context);
 }
 
 function statesIn({ step }: Context): NodeState[] {
@@ -188,16 +207,32 @@ function isStoredTwice(context: Context): boolean {
   });
 }
 
+/** Whether all that the copies hold was sent before the journey's requests. */
+function showsEarlierWrite(context: Context): boolean {
+  const orders = statesIn(context).flatMap(({ copy = -1 }) => context.journey.versions[copy]?.orders ?? []);
+  return orders.length > 0 && orders.every((order) => order === 'earlier');
+}
+
 function holdersIn(context: Context): NodeState[] {
   return statesIn(context).filter(({ hasWrite }) => hasWrite);
 }
 
-/** Whether some copy has the write's value, but is not known to have it from this write. */
-function hasEqualValue(context: Context): boolean {
+/** Whether copies have the write's value without the write: `surely` from another write, or `maybe`. */
+function equalValueIn(context: Context): 'surely' | 'maybe' | null {
   const { versions, requests } = context.journey;
-  return statesIn(context).some(
-    ({ copy = -1, hasWrite }) => !hasWrite && showsWrite(versions[copy]?.values ?? null, requests.own),
-  );
+  const areFromOthers = statesIn(context).flatMap(({ copy = -1, hasWrite }) => {
+    const { values = [], authors = [] } = versions[copy] ?? {};
+    return values.flatMap((value, index) =>
+      !hasWrite && showsWrite([value], requests.own) ? authors[index] !== null : [],
+    );
+  });
+  if (areFromOthers.length === 0) return null;
+  return areFromOthers.includes(false) ? 'maybe' : 'surely';
+}
+
+function equalValueText(context: Context): string {
+  const found = equalValueIn(context);
+  return found === null ? '' : t(found === 'surely' ? 'sameValue' : 'sameValue.maybe');
 }
 
 /** How many copies have the write. If it only changes a value, what the copies of each of its keys hold. */
@@ -207,21 +242,24 @@ function copiesText(context: Context): string {
   if (storesItsValue(own)) {
     const of = statesIn(context).filter(({ copy }) => copy !== undefined).length;
     const isSample = journey.groups.some(({ nodes, size }) => nodes.length < size);
-    // An equal value may be this write's, stored without a change or not yet applied.
-    const isAmbiguous = hasEqualValue(context);
+    const isAmbiguous = equalValueIn(context) === 'maybe';
     return of === 0 || isAmbiguous ? '' : t('copies.have', { have: holdersIn(context).length, of, isSample });
   }
+  const name = boardKeyText(own);
   const keyText = (key: string, place: 'copy' | 'destinationCopy'): string => {
     const counts = valueCounts(journey, step, Object.keys(step.nodes), place).slice(0, NAMES_MAX);
     const values = formatList(
       counts.map((counted) => t(counted.isEmpty ? 'copies.unwritten' : 'copies.value', counted)),
     );
-    return counts.length === 0 ? '' : t('copies.key', { key, values });
+    if (counts.length === 0) return '';
+    return name === null ? t('copies.key', { key, values }) : t('copies.named', { name, values });
   };
-  return join(
-    keyText(shopKeyText(own) ?? own.key, 'copy'),
-    own.to !== undefined && keyText(own.to, 'destinationCopy'),
-  );
+  return join(keyText(own.key, 'copy'), own.to !== undefined && keyText(own.to, 'destinationCopy'));
+}
+
+function lostKeyOf({ step: { event }, journey }: Context): string {
+  const halves = event.kind === 'ending' ? event.halves : undefined;
+  return halves?.find(({ outcome }) => outcome === 'lost')?.key ?? journey.requests.own.key;
 }
 
 function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
@@ -231,12 +269,12 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
   const isTransfer = own.kind === 'transfer';
   const causeText = (): string => {
     if (ending.rule === 'rollback') return t('lost.rollback');
+    if (ending.rule === 'merge') return t('lost.merge', { key: lostKeyOf(context) });
     if (ending.rule === 'other' && isGone && ending.overwrittenOn !== undefined) {
       const nodes = nodesText(ending.overwrittenOn, context);
-      const isByOlder = ending.isByOlder === true;
-      return t('lost.overwritten', { nodes, isByOlder, rival: nameOf(rival?.node ?? '') });
+      return t('lost.overwritten', { nodes, isByOlder: ending.isByOlder === true });
     }
-    if (ending.rule === 'other' && isTransfer) return t('lost.balance');
+    if (ending.rule === 'other' && isTransfer) return t('lost.balance', { key: lostKeyOf(context) });
     if (ending.rule !== 'timestamp')
       return t(isGone ? 'lost.other' : storesItsValue(own) ? 'lost.remaining' : 'lost.update');
     const [later, earlier] = [exactTime(ending.timestamps.rival), exactTime(ending.timestamps.own)];
@@ -245,11 +283,12 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
   return {
     text: t('lost.text', { node: nameOf(own.node) }),
     tone: 'fail',
-    term: t(`lost.term.${ending.rule}`),
+    term: t(`lost.term.${ending.rule === 'merge' ? 'other' : ending.rule}`),
     detail: join(
       !isGone && !isTransfer && copiesText(context),
       causeText(),
-      isGone && own.kind === 'write' && hasEqualValue(context) && t('sameValue'),
+      own.kind === 'checkout' && t('lost.checkout'),
+      isGone && own.kind === 'write' && equalValueText(context),
     ),
   };
 }

@@ -151,6 +151,7 @@ export const t = defineMessages({
   'kept.text': 'The write from {node} is kept.',
   'replaced.text': 'The write from {node} took effect.',
   'replaced.detail': 'Newer writes have replaced it since, as they should.',
+  'replaced.byOlder': 'A write that was sent earlier has been applied after it, and has replaced it.',
   'siblings.text': 'The conflicting writes are kept side by side.',
   'siblings.term': 'Siblings',
   'siblings.detail':
@@ -183,7 +184,7 @@ export const t = defineMessages({
   'lost.rollback': 'Only the old leader’s side had it. Nobody gets an error.',
   'lost.term.other': 'Lost write',
   'lost.overwritten':
-    'It was stored on {nodes}, until {isByOlder, select, true {the older write from {rival} arrived late and} other {another write}} overwrote it. Nobody gets an error.',
+    'It was stored on {nodes}, until {isByOlder, select, true {an older write arrived late and} other {another write}} overwrote it. Nobody gets an error.',
   'lost.other': 'No copy has it any more. Nobody gets an error.',
 
   'design.etcd': 'Raft commits a write once a majority has it in its log.',
@@ -206,7 +207,7 @@ export const t = defineMessages({
   'takeover.redis-cluster': 'A majority of the masters has voted to promote this replica.',
   'takeover.hbase': 'The master has reassigned the region, and its new server replays the write-ahead log.',
   'sloppy.term': 'Sloppy quorum',
-  'sloppy.detail': 'By now, the unreachable replicas count as down, so other nodes stand in.',
+  'sloppy.detail': 'Other nodes stand in for replicas that do not answer, and count in their place.',
   'hints.dynamo':
     'The next nodes on the ring stand in for replicas that are out of reach, and count towards the quorum.',
   'hints.riak': 'Fallback vnodes stand in for primaries that are out of reach, and count towards the quorum.',
@@ -216,6 +217,8 @@ export const t = defineMessages({
   'revisions.detail':
     'Every replica picks the same revision as the winner. The others stay until somebody resolves the conflict.',
   readsFirst: 'It must read the key first.',
+  neverWrote: 'It got no further than reading the key, so it never wrote.',
+  notApplied: 'A replica that has logged it changes its copy only when it hears of the commit.',
   accepted: 'It is confirmed all the same, with 202 Accepted instead of 201 Created.',
   waitReturned: 'WAIT returns {count, number}, and does not undo the write.',
   answeredAnyway: 'No more answers can come, so it answers with what it has.',
@@ -225,10 +228,15 @@ export const t = defineMessages({
   'copies.unwritten': 'not yet written in {count, plural, one {# copy} other {# copies}}',
   'unsettled.text': 'The write from {node} was confirmed.',
   'unsettled.detail': 'The copies do not show whether it lasts.',
+  'unchanged.detail': 'The leader’s copy already had this value, so nothing had to change.',
+  'superseded.detail': 'No copy shows it: a newer write was there first, or replaced it at once.',
+  'siblings.older': 'Earlier writes had already left a conflict before the first step.',
+  'stale.rivalLost': 'That write is itself lost later, although it was confirmed.',
   'copies.differ': 'The copies still differ.',
   'copies.have':
     '{have, plural, =0 {No copy} one {# copy} other {# copies}} out of {of, number}{isSample, select, true { shown} other {}} {have, plural, =0 {has} one {has} other {have}} it.',
   'copies.key': '“{key}” is {values}.',
+  'copies.named': '{name}: {values}.',
   'copies.value': '{value} in {count, plural, one {# copy} other {# copies}}',
   sameValue: 'Some copies have the same value, but from another write.',
   'sameValue.maybe':
@@ -254,17 +262,19 @@ export const t = defineMessages({
   'read.dirty': '{node} got a value whose write had failed.',
   debit: 'The debit from “{key}”',
   credit: 'The credit to “{key}”',
-  'half.kept': '{half} took effect, and lasts.',
-  'half.stored': '{half} took effect.',
+  'half.kept': '{half} took effect, and every copy’s balance includes it when the round ends.',
+  'half.stored': '{half} took effect. Whether it lasts could not be traced.',
   'half.partial': '{half} took effect, but some copies still lack it when the round ends.',
   'half.lost': '{half} took effect, and is lost.',
-  'half.unsure': '{half} took effect, but the copies do not show whether it lasts.',
   'halves.unseen': 'Neither its debit nor its credit is on any copy when the round ends.',
-  'halves.unknown': 'The copies do not show whether its debit or its credit took effect.',
+  'halves.unknown': 'Whether its debit or its credit took effect could not be traced.',
   'half.unseen': '{half} is on no copy when the round ends.',
-  'half.unknown': '{half} may or may not have taken effect: the copies do not show which.',
+  'half.unknown': '{half} could not be traced among the other transfers.',
   'lost.balance':
-    'Another transfer had read a balance without it, and that one’s result replaced it. Nobody gets an error.',
+    'Another transfer had read “{key}” without this change, and its result overwrote the balance. Nobody gets an error.',
+  'lost.checkout': 'So what it took is counted as still there, and can be taken again.',
+  'lost.merge':
+    '“{key}” had two conflicting balances, and a later transfer chose the one without this change. Nobody gets an error.',
   'lost.remaining': 'It is giving way to a version without it. Nobody gets an error.',
   'lost.update': 'The version that stays was made without it. Nobody gets an error.',
 });

@@ -1,17 +1,22 @@
-import type { Journey, JourneyStep, Role, StepEvent } from '#shared/analysis/journey/model.ts';
+import type { Journey, Role, StepEvent } from '#shared/analysis/journey/model.ts';
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { isReading, isUnmet } from '#shared/analysis/rules/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
 import { isWrite, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
 import { answerOf } from '../../diagrams/journey/request-states.ts';
-import { shopKeyText, shopRequestText, shopValueText } from '../../diagrams/journey/shop-text.ts';
+import {
+  boardKeyText,
+  boardRequestText,
+  boardValueText,
+  isInAuction,
+} from '../../diagrams/journey/board-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { displayName } from '#shared/text/catalogue.ts';
 import { operationText, optionText } from '../../text/operations.ts';
-import { isVote } from '../../text/reasons/rule-text.ts';
+import { isCommitted, isVote } from '../../text/reasons/rule-text.ts';
 import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reason.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { endingText } from './ending-text.ts';
@@ -55,7 +60,7 @@ function networkNews({ step, before = step }: Context): string {
 
 /** What the journey is about, such as a cell. */
 export function keyTextOf({ requests: { own } }: Journey): string {
-  const name = shopKeyText(own) ?? keyName(own.key);
+  const name = boardKeyText(own) ?? keyName(own.key);
   return name === own.key ? displayName(name) : capitalize(name);
 }
 
@@ -108,6 +113,8 @@ function textOf(event: StepEvent, context: Context): StepText {
         detail: join(
           whichRequestText(context),
           text.detail,
+          event.isRivalLost && t('stale.rivalLost'),
+          event.hasOnlyRead && t('neverWrote'),
           event.isNotResent && t('notResent'),
           reason !== '' && t('atEnd', { reason }),
         ),
@@ -186,8 +193,8 @@ function verbOf({ kind, key }: OperationRecord): 'paint' | 'write' | 'read' | 'o
 function valueIn(request: OperationRecord): string {
   const { key, result } = request;
   const values = valuesOf(result);
-  const inShop = shopValueText(request, values[0] ?? null);
-  if (inShop !== null) return inShop;
+  const onBoard = boardValueText(request, values[0] ?? null);
+  if (onBoard !== null) return onBoard;
   // A stroke's value names a person, whom the class knows only by their group.
   return valuesText(parseKey(key) === null ? values : values.map((value) => value && authorOf(value).group));
 }
@@ -216,19 +223,22 @@ function shortfallText({ result }: OperationRecord): string {
   return t(result?.status === HTTP_ACCEPTED ? 'accepted' : 'answeredAnyway');
 }
 
-/** Whether a count that falls short has one more than the answers that are drawn, because its node is a replica itself. */
-function countsOwnCopy({ rule }: Reason, { nodes, hops }: JourneyStep): boolean {
-  if (
-    rule?.kind !== 'count' ||
-    rule.measure !== 'answered' ||
-    rule.step === 'prepare' ||
-    rule.step === 'backups'
-  )
-    return false;
+/** Why a count differs from the answers or the copies that are drawn. */
+function countNotes({ rule }: Reason, request: OperationRecord, { step, journey }: Context): string {
+  if (rule?.kind !== 'count' || rule.key !== undefined) return '';
+  const { nodes, hops } = step;
   const answers = hops.filter(
     ({ to, kind, isStopped }) => to === rule.node && kind === 'answer' && !isStopped,
   );
-  return rule.key === undefined && nodes[rule.node]?.copy !== undefined && rule.have === answers.length + 1;
+  if (isCommitted(rule)) {
+    const hasWrite = (node: NodeId): boolean => nodes[node]?.hasWrite === true;
+    const isLagging = answers.some(({ from }) => nodes[from]?.copy !== undefined && !hasWrite(from));
+    return request.id === journey.requests.own.id && hasWrite(rule.node) && isLagging ? t('notApplied') : '';
+  }
+  const isCounted =
+    rule.measure !== 'reachable' && !['prepare', 'backups', 'commit', 'confirm-leader'].includes(rule.step);
+  const hasOneMore = nodes[rule.node]?.copy !== undefined && rule.have === answers.length + 1;
+  return isCounted && hasOneMore ? t('ownCopy') : '';
 }
 
 /** Names a node that has served a read from its own hints, because too few others had answered. */
@@ -270,6 +280,7 @@ function requestText(
     stalled,
     isUnderWay,
     isBehindAnother,
+    hasOnlyRead,
     attempts,
   }: Extract<StepEvent, { kind: 'request' }>,
   context: Context,
@@ -280,7 +291,7 @@ function requestText(
   const isSecond = (role: Role): boolean =>
     journey.steps.some(({ event, at }) => event.kind === 'request' && event.of !== role && at < step.at);
   const sends =
-    shopRequestText(request, node) ??
+    boardRequestText(request, node) ??
     t(`sends.${verb}`, {
       node,
       isSame: isSecond(of),
@@ -303,16 +314,18 @@ function requestText(
     ...(term !== undefined && { term }),
     detail: join(
       gapMs >= LONG_GAP_MS && t('later', { seconds: Math.round(gapMs / 1000), node: nameOf(own.node) }),
-      options.length > 0 && t('options', { options: formatList(options) }),
-      attemptsText(attempts, context),
+      options.length > 0 && !isInAuction(request) && t('options', { options: formatList(options) }),
+      isAnswered && attemptsText(attempts, context),
+      hasOnlyRead && !(reason.rule !== undefined && isReading(reason.rule)) && t('readsFirst'),
       detail,
-      countsOwnCopy(reason, step) && t('ownCopy'),
+      countNotes(reason, request, context),
       answer === 'answered' && ownHintsText(reason, context),
       refusalsText(reason, context),
       isBehindAnother && systemTextOf(journey.system).queue,
       hasStopped && t('stopped'),
       isUnderWay && reason.kind !== 'delayed' && t('underWay'),
       stalled !== undefined && stallText(stalled),
+      !isAnswered && attemptsText(attempts, context),
       errorText(request, answer),
     ),
   };
@@ -360,6 +373,7 @@ function answerText(
       delay,
       attemptsText(attempts, context),
       untoldText(reason, context),
+      isServing(reason.kind) && countNotes(reason, request, context),
       isNotResent && t('notResent'),
       errorText(request, answer),
     ),

@@ -18,19 +18,23 @@ import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
 /** The most specific first. */
 const TRANSFERS: readonly Transfer[] = ['rollback', 'handoff', 'read-repair', 'anti-entropy', 'catch-up'];
 
-/** Whether a node's copy got other values. A copy that only moves to another node has not. */
+/** Whether a node's copy got other writes. A copy that only moves to another node has not. */
 function isUpdate({ before, after }: Change): boolean {
-  return (
-    before !== null && before.values !== null && after.values !== null && !equal(before.values, after.values)
-  );
+  if (before === null || before.values === null || after.values === null) return false;
+  const hasOtherWriters = after.writerIds !== undefined && !equal(before.writerIds ?? null, after.writerIds);
+  return hasOtherWriters || !equal(before.values, after.values);
 }
 
 /** Whether a change only spreads a write that was sent after `since`, and has nothing to do with a repair. */
-function isFresh(observed: Observations, { at, after, transfer }: Change, since: number): boolean {
-  const isCause = (write: OperationRecord): boolean =>
-    write.invoked >= Math.max(since, at - WAIT_MS / 2) &&
-    write.invoked <= at &&
-    (!storesItsValue(write) || recognise(observed, write)(after));
+function isFresh(observed: Observations, { at, before, after, transfer }: Change, since: number): boolean {
+  const { writersIn } = observed;
+  const isCause = (write: OperationRecord): boolean => {
+    if (write.invoked < since || write.invoked > at) return false;
+    if (writersIn(after).includes(write)) return before === null || !writersIn(before).includes(write);
+    // A sum or a set does not name its writer.
+    const isRecent = write.invoked >= at - WAIT_MS / 2;
+    return isRecent && (!storesItsValue(write) || recognise(observed, write)(after));
+  };
   // A key's only copy has no other to catch up with.
   const hasOneCopy = hasMovingCopy(observed.probe) || observed.probe.holders?.length === 1;
   return transfer === 'catch-up' && (hasOneCopy || observed.writes.some(isCause));
@@ -61,13 +65,13 @@ function relevanceFor(observed: Observations, repairedAt: number): (change: Chan
   if (fate === 'lost') return (change) => !isNewValue(observed, change, repairedAt);
   if (fate === 'conflicting') return () => true;
   const holds = recognise(observed, own);
-  const isHinted = hintsFor(observed, own).length > 0;
+  const hasHints = hintsFor(observed, own).length > 0;
   // A version that no node had before the repair comes from a request that has only now got through.
   const wasMissed = ({ after }: Change): boolean =>
     observed.changes.some((one) => one.at < repairedAt && isSameVersion(one.after, after));
   return (change) => {
     const { before, after, transfer } = change;
-    if (holds(before) === holds(after)) return isHinted && transfer === 'handoff';
+    if (holds(before) === holds(after)) return hasHints && transfer === 'handoff';
     if (transfer === 'rollback') return holds(before);
     // Newer writes are expected to replace a confirmed one.
     if (holds(before) && isConfirmedWrite(own)) return false;
@@ -76,8 +80,15 @@ function relevanceFor(observed: Observations, repairedAt: number): (change: Chan
 }
 
 /** Whether a copy got a value that none had at the repair, so that a later request wrote it. */
-function isNewValue({ changes }: Observations, { after, transfer }: Change, repairedAt: number): boolean {
+function isNewValue(
+  { changes, writersIn }: Observations,
+  { after, transfer }: Change,
+  repairedAt: number,
+): boolean {
   if (transfer !== 'catch-up' || after.values?.length !== 1) return false;
+  const [writer] = writersIn(after);
+  if (writer !== undefined)
+    return !changes.some((one) => one.at < repairedAt && writersIn(one.after).includes(writer));
   const held = new Map(
     changes.filter(({ at }) => at < repairedAt).map((one) => [one.node, one.after.values]),
   );
@@ -94,7 +105,7 @@ function stalledAfter({ own, messages }: Observations, { at, isCut, down }: Netw
   if (isCut || (own.returned ?? Infinity) <= later) return undefined;
   const found = messages
     .get(own.id)
-    ?.find(
+    ?.findLast(
       (one) =>
         (one.at <= at || one.stall !== undefined) && (one.queuedUntil ?? 0) > later && !down.includes(one.to),
     );

@@ -103,11 +103,22 @@ function delaysIn(messages: readonly SentMessage[], until: number): { stalled?: 
   return { ...(stalled && { stalled }), ...(isUnderWay && { isUnderWay }) };
 }
 
+/** A message that has been resent is no longer stopped. */
+function stateAt(message: SentMessage, at: number): SentMessage {
+  return message.isResent && (message.queuedUntil ?? 0) <= at ? { ...message, isStopped: false } : message;
+}
+
+/** A link counts as stopped if its latest message is, because that is the one that the request waits for. */
+function latestOnEachLink(messages: readonly SentMessage[], at: number): SentMessage[] {
+  return messages.map((message) => {
+    const latest = messages.findLast(({ from, to }) => from === message.from && to === message.to) ?? message;
+    return { ...message, isStopped: stateAt(latest, at).isStopped };
+  });
+}
+
 /** On a link where a message got through in the end, the attempts before it are left out. */
 function lastAttempts(messages: readonly SentMessage[], until: number): SentMessage[] {
-  const attempts = messages.map((one) =>
-    one.isResent && (one.queuedUntil ?? 0) <= until ? { ...one, isStopped: false } : one,
-  );
+  const attempts = messages.map((one) => stateAt(one, until));
   const getsThrough = ({ from, to, at }: SentMessage): boolean =>
     attempts.some((one) => one.from === from && one.to === to && one.at >= at && !one.isStopped);
   return attempts.filter((one) => !one.isStopped || !getsThrough(one));
@@ -120,6 +131,12 @@ export function isNotResent({ networks, messages, end }: Observations, request: 
   const hadTime = !isServed(request) && repairedAt < (request.returned ?? end);
   const isOver = ({ at, queuedUntil = at }: SentMessage): boolean => queuedUntil < repairedAt;
   return hadTime && sent.some(({ isStopped }) => isStopped) && sent.every(isOver);
+}
+
+/** Whether a write has sent nothing but reads. */
+export function hasOnlyRead(request: OperationRecord, sent: readonly SentMessage[]): boolean {
+  const questions = sent.filter(({ kind }) => kind === 'data');
+  return isWrite(request) && questions.length > 0 && questions.every(({ isRead }) => isRead);
 }
 
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
@@ -182,16 +199,21 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
       isAnswered: false,
       reason: whenSent(observed, request, obstacleFor(observed, request, route?.firstObstacle)),
       ...delaysIn(sent, seenAt),
+      ...(hasOnlyRead(request, firstTry) && { hasOnlyRead: true }),
+      ...(returned === null && attempts),
       ...(firstTry.length === 0 &&
         observed.probe.wasBusy(request.node, invoked) && { isBehindAnother: true }),
     },
     at: invoked,
     shownAt: seenAt,
-    messages: firstTry,
+    messages: latestOnEachLink(firstTry, seenAt),
   };
   if (returned === null) return [waiting];
+  // What got through long before an error says nothing about the network at that moment.
+  const isRecent = ({ at, queuedUntil = at, isStopped, isResent }: SentMessage): boolean =>
+    isServed(request) || (isStopped && !isResent) || queuedUntil >= returned - SPREAD_MS;
   const lastTry = lastAttempts(
-    sentBy(messages, shownAt).filter((one) => !firstTry.includes(one) || one.isResent),
+    sentBy(messages, shownAt).filter((one) => (!firstTry.includes(one) || one.isResent) && isRecent(one)),
     returned,
   );
   const missedNewLeader =

@@ -2,7 +2,7 @@
   import { fatesOf } from '#shared/analysis/fates/fates.ts';
   import { hasWaited, isServed } from '#shared/analysis/journey/choose.ts';
   import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
-  import { shopKeyText } from '../../../diagrams/journey/shop-text.ts';
+  import { boardKeyText } from '../../../diagrams/journey/board-text.ts';
   import { formatList } from '#shared/text/lists.ts';
   import { answerText, operationText } from '../../../text/operations.ts';
   import Button from '../../../ui/Button.svelte';
@@ -63,7 +63,7 @@
   {#each listed as request (request.id)}
     <Button size="s" onclick={() => choose(request)}>
       <span class="truncate"
-        >{request.node}: {shopKeyText(request) ?? operationText(request)}
+        >{request.node}: {boardKeyText(request) ?? operationText(request)}
         <span class="text-soft">{outcomeOf(request)}</span></span
       >
     </Button>

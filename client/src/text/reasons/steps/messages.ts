@@ -17,7 +17,8 @@ export const t = defineMessages({
   'why.no-route-to-owner': 'It has to go to {server}, which is in charge of the key and out of reach.',
   'why.unreachable-server': 'It needs {server}, which is out of reach.',
   'why.other-replica': 'It is sent to {server}, which is out of reach, although another replica is not.',
-  'why.replicas': 'It reaches {here, number} of the key’s {of, number} replicas.',
+  'why.replicas':
+    '{here, plural, =0 {None} other {Only #}} of the key’s {of, number} replicas can be reached.',
   'why.too-few-replicas': 'Replicas that it needs are out of reach.',
   'why.interrupted': 'It waits for the answer to a message that was stopped.',
   'why.delayed': 'Its messages are slow.',

@@ -1,0 +1,51 @@
+import { groupBy } from '../../base/group-by.ts';
+import { memoizeEach } from '../../base/memoize.ts';
+import type { OperationRecord, StoredValue } from '../../sim/operation.ts';
+import { balanceHistoryOf, type Account } from './balance-history.ts';
+import { isConfirmedWrite, storesItsValue, WAIT_MS } from './choose.ts';
+import type { Holding } from './copy-history.ts';
+
+/** For each of a copy's values, the request that wrote it. Undefined where that is not certain. */
+export type WritersIn = (holding: Holding) => readonly (OperationRecord | undefined)[];
+
+/** A write makes its version at most this long after it is sent or confirmed. Virtual milliseconds. */
+const LAG_MS = WAIT_MS / 2;
+
+/** A value's writer is named by the tagged twin, by an account's balances, or by being the only one that fits. */
+export function writersOf(account: Account): WritersIn {
+  const { writes, changes } = account;
+  const history = writes.length > 0 ? balanceHistoryOf(account) : null;
+  if (history !== null) return (holding) => history.balancesIn(holding).map(({ author }) => author);
+  const byId = new Map(writes.map((write) => [write.id, write]));
+  const byValue = groupBy(writes.filter(storesItsValue), ({ value }): StoredValue => value);
+  const startAt = changes[0]?.at ?? 0;
+  const firstSeen = new Map<string, number>();
+  for (const { at, after } of changes)
+    for (const label of labelsOf(after)) if (!firstSeen.has(label)) firstSeen.set(label, at);
+
+  return memoizeEach((holding: Holding) =>
+    labelsOf(holding).map((label, index) => {
+      const id = holding.writerIds?.[index];
+      if (typeof id === 'string') return byId.get(id);
+      const at = id === null ? startAt : (firstSeen.get(label) ?? startAt);
+      const candidates = (byValue.get(holding.values?.[index] ?? null) ?? []).filter(
+        (write) => write.invoked <= at && write.class !== 'fail',
+      );
+      return at === startAt ? candidates.at(-1) : makerOf(candidates, at);
+    }),
+  );
+}
+
+function labelsOf({ values, ids }: Holding): string[] {
+  return (values ?? []).map((value, index) => JSON.stringify([value, ids[index]]));
+}
+
+/** Of some writes of one value, the one that made the version that first appeared at `at`. */
+function makerOf(candidates: readonly OperationRecord[], at: number): OperationRecord | undefined {
+  const open = candidates.filter((write) => !isConfirmedWrite(write) || at <= (write.returned ?? 0) + LAG_MS);
+  const active = open.filter(
+    (write) =>
+      at <= write.invoked + LAG_MS || (isConfirmedWrite(write) && at >= (write.returned ?? 0) - LAG_MS),
+  );
+  return [candidates, open, active].find(({ length }) => length === 1)?.[0];
+}

@@ -131,6 +131,11 @@ test.each([
   ['riak', 9019, 'n4-2', /does not allow these options[^]*was never confirmed/],
   ['dynamo', 6009, 'n1-17', /Earlier writes had already left a conflict/],
   ['box-office', 9057, 'n1-6', /out of date\..* That write is itself lost later/],
+  ['etcd', 10001, 'n7-6', /gets an error\.(?![^]*nothing sent it again)/],
+  ['riak', 10019, 'n4-4', /The connection from n4 to n1 is still stalled/],
+  ['hbase', 10024, 'n4-4', /Neither its debit nor its credit is on any copy/],
+  ['mongodb', 10006, 'n4-4', /It is stored on 7 nodes all the same/],
+  ['box-office', 10058, 'n1-1', /At least that many agreed/],
   ['mongodb', 1, 'n2-18', /was confirmed\. The leader’s copy already had this value/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));

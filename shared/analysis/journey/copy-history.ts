@@ -63,7 +63,7 @@ type WatchedNode = {
   dueAt: number;
 };
 
-/** A heartbeat seldom changes a copy, so its receiver is looked at later. Virtual milliseconds. */
+/** A heartbeat seldom changes a copy, so in a large cluster its receiver is looked at later. Virtual milliseconds. */
 const BACKGROUND_DELAY_MS = 400;
 /** Up to this many nodes, all are looked at when a request begins or ends, because a step shows that moment. */
 const SMALL_CLUSTER_MAX = 12;
@@ -117,7 +117,7 @@ export class CopyHistory {
     this.#hasOwners = [...this.#keys.values()].some(
       ({ probe }) => probe.owners !== null || probe.system.family === 'owner',
     );
-    this.look({ isThorough: true });
+    this.look();
   }
 
   /** In order. The first change of each node is its state at the start. */
@@ -147,12 +147,10 @@ export class CopyHistory {
     }
   }
 
-  /**
-   * Looks at the nodes that may have changed. Call it often: it dates a change by the present time. `isThorough`: also at
-   * those that have just had a heartbeat.
-   */
-  look({ isThorough }: { readonly isThorough: boolean }): void {
-    const dueBy = this.#simulation.now + (isThorough ? BACKGROUND_DELAY_MS : 0);
+  /** Looks at the nodes that may have changed. Call it often: it dates a change by the present time. */
+  look(): void {
+    const isSmall = this.#simulation.world.nodes.length <= SMALL_CLUSTER_MAX;
+    const dueBy = this.#simulation.now + (isSmall ? BACKGROUND_DELAY_MS : 0);
     for (const [node, watched] of this.#nodes) if (watched.dueAt <= dueBy) this.#lookAt(node, watched);
   }
 

@@ -12,6 +12,7 @@ import { faultSpanAt, type KeyObservations, type Observations } from './observat
 import { keysOf, RoundObserver } from './observe-round.ts';
 import { planSteps } from './plan-steps.ts';
 import { judgeReads, type JudgedRead } from './read-verdicts.ts';
+import { hasOnlyRead } from './steps/request-steps.ts';
 import { followHalf } from './transfer-halves.ts';
 import { writersOf } from './writers.ts';
 
@@ -66,8 +67,12 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
       const destination = to === key ? null : observe(to);
       const judged = fates.get(id)?.fate ?? null;
       const isTransfer = own.kind === 'transfer' && destination !== null && judged !== 'not-applied';
+      const progress = {
+        route: lookUp(trace.routes, id),
+        hasOnlyRead: own.returned === null && hasOnlyRead(own, log.messages.get(id) ?? []),
+      };
       const halves = isTransfer
-        ? [observe(key), destination].map((one) => followHalf(one, own, lookUp(trace.routes, id)))
+        ? [observe(key), destination].map((one) => followHalf(one, own, progress))
         : [];
       const lost = halves.filter(({ outcome }) => outcome === 'lost');
       const fate = isTransfer ? transferFate(own, judged, lost.length > 0) : judged;

@@ -1,11 +1,10 @@
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import type { Fate } from '../fates/model.ts';
 import type { FaultSpan } from './choose.ts';
-import type { Change } from './copy-history.ts';
+import type { Change, Holding } from './copy-history.ts';
 import type { KeyProbe } from './key-probe.ts';
 import type { Half, Hop, JourneyStep, ReadVerdict, Stall } from './model.ts';
 import type { Trace } from './route.ts';
-import type { WritersIn } from './writers.ts';
 
 /* What a replay has observed of one request, its key and the network. Times are virtual milliseconds. */
 
@@ -37,6 +36,9 @@ export type HalfTrail = Half & {
   /** The transfer that wrote the balance to which it gave way last, if that is certain. */
   readonly replacedBy: OperationRecord | undefined;
 };
+
+/** For each of a copy's values, the request that wrote it. Undefined where that is not certain. */
+export type WritersIn = (holding: Holding) => readonly (OperationRecord | undefined)[];
 
 export type Observations = {
   readonly own: OperationRecord;

@@ -110,7 +110,7 @@ export class RoundObserver {
     const commandTimes = new Set(steps.filter((step) => !isRequest(step)).map(({ at }) => at));
     // What a request finds must not be dated after it.
     const isSmall = simulation.world.nodes.length <= EXACT_NODES_MAX;
-    const beforeRequests = new Set(isSmall ? steps.filter(isRequest).map(({ at }) => at - 1) : []);
+    const beforeRequests = isSmall ? steps.filter(isRequest).map(({ at }) => at - 1) : [];
     const times = new Set([...commandTimes, ...beforeRequests, end]);
     for (; this.#nextLookAt <= end; this.#nextLookAt += this.#lookEveryMs) times.add(this.#nextLookAt);
     let played = 0;
@@ -120,7 +120,7 @@ export class RoundObserver {
       const due = steps.slice(first, played);
       this.#twin?.play(due, at);
       playScript({ simulation, steps: due, end: at }, { control: null });
-      this.copies.look({ isThorough: beforeRequests.has(at) });
+      this.copies.look();
       if (commandTimes.has(at)) this.networks.push(networkOf(simulation));
     }
     this.#seq = steps.at(-1)?.seq ?? this.#seq;

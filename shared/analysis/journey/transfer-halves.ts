@@ -7,14 +7,17 @@ import type { Half } from './model.ts';
 import type { HalfTrail } from './observations.ts';
 import type { Route } from './route.ts';
 
+/** How far a transfer has got. `hasOnlyRead`: it is still waiting, and has sent nothing but reads. */
+type Progress = { readonly route: Route | undefined; readonly hasOnlyRead: boolean };
+
 const NO_TRAIL = { storedAt: undefined, losses: [], replacedBy: undefined };
 
 /** Where several histories fit the copies, it claims only what holds in all of them. */
-export function followHalf(account: Account, transfer: OperationRecord, route: Route | undefined): HalfTrail {
+export function followHalf(account: Account, transfer: OperationRecord, progress: Progress): HalfTrail {
   const { key } = account.probe;
   const isDebited = key === transfer.key && failureOf(transfer.error ?? '').cause === 'half-done';
   const isConfirmed = (transfer.class === 'ok' && transfer.returned !== null) || isDebited;
-  if (!isConfirmed && isNotBegun(account, transfer, route)) return { key, outcome: 'unseen', ...NO_TRAIL };
+  if (!isConfirmed && isNotBegun(account, transfer, progress)) return { key, outcome: 'unseen', ...NO_TRAIL };
   const history = balanceHistoryOf(account);
   if (history === null) return { key, outcome: isConfirmed ? 'stored' : 'unknown', ...NO_TRAIL };
   const included = new Map<Balance, boolean | undefined>();
@@ -43,8 +46,15 @@ export function followHalf(account: Account, transfer: OperationRecord, route: R
 }
 
 /** Whether a transfer without a transaction has not got as far as writing to an account. */
-function isNotBegun({ probe }: Account, transfer: OperationRecord, route: Route | undefined): boolean {
+function isNotBegun(
+  { probe, changes }: Account,
+  transfer: OperationRecord,
+  { route, hasOnlyRead }: Progress,
+): boolean {
   if (probe.system.kinds.includes('transfer')) return false;
+  // A write to the client's own copy needs no message.
+  const hasOwnCopy = changes.some(({ node, after }) => node === transfer.node && after.values !== null);
+  if (hasOnlyRead && !hasOwnCopy) return true;
   const isCredit = probe.key !== transfer.key;
   if (transfer.returned !== null) return isCredit && failureOf(transfer.error ?? '').cause !== 'half-done';
   const rule = route?.lastObstacle?.rule;

@@ -4,9 +4,7 @@ import type { OperationRecord, StoredValue } from '../../sim/operation.ts';
 import { balanceHistoryOf, type Account } from './balance-history.ts';
 import { isConfirmedWrite, storesItsValue, WAIT_MS } from './choose.ts';
 import type { Holding } from './copy-history.ts';
-
-/** For each of a copy's values, the request that wrote it. Undefined where that is not certain. */
-export type WritersIn = (holding: Holding) => readonly (OperationRecord | undefined)[];
+import type { WritersIn } from './observations.ts';
 
 /** A write makes its version at most this long after it is sent or confirmed. Virtual milliseconds. */
 const LAG_MS = WAIT_MS / 2;
@@ -47,5 +45,6 @@ function makerOf(candidates: readonly OperationRecord[], at: number): OperationR
     (write) =>
       at <= write.invoked + LAG_MS || (isConfirmedWrite(write) && at >= (write.returned ?? 0) - LAG_MS),
   );
-  return [candidates, open, active].find(({ length }) => length === 1)?.[0];
+  const waiting = open.filter(({ returned }) => at <= (returned ?? Infinity) + LAG_MS);
+  return [candidates, open, active, waiting].find(({ length }) => length === 1)?.[0];
 }

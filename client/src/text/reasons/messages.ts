@@ -76,6 +76,7 @@ export const t = defineMessages({
   'count.hold':
     '<name>{node}</name> asks all {of, number} nodes to hold the seat, and needs {needed, number} to agree.',
   'tally.enough': 'At least that many answered.',
+  'tally.enoughYes': 'At least that many agreed.',
   'tally.committed': 'At least that many have it in their logs.',
   'tally.answered': '{have, plural, =0 {None} other {Only #}} answered.',
   'tally.stored':

@@ -61,6 +61,11 @@ export function isVote({ step }: CountRule): boolean {
   return step === 'prepare' || step === 'hold';
 }
 
+/** Whether more nodes than were needed may have voted yes. */
+export function hasSpareVotes({ measure, needed, of }: CountRule): boolean {
+  return measure === 'enough' && needed < of;
+}
+
 /** A write that changes nothing is committed without a single answer, because the replicas have its value already. */
 export function isCommitted({ step, measure }: CountRule): boolean {
   return step === 'commit' && measure === 'enough';
@@ -68,7 +73,7 @@ export function isCommitted({ step, measure }: CountRule): boolean {
 
 function tallyOf(rule: CountRule): MessagePart[] {
   const { have, stored, measure } = rule;
-  if (isVote(rule)) return t.parts('tally.yes', { have });
+  if (isVote(rule)) return hasSpareVotes(rule) ? t.parts('tally.enoughYes') : t.parts('tally.yes', { have });
   if (isCommitted(rule)) return t.parts('tally.committed');
   if (measure === 'enough' || !isUnmet(rule)) return t.parts('tally.enough');
   return stored === undefined

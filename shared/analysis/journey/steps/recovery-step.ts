@@ -11,6 +11,7 @@ import {
   observationsByKey,
   type NetworkState,
   type Observations,
+  type SentMessage,
 } from '../observations.ts';
 import { hintsFor, isSameVersion, recognise, removalsOf } from '../write-trail.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
@@ -103,12 +104,14 @@ function isContested({ fate }: Observations): boolean {
 function stalledAfter({ own, messages }: Observations, { at, isCut, down }: NetworkState): Stall | undefined {
   const later = at + WAIT_MS;
   if (isCut || (own.returned ?? Infinity) <= later) return undefined;
-  const found = messages
-    .get(own.id)
-    ?.findLast(
-      (one) =>
-        (one.at <= at || one.stall !== undefined) && (one.queuedUntil ?? 0) > later && !down.includes(one.to),
-    );
+  const waiting = (messages.get(own.id) ?? []).filter(
+    (one) =>
+      (one.at <= at || one.stall !== undefined) && (one.queuedUntil ?? 0) > later && !down.includes(one.to),
+  );
+  // It has waited for the one that went on just before its answer, or else for its latest attempt.
+  const isDecisive = ({ queuedUntil = 0 }: SentMessage): boolean =>
+    Math.abs((own.returned ?? -Infinity) - queuedUntil) <= WAIT_MS;
+  const found = waiting.find(isDecisive) ?? waiting.at(-1);
   return found && { from: found.from, to: found.to, isOneWay: false };
 }
 

@@ -130,7 +130,10 @@ export function isNotResent({ networks, messages, end }: Observations, request: 
   const repairedAt = faultSpanAt(networks, request.invoked).until;
   const hadTime = !isServed(request) && repairedAt < (request.returned ?? end);
   const isOver = ({ at, queuedUntil = at }: SentMessage): boolean => queuedUntil < repairedAt;
-  return hadTime && sent.some(({ isStopped }) => isStopped) && sent.every(isOver);
+  // A server that has the request may go on asking others, in messages that serve many requests.
+  const isOwnLink = ({ from, to }: SentMessage): boolean => from === request.node || to === request.node;
+  const last = sent.findLast(isOwnLink);
+  return hadTime && last?.isStopped === true && sent.every(isOver);
 }
 
 /** Whether a write has sent nothing but reads. */

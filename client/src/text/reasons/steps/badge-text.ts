@@ -1,5 +1,5 @@
 import type { RoleRule, Rule, StateRule } from '#shared/analysis/rules/model.ts';
-import { isCommitted, isVote } from '../rule-text.ts';
+import { hasSpareVotes, isCommitted, isVote } from '../rule-text.ts';
 import { t } from './messages.ts';
 
 const STATE_BADGES = {
@@ -52,8 +52,8 @@ export function badgeText(rule: Rule): string {
       ? t('badge.vacant')
       : t(`badge.${ROLE_BADGES[rule.role]}`, { node: rule.node });
   const { needed, have, stored, measure } = rule;
-  if (isVote(rule)) return t('badge.yes', { needed, have });
-  if (isCommitted(rule)) return t('badge.committed', { needed, have });
+  if (isVote(rule) && !hasSpareVotes(rule)) return t('badge.yes', { needed, have });
+  if (isCommitted(rule)) return t('badge.committed', { needed });
   if (measure === 'enough') return t('badge.enough', { needed });
   if (stored !== undefined) return t('badge.stored', { needed, have, stored });
   return t(measure === 'reachable' ? 'badge.reachable' : 'badge.answered', { needed, have });

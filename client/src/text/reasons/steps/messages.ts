@@ -40,7 +40,7 @@ export const t = defineMessages({
 
   'badge.answered': '{needed, number} needed, {have, number} answered',
   'badge.enough': '{needed, number} needed, enough answered',
-  'badge.committed': '{needed, number} needed, {have, number} have it',
+  'badge.committed': '{needed, number} needed, enough have it',
   'badge.stored': '{needed, number} needed, {stored, number} got it, {have, number} answered',
   'badge.reachable': '{needed, number} needed, {have, number} within reach',
   'badge.yes': '{needed, number} needed, {have, number} said yes',

@@ -136,6 +136,8 @@ test.each([
   ['hbase', 10024, 'n4-4', /Neither its debit nor its credit is on any copy/],
   ['mongodb', 10006, 'n4-4', /It is stored on 7 nodes all the same/],
   ['box-office', 10058, 'n1-1', /At least that many agreed/],
+  ['dynamodb', 11013, 'n4-7', /^(?![^]*Other writes have arrived)[^]*It is confirmed/],
+  ['box-office', 11057, 'n6-6', /and is lost\..* The seat was sold twice/],
   ['mongodb', 1, 'n2-18', /was confirmed\. The leader’s copy already had this value/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));

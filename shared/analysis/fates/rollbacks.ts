@@ -73,13 +73,16 @@ function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): b
 function hasWaitedForLink({ world, writeSnapshots = [] }: Simulation, { operation, side }: Entry): boolean {
   const waitsForReplicas = operation.options?.['wait'] !== undefined || Number(operation.options?.['w']) > 1;
   if (waitsForReplicas || appliedBy(operation) - operation.invoked <= PROMPT_MS) return false;
+  // An election since then may have deposed the primary that it reached.
+  if (world.leaders.some(({ at }) => at > operation.invoked)) return false;
   // Only flapping moves a node to another side within one partition.
-  return writeSnapshots.some(
-    (other) =>
-      other.side?.partition === side?.partition &&
-      other.side?.first !== side?.first &&
-      world.operations[other.position]?.node === operation.node,
-  );
+  const sides = new Map<NodeId | undefined, NodeId | undefined>();
+  return writeSnapshots.some((other) => {
+    if (other.side?.partition !== side?.partition) return false;
+    const node = world.operations[other.position]?.node;
+    if (!sides.has(node)) sides.set(node, other.side?.first);
+    return sides.get(node) !== other.side?.first;
+  });
 }
 
 /** A node's side in the partition of a write, as far as the writes of that partition show it. */

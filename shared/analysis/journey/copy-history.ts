@@ -180,14 +180,14 @@ export class CopyHistory {
   #mayHaveChanged({ copies, sight }: WatchedNode, last: Sight | null): Iterable<WatchedCopy> {
     if (sight === null || last?.status !== sight.status) return copies.values();
     // A write of an equal value may leave the data as it is.
-    const due = [...(this.#twin?.keys ?? [])].flatMap((key) => copies.get(key) ?? []);
+    const due = new Set([...(this.#twin?.keys ?? [])].flatMap((key) => copies.get(key) ?? []));
     for (const [store, after] of sight.tables.entries()) {
       const before = last.tables[store] ?? {};
       const keys =
         copies.size > COMPARED_KEYS_MIN ? this.#comparer.changedKeys(before, after) : copies.keys();
       for (const key of keys) {
         const copy = copies.get(key);
-        if (copy !== undefined && lookUp(before, key) !== lookUp(after, key)) due.push(copy);
+        if (copy !== undefined && lookUp(before, key) !== lookUp(after, key)) due.add(copy);
       }
     }
     return due;

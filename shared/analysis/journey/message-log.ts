@@ -65,6 +65,7 @@ export class MessageLog {
         entry.stall = { from, to, isOneWay: world.isCut(to, from) };
       entry.isStopped = true;
       entry.queuedUntil = Infinity;
+      delete entry.isResent;
       return;
     }
     if (entry.queuedUntil === Infinity) entry.queuedUntil = event.at;

@@ -21,7 +21,10 @@ export function keysWithRepeats(simulation: Simulation, steps: readonly Step[]):
   const requests = steps.flatMap(({ command }) => (command.kind === 'operate' ? command.operation : []));
   const computed = requests.filter(({ kind }) => !BLIND_KINDS.includes(kind));
   const untaggable = new Set(computed.flatMap(({ key, to = key }) => [key, to]));
-  const writes = [...simulation.world.operations, ...requests].filter(({ kind }) => kind === 'write');
+  const written = new Set(requests.flatMap(({ kind, key }) => (kind === 'write' ? key : [])));
+  const writes = [...simulation.world.operations, ...requests].filter(
+    ({ kind, key }) => kind === 'write' && written.has(key),
+  );
   const repeating = [...groupBy(writes, ({ key }) => key)].filter(
     ([key, ofKey]) => !untaggable.has(key) && new Set(ofKey.map(({ value }) => value)).size < ofKey.length,
   );
@@ -36,7 +39,7 @@ export function keysWithRepeats(simulation: Simulation, steps: readonly Step[]):
  * and names no more writers.
  */
 export class TaggedTwin {
-  readonly keys: ReadonlySet<string>;
+  readonly #keys: ReadonlySet<string>;
   readonly #simulation: Simulation;
   readonly #probes = new Map<string, KeyProbe>();
   /** By tag. */
@@ -49,7 +52,7 @@ export class TaggedTwin {
 
   /** Keep it ahead of `real` with `play`, and pass the events of `real` to `observe`. */
   constructor(real: Simulation, keys: ReadonlySet<string>) {
-    this.keys = keys;
+    this.#keys = keys;
     this.#simulation = createSimulation(real.header, real.save());
     this.#simulation.world.observe = (event) => {
       if (event.kind === 'sent') this.#messages.push(event.flight);
@@ -57,6 +60,11 @@ export class TaggedTwin {
       const write = this.#writes.get(event.operation.value ?? null);
       if (write !== undefined) write.id = event.operation.id;
     };
+  }
+
+  /** The keys whose writers it can still name. */
+  get keys(): Iterable<string> {
+    return this.#hasDiverged ? [] : this.#keys;
   }
 
   play(steps: readonly Step[], end: number): void {
@@ -70,12 +78,12 @@ export class TaggedTwin {
     if (event.kind !== 'sent' || this.#hasDiverged) return;
     const twin = this.#messages[this.#sentCount++];
     this.#hasDiverged = twin?.to !== event.flight.to || twin.at !== event.flight.at;
-    this.#lastSent = this.#hasDiverged ? undefined : twin;
+    this.#lastSent = twin;
   }
 
   /** Whether the message that the real run is sending carries values, but none from this write. */
   isSendingOtherWrite(id: string): boolean {
-    if (this.#lastSent === undefined) return false;
+    if (this.#hasDiverged || this.#lastSent === undefined) return false;
     const { values } = labelMessage(this.#simulation.header, this.#lastSent.body);
     const carried = values.flatMap((value) => this.#writes.get(value) ?? []);
     return carried.length > 0 && !carried.some((write) => write.id === id);
@@ -87,7 +95,7 @@ export class TaggedTwin {
     key: string,
     real: { readonly values: readonly StoredValue[] | null; readonly hint: readonly StoredValue[] | null },
   ): { readonly writerIds?: WriterIds; readonly hintWriterIds?: WriterIds } {
-    if (!this.keys.has(key) || !this.#isInStep()) return {};
+    if (!this.#keys.has(key) || !this.#isInStep()) return {};
     const probe = this.#probes.get(key) ?? new KeyProbe(this.#simulation, key);
     this.#probes.set(key, probe);
     const view = probe.view(node);
@@ -106,7 +114,7 @@ export class TaggedTwin {
     const { command } = step;
     if (command.kind !== 'operate') return step;
     const { kind, key, value = null } = command.operation;
-    if (kind !== 'write' || value === null || !this.keys.has(key)) return step;
+    if (kind !== 'write' || value === null || !this.#keys.has(key)) return step;
     const tag = `${Array.from(String(value)).slice(0, PREFIX_LENGTH).join('')} #tag${this.#writes.size}`;
     this.#writes.set(tag, { value, id: null });
     return { ...step, command: { ...command, operation: { ...command.operation, value: tag } } };

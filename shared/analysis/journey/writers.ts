@@ -5,6 +5,7 @@ import { balanceHistoryOf, type Account } from './balance-history.ts';
 import { isConfirmedWrite, storesItsValue, WAIT_MS } from './choose.ts';
 import type { Holding } from './copy-history.ts';
 import type { WritersIn } from './observations.ts';
+import { hasVersionLabels } from './version-labels.ts';
 
 /** A write makes its version at most this long after it is sent or confirmed. Virtual milliseconds. */
 const LAG_MS = WAIT_MS / 2;
@@ -29,7 +30,9 @@ export function writersOf(account: Account): WritersIn {
       const candidates = (byValue.get(holding.values?.[index] ?? null) ?? []).filter(
         (write) => write.invoked <= at && write.class !== 'fail',
       );
-      return at === startAt ? candidates.at(-1) : makerOf(candidates, at);
+      // Whichever of them it was, it was earlier than every request of the round.
+      if (at === startAt) return candidates.at(-1);
+      return candidates.length === 1 || hasVersionLabels(account) ? makerOf(candidates, at) : undefined;
     }),
   );
 }

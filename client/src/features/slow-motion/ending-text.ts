@@ -1,5 +1,6 @@
 import { isConfirmedWrite, showsWrite, storesItsValue } from '#shared/analysis/journey/choose.ts';
 import type { Ending, Half, NodeState, StepEvent } from '#shared/analysis/journey/model.ts';
+import { parseKey } from '#shared/boards/canvas/picture.ts';
 import { boardKeyText } from '../../diagrams/journey/board-text.ts';
 import { valueCounts } from '../../diagrams/journey/versions.ts';
 import { exactTime } from '../../text/format.ts';
@@ -267,6 +268,8 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
   const { own, rival } = journey.requests;
   const isGone = storesItsValue(own) && holdersIn(context).length === 0;
   const isTransfer = own.kind === 'transfer';
+  const isSeat = own.kind === 'reserve' && parseKey(own.key) === null;
+  const isSoldTwice = isSeat && rival?.kind === 'reserve' && isConfirmedWrite(rival);
   const causeText = (): string => {
     if (ending.rule === 'rollback') return t('lost.rollback');
     if (ending.rule === 'merge') return t('lost.merge', { key: lostKeyOf(context) });
@@ -287,6 +290,7 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
     detail: join(
       !isGone && !isTransfer && copiesText(context),
       causeText(),
+      isSoldTwice && t('lost.seat'),
       own.kind === 'checkout' && t('lost.checkout'),
       isGone && own.kind === 'write' && equalValueText(context),
     ),

@@ -272,6 +272,7 @@ export const t = defineMessages({
   'half.unknown': '{half} could not be traced among the other transfers.',
   'lost.balance':
     'Another transfer had read “{key}” without this change, and its result overwrote the balance. Nobody gets an error.',
+  'lost.seat': 'The seat was sold twice, and only one sale could stay.',
   'lost.checkout': 'So what it took is counted as still there, and can be taken again.',
   'lost.merge':
     '“{key}” had two conflicting balances, and a later transfer chose the one without this change. Nobody gets an error.',

@@ -42,9 +42,10 @@ export function showsOtherWrite(context: Context): boolean {
   // A write that was never confirmed shows only in the copies.
   const isRollback = step.event.kind === 'recovery' && step.event.transfer === 'rollback';
   if (isRollback || step.at < (journey.otherWritesFrom ?? Infinity)) return false;
-  // What an unconfirmed change of a sum has done cannot be told from another's.
+  // What a transfer or an unconfirmed change of a sum has done cannot always be told from another's.
   const { own } = journey.requests;
-  if (isWrite(own) && !storesItsValue(own) && own.class !== 'ok') return false;
+  const isUntraceable = own.kind === 'transfer' || own.class !== 'ok';
+  if (isWrite(own) && !storesItsValue(own) && isUntraceable) return false;
   const known = versionsIn(journey, before, 'copy');
   return arrivals.some((version) => isUnexplained(journey, version, known));
 }

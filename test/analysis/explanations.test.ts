@@ -138,6 +138,7 @@ test.each([
   ['box-office', 10058, 'n1-1', /At least that many agreed/],
   ['dynamodb', 11013, 'n4-7', /^(?![^]*Other writes have arrived)[^]*It is confirmed/],
   ['box-office', 11057, 'n6-6', /and is lost\..* The seat was sold twice/],
+  ['mongodb', 12007, 'n9-7', /n2 writes red\. It is confirmed\..* nothing new to replicate/],
   ['mongodb', 1, 'n2-18', /was confirmed\. The leader’s copy already had this value/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));

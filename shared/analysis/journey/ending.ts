@@ -10,7 +10,7 @@ import {
   arrivalsOf,
   hintsFor,
   isHinted,
-  LOOK_DELAY_MS,
+  isSkipped,
   receiversOf,
   recognise,
   removalsOf,
@@ -53,7 +53,7 @@ export function endingOf(observed: Observations, late: readonly Change[], at: nu
   const { own, fate, verdict } = observed;
   if (fate === null) return verdict === 'stale' ? staleEnding(observed, at) : { kind: 'read', verdict };
   if (fate === 'lost') return lostEnding(observed);
-  if (isSkipped(observed)) return { kind: 'unchanged' };
+  if (isSkipped(observed, own)) return { kind: 'unchanged' };
   const holdsOwn = recognise(observed, own);
   const isAmongSiblings = (holding: Holding): boolean =>
     (holding.values?.length ?? 0) > 1 && (holdsOwn(holding) || !storesItsValue(own));
@@ -74,19 +74,6 @@ export function endingOf(observed: Observations, late: readonly Change[], at: nu
     return { kind: 'replaced' };
   const [arrival] = late;
   return arrival === undefined ? { kind: fate } : { kind: 'late', delayMs: arrival.at - (own.returned ?? 0) };
-}
-
-/** Whether MongoDB's primary had a write's value already, and left its copy as it was. */
-function isSkipped(observed: Observations): boolean {
-  const { own, changes, trace } = observed;
-  const leader = lookUp(trace.routes, own.id)?.leader ?? null;
-  const isAnswered = own.kind === 'write' && own.class !== 'fail' && own.returned !== null;
-  if (leader === null || !isAnswered || observed.probe.system.id !== 'mongodb') return false;
-  const until = (own.returned ?? 0) + LOOK_DELAY_MS;
-  const last = changes.findLast(({ at, node }) => node === leader && at <= until);
-  if (last === undefined || !showsWrite(last.after.values, own)) return false;
-  const [writer] = observed.writersIn(last.after);
-  return last.at < own.invoked || (writer !== undefined && writer.invoked < own.invoked);
 }
 
 /** Whether a copy has had the followed write's value from a request that is not known. */

@@ -132,6 +132,8 @@ export type StepEvent =
       readonly isAnswered: boolean;
       readonly reason: Reason;
       readonly stalled?: Stall;
+      /** It is a write of the value that the leader already had. */
+      readonly isSkipped?: true;
       /** It is a write, and is still reading the key. */
       readonly hasOnlyRead?: true;
       /** Some of its messages are still on a slow link. */

@@ -1,4 +1,5 @@
 import { equal } from '../../base/json.ts';
+import { lookUp } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { balanceHistoryOf } from './balance-history.ts';
 import { hasWaited, isConfirmedWrite, showsWrite, storesItsValue } from './choose.ts';
@@ -82,6 +83,19 @@ export function receiversOf({ messages }: Observations, { id }: OperationRecord)
     .get(id)
     ?.filter(({ kind, isStopped, isResent }) => kind === 'data' && (isResent ?? !isStopped));
   return [...new Set(arrived?.map(({ to }) => to))];
+}
+
+/** Whether MongoDB's primary had a write's value already, and left its copy as it was. */
+export function isSkipped(observed: Observations, write: OperationRecord): boolean {
+  const { changes, trace } = observed;
+  const leader = lookUp(trace.routes, write.id)?.leader ?? null;
+  const isAnswered = write.kind === 'write' && write.class !== 'fail' && write.returned !== null;
+  if (leader === null || !isAnswered || observed.probe.system.id !== 'mongodb') return false;
+  const until = (write.returned ?? 0) + LOOK_DELAY_MS;
+  const last = changes.findLast(({ at, node }) => node === leader && at <= until);
+  if (last === undefined || !showsWrite(last.after.values, write)) return false;
+  const [writer] = observed.writersIn(last.after);
+  return last.at < write.invoked || (writer !== undefined && writer.invoked < write.invoked);
 }
 
 /** Whether a node's hints have a write. */

@@ -79,7 +79,7 @@ export const t = defineMessages({
     'The connection from {from} to {to} is still stalled: after a fault, TCP retries only now and then.',
   'stalled.oneWay':
     'Nothing gets from {from} to {to} either, because TCP needs acknowledgements to come back.',
-  longest: 'This held it up longest: {reason} Then it gets through.',
+  longest: 'This held it up longest: {reason} By now that has changed.',
   notResent: 'Its message was lost, and nothing sent it again after the repair.',
   underWay: 'Some of its messages are still on a slow link.',
   atEnd: 'At the end: {reason}',
@@ -232,6 +232,8 @@ export const t = defineMessages({
   'superseded.detail': 'No copy shows it: a newer write was there first, or replaced it at once.',
   'siblings.older': 'Earlier writes had already left a conflict before the first step.',
   'stale.rivalLost': 'That write is itself lost later, although it was confirmed.',
+  skipped:
+    'The leader already has this value, so it has nothing new to replicate. It only waits until enough replicas have what it has.',
   'copies.differ': 'The copies still differ.',
   'copies.have':
     '{have, plural, =0 {No copy} one {# copy} other {# copies}} out of {of, number}{isSample, select, true { shown} other {}} {have, plural, =0 {has} one {has} other {have}} it.',

@@ -93,7 +93,7 @@ export const t = defineMessages({
   'state.invalid': 'The system does not allow these options for this request, whatever the network does.',
   'state.read-only': '<name>{node}</name> has lost its quorum, and only serves reads until it rejoins one.',
   'state.uncovered-slots':
-    '<name>{node}</name> refuses every request while some keys have no working master.',
+    '<name>{node}</name> refuses every request while it believes that some keys have no working master.',
   'state.out-of-touch':
     '<name>{node}</name> needs the leader, but has lost touch with it and not yet rejoined.',
   'state.reconnecting':

@@ -12,7 +12,7 @@ import {
   type SentMessage,
 } from '../observations.ts';
 import { SLOW_MESSAGE_MS } from '../route.ts';
-import { arrivalsOf, LOOK_DELAY_MS, receiversOf, recognise, removalsOf } from '../write-trail.ts';
+import { arrivalsOf, isSkipped, LOOK_DELAY_MS, receiversOf, recognise, removalsOf } from '../write-trail.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
 import { isInCharge, ownerChanges } from './takeover-step.ts';
 
@@ -182,6 +182,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
       reason,
       ...attempts,
       ...delaysIn(sent, shownAt),
+      ...(isSkipped(observed, request) && { isSkipped: true as const }),
     } as const;
     const drawn = lastAttempts(sentBy(messages, shownAt), shownAt);
     return [{ event, beginsAt: invoked, at: answeredAt, shownAt, messages: drawn }];

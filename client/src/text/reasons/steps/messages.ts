@@ -13,7 +13,8 @@ export const t = defineMessages({
     'It is sent to the leader, {leader}, which is out of reach. No other has been elected yet.',
   'why.old-leader': 'It is still addressed to {leader}, although {server} has taken over.',
   'why.leader-not-found': 'It is not passed on to the leader, {leader}, although that is within reach.',
-  'why.uncovered-slots': '{node} refuses every request while some keys have no working master.',
+  'why.uncovered-slots':
+    '{node} refuses every request while it believes that some keys have no working master.',
   'why.no-route-to-owner': 'It has to go to {server}, which is in charge of the key and out of reach.',
   'why.unreachable-server': 'It needs {server}, which is out of reach.',
   'why.other-replica': 'It is sent to {server}, which is out of reach, although another replica is not.',

@@ -114,8 +114,9 @@ class Student {
     const [question, painting] = [this.#question, this.#painting];
     if (question?.is === 'open')
       void this.#send('answer', { question: question.number, choice: draw(question.choices.length) });
+    // Everybody paints in one row, so that each round has a conflict to offer in slow motion.
     else if (painting?.phase === 'paint')
-      void this.#send('paint', { picture: painting.picture.number, cell: draw(painting.picture.size ** 2) });
+      void this.#send('paint', { picture: painting.picture.number, cell: draw(painting.picture.size) });
   }
 
   /** The payloads that the server acknowledged, in order. */

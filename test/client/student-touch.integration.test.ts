@@ -16,6 +16,7 @@ let cluster: Cluster;
 
 beforeAll(async () => {
   await MODES.load('plain');
+  await import('#client/src/pages/student/node/overview/InternalState.svelte');
   await loadRunner(ENGINE_NUMBER, choice('etcd'));
 });
 
@@ -77,7 +78,7 @@ test('a pause keeps what somebody was typing, and where', async () => {
 });
 
 test('a word of the field is explained where it stands', async () => {
-  await fireEvent.click(screen.getByRole('button', { name: 'committed' }));
+  await fireEvent.click(await screen.findByRole('button', { name: 'committed' }));
   await screen.findByText(/committed once a majority of the nodes has it/);
 });
 

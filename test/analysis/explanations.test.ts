@@ -139,6 +139,10 @@ test.each([
   ['dynamodb', 11013, 'n4-7', /^(?![^]*Other writes have arrived)[^]*It is confirmed/],
   ['box-office', 11057, 'n6-6', /and is lost\..* The seat was sold twice/],
   ['mongodb', 12007, 'n9-7', /n2 writes red\. It is confirmed\..* nothing new to replicate/],
+  ['etcd', 13000, 'n3-2', /gets its confirmation\..* The leader, n3, needs 5 of 8/],
+  ['couchdb', 13028, 'n3-13', /^(?![^]*None answered)[^]*Only 2 answered/],
+  ['primary-replica', 13039, 'n3-1', /^(?![^]*from n1 to n3 is still stalled)[^]*It is confirmed/],
+  ['riak', 13018, 'n4-13', /still stalled.* The same goes for 2 more connections/],
   ['mongodb', 1, 'n2-18', /was confirmed\. The leader’s copy already had this value/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));

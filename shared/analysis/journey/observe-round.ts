@@ -16,7 +16,7 @@ import { keysWithRepeats, TaggedTwin } from './tagged-twin.ts';
 
 /* All times are virtual milliseconds. */
 
-/** How closely a change of a copy is dated. A message takes longer than this, so a picture shows a cause before its effect. */
+/** How closely a change of a copy is dated: about as long as a message takes on a healthy link. */
 const LOOK_EVERY_MS = 5;
 /** A hall's many copies are too expensive for that. */
 const HALL_LOOK_EVERY_MS = 50;

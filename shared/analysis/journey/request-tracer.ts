@@ -15,7 +15,7 @@ import type { MarkName } from '../../sim/protocol.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
 import { longestOf, type Reason, type ReasonSpan } from '../review/model.ts';
 import { decidingRule, explainsError, withRule } from '../rules/deciding-rule.ts';
-import type { Rule } from '../rules/model.ts';
+import { isUnmet, type Rule } from '../rules/model.ts';
 import { fanOutAfter, noteDelivery, type FanOut } from './fan-out.ts';
 import { KeyProbe } from './key-probe.ts';
 import { MessageOwners } from './message-owners.ts';
@@ -306,8 +306,13 @@ export class RequestTracer {
     const { last } = pending;
     // A look in the request's first moments saw it before its answers had come in.
     const wasEarly = last !== null && last.at - pending.invoked < LOOK_EVERY_MS / 2;
+    const recounted =
+      last?.reason && rule?.kind === 'count' && isUnmet(rule) ? withRule(last.reason, rule) : null;
     if (last !== null)
-      charge(wasEarly && pending.outcome === null ? (reason ?? last.reason) : last.reason, at - last.at);
+      charge(
+        wasEarly && pending.outcome === null ? (reason ?? recounted ?? last.reason) : last.reason,
+        at - last.at,
+      );
     pending.rule = rule;
     pending.last = { at, reason };
     if (at - pending.invoked >= LOOK_EVERY_MS / 2) {

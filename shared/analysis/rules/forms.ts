@@ -158,8 +158,11 @@ export function logRule(
 
 /** The leader that has the request and still leads, or else that served it. */
 export function actingLeader({ probe, progress: { leader }, isServed }: Attempt): NodeId | null {
-  if (isServed) return leader ?? probe.leaders()[0] ?? null;
-  return leader !== null && probe.leads(leader) ? leader : null;
+  if (leader !== null && probe.leads(leader)) return leader;
+  if (!isServed) return null;
+  // A successor commits what it finds in its log.
+  const [successor = null] = probe.leaders();
+  return probe.hasSingleLeader ? (successor ?? leader) : (leader ?? successor);
 }
 
 /** No leader has the request: there is no majority to elect one, or the request has not got to it. */

@@ -112,7 +112,8 @@ function stalledAfter({ own, messages }: Observations, { at, isCut, down }: Netw
   const isDecisive = ({ queuedUntil = 0 }: SentMessage): boolean =>
     Math.abs((own.returned ?? -Infinity) - queuedUntil) <= WAIT_MS;
   const found = waiting.find(isDecisive) ?? waiting.at(-1);
-  return found && { from: found.from, to: found.to, isOneWay: false };
+  const others = new Set(waiting.map(({ from, to }) => `${from} ${to}`)).size - 1;
+  return found && { from: found.from, to: found.to, isOneWay: false, others };
 }
 
 /**

@@ -92,7 +92,7 @@ function sentBy(messages: readonly SentMessage[], until: number): SentMessage[] 
 /** What keeps messages from arriving by some time, although their links are up. */
 function delaysIn(messages: readonly SentMessage[], until: number): { stalled?: Stall; isUnderWay?: true } {
   const sent = messages.filter(({ at }) => at <= until);
-  const stalls = sent.flatMap(({ stall }) => stall ?? []);
+  const stalls = sent.flatMap((message) => (stateAt(message, until).isStopped ? (message.stall ?? []) : []));
   const [first] = stalls;
   const others = new Set(stalls.map(({ from, to }) => `${from} ${to}`)).size - 1;
   const stalled = first && { ...first, others };

@@ -144,6 +144,16 @@ test.each([
   ['primary-replica', 13039, 'n3-1', /^(?![^]*from n1 to n3 is still stalled)[^]*It is confirmed/],
   ['riak', 13018, 'n4-13', /still stalled.* The same goes for 2 more connections/],
   ['mongodb', 1, 'n2-18', /was confirmed\. The leader’s copy already had this value/],
+  ['zookeeper', 14004, 'n6-4', /from n8 to n6 is still stalled[^]*A later attempt got through to n6/],
+  ['cassandra', 14015, 'n3-3', /gets an error\. Meanwhile, a read repair has copied it to n2 and n6/],
+  ['hbase', 14024, 'n4-4', /depends on ZooKeeper[^]*The network heals[^]*n2 takes over the key/],
+  ['hbase', 14025, 'n4-2', /It waited in vain for n7, and then turned to n2/],
+  ['primary-replica', 14040, 'n4-7', /On n1, n5, and n6, it was stored, and another write has replaced it/],
+  ['mongodb', 15006, 'n4-12', /does not undo the write.*\nThe write from n4 was never confirmed/],
+  ['outbox', 15054, 'n7-2', /stored on 5 nodes, until an older write arrived late/],
+  ['riak', 15019, 'n4-6', /It asked for w one\. The option dw applies too/],
+  ['couchdb', 15028, 'n2-8', /side by side\. Earlier writes had already left a conflict/],
+  ['outbox', 16054, 'n3-5', /The debit from “bob” took effect\. Whether it lasts could not be traced/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));
   expect(steps.map((step) => `${step.text} ${step.detail}`).join('\n')).toMatch(expected);
@@ -174,6 +184,15 @@ test.each([
   ['a write that leaves no version is shown', 'lease', 6051, 'n2-4', 1, 'n2', 'green'],
   ['a write on a slow link is not there yet', 'dynamodb', 6013, 'n3-3', 1, 'n2', 'an earlier write'],
   ['a replica has the write, whatever its label', 'outbox', 2055, 'n6-6', 1, 'n2', 'red'],
+  [
+    'an equal balance from a later transfer is another write',
+    'outbox',
+    16055,
+    'n3-4',
+    2,
+    'n3',
+    'another write',
+  ],
 ])('in the picture, %s', (_, system, seed, id, step, node, expected) => {
   const journey = followDrawn(system, seed, id);
   const looks = looksOf(journey)[journey.steps[step].nodes[node].copy];
@@ -183,6 +202,11 @@ test.each([
 test('a message that is resent before the picture is not drawn as stopped', () => {
   const { hops } = followDrawn('vector-clock', 1036, 'n6-7').steps[1];
   expect(hops.filter(({ isStopped }) => isStopped).map(({ to }) => to)).toEqual(['n2', 'n6']);
+});
+
+test('a message that is resent only after the next step is drawn as stopped', () => {
+  const { hops } = followDrawn('vector-clock', 16037, 'n8-6').steps[1];
+  expect(hops.filter(({ isStopped }) => isStopped).map(({ to }) => to)).toEqual(['n4', 'n5', 'n8']);
 });
 
 test('an answer that is lost on its way is drawn as stopped', () => {

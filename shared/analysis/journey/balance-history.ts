@@ -64,6 +64,8 @@ function traceBalances({ probe, writes, changes }: Account): BalanceHistory {
   const history = listBalances(changes, isLabelled);
   // A participant of a transaction may learn its outcome long after the client.
   const lagMs = probe.system.kinds.includes('transfer') ? Infinity : LAG_MS;
+  // An outbox keeps a balance for as long as a cut lasts.
+  const transitMs = probe.system.id === 'outbox' ? Infinity : TRANSIT_MS;
   const byAmount = new Map<number, Balance[]>();
   const heldSince = (amount: number, since: number): Balance[] =>
     byAmount.get(amount)?.filter(({ lastAt }) => lastAt >= since) ?? [];
@@ -78,7 +80,7 @@ function traceBalances({ probe, writes, changes }: Account): BalanceHistory {
         .filter((parent) => parent.firstAt <= endsAt)
         .map((parent) => ({ write, parent }));
     });
-    const alike = isLabelled ? [] : heldSince(amount, firstAt - TRANSIT_MS);
+    const alike = isLabelled ? [] : heldSince(amount, firstAt - transitMs);
     const copied = sourcesOf(balance, alike).map((parent) => ({ parent }));
     balance.origins = [...written, ...copied];
     balance.author = unanimous(balance.origins.map(({ write, parent }) => write ?? parent.author));

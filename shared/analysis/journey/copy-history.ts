@@ -65,6 +65,7 @@ type WatchedNode = {
 
 /** A heartbeat seldom changes a copy, so in a large cluster its receiver is looked at later. Virtual milliseconds. */
 const BACKGROUND_DELAY_MS = 400;
+const SHARED_MS = 2 * BACKGROUND_DELAY_MS;
 /** Up to this many nodes, all are looked at when a request begins or ends, because a step shows that moment. */
 const SMALL_CLUSTER_MAX = 12;
 /** For more keys, one view of everything is cheaper than one of each. */
@@ -165,9 +166,11 @@ export class CopyHistory {
       const shown = holdingOf(copy.of, node, view);
       const [before, seen] = [copy.holding, { ...shown, ...this.#twin?.writersOn(node, key, shown) }];
       if (before !== null && isSame(before, seen)) continue;
-      // A write reaches many nodes in a row, which then share one object.
-      const previous = changes.at(-1)?.after;
-      const after = previous !== undefined && equal(previous, seen) ? previous : seen;
+      // A write reaches many nodes in a row, which then share one object. An equal one that comes later may be another write.
+      const previous = changes.at(-1);
+      const isShared =
+        previous !== undefined && now - previous.at <= SHARED_MS && equal(previous.after, seen);
+      const after = isShared ? previous.after : seen;
       copy.holding = after;
       changes.push({ at: now, node, before, after, ...causeOf(watched, key) });
     }

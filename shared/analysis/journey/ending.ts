@@ -11,6 +11,7 @@ import {
   hintsFor,
   isHinted,
   isSkipped,
+  LOOK_DELAY_MS,
   receiversOf,
   recognise,
   removalsOf,
@@ -110,6 +111,7 @@ function mayHaveBeenStored(observed: Observations): boolean {
   const holdsOwn = recognise(observed, own);
   const later = changes.filter(({ at }) => at >= own.invoked);
   if (later.some(({ after }) => holdsOwn(after) || isHinted(after, own))) return true;
+  if (mayHaveBeenOverwrittenAtOnce(observed)) return true;
   const reached = [own.node, ...receiversOf(observed, own)];
   const isResent = messages.get(own.id)?.some((one) => one.isResent) === true;
   const until = isResent ? Infinity : (own.returned ?? Infinity);
@@ -120,6 +122,19 @@ function mayHaveBeenStored(observed: Observations): boolean {
   return holdings.some(
     ([node, { values, writerIds }]) =>
       reached.includes(node) && writerIds === undefined && showsWrite(values, own),
+  );
+}
+
+/** A copy that applies two writes between two looks shows only the second. */
+function mayHaveBeenOverwrittenAtOnce({ own, changes, messages, trace }: Observations): boolean {
+  const arrivals = (messages.get(own.id) ?? []).filter(
+    ({ kind, isRead, isStopped, isResent }) => kind === 'data' && !isRead && (isResent ?? !isStopped),
+  );
+  const rule = lookUp(trace.routes, own.id)?.obstacle?.rule;
+  // This error comes only after the leader has applied the write.
+  if (rule?.kind === 'state' && rule.state === 'too-few-members') return true;
+  return arrivals.some(({ to, at, arrivesAt = at }) =>
+    changes.some((one) => one.node === to && one.at >= arrivesAt && one.at <= arrivesAt + LOOK_DELAY_MS),
   );
 }
 
@@ -182,11 +197,16 @@ function overwritingOf(observed: Observations): { overwrittenOn?: NodeId[]; isBy
   const { own, writersIn } = observed;
   const arrivals = own.kind === 'write' ? arrivalsOf(observed, own) : [];
   if (arrivals.length === 0 || !arrivals.every((one) => isOverwrittenAfter(observed, one))) return {};
-  const isByOlder = arrivals
-    .flatMap((one) => removalAfter(observed, one) ?? [])
+  const removalsAfter = (some: readonly Change[]): Change[] =>
+    some.flatMap((one) => removalAfter(observed, one) ?? []);
+  // A write that is resent may come back after its first copies have lost it.
+  const firstRemovalAt = Math.min(...removalsAfter(arrivals).map(({ at }) => at));
+  const first = arrivals.filter(({ at }) => at < firstRemovalAt);
+  const isByOlder = removalsAfter(first)
     .flatMap(({ after }) => writersIn(after))
     .every((writer) => writer !== undefined && writer.invoked < own.invoked);
-  return { overwrittenOn: [...new Set(arrivals.map(({ node }) => node))], ...(isByOlder && { isByOlder }) };
+  const overwrittenOn = [...new Set((isByOlder ? first : arrivals).map(({ node }) => node))];
+  return { overwrittenOn, ...(isByOlder && { isByOlder }) };
 }
 
 function staleEnding(observed: Observations, at: number): Ending {

@@ -153,6 +153,10 @@ export type StepEvent =
       readonly attempts?: readonly NodeId[];
       /** What held it up longest, if it was served in the end. */
       readonly obstacle?: Reason;
+      /** These nodes stored the write while it waited, and have another by now. */
+      readonly replacedOn?: readonly NodeId[];
+      /** These nodes got the write from another client's read repair while it waited. */
+      readonly repairedOn?: readonly NodeId[];
       /** It failed after a repair, since which none of its messages was sent. */
       readonly isNotResent?: true;
     }

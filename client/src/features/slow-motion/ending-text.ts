@@ -100,7 +100,7 @@ function fateText(ending: Ending, context: Context): HeadlineText {
         tone: 'fail',
         detail: join(
           text.detail,
-          hasSiblings({ ...context, step: journey.steps[0] ?? context.step }) && t('siblings.older'),
+          olderConflictText(context),
           hasUnshownSibling(context) && t('siblings.unshown'),
           isStoredTwice(context) && t('storedTwice'),
         ),
@@ -117,7 +117,7 @@ function fateText(ending: Ending, context: Context): HeadlineText {
         : // A copy without the write may be behind it or already past it, so a count would mislead.
           join(
             !storesItsValue(own) && copies,
-            hasSiblings(context) && t('siblings.text'),
+            hasSiblings(context) && join(t('siblings.text'), olderConflictText(context)),
             t('replaced.later'),
           );
       return { text: t('replaced.text', { node }), tone: 'info', detail };
@@ -186,6 +186,11 @@ function statesIn({ step }: Context): NodeState[] {
 function hasSiblings(context: Context): boolean {
   const { versions } = context.journey;
   return statesIn(context).some(({ copy = -1 }) => (versions[copy]?.values.length ?? 0) > 1);
+}
+
+function olderConflictText(context: Context): string {
+  const [first = context.step] = context.journey.steps;
+  return hasSiblings({ ...context, step: first }) ? t('siblings.older') : '';
 }
 
 /** Whether the write stands only beside values that neither of the journey's requests wrote. */

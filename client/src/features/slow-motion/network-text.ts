@@ -3,7 +3,7 @@ import type { GroupLink, LinkState } from '#shared/analysis/network/links.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
-import { join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
+import { join, NAMES_MAX, nodesText, secondsOf, type Context } from './step-context.ts';
 
 export function downNodesIn({ nodes }: JourneyStep): NodeId[] {
   return Object.keys(nodes).filter((node) => nodes[node]?.isDown);
@@ -46,7 +46,7 @@ export function faultSentences(step: JourneyStep): string[] {
 }
 
 export function pastFaultText({ nodes, agoMs }: PastFault, context: Context): string {
-  const seconds = Math.max(1, Math.round(agoMs / 1000));
+  const seconds = secondsOf(agoMs);
   return nodes.length === 0
     ? t('past.cut', { seconds })
     : t('past.down', { seconds, nodes: nodesText(nodes, context) });

@@ -24,7 +24,7 @@ import { t } from './messages.ts';
 import { faultSentences, pastFaultText, stallText } from './network-text.ts';
 import { showsOtherWrite } from './other-writes.ts';
 import { recoveryText } from './recovery-text.ts';
-import { join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
+import { join, NAMES_MAX, nodesText, secondsOf, type Context } from './step-context.ts';
 import { leaderReadText, systemTextOf } from './system-text.ts';
 
 /** `label`: a word or two for the track of steps. */
@@ -316,6 +316,7 @@ function requestText(
     detail: join(
       gapMs >= LONG_GAP_MS && t('later', { seconds: Math.round(gapMs / 1000), node: nameOf(own.node) }),
       options.length > 0 && !isInAuction(request) && t('options', { options: formatList(options) }),
+      systemTextOf(journey.system).optionsNote?.(request),
       isAnswered && attemptsText(attempts, context),
       hasOnlyRead && !(reason.rule !== undefined && isReading(reason.rule)) && t('readsFirst'),
       isSkipped && answer === 'confirmed' ? t('skipped') : join(detail, countNotes(reason, request, context)),
@@ -352,6 +353,8 @@ function answerText(
     detour,
     attempts,
     obstacle,
+    replacedOn,
+    repairedOn,
     isNotResent,
   }: Extract<StepEvent, { kind: 'answer' }>,
   context: Context,
@@ -359,8 +362,7 @@ function answerText(
   const found = answerOf(request);
   const answer = found === 'waiting' ? 'error' : found;
   const node = context.nameOf(request.node);
-  const waitedMs = (request.returned ?? request.invoked) - request.invoked;
-  const seconds = waitedMs < 1000 ? Math.ceil(waitedMs / 100) / 10 : Math.round(waitedMs / 1000);
+  const seconds = secondsOf((request.returned ?? request.invoked) - request.invoked);
   const longest = untoldText(obstacle, context);
   const detourText = detour && t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour);
   const delay = longest === '' ? detourText : t('longest', { reason: longest });
@@ -374,6 +376,8 @@ function answerText(
       attemptsText(attempts, context),
       untoldText(reason, context),
       isServing(reason.kind) && countNotes(reason, request, context),
+      repairedOn && t('repairedOn', { nodes: nodesText(repairedOn, context) }),
+      replacedOn && t('replacedOn', { nodes: nodesText(replacedOn, context) }),
       isNotResent && t('notResent'),
       errorText(request, answer),
     ),

@@ -1,6 +1,6 @@
 import { isUnmet, type Rule } from '#shared/analysis/rules/model.ts';
 import { lookUp, type Table } from '#shared/base/table.ts';
-import type { OperationRecord } from '#shared/sim/operation.ts';
+import { isWrite, type OperationRecord } from '#shared/sim/operation.ts';
 import { t } from './messages.ts';
 
 type Explanation = { readonly term?: string; readonly detail: string };
@@ -14,6 +14,8 @@ export type SystemText = {
   readonly siblings?: Explanation;
   /** Why a request waits for an earlier one of its client, in a system where it must. */
   readonly queue?: string;
+  /** Why a request's options do not have the effect that their names suggest. Empty if they do. */
+  readonly optionsNote?: (request: OperationRecord) => string;
   /** Why the system makes a request wait under a rule. Empty if the rule says it all. */
   readonly waits?: (rule: Rule, request: OperationRecord) => string;
 };
@@ -48,7 +50,14 @@ function redisWaitText(rule: Rule): string {
   return rule.kind === 'role' && rule.role === 'master' && rule.stopped ? t('waits.failover') : '';
 }
 
+function durableWritesText(request: OperationRecord): string {
+  const { w, dw } = request.options ?? {};
+  const asksForOne = w === 'one' || w === 1;
+  return isWrite(request) && asksForOne && dw === undefined ? t('options.dw') : '';
+}
+
 function hbaseWaitText(rule: Rule): string {
+  if (rule.kind === 'state') return rule.state === 'not-located' ? t('waits.lookup') : '';
   if (rule.kind !== 'role') return '';
   if (rule.role === 'logging-server') return t('waits.log');
   return rule.role === 'region-server' && rule.stopped ? t('waits.hbase') : '';
@@ -89,7 +98,7 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
     waits: (rule) => (rule.kind === 'count' ? t('waits.quorum') : ''),
   }),
   dynamo: withSloppyQuorum('dynamo'),
-  riak: withSloppyQuorum('riak'),
+  riak: () => ({ ...withSloppyQuorum('riak')(), optionsNote: durableWritesText }),
   cassandra: withHints('cassandra'),
   voldemort: () => ({
     ...withHints('voldemort')(),

@@ -140,7 +140,7 @@ export const t = defineMessages({
   'role.replicaNeeded': 'One replica can answer it alone, and it is sent to <name>{node}</name>.',
   'role.replicating':
     'The leader, <name>{node}</name>, has it, and must hear from enough replicas before it answers.',
-  secondKey: 'After the debit comes the credit to “<name>{key}</name>”.',
+  secondKey: 'After the debit comes the credit to a second key, “<name>{key}</name>”.',
   'role.vacant': 'It must go through a leader, and has not found one.',
   'stopped.request': 'The message to <name>{node}</name> did not get through.',
   'stopped.reply': '<name>{node}</name> got it, but its answer did not get through.',

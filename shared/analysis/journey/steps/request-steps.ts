@@ -1,8 +1,9 @@
 import { lookUp } from '../../../base/table.ts';
-import { isWrite, type OperationRecord } from '../../../sim/operation.ts';
+import { isWrite, type NodeId, type OperationRecord } from '../../../sim/operation.ts';
 import type { Reason } from '../../review/model.ts';
 import { isUnmet } from '../../rules/model.ts';
 import { hasWaited, isConfirmedWrite, isServed, WAIT_MS } from '../choose.ts';
+import type { Change } from '../copy-history.ts';
 import type { Detour, Role, Stall } from '../model.ts';
 import {
   faultSpanAt,
@@ -64,12 +65,18 @@ function whenSent({ trace, probe }: Observations, { invoked }: OperationRecord, 
 }
 
 /** What a request did after the first of its messages that was stopped. Undefined if it only waited. */
-function detourOf(messages: readonly SentMessage[], returned: number, { rule }: Reason): Detour | undefined {
+function detourOf(
+  messages: readonly SentMessage[],
+  client: NodeId,
+  returned: number,
+  { rule }: Reason,
+): Detour | undefined {
   const questions = messages.filter(({ kind }) => kind === 'data');
-  const resent = questions.find(
+  const lastResent = questions.filter(
     ({ isResent, queuedUntil = 0 }) =>
       isResent && queuedUntil <= returned && queuedUntil > returned - WAIT_MS,
   );
+  const resent = lastResent.find(({ to }) => to === client) ?? lastResent[0];
   if (resent !== undefined) return { silent: resent.to, next: resent.to };
   const first = questions.find(({ isStopped }) => isStopped);
   // A node that has become the leader replicates the request, and no longer looks for somebody to take it.
@@ -79,7 +86,10 @@ function detourOf(messages: readonly SentMessage[], returned: number, { rule }: 
   const next = questions.find(
     ({ at, from, isStopped }) => from === first.from && !isStopped && at >= first.at + SHORTEST_TIMEOUT_MS,
   );
-  return next && { silent: first.to, next: next.to };
+  // A node that has lost the key meanwhile only sends the client on.
+  const server = rule?.kind === 'role' && next?.to === first.to ? rule.node : undefined;
+  const isSentOn = questions.some(({ from, to }) => from === first.from && to === server);
+  return next && { silent: first.to, next: isSentOn ? (server ?? next.to) : next.to };
 }
 
 /** The messages that a picture of a moment shows: those sent by then, but answers only once they have arrived. */
@@ -90,10 +100,14 @@ function sentBy(messages: readonly SentMessage[], until: number): SentMessage[] 
 }
 
 /** What keeps messages from arriving by some time, although their links are up. */
-function delaysIn(messages: readonly SentMessage[], until: number): { stalled?: Stall; isUnderWay?: true } {
+function delaysIn(
+  messages: readonly SentMessage[],
+  client: NodeId,
+  until: number,
+): { stalled?: Stall; isUnderWay?: true } {
   const sent = messages.filter(({ at }) => at <= until);
   const stalls = sent.flatMap((message) => (stateAt(message, until).isStopped ? (message.stall ?? []) : []));
-  const [first] = stalls;
+  const first = stalls.find(({ to }) => to === client) ?? stalls[0];
   const others = new Set(stalls.map(({ from, to }) => `${from} ${to}`)).size - 1;
   const stalled = first && { ...first, others };
   const isUnderWay = sent.some(
@@ -142,6 +156,37 @@ export function hasOnlyRead(request: OperationRecord, sent: readonly SentMessage
   return isWrite(request) && questions.length > 0 && questions.every(({ isRead }) => isRead);
 }
 
+/** What has happened to a write's copies while it waited, other than through its own messages. */
+function copyNewsBy(
+  observed: Observations,
+  write: OperationRecord,
+  until: number,
+): { replacedOn?: NodeId[]; repairedOn?: NodeId[] } {
+  if (write.kind !== 'write') return {};
+  const holds = recognise(observed, write);
+  const arrivals = arrivalsOf(observed, write).filter(({ at }) => at <= until);
+  const hasOtherWrite = ({ node }: Change): boolean => {
+    const now = observed.changes.findLast((one) => one.node === node && one.at <= until);
+    if (now === undefined || now.transfer === 'rollback' || holds(now.after)) return false;
+    return observed.writersIn(now.after).some((writer) => writer !== undefined);
+  };
+  const nodesOf = (some: readonly Change[]): NodeId[] => [...new Set(some.map(({ node }) => node))];
+  const replacedOn = isConfirmedWrite(write) ? nodesOf(arrivals.filter(hasOtherWrite)) : [];
+  const repairedOn = nodesOf(arrivals.filter(({ transfer }) => transfer === 'read-repair'));
+  return { ...(replacedOn.length > 0 && { replacedOn }), ...(repairedOn.length > 0 && { repairedOn }) };
+}
+
+/** When the step of the journey's other request begins, if that is after a moment. */
+function otherStepAfter({ own, rival }: Observations, request: OperationRecord, at: number): number {
+  const other = request === own ? rival : own;
+  if (other === null) return Infinity;
+  const times = [
+    ...(other === own && hasWaited(own) ? [other.invoked] : []),
+    other.returned ?? other.invoked,
+  ];
+  return Math.min(...times.filter((time) => time > at + LOOK_DELAY_MS));
+}
+
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
 export function requestSteps(observed: Observations, request: OperationRecord, of: Role): PlannedStep[] {
   const { invoked, returned } = request;
@@ -156,12 +201,16 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
         .filter(({ at }) => Math.abs(at - answeredAt) <= SPREAD_MS)
     : [];
   const sent = observed.messages.get(request.id) ?? [];
-  // The picture of a confirmation ends before the network changes, or another write replaces this one.
+  // The picture of a confirmation ends before the network changes, another write replaces this one, or the next step.
   const holds = recognise(observed, request);
   const replaced = observed.changes.find(
     ({ at, before, after }) => at > answeredAt && holds(before) && !holds(after),
   );
-  const spreadsUntil = Math.min(nextChangeAfter(observed, answeredAt), replaced?.at ?? Infinity);
+  const spreadsUntil = Math.min(
+    nextChangeAfter(observed, answeredAt),
+    replaced?.at ?? Infinity,
+    otherStepAfter(observed, request, answeredAt),
+  );
   const spread = arrivals.filter(({ at, transfer }) => transfer === 'catch-up' && at < spreadsUntil);
   // Only a node that has the write can have passed it on.
   const carriers = [request.node, ...receiversOf(observed, request), ...spread.map(({ node }) => node)];
@@ -181,7 +230,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
       isAnswered: true,
       reason,
       ...attempts,
-      ...delaysIn(sent, shownAt),
+      ...delaysIn(sent, request.node, shownAt),
       ...(isSkipped(observed, request) && { isSkipped: true as const }),
     } as const;
     const drawn = lastAttempts(sentBy(messages, shownAt), shownAt);
@@ -202,7 +251,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
       of,
       isAnswered: false,
       reason: whenSent(observed, request, obstacleFor(observed, request, route?.firstObstacle)),
-      ...delaysIn(sent, seenAt),
+      ...delaysIn(sent, request.node, seenAt),
       ...(hasOnlyRead(request, firstTry) && { hasOnlyRead: true }),
       ...(returned === null && attempts),
       ...(firstTry.length === 0 &&
@@ -227,7 +276,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
     isConfirmedWrite(request) &&
     removalsOf(observed).some(({ at, transfer }) => transfer === 'rollback' && at < returned);
   const wasDelayed = isServed(request) && hasWaited(request);
-  const detour = wasDelayed ? detourOf(sent, returned, service) : undefined;
+  const detour = wasDelayed ? detourOf(sent, request.node, returned, service) : undefined;
   const isNotable = wasDelayed && !missedNewLeader && obstacle.rule !== undefined && isUnmet(obstacle.rule);
   return [
     waiting,
@@ -239,6 +288,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
         isRetried,
         ...(detour ? { detour } : attempts),
         ...(isNotable && { obstacle }),
+        ...(!isRetried && copyNewsBy(observed, request, returned)),
         ...(isNotResent(observed, request) && { isNotResent: true }),
       },
       at: returned,

@@ -6,6 +6,9 @@ import { faultSpanAt, isFaulty, type Observations } from '../observations.ts';
 import type { Takeover } from '../route.ts';
 import type { PlannedStep } from './planned-step.ts';
 
+/** A takeover that a fault has begun may be finished this long after its end. Virtual milliseconds. */
+const REASSIGNMENT_MS = 10_000;
+
 /** The last time since the request's fault began that another node took the key over. */
 export function takeoverStep(observed: Observations, firstAt: number, until: number): PlannedStep[] {
   const { trace, probe, networks, own } = observed;
@@ -38,7 +41,10 @@ export function ownerChanges(observed: Observations): Takeover[] {
   const kind = probe.system.family === 'majority' ? 'election' : 'failover';
   return changes.flatMap(({ at, node, before, after }): Takeover[] => {
     if (before === null || isInCharge(observed, before) || !isInCharge(observed, after)) return [];
-    const network = networks.findLast((one) => one.at <= at);
+    const followsFault = [at, at - REASSIGNMENT_MS].some((time) => {
+      const network = networks.findLast((one) => one.at <= time);
+      return network !== undefined && isFaulty(network);
+    });
     const hadOtherOwner = changes.some(
       (one) =>
         one.at < at &&
@@ -46,6 +52,6 @@ export function ownerChanges(observed: Observations): Takeover[] {
         isInCharge(observed, one.after) &&
         areInOneRegion(probe, node, one.node),
     );
-    return hadOtherOwner && network !== undefined && isFaulty(network) ? [{ at, node, kind }] : [];
+    return hadOtherOwner && followsFault ? [{ at, node, kind }] : [];
   });
 }

@@ -19,7 +19,7 @@ const STATE_BADGES = {
   'replicas-differ': 'replicas-differ',
   'too-few-up': 'shortage',
   'too-few-members': 'shortage',
-  'timed-out': 'shortage',
+  'timed-out': 'timed-out',
 } as const satisfies Record<StateRule['state'], string>;
 
 const ROLE_BADGES = {

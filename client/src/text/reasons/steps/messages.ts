@@ -46,6 +46,7 @@ export const t = defineMessages({
   'badge.reachable': '{needed, number} needed, {have, number} within reach',
   'badge.yes': '{needed, number} needed, {have, number} said yes',
   'badge.shortage': '{needed, number} needed, too few available',
+  'badge.timed-out': '{needed, number} needed, too few in time',
   'badge.down': '{node}: down',
   'badge.in-doubt': '{node}: in doubt, holds the lock',
   'badge.refuses': '{node}: refused',

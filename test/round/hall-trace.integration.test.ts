@@ -84,6 +84,21 @@ test.each(['etcd', 'last-write-wins'])(
   },
 );
 
+test('the trace waits for the reveal’s replays, also if the recording is slow to read', async () => {
+  const hall = await openHall('last-write-wins');
+  const { room } = hall;
+  await hall.give(cutBetween('A', 'B'));
+  await hall.send(room.students[0], 'paint', 63);
+  const jobsOf = watchJobs();
+  // No job starts, so the first of the reveal's replays stays unfinished.
+  const queue = vi.spyOn(JobQueue.prototype, 'next').mockReturnValue(null);
+  onTestFinished(() => queue.mockRestore());
+  room.medium.readStall = new Promise((resolve) => room.clock.after(2000, resolve));
+  await hall.give(HEAL);
+  await room.pass(4000);
+  expect(Object.keys(TASKS).filter((task) => jobsOf(task).length > 0)).toEqual(['watchRound']);
+});
+
 test('the trace starts again after a second cut, a restart, a lost thread and a new round, and ends with the class', async () => {
   const hall = await openHall('last-write-wins');
   const { room } = hall;

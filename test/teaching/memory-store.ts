@@ -12,6 +12,8 @@ export class Medium {
   readonly counts = { appends: 0, syncs: 0 };
   /** While it is set, every write waits for it. */
   stall: Promise<void> | null = null;
+  /** While it is set, every read of a recording waits for it. */
+  readStall: Promise<void> | null = null;
   isFull = false;
 }
 
@@ -54,6 +56,7 @@ export function openMemoryStore(medium: Medium): Store & { kill(): void } {
     },
     firstLine: async (id) => recordings.get(id)?.split('\n', 1)[0],
     read: async (id) => {
+      if (medium.readStall !== null) await medium.readStall;
       if (!recordings.has(id)) return undefined;
       const bytes = Buffer.from(recordings.get(id));
       return { size: bytes.length, bytes: Readable.from([bytes]) };

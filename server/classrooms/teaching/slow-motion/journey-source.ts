@@ -45,6 +45,7 @@ export class JourneySource {
 
   /** Call it often between the heal and the reveal. */
   async traceAhead(): Promise<void> {
+    if (!this.hasSession) return;
     const { store, clock, jobs } = this.#deps;
     const operations = this.cluster.sequencer.simulation.world.operations.length;
     const ahead = (this.#ahead ??= { operations, jobs: 0, dueAt: clock.now() + IDLE_MS });
@@ -55,10 +56,11 @@ export class JourneySource {
     ahead.jobs++;
     // After a failure it stays so, and the reveal tries again.
     ahead.dueAt = Infinity;
-    await this.#inSession(async (session) =>
-      session.run('traceAhead', await recordedRoundOf(store, this.cluster, this.from), this.#engines),
-    );
-    ahead.dueAt = clock.now() + AHEAD_REST_MS;
+    const round = await recordedRoundOf(store, this.cluster, this.from);
+    // A replay reads the recording too, so its job may have been queued only now.
+    const givesWay = jobs.isBusy();
+    if (!givesWay) await this.#inSession((session) => session.run('traceAhead', round, this.#engines));
+    ahead.dueAt = clock.now() + (givesWay ? IDLE_MS : AHEAD_REST_MS);
   }
 
   /** `until`: the time of the reveal, in virtual milliseconds. */

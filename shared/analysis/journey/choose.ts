@@ -65,7 +65,7 @@ export function storesItsValue({ kind }: OperationRecord): boolean {
 }
 
 /** Whether a request reads or changes a key. A transfer changes two. */
-export function touches({ key, to }: OperationRecord, wanted: string): boolean {
+function touches({ key, to }: OperationRecord, wanted: string): boolean {
   return key === wanted || to === wanted;
 }
 
@@ -229,7 +229,8 @@ function reflects(values: readonly StoredValue[], write: OperationRecord): boole
 export function rivalOf(
   own: OperationRecord,
   context: {
-    readonly world: World;
+    /** At least the requests that touch one of its keys, in their order. */
+    readonly requests: readonly OperationRecord[];
     readonly groupOf: ReadonlyMap<NodeId, string>;
     readonly fates: Fates;
     readonly since: number;
@@ -239,8 +240,8 @@ export function rivalOf(
     readonly missed: string | undefined;
   },
 ): OperationRecord | null {
-  const { world, groupOf, fates, since, fault, takeovers, missed } = context;
-  const others = world.operations.filter(
+  const { groupOf, fates, since, fault, takeovers, missed } = context;
+  const others = context.requests.filter(
     (one) =>
       (touches(one, own.key) || touches(one, own.to ?? own.key)) && one !== own && one.invoked >= since,
   );

@@ -164,7 +164,9 @@ export class CopyHistory {
       const { key, probe, changes } = copy.of;
       const view = probe.view(node, whole);
       const shown = holdingOf(copy.of, node, view);
-      const [before, seen] = [copy.holding, { ...shown, ...this.#twin?.writersOn(node, key, shown) }];
+      // A spread is slower, and a long round gets here millions of times.
+      const seen: Holding = Object.assign(shown, this.#twin?.writersOn(node, key, shown));
+      const before = copy.holding;
       if (before !== null && isSame(before, seen)) continue;
       // A write reaches many nodes in a row, which then share one object. An equal one that comes later may be another write.
       const previous = changes.at(-1);

@@ -1,10 +1,11 @@
 import { failInvariant } from '../../base/assert.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
 import { recordingOf, type RecordedRound } from '../control/script.ts';
 import { fatesOf } from '../fates/fates.ts';
 import type { Fate } from '../fates/model.ts';
-import { groupsByNode, isConfirmedWrite, rivalOf, touches } from './choose.ts';
+import { groupsByNode, isConfirmedWrite, rivalOf } from './choose.ts';
 import { drawJourney, layoutOf } from './draw.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
@@ -43,20 +44,16 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
   const operations = new Map(world.operations.map((one) => [one.id, one]));
   const layout = layoutOf(simulation);
   const groupOf = groupsByNode(world);
+  const requestsOn = indexByKey(world.operations);
   const observe = oncePerKey((key): KeyObservations => {
     const found = {
       probe: new KeyProbe(simulation, key),
-      writes: world.operations.filter((one) => touches(one, key) && isWrite(one)),
+      writes: requestsOn(key).filter(isWrite),
       changes: copies.changesOf(key),
     };
     return { ...found, writersIn: writersOf(found) };
   });
-  const judgeOf = oncePerKey((key) =>
-    judgeReads(
-      simulation,
-      world.operations.filter((one) => touches(one, key)),
-    ),
-  );
+  const judgeOf = oncePerKey((key) => judgeReads(simulation, requestsOn(key)));
   return (requests) => {
     const journeys: Table<Journey> = {};
     for (const { id } of requests) {
@@ -77,11 +74,20 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
       const lost = halves.filter(({ outcome }) => outcome === 'lost');
       const fate = isTransfer ? transferFate(own, judged, lost.length > 0) : judged;
       const fault = faultSpanAt(networks, own.invoked);
+      const related = destination === null ? requestsOn(key) : world.operations;
       const rival =
         lost.find(({ replacedBy }) => (replacedBy?.invoked ?? -1) >= since)?.replacedBy ??
         (lost.length > 0 || fate !== judged
           ? null
-          : rivalOf(own, { world, groupOf, fates, since, fault, takeovers: trace.takeovers, missed }));
+          : rivalOf(own, {
+              requests: related,
+              groupOf,
+              fates,
+              since,
+              fault,
+              takeovers: trace.takeovers,
+              missed,
+            }));
       const observations: Observations = {
         ...observe(key),
         destination,
@@ -106,6 +112,13 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
 function transferFate(transfer: OperationRecord, judged: Fate | null, hasLostHalf: boolean): Fate | null {
   if (hasLostHalf && isConfirmedWrite(transfer)) return 'lost';
   return judged === 'lost' ? 'unknown' : judged;
+}
+
+/** Returns a key's requests in their order. */
+function indexByKey(operations: readonly OperationRecord[]): (key: string) => OperationRecord[] {
+  const uses = operations.flatMap((request) => keysOf(request).map((key) => ({ key, request })));
+  const byKey = groupBy(uses, ({ key }) => key);
+  return (key) => byKey.get(key)?.map(({ request }) => request) ?? [];
 }
 
 function oncePerKey<T>(compute: (key: string) => T): (key: string) => T {

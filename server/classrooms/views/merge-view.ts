@@ -95,8 +95,13 @@ function lostIn(
 }
 
 function withRequests(stakes: readonly Stake[], { world }: Simulation): ShownStake[] {
-  const ids = new Set(stakes.map(({ id }) => id));
-  const writes = new Map(world.operations.filter(({ id }) => ids.has(id)).map((write) => [write.id, write]));
+  const ids = new Set(stakes.flatMap(({ id }) => id ?? []));
+  const writes = new Map<string, OperationRecord>();
+  // Every view needs them, and they are among the latest of a long history.
+  for (let i = world.operations.length - 1; i >= 0 && writes.size < ids.size; i--) {
+    const operation = world.operations[i];
+    if (operation !== undefined && ids.has(operation.id)) writes.set(operation.id, operation);
+  }
   return stakes.map((stake) => {
     const write = writes.get(stake.id ?? '');
     if (write === undefined) return stake;

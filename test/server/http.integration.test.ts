@@ -90,7 +90,9 @@ describe('opening and finding a classroom', () => {
       /^stores\.stock\.knobs\.r: /,
     ],
     [{}, /^system: /],
-    [[], /./],
+    [[], /^system: /],
+    [[{ system: 'etcd' }], /^system: /],
+    [{ language: 'de' }, /^system: /],
   ])('%j is refused, naming the field', async (form, message) => {
     const { url } = await startApp();
     const { status, body } = await post(url, JSON.stringify(form));
@@ -101,6 +103,7 @@ describe('opening and finding a classroom', () => {
   test('[I15] hostile requests get an error of ours, and no file', async () => {
     const { url } = await startApp();
     expect(await post(url, '{')).toMatchObject({ status: 400, body: { error: { code: 'malformed' } } });
+    expect(await post(url, '"etcd"')).toMatchObject({ status: 400, body: { error: { code: 'malformed' } } });
     expect(await post(url, 'x'.repeat(300_000))).toMatchObject({ status: 413 });
     expect(await post(url, JSON.stringify({ lesson: 'x'.repeat(100_000) }))).toMatchObject({ status: 400 });
     expect(await post(url, JSON.stringify({ lesson: 'x'.repeat(300_000) }))).toMatchObject({ status: 413 });

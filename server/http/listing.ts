@@ -1,12 +1,10 @@
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import { isIdleAct } from '#shared/wire/act-result.ts';
 import type { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
-import type { Act } from '../classrooms/state/classroom-state.ts';
-import type { ActLesson } from '../classrooms/state/classroom-state.ts';
+import type { Act, ActLesson } from '../classrooms/state/classroom-state.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
-import { partOfAct } from '../classrooms/views/class-parts.ts';
+import { partOfAct, sourceTitleOf } from '../classrooms/views/class-parts.ts';
 import { isoTime } from '../base/clock.ts';
-import { sourceTitleOf } from '../classrooms/views/class-parts.ts';
 import { expiryOf, retentionDays, retentionOf, type ClassUsage } from '../retention/expiry.ts';
 import { StoreError, type StoredRecording } from '../stores/store.ts';
 import type { ApiContext } from './context.ts';

@@ -122,7 +122,8 @@ test('a server that dies between the decision and its request writes the merge a
   await room.restart('kill');
   await room.pass(3000);
   expect(carts(room)).toEqual(['bread']);
-  expect(board(room)).toMatchObject({ phase: 'written', confirmed: 1, loses: [{ label: 'Add cheese' }] });
+  const loses = [{ label: 'Add cheese', request: { kind: 'add', key: 'cart', value: 'cheese' } }];
+  expect(board(room)).toMatchObject({ phase: 'written', confirmed: 1, loses });
 });
 
 test.each([3, sweepSize(300, 30)])(

@@ -59,7 +59,8 @@ export function endingOf(observed: Observations, late: readonly Change[], at: nu
   const isAmongSiblings = (holding: Holding): boolean =>
     (holding.values?.length ?? 0) > 1 && (holdsOwn(holding) || !storesItsValue(own));
   const holdings = observationsByKey(observed).flatMap((key) => [...holdingsAt(key, at).values()]);
-  if (fate === 'conflicting' && holdings.some(isAmongSiblings)) return { kind: 'siblings' };
+  if (fate === 'conflicting' && holdings.some(isAmongSiblings))
+    return { kind: 'siblings', ...(hadSiblingBeforeSecond(observed) && { isOlderThanSecond: true }) };
   // A fate goes by values, and may be owed to another write of the same one.
   const isUnseen =
     own.kind === 'write' && arrivalsOf(observed, own).length + hintsFor(observed, own).length === 0;
@@ -75,6 +76,16 @@ export function endingOf(observed: Observations, late: readonly Change[], at: nu
     return { kind: 'replaced' };
   const [arrival] = late;
   return arrival === undefined ? { kind: fate } : { kind: 'late', delayMs: arrival.at - (own.returned ?? 0) };
+}
+
+function hadSiblingBeforeSecond(observed: Observations): boolean {
+  const { own, rival, changes } = observed;
+  if (rival === null || own.kind !== 'write') return false;
+  const [first, second] = own.invoked < rival.invoked ? [own, rival] : [rival, own];
+  const holdsFirst = recognise(observed, first);
+  return changes.some(
+    ({ at, after }) => at < second.invoked && (after.values?.length ?? 0) > 1 && holdsFirst(after),
+  );
 }
 
 /** Whether a copy has had the followed write's value from a request that is not known. */

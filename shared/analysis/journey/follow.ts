@@ -64,9 +64,11 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
       const destination = to === key ? null : observe(to);
       const judged = fates.get(id)?.fate ?? null;
       const isTransfer = own.kind === 'transfer' && destination !== null && judged !== 'not-applied';
+      const messages = log.messages.get(id) ?? [];
       const progress = {
+        messages,
         route: lookUp(trace.routes, id),
-        hasOnlyRead: own.returned === null && hasOnlyRead(own, log.messages.get(id) ?? []),
+        hasOnlyRead: own.returned === null && hasOnlyRead(own, messages),
       };
       const halves = isTransfer
         ? [observe(key), destination].map((one) => followHalf(one, own, progress))

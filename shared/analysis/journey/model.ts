@@ -86,8 +86,8 @@ export type Ending =
   | { readonly kind: 'late'; readonly delayMs: number }
   /** It was not confirmed. The `holders` stored it all the same, and none has it any more. */
   | { readonly kind: 'undone'; readonly by: 'rollback' | 'overwrite'; readonly holders: readonly NodeId[] }
-  /** It is in conflict, and some copy holds it beside its rival. */
-  | { readonly kind: 'siblings' }
+  /** Some copy holds it beside its rival. `isOlderThanSecond`: the first of the two had a sibling before the second was sent. */
+  | { readonly kind: 'siblings'; readonly isOlderThanSecond?: true }
   /** `rule`: what decided against it. `merge`: a later transfer chose between its balance and a sibling. */
   | {
       readonly kind: 'lost';
@@ -176,6 +176,8 @@ export type StepEvent =
       readonly isWipe?: true;
       /** The write's hints were delivered this long after the step, if something else updated the copies. */
       readonly handoffAfterMs?: number;
+      /** No copy takes the write from its hints. */
+      readonly isHandoffTooLate?: true;
     }
   /** `reason`: what a request that never got an answer was waiting for at the end. */
   | {

@@ -6,7 +6,7 @@ import { STEPS_MAX, type PastFault, type StepEvent } from './model.ts';
 import { isWorse, networkChanges, type Observations } from './observations.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
 import { recoveryStep } from './steps/recovery-step.ts';
-import { hasOnlyRead, isNotResent, obstacleFor, requestSteps } from './steps/request-steps.ts';
+import { hasOnlyRead, isNotResent, obstacleFor, readShownAt, requestSteps } from './steps/request-steps.ts';
 import { takeoverStep } from './steps/takeover-step.ts';
 import { hintsFor, LOOK_DELAY_MS } from './write-trail.ts';
 
@@ -61,8 +61,9 @@ export function planSteps(all: Observations): PlannedStep[] {
 }
 
 /** A read's journey ends with its answer, because later copies say nothing about it. Null for any other request. */
-function readAt({ own, fate }: Observations): number | null {
-  return fate === null && isServed(own) ? own.returned : null;
+function readAt(observed: Observations): number | null {
+  const { own, fate } = observed;
+  return fate === null && isServed(own) ? readShownAt(observed, own) : null;
 }
 
 /** The steps between the start and the ending, in order. */
@@ -82,23 +83,35 @@ function middleSteps(observed: Observations, late: readonly Change[]): PlannedSt
       ...requests.map(({ shownAt }) => shownAt),
       ...recovery.map(({ at, shownAt, endsAt = at }) => (shownAt > at ? at : endsAt)),
     );
+  const takeover = takeoverStep(observed, firstAt, lastAt);
   const surroundings = [
     ...fault,
-    ...takeoverStep(observed, firstAt, lastAt),
+    ...takeover,
     ...hintsStep(observed, requests),
-    ...recovery,
+    ...recovery.map((step) => withoutEarlyRollback(step, takeover[0])),
   ];
   const until = readAt(observed) ?? Infinity;
   return [...requests, ...surroundings].filter(({ at }) => at <= until).sort((a, b) => a.at - b.at);
 }
 
+/** A repair must not announce the rollback that follows from a later takeover. */
+function withoutEarlyRollback(step: PlannedStep, takeover: PlannedStep | undefined): PlannedStep {
+  const { event, at } = step;
+  const isEarly = event.kind === 'recovery' && event.transfer === 'rollback' && at < (takeover?.at ?? 0);
+  if (!isEarly || !event.isRepair) return step;
+  return { ...step, event: { ...event, transfer: null, updated: [], afterMs: 0 }, shownAt: at, messages: [] };
+}
+
 function startStep(observed: Observations, steps: readonly PlannedStep[]): PlannedStep {
-  const { own, fate, verdict, networks } = observed;
+  const { own, fate, verdict, networks, trace } = observed;
   const justBefore = Math.min(own.invoked, ...steps.map(({ at, beginsAt = at }) => beginsAt)) - 1;
   // Just before a takeover, the old leader may have stepped down already.
   const faultAt = networks.findLast(({ at }) => at <= justBefore)?.at ?? justBefore;
   const at = steps[0]?.event.kind === 'takeover' ? faultAt : justBefore;
-  const isHarmed = wasHeldUp(own) || verdict === 'stale' || fate === 'lost' || fate === 'conflicting';
+  const isOnlySlow =
+    lookUp(trace.routes, own.id)?.obstacle?.kind === 'delayed' && hintsFor(observed, own).length === 0;
+  const isHarmed =
+    (wasHeldUp(own) && !isOnlySlow) || verdict === 'stale' || fate === 'lost' || fate === 'conflicting';
   const past = isHarmed ? pastFaults(observed, at) : [];
   return { event: { kind: 'start', ...(past.length > 0 && { past }) }, at, shownAt: at, messages: [] };
 }

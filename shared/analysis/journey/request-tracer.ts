@@ -66,7 +66,12 @@ type Pending = Progress & {
 };
 
 /** The input that a node is processing. `request` is null if it belongs to none. */
-type Input = { readonly node: NodeId; readonly at: number; readonly request: Pending | null };
+type Input = {
+  readonly node: NodeId;
+  readonly at: number;
+  readonly request: Pending | null;
+  readonly flight?: InFlightMessage;
+};
 
 type Hooks = {
   /** Called for each message that is sent on behalf of a request. */
@@ -245,7 +250,7 @@ export class RequestTracer {
   #delivered(flight: InFlightMessage, at: number): void {
     const { to } = flight;
     const request = this.#owners.get(flight) ?? null;
-    this.#input = { node: to, at, request };
+    this.#input = { node: to, at, request, flight };
     if (request === null) return;
     this.#owners.delete(flight);
     request.reached.add(to);
@@ -276,6 +281,12 @@ export class RequestTracer {
     if (pending === undefined) return;
     if (outcome.class === 'ok' && pending.last !== null) this.#look(pending, at);
     pending.outcome = outcome;
+    const replier = outcome.class === 'ok' ? this.#replierOf(pending, at) : undefined;
+    if (replier !== undefined) {
+      pending.server = replier;
+      pending.reached.add(replier);
+      pending.stops.delete(replier);
+    }
     // After a retry, an earlier coordinator may still be the first to answer.
     if (outcome.class === 'ok' && pending.coordinators.size > 1 && pending.fanOut?.sender !== pending.client)
       pending.fanOut = pending.coordinators.get(pending.lastHeard ?? '') ?? pending.fanOut;
@@ -289,6 +300,13 @@ export class RequestTracer {
     const waiting = this.#pendingAt.get(pending.client);
     waiting?.delete(pending);
     if (waiting?.size === 0) this.#pendingAt.delete(pending.client);
+  }
+
+  /** The server whose reply ends a read. Equal reads that a client retries together cannot be told apart as they leave. */
+  #replierOf({ request, client, probe }: Pending, at: number): NodeId | undefined {
+    const flight = this.#inputAt(client, at)?.flight;
+    if (request.kind !== 'read' || !probe.hasSingleLeader || flight?.body.kind !== 'reply') return undefined;
+    return this.#labelOf(flight).role === 'background' ? undefined : flight.from;
   }
 
   /** Charges the time since the last look to the obstacle that was seen then, and notes the present one. */

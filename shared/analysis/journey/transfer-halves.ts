@@ -4,11 +4,15 @@ import { isReading } from '../rules/model.ts';
 import { balanceHistoryOf, unanimous, type Account, type Balance } from './balance-history.ts';
 import type { Change } from './copy-history.ts';
 import type { Half } from './model.ts';
-import type { HalfTrail } from './observations.ts';
+import type { HalfTrail, SentMessage } from './observations.ts';
 import type { Route } from './route.ts';
 
 /** How far a transfer has got. `hasOnlyRead`: it is still waiting, and has sent nothing but reads. */
-type Progress = { readonly route: Route | undefined; readonly hasOnlyRead: boolean };
+type Progress = {
+  readonly route: Route | undefined;
+  readonly hasOnlyRead: boolean;
+  readonly messages: readonly SentMessage[];
+};
 
 const NO_TRAIL = { storedAt: undefined, losses: [], replacedBy: undefined };
 
@@ -45,12 +49,15 @@ export function followHalf(account: Account, transfer: OperationRecord, progress
   };
 }
 
-/** Whether a transfer without a transaction has not got as far as writing to an account. */
+/** Whether a transfer has certainly not got as far as writing to an account. */
 function isNotBegun(
   { probe, changes }: Account,
   transfer: OperationRecord,
-  { route, hasOnlyRead }: Progress,
+  { route, hasOnlyRead, messages }: Progress,
 ): boolean {
+  // Two-phase commit cannot decide without an answer from every node that it asks.
+  if (probe.system.id === 'two-phase-commit')
+    return messages.length > 0 && messages.every(({ isStopped, isResent }) => isStopped && !isResent);
   if (probe.system.kinds.includes('transfer')) return false;
   // A write to the client's own copy needs no message.
   const hasOwnCopy = changes.some(({ node, after }) => node === transfer.node && after.values !== null);

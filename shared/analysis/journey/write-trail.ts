@@ -88,14 +88,17 @@ export function receiversOf({ messages }: Observations, { id }: OperationRecord)
 /** Whether MongoDB's primary had a write's value already, and left its copy as it was. */
 export function isSkipped(observed: Observations, write: OperationRecord): boolean {
   const { changes, trace } = observed;
-  const leader = lookUp(trace.routes, write.id)?.leader ?? null;
+  const route = lookUp(trace.routes, write.id);
+  const leader = route?.leader ?? route?.service.rule?.node ?? null;
   const isAnswered = write.kind === 'write' && write.class !== 'fail' && write.returned !== null;
   if (leader === null || !isAnswered || observed.probe.system.id !== 'mongodb') return false;
   const until = (write.returned ?? 0) + LOOK_DELAY_MS;
   const last = changes.findLast(({ at, node }) => node === leader && at <= until);
   if (last === undefined || !showsWrite(last.after.values, write)) return false;
   const [writer] = observed.writersIn(last.after);
-  return last.at < write.invoked || (writer !== undefined && writer.invoked < write.invoked);
+  if (last.at < write.invoked) return true;
+  if (writer === undefined || writer === write) return false;
+  return writer.invoked < write.invoked || arrivalsOf(observed, write).length === 0;
 }
 
 /** Whether a node's hints have a write. */

@@ -137,6 +137,8 @@ export const redisCluster: RuleFinder = (attempt) => {
   const refusing = obstacle?.server ?? client;
   if (!isServed && obstacle?.kind === 'uncovered-slots')
     return { kind: 'state', state: 'uncovered-slots', node: refusing };
+  if (!isServed && obstacle?.kind === 'unexplained' && probe.status(refusing).isRefusing === true)
+    return { kind: 'state', state: 'presumed-minority', node: refusing };
   if (!isServed && obstacle?.kind === 'no-majority') {
     const rule = leaderlessRule(attempt);
     return rule.kind === 'count' ? { ...rule, step: 'masters' } : rule;
@@ -192,7 +194,9 @@ export const hbase: RuleFinder = (attempt) => {
     return roleRule(attempt, 'own-copy', [...(fanOut?.agreed ?? [])][0] ?? client);
   const logStop = [...stops.values()].find(({ traffic, isAboutKey }) => traffic === 'replicas' && isAboutKey);
   if (!isServed && logStop !== undefined) return roleRule(attempt, 'log-writer', logStop.peer);
-  const isLocated = isServed || (fanOut !== null && !fanOut.refused.has(server));
+  // A client's messages to its own node are not seen.
+  const isLocal = fanOut === null && regionServersOf(attempt).includes(client);
+  const isLocated = isServed || isLocal || (fanOut !== null && !fanOut.refused.has(server));
   if (!isLocated)
     return {
       kind: 'state',

@@ -50,6 +50,7 @@ const STATES = [
   'invalid',
   'read-only',
   'uncovered-slots',
+  'presumed-minority',
   'out-of-touch',
   'reconnecting',
   'misrouted',

@@ -1,5 +1,5 @@
 import { isConfirmedWrite, showsWrite, storesItsValue } from '#shared/analysis/journey/choose.ts';
-import type { Ending, Half, NodeState, StepEvent } from '#shared/analysis/journey/model.ts';
+import type { Ending, Half, NodeState, StepEvent, Version } from '#shared/analysis/journey/model.ts';
 import { parseKey } from '#shared/boards/canvas/picture.ts';
 import { boardKeyText } from '../../diagrams/journey/board-text.ts';
 import { valueCounts } from '../../diagrams/journey/versions.ts';
@@ -101,6 +101,7 @@ function fateText(ending: Ending, context: Context): HeadlineText {
         detail: join(
           text.detail,
           olderConflictText(context),
+          ending.isOlderThanSecond && t('siblings.beforeSecond'),
           hasUnshownSibling(context) && t('siblings.unshown'),
           isStoredTwice(context) && t('storedTwice'),
         ),
@@ -110,10 +111,7 @@ function fateText(ending: Ending, context: Context): HeadlineText {
       const isGone =
         storesItsValue(own) && holdersIn(context).length === 0 && equalValueIn(context) !== 'maybe';
       const detail = isGone
-        ? join(
-            t(showsEarlierWrite(context) ? 'replaced.byOlder' : 'replaced.detail'),
-            equalValueText(context),
-          )
+        ? join(replacementText(context), equalValueText(context))
         : // A copy without the write may be behind it or already past it, so a count would mislead.
           join(
             !storesItsValue(own) && copies,
@@ -190,7 +188,10 @@ function hasSiblings(context: Context): boolean {
 
 function olderConflictText(context: Context): string {
   const [first = context.step] = context.journey.steps;
-  return hasSiblings({ ...context, step: first }) ? t('siblings.older') : '';
+  const isOlder = ({ orders, authors }: Version): boolean =>
+    orders.length > 1 && (orders.includes('earlier') || authors.includes(null));
+  const hasLasted = hasSiblings({ ...context, step: first }) && versionsIn(context).some(isOlder);
+  return hasLasted ? t('siblings.older') : '';
 }
 
 /** Whether the write stands only beside values that neither of the journey's requests wrote. */
@@ -213,10 +214,17 @@ function isStoredTwice(context: Context): boolean {
   });
 }
 
-/** Whether all that the copies hold was sent before the journey's requests. */
-function showsEarlierWrite(context: Context): boolean {
-  const orders = statesIn(context).flatMap(({ copy = -1 }) => context.journey.versions[copy]?.orders ?? []);
-  return orders.length > 0 && orders.every((order) => order === 'earlier');
+function versionsIn(context: Context): Version[] {
+  return statesIn(context).flatMap(({ copy = -1 }) => context.journey.versions[copy] ?? []);
+}
+
+/** A delayed write may replace a newer one, so only a known writer is called newer. */
+function replacementText(context: Context): string {
+  const versions = versionsIn(context);
+  const orders = versions.flatMap((version) => version.orders);
+  if (orders.length > 0 && orders.every((order) => order === 'earlier')) return t('replaced.byOlder');
+  const hasUnknownWriter = versions.some(({ authors }) => authors.includes(null));
+  return t(hasUnknownWriter ? 'replaced.byOther' : 'replaced.detail');
 }
 
 function holdersIn(context: Context): NodeState[] {

@@ -11,8 +11,8 @@ const NOTABLE_DELAY_MS = 1500;
 
 /** Which faults have ended, and what that has done to the copies in the picture. */
 export function recoveryText(event: Recovery, context: Context): HeadlineText & { readonly label: string } {
-  const { step, before = step } = context;
-  const { isRepair, afterMs, handoffAfterMs, stalled, updated } = event;
+  const { journey, step, before = step } = context;
+  const { isRepair, afterMs, handoffAfterMs, isHandoffTooLate, stalled, updated } = event;
   const transfer = event.isWipe ? 'wipe' : event.transfer;
   const isHeal = isRepair && hasFaultyLinks(before) && !hasFaultyLinks(step);
   const restarted = isRepair ? downNodesIn(before).filter((node) => !step.nodes[node]?.isDown) : [];
@@ -22,6 +22,11 @@ export function recoveryText(event: Recovery, context: Context): HeadlineText & 
       t('recovery.restart', { count: restarted.length, nodes: nodesText(restarted, context) }),
   );
   const nodes = nodesText(updated, context);
+  const bringsOtherWrites =
+    transfer === 'handoff' &&
+    journey.requests.own.kind === 'write' &&
+    updated.length > 0 &&
+    !updated.some((node) => step.nodes[node]?.hasWrite);
   return {
     label: t(isHeal ? 'label.heal' : 'label.repair'),
     text: repairs === '' ? t(isRepair ? 'recovery.repair' : 'recovery.meet') : repairs,
@@ -29,11 +34,15 @@ export function recoveryText(event: Recovery, context: Context): HeadlineText & 
     ...(transfer !== null && { term: t(`${transfer}.term`) }),
     detail: join(
       transfer !== null && t(`${transfer}.detail`, { count: updated.length, nodes }),
+      bringsOtherWrites && t('handoffOfOthers'),
       afterMs >= NOTABLE_DELAY_MS && t('recovery.after', { seconds: Math.round(afterMs / 1000) }),
       transfer !== null && updated.length === 0 && t('recovery.before'),
       updated.length > 0 && copiesDiffer(context) && t('copies.differ'),
       handoffAfterMs !== undefined &&
-        t('handoffAfter', { seconds: Math.max(1, Math.round(handoffAfterMs / 1000)) }),
+        join(
+          t('handoffAfter', { seconds: Math.max(1, Math.round(handoffAfterMs / 1000)) }),
+          isHandoffTooLate && t('handoffTooLate'),
+        ),
       stalled !== undefined && stallText(stalled),
       ...(isRepair ? faultSentences(step) : []),
     ),

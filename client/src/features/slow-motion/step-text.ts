@@ -268,6 +268,17 @@ function refusalsText({ rule }: Reason, context: Context): string {
   return nodes.length === 0 ? '' : t('saidNo', { count: nodes.length, nodes: nodesText(nodes, context) });
 }
 
+/** What the system adds to the reason for an error. */
+function failureText(request: OperationRecord, { kind, rule }: Reason, { journey }: Context): string {
+  if (answerOf(request) !== 'error') return '';
+  const { slowFailure, refusal } = systemTextOf(journey.system);
+  const wasSlow = journey.steps.some(
+    ({ event }) => event.kind === 'request' && event.of === 'own' && event.isUnderWay,
+  );
+  const isOnlySlow = kind === 'delayed' || (wasSlow && rule?.kind === 'role' && rule.role === 'replicating');
+  return join(isOnlySlow && slowFailure, rule?.kind === 'count' && refusal?.(request));
+}
+
 function attemptsText(attempts: readonly NodeId[] | undefined, context: Context): string {
   return attempts === undefined ? '' : t('attempts', { nodes: nodesText(attempts, context) });
 }
@@ -322,6 +333,7 @@ function requestText(
       isSkipped && answer === 'confirmed' ? t('skipped') : join(detail, countNotes(reason, request, context)),
       answer === 'answered' && ownHintsText(reason, context),
       refusalsText(reason, context),
+      isAnswered && failureText(request, reason, context),
       isBehindAnother && systemTextOf(journey.system).queue,
       hasStopped && t('stopped'),
       isUnderWay && reason.kind !== 'delayed' && t('underWay'),
@@ -342,6 +354,10 @@ function untoldText(reason: Reason | undefined, context: Context): string {
     return isOwn && event.reason !== undefined ? textFor(event.reason) : [];
   });
   return told.includes(textFor(reason)) ? '' : textFor(reason);
+}
+
+function isFirstWithStops({ journey, step }: Context): boolean {
+  return journey.steps.find(({ hops }) => hops.some(({ isStopped }) => isStopped)) === step;
 }
 
 function answerText(
@@ -378,6 +394,8 @@ function answerText(
       isServing(reason.kind) && countNotes(reason, request, context),
       repairedOn && t('repairedOn', { nodes: nodesText(repairedOn, context) }),
       replacedOn && t('replacedOn', { nodes: nodesText(replacedOn, context) }),
+      answer === 'error' && isFirstWithStops(context) && t('stopped'),
+      failureText(request, reason, context),
       isNotResent && t('notResent'),
       errorText(request, answer),
     ),

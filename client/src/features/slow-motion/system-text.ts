@@ -14,6 +14,10 @@ export type SystemText = {
   readonly siblings?: Explanation;
   /** Why a request waits for an earlier one of its client, in a system where it must. */
   readonly queue?: string;
+  /** Why a request can fail although its messages are only slow. */
+  readonly slowFailure?: string;
+  /** Why a participant has voted no. Empty if that is not known. */
+  readonly refusal?: (request: OperationRecord) => string;
   /** Why a request's options do not have the effect that their names suggest. Empty if they do. */
   readonly optionsNote?: (request: OperationRecord) => string;
   /** Why the system makes a request wait under a rule. Empty if the rule says it all. */
@@ -52,12 +56,13 @@ function redisWaitText(rule: Rule): string {
 
 function durableWritesText(request: OperationRecord): string {
   const { w, dw } = request.options ?? {};
-  const asksForOne = w === 'one' || w === 1;
-  return isWrite(request) && asksForOne && dw === undefined ? t('options.dw') : '';
+  const asksForFew = w === 'one' || w === 1 || w === 0;
+  return isWrite(request) && asksForFew && dw === undefined ? t('options.dw') : '';
 }
 
 function hbaseWaitText(rule: Rule): string {
-  if (rule.kind === 'state') return rule.state === 'not-located' ? t('waits.lookup') : '';
+  if (rule.kind === 'state' && rule.state === 'not-located') return t('waits.lookup');
+  if (rule.kind === 'state' && rule.state === 'unassigned') return t('waits.assignment');
   if (rule.kind !== 'role') return '';
   if (rule.role === 'logging-server') return t('waits.log');
   return rule.role === 'region-server' && rule.stopped ? t('waits.hbase') : '';
@@ -90,8 +95,12 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
     waits: (rule, request) => (isReadWithoutLeader(rule, request) ? t('waits.zookeeper') : ''),
   }),
   mongodb: withTakeover('mongodb'),
-  dynamodb: withTakeover('dynamodb'),
-  'redis-cluster': () => ({ ...withTakeover('redis-cluster')(), waits: redisWaitText }),
+  dynamodb: () => ({ ...withTakeover('dynamodb')(), slowFailure: t('slowFailure') }),
+  'redis-cluster': () => ({
+    ...withTakeover('redis-cluster')(),
+    waits: redisWaitText,
+    slowFailure: t('slowFailure'),
+  }),
   hbase: () => ({ ...withTakeover('hbase')(), waits: hbaseWaitText }),
   quorum: () => ({
     design: t('design.quorum'),
@@ -103,6 +112,9 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
   voldemort: () => ({
     ...withHints('voldemort')(),
     waits: voldemortWaitText,
+  }),
+  'two-phase-commit': () => ({
+    refusal: ({ error }) => (error?.includes('NOWAIT') === true ? t('refusal.locked') : ''),
   }),
   couchdb: () => ({
     design: t('design.couchdb'),

@@ -94,6 +94,8 @@ export const t = defineMessages({
   'state.read-only': '<name>{node}</name> has lost its quorum, and only serves reads until it rejoins one.',
   'state.uncovered-slots':
     '<name>{node}</name> refuses every request while it believes that some keys have no working master.',
+  'state.presumed-minority':
+    '<name>{node}</name> was out of touch with most masters, and goes on refusing every request for a while.',
   'state.out-of-touch':
     '<name>{node}</name> needs the leader, but has lost touch with it and not yet rejoined.',
   'state.reconnecting':

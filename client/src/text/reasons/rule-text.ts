@@ -21,6 +21,8 @@ export function isVague(kind: Reason['kind']): boolean {
 export function wordingOf({ kind, rule }: Reason): 'kind' | 'rule' | 'both' {
   if (rule === undefined) return 'kind';
   if (isServing(kind)) return kind === 'stand-in' ? 'both' : 'rule';
+  // A leader that is replicating reaches enough replicas, however many are missing.
+  if (kind === 'too-few-replicas' && rule.kind === 'role' && rule.role === 'replicating') return 'rule';
   if (isVague(kind)) return isUnmet(rule) || kind === 'unexplained' ? 'rule' : 'both';
   if (rule.kind === 'role') return kind === 'delayed' ? 'both' : 'kind';
   if (rule.kind === 'state') {

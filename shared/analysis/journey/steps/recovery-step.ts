@@ -96,6 +96,16 @@ function isNewValue(
   return ![...held.values()].some((values) => equal(values, after.values));
 }
 
+/** Whether no copy has a plain write from some time on. */
+function isPastSpreading(observed: Observations, since: number): boolean {
+  const { own, changes } = observed;
+  const holds = recognise(observed, own);
+  const latest = new Map(changes.filter(({ at }) => at < since).map(({ node, after }) => [node, after]));
+  const isHeld =
+    [...latest.values()].some(holds) || changes.some(({ at, after }) => at >= since && holds(after));
+  return own.kind === 'write' && !isHeld;
+}
+
 function isContested({ fate }: Observations): boolean {
   return fate === 'lost' || fate === 'conflicting';
 }
@@ -177,6 +187,7 @@ export function recoveryStep(
         ...(stalled && { stalled }),
         ...(isRestart && isWipe(observed, decisive) && { isWipe: true }),
         ...(handoffAt !== undefined && handoffAt < nextAt && { handoffAfterMs: handoffAt - at }),
+        ...(handoffAt !== undefined && isPastSpreading(observed, from) && { isHandoffTooLate: true }),
       },
       at,
       shownAt: isContested(observed) ? at : endsAt,

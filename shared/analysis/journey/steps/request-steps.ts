@@ -1,4 +1,6 @@
+import { equal } from '../../../base/json.ts';
 import { lookUp } from '../../../base/table.ts';
+import { valuesOf } from '../../../describe/values.ts';
 import { isWrite, type NodeId, type OperationRecord } from '../../../sim/operation.ts';
 import type { Reason } from '../../review/model.ts';
 import { isUnmet } from '../../rules/model.ts';
@@ -86,6 +88,8 @@ function detourOf(
   const next = questions.find(
     ({ at, from, isStopped }) => from === first.from && !isStopped && at >= first.at + SHORTEST_TIMEOUT_MS,
   );
+  const wasAskedBefore = questions.some(({ at, to }) => to === next?.to && to !== first.to && at <= first.at);
+  if (wasAskedBefore) return undefined;
   // A node that has lost the key meanwhile only sends the client on.
   const server = rule?.kind === 'role' && next?.to === first.to ? rule.node : undefined;
   const isSentOn = questions.some(({ from, to }) => from === first.from && to === server);
@@ -187,6 +191,14 @@ function otherStepAfter({ own, rival }: Observations, request: OperationRecord, 
   return Math.min(...times.filter((time) => time > at + LOOK_DELAY_MS));
 }
 
+/** A copy that changes just before it answers its own client is seen to change a moment after the answer. */
+export function readShownAt({ changes }: Observations, read: OperationRecord): number {
+  const answeredAt = read.returned ?? read.invoked;
+  const next = changes.find(({ at, node }) => node === read.node && at > answeredAt);
+  const isAnswer = next !== undefined && isServed(read) && equal(next.after.values, valuesOf(read.result));
+  return isAnswer && next.at <= answeredAt + LOOK_DELAY_MS ? next.at : answeredAt;
+}
+
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
 export function requestSteps(observed: Observations, request: OperationRecord, of: Role): PlannedStep[] {
   const { invoked, returned } = request;
@@ -215,8 +227,9 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
   // Only a node that has the write can have passed it on.
   const carriers = [request.node, ...receiversOf(observed, request), ...spread.map(({ node }) => node)];
   const messages = [...sent, ...messagesOf(spread).filter(({ from }) => carriers.includes(from))];
+  const storedAt = Math.min(answeredAt + LOOK_DELAY_MS, (replaced?.at ?? Infinity) - 1);
   const shownAt = Math.max(
-    answeredAt + (isWrite(request) ? LOOK_DELAY_MS : 0),
+    isWrite(request) ? storedAt : readShownAt(observed, request),
     ...spread.map(({ at }) => at),
   );
   const reason = isServed(request) ? service : obstacle;

@@ -11,6 +11,7 @@ const STATE_BADGES = {
   invalid: 'refuses',
   'read-only': 'read-only',
   'uncovered-slots': 'refuses',
+  'presumed-minority': 'refuses',
   'out-of-touch': 'searching',
   reconnecting: 'searching',
   misrouted: 'misrouted',

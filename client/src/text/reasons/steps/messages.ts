@@ -8,7 +8,7 @@ export const t = defineMessages({
   'why.leaderOutOfReach': 'The leader, {leader}, is out of reach.',
   'why.ignored-votes':
     'The leader, {leader}, is out of reach. Nodes that still hear it ignore the calls for votes.',
-  'why.electing': 'It finds no leader that has a majority, so it waits for an election.',
+  'why.electing': 'It needs a leader that has a majority. There is none until an election succeeds.',
   'why.noSuccessor':
     'It is sent to the leader, {leader}, which is out of reach. No other has been elected yet.',
   'why.old-leader': 'It is still addressed to {leader}, although {server} has taken over.',

@@ -127,7 +127,7 @@ test.each([
   ['redis-cluster', 8022, 'n2-9', /gets its confirmation[^]*The write from n2 took effect\./],
   ['single-copy', 7042, 'n2-2', /changed nothing\. It got no further than reading the key/],
   ['dynamo', 7010, 'n3-5', /n\d, n\d, and n\d keep hints/],
-  ['quorum', 9031, 'n2-13', /was confirmed\. No copy shows it: a newer write was there first/],
+  ['quorum', 9031, 'n2-13', /was confirmed\. No copy shows it: another write won over it/],
   ['riak', 9019, 'n4-2', /does not allow these options[^]*was never confirmed/],
   ['dynamo', 6009, 'n1-17', /Earlier writes had already left a conflict/],
   ['box-office', 9057, 'n1-6', /out of date\..* That write is itself lost later/],
@@ -154,6 +154,23 @@ test.each([
   ['riak', 15019, 'n4-6', /It asked for w one\. The option dw applies too/],
   ['couchdb', 15028, 'n2-8', /side by side\. Earlier writes had already left a conflict/],
   ['outbox', 16054, 'n3-5', /The debit from “bob” took effect\. Whether it lasts could not be traced/],
+  ['mongodb', 18006, 'n2-7', /gets 60\..* n1 answers from its own copy/],
+  ['mongodb', 18007, 'n4-15', /took effect\. Another write has replaced it since/],
+  ['couchdb', 18027, 'n6-2', /The first write was in conflict with another before the second was sent/],
+  ['voldemort', 19048, 'n5-10', /^(?![^]*had already left a conflict)[^]*kept side by side/],
+  ['dynamodb', 17012, 'n2-1', /gets an error\..* waits only briefly for each attempt/],
+  ['two-phase-commit', 17045, 'n2-2', /n5 says no\. When it was asked, another transaction held the lock/],
+  ['quorum', 17030, 'n1-2', /^(?![^]*turned to n2)[^]*gets its confirmation/],
+  ['quorum', 19030, 'n1-4', /^(?![^]*A cut ended)[^]*Its messages are slow/],
+  ['cassandra', 19015, 'n1-5', /handed over within 1 s\. The replicas keep other writes instead/],
+  ['mongodb', 22007, 'n2-5', /was confirmed\. The leader’s copy already had this value/],
+  ['redis-cluster', 22022, 'n1-8', /n1 was out of touch with most masters/],
+  ['redis-cluster', 20022, 'n3-1', /n8 is back\. \nn6 takes over the key/],
+  ['dynamodb', 22012, 'n1-2', /^(?![^]*Only 5 of the key)[^]*waits only briefly for each attempt/],
+  ['hbase', 20025, 'n1-17', /has to wait\. Only n1 serves the key’s region/],
+  ['two-phase-commit', 20045, 'n3-21', /Neither its debit nor its credit is on any copy/],
+  ['two-phase-commit', 20046, 'n6-1', /gets an error\. Some of its messages are stopped/],
+  ['cassandra', 21015, 'n5-2', /delivered to n4\. What the copies have from them comes from other writes/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));
   expect(steps.map((step) => `${step.text} ${step.detail}`).join('\n')).toMatch(expected);
@@ -193,6 +210,8 @@ test.each([
     'n3',
     'another write',
   ],
+  ['a confirmed write is shown before it is overwritten', 'cassandra', 22015, 'n3-12', 1, 'n2', 'red'],
+  ['a copy has the value that it answers with', 'zookeeper', 22003, 'n6-1', 3, 'n6', '55'],
 ])('in the picture, %s', (_, system, seed, id, step, node, expected) => {
   const journey = followDrawn(system, seed, id);
   const looks = looksOf(journey)[journey.steps[step].nodes[node].copy];

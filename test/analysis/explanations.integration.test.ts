@@ -151,7 +151,7 @@ test.each([
   ['primary-replica', 14040, 'n4-7', /On n1, n5, and n6, it was stored, and another write has replaced it/],
   ['mongodb', 15006, 'n4-12', /does not undo the write.*\nThe write from n4 was never confirmed/],
   ['outbox', 15054, 'n7-2', /stored on 5 nodes, until an older write arrived late/],
-  ['riak', 15019, 'n4-6', /It asked for w one\. The option dw applies too/],
+  ['riak', 15019, 'n4-6', /It asked for w one\. The larger of w and dw applies/],
   ['couchdb', 15028, 'n2-8', /side by side\. Earlier writes had already left a conflict/],
   ['outbox', 16054, 'n3-5', /The debit from “bob” took effect\. Whether it lasts could not be traced/],
   ['mongodb', 18006, 'n2-7', /gets 60\..* n1 answers from its own copy/],
@@ -171,6 +171,10 @@ test.each([
   ['two-phase-commit', 20045, 'n3-21', /Neither its debit nor its credit is on any copy/],
   ['two-phase-commit', 20046, 'n6-1', /gets an error\. Some of its messages are stopped/],
   ['cassandra', 21015, 'n5-2', /delivered to n4\. What the copies have from them comes from other writes/],
+  ['dynamo', 23010, 'n3-4', /n3 is no replica, but stands in for one: its own empty store counts/],
+  ['zookeeper', 23003, 'n2-6', /only serves reads .* A sync is no read/],
+  ['primary-replica', 24040, 'n2-2', /^(?![^]*a message that was stopped)[^]*Its messages are slow/],
+  ['hbase', 24024, 'n4-10', /n5 takes over the key/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));
   expect(steps.map((step) => `${step.text} ${step.detail}`).join('\n')).toMatch(expected);

@@ -1,6 +1,7 @@
 import { canonical, equal } from '../../base/json.ts';
 import { memoizeEach } from '../../base/memoize.ts';
-import type { Table } from '../../base/table.ts';
+import { lookUp, type Table } from '../../base/table.ts';
+import { valuesOf } from '../../describe/values.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { hubsIn, type Hubs } from '../hubs.ts';
@@ -12,7 +13,7 @@ import type { KeyProbe } from './key-probe.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version, WriteOrder } from './model.ts';
 import { observationsByKey, type Observations, type SentMessage } from './observations.ts';
 import { SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
-import { isHinted, locate, recognise } from './write-trail.ts';
+import { isHinted, locate, LOOK_DELAY_MS, recognise } from './write-trail.ts';
 
 /* Turns the planned steps into pictures: which nodes are shown, what each holds, and which messages travel. */
 
@@ -116,6 +117,18 @@ function involvedNodes(
   return unique.filter((node) => node !== undefined).slice(0, ALL_NODES_MAX);
 }
 
+/** A copy that changes just before it answers its own client's read is seen to change a moment after the answer. */
+function answeringChange({ own, changes, trace }: Observations): Change | undefined {
+  const rule = lookUp(trace.routes, own.id)?.service.rule;
+  const { node, returned, result } = own;
+  const isFromOwnCopy = rule?.kind === 'role' && rule.node === node && rule.role !== 'committed-copy';
+  if (own.kind !== 'read' || returned === null || !isFromOwnCopy) return undefined;
+  const next = changes.find((one) => one.node === node && one.at > returned);
+  if (next === undefined || next.at > returned + LOOK_DELAY_MS) return undefined;
+  const answer = valuesOf(result);
+  return equal(next.after.values, answer) && !equal(next.before?.values ?? null, answer) ? next : undefined;
+}
+
 function drawStep(
   observed: Observations,
   { event, shownAt, messages }: PlannedStep,
@@ -129,9 +142,10 @@ function drawStep(
     isolated = [],
     down = [],
   } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
+  const answering = shownAt === observed.own.returned ? answeringChange(observed) : undefined;
   const [latest = [], atDestination] = observationsByKey(observed).map(({ changes }) => {
     const past = changes.filter(
-      ({ at, node, before }) => shown.has(node) && (at <= shownAt || before === null),
+      (one) => shown.has(one.node) && (one.at <= shownAt || one.before === null || one === answering),
     );
     return new Map(past.map((change) => [change.node, change]));
   });

@@ -6,7 +6,7 @@ import { STEPS_MAX, type PastFault, type StepEvent } from './model.ts';
 import { isWorse, networkChanges, type Observations } from './observations.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
 import { recoveryStep } from './steps/recovery-step.ts';
-import { hasOnlyRead, isNotResent, obstacleFor, readShownAt, requestSteps } from './steps/request-steps.ts';
+import { hasOnlyRead, isNotResent, obstacleFor, requestSteps } from './steps/request-steps.ts';
 import { takeoverStep } from './steps/takeover-step.ts';
 import { hintsFor, LOOK_DELAY_MS } from './write-trail.ts';
 
@@ -61,9 +61,8 @@ export function planSteps(all: Observations): PlannedStep[] {
 }
 
 /** A read's journey ends with its answer, because later copies say nothing about it. Null for any other request. */
-function readAt(observed: Observations): number | null {
-  const { own, fate } = observed;
-  return fate === null && isServed(own) ? readShownAt(observed, own) : null;
+function readAt({ own, fate }: Observations): number | null {
+  return fate === null && isServed(own) ? own.returned : null;
 }
 
 /** The steps between the start and the ending, in order. */
@@ -80,6 +79,7 @@ function middleSteps(observed: Observations, late: readonly Change[]): PlannedSt
   const lastAt =
     readAt(observed) ??
     Math.max(
+      own.returned === null ? observed.end : 0,
       ...requests.map(({ shownAt }) => shownAt),
       ...recovery.map(({ at, shownAt, endsAt = at }) => (shownAt > at ? at : endsAt)),
     );

@@ -241,16 +241,16 @@ function countNotes({ rule }: Reason, request: OperationRecord, { step, journey 
   return isCounted && hasOneMore ? t('ownCopy') : '';
 }
 
-/** Names a node that has served a read from its own hints, because too few others had answered. */
-function ownHintsText({ rule }: Reason, { step, journey, nameOf }: Context): string {
+/** Names a node that has served a read as a stand-in, because too few others had answered. */
+function ownStandInText({ rule }: Reason, { step, journey, nameOf }: Context): string {
   if (rule?.kind !== 'count' || rule.step !== 'read' || isUnmet(rule)) return '';
   const { copy, hint } = step.nodes[rule.node] ?? {};
   const answers = step.hops.filter(
     ({ to, kind, isStopped }) => to === rule.node && kind === 'answer' && !isStopped,
   );
-  const isStandIn =
-    systemTextOf(journey.system).standIn !== undefined && copy === undefined && hint !== undefined;
-  return isStandIn && answers.length < rule.needed ? t('ownHints', { node: nameOf(rule.node) }) : '';
+  const isStandIn = systemTextOf(journey.system).standIn !== undefined && copy === undefined;
+  if (!isStandIn || answers.length >= rule.needed) return '';
+  return t(hint === undefined ? 'ownEmptyStore' : 'ownHints', { node: nameOf(rule.node) });
 }
 
 /** The database's own words for an error or a refusal. */
@@ -331,7 +331,7 @@ function requestText(
       isAnswered && attemptsText(attempts, context),
       hasOnlyRead && !(reason.rule !== undefined && isReading(reason.rule)) && t('readsFirst'),
       isSkipped && answer === 'confirmed' ? t('skipped') : join(detail, countNotes(reason, request, context)),
-      answer === 'answered' && ownHintsText(reason, context),
+      answer === 'answered' && ownStandInText(reason, context),
       refusalsText(reason, context),
       isAnswered && failureText(request, reason, context),
       isBehindAnother && systemTextOf(journey.system).queue,

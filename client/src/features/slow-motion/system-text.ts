@@ -54,10 +54,15 @@ function redisWaitText(rule: Rule): string {
   return rule.kind === 'role' && rule.role === 'master' && rule.stopped ? t('waits.failover') : '';
 }
 
+function zookeeperWaitText(rule: Rule, request: OperationRecord): string {
+  if (request.kind === 'read' && request.options?.['sync'] === true) return t('waits.sync');
+  return isReadWithoutLeader(rule, request) ? t('waits.zookeeper') : '';
+}
+
 function durableWritesText(request: OperationRecord): string {
   const { w, dw } = request.options ?? {};
-  const asksForFew = w === 'one' || w === 1 || w === 0;
-  return isWrite(request) && asksForFew && dw === undefined ? t('options.dw') : '';
+  const setsOnlyOne = (w === undefined) !== (dw === undefined);
+  return isWrite(request) && setsOnlyOne && (w ?? dw) !== 'all' ? t('options.dw') : '';
 }
 
 function hbaseWaitText(rule: Rule): string {
@@ -92,7 +97,7 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
   zookeeper: () => ({
     ...withTakeover('zookeeper')(),
     queue: t('queue.zookeeper'),
-    waits: (rule, request) => (isReadWithoutLeader(rule, request) ? t('waits.zookeeper') : ''),
+    waits: zookeeperWaitText,
   }),
   mongodb: withTakeover('mongodb'),
   dynamodb: () => ({ ...withTakeover('dynamodb')(), slowFailure: t('slowFailure') }),

@@ -1,6 +1,4 @@
-import { equal } from '../../../base/json.ts';
 import { lookUp } from '../../../base/table.ts';
-import { valuesOf } from '../../../describe/values.ts';
 import { isWrite, type NodeId, type OperationRecord } from '../../../sim/operation.ts';
 import type { Reason } from '../../review/model.ts';
 import { isUnmet } from '../../rules/model.ts';
@@ -34,7 +32,8 @@ export function obstacleFor(
   // A request that is served before any repair had enough replicas, and only waited for the others.
   const hadEnough = isServed(request) && (returned ?? Infinity) < faultSpanAt(networks, invoked).until;
   const rule = obstacle.rule && { rule: obstacle.rule };
-  if (obstacle.kind === 'too-few-replicas' && hadEnough) return { kind: 'interrupted', ...rule };
+  if (obstacle.kind === 'too-few-replicas' && hadEnough)
+    return { kind: hasOnlySlowLinks(observed, request) ? 'delayed' : 'interrupted', ...rule };
   if (obstacle.kind !== 'no-route-to-owner' || obstacle.server === undefined) return obstacle;
   const successor = ownerChanges(observed).findLast(({ at }) => at <= invoked)?.node;
   const holding = changes.findLast(({ at, node }) => at <= invoked && node === successor)?.after;
@@ -52,6 +51,13 @@ export function obstacleFor(
         rule: { kind: 'role', role: successorRole, node: successor },
       }
     : obstacle;
+}
+
+/** Whether the messages from and to a request's own node were slow, but none was stopped. */
+function hasOnlySlowLinks({ messages }: Observations, { id, node }: OperationRecord): boolean {
+  const own = (messages.get(id) ?? []).filter(({ from, to }) => from === node || to === node);
+  const isSlow = ({ at, arrivesAt = at }: SentMessage): boolean => arrivesAt - at >= SLOW_MESSAGE_MS;
+  return own.some(isSlow) && !own.some(({ isStopped }) => isStopped);
 }
 
 /** The tracer first looks a moment after a request is sent, when a new leader may have been elected. */
@@ -191,14 +197,6 @@ function otherStepAfter({ own, rival }: Observations, request: OperationRecord, 
   return Math.min(...times.filter((time) => time > at + LOOK_DELAY_MS));
 }
 
-/** A copy that changes just before it answers its own client is seen to change a moment after the answer. */
-export function readShownAt({ changes }: Observations, read: OperationRecord): number {
-  const answeredAt = read.returned ?? read.invoked;
-  const next = changes.find(({ at, node }) => node === read.node && at > answeredAt);
-  const isAnswer = next !== undefined && isServed(read) && equal(next.after.values, valuesOf(read.result));
-  return isAnswer && next.at <= answeredAt + LOOK_DELAY_MS ? next.at : answeredAt;
-}
-
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
 export function requestSteps(observed: Observations, request: OperationRecord, of: Role): PlannedStep[] {
   const { invoked, returned } = request;
@@ -228,10 +226,7 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
   const carriers = [request.node, ...receiversOf(observed, request), ...spread.map(({ node }) => node)];
   const messages = [...sent, ...messagesOf(spread).filter(({ from }) => carriers.includes(from))];
   const storedAt = Math.min(answeredAt + LOOK_DELAY_MS, (replaced?.at ?? Infinity) - 1);
-  const shownAt = Math.max(
-    isWrite(request) ? storedAt : readShownAt(observed, request),
-    ...spread.map(({ at }) => at),
-  );
+  const shownAt = Math.max(isWrite(request) ? storedAt : answeredAt, ...spread.map(({ at }) => at));
   const reason = isServed(request) ? service : obstacle;
   const attempts = route !== undefined && route.attempts.length > 1 && { attempts: route.attempts };
   const changeAt = nextChangeAfter(observed, invoked);

@@ -44,7 +44,7 @@ export const t = defineMessages({
   'badge.committed': '{needed, number} needed, enough have it',
   'badge.stored': '{needed, number} needed, {stored, number} got it, {have, number} answered',
   'badge.reachable': '{needed, number} needed, {have, number} within reach',
-  'badge.yes': '{needed, number} needed, {have, number} said yes',
+  'badge.yes': '{needed, number} needed, {have, plural, one {# yes} other {# yeses}} received',
   'badge.shortage': '{needed, number} needed, too few available',
   'badge.timed-out': '{needed, number} needed, too few in time',
   'badge.down': '{node}: down',

@@ -29,7 +29,10 @@ export const VISITS = {
       Promise.all([
         page.locator('footer button[aria-disabled=false]').waitFor(),
         page.frameLocator('iframe[title=Wall]').getByText('You', { exact: true }).waitFor(),
-        page.frameLocator('iframe[title=Phone]').getByText('Get ready to paint').waitFor(),
+        page
+          .frameLocator('iframe[title=Phone]')
+          .getByRole('heading', { name: 'Get ready to paint' })
+          .waitFor(),
       ]),
   },
 } satisfies Record<string, Visit>;

@@ -164,7 +164,12 @@ test.each([
   ['quorum', 19030, 'n1-4', /^(?![^]*A cut ended)[^]*Its messages are slow/],
   ['cassandra', 19015, 'n1-5', /handed over within 1 s\. The replicas keep other writes instead/],
   ['mongodb', 22007, 'n2-5', /was confirmed\. The leader’s copy already had this value/],
-  ['redis-cluster', 22022, 'n1-8', /n1 was out of touch with most masters/],
+  [
+    'redis-cluster',
+    22022,
+    'n1-8',
+    /n1 has just started or been out of touch with most masters, [^.]*\. “CLUSTERDOWN/,
+  ],
   ['redis-cluster', 20022, 'n3-1', /n8 is back\. \nn6 takes over the key/],
   ['dynamodb', 22012, 'n1-2', /^(?![^]*Only 5 of the key)[^]*waits only briefly for each attempt/],
   ['hbase', 20025, 'n1-17', /has to wait\. Only n1 serves the key’s region/],
@@ -175,6 +180,12 @@ test.each([
   ['zookeeper', 23003, 'n2-6', /only serves reads .* A sync is no read/],
   ['primary-replica', 24040, 'n2-2', /^(?![^]*a message that was stopped)[^]*Its messages are slow/],
   ['hbase', 24024, 'n4-10', /n5 takes over the key/],
+  ['mongodb', 25007, 'n3-5', /^(?![^]*The leader, n1, is out of reach)[^]*n3 reaches only 1 of 7/],
+  ['cassandra', 25015, 'n6-2', /Only 1 agreed in time\. A replica refuses once it has promised/],
+  ['cassandra', 25016, 'n2-2', /^(?![^]*Only 1 answered)[^]*This holds the request up/],
+  ['riak', 25018, 'n7-5', /gets its confirmation\..* n2 needs 2 of the key’s 3 replicas/],
+  ['dynamodb', 26013, 'n1-2', /^(?![^]*there was a new leader)[^]*n3 answers from its own copy/],
+  ['redis-cluster', 26022, 'n6-5', /That other key’s master, n1, serves it alone/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
   const steps = stepTextsOf(followDrawn(system, seed, id));
   expect(steps.map((step) => `${step.text} ${step.detail}`).join('\n')).toMatch(expected);

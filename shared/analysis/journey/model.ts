@@ -136,6 +136,8 @@ export type StepEvent =
       readonly isSkipped?: true;
       /** It is a write, and is still reading the key. */
       readonly hasOnlyRead?: true;
+      /** It is running its usual course just before a fault, so its rule's count is only a snapshot. */
+      readonly isUndisturbed?: true;
       /** Some of its messages are still on a slow link. */
       readonly isUnderWay?: true;
       /** It has sent nothing, and its client is still waiting for an earlier request. */

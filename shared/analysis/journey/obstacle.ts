@@ -88,8 +88,7 @@ function obstacleBeforeOwners(
   if (isAtServer && probe.status(server).isRefusing === true) {
     const votes = probe.mastersAt(server);
     const at = server === client ? {} : { server };
-    if (!isMajority(votes)) return { kind: 'no-majority', votes, ...at };
-    return { kind: probe.knobs['requireFullCoverage'] === false ? 'unexplained' : 'uncovered-slots', ...at };
+    return isMajority(votes) ? { kind: 'uncovered-slots', ...at } : { kind: 'no-majority', votes, ...at };
   }
   const stop = stops.at(-1);
   const isReplicated = probe.system.family !== 'owner' && (probe.owners ?? probe.initialVoters) !== null;

@@ -221,13 +221,13 @@ export class RequestTracer {
     if (waiting === undefined) return null;
     const { role, word, key, values } = this.#labelOf(flight);
     if (role === 'background' || (key === null && flight.body.kind !== 'request')) return null;
-    const matching = [...waiting].filter(({ request, lastSent }) => {
+    const matching = [...waiting].filter(({ request, lastSent, fanOut }) => {
       const hasKnownValue = request.kind === 'read' || request.kind === 'write';
       const hasOtherValue = values.length > 0 && !values.includes(request.value ?? null);
       const carriesOther =
         hasKnownValue && (hasOtherValue || this.#hooks.isOtherWrite?.(request.id) === true);
       const hasJustSent = lastSent?.sentAt === flight.sentAt && lastSent.to === flight.to;
-      const isItsSecondKey = request === cause?.request && key === request.to;
+      const isItsSecondKey = key === request.to && (request === cause?.request || fanOut?.key === key);
       return (key === null || key === request.key || isItsSecondKey) && !carriesOther && !hasJustSent;
     });
     const asksOneMore = ({ fanOut }: Pending): boolean =>

@@ -98,7 +98,14 @@ export function isSkipped(observed: Observations, write: OperationRecord): boole
   const [writer] = observed.writersIn(last.after);
   if (last.at < write.invoked) return true;
   if (writer === undefined || writer === write) return false;
-  return writer.invoked < write.invoked || arrivalsOf(observed, write).length === 0;
+  const mayHaveBeenApplied = changes.some(
+    ({ at, node, after }) =>
+      node === leader &&
+      at >= write.invoked &&
+      showsWrite(after.values, write) &&
+      observed.writersIn(after).some((one) => one === undefined || one === write),
+  );
+  return writer.invoked < write.invoked || !mayHaveBeenApplied;
 }
 
 /** Whether a node's hints have a write. */

@@ -135,10 +135,10 @@ export const redisCluster: RuleFinder = (attempt) => {
   const { options, obstacle, probe, progress, isServed } = attempt;
   const { client, server } = progress;
   const refusing = obstacle?.server ?? client;
-  if (!isServed && obstacle?.kind === 'uncovered-slots')
-    return { kind: 'state', state: 'uncovered-slots', node: refusing };
-  if (!isServed && obstacle?.kind === 'unexplained' && probe.status(refusing).isRefusing === true)
-    return { kind: 'state', state: 'presumed-minority', node: refusing };
+  if (!isServed && obstacle?.kind === 'uncovered-slots') {
+    const state = probe.knobs['requireFullCoverage'] === false ? 'presumed-minority' : 'uncovered-slots';
+    return { kind: 'state', state, node: refusing };
+  }
   if (!isServed && obstacle?.kind === 'no-majority') {
     const rule = leaderlessRule(attempt);
     return rule.kind === 'count' ? { ...rule, step: 'masters' } : rule;

@@ -44,5 +44,6 @@ export function ruleAt({ steps }: Journey, index: number): Rule | undefined {
     rule.measure === 'reachable' &&
     shown?.kind === 'answer' &&
     steps.slice(0, index).some((step) => step.event.kind === 'recovery' && step.event.isRepair);
-  return isOutdated ? undefined : rule;
+  const isPremature = shown?.kind === 'request' && shown.isUndisturbed === true;
+  return isOutdated || isPremature ? undefined : rule;
 }

@@ -78,6 +78,7 @@ export const t = defineMessages({
   replacedOn: 'On {nodes}, it was stored, and another write has replaced it already.',
   slowFailure:
     'Its client waits only briefly for each attempt and then tries again, so the answers come too late.',
+  'refusal.paxos': 'A replica refuses once it has promised to follow a competing request.',
   'refusal.locked': 'When it was asked, another transaction held the lock.',
   otherWrites: 'Other writes have arrived meanwhile.',
   stopped: 'Some of its messages are stopped.',
@@ -85,7 +86,7 @@ export const t = defineMessages({
     'The connection from {from} to {to} is still stalled: after a fault, TCP retries only now and then.',
   'stalled.oneWay':
     'Nothing gets from {from} to {to} either, because TCP needs acknowledgements to come back.',
-  longest: 'This held it up longest: {reason} In the end, it got what it needed.',
+  longest: 'This held it up longest: {reason} In the end, it got an answer.',
   notResent: 'Its message was lost, and nothing sent it again after the repair.',
   underWay: 'Some of its messages are still on a slow link.',
   atEnd: 'At the end: {reason}',
@@ -106,7 +107,7 @@ export const t = defineMessages({
   'waits.hbase': 'No other server may answer until the master has reassigned the region.',
   'waits.lookup': 'To find it, a client depends on ZooKeeper and on the table of regions.',
   'waits.assignment':
-    'For that, the master must reach both ZooKeeper and a server. After a fault, it can take a while to recover.',
+    'For that, the master must reach both ZooKeeper and a server. After a start or a fault, that can take a while.',
   'waits.log': 'The log is written in order, so one write that is stuck holds up all later ones.',
   'waits.failover':
     'A replica can take over only once a majority of the masters agrees that the master has failed.',

@@ -199,12 +199,23 @@ function valueIn(request: OperationRecord): string {
   return valuesText(parseKey(key) === null ? values : values.map((value) => value && authorOf(value).group));
 }
 
+/** A client that is cut off goes on sending to a node that may no longer lead. */
+function withoutDeposedLeader(reason: Reason, { step }: Context): Reason {
+  const { leader, ...rest } = reason;
+  const isDeposed = leader !== undefined && step.nodes[leader]?.leads !== true && !step.nodes[leader]?.isDown;
+  return reason.kind === 'no-majority' && isDeposed ? rest : reason;
+}
+
 /** A reason in the system's own words, and what follows from a rule that a request was served without. */
-function explanationOf(request: OperationRecord, reason: Reason, { journey, nameOf }: Context): ReasonText {
+function explanationOf(request: OperationRecord, reason: Reason, context: Context): ReasonText {
+  const { journey, nameOf } = context;
   const { standIn, waits } = systemTextOf(journey.system);
   const { kind, rule } = reason;
   const isInOwnWords = kind === 'stand-in' && standIn !== undefined;
-  const text = reasonText(isInOwnWords && rule ? { kind: 'reached', rule } : reason, nameOf(request.node));
+  const text = reasonText(
+    isInOwnWords && rule ? { kind: 'reached', rule } : withoutDeposedLeader(reason, context),
+    nameOf(request.node),
+  );
   const isCount = rule?.kind === 'count';
   return {
     ...text,
@@ -275,7 +286,9 @@ function failureText(request: OperationRecord, { kind, rule }: Reason, { journey
   const wasSlow = journey.steps.some(
     ({ event }) => event.kind === 'request' && event.of === 'own' && event.isUnderWay,
   );
-  const isOnlySlow = kind === 'delayed' || (wasSlow && rule?.kind === 'role' && rule.role === 'replicating');
+  const isOnlySlow =
+    (kind === 'delayed' && rule?.kind !== 'state') ||
+    (wasSlow && rule?.kind === 'role' && rule.role === 'replicating');
   return join(isOnlySlow && slowFailure, rule?.kind === 'count' && refusal?.(request));
 }
 
@@ -293,6 +306,7 @@ function requestText(
     isBehindAnother,
     hasOnlyRead,
     isSkipped,
+    isUndisturbed,
     attempts,
   }: Extract<StepEvent, { kind: 'request' }>,
   context: Context,
@@ -312,7 +326,7 @@ function requestText(
       request: operationText(request),
     });
   const answer = isAnswered ? answerOf(request) : 'waiting';
-  const { term, detail } = explanationOf(request, reason, context);
+  const { term, detail } = explanationOf(request, isUndisturbed ? { kind: 'unexplained' } : reason, context);
   const { own } = journey.requests;
   const gapMs = request.invoked - own.invoked;
   const options = Object.entries(request.options ?? {}).map(
@@ -351,7 +365,8 @@ function untoldText(reason: Reason | undefined, context: Context): string {
   const textFor = (one: Reason): string => explanationOf(requests.own, one, context).detail;
   const told = steps.slice(0, steps.indexOf(context.step)).flatMap(({ event }) => {
     const isOwn = event.kind === 'fault' || (event.kind === 'request' && event.of === 'own');
-    return isOwn && event.reason !== undefined ? textFor(event.reason) : [];
+    const isWithheld = event.kind === 'request' && event.isUndisturbed === true;
+    return isOwn && !isWithheld && event.reason !== undefined ? textFor(event.reason) : [];
   });
   return told.includes(textFor(reason)) ? '' : textFor(reason);
 }

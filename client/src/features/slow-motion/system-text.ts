@@ -16,7 +16,7 @@ export type SystemText = {
   readonly queue?: string;
   /** Why a request can fail although its messages are only slow. */
   readonly slowFailure?: string;
-  /** Why a participant has voted no. Empty if that is not known. */
+  /** Why a participant has refused. Empty if that is not known. */
   readonly refusal?: (request: OperationRecord) => string;
   /** Why a request's options do not have the effect that their names suggest. Empty if they do. */
   readonly optionsNote?: (request: OperationRecord) => string;
@@ -113,7 +113,10 @@ const SYSTEM_TEXTS: Table<() => SystemText> = {
   }),
   dynamo: withSloppyQuorum('dynamo'),
   riak: () => ({ ...withSloppyQuorum('riak')(), optionsNote: durableWritesText }),
-  cassandra: withHints('cassandra'),
+  cassandra: () => ({
+    ...withHints('cassandra')(),
+    refusal: ({ error }) => (error?.startsWith('CAS operation result') === true ? t('refusal.paxos') : ''),
+  }),
   voldemort: () => ({
     ...withHints('voldemort')(),
     waits: voldemortWaitText,

@@ -79,6 +79,7 @@ export const t = defineMessages({
   'tally.enoughYes': 'At least that many agreed.',
   'tally.committed': 'At least that many have it in their logs.',
   'tally.answered': '{have, plural, =0 {None} other {Only #}} answered.',
+  'tally.agreed': '{have, plural, =0 {None} other {Only #}} agreed in time.',
   'tally.stored':
     '{stored, number} got it, but {have, plural, =0 {no answer} one {only # answer} other {only # answers}} came back.',
   'tally.yes': '{have, plural, =0 {No yes} one {# yes} other {# yeses}} came in.',
@@ -95,7 +96,7 @@ export const t = defineMessages({
   'state.uncovered-slots':
     '<name>{node}</name> refuses every request while it believes that some keys have no working master.',
   'state.presumed-minority':
-    '<name>{node}</name> was out of touch with most masters, and goes on refusing every request for a while.',
+    '<name>{node}</name> has just started or been out of touch with most masters, and refuses every request for a while.',
   'state.out-of-touch':
     '<name>{node}</name> needs the leader, but has lost touch with it and not yet rejoined.',
   'state.reconnecting':
@@ -129,7 +130,8 @@ export const t = defineMessages({
   'role.leaseholder': 'The leader, <name>{node}</name>, answers from its own copy while it holds its lease.',
   'role.session':
     'Connecting a client’s session involves the leader. The read itself comes from the copy on <name>{node}</name>.',
-  'role.master': 'The key’s master, <name>{node}</name>, serves it alone, without waiting for a replica.',
+  'role.master':
+    '{isSecondKey, select, true {That other key’s} other {The key’s}} master, <name>{node}</name>, serves it alone, without waiting for a replica.',
   'role.masterNeeded': 'It must go to the key’s master, <name>{node}</name>.',
   'role.coordinator': 'It is handed to <name>{node}</name>, which must coordinate it.',
   'role.region-server': 'Only <name>{node}</name> serves the key’s region.',

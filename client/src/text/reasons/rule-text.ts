@@ -27,6 +27,7 @@ export function wordingOf({ kind, rule }: Reason): 'kind' | 'rule' | 'both' {
   if (rule.kind === 'role') return kind === 'delayed' ? 'both' : 'kind';
   if (rule.kind === 'state') {
     if (rule.state === kind) return 'kind';
+    if (rule.state === 'presumed-minority') return 'rule';
     // With too few members, the request fails whatever the network has done to it.
     return kind === 'leader-not-found' || rule.state === 'too-few-members' ? 'rule' : 'both';
   }
@@ -53,7 +54,10 @@ function demandOf(rule: Rule, isServed: boolean): MessagePart[][] {
   const { role, node, stopped } = rule;
   if (node === undefined) return [t.parts('role.vacant')];
   return [
-    t.parts(`role.${isServed ? role : (NEEDED_ROLES[role] ?? role)}`, { node }),
+    t.parts(`role.${isServed ? role : (NEEDED_ROLES[role] ?? role)}`, {
+      node,
+      isSecondKey: rule.key !== undefined,
+    }),
     ...(stopped === undefined ? [] : [t.parts(`stopped.${stopped}`, { node })]),
   ];
 }
@@ -78,6 +82,8 @@ function tallyOf(rule: CountRule): MessagePart[] {
   if (isVote(rule)) return hasSpareVotes(rule) ? t.parts('tally.enoughYes') : t.parts('tally.yes', { have });
   if (isCommitted(rule)) return t.parts('tally.committed');
   if (measure === 'enough' || !isUnmet(rule)) return t.parts('tally.enough');
+  // A replica refuses if it has promised a rival.
+  if (rule.step === 'paxos') return t.parts('tally.agreed', { have });
   return stored === undefined
     ? t.parts(`tally.${measure}`, { have })
     : t.parts('tally.stored', { have, stored });

@@ -35,6 +35,8 @@ export function obstacleFor(
   if (obstacle.kind === 'too-few-replicas' && hadEnough)
     return { kind: hasOnlySlowLinks(observed, request) ? 'delayed' : 'interrupted', ...rule };
   if (obstacle.kind !== 'no-route-to-owner' || obstacle.server === undefined) return obstacle;
+  // Any replica may answer such a read, whoever leads.
+  if (obstacle.rule?.kind === 'role' && obstacle.rule.role === 'own-copy') return obstacle;
   const successor = ownerChanges(observed).findLast(({ at }) => at <= invoked)?.node;
   const holding = changes.findLast(({ at, node }) => at <= invoked && node === successor)?.after;
   const isSuperseded =
@@ -175,8 +177,9 @@ function copyNewsBy(
   if (write.kind !== 'write') return {};
   const holds = recognise(observed, write);
   const arrivals = arrivalsOf(observed, write).filter(({ at }) => at <= until);
+  const latest = new Map(observed.changes.filter(({ at }) => at <= until).map((one) => [one.node, one]));
   const hasOtherWrite = ({ node }: Change): boolean => {
-    const now = observed.changes.findLast((one) => one.node === node && one.at <= until);
+    const now = latest.get(node);
     if (now === undefined || now.transfer === 'rollback' || holds(now.after)) return false;
     return observed.writersIn(now.after).some((writer) => writer !== undefined);
   };
@@ -253,12 +256,18 @@ export function requestSteps(observed: Observations, request: OperationRecord, o
     observed.end,
   );
   const firstTry = sentBy(sent, seenAt);
+  const firstObstacle = whenSent(observed, request, obstacleFor(observed, request, route?.firstObstacle));
+  const isUndisturbed =
+    firstObstacle.kind === 'unexplained' &&
+    firstObstacle.rule?.kind === 'count' &&
+    changeAt - invoked < SHORTEST_TIMEOUT_MS;
   const waiting: PlannedStep = {
     event: {
       kind: 'request',
       of,
       isAnswered: false,
-      reason: whenSent(observed, request, obstacleFor(observed, request, route?.firstObstacle)),
+      reason: firstObstacle,
+      ...(isUndisturbed && { isUndisturbed }),
       ...delaysIn(sent, request.node, seenAt),
       ...(hasOnlyRead(request, firstTry) && { hasOnlyRead: true }),
       ...(returned === null && attempts),

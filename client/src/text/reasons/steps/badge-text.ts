@@ -56,6 +56,7 @@ export function badgeText(rule: Rule): string {
   if (isVote(rule) && !hasSpareVotes(rule)) return t('badge.yes', { needed, have });
   if (isCommitted(rule)) return t('badge.committed', { needed });
   if (measure === 'enough') return t('badge.enough', { needed });
+  if (rule.step === 'paxos') return t('badge.yes', { needed, have });
   if (stored !== undefined) return t('badge.stored', { needed, have, stored });
   return t(measure === 'reachable' ? 'badge.reachable' : 'badge.answered', { needed, have });
 }

@@ -22,6 +22,7 @@ export function reasonText(reason: Reason, client: string): ReasonText {
 
 function ruleTerm(rule: Rule): string | undefined {
   if (rule.kind === 'role') return undefined;
+  if (rule.kind === 'state' && rule.state === 'presumed-minority') return t('term.no-majority');
   if (rule.kind === 'state')
     return rule.state === 'in-doubt' ? t('term.in-doubt') : 'needed' in rule ? t('term.replicas') : undefined;
   if (rule.step === 'prepare') return t('term.prepare');

@@ -24,7 +24,7 @@ const CASES: [system: string, fault: Fault, terms: string[], words: string][] = 
   ['dynamo', 'usual', ['Sloppy quorum', 'Siblings'], 'next nodes on the ring'],
   ['cassandra', 'usual', ['Hinted handoff', 'Stale read'], 'coordinator keeps the write'],
   ['voldemort', 'usual', ['Hinted handoff'], 'slop'],
-  ['couchdb', 'usual', ['Conflicting revisions'], 'the winner'],
+  ['couchdb', 'usual', ['Conflicting revisions'], 'the same winner'],
   ['etcd', 'usual', ['No quorum'], 'Raft'],
   ['zookeeper', 'usual', ['No quorum'], 'Zab'],
   ['mongodb', 'usual', ['No quorum'], 'oplog'],

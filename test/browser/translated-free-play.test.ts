@@ -10,7 +10,9 @@ const stage = new SteppedStage();
 
 /** In Chinese, every Latin word stands out. */
 const LANGUAGE = 'zh-Hans';
-const text = new TranslatedText(LANGUAGE, ['Ada', 'Quorum Call', 'etcd', 'ms']);
+/** A screen reader gets it inside a translated sentence, which stays in the page until the next announcement. */
+const LITERAL_ERROR = 'etcdserver: request timed out';
+const text = new TranslatedText(LANGUAGE, ['Ada', 'Quorum Call', 'etcd', 'ms', LITERAL_ERROR]);
 /** Literal errors, and a value's version in its system's notation. */
 const LITERALS = 'samp, .mono';
 /** Longer than an election, and than a request waits for its answer. */

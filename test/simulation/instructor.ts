@@ -1,3 +1,4 @@
+import { phrase, questionOf } from '#shared/teaching/guidance/wording.ts';
 import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ClientPayload, Hello, ServerPayload } from '#shared/wire/events.ts';
@@ -10,6 +11,16 @@ import { Screen } from './screen.ts';
 import { findSystem } from '#shared/systems/index.ts';
 
 const QUESTION = { text: 'What will n1 say?', choices: [{ text: 'Red' }, { text: 'Nothing' }] };
+const GUIDE_QUESTION = questionOf(
+  [phrase('ask.writes')],
+  [
+    phrase('choice.only', { side: 'A' }),
+    phrase('choice.only', { side: 'B' }),
+    phrase('choice.both'),
+    phrase('choice.neither'),
+  ],
+  { kind: 'writes' },
+);
 
 /** One a second, for longer than a class waits for its copies to agree. */
 const REVEAL_TRIES = 35;
@@ -17,7 +28,7 @@ const REVEAL_TRIES = 35;
 /** What the whole classroom follows. It stays with one cluster: whoever finds no free node is refused. */
 const CUES: readonly ClientPayload<'cue'>['cue'][] = [
   { kind: 'ask', question: QUESTION },
-  { kind: 'ask', question: QUESTION },
+  { kind: 'ask', question: GUIDE_QUESTION },
   { kind: 'again' },
   { kind: 'close' },
   { kind: 'reveal' },

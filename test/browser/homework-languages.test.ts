@@ -8,21 +8,12 @@ import { expectNow } from '../support/browser-now.ts';
 import { BrowserSession } from '../support/browser-session.ts';
 import { hostFolder, type FolderHost } from '../support/folder-host.ts';
 import { LESSON_WITH_FRENCH } from '../support/short-lesson.ts';
-import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
+import { CHINESE_LABELS, HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
 
 /* An exported site on a host that redirects and drops queries. */
 
 const LESSON = '05-both-said-yes';
 const CHINESE_TITLE = '分区两侧都写入';
-const CHINESE_LABELS = {
-  task: /^(轮到你了|你的决定)$/,
-  controls: '课程控制',
-  next: /^(开始|下一步|确认答案|看看会发生什么)$/,
-  answers: '你的答案',
-  running: '运行中…',
-  finish: '完成',
-  save: '保存成绩文件',
-};
 const TRANSLATION_FILE = /\/assets\/(translation|built-in-(messages|lessons))-/;
 
 let host: FolderHost;

@@ -13,7 +13,7 @@ import { IS_FULL_SWEEP, sweepSize } from '../support/sweep.ts';
 import { recordingsIn } from '../upgrade/class-export.ts';
 import { committedRecord, hostCourseSite } from '../upgrade/course-site.ts';
 import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
-import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
+import { CHINESE_LABELS, HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
 
 /*
  * Every stored browser is opened in every run. CI finishes one lesson of each version here, and the others without a
@@ -170,6 +170,61 @@ describe('homework begun with version 0.4.0', () => {
       await homework.frame.getByText('The course site has your score').waitFor();
       expect((await committedRecord(homework)).core).toEqual(finished.core);
     }
+  });
+});
+
+describe('translations that were used with version 0.10.0', () => {
+  const FIXTURES = fixturesOf('0.10.0');
+
+  const waitForChinese = (homework: HomeworkPage, slide: string) =>
+    homework.frame
+      .locator(`main[data-slide="${slide}"]`)
+      .getByRole('group', { name: CHINESE_LABELS.answers })
+      .waitFor();
+
+  test('homework resumes in Chinese, and gives the result that it gave then', async () => {
+    const saved = readJson(FIXTURES, 'browser/translated-homework.json');
+    const page = await open(saved.link, saved.storage);
+    const homework = new HomeworkPage(page, page, CHINESE_LABELS);
+    await waitForChinese(homework, saved.slide);
+    if (!IS_FULL_SWEEP) return;
+    await homework.finish();
+    await page.getByRole('textbox').fill('Zoë');
+    const { lessons } = readJson(await homework.saveResultFile());
+    expect(lessons).toMatchObject(readJson(FIXTURES, 'result.json').lessons);
+  });
+
+  test('a new SCORM package in Chinese resumes at the same slide', async () => {
+    const { record, slide, storage } = readJson(FIXTURES, 'browser/scorm.json');
+    const site = await hostCourseSite((file) =>
+      exportScorm('dist/client', '05-both-said-yes', file, 'zh-Hans'),
+    );
+    onTestFinished(() => site.close());
+    await waitForChinese(
+      await site.launch(await newProfile(site.origin, storage), record, CHINESE_LABELS),
+      slide,
+    );
+  });
+
+  test('a draft keeps its translation', async () => {
+    const saved = readJson(FIXTURES, 'teacher-lesson.json');
+    const page = await open('/editor', readJson(FIXTURES, 'browser/drafts.json').storage);
+    await page.getByRole('link', { name: saved.words.title }).first().click();
+    await page.getByRole('status').filter({ hasText: 'Ready to teach' }).waitFor();
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save as a file' }).click();
+    expect(readJson(await (await download).path())).toMatchObject(saved);
+  });
+
+  test('the results page shows a result file’s Chinese answers under the English questions', async () => {
+    const content = readFixture(path.join(FIXTURES, 'result.json'));
+    const [question] = JSON.parse(content.toString()).lessons[0].questions;
+    expect(question.language).toBe('zh-Hans');
+    const page = await open('/solo.html?results');
+    const file = { name: 'result.json', mimeType: 'application/json', buffer: content };
+    await page.getByLabel('Choose files').setInputFiles(file);
+    await page.getByRole('row', { name: /^Zoë/ }).filter({ hasText: question.answer }).waitFor();
+    await page.getByText(question.text).first().waitFor();
   });
 });
 

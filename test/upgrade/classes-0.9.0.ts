@@ -46,9 +46,16 @@ export function testClassesOf090(store: 'folder' | 'redis', serve: Serve): void 
     expect(round.content.summary.cut.majority).toMatchObject({ errors: 1, waited: 1 });
   });
 
+  testAfterRounds('0.9.0', store, serve);
+}
+
+/** Tests the class that has played every ready board, as releases have stored it since 0.9.0. */
+export function testAfterRounds(version: string, store: 'folder' | 'redis', serve: Serve): void {
+  const fixture = path.join(fixturesOf(version), store, 'after-rounds');
+
   test('a class stopped after its rounds keeps the slow motions of its stories', async () => {
-    const url = await finishAfterRounds(fixture('after-rounds'), serve);
-    const saved = readJson(fixture('after-rounds'), 'class.json');
+    const url = await finishAfterRounds(fixture, serve);
+    const saved = readJson(fixture, 'class.json');
     expect(Object.keys(saved.journeys)).toHaveLength(3);
     expect(await readJourneys(url, saved)).toMatchObject(saved.journeys);
   });
@@ -56,8 +63,8 @@ export function testClassesOf090(store: 'folder' | 'redis', serve: Serve): void 
   // The links name the class that was stored in a folder.
   if (store === 'folder') {
     test('links to changed runs show the same figures', async () => {
-      const { url, saved } = await resumeLater(fixture('after-rounds'), serve);
-      await expectSameChangedRuns(url, saved, readJson(fixturesOf('0.9.0'), 'changed-runs.json'));
+      const { url, saved } = await resumeLater(fixture, serve);
+      await expectSameChangedRuns(url, saved, readJson(fixturesOf(version), 'changed-runs.json'));
     });
   }
 }

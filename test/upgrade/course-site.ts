@@ -28,11 +28,15 @@ export async function hostCourseSite(writePackage: (file: string) => void) {
   const [, href] = /<resource [^>]*href="([^"]+)"/.exec(Buffer.from(files['imsmanifest.xml']).toString());
 
   /** Launches the package with a student's record. */
-  async function launch(browser: BrowserContext, record: object): Promise<HomeworkPage> {
+  async function launch(
+    browser: BrowserContext,
+    record: object,
+    labels?: HomeworkPage['labels'],
+  ): Promise<HomeworkPage> {
     const page = await browser.newPage();
     const fragment = encodeURIComponent(JSON.stringify({ record, launch: `/package/${href}` }));
     await page.goto(`${host.origin}/course.html#${fragment}`);
-    return new HomeworkPage(page, page.frameLocator('iframe'));
+    return new HomeworkPage(page, page.frameLocator('iframe'), labels);
   }
   return { ...host, launch };
 }

@@ -18,6 +18,16 @@ const ENGLISH_LABELS = {
   save: 'Save result file',
 };
 
+export const CHINESE_LABELS = {
+  task: /^(轮到你了|你的决定)$/,
+  controls: '课程控制',
+  next: /^(开始|下一步|确认答案|看看会发生什么)$/,
+  answers: '你的答案',
+  running: '运行中…',
+  finish: '完成',
+  save: '保存成绩文件',
+};
+
 /** A lesson that one person plays in a browser, such as homework. `frame`: where it is embedded. */
 export class HomeworkPage {
   constructor(

@@ -7,6 +7,7 @@ import { testClassesOf060 } from './classes-0.6.0.ts';
 import { testClassesOf070 } from './classes-0.7.0.ts';
 import { testClassesOf080 } from './classes-0.8.0.ts';
 import { testClassesOf090 } from './classes-0.9.0.ts';
+import { testClassesOf0100 } from './classes-0.10.0.ts';
 import { releasesSince } from './fixtures.ts';
 import type { Serve } from './resume-class.ts';
 
@@ -19,6 +20,7 @@ const TESTS = {
   '0.7.0': testClassesOf070,
   '0.8.0': testClassesOf080,
   '0.9.0': testClassesOf090,
+  '0.10.0': testClassesOf0100,
 };
 const STORE_NAMES = { folder: 'a data folder', redis: 'Redis' };
 

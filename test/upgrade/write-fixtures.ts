@@ -5,6 +5,7 @@ import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browse
 import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
 import { writeChangedRuns } from './writer/changed-runs.ts';
 import { writeBackupAndExport, writeClasses, type Scenario } from './writer/classes.ts';
+import { writeLanguageFixtures } from './writer/languages.ts';
 import { writeLessons } from './writer/lessons.ts';
 import { Release } from './writer/release.ts';
 import { SCENARIOS as SCENARIOS_0_2_0 } from './writer/scenarios-0.2.0.ts';
@@ -15,6 +16,7 @@ import { SCENARIOS as SCENARIOS_0_6_0 } from './writer/scenarios-0.6.0.ts';
 import { SCENARIOS as SCENARIOS_0_7_0 } from './writer/scenarios-0.7.0.ts';
 import { SCENARIOS as SCENARIOS_0_8_0 } from './writer/scenarios-0.8.0.ts';
 import { SCENARIOS as SCENARIOS_0_9_0 } from './writer/scenarios-0.9.0.ts';
+import { SCENARIOS as SCENARIOS_0_10_0 } from './writer/scenarios-0.10.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
 import { writeStudentBrowser } from './writer/student-browser.ts';
 
@@ -43,6 +45,11 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
   '0.9.0': async (release) => {
     await writeFixtures(release, SCENARIOS_0_9_0, 'after-rounds');
     await writeChangedRuns(release, 'after-rounds');
+  },
+  '0.10.0': async (release) => {
+    await writeFixtures(release, SCENARIOS_0_10_0, 'after-rounds');
+    await writeChangedRuns(release, 'after-rounds');
+    await writeLanguageFixtures(release);
   },
 };
 

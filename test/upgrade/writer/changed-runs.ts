@@ -47,7 +47,9 @@ export async function writeChangedRuns(release: Release, scenario: string): Prom
   const links = changesOf(recording).map((edits) => {
     const { outcome, problem } = comparer.compare(edits);
     if (problem) throw new Error(`${editsText(edits)} does not apply: ${JSON.stringify(problem)}`);
-    const link = addressOf(id, { recording: chapter.recording, at: outcome.from }, editsText(edits));
+    const [position, change] = [{ recording: chapter.recording, at: outcome.from }, editsText(edits)];
+    const link =
+      release.version === '0.9.0' ? addressOf(id, position, change) : addressOf(id, { position, change });
     return [link, { original: outcome.original.figures, changed: outcome.changed.figures }];
   });
   release.save('changed-runs.json', Object.fromEntries(links));

@@ -1,8 +1,7 @@
 import type { StepEvent } from '#shared/analysis/journey/model.ts';
-import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
 import { downNodesIn, faultSentences, hasFaultyLinks, stallText } from './network-text.ts';
-import { copiesDiffer, join, nodesText, type Context } from './step-context.ts';
+import { copiesDiffer, join, nodesText, type Context, type StepText } from './step-context.ts';
 
 type Recovery = Extract<StepEvent, { kind: 'recovery' }>;
 
@@ -10,7 +9,7 @@ type Recovery = Extract<StepEvent, { kind: 'recovery' }>;
 const NOTABLE_DELAY_MS = 1500;
 
 /** Which faults have ended, and what that has done to the copies in the picture. */
-export function recoveryText(event: Recovery, context: Context): HeadlineText & { readonly label: string } {
+export function recoveryText(event: Recovery, context: Context): StepText {
   const { journey, step, before = step } = context;
   const { isRepair, afterMs, handoffAfterMs, isHandoffTooLate, stalled, updated } = event;
   const transfer = event.isWipe ? 'wipe' : event.transfer;

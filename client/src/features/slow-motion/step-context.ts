@@ -2,6 +2,7 @@ import type { Journey, JourneyStep } from '#shared/analysis/journey/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { valueCounts } from '../../diagrams/journey/versions.ts';
 import { formatList } from '#shared/text/lists.ts';
+import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
 
 /** What is needed to put one step into words. */
@@ -11,6 +12,9 @@ export type Context = {
   readonly before: JourneyStep | undefined;
   readonly nameOf: (node: NodeId) => string;
 };
+
+/** `label`: a word or two for the track of steps. */
+export type StepText = HeadlineText & { readonly label: string };
 
 /** More nodes are not named one by one. */
 export const NAMES_MAX = 4;

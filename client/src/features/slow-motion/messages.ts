@@ -75,7 +75,7 @@ export const t = defineMessages({
   missedNewLeader: 'For most of that time there was a new leader, but the request had not been sent there.',
   retried: 'Its first attempt was rolled back, and its client has retried it.',
   repairedOn: 'Meanwhile, a read repair has copied it to {nodes}. That does not count as an answer.',
-  replacedOn: 'On {nodes}, it was stored, and another write has replaced it already.',
+  replacedOn: 'It was stored on {nodes}, where another write has already replaced it.',
   slowFailure:
     'Its client waits only briefly for each attempt and then tries again, so the answers come too late.',
   'refusal.paxos': 'A replica refuses once it has promised to follow a competing request.',
@@ -239,7 +239,7 @@ export const t = defineMessages({
   'wipe.term': 'Data loss',
   'wipe.detail': 'A node has restarted without its data, and its replicas copy that empty state.',
   handoffAfter: 'Its hints are handed over within {seconds, number} s.',
-  handoffOfOthers: 'What the copies have from them comes from other writes.',
+  handoffOfOthers: 'The copies now have values from other writes.',
   handoffTooLate: 'The replicas keep other writes instead.',
   'copies.unwritten': 'not yet written in {count, plural, one {# copy} other {# copies}}',
   'unsettled.text': 'The write from {node} was confirmed.',
@@ -273,7 +273,7 @@ export const t = defineMessages({
   'stale.missed': 'It misses a write that had already been confirmed.',
   'read.fresh': 'No newer value had been confirmed before the read was sent.',
   'read.unchecked': '{node} got its answer.',
-  'read.unchecked.detail': 'The checker does not judge single reads of this kind of value.',
+  'read.unchecked.detail': 'Individual reads of this kind of value are not checked.',
   'read.siblings': '{node} got several conflicting values.',
   'read.overcounted': 'The answer that {node} got counts a change twice.',
   'read.overcounted.detail':

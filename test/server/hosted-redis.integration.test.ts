@@ -85,6 +85,8 @@ test('after a planned FAILOVER the health checks fail until the address leads to
       const line = await reconnect(url, room.code, ana.token);
       const answer = await write(line, 'after the failover').catch(() => ({ ok: false }));
       line.close();
+      // A seat that reconnects more than once a second is soon refused as `crowded`.
+      if (!answer.ok) await new Promise((resolve) => setTimeout(resolve, 1000));
       return answer.ok;
     },
     60_000,

@@ -180,7 +180,7 @@ test.each([
   ['hbase', 20025, 'n1-17', /has to wait\. Only n1 serves the key’s region/],
   ['two-phase-commit', 20045, 'n3-21', /Neither its debit nor its credit is on any copy/],
   ['two-phase-commit', 20046, 'n6-1', /gets an error\. Some of its messages are stopped/],
-  ['cassandra', 21015, 'n5-2', /delivered to n4\. The copies now have values from other writes/],
+  ['cassandra', 21015, 'n5-2', /delivered to n4\. What is stored there comes from other writes/],
   ['dynamo', 23010, 'n3-4', /n3 is no replica, but stands in for one: its own empty store counts/],
   ['zookeeper', 23003, 'n2-6', /only serves reads .* A sync is no read/],
   ['primary-replica', 24040, 'n2-2', /^(?![^]*a message that was stopped)[^]*Its messages are slow/],

@@ -239,7 +239,7 @@ export const t = defineMessages({
   'wipe.term': 'Data loss',
   'wipe.detail': 'A node has restarted without its data, and its replicas copy that empty state.',
   handoffAfter: 'Its hints are handed over within {seconds, number} s.',
-  handoffOfOthers: 'The copies now have values from other writes.',
+  handoffOfOthers: 'What is stored there comes from other writes.',
   handoffTooLate: 'The replicas keep other writes instead.',
   'copies.unwritten': 'not yet written in {count, plural, one {# copy} other {# copies}}',
   'unsettled.text': 'The write from {node} was confirmed.',

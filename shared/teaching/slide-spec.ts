@@ -11,6 +11,7 @@ const CHECKS_MAX = 4;
 const PLOTTED_RUNS_MAX = 3;
 const CAPTION_MAX = 160;
 const LABEL_MAX = 40;
+const EXPLANATION_MAX = 1200;
 
 const Id = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,30}$/, 'must be lower-case letters, digits and hyphens'));
 const Points = v.pipe(v.number(), v.safeInteger(), v.minValue(-1000), v.maxValue(1000));
@@ -204,6 +205,13 @@ export const STAGING_FACTS = {
   summary: v.optional(Excerpt),
 };
 
+const FaqEntry = v.strictObject({
+  question: words(TEXT_MAX),
+  answer: words(500),
+  /** Students may read it, below the slide's explanation. Default: only the teacher sees it. */
+  forStudents: v.optional(v.boolean()),
+});
+
 const SlideWords = v.strictObject({
   /** What happens in the slide. It must not depend on how the run turns out. */
   caption: v.optional(words(CAPTION_MAX)),
@@ -217,12 +225,15 @@ const SlideWords = v.strictObject({
   takeaway: v.optional(words(CAPTION_MAX)),
   /** For a debrief: the name of its round, on plots and phones. */
   label: v.optional(words(LABEL_MAX)),
-  /** What the teacher might say. */
+  /**
+   * What happened and why, for a student who has no teacher. A blank line begins a paragraph. For `lobby`: the purpose
+   * of the lesson. For a result, the default is its question's `explains`.
+   */
+  explanation: v.optional(words(EXPLANATION_MAX)),
+  /** What the teacher might say or do. Students never see it. */
   say: v.optional(words(EXPLAINS_MAX)),
   /** Questions that students are likely to ask here. */
-  faq: v.optional(
-    v.pipe(v.array(v.strictObject({ question: words(TEXT_MAX), answer: words(500) })), v.maxLength(3)),
-  ),
+  faq: v.optional(v.pipe(v.array(FaqEntry), v.maxLength(3))),
   /** The card of each node that sends a request in the slide. */
   cards: v.optional(
     v.record(Name, v.strictObject({ button: words(LABEL_MAX), prompt: v.optional(words(CAPTION_MAX)) })),
@@ -248,7 +259,7 @@ export const STAGING_WORDS = {
   score: v.optional(
     v.strictObject({ ok: words(LABEL_MAX), fail: words(LABEL_MAX), damage: words(LABEL_MAX) }),
   ),
-  /** By slide ID. `lobby`, `question`, `result` and `apply` take `say` and `faq`. */
+  /** By slide ID. `lobby`, `question`, `result` and `apply` take `explanation`, `say` and `faq`. */
   slides: v.optional(v.record(Id, SlideWords)),
   apply: v.optional(
     v.strictObject({

@@ -12,22 +12,33 @@ const GROUP_IN_PLACE = /\.groups\.(.+)\[\d+\]$/;
 const Worded = v.object({ words: v.object({ slides: v.optional(v.record(v.string(), v.object({}))) }) });
 const WithSource = v.object({ source: v.object({}) });
 const WithTranslations = v.object({ translations: v.record(v.string(), v.record(v.string(), v.unknown())) });
+const StudentFaq = v.object({ forStudents: v.literal(true) });
+
+type SlideFields = Readonly<Record<string, unknown>>;
+type SlideFilter = (slide: SlideFields) => SlideFields;
 
 /** A lesson without the teacher's notes in any language, to be given to students. Its other fields are not checked. */
 export function withoutNotes(lesson: object): object {
-  const shown = withShownWords(lesson);
+  return filteredLesson(lesson, ({ say: _say, faq, ...shown }) => {
+    const forStudents = Array.isArray(faq) ? faq.filter((entry) => v.is(StudentFaq, entry)) : [];
+    return forStudents.length === 0 ? shown : { ...shown, faq: forStudents };
+  });
+}
+
+function filteredLesson(lesson: object, filter: SlideFilter): object {
+  const shown = withFilteredWords(lesson, filter);
   return {
     ...shown,
-    ...(v.is(WithSource, lesson) && { source: withShownWords(lesson.source) }),
+    ...(v.is(WithSource, lesson) && { source: withFilteredWords(lesson.source, filter) }),
     ...(v.is(WithTranslations, lesson) && { translations: translationsUsedBy(shown, lesson.translations) }),
   };
 }
 
-function withShownWords(lesson: object): object {
+function withFilteredWords(lesson: object, filter: SlideFilter): object {
   if (!v.is(Worded, lesson)) return lesson;
   const { slides = {}, ...words } = lesson.words;
   const kept = keysOf(slides).flatMap((id) => {
-    const { say: _say, faq: _faq, ...shown } = slides[id] as Record<string, unknown>;
+    const shown = filter(slides[id] as SlideFields);
     return keysOf(shown).length === 0 ? [] : [[id, shown] as const];
   });
   return { ...lesson, words: { ...words, ...NO_NOTES, slides: Object.fromEntries(kept) } };
@@ -52,7 +63,11 @@ function translationsUsedBy(lesson: object, translations: Readonly<Table<Table<u
   );
 }
 
-/** Names one version of a lesson. Any change but one to the teacher's notes gives another name. */
+/** Names one version of a lesson. Any change gives another name, except one to its notes, explanations or `faq`. */
 export function contentVersion(lesson: object): string {
-  return digest({ ...withoutNotes(lesson), version: undefined }).slice(0, VERSION_DIGITS);
+  const content = filteredLesson(
+    lesson,
+    ({ say: _say, faq: _faq, explanation: _explanation, ...versioned }) => versioned,
+  );
+  return digest({ ...content, version: undefined }).slice(0, VERSION_DIGITS);
 }

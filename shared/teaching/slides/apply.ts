@@ -38,6 +38,7 @@ export const applyResult: SlideKind<SlideOf<'apply-result'>> = {
   // A verdict on the phones would give the run away.
   keepsPhonesWaiting: (spec) => 'id' in spec,
   onEnter: (entry) => gradeQuestion(entry, 'apply', applyGrades(entry.plan.lesson, keysOf(entry.clusters))),
+  defaultExplanation: ({ words }) => words.apply?.explains,
   defaultNote: ({ words }) => words.apply?.explains,
   text({ caption, outcome }, spec, lesson) {
     const { question, choices = [], explains } = lesson.words.apply ?? {};

@@ -75,6 +75,8 @@ export type SlideKind<Spec> = {
   onEnter?(entry: SlideEntry): QuestionEvent[];
   /** Whether phones hold back the student's latest result. */
   keepsPhonesWaiting?(spec: Spec): boolean;
+  /** The explanation for students if the slide has none. */
+  defaultExplanation?(lesson: Lesson): string | undefined;
   /** The teacher's note if the slide has none. */
   defaultNote?(lesson: Lesson): string | undefined;
   /** Questions that students may ask, if the slide lists none. */

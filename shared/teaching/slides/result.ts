@@ -23,6 +23,7 @@ export const result: SlideKind<SlideOf<'result'>> = {
     };
   },
   onEnter: (entry) => gradeQuestion(entry, 'prediction', entry.graded),
+  defaultExplanation: ({ words }) => words.explains,
   defaultNote: ({ words }) => words.explains,
   text(_, { votesOnly, picture }, { slides = [], words }) {
     const { headline, question, choices } = words;

@@ -1,0 +1,23 @@
+import type { Lesson } from './lesson.ts';
+import type { PlannedSlide } from './planning/plan.ts';
+import { slideKind } from './slides/kinds.ts';
+
+/** What a student may read about a slide, besides its caption. It is plain text, and never holds a teacher's note. */
+export type SlideExplanation = {
+  readonly paragraphs: readonly string[];
+  /** The `faq` entries that are marked for students. */
+  readonly questions: readonly { readonly question: string; readonly answer: string }[];
+};
+
+/** Null if the slide has nothing to add to its caption. */
+export function explanationOf(
+  lesson: Lesson,
+  { spec, words }: Pick<PlannedSlide, 'spec' | 'words'>,
+): SlideExplanation | null {
+  const text = words.explanation ?? slideKind(spec).defaultExplanation?.(lesson);
+  const paragraphs = text?.split(/\s*\n\s*\n\s*/) ?? [];
+  const questions = (words.faq ?? [])
+    .filter(({ forStudents }) => forStudents === true)
+    .map(({ question, answer }) => ({ question, answer }));
+  return paragraphs.length + questions.length === 0 ? null : { paragraphs, questions };
+}

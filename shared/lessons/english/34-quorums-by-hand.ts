@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const slowWrite = {
   n1: { button: 'Write blue (W = 3)' },
@@ -8,49 +9,70 @@ const slowWrite = {
 
 export const quorumsByHand: LessonWords = {
   title: 'Quorums by hand',
-  question: 'W = 2 and R = 4. In a partition, A writes blue. Then B reads. What succeeds?',
+  question:
+    'W = 2 and R = 4. During a partition, n1 writes blue in group A. Then n5 reads in group B. Which requests succeed?',
   choices: ['Both', 'Only the read', 'Only the write', 'Neither'],
-  headline: 'Only the write: small W needs large R.',
+  headline: 'Only the write succeeds.',
   term: {
     name: 'Quorum overlap',
-    definition: 'If R + W > N, reads meet every confirmed write.',
+    definition: 'If R + W > N, every read reaches at least one copy of every confirmed write.',
   },
   runs: { main: 'Five copies', connected: 'Any W and R', small: 'W = 2, R = 2', overlap: 'W = 3, R = 3' },
   decides: 'The write in A, which needed two copies, and the read in B, which reached three and needed four.',
   explains:
-    'W and R count, not the majority. A’s two copies are enough to confirm blue. B’s three copies all missed it, so a read that settled for them would be stale. R = 4 prevents that by failing the read.',
+    'A small W makes writes easy, but it needs a large R to stay safe. It does not help that group B is the larger side: only W and R count. A read that settled for B’s three copies would have missed blue. With R + W > N, a partition never lets one side write while the other side reads.',
   hint: 'Do not give the rule away: let the class find the diagonal in the table of attacks. An attack that fails against a safe design is the point, so attacks earn no marks.',
   interview: 'Does R + W > N make a store linearizable?',
   answer:
     'No. It makes every read overlap every confirmed write. While a write is unfinished, one read can return it and a later read can miss it. Readers must also write the value back to a quorum before they answer, and versions must be ordered without relying on clocks.',
   slides: {
     lobby: {
-      say: 'In the round you had two choices: your own copy, or a majority. Some stores let you ask any number of copies, and wait for any number when you write. You will decide how few are enough, and a classmate will try to prove you wrong.',
+      explanation: paragraphs(
+        'A database keeps the same value on five servers, called nodes, so that it survives when one of them fails. Each node has its own copy. Waiting for all five copies on every write is slow, and fails as soon as one is out of reach. Asking only one copy on a read is fast, but can give you an old value.',
+        'How few copies are enough? You will choose the numbers yourself, and then try to break somebody else’s choice.',
+      ),
+      say: 'If the class has played the round, remind it of its two choices there: its own copy, or a majority. Here any number is allowed.',
     },
     copies: {
-      caption: 'A write waits for W of N copies. Here N = 5. A read returns the newest of R replies.',
-      say: 'There is no leader. Here the writer waits for two copies, and the reader for four. On a healthy network, the others get the value anyway. Values carry versions, so a reader can tell which is newest.',
+      caption:
+        'Five nodes each keep a copy. A write waits until W of them have it, and a read asks R of them.',
+      explanation: paragraphs(
+        'The nodes are called n1 to n5, and the value that they store is a colour. N is the number of copies, or replicas: here five. The two groups, A and B, will matter later.',
+        'n1 sent orange to all the others, but answered OK as soon as W = 2 copies had it, counting its own. From that moment, the write is confirmed. n4’s read waited for R = 4 copies, and returned the newest value among them.',
+      ),
+      say: 'Point at the dots of each request, and count them with the class.',
       cards: {
-        n2: { button: 'Read', prompt: 'Check that the store is empty.' },
+        n2: { button: 'Read', prompt: 'Check that the database is empty.' },
         n1: { button: 'Write orange (W = 2)', prompt: 'Store the first value.' },
-        n3: { button: 'Read', prompt: 'Check that the store is empty.' },
+        n3: { button: 'Read', prompt: 'Check that the database is empty.' },
         n4: { button: 'Read (R = 4)', prompt: 'Ask the other copies.' },
       },
     },
     design: {
-      caption: 'Choose W and R, as small as you dare. Once blue is confirmed, no read may return orange.',
-      given: 'A partition may keep blue from all but your W copies.',
-      say: 'Tap the copies that must have blue before the write is confirmed. Then choose how many a read must ask. Five and five is safe, but slow. Take half a minute.',
+      caption:
+        'How few copies are enough? You will replace orange with blue, and only W copies may get it. Choose W and R so that no later read returns orange.',
+      given: 'The read may reach any R of the five copies.',
+      explanation: paragraphs(
+        'A network can break so that some nodes cannot reach the others, although all of them keep running. This is called a network partition. A partition can stop blue from spreading, so you can count only on the W copies that confirm it.',
+        'W = 5 and R = 5 would be safe, but then every request waits for every node. Look for smaller numbers that are still safe.',
+      ),
+      say: 'Students tap the copies that must have blue, and then choose R. Allow half a minute.',
       cards: { n1: { button: 'Write blue (W = ?)' }, n5: { button: 'Read (R = ?)' } },
     },
     designs: {
-      caption: 'The designs are in. A smaller W or R means less waiting.',
+      caption: 'A smaller W or R means less waiting. But is the design still safe?',
+      explanation:
+        'Your choice of W and R is a design for the database. Each copy that a request waits for adds delay, and is one more node that must be reachable. So smaller numbers are better, as long as no read can miss a confirmed write. The next step puts that to the test.',
       say: 'Each number counts the students who chose that W and R. Ask who feels safe, and do not say who is.',
     },
     attack: {
-      caption: 'Now attack another design. Make its read stale: orange, although blue was confirmed.',
-      given: 'You move the partition, so you choose which copies the read reaches.',
-      say: 'The wall shows an example; your phone has a classmate’s design. If you cannot avoid blue, tap your copies anyway, and work out why.',
+      caption: 'Now attack somebody else’s design. Blue is confirmed. Try to make a read return orange.',
+      given: 'You place the partition, so you choose which R copies the read reaches.',
+      explanation: paragraphs(
+        'A read is stale if it returns an old value although a newer write was confirmed before the read began. A read returns the newest value that it finds, so one blue copy is enough to keep it fresh.',
+        'Some designs cannot be broken. If you cannot avoid blue, choose your copies anyway, and work out why.',
+      ),
+      say: 'The wall shows an example. Each phone has a classmate’s design.',
       faq: [
         {
           question: 'I have a bot’s design. Why?',
@@ -60,24 +82,37 @@ export const quorumsByHand: LessonWords = {
     },
     attacks: {
       caption:
-        'Which designs are really safe? The reads have run. Where one stayed fresh, the attacker may just have missed.',
+        'Which designs are really safe? One stale read breaks a design. A fresh read may only mean that the attacker missed.',
+      explanation:
+        'The attacks have now run on the simulated database. An attack succeeds if the read reaches only copies that the write left out. One success proves that a design is unsafe. A failed attack proves nothing by itself, because another choice of copies might have worked.',
       say: 'A cross counts the attacks that got a stale read. A tick means that every attack failed, perhaps by luck. Ask for a rule that separates them.',
     },
     'one-read': {
-      caption: 'This attack succeeded. W copies confirmed blue, and then the read reached R others.',
-      say: 'This is a student’s attack, or a bot’s if none succeeded. The write and the read share no copy. How large must W and R be so that the two cannot avoid each other?',
+      caption:
+        'Here is an attack that succeeded. W copies confirmed blue, and the read reached R other copies.',
+      explanation:
+        'The copies that confirmed the write are its write set, and the copies that the read reached are its read set. Here the two sets have no copy in common. Every copy that the read asked still held orange, so the read could not know that blue existed.',
+      say: 'This is a student’s attack, or a bot’s if none succeeded. Ask how large W and R must be so that the two sets cannot avoid each other.',
     },
     rule: {
-      caption: 'If R + W > N, no attack works. A read shares a copy with every write already confirmed.',
-      say: 'Six picks among five copies must hit one twice. It does not matter which copies you chose, only how many. W and R are the write quorum and the read quorum.',
+      caption: 'If R + W > N, no attack works. Every read then shares a copy with every confirmed write.',
+      explanation: paragraphs(
+        'Suppose that W = 2 and R = 4. The write leaves out only three copies, so a read that asks four must reach at least one that has blue. The same holds whenever R + W is more than N, whichever copies are chosen.',
+        'The number of nodes that a request must reach is called its quorum. W is the write quorum, R is the read quorum, and R + W > N makes the two overlap.',
+      ),
+      say: 'Let the class find the diagonal in the table.',
     },
     question: {
-      given: 'A write needs W copies, and a read R.',
-      say: 'Two and four survives every attack. This time the partition stays where it is. In the live class, etcd’s larger side kept working: does that hold here?',
+      given: 'A write needs W copies, and a read needs R.',
+      explanation:
+        'W = 2 and R = 4 is a safe design, because 2 + 4 is more than 5. Now see how it behaves while the network is broken. The partition will separate the two nodes of group A from the three nodes of group B, and no message will cross it. A request that cannot reach its quorum fails with an error.',
+      say: 'In the live class, etcd’s larger side kept working. Ask whether that holds here.',
     },
     cost: {
-      caption: 'A writes blue. Then B reads.',
-      outcome: 'Two copies confirm the write. The read needs four, and fails.',
+      caption: 'n1 writes blue in group A. Then n5 reads in group B.',
+      outcome: 'Two copies confirm the write. The read needs four, reaches three, and fails.',
+      explanation:
+        'The zigzag is the partition. n1 and n2 are two copies, which is all that the write needs. n5 can reach only the three copies of group B, and all three still hold orange. Its read fails instead of returning that stale value.',
       say: 'Ask the student at n5 what the phone says, and what its own copy holds.',
       cards: {
         n1: { button: 'Write blue (W = 2)', prompt: 'Two copies must confirm it.' },
@@ -85,25 +120,38 @@ export const quorumsByHand: LessonWords = {
       },
     },
     result: {
-      say: 'This is the CAP theorem again. If one side can write and the other can read, W and R fit side by side into N, so the read can be stale.',
+      caption:
+        'Group A has the two copies that a write needs. Group B has only three of the four that a read needs.',
+      say: 'Ask which theorem this is. If one side could write and the other could read, W and R would fit side by side into N, and the read could be stale.',
     },
-    apply: { cards: slowWrite },
-    'not-linearizable': {
+    apply: {
+      explanation: paragraphs(
+        'A history is the record of all requests and their answers. It is linearizable if a database with a single copy could have given the same answers. For example, once one read has returned the new value, no later read may return the old one.',
+        'This database has three nodes. n1 writes blue, which can reach the other two at different times. Before the write is confirmed, n2 reads, and then n3 does. With R = 1, each returns whatever its own copy holds at that moment.',
+      ),
       cards: slowWrite,
-      caption: 'Blue is not confirmed yet. Until it is, no overlap is promised.',
-      outcome: 'One read gets blue, and a later one orange.',
-      say: 'These are Ada, Ben and Cleo from “Could one copy have done this?”. Their cluster had R + W > N all along. For linearizability, a reader must also copy the value to W copies before it answers.',
+    },
+    'not-linearizable': {
+      explanation: paragraphs(
+        'Time runs to the right, and each bar lasts from a request to its answer. The link from n1 to n3 is slow, so n2 has blue long before n3 does. The coloured strip shows what a single copy would hold. It cannot go back from blue to orange, so this history is not linearizable.',
+        'R + W > N covers only confirmed writes. To close the gap, a read must also store the value that it found on W copies before it answers.',
+      ),
+      cards: slowWrite,
+      caption: 'Both reads come before blue is confirmed. Until then, no overlap is promised.',
+      outcome: 'One read gets blue, and a later read gets orange.',
+      say: 'These are Ada, Ben and Cleo from “Could one copy have done this?”. Their cluster had R + W > N all along.',
     },
     summary: {
+      explanation:
+        'In this picture, W and R are both three, and n3 is in both sets. The read takes the newest of its three replies, which is blue. Any W and R whose sum is more than N give this overlap: a small W favours writes, and a small R favours reads.',
       cards: { n5: { button: 'Read (R = 3)' } },
       takeaway:
-        'Overlap alone is not CAP’s consistency. R + W > N only makes reads overlap confirmed writes.',
-      say: 'In this run W and R are both three, and n3 is in both sets. The reader takes the newest of the three replies.',
+        'With R + W > N, every read overlaps every confirmed write. Some requests then fail in a partition, and overlap alone is not linearizability.',
     },
   },
   apply: {
     question:
-      'N = 3, W = 3 and R = 1. Two reads arrive during a slow write. Must the history be linearizable?',
+      'With N = 3, W = 3 and R = 1, two reads arrive during a slow write. Must the history be linearizable?',
     choices: ['Yes, as R + W > N', 'No'],
     explains:
       'The overlap covers only confirmed writes. While a write is under way, one read can find the new value and a later read can miss it.',

@@ -19,22 +19,26 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     },
   },
   '34-quorums-by-hand': {
-    question: 'Get a write confirmed while a read fails. The network is partitioned, with W = 2 and R = 4.',
+    question:
+      'Can you get a write confirmed while a read fails? The network is partitioned, with W = 2 and R = 4.',
     choices: [],
-    headline: 'Either side can write, but neither can read.',
+    headline: 'Either side can write, but neither side can read.',
     explains:
-      'W and R count, not the majority. Two copies confirm a write, so either side can write. A read that settled for its own side could miss that write. R = 4 prevents that by failing the read: a small W needs a large R.',
+      'Two copies confirm a write, so either side can write. A read that settled for the copies on its own side could miss that write. R = 4 prevents that by making the read fail. It does not help to be the larger side: only W and R count, and a small W needs a large R.',
     decides: 'Whether your cluster had both a confirmed write and a failed read during the goal.',
     slides: {
-      copies: {
-        caption: 'Of N copies, a write waits for W. A read asks any R: you asked one copy or a majority.',
-      },
       question: {
-        say: 'Two and four survives every attack. Now pay for it: the partition stays where it is, and you send the requests. Count the copies on your side before you tap. Allow about three minutes. Then ask who could write on the smaller side, and whether anybody could read on the larger one, as they could with etcd.',
+        explanation:
+          'W = 2 and R = 4 is a safe design, because 2 + 4 is more than 5. Now a partition separates the two nodes of group A from the three nodes of group B, and you send the requests yourself. A request that cannot reach its quorum fails with an error. Count the copies on your side before you tap.',
+        say: 'Allow about three minutes. Then ask who could write on the smaller side, and whether anybody could read on the larger one, as they could with etcd.',
       },
       heal: {
         caption: 'The partition heals. A read can reach four copies again.',
-        say: 'Any four copies include one of the two that confirmed the newest write, so the next read will find it.',
+        explanation:
+          'When a partition heals, messages cross between the groups again. Any four copies include one of the two that confirmed a write, so a read can no longer miss it.',
+      },
+      result: {
+        caption: 'Each side has the two copies that a write needs. Neither has the four that a read needs.',
       },
     },
   },

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { boxOffice as words } from '#shared/lessons/english/31-box-office.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { teach } from '../support/browser-teacher.ts';
 import { PHONE } from '../support/browser.ts';
@@ -62,11 +63,11 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   await decide(/The copies still disagree/, 'Ada keeps it');
   await wall.getByText('All copies agree on who keeps 2A').waitFor();
   await next();
-  await button('If all five agree').click();
+  await button(words.slides.rule.options.unanimous).click();
   await expect.poll(() => view().slide.content.question.answered).toBe(1);
   await next();
   await phone.getByRole('main').getByText('Your team’s rule: sell if all nodes agree.').waitFor();
-  await wall.getByText('If all five agree').waitFor();
+  await wall.getByText(words.slides.rule.options.unanimous).waitFor();
   // The rule plays the rest.
   await phone.close();
   await stage.clock.until('the end of the round', () => view().notes.next.does === 'slide');

@@ -1,6 +1,7 @@
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fileFragment, lessonInFragment } from '#client/src/features/lesson-picker/links.ts';
+import { sentencesOf } from '#client/src/features/slides/sentences.ts';
 import { bothSaidYes as words } from '#shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -8,7 +9,7 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 
-const ASKED = 'What differs from a single copy?';
+const ASKED = sentencesOf(words.question).at(-1);
 
 const stage = new SteppedStage();
 let host: StaticHost;

@@ -9,6 +9,7 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { nextButton, pressNextUnless } from '../support/browser-next.ts';
 import { endClass, expectFewControls, fromMenu, openTab } from '../support/dashboard.ts';
+import { firstSentence } from '../support/lesson-text.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -154,7 +155,7 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   await replay.waitForURL(/class=/);
   await replay.getByRole('heading', { level: 2 }).getByRole('link', { name: words.title }).first().click();
   const player = replay.locator('main[data-step]');
-  await player.getByRole('heading', { name: 'Five nodes keep copies, and one leads.' }).waitFor();
+  await player.getByRole('heading', { name: firstSentence(words.slides.cluster.caption) }).waitFor();
   const shown = [await player.innerText()];
   let step = await player.getAttribute('data-step');
   while (step !== 'takeaway') {

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { fileFragment } from '#client/src/features/lesson-picker/links.ts';
+import { couldOneCopy as words } from '#shared/lessons/english/36-could-one-copy.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { PHONE } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { firstSentence } from '../support/lesson-text.ts';
 import { IS_FULL_SWEEP } from '../support/sweep.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
@@ -38,7 +40,7 @@ test('moments are placed by touch, mouse and keyboard, and count as homework', a
   await choose('Yes, like this');
   await expectAccessible(page);
 
-  await playTo('Another history');
+  await playTo(firstSentence(words.slides.stale.caption));
   await slider('Cleo reads orange').press('End');
   const before = await slider('Ada writes blue').inputValue();
   await write.click({ trial: true });

@@ -1,9 +1,11 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { fileFragment } from '#client/src/features/lesson-picker/links.ts';
+import { boxOffice } from '#shared/lessons/english/31-box-office.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { operate, PHONE, Stage } from '../support/browser.ts';
+import { firstSentence } from '../support/lesson-text.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
@@ -24,7 +26,7 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
     addEventListener('click', count, true);
   });
 
-  await player.playUntilTask('Round 1');
+  await player.playUntilTask(firstSentence(boxOffice.slides['round-1'].caption));
   await player.task.getByText('n3, n4, and n5 don’t answer.').waitFor();
   await player.slide.getByText('No answer from n3, n4, n5.').waitFor();
   await expectNow(player.slide.innerHTML()).not.toMatch(/partition/i);

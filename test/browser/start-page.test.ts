@@ -4,6 +4,7 @@ import { request } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
+import { firstSentence } from '../support/lesson-text.ts';
 import { hostExportedSite } from '../support/static-host.ts';
 
 const stage = new SteppedStage();
@@ -37,7 +38,7 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await expect.poll(width).toBe(320);
 
   await page.getByRole('link', { name: `${words.title}: Preview` }).click();
-  await page.getByRole('listitem').getByText('Both sides read.').first().waitFor();
+  await page.getByRole('listitem').getByText(firstSentence(words.slides.reads.caption)).first().waitFor();
   const answer = page.getByText('Right answer: Only B’s read');
   await expectNow(answer.isVisible()).toBe(false);
   await expect

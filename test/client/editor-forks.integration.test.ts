@@ -3,6 +3,7 @@ import { removeRun, removeSlide, splitSlide } from '#client/src/pages/editor/edi
 import { optionText } from '#client/src/pages/editor/forks.ts';
 import { builtIn, play } from './editor-support.ts';
 
+const { options } = builtIn(13).words.slides.policy;
 const indexOf = (lesson, id: string): number => lesson.slides.findIndex((slide) => slide.id === id);
 const forkOf = (lesson) => lesson.slides.find(({ kind }) => kind === 'fork');
 
@@ -10,14 +11,17 @@ test('both halves of a split scene stay in their branch', () => {
   const lesson = builtIn(13);
   const index = indexOf(lesson, 'give-up');
   splitSlide(lesson, index);
-  expect([optionText(lesson, index), optionText(lesson, index + 1)]).toEqual(['Never retry', 'Never retry']);
+  expect([optionText(lesson, index), optionText(lesson, index + 1)]).toEqual([
+    options['give-up'],
+    options['give-up'],
+  ]);
   expect(play(lesson).problem).toBeNull();
 });
 
 test('an option goes with its last slide, and the fork when one option is left', () => {
   const lesson = builtIn(13);
   expect(removeSlide(lesson, 'plain-retry')).toBeNull();
-  expect(removeSlide(lesson, 'persist')).toContain('“Retry until confirmed” had no slide left');
+  expect(removeSlide(lesson, 'persist')).toContain(`“${options.persist}” had no slide left`);
   expect(forkOf(lesson).branches).toEqual(['ids', 'give-up']);
   expect(play(lesson).problem).toBeNull();
 

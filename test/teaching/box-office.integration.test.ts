@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { boxOffice as words } from '#shared/lessons/english/31-box-office.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { sweepUntil } from '../support/sweep.ts';
 import { playThinking } from './thinking-class.ts';
@@ -29,7 +30,7 @@ test('a round hides the partition, and its debrief traces the damage to the move
   const [n1, n3] = [room.at('n1', 2), room.at('n3', 2)];
   expect(room.wall.slide.content).toEqual({
     kind: 'round',
-    caption: expect.stringContaining('Round 1'),
+    caption: words.slides['round-1'].caption,
     isPlaying: false,
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'],
     clusters: [1, 2].map(() => ({ share: 1, deciding: [] })),
@@ -161,11 +162,9 @@ test('teams are evened out, and each is bound by the rule that it voted for, acr
   expect(await room.settle(teams[2][0].send('answer', { question: 1, choice: 1 }))).toMatchObject({
     ok: false,
   });
-  expect(room.wall.slide.content.clusters.map(({ choice }) => choice)).toEqual([
-    'Unless a node objects',
-    'If all five agree',
-    'If a majority agrees',
-  ]);
+  expect(room.wall.slide.content.clusters.map(({ choice }) => choice)).toEqual(
+    ['unopposed', 'unanimous', 'majority'].map((rule) => words.slides.rule.options[rule]),
+  );
   await room.press('next');
   await room.until(() => room.students.every(({ latest }) => latest['moves'].rounds.length === 2));
   const galas = teams.map(([{ latest }]) => latest['moves'].rounds[1]);

@@ -12,6 +12,7 @@ import type {
   TracedDamage,
 } from './decisions/decision-view.ts';
 import type { PhoneDisplay, WallDisplay } from './exercises/kinds.ts';
+import type { SlideExplanation } from './explanation.ts';
 
 /* What the screens are sent during a lesson. The server computes all of it; screens only draw it. */
 
@@ -322,6 +323,8 @@ export const WHAT_IF_STEPS_MAX = 12;
 export type PresenterNotes = {
   /** The number of the act, to be sent back with each move. */
   readonly act: number;
+  /** What students may read about the slide, if it has any such text. */
+  readonly explanation?: SlideExplanation;
   readonly say: string | null;
   readonly faq: readonly { readonly question: string; readonly answer: string }[];
   /** The lesson's current or coming question, with the votes per round and the answer. */

@@ -1,5 +1,6 @@
 import { optionsOf } from '#shared/teaching/questions/answers.ts';
 import { kindOf } from '#shared/teaching/exercises/kinds.ts';
+import { explanationOf } from '#shared/teaching/explanation.ts';
 import { applyQuestionOf, predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
 import type { Card } from '#shared/teaching/planning/plan.ts';
 import { answerText, countsOf } from '#shared/teaching/questions/question-results.ts';
@@ -15,8 +16,10 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
   const { plan, position, act } = driver;
   const { spec, words: own = {} } = plan.slides[position.shown] ?? {};
   const kind = spec && slideKind(spec);
+  const explanation = spec && explanationOf(plan.lesson, { spec, words: own });
   return {
     act,
+    ...(explanation && { explanation }),
     say: own.say ?? kind?.defaultNote?.(plan.lesson) ?? null,
     faq: own.faq ?? kind?.defaultFaq?.(plan.lesson) ?? [],
     question: exerciseQuestion(driver, roster) ?? currentQuestion(driver, roster),

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { parse } from '@messageformat/parser';
 import { describe, expect, test } from 'vitest';
 import { findCatalogues, readCatalogue, WORKLOAD_NAMES } from '#scripts/support/messages/catalogue-files.ts';
 import { pseudoTranslate } from '#scripts/support/messages/pseudo-language.ts';
@@ -10,8 +9,9 @@ import {
   translatedLanguages,
   translatedMessages,
   translationPath,
-  updateTranslation,
 } from '#scripts/support/messages/translation-files.ts';
+import { argumentsOf, messageProblems } from '#scripts/support/translations/message-problems.ts';
+import { catalogueEntries } from '#scripts/support/translations/screen-entries.ts';
 import { REFUSAL_REASONS } from '#shared/wire/refusal-reasons.ts';
 
 const client = path.join(import.meta.dirname, '../../client');
@@ -35,58 +35,6 @@ const sources = [
   .filter((file) => /\.(ts|svelte)$/.test(file) && !catalogues.includes(file))
   .map((file) => ({ file, text: readFileSync(path.join(project, file), 'utf8') }));
 
-function argumentsOf(message: string): string[] {
-  const namesIn = (tokens) =>
-    tokens.flatMap((token) => [
-      ...('arg' in token ? [token.arg] : []),
-      ...(token.cases ?? []).flatMap((option) => namesIn(option.tokens)),
-    ]);
-  return [...new Set<string>(namesIn(parse(message)))].sort();
-}
-
-/** The arguments whose value a reader sees. The others only choose a plural or a case. */
-function shownArgumentsOf(message: string): string[] {
-  const namesIn = (tokens, counted) =>
-    tokens.flatMap((token) => {
-      if (token.type === 'octothorpe') return [counted];
-      if (token.cases === undefined) return token.arg ?? [];
-      return token.cases.flatMap((option) =>
-        namesIn(option.tokens, token.type === 'select' ? counted : token.arg),
-      );
-    });
-  return namesIn(parse(message), null);
-}
-
-const tagsOf = (message: string) => [...new Set(message.match(/<\w+>/g))].sort().join();
-
-const PLURAL_CATEGORIES = Object.fromEntries(
-  ['en', ...translatedLanguages(client)].map((language) => {
-    const categories = (type) => new Intl.PluralRules(language, { type }).resolvedOptions().pluralCategories;
-    return [language, { cardinal: categories('cardinal'), ordinal: categories('ordinal') }];
-  }),
-);
-
-/** What keeps a message from being formatted as intended. */
-function syntaxProblems(message: string, language: string): string[] {
-  const problemsIn = (tokens) => {
-    const text = tokens.map((token) => (token.type === 'content' ? token.value : '_')).join('');
-    const withoutTags = text.replace(/<name>([^<]*)<\/name>/g, '$1').replace(/<b>([^<]*)<\/b>/g, '$1');
-    return [
-      ...(/<\/?\w+>/.test(withoutTags) ? ['unknown or unbalanced tag'] : []),
-      ...tokens.flatMap(({ cases }) => {
-        if (cases === undefined) return [];
-        const missing = cases.some(({ key }) => key === 'other') ? [] : ['no "other" case'];
-        return [...missing, ...cases.flatMap((option) => problemsIn(option.tokens))];
-      }),
-    ];
-  };
-  try {
-    return problemsIn(parse(message, PLURAL_CATEGORIES[language]));
-  } catch (error) {
-    return [String(error)];
-  }
-}
-
 function translationProblems(
   english: Record<string, string>,
   translation: Record<string, string>,
@@ -94,18 +42,7 @@ function translationProblems(
 ): string[] {
   return Object.entries(translation).flatMap(([key, message]) => {
     if (!Object.hasOwn(english, key)) return [`${key}: not in English`];
-    const problems = syntaxProblems(message, language);
-    if (problems.length > 0) return problems.map((problem) => `${key}: ${problem}`);
-    const [known, shown] = [argumentsOf(english[key]), shownArgumentsOf(message)];
-    return [
-      ...argumentsOf(message).flatMap((name) =>
-        known.includes(name) ? [] : `${key}: has unknown {${name}}`,
-      ),
-      ...shownArgumentsOf(english[key]).flatMap((name) =>
-        shown.includes(name) ? [] : `${key}: lacks {${name}}`,
-      ),
-      ...(tagsOf(message) === tagsOf(english[key]) ? [] : [`${key}: has other tags`]),
-    ];
+    return messageProblems(english[key], message, language).map((problem) => `${key}: ${problem}`);
   });
 }
 
@@ -164,12 +101,9 @@ describe.each(catalogues)('%s', (catalogue) => {
 test.each(translations)(
   '$language.po lists every English message; run `npm run translations` if not',
   ({ translation }) => {
-    const messagesIn = (file) =>
-      entriesOf(file)
-        .map(({ msgctxt, msgid }) => `${msgctxt} ${msgid}`)
-        .sort();
-    expect(messagesIn(translation)).toEqual(
-      messagesIn(updateTranslation(translation, findCatalogues(client))),
+    const listed = (entries) => entries.map(({ msgctxt, msgid }) => `${msgctxt} ${msgid}`).sort();
+    expect(listed(entriesOf(translation))).toEqual(
+      listed(findCatalogues(client).flatMap((catalogue) => catalogueEntries(catalogue, ''))),
     );
   },
 );

@@ -7,8 +7,8 @@ import {
   readTranslation,
   translatedLanguages,
 } from '#scripts/support/messages/translation-files.ts';
-import { updateLessonTranslation } from '#scripts/support/messages/update-lesson-translation.ts';
-import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
+import { lessonEntries, versionsOf } from '#scripts/support/translations/lesson-entries.ts';
+import { COMPLETE_LANGUAGES } from '#scripts/support/translations/policy.ts';
 import { UNITS } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
@@ -31,21 +31,27 @@ const builtIn = (id: string) =>
 describe.each(languages)('the lessons in %s', (language) => {
   test('list every current line; run `npm run translations` if not', () => {
     const file = readTranslation(path.join(folder, `${language}.po`));
-    const linesIn = (one) => entriesOf(one).map(({ msgctxt, msgid }) => `${msgctxt} ${msgid}`);
-    expect(linesIn(file).sort()).toEqual(linesIn(updateLessonTranslation(file)).sort());
+    const listed = (entries) => entries.map(({ msgctxt, msgid }) => `${msgctxt} ${msgid}`).sort();
+    expect(listed(entriesOf(file))).toEqual(listed(lessonEntries(file)));
   });
 
-  test.each(UNITS.core)('have all of %s, and pass the checks of a teacher’s translation', (id) => {
+  test('pass the checks of a teacher’s translation, after a live round too', () => {
+    for (const [id, lines] of Object.entries(translations[language]))
+      for (const lesson of versionsOf(id)) expect(lineProblems(lesson, lines), id).toEqual([]);
+  });
+});
+
+describe.each(COMPLETE_LANGUAGES)('the build’s lessons in %s', (language) => {
+  test.each(UNITS.core)('have all of %s, after a live round too', (id) => {
     const lines = translations[language][id] ?? {};
-    for (const lesson of [builtIn(id), afterLiveRound(builtIn(id))]) {
+    expect(versionsOf(id)).toHaveLength(2);
+    for (const lesson of versionsOf(id))
       expect(linesOf(lesson).filter(({ text }) => lines[text] === undefined)).toEqual([]);
-      expect(lineProblems(lesson, lines)).toEqual([]);
-    }
   });
 });
 
 test.each(UNITS.core)('%s fits in a lesson file with every built-in translation', (id) => {
-  const own = Object.fromEntries(languages.map((language) => [language, translations[language][id]]));
+  const own = Object.fromEntries(languages.map((language) => [language, translations[language][id] ?? {}]));
   const file = validateLesson({ ...builtIn(id), translations: own }, Infinity);
   expect(Buffer.byteLength(JSON.stringify(file, null, 2))).toBeLessThan(LESSON_LIMITS.bytes);
 });

@@ -7,8 +7,8 @@ import {
   formatTranslation,
   readTranslation,
   translatedMessages,
-  updateTranslation,
 } from '#scripts/support/messages/translation-files.ts';
+import { catalogueEntries, updateScreens } from '#scripts/support/translations/screen-entries.ts';
 
 const GERMAN = `
 # A reviewer's note
@@ -39,21 +39,30 @@ test('an update keeps translations and notes, and holds back those whose English
   writeFileSync(catalogue, `import 'x';\nexport const t = defineMessages(${JSON.stringify(english)});`);
   writeFileSync(file, GERMAN);
 
-  writeFileSync(file, formatTranslation(updateTranslation(readTranslation(file), [catalogue])));
+  writeFileSync(
+    file,
+    formatTranslation(updateScreens(readTranslation(file), catalogueEntries(catalogue, 'wall'))),
+  );
 
   const updated = readTranslation(file);
+  const comments = { extracted: 'wall' };
   expect(translatedMessages(updated, catalogue, english)).toEqual({ kept: 'Trennen', renamed: 'Verbinden' });
   expect(entriesOf(updated)).toEqual([
     {
       msgctxt: 'wall:kept',
       msgid: 'Cut',
       msgstr: ['Trennen'],
-      comments: { translator: "A reviewer's note" },
+      comments: { ...comments, translator: "A reviewer's note" },
     },
-    { msgctxt: 'wall:renamed', msgid: 'Heal', msgstr: ['Verbinden'] },
-    { msgctxt: 'wall:changed', msgid: 'Two cells', msgstr: ['Ein Feld'], comments: { flag: 'fuzzy' } },
-    { msgctxt: 'wall:added', msgid: 'Say "yes"', msgstr: [''] },
-    { msgctxt: 'wall:equal', msgid: 'Cut', msgstr: [''] },
+    { msgctxt: 'wall:renamed', msgid: 'Heal', msgstr: ['Verbinden'], comments },
+    {
+      msgctxt: 'wall:changed',
+      msgid: 'Two cells',
+      msgstr: ['Ein Feld'],
+      comments: { ...comments, flag: 'fuzzy', previous: 'msgid "One cell"' },
+    },
+    { msgctxt: 'wall:added', msgid: 'Say "yes"', msgstr: [''], comments },
+    { msgctxt: 'wall:equal', msgid: 'Cut', msgstr: [''], comments },
   ]);
 });
 

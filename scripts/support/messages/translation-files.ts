@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { po, type GetTextTranslation, type GetTextTranslations } from 'gettext-parser';
-import { folderOf, readCatalogue, type Messages } from './catalogue-files.ts';
+import { folderOf, type Messages } from './catalogue-files.ts';
 
 /** A gettext PO file. An entry's context is `FOLDER:KEY`, and its ID is the English message. */
 export type TranslationFile = GetTextTranslations;
@@ -87,32 +87,6 @@ export function translatedMessages(
   );
 }
 
-/**
- * Gives the file one entry for each English message. A message that has moved keeps its translation, and one whose
- * English has changed keeps it marked for review.
- */
-export function updateTranslation(earlier: TranslationFile, catalogues: readonly string[]): TranslationFile {
-  const messages = catalogues.flatMap((catalogue) =>
-    Object.entries(readCatalogue(catalogue)).map(([key, msgid]) => ({
-      msgctxt: contextOf(catalogue, key),
-      msgid,
-    })),
-  );
-  const contexts = new Set(messages.map(({ msgctxt }) => msgctxt));
-  // An equal message that stays where it is lends nothing: an English page would become partly translated.
-  const removed = entriesOf(earlier).filter(
-    (entry) => !contexts.has(entry.msgctxt ?? '') && isTranslated(entry),
-  );
-  const translations: TranslationFile['translations'] = {};
-  for (const { msgctxt, msgid } of messages) {
-    const inPlace = earlier.translations[msgctxt] ?? {};
-    const same = inPlace[msgid] ?? removed.find((entry) => entry.msgid === msgid);
-    const entry = same ?? markForReview(Object.values(inPlace)[0]);
-    translations[msgctxt] = { [msgid]: { ...entry, msgctxt, msgid } };
-  }
-  return { charset: earlier.charset, headers: earlier.headers, translations };
-}
-
 export function entriesOf({ translations }: TranslationFile): GetTextTranslation[] {
   return Object.values(translations)
     .flatMap((context) => Object.values(context))
@@ -123,11 +97,6 @@ export function isTranslated({ msgstr: [text = ''], comments }: GetTextTranslati
   return text !== '' && !/\bfuzzy\b/.test(comments?.flag ?? '');
 }
 
-export function markForReview(entry: GetTextTranslation | undefined): Omit<GetTextTranslation, 'msgid'> {
-  if (!entry?.msgstr[0]) return { msgstr: [''] };
-  return { ...entry, comments: { ...entry.comments, flag: 'fuzzy' } };
-}
-
-function contextOf(catalogue: string, key: string): string {
+export function contextOf(catalogue: string, key: string): string {
   return `${folderOf(catalogue)}:${key}`;
 }

@@ -9,8 +9,10 @@ import { lineKey, mapTexts, occurrencesOf, SCRIPT_PLACE, translatorOf, type Line
 export type LineProblem = { readonly line: string; readonly problem: string };
 
 type Translate = ReturnType<typeof translatorOf>;
+type OverlongLine = { readonly line: string; readonly length: number; readonly max: number };
 
 const QUOTED_MAX = 60;
+const LONGER_THAN_ANY_LIMIT = 10_000;
 /** `%s` after a digit or before a letter is a percentage. */
 const PLACEHOLDER = /\{[\p{L}\p{N}_]+\}|(?<!\d)%s(?![a-z])/gu;
 const NODE_OR_NUMBER = /\bn\d+\b|\b\d+(?:[.,]\d+)*/g;
@@ -23,9 +25,22 @@ export function lineProblems(lesson: Lesson, lines: LessonLines): LineProblem[] 
   const occurrences = occurrencesOf(lesson);
   return [
     ...placeholderProblems(occurrences, translate),
-    ...lengthProblems(lesson, occurrences, translate),
+    ...overlongLines(lesson, occurrences, translate).map(({ line, length, max }) => ({
+      line,
+      problem: `is ${length} characters long. Shorten it to ${max} or fewer`,
+    })),
     ...duplicateProblems(occurrences, translate),
   ];
+}
+
+/** How many characters the translation of each line may have, so that it fits in all of these lessons. */
+export function lengthLimits(lessons: readonly Lesson[]): Map<string, number> {
+  const tooLong = 'x'.repeat(LONGER_THAN_ANY_LIMIT);
+  const limits = new Map<string, number>();
+  for (const lesson of lessons)
+    for (const { line, max } of overlongLines(lesson, occurrencesOf(lesson), () => tooLong))
+      limits.set(line, Math.min(max, limits.get(line) ?? max));
+  return limits;
 }
 
 /** The node names and numbers of a line that its translation lacks. It may spell them out, so this is only a warning. */
@@ -57,7 +72,7 @@ function placeholderProblems(occurrences: readonly Line[], translate: Translate)
 }
 
 /** A translated lesson is stored like any other, so each line has the limit of every place that it is in. */
-function lengthProblems(lesson: Lesson, occurrences: readonly Line[], translate: Translate): LineProblem[] {
+function overlongLines(lesson: Lesson, occurrences: readonly Line[], translate: Translate): OverlongLine[] {
   const sources = new Map<string, string>();
   const replace = (text: string, place: string): string => {
     const translation = translate(text);
@@ -73,7 +88,7 @@ function lengthProblems(lesson: Lesson, occurrences: readonly Line[], translate:
     const [place, , detail] = describeIssue(issue);
     const line = sources.get(`words.${place}`);
     if (line === undefined || detail?.code !== 'too-long') return [];
-    return [{ line, problem: `is ${detail.length} characters long. Shorten it to ${detail.max} or fewer` }];
+    return [{ line, length: detail.length, max: detail.max }];
   });
 }
 

@@ -1,13 +1,14 @@
 import { clone, equal } from '../../base/json.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { KeySnapshot, Simulation } from '../../engine/api.ts';
-import { keySnapshots, storageViews } from '../../engine/key-snapshot.ts';
+import { keySnapshots, storageViews, type Views } from '../../engine/key-snapshot.ts';
 import { wordFor } from '../../histories/roles.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
 import { upgradeSnapshot } from '../legacy-versions.ts';
 import { upgradeView } from '../legacy-views.ts';
 import { isRunning } from '../network/sides.ts';
 import type { Entry, Write } from './account.ts';
+import { Failovers } from './failovers.ts';
 import { KeyHistory } from './key-history.ts';
 import type { Fate, Fates, WriteFate } from './model.ts';
 import { withRollbacks } from './rollbacks.ts';
@@ -16,8 +17,6 @@ import { withRollbacks } from './rollbacks.ts';
 const WORST_FIRST: readonly Fate[] = ['lost', 'conflicting', 'unknown', 'replaced', 'kept'];
 
 const KEPT: WriteFate = { fate: 'kept', cause: null };
-
-type SnapshotOf = (key: string) => KeySnapshot;
 
 /** In both, `basis` is all that the result was computed from. Most events, such as heartbeats, leave it as it is. */
 type KeyCache = { readonly history: KeyHistory; basis: unknown; entries: readonly Entry[] };
@@ -50,7 +49,7 @@ export function fatesOf(simulation: Simulation): Fates {
     views,
   ];
   if (!equal(cache.basis, basis)) {
-    const fates = computeFates(simulation, cache.keys, keySnapshots(simulation, new Map(views)));
+    const fates = computeFates(simulation, cache.keys, new Map(views));
     if (!areSame(fates, cache.fates)) cache.fates = fates;
     cache.basis = basis;
   }
@@ -65,9 +64,9 @@ function areSame(a: Fates, b: Fates): boolean {
   );
 }
 
-function computeFates(simulation: Simulation, keys: Cache['keys'], snapshotOf: SnapshotOf): Fates {
+function computeFates(simulation: Simulation, keys: Cache['keys'], views: Views): Fates {
   // Nobody knows what a student's program stores.
-  const judged = simulation.plan.system.isExternal ? null : judgeKeys(simulation, keys, snapshotOf);
+  const judged = simulation.plan.system.isExternal ? null : judgeKeys(simulation, keys, views);
   const fates = new Map<string, WriteFate>();
   for (const write of simulation.world.operations.filter(isWrite)) {
     const fate = hadNoEffect(write) ? 'not-applied' : 'unknown';
@@ -76,11 +75,14 @@ function computeFates(simulation: Simulation, keys: Cache['keys'], snapshotOf: S
   return fates;
 }
 
-function judgeKeys(simulation: Simulation, keys: Cache['keys'], snapshotOf: SnapshotOf): Fates {
+function judgeKeys(simulation: Simulation, keys: Cache['keys'], views: Views): Fates {
   const upgrade = (snapshot: KeySnapshot): KeySnapshot => upgradeSnapshot(snapshot, simulation);
   const past = groupBy(simulation.writeSnapshots ?? [], ({ key }) => key);
   const fates = new Map<string, WriteFate>();
-  for (const [key, writes] of writesByKey(simulation)) {
+  const snapshotOf = keySnapshots(simulation, views);
+  const byKey = writesByKey(simulation);
+  const failovers = new Failovers(simulation, views, byKey);
+  for (const [key, writes] of byKey) {
     const present = snapshotOf(key);
     const kept = keptSoleWrite(writes, present);
     if (kept !== null) {
@@ -99,7 +101,8 @@ function judgeKeys(simulation: Simulation, keys: Cache['keys'], snapshotOf: Snap
       cache.entries = cache.history.judge(writes, earlier, present);
       cache.basis = clone(basis);
     }
-    for (const { operation, fate, cause } of withRollbacks(simulation, cache.entries, earlier)) {
+    const entries = withRollbacks(simulation, cache.entries, { past: earlier, present }, failovers);
+    for (const { operation, fate, cause } of entries) {
       const other = fates.get(operation.id)?.fate;
       if (other !== undefined && WORST_FIRST.indexOf(other) <= WORST_FIRST.indexOf(fate)) continue;
       fates.set(operation.id, { fate, cause: cause === null ? null : (writes[cause]?.operation.id ?? null) });

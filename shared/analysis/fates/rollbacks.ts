@@ -1,41 +1,69 @@
 import { isPartitioned } from '../network/cuts.ts';
-import type { Simulation, WriteSnapshot } from '../../engine/api.ts';
+import type { KeySnapshot, Simulation, WriteSnapshot } from '../../engine/api.ts';
 import { partitionId } from '../../engine/partition-sides.ts';
-import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import type { NodeId } from '../../sim/operation.ts';
 import { systemFor } from '../../systems/system.ts';
-import { areSeparated, isConfirmedAt, isSameSide, type Entry } from './account.ts';
+import {
+  areSeparated,
+  byConfirmation,
+  confirmedAt,
+  isConfirmedAt,
+  isSameSide,
+  type Entry,
+} from './account.ts';
+import type { Failovers } from './failovers.ts';
+import { lineageOf } from './lineage.ts';
+import { Sightings } from './sightings.ts';
 
 /** An answer this soon after a write of a partition did not wait for the heal. Virtual milliseconds. */
 const PROMPT_MS = 500;
 
+/** What a key's copies held before its writes, and hold now. */
+export type KeyEvidence = { readonly past: readonly WriteSnapshot[]; readonly present: KeySnapshot };
+
 /**
- * A deposed primary discards its writes, which looks like an overwrite if the new primary's side has written the same
- * key. Returns a key's entries with those writes as `lost`. `snapshots`: the key's own.
+ * A deposed primary discards its writes, which looks like an overwrite if the new primary has written the same key.
+ * Returns a key's entries with those writes as `lost`. The copies' log positions tell the two apart. Where no snapshot
+ * shows them, the writers' sides of the partition stand in for the primaries.
  */
 export function withRollbacks(
   simulation: Simulation,
   entries: readonly Entry[],
-  snapshots: readonly WriteSnapshot[],
+  { past, present }: KeyEvidence,
+  failovers: Failovers,
 ): readonly Entry[] {
-  if (!entries.some((entry) => isAtRisk(simulation, entry))) return entries;
+  const { key } = present;
+  const firstAtRisk = entries.find((entry) => isAtRisk(simulation, entry));
+  if (firstAtRisk === undefined) return entries;
+  if (!failovers.mayHaveHappened(key, lastSeenWhole(simulation, firstAtRisk))) return entries;
+  const sightings = new Sightings(entries, [...past, present]);
   const judged = entries.map((entry) => ({ ...entry }));
-  // Newest first, so that a rollback also reaches the writes that the discarded one had replaced.
+  // Last confirmed first, so that a rollback also reaches the writes that the discarded one had replaced.
   const discarded = new Set<Entry>();
-  for (const entry of judged.toReversed()) {
+  for (const entry of judged.toSorted(byConfirmation).reverse()) {
     const replacement = judged[entry.cause ?? -1];
     if (entry.fate !== 'replaced' || replacement === undefined) continue;
     const isUndone = discarded.has(replacement);
     if (isUndone) entry.cause = replacement.cause;
-    if (!isAtRisk(simulation, entry)) continue;
-    const isDiscarded = isUndone
-      ? isSameSide(entry, replacement)
-      : hadOtherPrimary(simulation, entry, replacement) &&
-        !hadReachedAllBefore(entry, replacement, snapshots);
+    const winner = judged[entry.cause ?? -1];
+    if (winner === undefined || !isAtRisk(simulation, entry)) continue;
+    const lineage = lineageOf(entry, winner, sightings, failovers);
+    const isOnLosingSide = (): boolean =>
+      (isUndone && isSameSide(entry, replacement)) ||
+      (hadOtherPrimary(simulation, entry, winner) &&
+        !hadReachedAllBefore(entry, winner, past) &&
+        failovers.mayHaveHappened(key, lastSeenWhole(simulation, entry)));
+    const isDiscarded = lineage === 'unclear' ? isOnLosingSide() : lineage === 'diverged';
     if (!isDiscarded) continue;
     entry.fate = 'lost';
     discarded.add(entry);
   }
   return judged;
+}
+
+/** The last time before a write at which the network is known to have been whole. */
+function lastSeenWhole({ writeSnapshots = [] }: Simulation, write: Entry): number {
+  return writeSnapshots.findLast(({ position, side }) => position < write.position && side === null)?.at ?? 0;
 }
 
 /** A write that is gone, and was confirmed during a partition before it was safe from a failover. */
@@ -52,11 +80,10 @@ function isAtRisk({ plan, now }: Simulation, entry: Entry): boolean {
 /** Whether `winner` was applied by a primary that a partition had separated from the one that confirmed `write`. */
 function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): boolean {
   if (!areSeparated(write, winner) || !isConfirmedBeforeHeal(simulation, write)) return false;
-  if (hasWaitedForLink(simulation, write)) return false;
   if (isConfirmedBeforeHeal(simulation, winner)) return true;
   // The winner waited for the heal, so it depends on which side led by then.
   const { leaders, wholeSince } = simulation.world;
-  const until = Math.min(appliedBy(winner.operation), wholeSince ?? Infinity);
+  const until = Math.min(confirmedAt(winner), wholeSince ?? Infinity);
   const leader = leaders.findLast(({ at }) => at <= until);
   const deposed = leaders.findLast(({ at, node }) => at <= until && node !== leader?.node);
   if (leader === undefined || deposed === undefined) return false;
@@ -64,25 +91,9 @@ function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): b
   if (leaderSide !== undefined) return leaderSide !== write.side?.first;
   const tookOverWhileWaiting = leader.at >= winner.operation.invoked;
   return (
-    leader.at >= appliedBy(write.operation) ||
+    leader.at >= confirmedAt(write) ||
     (tookOverWhileWaiting && sideDuring(simulation, write, deposed.node) === write.side?.first)
   );
-}
-
-/** Whether a write was held up by a flapping link, and so may have been confirmed by the other side's primary. */
-function hasWaitedForLink({ world, writeSnapshots = [] }: Simulation, { operation, side }: Entry): boolean {
-  const waitsForReplicas = operation.options?.['wait'] !== undefined || Number(operation.options?.['w']) > 1;
-  if (waitsForReplicas || appliedBy(operation) - operation.invoked <= PROMPT_MS) return false;
-  // An election since then may have deposed the primary that it reached.
-  if (world.leaders.some(({ at }) => at > operation.invoked)) return false;
-  // Only flapping moves a node to another side within one partition.
-  const sides = new Map<NodeId | undefined, NodeId | undefined>();
-  return writeSnapshots.some((other) => {
-    if (other.side?.partition !== side?.partition) return false;
-    const node = world.operations[other.position]?.node;
-    if (!sides.has(node)) sides.set(node, other.side?.first);
-    return sides.get(node) !== other.side?.first;
-  });
 }
 
 /** A node's side in the partition of a write, as far as the writes of that partition show it. */
@@ -96,10 +107,6 @@ function sideDuring(
       side?.partition === write.side?.partition &&
       (side?.first === node || world.operations[position]?.node === node),
   )?.side?.first;
-}
-
-function appliedBy({ class: outcome, returned }: OperationRecord): number {
-  return outcome === 'ok' ? (returned ?? Infinity) : Infinity;
 }
 
 /** A simulation knows only its latest heal. An earlier partition is known to have lasted until its last write. */

@@ -203,7 +203,7 @@ export type JourneyStep = {
   readonly links: readonly GroupLink[];
   /** A cut is in force, if only inside a group. */
   readonly isCut: boolean;
-  /** The first of the isolated nodes. */
+  /** The first node that is cut off from all others. For a group's only node, `links` says that instead. */
   readonly isolated: NodeId | null;
   /** A write other than the two requests has been confirmed since the step before. */
   readonly hasOtherWrites?: true;

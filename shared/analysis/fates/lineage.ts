@@ -1,0 +1,57 @@
+import { confirmedAt, type Entry, type Write } from './account.ts';
+import type { Failovers } from './failovers.ts';
+import type { LogPosition, Sighting, Sightings } from './sightings.ts';
+
+/**
+ * Whether the primary that applied a later write had an earlier one in its history (`continued`), or had taken over
+ * without it (`diverged`).
+ */
+export type Lineage = 'continued' | 'diverged' | 'unclear';
+
+/** Compares the log positions at which two writes of a key were seen. */
+export function lineageOf(write: Entry, winner: Entry, sightings: Sightings, failovers: Failovers): Lineage {
+  const seen = sightings.of(write).at(-1);
+  if (seen?.isEverywhere === true) return 'continued';
+  const { key } = write.operation;
+  const isStranded = seen?.holders.every(
+    ({ term, isCommitted }) => !isCommitted && term !== null && failovers.hadEnded(key, term, seen.at),
+  );
+  if (isStranded === true) return 'diverged';
+  const [won] = sightings.of(winner);
+  const stored = won?.holders.toSorted(byPosition).at(-1);
+  if (won === undefined || stored === undefined) return 'unclear';
+  if (stored.term === null)
+    return lineageByOffsets(write, seen, won.at, stored.index, failovers.shardWrites(key));
+  if (seen === undefined) return 'unclear';
+  const passedOn = seen.holders.filter(
+    ({ term, index, isCommitted }) => isCommitted || (term === stored.term && index <= stored.index),
+  );
+  if (passedOn.length === 0) return 'diverged';
+  // Some of the holders of a repeated value may have it from another write.
+  return passedOn.length === seen.holders.length || sightings.isUnique(write) ? 'continued' : 'unclear';
+}
+
+function byPosition(a: LogPosition, b: LogPosition): number {
+  return (a.term ?? 0) - (b.term ?? 0) || a.index - b.index;
+}
+
+/** A Redis node's offset counts the changes in its history. `offset` is that of the winner's master at the time `at`. */
+function lineageByOffsets(
+  write: Entry,
+  seen: Sighting | undefined,
+  at: number,
+  offset: number,
+  shardWrites: readonly Write[] | null,
+): Lineage {
+  if (shardWrites === null) return 'unclear';
+  // Applying the winner on top of any holder would have raised that holder's offset.
+  const holderOffsets = seen?.holders.map(({ index }) => index) ?? [1];
+  if (holderOffsets.every((held) => offset <= held)) return 'diverged';
+  // A master that is cut off refuses writes before its replica takes over, so it discards a partition's first ones.
+  const confirmed = shardWrites.filter((other) => confirmedAt(other) <= at);
+  const missing = confirmed.length - offset;
+  const earlier = confirmed.filter(
+    (other) => other.side?.partition === write.side?.partition && confirmedAt(other) < confirmedAt(write),
+  );
+  return earlier.length >= missing ? 'continued' : 'unclear';
+}

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { idsWith } from '#shared/analysis/fates/model.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { sweepSeeds } from '../support/sweep.ts';
+import { discardedWrites, drawPartition, FAILOVER_SYSTEMS } from './rollback-runs.ts';
+
+const lostIn = (script) => idsWith(fatesOf(runScript(script)), 'lost');
+const write = (at, node, key, value) => ({ at, do: 'write', node, key, value });
+
+/** n1 is the master of both keys, and n4 its replica. The link of n5 flaps, so its second write has to wait. */
+function onRedis(cuts) {
+  const writes = [
+    write(7000, 'n5', 'size', 'early'),
+    write(11_100, 'n5', 'b', 'slow'),
+    write(32_000, 'n2', 'b', 'new'),
+  ];
+  const steps = [
+    ...cuts.map((cut) => ({ at: 5000, do: 'cut', ...cut })),
+    ...writes,
+    { at: 40_000, do: 'heal' },
+  ];
+  return { system: 'redis-cluster', seed: 1, nodes: 6, until: 60_000, steps };
+}
+const flap = { down: 1000, up: 2000 };
+
+test('a write that waited for a link is lost if only the deposed Redis master had it', () => {
+  const script = onRedis([
+    {
+      between: [
+        ['n1', 'n5'],
+        ['n2', 'n3', 'n4', 'n6'],
+      ],
+    },
+    { between: [['n1'], ['n5']], flap },
+  ]);
+  expect(fatesOf(runScript(script)).get('n5-2')).toEqual({ fate: 'lost', cause: 'n2-1' });
+});
+
+test('it is replaced if there was no failover, although the replica never got it before its rival', () => {
+  const script = onRedis([
+    { between: [['n4'], ['n1', 'n2', 'n3', 'n5', 'n6']] },
+    { between: [['n5'], ['n1', 'n2', 'n3', 'n6']], flap },
+  ]);
+  expect(fatesOf(runScript(script)).get('n5-2')).toEqual({ fate: 'replaced', cause: 'n2-1' });
+});
+
+/** Seeds with a write that an earlier rule misjudged. */
+const PINNED_SEEDS = {
+  'redis-cluster': [3, 13, 14, 16, 44, 71],
+  mongodb: [7, 18, 21, 53, 84],
+  'primary-replica': [3, 4, 5, 6],
+};
+
+test.each(Object.keys(FAILOVER_SYSTEMS))(
+  'on %s, the lost writes are those that a list would lack',
+  (system) => {
+    let losses = 0;
+    for (const seed of new Set([...sweepSeeds(60, 2), ...PINNED_SEEDS[system]])) {
+      const script = drawPartition(system, seed);
+      const discarded = discardedWrites(script);
+      expect(lostIn(script), `seed ${seed}`).toEqual(discarded);
+      losses += discarded.length;
+    }
+    expect(losses).toBeGreaterThan(0);
+  },
+);

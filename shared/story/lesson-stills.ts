@@ -72,6 +72,12 @@ function stillOf(
     return { ...still, run: isNeutral ? run : null, lines: words.given === undefined ? [] : [words.given] };
   }
 
+  if (spec.kind === 'result' || spec.kind === 'summary') {
+    // A result without a picture of its own shows the class's run, which the chapter's moments have already.
+    const isRepeat = spec.kind === 'result' && !slide.isExcerpt;
+    return { ...still, kind: spec.kind, ...(isRepeat && { run: null, scene: null }) };
+  }
+
   if (spec.kind === 'compare') {
     const comparison = compareContent(rehearsed, spec, rehearsal.requests);
     if (comparison.checks.length === 0) return null;

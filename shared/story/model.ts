@@ -113,6 +113,8 @@ export type LessonStill = {
   readonly slide: number;
   /** How many of the chapter's moments come before it; null if it follows the result. */
   readonly after: number | null;
+  /** Only for these two slides, whose picture and caption go with the chapter's own result and takeaway. */
+  readonly kind?: 'result' | 'summary';
   /** The number of the question that it asks. */
   readonly question: number | null;
   /** The name of its run, in a lesson that has several. */

@@ -201,7 +201,7 @@ export const STAGING_FACTS = {
       recap: v.optional(Recap),
     }),
   ),
-  /** The picture of the summary. */
+  /** The picture of the summary. Default: that of the result. */
   summary: v.optional(Excerpt),
 };
 
@@ -213,7 +213,10 @@ const FaqEntry = v.strictObject({
 });
 
 const SlideWords = v.strictObject({
-  /** What happens in the slide. It must not depend on how the run turns out. */
+  /**
+   * What happens in the slide. It must not depend on how the run turns out. For `result`: why it came out that way.
+   * The default there is the beginning of `explains`.
+   */
   caption: v.optional(words(CAPTION_MAX)),
   /** What came of it. Needs a `when` in the slide. */
   outcome: v.optional(words(CAPTION_MAX)),
@@ -221,7 +224,7 @@ const SlideWords = v.strictObject({
   given: v.optional(words(CAPTION_MAX)),
   /** For a fork, ballot or exercise, whose caption is its question: what each option is called. */
   options: v.optional(v.record(Id, words(CHOICE_MAX))),
-  /** For `summary`: the one sentence to remember. It replaces the answer and its explanation. */
+  /** For `summary`: what to remember, with its price or limit. It replaces the answer and its explanation. */
   takeaway: v.optional(words(CAPTION_MAX)),
   /** For a debrief: the name of its round, on plots and phones. */
   label: v.optional(words(LABEL_MAX)),
@@ -246,7 +249,7 @@ export type SlideWords = v.InferOutput<typeof SlideWords>;
 
 /** The optional words that stage a lesson. */
 export const STAGING_WORDS = {
-  /** The answer as one sentence. Default: the right choice. */
+  /** The answer as one sentence; for a goal, how to reach it. Default: the right choice. */
   headline: v.optional(words(CHOICE_MAX)),
   term: v.optional(v.strictObject({ name: words(LABEL_MAX), definition: words(CAPTION_MAX) })),
   /** Story names for nodes, groups and keys. */

@@ -123,6 +123,8 @@ export type SlideContent =
       readonly outcome: string | null;
       /** The lesson has an outcome for this slide, so the wall keeps a line free for it. */
       readonly hasOutcome: boolean;
+      /** The width in letters of the run's longest caption with its outcome, so that all its slides get one header. */
+      readonly longestText?: number;
       /** Null for a moment after a restart, while the server replays the lesson. */
       readonly scene: Scene | null;
       /** The name of the run; null in a lesson that has only one. */
@@ -221,6 +223,10 @@ export type SlideContent =
       /** Only if that part is shown under `scene`. */
       readonly picture?: ResultPicture;
       readonly headline: string;
+      /** Why it came out this way, in a sentence or two. Only if the prediction's result has a caption. */
+      readonly reason?: string;
+      /** Only after a goal that no cluster has reached: the lesson's headline, which says how to reach it. */
+      readonly solution?: string;
       readonly question: SlideQuestion;
       /** Index into `question.choices`; null for a goal, or where the run gave no answer. */
       readonly rightChoice: number | null;
@@ -249,6 +255,8 @@ export type SlideContent =
       /** If there is one, it is shown in place of `headline` and `explanation`. */
       readonly takeaway: string | null;
       readonly scene: Scene | null;
+      /** The name of the run in `scene`; null in a lesson that has only one. */
+      readonly run?: string | null;
       readonly headline: string;
       readonly explanation: string;
       readonly term: Term | null;

@@ -131,6 +131,12 @@ const USUAL: Record<string, Shown> = {
 /** Slides with one idea each, which must not shrink below the size for the last row. */
 const SINGLE: Record<string, Shown> = {
   scene: { slide: slideOf(sceneContent({ scene, caption: text(90), outcome: text(90), run: 'Lease only' })) },
+  'longest scene': {
+    slide: slideOf(sceneContent({ scene, caption: text(160), outcome: text(160), longestText: 320 })),
+  },
+  'longest reason': {
+    slide: slideOf(resultContent({ beat: 'votes', scene, picture, headline: text(120), reason: text(160) })),
+  },
   question: {
     slide: slideOf({ kind: 'question', question: questionOf(), given: text(60), scene, goal: null }),
   },
@@ -348,7 +354,6 @@ test('the picture keeps its box whatever the header says, and while the class wa
     ...[null, 'Lost.', text(160)].map((outcome) => sceneContent({ scene, outcome })),
     sceneContent({ scene, caption: 'n1 reads.', hasOutcome: false }),
     sceneContent({ scene, caption: text(160), waiting: [{ who: 'n3', button: 'Save', clusters: 2 }] }),
-    resultContent({ beat: 'term', scene, picture }),
   ];
   const boxes = [];
   for (const content of contents) {

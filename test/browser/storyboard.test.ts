@@ -46,7 +46,7 @@ test('a storyboard of some slides films their motion on a phone, and reports a s
   const { status, stdout } = storyboard(file, '--slides', '1-2', '--filmstrip', '--phone', '--out', out);
   expect(status).toBe(0);
   expect(stdout).toMatch(/^01-scene red +\d+ +\d+ +[1-6]$/m);
-  expect(stdout).toMatch(/^02-question .*over 60 words/m);
+  expect(stdout).toMatch(/^02-question .*\(hint: over 60 words\)$/m);
   expect(stdout).toMatch(/^Nodes run in [\d.]+ of [\d.]+ minutes \(\d+%\)$/m);
   expect(stdout).toContain('Slides with problems: 1 of 2');
   expect(readdirSync(path.join(out, 'wordy'))).toEqual([

@@ -126,7 +126,7 @@ test.each<[string, Input[]]>([
   const form = setupForm(setupOf('quorum-loss'), 0);
   const shown = new Map();
   let tab: SoloTab | undefined;
-  const ends = [/^Start class 2: Ask your own copy/, /^Start class 3: .*shop/, /^Another lesson$/];
+  const ends = [/^Start class 2: Ask your own copy/, /^Start class 3: .*shop/, /^End class/];
   for (const [index, end] of ends.entries()) {
     const date = tab && tab.clock.wall() + WEEK_MS;
     tab = await SoloTab.open(form, tab?.chunks, { date, isRehearsal: true });

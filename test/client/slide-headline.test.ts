@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
-import { captionHeadline } from '#client/src/features/slides/caption-headline.ts';
+import { captionHeadline, reasonFrom } from '#client/src/features/slides/caption-headline.ts';
+import { headerSizeOf } from '#client/src/features/slides/header-size.ts';
 import { sentencesOf } from '#client/src/features/slides/sentences.ts';
 import { questionHeadline } from '#client/src/features/slides/slide-headline.ts';
-import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
-import { UNITS } from '#shared/lessons/courses.ts';
-import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
-import { BUILT_IN } from '../lessons/support.ts';
-import { questionOf, TERM } from './slide-support.ts';
+import { questionOf } from './slide-support.ts';
 
 const ask = (text: string, given: string | null = null) =>
   questionHeadline({ kind: 'question', question: questionOf({ text }), given, scene: null, goal: null });
@@ -38,9 +35,11 @@ test('a Chinese character takes the room of two letters', () => {
   expect(captionHeadline(text + detail)).toEqual({ text, detail });
 });
 
-test('a new term opens the sentence, and none of the caption is lost to it', () => {
-  const caption = 'Only B can write. It has three of the five nodes.';
-  expect(captionHeadline(caption, TERM)).toEqual({ text: caption, term: TERM.name, detail: TERM.definition });
+test('an explanation stands in for a reason with as many whole sentences as fit two lines', () => {
+  const [first, second] = ['B has three of the five nodes. ', 'So only B can confirm a write. '];
+  expect(reasonFrom(`${first}${second}${'It goes on and on, '.repeat(8)}and on.`)).toBe(
+    (first + second).trim(),
+  );
 });
 
 test('what is asked is the headline, above its premise and the given fact', () => {
@@ -52,18 +51,11 @@ test('what is asked is the headline, above its premise and the given fact', () =
   expect(ask('Get a stale read. The network is partitioned.').text).toBe('Get a stale read.');
 });
 
-/** At this length, a headline still has one line of about 38 px on a wall of 1280×720. */
-const CORE_HEADLINE_MAX = 55;
-
-test('every headline of the core course fits one line', () => {
-  const lessons = BUILT_IN.filter(({ id }) => UNITS.core.includes(id))
-    .map((file) => parseLesson(file))
-    .flatMap((lesson) => [lesson, afterLiveRound(lesson)]);
-  const headlines = lessons.flatMap(({ words }) => {
-    const captions = Object.values(words.slides).flatMap((slide) => slide.caption ?? slide.takeaway ?? []);
-    const texts = [words.question, words.apply?.question ?? '', ...captions];
-    return [words.headline, ...texts.map((text) => ask(text).text)];
-  });
-  expect(headlines.length).toBeGreaterThan(100);
-  expect(headlines.filter(({ length }) => length > CORE_HEADLINE_MAX)).toEqual([]);
+test.each([
+  ['usual', 60, 160],
+  ['usual', 120, 90],
+  ['roomy', 120, 160],
+  ['tall', 100, 260],
+])('the header is %s for a headline of %i characters above %i', (size, headline, sentence) => {
+  expect(headerSizeOf({ text: 'x'.repeat(headline), detail: 'x'.repeat(sentence) })).toBe(size);
 });

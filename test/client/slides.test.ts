@@ -94,6 +94,25 @@ test('a result has the answer as its headline, evidence with its run, both votes
   expect(show(resultContent({ changed: 2 }))).toContain('changed the outcome in 2 of 6 clusters');
 });
 
+test('a pictured result says why under its headline, and has its term between the picture and the votes', () => {
+  const picture = { run: null, caption: null, outcome: null };
+  const pictured = { beat: 'votes', picture, explanation: 'B has three nodes.' } as const;
+  const text = show(resultContent({ ...pictured, reason: 'A is too small.' }));
+  expect(text).toMatch(
+    new RegExp(`majority can write\\. A is too small\\..*${TERM.definition}.*Right answer`),
+  );
+  expect(text).not.toContain(pictured.explanation);
+  expect(show(resultContent(pictured))).toContain(`majority can write. ${pictured.explanation}`);
+});
+
+test('after a missed goal, the headline says what would have worked', () => {
+  const picture = { run: null, caption: null, outcome: null };
+  const goal = { text: 'Get a stale read.', reached: 0, clusters: 3 };
+  const text = show(resultContent({ beat: 'votes', picture, goal, solution: 'Read on the other side.' }));
+  expect(headline()).toBe('This would have worked: Read on the other side.');
+  expect(text).toContain('Not reached in any of the 3 clusters');
+});
+
 test('each beat of a result shows only its own part', () => {
   const votes = show(resultContent({ beat: 'votes' }));
   expect(votes).toMatch(/Only the majority can write\..*Which write succeeds\?.*12 → 22/);

@@ -3,6 +3,7 @@ import { ownAnswerText } from '#client/src/text/questions.ts';
 import { nodeMinutes, PhoneCheck } from '#scripts/support/storyboard/check-phones.ts';
 import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
 import { LIVE_ROUNDS, REGIONS_ROUND, UNITS } from '#shared/lessons/courses.ts';
+import { wordsAfterLiveRound } from '#shared/lessons/english/after-live-round.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { encodeAnswer } from '#shared/teaching/exercises/answer.ts';
 import { answerOf, IMPOSSIBLE } from '#shared/teaching/exercises/placement.ts';
@@ -144,6 +145,7 @@ test('a class without a stale read is shown one by bots, and told so', async () 
   await room.playTo('result');
   expect(room.wall.slide.content).toMatchObject({
     headline: 'The goal was not reached.',
+    solution: wordsAfterLiveRound['05-both-said-yes'].headline,
     picture: { run: 'One way, played by bots' },
   });
 });

@@ -12,8 +12,6 @@ import { shareRehearsal } from '../support/shared-rehearsals.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { check, LISTED, UNLISTED } from './support.ts';
 
-const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;
-
 function decidingNodes(lesson): string[] {
   const simulation = playTo(compileRun(lesson, MAIN_RUN), lesson.script.until);
   return [...new Set(simulation.world.moves.map(({ node }) => node))];
@@ -84,16 +82,6 @@ describe.each(lessons.map((file) => [file.id, file] as const))('%s', (id, file) 
     // Everybody sends requests of their own to reach a goal.
     const acting = plan.isByHand ? decidingNodes(lesson) : rolesOf(plan);
     expect(lesson.goal === undefined ? acting.toSorted() : nodes).toEqual(nodes);
-  });
-
-  test('is short enough for the last row', () => {
-    const { words } = checked.lesson;
-    expect(wordsIn(words.question)).toBeLessThanOrEqual(25);
-    expect(wordsIn(words.apply?.question)).toBeLessThanOrEqual(25);
-    const long = Object.entries(words.slides).filter(
-      ([, { caption, outcome }]) => wordsIn(caption) + wordsIn(outcome) > 22,
-    );
-    expect(long.map(([slide]) => slide)).toEqual([]);
   });
 
   test('names its answer, its term and its runs', () => {

@@ -46,6 +46,7 @@ test('a lesson’s chapter has the prediction, the scenes with their outcomes, t
   const outcomes = steps.flatMap(({ figure }) => figure?.moment?.outcome ?? []);
   expect(outcomes.length).toBeGreaterThan(0);
   expect(steps.at(-1).heading).toBe(slides.summary.takeaway);
+  expect([result, steps.at(-1)].map(({ figure }) => figure?.kind)).toEqual(['moment', 'moment']);
   expect(textOf(steps.at(-1))).toContain(`${term.name}: ${term.definition}`);
   expect(sections[0].outcome.map(({ text }) => text)).toEqual([slides.summary.takeaway]);
   expect(textOf(ending.steps[0])).toContain('cannot be both consistent and available');

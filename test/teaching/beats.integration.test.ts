@@ -119,6 +119,21 @@ test('the closing question, its answer and the summary have pictures', async () 
   expect(nodesIn(summary.scene)).toHaveLength(3);
 });
 
+test('a result sends its caption as its reason, and the summary repeats its picture unless the lesson chooses one', async () => {
+  const reason = 'Green never crossed the partition.';
+  const slides = { ...ON_PICTURES.words.slides, result: { caption: reason }, summary: {} };
+  const lesson = { ...ON_PICTURES, summary: undefined, words: { ...ON_PICTURES.words, slides } };
+  const room = await VirtualClass.open(lesson, 1);
+  await room.playTo('result');
+  const { content } = room.wall.slide;
+  expect(content).toMatchObject({ reason, explanation: STAGED.words.explains });
+  await room.playTo('summary');
+  expect(room.wall.slide.content).toMatchObject({ takeaway: null, scene: content.scene });
+
+  const { stills } = check({ ...lesson, summary: { run: 'four' } }).rehearsal;
+  expect(nodesIn(stills.at(-1).scenes.get('four'))).toHaveLength(4);
+});
+
 test('votes and term stand on their pictures, and phones wait for the closing run', async () => {
   const room = await VirtualClass.open(ON_PICTURES, 1);
   const [student] = room.students;
@@ -211,7 +226,6 @@ test.each<[string, (lesson) => unknown]>([
   ['apply.recap.when: is not true', (l) => (l.apply.recap.when = STAGED.choices[0])],
   ['words.slides.cache.caption: is missing', (l) => delete l.words.slides.cache],
   ['slides[6].id: again is taken', (l) => (l.apply.recap.id = 'again')],
-  ['words.slides.summary.takeaway: is missing', (l) => delete l.words.slides.summary],
 ])('a file is refused with "%s"', (message, spoil) => {
   const lesson = JSON.parse(JSON.stringify(IN_BEATS));
   spoil(lesson);

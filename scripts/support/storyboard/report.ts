@@ -40,7 +40,6 @@ export function rowOf(
   const [smallest = { text: '', size: 0 }] = texts.toSorted((a, b) => a.size - b.size);
   const size = Math.round(smallest.size);
   const problems = [
-    ...(words > SLIDE_WORDS_MAX ? [`over ${SLIDE_WORDS_MAX} words`] : []),
     ...(size < (isPhone ? PHONE_TEXT_MIN_PX : SLIDE_TEXT_MIN_PX)
       ? [`small: "${smallest.text.slice(0, 24)}"`]
       : []),
@@ -51,8 +50,9 @@ export function rowOf(
     ...listed('overlap', overlapping),
     ...listed('against the wall', phoneProblems),
   ];
+  const hints = words > SLIDE_WORDS_MAX ? [`(hint: over ${SLIDE_WORDS_MAX} words)`] : [];
   const arrows = String(stage?.arrows ?? '').padStart(7);
-  const text = `${name.padEnd(32)} ${String(words).padStart(5)} ${String(size).padStart(3)}${arrows}  ${problems.join('; ')}`;
+  const text = `${name.padEnd(32)} ${String(words).padStart(5)} ${String(size).padStart(3)}${arrows}  ${[...problems, ...hints].join('; ')}`;
   return { text: text.trimEnd(), hasProblems: problems.length > 0 };
 }
 

@@ -146,10 +146,14 @@ function resultContent(
   const ofGoal = resultPicture(driver, slide);
   const { scene } = ofGoal ?? shown;
   const right = rightAnswer(asked);
+  const reason = slide.spec.kind === 'result' ? slide.words.caption : undefined;
+  const solution = goal?.reached === 0 ? driver.plan.lesson.words.headline : undefined;
   const content: ResultContent = {
     kind: 'result',
     beat,
     headline: (goal && goalHeadline(driver)) ?? headlineOf(driver.plan.lesson, asked),
+    ...(reason !== undefined && { reason }),
+    ...(solution !== undefined && { solution }),
     explanation: (beat === 'term' ? slide.words.caption : asked.question.explains) ?? '',
     term: termAt(driver.plan, driver.position.shown),
     question: slideQuestion(asked, roster),
@@ -168,7 +172,8 @@ function resultContent(
   return { ...content, beat: beat ?? 'votes', picture, scene };
 }
 
-function summaryContent({ driver, roster, slide, scene }: Shown): SlideContent | null {
+function summaryContent(shown: Shown): SlideContent | null {
+  const { driver, roster, slide, scene } = shown;
   const asked = driver.asked('prediction');
   if (asked === null) return null;
   return {
@@ -178,6 +183,7 @@ function summaryContent({ driver, roster, slide, scene }: Shown): SlideContent |
     term: termAt(driver.plan, driver.position.shown),
     takeaway: slide.words.takeaway ?? null,
     scene,
+    run: stillContent(shown).run,
     prediction: votesOf(asked, roster),
     apply: votesOf(driver.asked('apply'), roster),
   };

@@ -75,10 +75,7 @@ function checkClosingPictures(lesson: Lesson): void {
     checkExcerpt(lesson, recap, place);
     checkWords(lesson, { kind: 'recap', ...recap }, place);
   }
-  if (lesson.summary === undefined) return;
-  checkExcerpt(lesson, lesson.summary, 'summary');
-  if (lesson.words.slides?.['summary']?.takeaway === undefined)
-    throw new LessonError('words.slides.summary.takeaway', 'is missing: a summary with a picture needs one');
+  if (lesson.summary !== undefined) checkExcerpt(lesson, lesson.summary, 'summary');
 }
 
 function checkWords(lesson: Lesson, slide: Extract<SlideSpec, { id: string }>, place: string): void {

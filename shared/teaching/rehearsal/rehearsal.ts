@@ -156,13 +156,18 @@ export function playRun(plan: LessonPlan, run: string, engine: number, stills: D
   const trace = pictured.length === 0 || stills.length === 0 ? null : Trace.attach(simulation);
   const observation = new Observation();
   const scenes: { readonly scene: Scene; readonly until: number }[] = [];
+  /** A summary that repeats the result's picture shares its options, and costs no more work. */
+  const drawn = new Map<PlannedSlide['picture'], Scene>();
   function capture(now: number): void {
+    drawn.clear();
     for (const { slide, at, still, place } of pictured) {
       if (at !== now || still === undefined) continue;
       // A slide that plays a part of the run again marks the changes since that part began.
       const start = slide.isExcerpt ? slide.picture.since : now;
       const earlier = scenes.filter(({ until }) => until <= start).map(({ scene }) => scene);
-      const scene = sceneOf(simulation, { ...pictureOptions(plan, slide, run), earlier }, trace);
+      const options = pictureOptions(plan, slide, run);
+      const scene = drawn.get(options) ?? sceneOf(simulation, { ...options, earlier }, trace);
+      drawn.set(options, scene);
       still.scenes.set(run, scene);
       if (slide.spec.kind === 'scene') scenes.push({ scene, until: now });
       if (slide.spec.kind === 'compare' || !('when' in slide.spec) || slide.spec.when === undefined) continue;

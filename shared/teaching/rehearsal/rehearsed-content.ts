@@ -1,3 +1,4 @@
+import { widthOf } from '../../text/width.ts';
 import { t } from '../messages.ts';
 import type { LessonPlan, PlannedSlide } from '../planning/plan.ts';
 import { MAIN_RUN } from '../planning/scripts.ts';
@@ -29,6 +30,7 @@ export function stillContent({
     caption: words.caption ?? '',
     outcome: still?.holds === true ? (words.outcome ?? null) : null,
     hasOutcome: words.outcome !== undefined,
+    longestText: longestTextOf(plan, run),
     scene: still?.scenes.get(run) ?? null,
     run: isSolution ? t('run.bots') : label,
     ...(!isSolution && label !== null && ownRunFlag(plan.lesson, run)),
@@ -38,6 +40,13 @@ export function stillContent({
     disturbance: null,
     goal: null,
   };
+}
+
+function longestTextOf({ slides }: LessonPlan, run: string): number {
+  const widths = slides
+    .filter((slide) => slide.run === run && (slide.spec.kind === 'scene' || slide.spec.kind === 'recap'))
+    .map(({ words: { caption = '', outcome = '' } }) => widthOf(caption + outcome));
+  return Math.max(0, ...widths);
 }
 
 function ownRunFlag({ words }: LessonPlan['lesson'], run: string): Pick<ComparedRun, 'isUnnamedOwnRun'> {

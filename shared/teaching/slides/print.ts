@@ -33,11 +33,15 @@ export function printAnswer(
   { still: { scene } }: PrintSource,
   question: Question,
   right: number | null,
-  { headline = question.text, term = null }: Partial<Pick<AnswerContent, 'headline' | 'term'>>,
+  {
+    headline = question.text,
+    reason,
+    term = null,
+  }: Partial<Pick<AnswerContent, 'headline' | 'reason' | 'term'>>,
 ): PrintedSlide {
   const answer = right === null || question.goal !== undefined ? null : answerText(question, right);
   return {
-    content: { kind: 'answer', headline, answer, explanation: question.explains ?? '', scene, term },
+    content: { kind: 'answer', headline, reason, answer, explanation: question.explains ?? '', scene, term },
     namesRun: true,
   };
 }

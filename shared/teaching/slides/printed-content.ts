@@ -11,6 +11,8 @@ type ContentOf<Kind extends SlideContent['kind']> = Extract<SlideContent, { kind
 export type AnswerContent = {
   readonly kind: 'answer';
   readonly headline: string;
+  /** The caption of the prediction's result. */
+  readonly reason?: string | undefined;
   readonly answer: string | null;
   readonly scene: Scene | null;
   readonly explanation: string;

@@ -1,4 +1,4 @@
-import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../checks/legibility.ts';
+import { SLIDE_WORDS_MAX } from '../checks/legibility.ts';
 import { predictionOf } from '../questions/lesson-questions.ts';
 import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
@@ -25,21 +25,22 @@ export const result: SlideKind<SlideOf<'result'>> = {
   onEnter: (entry) => gradeQuestion(entry, 'prediction', entry.graded),
   defaultExplanation: ({ words }) => words.explains,
   defaultNote: ({ words }) => words.explains,
-  text(_, { votesOnly, picture }, { slides = [], words }) {
+  text({ caption }, { votesOnly, picture }, { slides = [], words }) {
     const { headline, question, choices } = words;
     if (votesOnly === true && picture === undefined)
-      return { texts: [headline, question, ...choices], max: SLIDE_WORDS_MAX };
+      return { texts: [headline, caption, question, ...choices], max: SLIDE_WORDS_MAX };
     const term = slides.some(({ kind }) => kind === 'term') ? undefined : words.term;
-    return { texts: [headline, ...choices, term?.name, term?.definition], max: BESIDE_PICTURE_WORDS_MAX };
+    return { texts: [headline, caption, ...choices, term?.name, term?.definition], max: SLIDE_WORDS_MAX };
   },
   fields({ votesOnly, picture }) {
     if (picture !== undefined) return [{ field: 'picture' }, { field: 'excerpt', of: picture }];
     return votesOnly === true ? [{ field: 'picture' }] : [{ field: 'picture' }, { field: 'split-result' }];
   },
   print(_, source) {
-    const { plan, answer, term } = source;
+    const { plan, slide, answer, term } = source;
     return printAnswer(source, predictionOf(plan.lesson), answer, {
       headline: plan.lesson.words.headline,
+      reason: slide.words.caption,
       term,
     });
   },

@@ -1,26 +1,30 @@
-import { CAPTION_WORDS_MAX, SLIDE_WORDS_MAX } from '../checks/legibility.ts';
+import { BESIDE_PICTURE_WORDS_MAX } from '../checks/legibility.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import type { SlideKind } from './kind.ts';
 
 export const summary: SlideKind<SlideOf<'summary'>> = {
   announces: () => 'summary',
-  plan: (spec, builder) => ({
-    ...builder.slideWithExcerpt(spec, builder.lesson.summary),
-    section: 'summary',
-  }),
+  plan(spec, builder) {
+    const { summary: chosen } = builder.lesson;
+    const result = builder.slides.find((slide) => slide.spec.kind === 'result');
+    if (chosen !== undefined || result === undefined)
+      return { ...builder.slideWithExcerpt(spec, chosen), section: 'summary' };
+    // The picture that decides the lesson's question is its key picture, unless the author has chosen another.
+    const { run, isPictured, isExcerpt, pictureAt, picture } = result;
+    return { ...builder.slide(spec, run), section: 'summary', isPictured, isExcerpt, pictureAt, picture };
+  },
   defaultNote: ({ words }) => words.hint,
   defaultFaq: ({ words }) => [{ question: words.interview, answer: words.answer }],
-  text({ takeaway }, _, lesson) {
-    if (lesson.summary !== undefined) return { texts: [takeaway], max: CAPTION_WORDS_MAX };
-    const { headline, explains, term } = lesson.words;
-    const point = takeaway === undefined ? [headline, explains] : [takeaway];
-    return { texts: [...point, term?.name, term?.definition], max: SLIDE_WORDS_MAX };
-  },
+  text: ({ takeaway }, _, { words: { headline, term } }) => ({
+    texts: takeaway === undefined ? [headline, term?.name, term?.definition] : [takeaway],
+    max: BESIDE_PICTURE_WORDS_MAX,
+  }),
   print(_, { plan, slide, still: { scene }, term }) {
     const { title, headline = title, explains: explanation } = plan.lesson.words;
     const takeaway = slide.words.takeaway ?? null;
     return {
       content: { kind: 'summary', takeaway, headline, explanation, scene, term, prediction: [], apply: [] },
+      namesRun: true,
     };
   },
 };

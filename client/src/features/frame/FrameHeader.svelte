@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { isSolo } from '../../ui/site.ts';
   import Fitted from './Fitted.svelte';
-  import type { FrameHeadlineText } from './frame-headline.ts';
+  import type { FrameHeadlineText, HeaderSize } from './frame-headline.ts';
   import FrameHeadline from './FrameHeadline.svelte';
   import FrameJoin from './FrameJoin.svelte';
   import type { JoinDetails } from './join-details.ts';
@@ -14,8 +14,7 @@
     /** `share` runs from 0 to 1. Without a label the line only repeats `where`. */
     readonly progress?: { readonly share: number; readonly label?: string } | null;
     readonly headline: FrameHeadlineText;
-    /** Gives a long headline more lines. */
-    readonly isTall?: boolean;
+    readonly size?: HeaderSize;
     /** A lesson's text is its author's, so there is room for a second line. It is read aloud when it changes. */
     readonly isSlide?: boolean;
     readonly join?: JoinDetails | null;
@@ -33,7 +32,7 @@
     where,
     progress = null,
     headline,
-    isTall = false,
+    size = 'usual',
     isSlide = false,
     join = null,
     corner,
@@ -48,7 +47,7 @@
 
 <svelte:element
   this={isPage ? 'header' : 'div'}
-  class={['header', { isSlide, isTall, isPaused }]}
+  class={['header', size, { isSlide, isPaused }]}
   role={statusLabel === undefined ? undefined : 'region'}
   aria-label={statusLabel}
   data-slide-header
@@ -96,12 +95,16 @@
   .isSlide {
     --sentence-height: 2.35em;
     height: 6.67em;
-    padding-bottom: 0.2em;
+    padding-bottom: 0.35em;
   }
-  .isTall {
+  .isSlide.roomy {
+    --sentence-height: 3.5em;
+    height: 8.05em;
+  }
+  .tall {
     height: 9.5em;
   }
-  .isSlide.isTall {
+  .isSlide.tall {
     --sentence-height: 4.7em;
   }
   .isPaused {
@@ -144,7 +147,7 @@
       height: 10.4em;
       padding-top: 0.4em;
     }
-    .isSlide.isTall {
+    .isSlide:is(.roomy, .tall) {
       --sentence-height: 7em;
       height: 14em;
     }

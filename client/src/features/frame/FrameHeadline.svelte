@@ -1,6 +1,7 @@
 <script lang="ts">
+  import { widthOf } from '#shared/text/width.ts';
   import Fitted from './Fitted.svelte';
-  import type { FrameHeadlineText } from './frame-headline.ts';
+  import { ONE_LINE_CHARACTERS, type FrameHeadlineText } from './frame-headline.ts';
 
   /** The frame's headline and its sentence, as two cells of the frame's header. */
   type Props = {
@@ -15,9 +16,10 @@
 
   const { text, tone = 'info', term = '', detail = '', stress = '', lang } = $derived(headline);
   const hasSentence = $derived(term !== '' || detail !== '' || stress !== '');
+  const isLong = $derived(widthOf(text) > ONE_LINE_CHARACTERS);
 </script>
 
-<div class={['headline', { isSlide }]} {lang} data-caption={isSlide ? '' : undefined}>
+<div class={['headline', { isSlide, isLong }]} {lang} data-caption={isSlide ? '' : undefined}>
   <Fitted><svelte:element this={`h${level}`} class="text" dir="auto">{text}</svelte:element></Fitted>
 </div>
 {#if hasSentence || isSlide}
@@ -50,6 +52,11 @@
   }
   .isSlide .text {
     line-height: 1.15;
+    white-space: nowrap;
+  }
+  .isSlide.isLong .text {
+    font-size: var(--type-xl);
+    white-space: normal;
   }
   .isNarrow {
     grid-column-end: 2;
@@ -101,6 +108,7 @@
     }
     .isSlide .text {
       font-size: var(--type-xl);
+      white-space: normal;
     }
     .sentence.isSlide {
       min-height: 2.3em;

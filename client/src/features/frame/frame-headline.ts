@@ -11,3 +11,9 @@ export type FrameHeadlineText = {
   /** Set if it is not in the page's language. */
   readonly lang?: string | undefined;
 };
+
+/** How many lines the header has for the headline and its sentence together: three, four or five. */
+export type HeaderSize = 'usual' | 'roomy' | 'tall';
+
+/** A slide's headline of up to this many characters stays on one line. A longer one is smaller, and may take two. */
+export const ONE_LINE_CHARACTERS = 60;

@@ -4,6 +4,7 @@
   import { columnsOf } from './comparison.ts';
   import type { ContentOf } from './content.ts';
   import Fitted from '../frame/Fitted.svelte';
+  import TermStrip from './TermStrip.svelte';
 
   const { content }: { readonly content: ContentOf<'compare'> } = $props();
 
@@ -11,10 +12,21 @@
   const columns = $derived(columnsOf(content.checks));
 </script>
 
-<Fitted>
-  {#if runs.every(({ scene }) => scene !== null)}
-    <CompareCards {columns} {runs} />
-  {:else}
-    <CompareTable {columns} {runs} />
-  {/if}
-</Fitted>
+<div>
+  <Fitted>
+    {#if runs.every(({ scene }) => scene !== null)}
+      <CompareCards {columns} {runs} />
+    {:else}
+      <CompareTable {columns} {runs} />
+    {/if}
+  </Fitted>
+  {#if content.term !== null}<TermStrip term={content.term} />{/if}
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.4em;
+  }
+</style>

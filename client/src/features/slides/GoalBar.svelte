@@ -4,8 +4,15 @@
   import Fitted from '../frame/Fitted.svelte';
   import { t } from './messages.ts';
 
-  /** How many clusters have reached the goal. `showsText`: false where the goal is on the slide already. */
-  const { goal, showsText }: { readonly goal: GoalProgress; readonly showsText: boolean } = $props();
+  /** How many clusters have reached the goal. */
+  type Props = {
+    readonly goal: GoalProgress;
+    /** False where the goal is on the slide already. */
+    readonly showsText: boolean;
+    /** Nobody can reach it any more. */
+    readonly isClosed?: boolean;
+  };
+  const { goal, showsText, isClosed = false }: Props = $props();
 </script>
 
 <div class={['goal', { reached: goal.reached > 0 }]}>
@@ -14,7 +21,9 @@
     >{#if showsText}<p dir="auto" lang={lessonLanguage()}>{goal.text}</p>{/if}</Fitted
   >
   <strong class="tabular" role="status"
-    >{t('goalProgress', { reached: goal.reached, of: goal.clusters })}</strong
+    >{isClosed && goal.reached === 0
+      ? t('goalMissed', { of: goal.clusters })
+      : t('goalProgress', { reached: goal.reached, of: goal.clusters })}</strong
   >
 </div>
 

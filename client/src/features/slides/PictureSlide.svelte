@@ -23,4 +23,8 @@
     gap: 0.3em;
     padding-top: 0.4em;
   }
+  /* A term and the votes leave the picture little height, so they reach into the frame's margin. */
+  .below:has(:global([data-term])) {
+    margin-bottom: -0.45em;
+  }
 </style>

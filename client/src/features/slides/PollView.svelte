@@ -42,7 +42,7 @@
 <Frame
   where={[isGoal ? t('goal') : t('poll'), title]}
   {headline}
-  isTall={widthOf(poll.text) > SHORT_QUESTION_MAX}
+  size={widthOf(poll.text) > SHORT_QUESTION_MAX ? 'tall' : 'usual'}
   {join}
   {isPage}
 >

@@ -3,18 +3,19 @@
   import Card from './Card.svelte';
   import ClassAnswers from './ClassAnswers.svelte';
   import type { ContentOf } from './content.ts';
+  import { resultSceneOf } from './display.ts';
   import Evidence from './Evidence.svelte';
   import Fitted from '../frame/Fitted.svelte';
   import Notice from './Notice.svelte';
   import Picture from './Picture.svelte';
+  import TermStrip from './TermStrip.svelte';
   import { t } from './messages.ts';
 
   /** A whole result on one slide, for lessons that do not reveal it in beats. */
   const { content }: { readonly content: ContentOf<'result'> } = $props();
 
   const { evidence } = $derived(content);
-  /** The picture is of one run, so it is left out where the answer rests on several. */
-  const scene = $derived(new Set(evidence.map(({ run }) => run)).size > 1 ? null : content.scene);
+  const scene = $derived(resultSceneOf(content));
 </script>
 
 <div class="result">
@@ -43,6 +44,7 @@
       <ClassAnswers {content} showsQuestion={scene === null} />
     </Fitted>
   </div>
+  {#if content.term !== null}<TermStrip term={content.term} />{/if}
   {#if content.changed > 0}<Notice
       text={t('changed', { count: content.changed, of: content.clusters })}
     />{/if}

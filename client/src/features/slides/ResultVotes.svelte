@@ -15,7 +15,7 @@
 <!-- Its room is kept, so that the picture does not move when it appears. -->
 <div style:visibility={isHeldBack ? 'hidden' : null}>
   {#if content.goal !== null}
-    <GoalBar goal={content.goal} showsText={false} />
+    <GoalBar goal={content.goal} showsText={false} isClosed />
   {:else}
     <Fitted maxHeight="calc(4.6 * var(--text-room, 1) * var(--unit))">
       <div data-caption>

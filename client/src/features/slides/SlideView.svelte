@@ -4,7 +4,6 @@
   import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { provideMotionStep } from '../../diagrams/stage/motion/stepper.svelte.ts';
   import type { QuestionView } from '../../text/questions.ts';
-  import VoteChart from '../../ui/VoteChart.svelte';
   import CompareSlide from './CompareSlide.svelte';
   import { progressOf } from './content.ts';
   import { displayOf, mainSceneOf, runNameOf } from './display.ts';
@@ -24,10 +23,12 @@
   import ResultSlide from './ResultSlide.svelte';
   import ResultVotes from './ResultVotes.svelte';
   import SceneStatus from './SceneStatus.svelte';
-  import { sharesOf } from './shares.ts';
-  import { needsTallHeader, slideHeadline } from './slide-headline.ts';
+  import { headerSizeOf, sceneHeaderSizeOf } from './header-size.ts';
+  import { slideHeadline } from './slide-headline.ts';
+  import SummaryFooter from './SummaryFooter.svelte';
   import SummarySlide from './SummarySlide.svelte';
   import TermSlide from './TermSlide.svelte';
+  import TermStrip from './TermStrip.svelte';
   import VotesSlide from './VotesSlide.svelte';
   import { t } from './messages.ts';
 
@@ -88,7 +89,9 @@
     {where}
     {progress}
     headline={{ ...slideHeadline(display, showsOutcome), lang: lessonLanguage() }}
-    isTall={needsTallHeader(content)}
+    size={display.kind === 'scene'
+      ? sceneHeaderSizeOf(display.content)
+      : headerSizeOf(slideHeadline(display, true))}
     {join}
     isSlide
   >
@@ -99,14 +102,15 @@
           <SceneStatus content={display.content} />
         {:else if display.kind === 'question' || display.kind === 'exercise'}
           {#key showing}<QuestionChoices content={display.content} {fork} {exercise} isPictured />{/key}
-        {:else if display.kind === 'pictured-result' && display.content.beat !== 'term'}
-          <ResultVotes
-            content={display.content}
-            isHeldBack={display.picture.caption !== null && !showsOutcome}
-          />
+        {:else if display.kind === 'pictured-result'}
+          {@const { term, beat } = display.content}
+          {@const isClosingRun = display.picture.caption !== null}
+          {#if term !== null && !isClosingRun}<TermStrip {term} />{/if}
+          {#if beat !== 'term'}
+            <ResultVotes content={display.content} isHeldBack={isClosingRun && !showsOutcome} />
+          {/if}
         {:else if display.kind === 'summary'}
-          {@const shares = sharesOf(display.content.prediction, display.content.apply)}
-          {#if shares.choices.length > 0}<VoteChart {...shares} layout="strip" />{/if}
+          <SummaryFooter content={display.content} />
         {/if}
       </PictureSlide>
     {:else}

@@ -5,9 +5,10 @@
   import type { ContentOf } from './content.ts';
   import Fitted from '../frame/Fitted.svelte';
   import { sharesOf } from './shares.ts';
+  import TermStrip from './TermStrip.svelte';
   import { t } from './messages.ts';
 
-  /** A summary without a picture: the explanation or the term, and how many were right. */
+  /** A summary whose picture is not ready, as just after a restart: the explanation or the term, and how many were right. */
   const { content }: { readonly content: ContentOf<'summary'> } = $props();
 
   // During an upgrade, the class can belong to an older server, which sends no `takeaway`.
@@ -26,6 +27,7 @@
       </p>
     {/if}
   </Fitted>
+  {#if takeaway === null && term !== null}<TermStrip {term} />{/if}
   {#if shares.choices.length > 0}<VoteChart {...shares} />{/if}
 </div>
 

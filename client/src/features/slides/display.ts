@@ -42,7 +42,13 @@ export function displayOf({ content, exercise }: Slide): Display {
 /** The name of the run in the picture, in a lesson that has several. */
 export function runNameOf(display: Display): string | null {
   if (display.kind === 'pictured-result') return display.picture.run;
-  return display.kind === 'scene' || display.kind === 'question' ? (display.content.run ?? null) : null;
+  const namesRun = display.kind === 'scene' || display.kind === 'question' || display.kind === 'summary';
+  return namesRun ? (display.content.run ?? null) : null;
+}
+
+/** The picture of a whole result. It is of one run, so it is left out where the answer rests on several. */
+export function resultSceneOf({ evidence, scene }: ContentOf<'result'>): Scene | null {
+  return new Set(evidence.map(({ run }) => run)).size > 1 ? null : scene;
 }
 
 /** The picture that fills a slide: null while it is loading, and undefined if the slide is laid out otherwise. */

@@ -63,6 +63,8 @@ export const t = defineMessages({
   after: 'after {seconds} s',
   moreRequests: 'and {count, plural, one {# earlier request} other {# earlier requests}}',
   why: 'Why',
+  wouldHaveWorked: 'This would have worked: {solution}',
+  goalMissed: '{of, plural, =1 {Not reached} other {Not reached in any of the # clusters}}',
   given: 'Given:',
   noGrade: 'The run did not decide this question.',
   clustersDiffer: 'The outcome differed between clusters.',

@@ -1,19 +1,14 @@
 import { describeDamage } from '#shared/analysis/damage.ts';
-import type { SlideContent } from '#shared/teaching/slide.ts';
-import type { PrintedContent } from '#shared/teaching/slides/printed-content.ts';
 import { widthOf } from '#shared/text/width.ts';
 import { moveText, wordDecision } from '../../text/decisions.ts';
 import { shownTeamTitle } from '../decisions/team-text.ts';
 import { t as roundText } from './by-hand/messages.ts';
-import { captionHeadline, LINE_CHARACTERS } from './caption-headline.ts';
+import { answerHeadline, captionHeadline, LINE_CHARACTERS, reasonFrom } from './caption-headline.ts';
 import type { ContentOf } from './content.ts';
-import type { Display } from './display.ts';
+import { resultSceneOf, type Display } from './display.ts';
 import type { FrameHeadlineText } from '../frame/frame-headline.ts';
 import { t } from './messages.ts';
 import { sentencesOf } from './sentences.ts';
-
-/** A question with its premise that is longer than this needs the tall header. */
-const QUESTION_CHARACTERS_MAX = 240;
 
 /** The headline and the sentence of a slide. `showsOutcome`: false while that would give the picture's end away. */
 export function slideHeadline(
@@ -31,12 +26,15 @@ export function slideHeadline(
       const { content, picture } = display;
       if (picture.caption !== null)
         return { ...captionHeadline(picture.caption), stress: held(picture.outcome) };
-      return captionHeadline(content.beat === 'term' ? content.explanation : content.headline, content.term);
+      if (content.beat === 'term') return captionHeadline(content.explanation);
+      return resultHeadline(content, true);
     }
     case 'result':
-      return captionHeadline(display.content.headline, display.content.term);
+      // Without a picture, the whole explanation stands in its place.
+      return resultHeadline(display.content, resultSceneOf(display.content) !== null);
     case 'votes':
-      return captionHeadline(display.content.headline);
+      // The slides that follow explain the votes.
+      return resultHeadline(display.content, false);
     case 'term':
       return { text: display.term.name };
     case 'compare':
@@ -83,25 +81,24 @@ export function questionHeadline({ question, given }: ContentOf<'question'>): Fr
   return { text, detail, stress };
 }
 
-/** Only a vote may have the tall header: its picture has another box than a scene's anyway. */
-export function needsTallHeader(content: SlideContent | PrintedContent): boolean {
-  if (content.kind !== 'question') return false;
-  return widthOf(content.question.text + (content.given ?? '')) > QUESTION_CHARACTERS_MAX;
+/** `quotesExplanation`: the explanation stands in for a missing caption. */
+function resultHeadline(
+  { headline, solution, reason, explanation }: ContentOf<'result'>,
+  quotesExplanation: boolean,
+): FrameHeadlineText {
+  const answer = solution === undefined ? headline : t('wouldHaveWorked', { solution });
+  return answerHeadline(answer, reason ?? (quotesExplanation ? reasonFrom(explanation) : ''));
 }
 
-export function compareHeadline({ caption, outcome, term }: ContentOf<'compare'>): FrameHeadlineText {
-  return { ...captionHeadline(caption, term), stress: outcome ?? '' };
+export function compareHeadline({ caption, outcome }: ContentOf<'compare'>): FrameHeadlineText {
+  return { ...captionHeadline(caption), stress: outcome ?? '' };
 }
 
 export function summaryHeadline(content: ContentOf<'summary'>): FrameHeadlineText {
   // During an upgrade, the class can belong to an older server, which sends neither `takeaway` nor `scene`.
-  const { takeaway = null, scene = null, term } = content;
-  if (takeaway === null) return captionHeadline(content.headline, term);
-  const headline = captionHeadline(takeaway);
-  // Without a picture, the term and its definition take the picture's place.
-  if (term === null || scene === null) return headline;
-  const { text, detail = '' } = headline;
-  return { text, term: term.name, detail: detail === '' ? term.definition : detail };
+  const { takeaway = null, scene = null, headline, explanation } = content;
+  if (takeaway !== null) return captionHeadline(takeaway);
+  return answerHeadline(headline, scene === null ? '' : reasonFrom(explanation));
 }
 
 /** The round's first damage and the move behind it. */

@@ -15,16 +15,20 @@ export function lessonSteps(
   const isPlaced = ({ number }: Question): boolean => stills.some(({ question }) => question === number);
   const stillsAfter = (matches: (after: number | null) => boolean): StoryStep[] =>
     stills
-      .filter(({ after }) => matches(after))
+      .filter(({ kind, after }) => kind === undefined && matches(after))
       .flatMap((still) => stillSteps(still, questions, prediction, lang));
   const others = questions.filter((question) => question !== prediction && !isPlaced(question));
+  const resultStill = stills.find(({ kind }) => kind === 'result');
+  const summaryStill = stills.find(({ kind }) => kind === 'summary');
+  const reason = resultStill?.caption ?? '';
   const result: StoryStep = {
     key: 'result',
     entrance: 'result',
     ...(learned === null
       ? { heading: t('lesson.unfinished') }
       : { heading: learned.answer, isQuoted: true, lang }),
-    notes: [],
+    ...pictureOf(resultStill, lang),
+    notes: reason === '' ? [] : [quoted('plain', reason, lang)],
     // The prediction's own step has shown its votes.
     questions: prediction === undefined ? others : [{ ...prediction, votes: null }],
     at: moments.at(-1)?.at,
@@ -44,7 +48,7 @@ export function lessonSteps(
       result,
       ...stillsAfter((after) => after === null),
       ...(prediction === undefined || others.length === 0 ? [] : [more]),
-      ...(learned === null ? [] : takeawaySteps(learned, lang)),
+      ...(learned === null ? [] : takeawaySteps(learned, summaryStill, lang)),
     ],
     outcome: learned === null ? [] : [quoted('takeaway', takeawayOf(learned), lang)],
   };
@@ -57,13 +61,34 @@ function takeawayOf({ takeaway, question = '', answer }: Learned): string {
   return takeaway ?? `${question} ${answer}`.trim();
 }
 
-function takeawaySteps(learned: Learned, lang: Lang): StoryStep[] {
+function takeawaySteps(learned: Learned, still: LessonStill | undefined, lang: Lang): StoryStep[] {
   const { takeaway, term, definition } = learned;
   if (takeaway === null && term === null) return [];
   const terms =
     term === null ? [] : [definition === null ? term : t.parts('lesson.term', { term, definition })];
   const notes = terms.map((text) => quoted('takeaway', text, lang));
-  return [{ key: 'takeaway', entrance: 'step', heading: takeawayOf(learned), isQuoted: true, lang, notes }];
+  return [
+    {
+      key: 'takeaway',
+      entrance: 'step',
+      heading: takeawayOf(learned),
+      isQuoted: true,
+      lang,
+      ...pictureOf(still, lang),
+      notes,
+    },
+  ];
+}
+
+function pictureOf(still: LessonStill | undefined, lang: Lang): Pick<StoryStep, 'label' | 'figure'> {
+  if (still === undefined) return {};
+  const { run, caption, outcome, scene } = still;
+  return {
+    ...(run !== null && { label: run }),
+    ...(scene !== null && {
+      figure: { kind: 'moment', moment: { kind: 'scene', at: 0, scene, caption, outcome }, lang },
+    }),
+  };
 }
 
 function stillSteps(
@@ -72,17 +97,14 @@ function stillSteps(
   prediction: Question | undefined,
   lang: Lang,
 ): StoryStep[] {
-  const { slide, run, caption, lines, outcome, scene } = still;
+  const { slide, caption, lines, outcome, scene } = still;
   const step: StoryStep = {
     key: `slide-${slide}`,
     entrance: 'step',
     heading: caption,
     isQuoted: true,
     lang,
-    ...(run !== null && { label: run }),
-    ...(scene !== null && {
-      figure: { kind: 'moment', moment: { kind: 'scene', at: 0, scene, caption, outcome }, lang },
-    }),
+    ...pictureOf(still, lang),
     notes: [
       ...lines.map((line) => quoted('plain', line, lang)),
       ...(outcome === null ? [] : [quoted('takeaway', outcome, lang)]),

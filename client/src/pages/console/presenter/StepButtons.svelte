@@ -37,11 +37,16 @@
     return cues.refusal('slide') ?? startRefusal;
   });
 
+  const label = $derived.by(() => {
+    if (part !== null) return startLabel(part);
+    return classroom.isCourseOver ? t('next.endClass') : nextLabel(controls, slide, notes);
+  });
+
   function next(): void {
     if (action !== 'end') return controls.next();
     if (!controls.canGoNext) return;
     if (part === null) {
-      classroom.overlay = 'lessons';
+      classroom.overlay = classroom.isCourseOver ? 'end' : 'lessons';
     } else {
       controls.ignoreDoublePress();
       void classroom.startPart(part);
@@ -82,7 +87,7 @@
       onclick={next}
     >
       {#snippet icon()}<ArrowRight size={18} aria-hidden="true" />{/snippet}
-      {part === null ? nextLabel(controls, slide, notes) : startLabel(part)}
+      {label}
     </Button>
   </span>
 </div>

@@ -48,6 +48,7 @@ export const t = defineMessages({
   'next.wait': 'Running…',
   'next.resume': 'Resume',
   'next.end': 'Another lesson',
+  'next.endClass': 'End class and show what it learned',
   'next.reveal-poll': 'Show the poll’s answers',
   'next.dismiss-poll': 'Back to the lesson',
 

@@ -1,6 +1,6 @@
 import { SvelteSet } from 'svelte/reactivity';
 import type { ReadySetup } from '#shared/boards/boards.ts';
-import { liveRoundOf, roundBefore } from '#shared/lessons/courses.ts';
+import { liveRoundOf, roundBefore, UNITS } from '#shared/lessons/courses.ts';
 import type { GroupCount } from '#shared/round/groups.ts';
 import { foregroundOf, type Foreground } from '#shared/teaching/foreground.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
@@ -117,6 +117,11 @@ export class ConsoleClassroom extends ClassroomState {
   get partAfterLesson(): CoursePart | null {
     const isOver = this.lessonControls.nextAction === 'end';
     return isOver && roundBefore(this.currentPart) !== null ? this.course.next : null;
+  }
+
+  /** The last lesson of the core course is on its last slide. */
+  get isCourseOver(): boolean {
+    return this.lessonControls.nextAction === 'end' && this.currentPart === UNITS.core.at(-1);
   }
 
   /** Lets the clicker press this large button, until the returned function is called. */

@@ -11,6 +11,7 @@
   import { unlessEmpty } from '../values.ts';
   import { t } from './messages.ts';
   import SlideForm from './SlideForm.svelte';
+  import SummaryPicture from './SummaryPicture.svelte';
 
   const session = getSession();
   const { lesson, played } = $derived(session);
@@ -56,10 +57,16 @@
       >
     {/if}
     <TextInput
+      label={t('resultReason')}
+      value={lesson.words.slides?.['result']?.caption}
+      onchange={(text) => (slideWords(lesson, 'result').caption = unlessEmpty(text))}
+    />
+    <TextInput
       label={t('takeaway')}
       value={lesson.words.slides?.['summary']?.takeaway}
       onchange={(text) => (slideWords(lesson, 'summary').takeaway = unlessEmpty(text))}
     />
+    <SummaryPicture />
     {#if tooLong.length > 0}
       <div class="warning tint-info text-s text-info">
         <p class="text-strong">{t('tooLong')}</p>

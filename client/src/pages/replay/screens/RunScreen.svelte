@@ -34,7 +34,12 @@
 </script>
 
 {#snippet frame(headline: FrameHeadlineText, stage: Snippet)}
-  <Frame where={[chapter.title]} {headline} isTall={!isWide && scenes.length > 0} children={stage} />
+  <Frame
+    where={[chapter.title]}
+    {headline}
+    size={!isWide && scenes.length > 0 ? 'tall' : 'usual'}
+    children={stage}
+  />
 {/snippet}
 
 {#if told !== null && BoardRun !== null}

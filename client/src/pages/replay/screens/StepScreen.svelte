@@ -28,7 +28,7 @@
   const { figure } = $derived(step);
   const { headline, rest } = $derived(splitStep(step));
   const where = $derived([chapter.title, step.label ?? '']);
-  const isTall = $derived(step.heading.length > HEADING_MAX);
+  const size = $derived(step.heading.length > HEADING_MAX ? 'tall' : 'usual');
   /** As the wall showed it. A student gets the chart that marks their own vote. */
   const prediction = $derived(
     step.key === 'predict' && figure?.kind === 'votes' && !figure.question.isOwn ? figure.question : null,
@@ -45,7 +45,7 @@
 {#if figure?.kind === 'comparison' && (figure.own?.outcomes?.length ?? 0) === 0}
   <ComparisonBoard comparison={figure.chapter.comparison} isHidden={figure.chapter.isHidden} />
 {:else}
-  <Frame {where} {headline} {isTall}>
+  <Frame {where} {headline} {size}>
     {#if prediction !== null}
       <PredictionBoard
         rule={prediction.rule}

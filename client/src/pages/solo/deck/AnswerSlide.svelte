@@ -3,12 +3,10 @@
   import Card from '../../../features/slides/Card.svelte';
   import Fitted from '../../../features/frame/Fitted.svelte';
   import Picture from '../../../features/slides/Picture.svelte';
+  import TermStrip from '../../../features/slides/TermStrip.svelte';
   import { t } from '../../../features/slides/messages.ts';
 
   const { content }: { readonly content: AnswerContent } = $props();
-
-  /** Without a picture, the explanation takes the picture's place. */
-  const hasReason = $derived(content.scene !== null && content.explanation !== '');
 </script>
 
 <div>
@@ -17,12 +15,10 @@
   {:else}
     <Picture scene={content.scene} />
   {/if}
-  {#if content.answer !== null || hasReason}
-    <Fitted maxHeight="calc(5 * var(--unit))">
-      <p class="answer">
-        {#if content.answer !== null}<b>{t('rightAnswer')}: <bdi>{content.answer}</bdi></b>{/if}
-        {#if hasReason}<span class="reason" dir="auto">{content.explanation}</span>{/if}
-      </p>
+  {#if content.term !== null}<TermStrip term={content.term} />{/if}
+  {#if content.answer !== null}
+    <Fitted maxHeight="calc(3.2 * var(--unit))">
+      <p class="answer"><b>{t('rightAnswer')}: <bdi>{content.answer}</bdi></b></p>
     </Fitted>
   {/if}
 </div>
@@ -40,10 +36,5 @@
     padding: 0.3em 0.9em;
     border-radius: 0.6em;
     background: var(--ok-tint);
-  }
-  .reason {
-    display: block;
-    font-size: var(--type-xs);
-    line-height: 1.25;
   }
 </style>

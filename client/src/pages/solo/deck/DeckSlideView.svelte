@@ -1,20 +1,21 @@
 <script lang="ts">
   import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
-  import { captionHeadline } from '../../../features/slides/caption-headline.ts';
+  import { answerHeadline, captionHeadline, reasonFrom } from '../../../features/slides/caption-headline.ts';
   import CompareSlide from '../../../features/slides/CompareSlide.svelte';
   import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
   import Frame from '../../../features/frame/Frame.svelte';
   import type { FrameHeadlineText } from '../../../features/frame/frame-headline.ts';
+  import { headerSizeOf, sceneHeaderSizeOf } from '../../../features/slides/header-size.ts';
   import PictureSlide from '../../../features/slides/PictureSlide.svelte';
   import QuestionChoices from '../../../features/slides/QuestionChoices.svelte';
   import QuestionSlide from '../../../features/slides/QuestionSlide.svelte';
   import SceneStatus from '../../../features/slides/SceneStatus.svelte';
   import {
     compareHeadline,
-    needsTallHeader,
     questionHeadline,
     summaryHeadline,
   } from '../../../features/slides/slide-headline.ts';
+  import SummaryFooter from '../../../features/slides/SummaryFooter.svelte';
   import SummarySlide from '../../../features/slides/SummarySlide.svelte';
   import TermSlide from '../../../features/slides/TermSlide.svelte';
   import { t } from '../../../features/slides/messages.ts';
@@ -40,7 +41,11 @@
       case 'compare':
         return compareHeadline(content);
       case 'answer':
-        return captionHeadline(content.headline, content.term);
+        // Without a picture, the whole explanation stands in its place.
+        return answerHeadline(
+          content.headline,
+          content.reason ?? (content.scene === null ? '' : reasonFrom(content.explanation)),
+        );
       case 'term':
         return { text: content.term.name };
       case 'summary':
@@ -60,7 +65,7 @@
     slide.run ?? '',
   ]}
   {headline}
-  isTall={needsTallHeader(content)}
+  size={content.kind === 'scene' ? sceneHeaderSizeOf(content) : headerSizeOf(headline)}
   isSlide
   corner={page === null ? undefined : pageNumber}
 >
@@ -83,7 +88,7 @@
   {:else if content.kind === 'term'}
     <TermSlide definition={content.term.definition} why={content.caption} />
   {:else if content.scene !== null}
-    <PictureSlide scene={content.scene} />
+    <PictureSlide scene={content.scene}><SummaryFooter {content} /></PictureSlide>
   {:else}
     <SummarySlide {content} />
   {/if}

@@ -24,6 +24,7 @@ const NUMBER_FILE = 'shared/engine/number.ts';
 const OUTPUTS = [
   ...['package.json', 'package-lock.json', 'CHANGELOG.md', NUMBER_FILE],
   ...['client/public/engines', 'shared/engine/released', 'test/fixtures/golden'],
+  ...['scripts/support/lesson-versions/released.json', 'shared/lessons/rewordings.ts'],
 ];
 
 const git = (...args: string[]): string => execFileSync('git', args, { encoding: 'utf8' }).trim();
@@ -101,6 +102,7 @@ async function release(requested: string | undefined): Promise<void> {
       const { freezeEngine } = await import('./support/engine/freeze.ts');
       registerEngine(number, { version, commit, sha256: await freezeEngine() });
     }
+    if (!runScript('lesson-versions', ['--release'], {})) throw new Error('A released lesson has changed.');
     const root = process.cwd();
     const previous = lastRelease(root);
     // Before the version is set, because every test depends on package.json.

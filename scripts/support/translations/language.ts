@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { lessonTranslationPath } from '../messages/lesson-translations.ts';
 import {
   emptyTranslation,
@@ -7,6 +7,7 @@ import {
   translationPath,
   type TranslationFile,
 } from '../messages/translation-files.ts';
+import { writeIfChanged } from '../write-if-changed.ts';
 import { lessonEntries, updateLessons } from './lesson-entries.ts';
 import { AUDIENCES, updateScreens } from './screen-entries.ts';
 import { hasTranslation, type SourceEntry } from './source-entry.ts';
@@ -63,9 +64,4 @@ export function describeCompleteness({ tag, sections }: Language): string {
   });
   const missing = sections.flatMap(missingIn).length;
   return `${tag}: ${missing === 0 ? 'complete' : `${missing} to translate or review`} (${counts.join(', ')})`;
-}
-
-/** Rewriting a file, even with the same text, would make the next start build again. */
-function writeIfChanged(file: string, text: string): void {
-  if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
 }

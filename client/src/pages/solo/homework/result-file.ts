@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { VERDICTS } from '#shared/challenges/report.ts';
 import { CHALLENGE_IDS, SOURCE_LENGTH_MAX } from '#shared/challenges/rules.ts';
+import { questionKey } from '#shared/lessons/question-key.ts';
 
 export const RESULT_FORMAT = 'quorum-call-homework';
 export const RESULT_VERSION = 1;
@@ -58,11 +59,11 @@ export type ResultFile = v.InferOutput<typeof ResultFile>;
 
 export type Question = LessonResult['questions'][number];
 
-/** A result's questions, by a key that tells two with the same text apart. */
-export function questionsOf({ questions }: LessonResult): Map<string, Question> {
+/** A result's questions, by a key that survives a rewording, and tells two with the same text apart. */
+export function questionsOf({ version, questions }: LessonResult): Map<string, Question> {
   const keyed = new Map<string, Question>();
   for (const question of questions) {
-    let key = question.text;
+    let key = questionKey(version, question.text);
     while (keyed.has(key)) key += '\n';
     keyed.set(key, question);
   }

@@ -1,4 +1,4 @@
-import { digest } from '#shared/base/digest.ts';
+import { questionKey } from '#shared/lessons/question-key.ts';
 import type { LessonResult } from '../result-file.ts';
 
 /*
@@ -28,7 +28,7 @@ export function marksOnly({ version, isFinished, questions }: LessonResult): Les
     version,
     isFinished,
     questions: questions.map(({ text, isRight }) => ({
-      text: digest(text).slice(0, QUESTION_DIGITS),
+      text: questionKey(version, text).slice(0, QUESTION_DIGITS),
       answer: null,
       isRight,
     })),

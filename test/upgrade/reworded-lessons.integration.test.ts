@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { tabulate } from '#client/src/pages/solo/homework/collect/results-table.ts';
+import { lessonResultOf } from '#client/src/pages/solo/homework/lesson-result.ts';
+import { RESULT_FORMAT, RESULT_VERSION, updateResult } from '#client/src/pages/solo/homework/result-file.ts';
+import { marksOnly } from '#client/src/pages/solo/homework/scorm/suspend-data.ts';
+import { BUILT_IN } from '../lessons/support.ts';
+import { SoloTab } from '../solo/solo-tab.ts';
+import { IS_FULL_SWEEP } from '../support/sweep.ts';
+import { fixturesOf, readJson } from './fixtures.ts';
+
+// The first has exercises, and the second gets rivals for its one player, and so another version.
+const IDS = IS_FULL_SWEEP ? BUILT_IN.map(({ id }) => id) : ['34-quorums-by-hand', '31-box-office'];
+
+async function finish(tab: SoloTab) {
+  await tab.play(0);
+  expect(tab.errors).toEqual([]);
+  return { ...lessonResultOf(tab.slide, await tab.questions()), version: tab.lessonVersion };
+}
+
+const fileOf = (name: string, result) => ({
+  format: RESULT_FORMAT,
+  version: RESULT_VERSION,
+  name,
+  browser: name,
+  savedAt: '2027-01-01T10:00:00.000Z',
+  lessons: [result],
+});
+
+test.each(IDS)(
+  '%s, begun in 0.10.0, finishes as it began and shares its columns with today’s',
+  async (id) => {
+    const released = readJson(fixturesOf('0.10.0'), 'lessons', `${id}.json`);
+    const begun = await SoloTab.open({ lesson: released });
+    await begun.play(0, () => begun.slide.index === 1);
+    await begun.clock.pass(2000);
+    const earlier = await finish(await SoloTab.open({ lesson: id }, begun.chunks));
+    const today = await finish(await SoloTab.open({ lesson: id }));
+
+    expect(earlier.questions.map(({ text }) => text)).toContain(released.words.question);
+    expect(today.version).toBe(earlier.version);
+    const { columns, rows, warnings } = tabulate([fileOf('Earlier', earlier), fileOf('Today', today)]);
+    expect([columns.length, warnings]).toEqual([earlier.questions.length, []]);
+    expect(rows.map(({ marks }) => marks.size)).toEqual([columns.length, columns.length]);
+    // A student who plays it again is not marked twice, in the browser or on a course site.
+    expect(updateResult(earlier, today)).toEqual(earlier);
+    expect(marksOnly(today)).toEqual(marksOnly(earlier));
+  },
+);
+
+test('homework that a browser stored in 0.10.0 finishes with its wording, language and version', async () => {
+  const id = '05-both-said-yes';
+  const { storage } = readJson(fixturesOf('0.10.0'), 'browser', 'translated-homework.json');
+  const { records } = storage.indexedDB[0].stores.find(({ name }) => name === 'chunks');
+  const chunks = records.map(({ value }) => value);
+  const result = await finish(await SoloTab.open({ lesson: id }, chunks, { date: Date.UTC(2027, 0, 4) }));
+  const [handedIn] = readJson(fixturesOf('0.10.0'), 'result.json').lessons;
+  expect(result).toEqual(handedIn);
+});

@@ -96,7 +96,7 @@ export const quorumsByHand: LessonDefinition = {
       id: 'not-linearizable',
       run: 'unconfirmed',
       from: 8000,
-      view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3'], singleCopy: true },
+      view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3'], singleCopy: true, from: 8000 },
       when: { verdict: 'linearizable', is: 'violated' },
     },
   },

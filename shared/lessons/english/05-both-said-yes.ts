@@ -1,84 +1,113 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const bothSaidYes: LessonWords = {
   title: 'Writing on both sides of a partition',
-  question: 'B writes orange, A writes blue, B reads, the partition heals. What differs from a single copy?',
-  choices: ['Only the final value', 'Read and final value', 'Nothing', 'Only B’s read'],
-  headline: 'Only the stale read differs from a single copy.',
+  question:
+    'During a partition, n4 writes orange, n1 writes blue, and n5 reads. Then the partition heals. What differs from a single copy?',
+  choices: ['Only the final value', 'The read and the final value', 'Nothing', 'Only n5’s read'],
+  headline: 'Only n5’s read differs from a single copy.',
   term: {
     name: 'Eventual consistency',
-    definition: 'Once writes stop and messages arrive, all copies agree.',
+    definition: 'Once writes stop and all messages have arrived, all copies agree.',
   },
-  runs: { main: 'Plain writes', claims: 'Claims on a blank cell' },
+  runs: { main: 'Plain writes', claims: 'Claims on a free cell' },
   decides: 'The read at n5, which returned orange after blue was confirmed, and the final value, blue.',
   explains:
-    'Blue was written later, so a single copy would also have replaced orange with it. But a single copy would never have returned orange afterwards. B did, because it answers without hearing from A.',
+    'The coloured strip shows what a single copy would hold: orange, and then blue. So losing orange is not the partition’s fault, because a later write always replaces an earlier one. But a single copy would never return orange after blue was confirmed. n5 did, because it answered without hearing from group A. This database promises only that its copies agree in the end.',
   hint: 'Many students blame the partition for the loss of orange. Ask what one server would hold after the same two writes. An overwrite does harm when a write depends on what was there before, as a stroke in the live class does. The slide after the result shows that.',
   interview: 'A database accepts writes on both sides of a partition. What happens to them afterwards?',
   answer:
     'The conflict has to be resolved. Under last write wins, the value with the latest timestamp overwrites the others, and their writers are not told. The alternatives are to keep all versions or to merge them.',
   slides: {
     lobby: {
-      say: 'With etcd, reading your own copy was a choice, and writes still needed a majority. This is the AP database from the live class’s “Split brain”, where both use one copy. It never turns a request away. We will find out exactly what that costs.',
+      explanation: paragraphs(
+        'A database keeps copies of its data on several servers, called nodes. Sometimes the network between them breaks, so that two groups of nodes cannot reach each other. This is called a network partition.',
+        'Some databases then refuse requests on one side. The database in this lesson never refuses: both sides keep reading and writing. You will find out exactly what that costs, and what it does not.',
+      ),
+      say: 'This is the AP database from the live class’s “Split brain”. With etcd, reading your own copy was a choice, and writes still needed a majority. Here both use one copy.',
     },
     cluster: {
-      caption: 'Any node confirms alone. You saw this in the live class’s second round.',
-      outcome: 'Nodes keep the value with the latest timestamp.',
-      say: 'No node asks for permission or waits for a majority. Of two values, a node keeps the one with the later timestamp. All clocks are correct in this lesson.',
+      caption: 'In this database, any node confirms a write by itself. n3 writes grey.',
+      outcome: 'The other nodes get grey afterwards, together with the time of the write.',
+      explanation: paragraphs(
+        'Five nodes, n1 to n5, store one value: a colour. n3 answered OK at once, without waiting for any other node. Reads work in the same way, from the node’s own copy.',
+        'Each write carries a timestamp, the time at which it was made. When a node has two values, it keeps the one with the later timestamp. This rule is called last write wins. All clocks are correct in this lesson.',
+      ),
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },
     question: {
-      given: 'Nodes answer alone. The last write wins.',
-      say: 'First work out what one server would do with these three requests. Then do the same for our cluster. These are plain writes, which may replace any value; a stroke in the live class could only take a blank cell.',
+      given: 'Every node answers from its own copy. The write with the later timestamp wins.',
+      explanation: paragraphs(
+        'The partition will separate group A from group B. When it heals, the link works again, and the nodes send each other the writes that they missed.',
+        'First work out what a database with a single copy would do: what would the read return, and which colour would remain? Then do the same for these five nodes.',
+      ),
+      say: 'These are plain writes, which may replace any value. A stroke in the live class could only take a blank cell.',
     },
     writes: {
-      caption: 'Both sides of a partition write. n4 writes orange, then n1 blue.',
-      outcome: 'Both are confirmed, and the sides disagree: a split brain.',
-      say: 'In a majority system, two nodes out of five could not do this. Each writer keeps trying to reach the other side in the background.',
+      caption: 'During the partition, n4 writes orange. Four seconds later, n1 writes blue.',
+      outcome: 'Both writes are confirmed, and the two sides disagree.',
+      explanation:
+        'The zigzag is the partition. Each write spreads on its own side, and the writer keeps trying to reach the other side. Each side now acts as if it were the whole database. This is called split brain.',
+      say: 'In a majority system, two nodes out of five could not do this.',
       cards: {
-        n4: { button: 'Write orange', prompt: 'Change the colour on side B.' },
-        n1: { button: 'Write blue', prompt: 'Change the colour on side A.' },
+        n4: { button: 'Write orange', prompt: 'Change the colour in group B.' },
+        n1: { button: 'Write blue', prompt: 'Change the colour in group A.' },
       },
     },
     reads: {
-      caption: 'Both sides read.',
-      outcome: 'Blue is confirmed, yet B still says orange: a stale read.',
-      say: 'Ask n2 and n5 to call out their answers. A stale read returns a value that a completed write has already replaced.',
+      caption: 'n2 reads in group A, and n5 reads in group B.',
+      outcome: 'Blue is the latest write, yet n5 still gets orange: a stale read.',
+      explanation:
+        'A read is stale if it returns a value that a confirmed write has already replaced. Blue was confirmed two seconds before n5 asked, but could not cross the partition. n2 happens to be on the side of the latest write, so its answer is right.',
+      say: 'Ask n2 and n5 to call out their answers.',
       cards: {
-        n2: { button: 'Read', prompt: 'What does side A say?' },
-        n5: { button: 'Read', prompt: 'What does side B say?' },
+        n2: { button: 'Read', prompt: 'What does group A say?' },
+        n5: { button: 'Read', prompt: 'What does group B say?' },
       },
       faq: [
         {
           question: 'Does n5 know that its answer is stale?',
           answer: 'No. It answers from its own copy, and a stale answer looks exactly like a current one.',
+          forStudents: true,
         },
       ],
     },
     heal: {
-      caption: 'The partition heals. The nodes compare timestamps.',
-      outcome: 'All keep the later one, blue. This is “last write wins”.',
-      say: 'Three nodes had orange and only two had blue, but this system counts no nodes. Every node applies the same rule, so they all end up with the same value.',
-      cards: { n4: { button: 'Read', prompt: 'What does side B say now?' } },
+      caption: 'The partition heals, and the nodes compare timestamps.',
+      outcome: 'Blue is the later write, so every node keeps blue.',
+      explanation:
+        'The picture follows the messages between n1 and n4, in order of time. n4 receives blue, which is later than its orange, and takes it. n1 receives the older orange, and ignores it. Three nodes had orange and only two had blue, but this rule counts no nodes.',
+      cards: { n4: { button: 'Read', prompt: 'What does group B say now?' } },
       faq: [
         {
           question: 'What if a clock is wrong?',
           answer: 'Then an older write can beat a newer one. “Quorums and clocks” shows that.',
+          forStudents: true,
         },
       ],
     },
     result: {
-      say: 'Follow the single copy: it also goes from orange to blue, so the overwrite is not the partition’s doing. It cannot explain n5’s read. A majority system would have avoided that by not serving side A.',
+      caption:
+        'A single copy would also end with blue. But it would never return orange after blue was confirmed.',
+      say: 'A majority system would have avoided the stale read by not serving group A.',
     },
     claim: {
-      caption: 'A claim, like a stroke, needs a free cell.',
-      outcome: 'One copy would refuse blue. Here, both are told “yours”.',
-      say: 'That is why the lost strokes in “Split brain” were real harm. A plain write promises nothing about the future. A claim on a cell, a seat or a user name promises that nobody else will get it, and n1 made that promise on a stale view of the cell.',
+      caption:
+        'Overwriting does harm when a write depends on a check. Here, two people each claim the same free cell.',
+      outcome: 'A single copy would refuse the second claim. Here, both are confirmed.',
+      explanation: paragraphs(
+        'Think of a cell in a shared drawing, a seat or a user name. A claim succeeds only if the thing is still free, and promises that nobody else will get it.',
+        'n4 claimed the cell for orange. n1 could not know that, found the cell free in its own copy, and confirmed blue. After the heal, the last write wins, so the first person loses what they were promised, and is never told.',
+      ),
+      say: 'That is why the lost strokes in “Split brain” were real harm.',
       cards: { n4: { button: 'Claim for orange' }, n1: { button: 'Claim for blue' } },
     },
     summary: {
       takeaway:
-        'If both sides work, reads can be stale. Until the copies agree, the check behind a claim can be stale too.',
+        'If both sides keep working, reads can be stale. Until the copies agree, two people can also be promised the same seat.',
+      explanation:
+        'A database that answers on both sides of a partition stays available, and its copies agree again after the heal. That is good enough for data that is simply overwritten, such as a profile picture. It is not enough where a write depends on what was there before.',
     },
   },
 };

@@ -1,6 +1,7 @@
 import { keysOf } from '../../base/table.ts';
 import type { LessonWords } from '../../teaching/lesson.ts';
 import type { SlideWords } from '../../teaching/slide-spec.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const FEATURE_NAMES: Readonly<Record<string, string>> = {
   catalogue: 'Catalogue',
@@ -36,12 +37,14 @@ function feature(id: string, words: FeatureWords): Record<string, SlideWords> {
 
 export const oneShopTwoStores: LessonWords = {
   title: 'Designing a shop',
-  question: 'In a partition, Ada adds a rug in A, then checks out in B. What does she buy?',
+  question:
+    'During a partition, Ada adds a rug to her cart in group A. Then she checks out in group B. What does she buy?',
   choices: ['Nothing: an error', 'Lamp and rug', 'Only the lamp'],
-  headline: 'Only the lamp: the CP sale relied on an AP cart.',
+  headline: 'She buys only the lamp.',
   term: {
     name: 'Per-operation consistency',
-    definition: 'Each operation can be made CP or AP. Many are neither.',
+    definition:
+      'Each kind of request can be made CP or AP. One that combines both, like this checkout, is often neither.',
   },
   labels: {
     riak: 'AP',
@@ -68,31 +71,42 @@ export const oneShopTwoStores: LessonWords = {
   },
   decides: 'The checkout on side B: its read of the cart missed the rug, and its sale succeeded.',
   explains:
-    'The cart is AP, so side A confirmed the rug without telling side B. Checkout read B’s copy, and correctly sold what it found there. A CP store protects its own data, and cannot make up for a stale read elsewhere.',
+    'The cart is AP, so group A confirmed the rug without telling group B. The checkout read B’s copy of the cart, and correctly sold what it found there. A CP database protects its own data, but cannot make up for a stale read elsewhere. That is why shops show you the order once more before you pay.',
   hint: 'The six choices earn no marks: each has a cost, and the business decides which is lower. Ask a student from each camp for their reason. If time is short, take the last two by a show of hands.',
   interview: 'Should an online shop use a CP or an AP database?',
   answer:
     'Go through its parts and ask what a mistake costs in each. Carts can diverge and be merged, but the last item can be sold only once.',
   slides: {
     lobby: {
-      say: 'In the live class you chose one system for concert seats and another for a drawing. A real application makes that choice for each feature. You will design a shop with six, and each meets the same partition: one server is cut off from the other two.',
+      explanation: paragraphs(
+        'An online shop keeps copies of its data on three servers, called nodes. Sometimes the network breaks, and cuts one node off from the others. This is a network partition. The cut-off node can then refuse its customers, or serve them from a copy that may be out of date.',
+        'A real shop makes that choice separately for each feature. You will make it for six features, and then see what happens when a checkout combines two of them.',
+      ),
+      say: 'In the live class, students chose one system for concert seats and another for a drawing. Here they choose for each feature of one application.',
     },
     ...feature('catalogue', {
       requests: ['View price', 'Raise to €25'],
       risk: { label: 'Price shown', yes: 'Never stale', no: 'Stale' },
       vote: {
         caption: 'Feature 1 of 6: should the catalogue be CP or AP?',
-        given: 'A price changes during a partition.',
-        say: 'CP asks a majority, which side A does not have. AP answers from the nearest copy. Ask two questions each time: what does an error cost, and what does a wrong answer cost? Your own choice is played.',
+        given: 'A price changes in group B during a partition. A customer in group A looks at it.',
+        explanation: paragraphs(
+          'CP means consistent during a partition: every request needs a majority, here two of the three nodes. Answers are then never out of date, but n1, alone in group A, can only return errors. AP means available during a partition: every node answers alone, from its own copy, even if that copy is old.',
+          'For each feature, ask what an error costs, and what a wrong answer costs. These six choices are not graded.',
+        ),
+        say: 'Each student’s own choice is played.',
       },
       results: {
-        caption: 'Most shops choose AP. An old price costs less than an error page.',
-        say: 'Each phone shows what its student’s choice cost in the run. Neither row is free.',
+        caption: 'Most shops make the catalogue AP. An old price costs less than an error page.',
+        explanation:
+          'Neither choice is free. With CP, the customer in group A cannot see the catalogue at all, and buys elsewhere. With AP, the customer is served, but may see a stale price: one that has already been replaced.',
+        say: 'Each phone shows what its student’s choice cost in the run.',
       },
       cost: {
-        caption: 'What AP costs the catalogue:',
-        outcome: 'Side A still shows €20 after the price has risen.',
-        say: 'The shop can honour the old price, or check it again at checkout.',
+        caption: 'This is what AP costs the catalogue.',
+        outcome: 'Group A still shows €20 after the price has risen to €25.',
+        explanation:
+          'The zigzag is the partition. The new price cannot cross it, so n1 answers with the old one, and cannot tell that it is stale. The shop can honour the old price, or check it again at the checkout.',
       },
     }),
     ...feature('stock', {
@@ -100,17 +114,23 @@ export const oneShopTwoStores: LessonWords = {
       risk: { label: 'Last lamp', yes: 'Sold once', no: 'Sold twice' },
       vote: {
         caption: 'Feature 2 of 6: should the stock be CP or AP?',
-        given: 'Both sides order the last lamp.',
-        say: 'An order is a claim, like a stroke in the live class: it may succeed only if nobody else was first.',
+        given: 'One lamp is left, and customers on both sides order it.',
+        explanation:
+          'An order may succeed only if nobody else was first. Think about what each side would do with its own copy of the stock, and what the shop could do about it afterwards.',
+        say: 'An order is a claim, like a stroke in the live class.',
       },
       results: {
-        caption: 'CP is the usual choice. No merge can produce a second lamp.',
+        caption: 'Most shops make the stock CP. Nothing can produce a second lamp afterwards.',
+        explanation:
+          'With AP, each side finds one lamp in its own copy, and sells it. The shop must then cancel an order that it has confirmed. With CP, the lamp is sold only once, but the customer in group A gets an error.',
         say: 'Ask a student who chose AP what they would tell the second buyer. A shop that can restock tomorrow may well prefer that apology.',
       },
       cost: {
-        caption: 'What CP costs the stock:',
-        outcome: 'A’s customer came first, but only B can sell.',
-        say: 'An order first reads the stock. A’s read fails, so the order has certainly failed. A cannot know whether B has sold the lamp.',
+        caption: 'This is what CP costs the stock.',
+        outcome: 'The customer in group A came first, but only group B can sell.',
+        explanation:
+          'In this CP database, a leader, drawn with a crown, handles the requests, and needs a majority behind it. The dots count the nodes that a request reached. n1 reaches only itself, so it cannot know whether the lamp is still there. Its order waits, times out and fails.',
+        say: 'An order first reads the stock. That read fails, so the order has certainly failed.',
       },
     }),
     ...feature('cart', {
@@ -118,17 +138,20 @@ export const oneShopTwoStores: LessonWords = {
       risk: { label: 'After the heal', yes: 'One cart', no: 'Two carts to merge' },
       vote: {
         caption: 'Feature 3 of 6: should the cart be CP or AP?',
-        given: 'Both sides add an item.',
-        say: 'Think of one customer with a phone and a laptop, which reach different servers.',
+        given: 'One customer adds an item on each side.',
+        explanation:
+          'Think of a customer with a phone and a laptop, which reach different nodes. When the network works again, the partition has healed. If both sides accepted a change, the shop must then merge the two carts into one.',
       },
       results: {
-        caption: 'AP is the usual choice. Carts can be merged, but need a merge rule.',
-        say: 'The rule is real work, as “Merging by hand” showed. Amazon accepted that work so that adding to a cart would not fail.',
+        caption: 'Most shops make the cart AP. Two carts can be merged, although that needs a rule.',
+        explanation:
+          'Adding an item takes nothing away from another customer, so the shop can keep both items. Finding a good merge rule is real work, as the lesson “Merging by hand” shows. Amazon accepted that work so that adding to a cart would not fail.',
       },
       cost: {
-        caption: 'What CP would cost the cart:',
-        outcome: 'Side A cannot even add a rug.',
-        say: 'This customer wanted to spend money, and nothing scarce was at stake.',
+        caption: 'This is what CP would cost the cart.',
+        outcome: 'The customer in group A cannot even add a rug.',
+        explanation:
+          'n1 has no majority, so it refuses. This customer wanted to spend money, and nothing scarce was at stake. Here the error is worse than the conflict that it prevents.',
       },
     }),
     ...feature('payment', {
@@ -137,16 +160,20 @@ export const oneShopTwoStores: LessonWords = {
       vote: {
         caption: 'Feature 4 of 6: should payment be CP or AP?',
         given: 'Both sides charge the same €100 gift card.',
-        say: 'Who would try this on purpose, and how often?',
+        explanation:
+          'A payment first checks that the card has enough money. Think about what each side’s copy would say, and whether somebody might try this on purpose.',
       },
       results: {
-        caption: 'CP is the usual choice. A refused payment can be retried, but a double spend is a loss.',
-        say: 'Some businesses do accept small payments offline. They set a limit, and budget for the losses.',
+        caption:
+          'Most shops make payment CP. A refused payment can be tried again, but money that is spent twice is lost.',
+        explanation:
+          'With CP, the customer in group A gets an error, and can pay later. With AP, both sides accept the same card. Some businesses do accept small payments without a check, but they set a limit, and budget for the losses.',
       },
       cost: {
-        caption: 'What AP would cost payment:',
-        outcome: 'Both payments succeed: €200 from a €100 card.',
-        say: 'Each side checked the balance in its own copy. No merge can take either payment back.',
+        caption: 'This is what AP would cost payment.',
+        outcome: 'Both payments succeed: the shop gives €200 of goods for a €100 card.',
+        explanation:
+          'Each side checked the balance in its own copy, and found €100. When the partition heals, the shop will discover the problem, but no merge can take either payment back.',
       },
     }),
     ...feature('reviews', {
@@ -154,17 +181,20 @@ export const oneShopTwoStores: LessonWords = {
       risk: { label: 'Reviews shown', yes: 'Never stale', no: 'One missing' },
       vote: {
         caption: 'Feature 5 of 6: should reviews be CP or AP?',
-        given: 'One is posted while somebody else reads.',
-        say: 'Would the reader ever find out what was missing?',
+        given: 'A review is posted in group B while somebody reads the reviews in group A.',
+        explanation:
+          'Ask the same two questions. What does the reader lose if the reviews do not load? And would the reader ever notice that the newest one is missing?',
       },
       results: {
-        caption: 'AP is the usual choice. A late review harms nobody.',
-        say: 'Each review is a new item, so the lists merge without a conflict.',
+        caption: 'Most shops make reviews AP. A review that appears late harms nobody.',
+        explanation:
+          'With CP, the reader in group A sees no reviews at all. With AP, only the newest one is missing. Each review is a new item, so the two lists can later be merged without a conflict.',
       },
       cost: {
-        caption: 'What AP costs reviews:',
-        outcome: 'Side A misses the new review until the partition heals.',
-        say: 'The review is not lost. It waits on side B.',
+        caption: 'This is what AP costs the reviews.',
+        outcome: 'Group A misses the new review until the partition heals.',
+        explanation:
+          'The review is not lost. It is stored in group B, and will be sent to n1 when the link works again.',
       },
     }),
     ...feature('recommendations', {
@@ -172,72 +202,88 @@ export const oneShopTwoStores: LessonWords = {
       risk: { label: 'Suggestion', yes: 'Never stale', no: 'Stale' },
       vote: {
         caption: 'Feature 6 of 6: should recommendations be CP or AP?',
-        given: 'The suggestion changes during a partition.',
-        say: 'Is there such a thing as a wrong recommendation?',
+        given: 'The suggested product changes in group B while a page loads in group A.',
+        explanation:
+          'A recommendation is a guess at what a customer might like. Ask yourself whether an out-of-date guess is a wrong answer at all.',
       },
       results: {
-        caption: 'AP is the usual choice. Yesterday’s suggestion is nearly as good.',
-        say: 'That makes four AP features and two CP features in the usual design. Ask whose design differs, and why.',
+        caption: 'Most shops make recommendations AP. Yesterday’s suggestion is nearly as good as today’s.',
+        explanation:
+          'So the usual design has four AP features and two CP features. The two CP features, stock and payment, both hand out something that exists only once. Your design may differ, if you weigh the costs differently.',
+        say: 'Ask whose design differs, and why.',
       },
       cost: {
-        caption: 'What CP would cost recommendations:',
-        outcome: 'Side A waits, then fails, rather than suggest a rug.',
-        say: 'If the page waits for this read, its least important part has taken all of it down.',
+        caption: 'This is what CP would cost the recommendations.',
+        outcome: 'Group A waits and then fails, rather than suggest a rug.',
+        explanation:
+          'n1 cannot reach a majority, so it will not show its old suggestion. If the page waits for this read, its least important part has stopped the whole page from loading.',
       },
     }),
     stores: {
-      caption: 'Now put two features together. The stock is CP.',
-      outcome: 'A sale waits for a majority.',
-      say: 'This shop runs two databases on the same three machines. The stock is in etcd, from “Leaders and network partitions”.',
+      caption: 'A checkout needs both the cart and the stock. The stock is CP.',
+      outcome: 'A sale waits for a majority: two of the three nodes.',
+      explanation:
+        'So far, each feature stood alone. This shop now runs two databases on the same three nodes: a CP one for the stock, and an AP one for the carts. The network works, and a customer buys nine of the ten lamps.',
+      say: 'The stock is in etcd, from “Leaders and network partitions”.',
       cards: { n2: { button: 'Buy 9 lamps', prompt: 'You are furnishing a hotel.' } },
     },
     basket: {
-      caption: 'The cart is AP. Ada adds a lamp.',
-      outcome: 'One node is enough to confirm it.',
-      say: 'The cart is in Riak, which merges it after a partition. “Merging by hand” shows how.',
+      caption: 'The cart is AP. A customer, Ada, adds the last lamp to her cart.',
+      outcome: 'One node is enough to confirm the change.',
+      explanation:
+        'n1 answers OK as soon as its own copy has the lamp. The other two nodes get the change a moment later, because the network still works. Putting the lamp in a cart does not buy it yet.',
+      say: 'The cart is in Riak, which merges it after a partition.',
       cards: { n1: { button: 'Add lamp', prompt: 'You are Ada. Start your cart.' } },
     },
     question: {
-      given: 'The cart is AP, the stock CP. Checkout buys what it reads.',
-      say: 'Ada shops on her phone, which reaches side A, and pays on her laptop, which reaches side B. For each step, ask which store it uses.',
+      given: 'The cart is AP, and the stock is CP. The checkout buys whatever it reads in the cart.',
+      explanation:
+        'Ada shops on her phone, which reaches n1 in group A. She pays on her laptop, which reaches n3 in group B. The checkout has two steps: it reads her cart, and then takes those items from the stock. For each step, ask which database it uses, and what that database can do on that side.',
     },
     carts: {
-      caption: 'In a partition, Ada adds a rug on side A.',
-      outcome: 'It is confirmed, although only n1 has it.',
-      say: 'Even a node that is alone serves its customer. That is what we chose AP for.',
+      caption: 'During a partition, Ada adds a rug in group A.',
+      outcome: 'The change is confirmed, although only n1 has it.',
+      explanation:
+        'Even a node that is alone serves its customer. That is why the shop made the cart AP. But the rug cannot reach the copies in group B.',
       cards: { n1: { button: 'Add rug', prompt: 'You are Ada, on your phone.' } },
     },
     checkout: {
-      caption: 'Ada checks out on side B. Checkout reads her cart there.',
+      caption: 'Ada checks out in group B, so the checkout reads her cart there.',
       outcome: 'It finds only the lamp.',
-      say: 'Side B has a majority, but that does not help: the rug was confirmed without one.',
+      explanation:
+        'This read is stale. Group B has a majority, but that does not help: the rug was confirmed without one, so no node in group B has it.',
       cards: {
         n3: { button: 'Checkout reads cart', prompt: 'You are Ada, on your laptop. Begin the checkout.' },
       },
     },
     orders: {
-      caption: 'Checkout buys what it found in the cart.',
-      outcome: 'B has a majority, so the lamp is sold.',
-      say: 'The stock did its job: this lamp cannot be sold again.',
+      caption: 'The checkout buys what it found in the cart.',
+      outcome: 'Group B has a majority, so the lamp is sold.',
+      explanation:
+        'The CP database does its job: two of the three nodes record the sale, and this lamp cannot be sold again. It has no way of knowing that the order is incomplete.',
       cards: { n3: { button: 'Checkout buys only lamp', prompt: 'Confirm the order.' } },
     },
     heal: {
       caption: 'The partition heals, and the carts merge.',
-      outcome: 'The rug reaches side B, too late for the order.',
-      say: 'No data was lost, and each store kept its own promise. Ada still has no rug.',
+      outcome: 'The rug reaches group B, too late for the order.',
+      explanation:
+        'The picture shows the messages between n1 and n3, in order of time. The rug arrives only after the checkout has read the cart. No data was lost, and each database kept its own promise. Ada still has no rug.',
     },
     result: {
-      say: 'Checkout as a whole is neither CP nor AP: it can use a stale cart, and on side A it would fail. That is why shops show you the order once more before you pay.',
+      caption: 'The sale was CP, but it relied on a stale read of the AP cart.',
+      say: 'The checkout as a whole is neither CP nor AP: it can use a stale cart, and in group A it would fail.',
     },
     compare: {
       caption: 'Every design gives something up.',
-      outcome: 'The mix keeps carts working, and sells the lamp once.',
-      say: 'This does not beat the CAP theorem. Each store still gives something up, but where it hurts least.',
+      outcome: 'The mixed design keeps the cart working, and sells the lamp only once.',
+      explanation:
+        'If everything is CP, Ada cannot add her rug. If everything is AP, the last lamp can be sold twice. The mixed design does not escape the choice, but it pays where that hurts least: with a cart that is sometimes stale.',
       faq: [
         {
           question: 'Don’t real shops sometimes oversell on purpose?',
           answer:
             'Yes. If an apology and a voucher cost less than lost sales, AP is the better choice for stock too.',
+          forStudents: true,
         },
       ],
       checks: {
@@ -249,31 +295,40 @@ export const oneShopTwoStores: LessonWords = {
     'sold-twice': {
       caption: 'Both sides sell the last ticket.',
       outcome: 'No merge can undo that.',
-      say: 'Two lists of reviews or wishes can be combined. Two people cannot have the same ticket.',
+      explanation:
+        'Two lists of reviews or wishes can simply be combined. But two people cannot have the same seat, and both were told that it is theirs. Ticket sales are like the shop’s stock, and should be CP.',
       faq: [
         {
           question: 'Is a majority the only way to avoid that?',
           answer:
             'No. Each node can be given its own share of the tickets beforehand, which is called escrow. A node that has sold its share must then refuse, although tickets are left elsewhere.',
+          forStudents: true,
         },
       ],
       cards: { n1: { button: 'Buy a ticket' }, n2: { button: 'Buy a ticket' } },
     },
+    apply: {
+      explanation:
+        'This website is AP for everything, so each of its two nodes will accept changes during the partition. The picture shows its reviews, its remaining tickets and a wish list. For each, imagine that both sides change it, and then try to merge the results.',
+    },
     summary: {
       takeaway:
-        'Choose CP or AP for each operation. Use AP where conflicts cost less overall than refusals, and CP elsewhere.',
+        'Choose CP or AP for each kind of request, by whether an error or a wrong answer costs more. A request that uses both can suffer both.',
+      explanation:
+        'Use CP where something can be handed out only once, such as stock, money or seats. Use AP where an old answer does little harm and changes can be merged, such as catalogues, carts and reviews. Then check the places where one feature reads another’s data.',
       faq: [
         {
-          question: 'Can an AP store keep a rule such as “no overdraft”?',
+          question: 'Can an AP database keep a rule such as “no overdraft”?',
           answer:
             'Only for requests that cannot break it. Both sides may accept deposits. Withdrawals need coordination, because each side would pay out the same money.',
+          forStudents: true,
         },
       ],
     },
   },
   apply: {
     question:
-      'A theatre’s site accepts changes on both sides of a partition. Which cannot safely be merged afterwards?',
+      'A theatre’s website accepts changes on both sides of a partition. Which data cannot safely be merged afterwards?',
     choices: ['Reviews', 'Ticket sales', 'Wish lists', 'All three'],
     explains:
       'A ticket can be sold only once. Reviews and wish lists from both sides of a partition can simply be merged.',

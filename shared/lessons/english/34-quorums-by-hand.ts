@@ -15,12 +15,12 @@ export const quorumsByHand: LessonWords = {
   headline: 'Only the write succeeds.',
   term: {
     name: 'Quorum overlap',
-    definition: 'If R + W > N, every read reaches at least one copy of every confirmed write.',
+    definition: 'If R + W > N, every read reaches at least one node that stored each confirmed write.',
   },
   runs: { main: 'Five copies', connected: 'Any W and R', small: 'W = 2, R = 2', overlap: 'W = 3, R = 3' },
   decides: 'The write in A, which needed two copies, and the read in B, which reached three and needed four.',
   explains:
-    'A small W makes writes easy, but it needs a large R to stay safe. It does not help that group B is the larger side: only W and R count. A read that settled for B’s three copies would have missed blue. With R + W > N, a partition never lets one side write while the other side reads.',
+    'Only W and R count, so it does not help that group B is the larger side. A read that settled for B’s three copies would have missed blue. A small W makes writes easy, but needs a large R to stay safe. One side could write while the other reads only if W and R fitted side by side into N, and R + W > N rules that out.',
   hint: 'Do not give the rule away: let the class find the diagonal in the table of attacks. An attack that fails against a safe design is the point, so attacks earn no marks.',
   interview: 'Does R + W > N make a store linearizable?',
   answer:
@@ -35,10 +35,10 @@ export const quorumsByHand: LessonWords = {
     },
     copies: {
       caption:
-        'Five nodes each keep a copy. A write waits until W of them have it, and a read asks R of them.',
+        'Five nodes each keep a copy. A write waits until a number W of them have it, and a read asks a number R of them.',
       explanation: paragraphs(
-        'The nodes are called n1 to n5, and the value that they store is a colour. N is the number of copies, or replicas: here five. The two groups, A and B, will matter later.',
-        'n1 sent orange to all the others, but answered OK as soon as W = 2 copies had it, counting its own. From that moment, the write is confirmed. n4’s read waited for R = 4 copies, and returned the newest value among them.',
+        'The nodes are called n1 to n5, and the value that they store is a colour. N is the number of copies, or replicas: here five. The groups A and B will matter later.',
+        'n1 sent orange to all the others, but answered OK as soon as W = 2 copies had it. From that moment, the write is confirmed. n4’s read waited for R = 4 copies. Each node counts its own copy too. Every value carries a version number, so a read can return the newest value that it finds.',
       ),
       say: 'Point at the dots of each request, and count them with the class.',
       cards: {
@@ -50,11 +50,11 @@ export const quorumsByHand: LessonWords = {
     },
     design: {
       caption:
-        'How few copies are enough? You will replace orange with blue, and only W copies may get it. Choose W and R so that no later read returns orange.',
+        'How few copies are enough? You will replace orange with blue, but it might reach only W copies. Choose W and R so that no later read returns orange.',
       given: 'The read may reach any R of the five copies.',
       explanation: paragraphs(
         'A network can break so that some nodes cannot reach the others, although all of them keep running. This is called a network partition. A partition can stop blue from spreading, so you can count only on the W copies that confirm it.',
-        'W = 5 and R = 5 would be safe, but then every request waits for every node. Look for smaller numbers that are still safe.',
+        'Your choice of W and R is your design. It is safe if no read can miss a confirmed write. W = 5 and R = 5 is safe, but then every request waits for every node. Look for smaller numbers.',
       ),
       say: 'Students tap the copies that must have blue, and then choose R. Allow half a minute.',
       cards: { n1: { button: 'Write blue (W = ?)' }, n5: { button: 'Read (R = ?)' } },
@@ -62,15 +62,15 @@ export const quorumsByHand: LessonWords = {
     designs: {
       caption: 'A smaller W or R means less waiting. But is the design still safe?',
       explanation:
-        'Your choice of W and R is a design for the database. Each copy that a request waits for adds delay, and is one more node that must be reachable. So smaller numbers are better, as long as no read can miss a confirmed write. The next step puts that to the test.',
+        'Each copy that a request waits for adds delay, and is one more node that must be reachable. So smaller numbers are better, as long as they are safe. Next, you will attack somebody else’s design, while somebody attacks yours.',
       say: 'Each number counts the students who chose that W and R. Ask who feels safe, and do not say who is.',
     },
     attack: {
       caption: 'Now attack somebody else’s design. Blue is confirmed. Try to make a read return orange.',
-      given: 'You place the partition, so you choose which R copies the read reaches.',
+      given: 'A partition decides which R copies the read reaches. Choose them yourself.',
       explanation: paragraphs(
-        'A read is stale if it returns an old value although a newer write was confirmed before the read began. A read returns the newest value that it finds, so one blue copy is enough to keep it fresh.',
-        'Some designs cannot be broken. If you cannot avoid blue, choose your copies anyway, and work out why.',
+        'A read is stale if it returns an old value although a newer write was already confirmed. To get a stale read, you must avoid every blue copy, because a read returns the newest value that it finds. The blue copies, which confirmed the write, are called its write set.',
+        'Against a safe design, every choice includes a blue copy. In that case, choose any copies.',
       ),
       say: 'The wall shows an example. Each phone has a classmate’s design.',
       faq: [
@@ -82,16 +82,16 @@ export const quorumsByHand: LessonWords = {
     },
     attacks: {
       caption:
-        'Which designs are really safe? One stale read breaks a design. A fresh read may only mean that the attacker missed.',
+        'Which designs are really safe? One stale read proves that a design is unsafe. A fresh read proves nothing.',
       explanation:
-        'The attacks have now run on the simulated database. An attack succeeds if the read reaches only copies that the write left out. One success proves that a design is unsafe. A failed attack proves nothing by itself, because another choice of copies might have worked.',
+        'Both reads have now run: yours against the other design, and an attacker’s against yours. A read is fresh if it returns blue. One fresh read does not prove a design safe, because another choice of copies might have been stale.',
       say: 'A cross counts the attacks that got a stale read. A tick means that every attack failed, perhaps by luck. Ask for a rule that separates them.',
     },
     'one-read': {
       caption:
         'Here is an attack that succeeded. W copies confirmed blue, and the read reached R other copies.',
       explanation:
-        'The copies that confirmed the write are its write set, and the copies that the read reached are its read set. Here the two sets have no copy in common. Every copy that the read asked still held orange, so the read could not know that blue existed.',
+        'The copies that a read reaches are its read set. Here the read set and the write set have no copy in common. Every copy that the read asked still held orange, so the read could not know that blue existed.',
       say: 'This is a student’s attack, or a bot’s if none succeeded. Ask how large W and R must be so that the two sets cannot avoid each other.',
     },
     rule: {
@@ -126,32 +126,41 @@ export const quorumsByHand: LessonWords = {
     },
     apply: {
       explanation: paragraphs(
-        'A history is the record of all requests and their answers. It is linearizable if a database with a single copy could have given the same answers. For example, once one read has returned the new value, no later read may return the old one.',
-        'This database has three nodes. n1 writes blue, which can reach the other two at different times. Before the write is confirmed, n2 reads, and then n3 does. With R = 1, each returns whatever its own copy holds at that moment.',
+        'Ideally, many copies behave like one. A single copy changes from orange to blue at one moment, and never goes back. A database that always gives the answers of a single copy is called linearizable.',
+        'This database has three nodes. n1 writes blue, and each node uses the new value as soon as it arrives. While n1 is still waiting for all three, n2 reads its own copy, and then n3 does.',
       ),
       cards: slowWrite,
     },
     'not-linearizable': {
       explanation: paragraphs(
-        'Time runs to the right, and each bar lasts from a request to its answer. The link from n1 to n3 is slow, so n2 has blue long before n3 does. The coloured strip shows what a single copy would hold. It cannot go back from blue to orange, so this history is not linearizable.',
-        'R + W > N covers only confirmed writes. To close the gap, a read must also store the value that it found on W copies before it answers.',
+        'Time runs to the right, and each bar lasts from a request to its answer. Both reads end before n1’s long write does. The link to n3 is slow, so n2 already has blue while n3 still has orange.',
+        'The coloured strip shows what a single copy would hold. It cannot go back from blue to orange, so it could not have given n3’s answer. This database has R + W > N, and is still not linearizable.',
       ),
       cards: slowWrite,
-      caption: 'Both reads come before blue is confirmed. Until then, no overlap is promised.',
+      caption:
+        'Blue is not confirmed yet when the two reads arrive. Until it is, R + W > N promises nothing.',
       outcome: 'One read gets blue, and a later read gets orange.',
       say: 'These are Ada, Ben and Cleo from “Could one copy have done this?”. Their cluster had R + W > N all along.',
+      faq: [
+        {
+          question: 'How can a database avoid this?',
+          answer:
+            'Before a read answers, it stores the value that it found on W copies. Every later read then overlaps those copies, and cannot return an older value.',
+          forStudents: true,
+        },
+      ],
     },
     summary: {
       explanation:
         'In this picture, W and R are both three, and n3 is in both sets. The read takes the newest of its three replies, which is blue. Any W and R whose sum is more than N give this overlap: a small W favours writes, and a small R favours reads.',
       cards: { n5: { button: 'Read (R = 3)' } },
       takeaway:
-        'With R + W > N, every read overlaps every confirmed write. Some requests then fail in a partition, and overlap alone is not linearizability.',
+        'With R + W > N, every read overlaps every confirmed write. Some requests then fail in a partition, and a read can still miss an unconfirmed write.',
     },
   },
   apply: {
     question:
-      'With N = 3, W = 3 and R = 1, two reads arrive during a slow write. Must the history be linearizable?',
+      'N = 3, W = 3 and R = 1. Two reads arrive during a slow write. Must they get answers that a single copy could give?',
     choices: ['Yes, as R + W > N', 'No'],
     explains:
       'The overlap covers only confirmed writes. While a write is under way, one read can find the new value and a later read can miss it.',

@@ -1,21 +1,22 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const runsOf = (rule: string, name: string): Record<string, string> => ({
   [`${rule}-add`]: `${name}: both add`,
   [`${rule}-remove`]: `${name}: n1 removes apples`,
-  [`${rule}-clash`]: `${name}: remove against add`,
+  [`${rule}-clash`]: `${name}: one removes, one adds`,
 });
 
 export const mergingByHand: LessonWords = {
   title: 'Merging by hand',
   question:
-    'In a partition, n2 adds apples again. Then n1 removes the apples that it sees. Which apples remain after the heal?',
+    'During a partition, n2 adds apples again. Then n1 removes the apples that it sees. Which apples remain after the heal?',
   choices: ['None', 'Only #2', '#1 and #2', 'The copies differ'],
-  headline: 'Only #2 stays: a remove cancels only the adds it saw.',
+  headline: 'Only apples #2 remain.',
   term: {
     name: 'CRDT',
     definition:
-      'Conflict-free replicated data type: concurrent operations, here add and remove, have the same effect in any order.',
+      'A conflict-free replicated data type: copies that receive the same changes end up equal, whichever side’s changes come first.',
   },
   runs: {
     main: 'Items with tags',
@@ -26,30 +27,40 @@ export const mergingByHand: LessonWords = {
   },
   decides: 'The cart on both nodes after the heal.',
   explains:
-    'A remove cancels only the adds that its node has seen. n1 had seen #1 and not #2, so #2 stays on both nodes, although the remove came later.',
+    'A remove cancels only the adds that its node has seen. n1 had seen #1 and not #2, so #2 stays on both nodes, although the remove came later. The order of the two changes no longer matters, and neither change is lost. Tags make the add win, which is a design choice: other CRDTs let the remove win.',
   hint: 'Each student’s own rule is played. The choice earns no mark: every rule fails some case.',
   interview: 'What does a CRDT guarantee, and what does it not?',
   answer:
     'Copies that have received the same updates are equal, in whatever order concurrent ones arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
   slides: {
     lobby: {
-      say: 'An AP feature of your shop accepts writes on both sides of a partition, so somebody has to merge them afterwards. In the live class, the painters did that cell by cell. A shop cannot ask, so it needs a rule. You pick one for its cart, and I try to break it.',
+      explanation: paragraphs(
+        'An online shop keeps each shopping cart on two servers, called nodes. When the network between them breaks, which is called a partition, both nodes keep accepting changes. Once the link is back, the partition has healed, and there are two different carts.',
+        'Somebody must merge them into one, and a shop cannot ask its customers every time. You will choose a rule for merging, see how it fails, and then meet one that works.',
+      ),
+      say: 'In the live class, the painters merged cell by cell. An AP feature of a shop needs a rule instead.',
     },
     versions: {
-      caption: 'Vector clocks count writes. Each version counts those it has seen.',
-      outcome: 'Neither saw the other. Both stay, as in the live class.',
-      say: 'Each version carries one counter per node: its vector clock. A version replaces another only if none of its counters is lower. Here each is ahead in one, so they conflict. That is how the live class’s third round found the disputed cells. It detects a conflict, but somebody must still resolve it.',
+      caption:
+        'First, a node must notice a conflict. Each value counts the writes that it has seen from each node.',
+      outcome: 'Neither write had seen the other, so both stay.',
+      explanation: paragraphs(
+        'Take a simple value first: a colour. During a partition, n1 wrote blue and n2 wrote orange. Blue’s counters say “one write from n1, none from n2”, and orange’s say the opposite. Such a list of counters is called a vector clock.',
+        'A value replaces another only if none of its counters is lower. Here each is ahead in one counter, so the writes are concurrent: made without knowing of each other. Vector clocks detect a conflict, but do not resolve it.',
+      ),
+      say: 'That is how the live class’s third round found the disputed cells.',
       faq: [
         {
           question: 'How do I compare two vector clocks?',
           answer:
-            'Counter by counter. Take n1: 3, n2: 1 and n1: 1, n2: 2. Each is ahead somewhere, so the writes are concurrent and both are kept, as siblings.',
+            'Counter by counter. A value with n1: 2, n2: 1 replaces one with n1: 1, n2: 1, because it has seen everything that the other has. Compared with n1: 1, n2: 2, it is behind in one counter and ahead in the other, so both are kept.',
+          forStudents: true,
         },
       ],
     },
     rule: {
-      caption: 'Both sides changed one cart. How should the copies merge?',
-      given: 'Shoppers add and remove items. Here n1 added bread, and n2 eggs.',
+      caption: 'Both sides of a partition have changed one cart. How should the two copies be merged?',
+      given: 'The cart had apples and milk. Then n1 added bread, and n2 added eggs.',
       options: {
         latest: 'Keep the later cart',
         union: 'Keep all items',
@@ -58,72 +69,94 @@ export const mergingByHand: LessonWords = {
       checks: {
         add: { label: 'Both add', yes: 'Kept', no: 'Item lost' },
         remove: { label: 'One removes', yes: 'Gone', no: 'Item back' },
-        clash: { label: 'Remove against add', yes: 'Agree', no: 'Never agree' },
+        clash: { label: 'One removes, one adds', yes: 'Agree', no: 'Never agree' },
       },
-      say: 'Nobody will be there to ask, so each node must apply the same rule by itself. Your rule will meet this case and two more. Try to break it before you tap.',
+      explanation: paragraphs(
+        'There are three obvious rules. Keep the cart that was changed later. Keep every item that is in either cart. Or replay all changes: each node sends the other what it added and removed, and the other does the same to its own cart.',
+        'Shoppers also remove items, so your rule will meet this case and two more. This choice is not graded.',
+      ),
+      say: 'Ask students to try to break their rule before they tap.',
     },
     results: {
-      caption: 'Every rule fails somewhere. Each meets three partitions, and fails at least one.',
+      caption: 'We tested each rule on three cases. No rule passes all three.',
+      explanation:
+        'In the first case, both nodes add something, and both items should be kept. In the second, n1 removes the apples, and they should stay gone. In the third, n1 removes the apples while n2 adds them again, and the two carts should at least agree. The next three steps show where each rule fails.',
       say: 'Each phone shows the first case that breaks its student’s rule. Without the partition, every rule passes every case.',
     },
     lost: {
-      caption: 'Rule 1: keep the later cart. n2’s cart replaces n1’s.',
+      caption: 'Rule 1: keep the later cart. n2 changed its cart last, so that cart replaces n1’s.',
       outcome: 'The copies agree, but the bread is lost.',
-      say: 'This is last write wins. This time the overwrite is the partition’s harm: a single copy would have kept both bread and eggs.',
+      explanation:
+        'This rule is called last write wins. It treats the whole cart as one value, so n1’s change disappears, although the shopper was told OK. A shop with a single copy of the cart would have kept both the bread and the eggs.',
     },
     resurrected: {
-      caption: 'Rule 2: keep all items of both. n1 removed apples, but n2 still has them.',
-      outcome: 'The removed apples are back.',
-      say: 'From two carts alone, you cannot tell whether n1 removed apples or n2 added them. Amazon’s Dynamo paper reports this of its own cart.',
+      caption: 'Rule 2: keep every item. n1 removed the apples, but n2’s cart still has them.',
+      outcome: 'The removed apples come back.',
+      explanation: paragraphs(
+        'Both carts began with apples and milk. During the partition, n1 removed the apples, and n2 added eggs. After the heal, each node keeps every item that is in either cart.',
+        'From the two carts alone, a node cannot tell whether n1 removed the apples or n2 added them. Amazon reported the same fault in its own shopping cart.',
+      ),
+      say: 'The source is Amazon’s Dynamo paper.',
     },
     diverged: {
-      caption: 'Rule 3: replay all changes. n1 removed apples; n2 re-added them.',
-      outcome: 'Each applies the other’s change last, so they never agree.',
-      say: 'The same changes in a different order give a different cart. Nothing is left to send, so waiting will not help.',
+      caption: 'Rule 3: replay all changes. n1 removes the apples, and n2 adds them again.',
+      outcome: 'Each node applies the other’s change last, so the carts never agree.',
+      explanation:
+        'The picture shows the two nodes’ messages in order of time. n1 first removes the apples, and then replays n2’s add, so it ends with apples. n2 first adds them, and then replays n1’s remove, so it ends without. The same changes in a different order give a different cart. Nothing is left to send, so waiting will not help.',
     },
     tags: {
-      caption: 'Rule 4: replay changes, with tags. Each added item gets a unique number, its tag.',
-      say: 'A node can make a unique tag by itself, from its name and a counter. A remove names the tags that its node has seen.',
+      caption: 'Rule 4: replay all changes, but give each added item a unique number, called its tag.',
+      explanation:
+        'These apples get the tag #1, and the next add will get a new one. A remove no longer says “remove apples”. It names the tags that its node can see, such as “remove apples #1”, and removes nothing else.',
+      say: 'A node can make a unique tag by itself, from its name and a counter.',
       cards: {
         n1: { button: 'Add apples', prompt: 'They get the tag #1.' },
       },
     },
     question: {
-      given: 'Each add gets a new tag. A remove names tags.',
-      say: 'A remove against an add broke plain replay. Work out each node’s cart separately.',
+      given: 'Each add gets a new tag. A remove names the tags that its node has seen.',
+      explanation:
+        'This is the case that broke rule 3: one node removes the apples while the other adds them. Both carts now hold apples #1, and n2’s new apples will be #2. After the heal, each node replays the other’s change. Work out each node’s cart separately.',
     },
     merge: {
-      caption: 'Both sides change the cart. Then the partition heals.',
-      outcome: 'The remove names #1, so both copies keep #2.',
-      say: 'The nodes apply the two changes in opposite orders again. This time the order makes no difference.',
+      caption: 'n2 adds apples #2, and n1 removes apples #1. Then the partition heals.',
+      outcome: 'The remove names only #1, so both copies keep #2.',
+      explanation:
+        'The nodes again apply the two changes in opposite orders. n1 removes #1, and then adds #2. n2 adds #2, and then removes #1. The changes now concern different items, so both orders give the same cart.',
       cards: {
         n1: { button: 'Remove apples', prompt: 'You see only #1.' },
         n2: { button: 'Add apples #2', prompt: 'You want more apples.' },
       },
     },
     result: {
-      say: 'This CRDT is an observed-remove set. Tags make the add win, although the remove came later. That is a policy, and n1’s shopper may not like it. Other CRDTs let the remove win.',
+      caption: 'A remove cancels only the adds that its node has seen, and n1 had not seen #2.',
+      say: 'This CRDT is an observed-remove set. Ask whether n1’s shopper will like its policy.',
       faq: [
         {
           question: 'The first two rules made the copies agree too. Aren’t they CRDTs?',
           answer:
             'They are, but of other data types: a single value that is overwritten, and a set that only grows. A cart has adds and removes, and each of those rules loses one of them.',
+          forStudents: true,
         },
         {
-          question: 'Does a CRDT beat the CAP theorem?',
+          question: 'Does a CRDT make the nodes behave like a single copy?',
           answer:
-            'No. During the partition, each side’s reads missed the other’s change. It is available and not linearizable.',
+            'No. During the partition, each side’s reads missed the other’s change. Both sides keep answering, but their answers can be out of date, so a CRDT does not beat the CAP theorem.',
+          forStudents: true,
         },
         {
           question: 'What if a remove arrives before its add?',
           answer:
             'With two nodes that send in order, it cannot. Larger systems deliver changes in causal order, or remember removed tags.',
+          forStudents: true,
         },
       ],
     },
     summary: {
       takeaway:
-        'Copies can agree and still lose a change. Choose a CRDT that fits the data: this set keeps adds and removes.',
+        'Copies can agree and still lose a change, so choose a merge rule that fits the data. Even then, reads can be out of date during a partition.',
+      explanation:
+        'A cart with tags keeps both adds and removes, and its copies always end up equal. There are such CRDTs for counters, lists and text too. They let every node accept changes without waiting, but they cannot enforce a rule such as “sell the last lamp only once”.',
     },
   },
 };

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const given = 'Each request takes effect within its bar.';
 
@@ -7,14 +8,15 @@ export const couldOneCopy: LessonWords = {
   question:
     'Ben has read blue, but Ada’s write is still unconfirmed. What could a single copy now tell Cleo?',
   choices: ['Either colour', 'Only blue', 'Only orange'],
-  headline: 'One copy cannot go back to orange.',
+  headline: 'Only blue: one copy cannot go back to orange.',
   term: {
     name: 'Linearizability',
-    definition: 'Each request seems to act on one copy, at one moment while it runs.',
+    definition:
+      'Every request seems to act on a single copy, at one moment between being sent and being answered.',
   },
   labels: { n1: 'Ada', n2: 'Ben', n3: 'Cleo' },
   runs: {
-    main: 'Our cluster',
+    main: 'Our database',
     example: 'One request at a time',
     overlap: 'Reads during a write',
     stale: 'A read after a write',
@@ -23,81 +25,112 @@ export const couldOneCopy: LessonWords = {
   decides:
     'The checker’s verdict on two histories: one in which Cleo reads orange, and one in which she reads blue.',
   explains:
-    'Ben read blue, so the write had already taken effect, confirmed or not. Cleo asked later, so one copy would have told her blue. Our cluster told her orange: it is not linearizable.',
+    'Ben read blue, so Ada’s write had already taken effect, confirmed or not. Cleo asked after Ben had his answer, so a single copy would have told her blue too. Our database told her orange. Wherever you put the dots within the bars, one read is wrong, so this history is not linearizable.',
   hint: 'Ask where the dot of Ada’s write must be, given what Ben read.',
   interview: 'How does linearizability differ from read-your-writes and monotonic reads?',
   answer:
     'Those two are about what one client sees: its own writes, and nothing older than it has already read. Linearizability covers all clients together: once a write or read of a value has ended, no read that starts later returns an older one. It implies both, but they do not add up to it.',
   slides: {
     lobby: {
-      say: 'In the round, a read of your own copy was fast and sometimes stale, and a read of a majority was never stale. But what exactly makes an answer wrong? We would like the database to behave as if it had one copy. That is the C in CAP, and you can check it using only what its clients saw.',
+      explanation: paragraphs(
+        'A database keeps copies of its data on several servers, called nodes. A change takes time to reach them all, so the copies can differ for a while. We would like users never to notice: the database should behave as if it had a single copy.',
+        'That is what consistency, the C in the CAP theorem, means. You will learn to test it, using only the requests that people sent and the answers that they got.',
+      ),
+      say: 'If the class has played the round, remind it that a read of its own copy was fast and sometimes stale, while a read of a majority was never stale. Ask what exactly makes an answer wrong.',
     },
     orange: {
-      caption: 'Cleo writes orange. Three people each have a copy.',
-      outcome: 'Writes wait for all three. Each person reads their own copy.',
-      say: 'Each person is a client with a node of their own. This is Cassandra, writing at level ALL and reading at level ONE. We will come back to this cluster after some practice.',
+      caption: 'Ada, Ben and Cleo each use a node with its own copy. Cleo writes orange.',
+      outcome: 'A write waits for all three copies. A read uses only the reader’s own copy.',
+      explanation: paragraphs(
+        'The database stores one value, a colour, in N = 3 copies, or replicas. Cleo’s node sent orange to the other two, and each replied “ok”. Only when W = 3 copies had it did Cleo get her OK, which confirms the write.',
+        'That sounds safe. We will come back to this database after some practice with the test.',
+      ),
+      say: 'This is Cassandra, writing at level ALL and reading at level ONE.',
       cards: { n3: { button: 'Write orange', prompt: 'Store the first value.' } },
     },
     rule: {
-      caption: 'Each request takes effect at its dot. Its bar is its duration.',
-      outcome: 'Imagine a single copy: each read returns the last write.',
-      say: 'This record of requests and answers is called a history. A bar runs from a request to its answer. A client knows when it asked and when it was answered, but not when the database acted in between. If we can choose those moments so that every read is right, one copy could have done it. The lengths are not to scale; only order and overlap matter.',
+      caption:
+        'Each bar is a request, from asking to being answered. It takes effect at one moment in between: its dot.',
+      outcome: 'With these dots, every read returns what a single copy would hold.',
+      explanation: paragraphs(
+        'A record of requests and their answers is called a history. Time runs to the right. Users know when they asked and when they were answered, but not when the database acted in between, so each dot is our guess.',
+        'The coloured strip is an imagined single copy, which changes at the dot of each write. If you can place the dots so that every read matches the strip, one copy could have done it.',
+      ),
+      say: 'The lengths are not to scale. Only order and overlap matter.',
     },
     overlap: {
-      caption: 'Could one copy have done this?',
+      caption: 'Two reads arrive during a slow write. Could one copy have done this?',
       given,
-      say: 'Drag the dots on your phone, and watch what the one copy holds. Send your moments when each read lands on the value that it returned, or say that it is impossible. Allow about a minute.',
+      explanation:
+        'Move the dots, and watch the strip change. Each dot must stay inside its own bar. Look for places where both reads return the colour that the strip has at their dots. If there are none, say that it is impossible.',
+      say: 'Allow about a minute.',
     },
     'overlap-answer': {
       caption: 'Yes, one copy could have done it. Blue takes effect between the two reads.',
-      say: 'A write need not take effect when it is sent, or when it is confirmed. Any moment in between will do. The wall shows one solution, and the checker accepts every other one too.',
+      explanation:
+        'Cleo read before Ada’s dot, so she got orange. Ben read after it, so he got blue. A write need not take effect when it is sent, or when it is confirmed: any moment in between will do.',
+      say: 'The wall shows one solution, and the checker accepts every other one too.',
     },
     stale: {
-      caption: 'Another history. Could one copy have done this?',
+      caption: 'Here a read begins after a write has ended. Could one copy have done this?',
       given,
-      say: 'In this run a write waits for only one copy, so Ada has her answer quickly.',
+      explanation:
+        'This history comes from a faster database, in which a write waits for only one copy. So Ada has her answer quickly, and her bar is short. Try the same test.',
     },
     'stale-answer': {
-      caption: 'No: this is a stale read. Ada’s write had ended before Cleo asked.',
-      say: 'Ada could have phoned Cleo in between. That is why real time matters: people compare answers outside the database.',
+      caption:
+        'No, one copy could not have done it. Ada’s write had ended before Cleo asked, so this is a stale read.',
+      explanation:
+        'Ada’s whole bar lies before Cleo’s read, so the single copy is blue wherever the dots go. Yet Cleo got orange. A read that returns a value which a confirmed write has already replaced is called stale. People do notice this: Ada could have phoned Cleo to say that the colour is now blue.',
     },
     blue: {
-      caption: 'Back in our cluster, Ada writes blue. Her link to Cleo is slow.',
-      outcome: 'Ben already reads blue, while Ada is still waiting.',
-      say: 'Now you make a history of your own. No message is lost here: one is merely slow.',
+      caption: 'Back in our database, Ada writes blue. Her link to Cleo is slow.',
+      outcome: 'Ben already reads blue, while Ada is still waiting for Cleo’s copy.',
+      explanation:
+        'Blue reaches Ben’s node at once, and his read returns what his own copy holds. The message to Cleo’s node is not lost, but it is still on its way. Ada’s write needs all three copies, so it is not confirmed yet.',
+      say: 'Now the students make a history of their own.',
       cards: {
         n1: { button: 'Write blue', prompt: 'Change the colour.' },
         n2: { button: 'Read', prompt: 'Has the colour changed?' },
       },
     },
     question: {
-      say: 'Ask what a single copy would be allowed to answer, not what our cluster will. In the puzzle with overlapping requests, Cleo read orange during Ada’s write, and that was fine.',
+      explanation:
+        'Here is the history so far. Ada’s bar is still open, Ben has his answer, and Cleo is about to read. Do not ask what our database will tell her. Ask which answers would pass the test, with every dot inside its bar.',
+      say: 'In the first puzzle, Cleo read orange during Ada’s write, and that was fine. Expect students to repeat that answer.',
     },
     'second-read': {
       caption: 'Cleo reads her own copy.',
-      outcome: 'She gets orange: blue arrives only after her read.',
-      say: 'Ben had his answer before Cleo asked. Every request succeeded, and the copies agree in the end. Can anybody place the dots?',
+      outcome: 'She gets orange, because blue arrives only after her read.',
+      explanation:
+        'This picture shows the messages between the nodes, in order of time. Blue reached Ben after 10 milliseconds, and Cleo only after 900. Ada’s write was confirmed at the very end. No request failed, and the copies now agree. But Ben saw blue, and afterwards Cleo saw orange.',
+      say: 'Ask whether anybody can place the dots.',
       cards: { n3: { button: 'Read', prompt: 'What does your copy hold?' } },
     },
     result: {
-      say: 'Blue must take effect before Ben’s read and after Cleo’s, but his ended before hers began. A history is linearizable if the dots can be placed, and a system is if all its histories are. One bad history refutes that, and good ones do not prove it.',
+      caption: 'Ben had already read blue when Cleo asked. No place for Ada’s dot makes both reads right.',
+      say: 'A system is linearizable if all its histories are. One bad history refutes that, and good ones do not prove it.',
       faq: [
         {
           question: 'Why not just put Cleo’s read before Ada’s write?',
           answer:
-            'Some dot would have to leave its bar. If only each client’s own order counts, that is allowed. This weaker guarantee is called sequential consistency, and our run does keep it.',
+            'Some dot would have to leave its bar. If only each person’s own order counts, that is allowed. This weaker guarantee is called sequential consistency, and our run does keep it.',
+          forStudents: true,
         },
         {
           question: 'Ada’s write was not confirmed yet. Why is orange wrong?',
           answer:
             'Returning the latest confirmed write is not enough. Once any read has returned blue, the one copy holds blue, and it cannot go back.',
+          forStudents: true,
         },
       ],
     },
     careful: {
-      caption: 'Now Cleo asks all three copies. The run is otherwise the same.',
-      outcome: 'She waits for the slow link, and gets blue.',
-      say: 'Consistency has cost her time. In a partition she would wait for ever, which is the choice in “Why nobody can have both”.',
+      caption: 'Now Cleo asks all three copies. Everything else is the same.',
+      outcome: 'She gets blue, but has to wait for the slow link.',
+      explanation:
+        'This time Cleo’s read collects all three copies, and returns the newest value among them. Both reads get blue, so this history is linearizable. But look at the length of her bar: consistency has cost her almost two seconds. If the link were cut instead of slow, she would get no answer at all.',
+      say: 'That is the choice in “Why nobody can have both”.',
       cards: {
         n1: { button: 'Write blue' },
         n2: { button: 'Read own copy' },
@@ -106,18 +139,22 @@ export const couldOneCopy: LessonWords = {
     },
     summary: {
       takeaway:
-        'CAP’s consistency is linearizability. One copy could give the same answers at the same times.',
+        'CAP’s consistency is linearizability: a single copy could have given the same answers. Its price is waiting for other nodes.',
+      explanation:
+        'To test a history, try to give every request one moment inside its bar, so that each read returns the last write before it. A database is linearizable if that is possible for all its histories. Once anybody has seen a new value, nobody who asks later may get the old one.',
       say: 'This is the test that the live class’s two available systems failed: no single copy tells two painters that the same cell is theirs.',
       faq: [
         {
           question: 'Must all copies be equal at all times?',
           answer:
             'No. They may differ as long as no client can tell. In “Leaders and network partitions” they differed for many seconds, and the history was linearizable.',
+          forStudents: true,
         },
         {
-          question: 'Is this the C in ACID, or serializability?',
+          question: 'Is this the C in ACID transactions, or serializability?',
           answer:
             'Neither. ACID’s consistency is about an application’s own rules. Serializability orders whole transactions, and need not respect real time.',
+          forStudents: true,
         },
       ],
     },

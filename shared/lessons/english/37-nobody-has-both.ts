@@ -1,30 +1,40 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const nobodyHasBoth: LessonWords = {
   title: 'Why nobody can have both',
-  question: 'In a partition, n1 is asked to write blue. Then n2 reads. Which promises are kept?',
+  question:
+    'During a partition, n1 is asked to write blue. Then n2 reads. Which promises does this database keep?',
   choices: ['Both', 'Only consistency', 'Only availability'],
-  headline: 'Only consistency, because the write failed.',
+  headline: 'It keeps only consistency, because the write failed.',
   term: {
     name: 'CAP theorem',
-    definition: 'In a partition, no store guarantees both consistency and availability.',
+    definition: 'During a partition, no database can guarantee both consistency and availability.',
   },
   runs: { main: 'Two nodes', cp: 'etcd', ap: 'Last write wins' },
   decides: 'The write of blue, which n1 refused because n2 never acknowledged it.',
   explains:
-    'To be available, n1 must confirm the write without hearing from n2, and n2 must answer the read without hearing from n1. Then n2 gives the same answer whether or not the write happened, and is wrong in one of the two cases. The only way out is for one of them not to serve its client.',
+    'That completes the proof. Suppose that n1 confirms the write without hearing from n2, and n2 answers the read without hearing from n1. Then n2 gives the same answer whether or not the write happened, so it is wrong in one of the two worlds. The only way out is for one of them to refuse or to wait, and that gives up availability. No algorithm escapes this, because a node can act only on what reaches it.',
   hint: 'Invite any other design, and ask two things about it. Does n1 confirm blue during the partition? Does n2 answer the read? A no gives up availability. With two yeses, the two worlds are back.',
   interview: 'Sketch the proof of the CAP theorem.',
   answer:
     'Assume a store that is linearizable and available. Split its nodes in two, and lose all messages between the sides. A write on one side must complete, and so must a later read on the other. The reading side cannot tell this run from one without the write, in which it must return the old value. So it returns the old value here too, which is not linearizable.',
   slides: {
     lobby: {
-      say: 'In the live class, one database refused strokes, and the others promised a cell twice. Could a cleverer database avoid both? You will act out Seth Gilbert and Nancy Lynch’s proof, from 2002, that none can.',
+      explanation: paragraphs(
+        'A database often runs on several servers, called nodes, and each node keeps a copy of the data. We would like it to make two promises: every answer is right, and every request gets an answer.',
+        'Can it keep both when the network between the nodes breaks? The CAP theorem says that no database can. You will play a node, and try every way out yourself. That is the proof which Seth Gilbert and Nancy Lynch published in 2002.',
+      ),
+      say: 'If the class has played the live class, remind it that one database refused strokes, and the others promised a cell twice. Ask whether a cleverer database could avoid both.',
     },
     consistent: {
       caption:
-        'C is consistency, CAP’s first promise. Every read returns the latest write, as a single copy would.',
-      say: 'The precise name is linearizability, which “Could one copy have done this?” explores. We need only this much of it: a read that starts after all writes have ended returns the last one. Promising one cell to two painters breaks it too, because a single copy would not.',
+        'C is for consistency, the first promise. Every read returns the latest write, as a single copy would.',
+      explanation: paragraphs(
+        'Two nodes, n1 and n2, store one value: a colour. Programs that use the database, called clients, can send requests to either node. In the picture, time runs to the right, and each bar is one request.',
+        'n1 wrote orange and answered OK, which confirms the write. Afterwards n2 read orange. The coloured strip shows what a single copy would have held, and the read agrees with it.',
+      ),
+      say: 'The precise name is linearizability, which “Could one copy have done this?” explores. Promising one cell to two painters breaks it too, because a single copy would not.',
       cards: {
         n1: { button: 'Write orange', prompt: 'Store the first value.' },
         n2: { button: 'Read', prompt: 'Did the write reach you?' },
@@ -32,27 +42,43 @@ export const nobodyHasBoth: LessonWords = {
     },
     available: {
       caption:
-        'A is availability, the second promise. Every request to a running node eventually succeeds. An error does not count.',
-      say: 'There is no deadline, but there is no exception either: this is about every request to every node that has not failed, and not a percentage of uptime.',
+        'A is for availability, the second promise. Every request to a running node eventually succeeds. An error does not count.',
+      explanation: paragraphs(
+        'This is the same run, drawn as two nodes with their copies. The crown marks n1 as the primary, the node that handles writes. Both requests succeeded.',
+        'The promise sets no deadline, but it allows no exception. If one running node refuses one request, or never answers it, the database is not available.',
+      ),
+      say: 'Stress that this is not a percentage of uptime.',
     },
     partition: {
       caption:
-        'P is partition tolerance, the third promise. The store must cope with a network that loses all messages between two sides.',
-      say: 'Every node is still running, and clients can still reach it. C and A are things that a store does. A partition is something that happens to it. The question is whether both promises can survive one.',
+        'P is for partition tolerance. A partition is the fault that the database must survive: the network loses all messages between two sides.',
+      explanation: paragraphs(
+        'Here is a database with three nodes. The zigzag is a network partition: blue reaches n3, but cannot reach n2. Every node is still running, and clients can still reach their nodes.',
+        'C and A are promises that a database makes. A partition is something that happens to it. The question is whether both promises can survive one.',
+      ),
     },
     decide: {
-      caption: 'Decide for n2, which a partition has cut off. A client reads: what should n2 do?',
-      given: 'n1 may have confirmed a write of blue.',
-      say: 'Can we keep both C and A if no message gets through, perhaps for ever? Everybody plays n2 now, in a fresh run, and may follow any rule they like. The list is everything that has reached the node. Try to keep both promises. This answer is not graded.',
+      caption:
+        'You are n2, and a partition has cut you off from n1. A client asks for the colour. What should you do?',
+      given: 'n1 may have confirmed a write of blue, but you would not have heard of it.',
+      explanation:
+        'We are back to two nodes, and you decide for n2. The list shows everything that has ever reached you. The partition may last for ever. Try to keep both promises: give an answer, and make it the right one. This choice is not graded.',
+      say: 'Everybody plays n2 now, in a fresh run, and may follow any rule they like.',
     },
     'two-worlds': {
-      caption: 'n2 was in two worlds. Its inputs were identical, so your answer is the same in both.',
-      say: 'These are two runs of the simulator. In World 2, n1 confirmed blue before the read began, as an available node must. The simulator has compared all of n2’s inputs, including their times and random numbers, and found no difference: the runs are indistinguishable to n2. Each phone shows what its own answer did. Ask who was right in both.',
+      caption:
+        'n2 could be in either of two worlds. It receives the same messages in both, so it gives the same answer in both.',
+      explanation: paragraphs(
+        'In World 1, nobody writes during the partition, so the right answer is orange. In World 2, n1 confirms blue before the read begins, as an available node must, so the right answer is blue.',
+        'The news of blue cannot cross the partition. To n2, the two worlds look exactly alike. The next four steps try each of its choices in both worlds.',
+      ),
+      say: 'These are two runs of the simulator, which has compared all of n2’s inputs, including their times and random numbers, and found no difference. Each phone shows what its own answer did. Ask who was right in both.',
       faq: [
         {
           question: 'What if n2 knows that there is a partition?',
           answer:
             'That does not help, because both worlds have the same partition. What n2 cannot know is whether anybody wrote behind it.',
+          forStudents: true,
         },
         {
           question: 'What if n1 does not confirm blue?',
@@ -61,79 +87,99 @@ export const nobodyHasBoth: LessonWords = {
       ],
     },
     orange: {
-      caption: 'Orange is right in only one world. In World 2, it misses a confirmed write.',
-      say: 'World 1 forces this answer on any node that keeps both promises. So it answers orange in World 2 as well, where the write of blue had already ended. This is the contradiction in the paper.',
+      caption: 'Answering orange is right only in World 1. In World 2, it misses a confirmed write.',
+      explanation:
+        'In World 2, the write of blue was confirmed before the read began. A single copy would have answered blue. An old answer like this orange is called a stale read, and it breaks consistency.',
+      say: 'World 1 forces this answer on any node that keeps both promises. This is the contradiction in the paper.',
     },
     blue: {
-      caption: 'Blue is right only in the other world. In World 1, you return what nobody wrote.',
-      say: 'A lucky guess is no guarantee. This is why we need two worlds: either alone has a right answer. Any third colour is wrong in both.',
+      caption: 'Answering blue is right only in World 2. In World 1, it returns a colour that nobody wrote.',
+      explanation:
+        'n2 has never heard of blue, so this answer is a guess. The guess is lucky in one world, and breaks consistency in the other. Any third colour would be wrong in both.',
+      say: 'This is why the proof needs two worlds: either one alone has a right answer.',
       faq: [
         {
           question: 'Could n2 toss a coin?',
           answer:
             'The coin knows nothing about n1. In at least one of the worlds, it is wrong at least half the time.',
+          forStudents: true,
         },
         {
           question: 'Could n2 say “orange, but it may be stale”?',
-          answer: 'Yes, and that is often useful. But it is a weaker promise than linearizability.',
+          answer: 'Yes, and that is often useful. But it is a weaker promise than consistency.',
+          forStudents: true,
         },
       ],
     },
     error: {
       caption:
-        'An error gives up availability. You are never wrong, but you serve the client in neither world.',
-      say: 'In World 1 your copy was even up to date. You had no way of knowing that.',
+        'Returning an error gives up availability. It is never a wrong value, but it serves the client in neither world.',
+      explanation:
+        'An error keeps the database consistent, because nobody is told anything false. But a running node has refused a request. In World 1, n2’s copy was even up to date, and n2 had no way of knowing that.',
       faq: [
         {
           question: 'Isn’t an error a response?',
           answer:
-            'Not one that completes a read, which must return a value. If errors counted, a store that refused everything would keep both promises.',
+            'Not one that completes a read, which must return a value. If errors counted, a database that refused everything would keep both promises.',
+          forStudents: true,
         },
       ],
     },
     wait: {
-      caption: 'Asking n1 gives up availability too. If the partition never heals, you wait for ever.',
-      say: 'The picture stops here, but the partition need never end, and then the read is never answered. If you give up waiting, you are back at the other three options with nothing new to go on. There are no more options.',
+      caption:
+        'Asking n1 first gives up availability too. If the partition never ends, the client waits for ever.',
+      explanation:
+        'n2’s question cannot cross the partition, so no reply comes. If n2 stops waiting, it is back at the other three choices, and knows nothing new. So nothing that n2 can do keeps both promises in both worlds.',
+      say: 'The picture stops here, but the partition need never end.',
       faq: [
         {
           question: 'Would clocks and timeouts help?',
           answer:
             'No. A timer fires at the same moment in both worlds. The paper proves the result without clocks (Theorem 1), and again with timers and a known limit on the delay of messages that arrive (Theorem 2).',
+          forStudents: true,
         },
         {
-          question: 'Don’t real partitions heal?',
+          question: 'Don’t real partitions end?',
           answer:
-            'Usually. If every partition is sure to heal and clients will wait for any length of time, waiting works. But for any deadline that you promise, a partition can last longer.',
+            'Usually. If every partition is sure to end, and clients will wait for any length of time, waiting works. But for any deadline that you promise, a partition can last longer.',
+          forStudents: true,
         },
       ],
     },
     question: {
-      given: 'n1 confirms only after n2 replies. n2 still reads its own copy.',
-      say: 'Nothing works at n2, which leaves one hope: changing n1. The partition and the requests are those of World 2, and n2 still answers from its own copy. Remind the class that the promises cover every request.',
+      given: 'n1 confirms a write only after n2 has replied. n2 answers reads from its own copy.',
+      explanation:
+        'Nothing works at n2, which leaves one hope: changing n1. In this database, n1 never confirms a write that n2 has not received. If n2 does not reply within a second, n1 drops the write and reports an error. Remember that each promise covers every request, reads and writes alike.',
+      say: 'The partition and the requests are those of World 2.',
     },
     careful: {
-      caption: 'Primary n1 asks n2 to prepare blue. It hears nothing.',
-      outcome: 'Orange is now correct, but a running node failed a request.',
-      say: 'n1 is the primary, which handles all writes. It asks n2 to prepare each one, and commits it, or makes it final, only after a yes. World 2 can only be prevented by never confirming the write. We have moved the refusal from the reader to the writer.',
+      caption: 'n1 asks n2 to prepare for blue, and hears nothing. Then n2 reads.',
+      outcome: 'Orange is now the right answer, but only because n1 refused the write.',
+      explanation:
+        '“Prepare” asks n2 to get ready for the write. The message cannot cross the partition, so n1 gives up, and blue is never written. World 2 can no longer happen, and n2’s orange is correct. But a running node has failed a request: we have only moved the error from the reader to the writer.',
       cards: {
-        n1: { button: 'Write blue', prompt: 'Change the colour behind the partition.' },
+        n1: { button: 'Write blue', prompt: 'Try to change the colour on your side of the partition.' },
         n2: { button: 'Read', prompt: 'Your node answers from its own copy.' },
       },
       faq: [
         {
-          question: 'Is this design always linearizable?',
+          question: 'Is this design always consistent?',
           answer:
             'No, although this run is. If the partition begins just before the commit arrives, n2 returns a stale value. It would also have to hold back reads while it has a prepared write whose fate it does not know.',
+          forStudents: true,
         },
       ],
     },
     result: {
-      say: 'That completes the proof. If n1 does not confirm or n2 does not answer, the store is not available. If both do, it is not consistent in one of the two worlds. The argument covers every algorithm, because it uses only the fact that a node acts on what reaches it.',
+      caption:
+        'n2’s answer is right only because n1 refused a request. Had n1 accepted it, the answer would be stale.',
+      say: 'Invite any other design, and test it against the two worlds.',
       faq: [
         {
           question: 'Do more nodes help?',
           answer:
             'No. Split them into any two groups, and let n1 and n2 stand for the groups. That is how the paper puts it.',
+          forStudents: true,
         },
         {
           question: 'So we pick two out of three?',
@@ -143,46 +189,61 @@ export const nobodyHasBoth: LessonWords = {
         {
           question: 'Doesn’t a majority system such as etcd keep both?',
           answer:
-            'No. Availability is about every running node, and those outside the majority fail their requests.',
+            'No. etcd serves requests only where more than half of its nodes can reach each other. Availability is about every running node, and those on a smaller side fail their requests.',
+          forStudents: true,
         },
       ],
     },
     cp: {
-      caption: 'A CP store stays consistent in a partition.',
-      outcome: 'Some requests fail, as in the live class’s first round.',
-      say: 'This is etcd again. CP does not mean that everything stops: the side with the majority carries on.',
+      caption: 'A CP database stays consistent during a partition.',
+      outcome: 'It pays with errors: n2 is cut off, so its read fails.',
+      explanation:
+        'CP stands for consistent under partition. This is etcd, a real database that serves a request only if a majority takes part: more than half of the nodes. n1 and n3 are two of three, so their leader, with the crown, confirms blue. n2 is alone, so it waits, times out, and reports an error instead of its old orange.',
+      say: 'This is the database of the live class’s first round. CP does not mean that everything stops.',
     },
     ap: {
-      caption: 'An AP store stays available in a partition.',
-      outcome: 'Some answers are wrong, as in the live class’s second round.',
-      say: 'Every node answers alone. These are the same requests, and the same partition. CP and AP are the two best cases: many real databases guarantee neither.',
+      caption: 'An AP database stays available during a partition.',
+      outcome: 'It pays with wrong answers: n2 is cut off, so its read is stale.',
+      explanation:
+        'AP stands for available under partition. Here are the same requests and the same partition, but every node answers alone, from its own copy. When the nodes can talk again, they all keep the most recent write. That rule gives this database its name: last write wins.',
+      say: 'This is the database of the live class’s second round. CP and AP are the two best cases: many real databases guarantee neither.',
     },
     cap: {
-      caption: 'Two stores meet the same partition.',
-      outcome: 'Each copes with it by giving up C or A.',
+      caption: 'Two databases meet the same partition.',
+      outcome: 'Each survives it by giving up one promise, C or A.',
       checks: {
         c: { label: 'C: consistent', yes: 'Right answers', no: 'A stale read' },
         a: { label: 'A: available', yes: 'Serves all', no: 'An error' },
         p: { label: 'P: partition tolerant', yes: 'Keeps its promise', no: 'Keeps neither' },
       },
-      say: 'Read the names off the rows: etcd is CP, and last write wins is AP. The proof says that no store can guarantee a row of three ticks.',
+      explanation:
+        'The table sums up the last two steps. A database tolerates a partition if it still keeps the promise that it chose. etcd keeps C, so it is CP. Last write wins keeps A, so it is AP. No database can guarantee all three ticks during a partition.',
+      say: 'Have the class read the names CP and AP off the rows.',
       faq: [
         {
-          question: 'A vendor promises “linearizable and 99.999% available”. Is that impossible?',
+          question: 'A vendor promises “consistent and 99.999% available”. Is that impossible?',
           answer:
             'No. That availability is a percentage, and partitions may be rare. During one, some requests still fail.',
+          forStudents: true,
         },
       ],
     },
     healthy: {
-      caption: 'Without a partition, etcd keeps both.',
-      outcome: '“Pick two” misleads: the choice arises only in a partition.',
-      say: 'The slogan suggests that a CP store is never available. But the theorem says that every design has some run in which a promise breaks, not that one breaks in every run.',
+      caption: 'Without a partition, etcd keeps both promises.',
+      outcome: '“Pick two” is misleading: the choice arises only during a partition.',
+      explanation:
+        'Every node reaches a majority, so every request succeeds, and n2 reads the latest write. The slogan suggests that a CP database is never available. But the proof needed lost messages. CP and AP only say what a database gives up while a partition lasts.',
+    },
+    apply: {
+      explanation:
+        'CAP is often summed up as “pick two of C, A and P”. Here is etcd again, but this time no message is lost, so every node can reach the other two. n1 will write blue, and then n2 will read.',
     },
     summary: {
       takeaway:
-        '“Pick two” is no free choice. Partitions happen anyway. During one, choose consistency or availability.',
-      say: 'This is the slogan’s other mistake. A design that calls itself CA has merely not said which promise it will break when the network fails.',
+        'You cannot choose to have no partitions. During one, a database must give up either consistency or availability.',
+      explanation:
+        'A node that is cut off cannot tell whether the other side has written. If it answers, it may be wrong. If it refuses or waits, it is not available. So the useful question about a database is which promise it breaks when the network fails.',
+      say: 'A design that calls itself CA has merely not said which promise it will break.',
     },
   },
   apply: {
@@ -190,6 +251,6 @@ export const nobodyHasBoth: LessonWords = {
       'People say “pick two of three”, and etcd is CP. Today the network works. Which promises does etcd keep?',
     choices: ['Both C and A', 'Only consistency', 'Only availability'],
     explains:
-      'CP and AP say what a store gives up during a partition. While the network works, it can keep both promises.',
+      'CP and AP say what a database gives up during a partition. While the network works, it can keep both promises.',
   },
 };

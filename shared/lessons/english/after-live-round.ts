@@ -1,21 +1,28 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 /** By lesson: what reads differently when the class has just played a live round. Slides keep the fields not named here. */
 export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>> = {
   '36-could-one-copy': {
     slides: {
-      orange: { outcome: 'Writes wait for all three. Reads use your own copy, as in the round.' },
+      orange: {
+        outcome: 'A write waits for all three copies. A read uses only your own copy, as in the round.',
+      },
       own: {
-        caption: 'This is your history. Could one copy have done this?',
+        caption: 'These are the requests that you have just sent. Could one copy have done this?',
         given: 'Each request takes effect within its bar.',
-        say: 'These are the requests that you have just sent. Try to place the dots so that both reads are right, or say that it is impossible. Allow about a minute.',
+        explanation:
+          'Try to place the dots so that both reads return the colour that the strip has at their dots. If there is no way to do that, say that it is impossible.',
+        say: 'Allow about a minute.',
       },
       'own-answer': {
         caption:
           'No, one copy could not have done it. Wherever Ada’s dot goes, one of the two reads is wrong.',
-        say: 'Ask somebody who tried where they put Ada’s dot. Before Ben’s read, it makes Cleo’s wrong. After Cleo’s, it makes Ben’s wrong.',
+        explanation:
+          'If Ada’s dot comes before Ben’s read, the single copy is already blue when Cleo reads orange. If it comes after Ben’s read, the single copy is still orange when Ben reads blue.',
+        say: 'Ask somebody who tried where they put Ada’s dot.',
       },
-      careful: { outcome: 'She gets blue, but waits, as you did for a majority.' },
+      careful: { outcome: 'She gets blue, but has to wait, as you did when you asked a majority.' },
     },
   },
   '34-quorums-by-hand': {
@@ -44,43 +51,57 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
   },
   '05-both-said-yes': {
     question:
-      'In this partition, get a stale read. That is a colour that a confirmed write has already replaced.',
+      'Can you get a stale read during this partition? A stale read returns a colour that a confirmed write has already replaced.',
     choices: [],
     headline: 'Write on one side, then read on the other.',
     explains:
-      'A node answers from its own copy, whether or not a confirmed write has reached it. During a partition, no write reaches the other side. A single copy would have returned the new colour.',
+      'A node answers from its own copy, whether or not a confirmed write has reached it. During a partition, no write reaches the other side, so a read there returns the old colour. A single copy would have returned the new one. This database promises only that its copies agree in the end.',
     decides: 'Whether any read in your cluster returned a value that a confirmed write had already replaced.',
     slides: {
       partition: {
         caption: 'A partition begins. Every node still answers from its own copy.',
-        say: 'With etcd you could choose a majority, and only one side could write. This store has no majority to ask.',
+        explanation:
+          'The zigzag is the partition: no message crosses between group A and group B. The nodes carry on as before, because none of them ever waits for another.',
+        say: 'With etcd, students could ask a majority, and only one side could write. This database has no majority to ask.',
       },
       question: {
-        say: 'Write and read whatever you like. One person cannot do this alone: work out who must write, who must read, and in which order. Your phone lists the others in your cluster. The wall follows one cluster, and the goal closes with the next slide. Allow about three minutes, and ask two students on different sides what their copies hold. If both sides have written, that is a split brain.',
+        explanation:
+          'Write and read whatever you like. One person cannot do this alone, so work out with the others in your cluster who must write, who must read, and in which order.',
+        say: 'The wall follows one cluster, and the goal closes with the next slide. Allow about three minutes, and ask two students on different sides what their copies hold. If both sides have written, that is a split brain.',
       },
       converge: {
         caption: 'The partition heals. Watch your copy: the last write wins.',
-        say: 'Every node keeps the value with the latest timestamp, however few nodes had it. Ask whose colour disappeared, and whether they were told.',
+        explanation:
+          'The nodes send each other the writes that they missed. Every node keeps the value with the latest timestamp, however few nodes had it. Nobody is told that their colour was replaced.',
+        say: 'Ask whose colour disappeared, and whether they were told.',
       },
       result: {
-        say: 'Follow the single copy: once the write is confirmed, it holds the new colour, so it cannot explain the read. A majority system would have avoided that by not serving side A.',
+        caption: 'The write cannot cross the partition, and the other side answers without it.',
       },
     },
   },
   '35-merging-by-hand': {
-    question: 'Make added apples survive a later remove. Use the partition.',
+    question:
+      'Can your apples survive? One of you adds apples, and afterwards the other removes them. Find a way to have apples left after the heal.',
     choices: [],
     headline: 'Add on one side, then remove on the other.',
     explains:
-      'A remove cancels only the adds that its node has seen. The partition hid the new tag from the node that removed apples, so that remove leaves it on both nodes, although it came later.',
+      'A remove cancels only the adds that its node has seen. The partition hid the new tag from the node that removed the apples. So those apples stay on both nodes, although the remove came later. Tags make the add win, which is a design choice: other CRDTs let the remove win.',
     decides: 'Whether one node added apples, and the other then removed apples without having seen that tag.',
     slides: {
       question: {
-        say: 'A remove against an add broke plain replay. Work out with your partner who adds, who removes, and in which order. Removing first does not count: a single copy would keep those apples too. Where a partner is missing, a bot adds apples. Allow about three minutes, and ask a pair what each cart will hold after the heal.',
+        explanation:
+          'A partition now separates you from your partner. Work out together who adds, who removes, and in which order. Removing first does not count, because a single copy would keep those apples too.',
+        say: 'Where a partner is missing, a bot adds apples. Allow about three minutes, and ask a pair what each cart will hold after the heal.',
       },
       heal: {
         caption: 'The partition heals. Watch your cart: a remove cancels only the tags that it names.',
-        say: 'The nodes apply the same changes in opposite orders again. This time the order makes no difference. Ask a pair whether their carts agree.',
+        explanation:
+          'Each node now replays the other’s changes, so the two nodes apply the same changes in different orders. With tags, the order makes no difference.',
+        say: 'Ask a pair whether their carts agree.',
+      },
+      result: {
+        caption: 'The partition hid the new tag from the node that removed the apples.',
       },
     },
   },
@@ -88,10 +109,11 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     hint: 'Ask who chose CP for the stock in the round. Does that make their whole checkout consistent?',
     slides: {
       lobby: {
-        say: 'In your shop, each feature stood alone, and you could price its errors and its wrong answers separately. A real checkout uses several features in one go. Does it inherit their guarantees?',
-      },
-      stores: {
-        caption: 'Now combine two of your shop’s features. Each stood alone so far. The stock is CP.',
+        explanation: paragraphs(
+          'In your shop, each feature stood alone, and was either CP or AP. During a network partition, a CP feature needs a majority of the nodes, and returns errors on the smaller side. An AP feature answers on both sides, but its answers can be stale.',
+          'A real checkout uses several features in one go. Does it inherit their guarantees? You will follow one customer through a checkout, and find out.',
+        ),
+        say: 'Ask for a guess before you start.',
       },
     },
   },

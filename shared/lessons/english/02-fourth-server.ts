@@ -1,108 +1,139 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const fourthServer: LessonWords = {
   title: 'Choosing a cluster size',
   question:
-    'A partition splits the four nodes two and two. Each side tries to write. Which writes are confirmed?',
+    'A partition splits the four nodes into two and two. Each side tries to write. Which writes are confirmed?',
   choices: ['Both writes', 'Only the leader’s', 'Neither write'],
-  headline: 'Neither is confirmed: a majority of four is three.',
+  headline: 'Neither write is confirmed.',
   term: {
     name: 'Fault tolerance',
-    definition: 'How many nodes a cluster can lose and keep a majority.',
+    definition: 'The number of nodes that a cluster can lose while it still has a majority.',
   },
   runs: { main: 'Four nodes', three: 'Three nodes', five: 'Five nodes', healed: 'After the heal' },
   decides:
     'The two writes during the partition, which both timed out. With three or five nodes, the write on the larger side succeeded.',
   explains:
-    'A majority is more than half, so four nodes need three, and neither side had three. The fourth node raised the quorum along with the size: three nodes and four nodes both survive the loss of just one. That is why clusters usually have an odd size.',
+    'A majority is more than half, so four nodes need three, and neither side had three. The fourth node made the cluster larger, but it also raised the majority from two to three. So three nodes and four nodes both survive the loss of just one. That is why clusters usually have an odd size.',
   hint: 'If students count a majority of the nodes that a side can still reach, ask what would happen if both sides counted that way. “Writing on both sides of a partition” shows the result.',
   interview:
     'A colleague wants to add a fourth node to a three-node etcd cluster to make it safer. What do you say?',
   answer:
     'It does not improve fault tolerance. The quorum grows from two to three, so four nodes survive one failure, just as three do. Go to five to survive two.',
   slides: {
-    lobby: { say: 'More servers ought to mean more safety. We will add one to a cluster and test that.' },
+    lobby: {
+      explanation: paragraphs(
+        'A database can run on several servers, called nodes, which each keep a copy of the data. Together they form a cluster, and the cluster keeps working when some of them fail.',
+        'More nodes ought to mean more safety. You will add a fourth node to a cluster of three, and test whether that is true.',
+      ),
+    },
     three: {
-      caption: 'Three nodes are partitioned. The leader writes blue.',
-      outcome: 'Two of three are a majority, so it succeeds.',
-      say: 'Start with the smallest useful cluster. Two nodes out of three are a majority, so it survives the loss of one.',
+      caption: 'A cluster of three nodes is split by a network partition. The leader writes blue.',
+      outcome: 'Two of three nodes are a majority, so the write is confirmed.',
+      explanation:
+        'The zigzag is the partition: all nodes keep running, but no message crosses it. The leader, with the crown, sends every write to the other nodes. It confirms the write with an OK once a majority has stored it: more than half of all nodes, whether or not it can reach them. The dots count those nodes. So this cluster can do without n3.',
+      say: 'The database is etcd.',
     },
     four: {
       caption: 'To be safer, we add a fourth node. n2 writes grey.',
-      outcome: 'The leader copies it, and a majority confirms it.',
-      say: 'This is your cluster. It runs the same software with the same rule, and has one more server.',
+      outcome: 'The leader copies grey to the others, and a majority confirms it.',
+      explanation:
+        'This is a new cluster with the same rule, and one more node. The network works. n2 passes its write to the leader. Once a majority has stored grey, the leader tells everybody that it is final, or committed.',
+      say: 'This is the students’ own cluster.',
       cards: { n2: { button: 'Write grey', prompt: 'Check that the larger cluster works.' } },
     },
     question: {
-      given: 'Writes need a majority.',
-      say: 'Picture two server rooms with two nodes each, and a broken link between them. All four nodes keep running.',
+      given: 'A write needs a majority of all nodes.',
+      explanation:
+        'Groups A and B are two server rooms, and the link between them is about to fail. A side without the leader may elect a new one, but an election needs the votes of a majority too.',
     },
     blue: {
-      caption: 'The cluster splits evenly. The leader writes blue.',
-      outcome: 'Two of four is only half, so it waits.',
-      say: 'A moment ago, the same two nodes could write. Ask the class what has changed.',
-      cards: { n1: { button: 'Write blue', prompt: 'Try to write on side A.' } },
+      caption: 'The cluster splits evenly, and the leader writes blue.',
+      outcome: 'Two of four is only half, so the write waits.',
+      explanation:
+        'In the smaller cluster, these same two nodes were enough. Now a majority is three. n1 and n2 have stored blue, but it is not committed, which is why it is drawn dashed.',
+      say: 'Ask the class what has changed since the cluster of three.',
+      cards: { n1: { button: 'Write blue', prompt: 'Try to write in group A.' } },
       faq: [
         {
           question: 'Why not let exactly half be enough?',
           answer:
             'Both halves would qualify. Each would elect a leader and accept different writes, which is called split brain.',
+          forStudents: true,
         },
       ],
     },
     election: {
-      caption: 'A leader needs three nodes, and neither side has them.',
-      outcome: 'Nobody leads, and blue times out.',
-      say: 'n1 steps down because it no longer hears from a majority. Each node asks who would vote for it, and none finds three.',
+      caption: 'A leader needs three nodes behind it, and neither side has three.',
+      outcome: 'Nobody leads, and the write of blue times out.',
+      explanation:
+        'n1 steps down, because it no longer hears from a majority. No other node can collect three votes. After a few seconds, the write stops waiting, which is called a timeout. Its outcome is shown as unknown, and a later step shows why.',
     },
     read: {
       caption: 'n3 writes orange, and n4 reads.',
-      outcome: 'Four healthy nodes, and no service.',
-      say: 'n4 has a copy, but cannot rule out that the others have changed the value. So it does not answer.',
+      outcome: 'All four nodes are running, but none of them serves a request.',
+      explanation:
+        'Group B has no leader either, so orange times out. In this database, even a read needs a majority: n4 has a copy, but cannot rule out that the others have changed the value. So it gives no answer rather than an old one.',
       cards: {
-        n3: { button: 'Write orange', prompt: 'Try to write on side B.' },
+        n3: { button: 'Write orange', prompt: 'Try to write in group B.' },
         n4: { button: 'Read', prompt: 'Does reading still work?' },
       },
     },
     result: {
+      caption: 'A majority of four nodes is three, and each side has only two.',
       say: 'Three nodes need two, and four nodes need three. Either way there is just one to spare.',
       faq: [
         {
           question: 'So is the fourth node useless?',
           answer:
             'It holds one more copy of the data, but the cluster cannot survive any more failures, and there is one more machine that can fail.',
+          forStudents: true,
         },
       ],
     },
     unknown: {
-      caption: 'A timeout means unknown, not failed.',
-      outcome: 'After the heal, blue takes effect after all.',
-      say: 'Blue stayed in two logs. The next leader came from side A, and committed it.',
+      caption: 'A timeout means “unknown”, not “failed”.',
+      outcome: 'Once the network works again, blue takes effect after all.',
+      explanation:
+        'Time runs to the right, and each bar is a request. n1’s write timed out, but blue stayed stored on n1 and n2. When the partition ended, one of those two was elected leader, and committed blue. So a program whose write times out must allow for both outcomes.',
     },
     sizes: {
-      caption: 'Three cluster sizes, each split in two.',
-      outcome: 'An odd size always leaves one side with a majority.',
-      say: 'An odd number cannot be split into two equal sides. A split into three or more groups can still stop any cluster.',
+      caption: 'Here are three cluster sizes, each split in two.',
+      outcome: 'With an odd size, one of the two sides always has a majority.',
+      explanation:
+        'An odd number cannot be split into two equal sides, so one side carries on. A split into three or more groups can still stop a cluster of any size.',
       checks: {
         writes: { label: 'Writes during the partition', yes: 'One side carries on', no: 'Both sides stop' },
       },
     },
     tolerance: {
-      caption: 'Five nodes also need three, so they can lose two.',
-      say: 'The fifth node adds a spare without raising the quorum. In practice it often sits at a third site, as a tie-breaker. Subtract the majority from the size. What is left is the number of nodes that you can lose.',
+      caption: 'Five nodes also need three for a majority, so they can lose two.',
+      explanation:
+        'Here is the same partition with a fifth node, in group B. That side now has a majority, elects a leader, and confirms orange. To find a cluster’s fault tolerance, subtract its majority from its size. For three, four and five nodes, that gives one, one and two.',
+      say: 'In practice, the fifth node often sits at a third site, as a tie-breaker.',
     },
     'two-crashes': {
       caption: 'Two nodes crash, and the leader writes blue.',
       outcome: 'Four of six are a majority, with none to spare.',
-      say: 'A third crash would leave exactly half. Five nodes survive two crashes as well.',
+      explanation:
+        'A majority of six is four, and 6 − 4 = 2. A third crash would leave exactly half, and stop the cluster. Five nodes survive two crashes as well, so the sixth node adds no fault tolerance.',
+    },
+    apply: {
+      explanation:
+        'A node that has crashed does nothing, but it still counts as a member of the cluster. First work out how many nodes are a majority of six.',
     },
     summary: {
-      takeaway: 'Four nodes tolerate no more failures than three.',
+      takeaway:
+        'Four nodes tolerate no more failures than three, so clusters usually have an odd size. Each further failure to survive takes two more nodes.',
+      explanation:
+        'Going from an odd size to an even one raises the majority along with the size, and gains nothing. Three nodes survive one failure, five survive two, and seven survive three.',
       faq: [
         {
           question: 'What if only one link fails?',
           answer:
             'That is a partial partition. If the leader still reaches a majority, writes go on, and only a node that cannot reach the leader is left out. So the damage depends on where the leader is.',
+          forStudents: true,
         },
       ],
     },

@@ -1,13 +1,14 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const read = { button: 'Read', prompt: 'Your node is running. Will it serve you?' };
 
 export const everythingIsUp: LessonWords = {
   title: 'Uptime and availability',
   question:
-    'Service X is partitioned. In Y, three nodes have crashed. Which completes a larger share of reads at running nodes?',
+    'Service X is partitioned. In service Y, three nodes have crashed. Which service completes a larger share of the reads at its running nodes?',
   choices: ['Service Y', 'Service X', 'Equal shares'],
-  headline: 'Y. In X, all five nodes run, but only three serve reads.',
+  headline: 'Service Y completes all its reads, and X only three of five.',
   term: {
     name: 'Availability',
     definition:
@@ -17,85 +18,114 @@ export const everythingIsUp: LessonWords = {
   decides:
     'The share of reads at running nodes that succeeded: three of five in service X, two of two in service Y.',
   explains:
-    'Every node of X was up and replied promptly, but the two on the minority side could only reply with an error. Y had lost most of its nodes, yet each survivor did what it was asked. Uptime counts running machines; availability asks whether they carry out requests.',
+    'Every node of X was running and replied promptly, but the two in group A could only reply with an error. Y had lost most of its nodes, yet each survivor did what it was asked. Uptime measures whether machines are running. Availability asks whether the running ones carry out requests.',
   hint: 'Have a student in A read out the reply, and ask whether they were served. Some texts define availability as “every request gets a response”. Ask what a server that rejects everything would score.',
   interview: 'All nodes of a service ran for the whole month. Was it available?',
   answer:
     'Uptime does not tell you. A running node can still reject requests, for example when a partition cuts it off from a quorum. Measure the share of requests that succeed.',
   slides: {
     lobby: {
-      say: 'We will compare two services on a bad day, and work out what it means for a service to be available.',
+      explanation: paragraphs(
+        'A service often runs on several servers, called nodes, which each keep a copy of the data. When all of them are running, a dashboard shows green, and we say that the service is up. But does that mean that users are served?',
+        'You will compare two services on a bad day, and work out what “available” really means.',
+      ),
     },
     quorum: {
-      caption: 'Service X needs three of its five nodes for every request.',
-      outcome: 'Three confirm grey, so the write succeeds.',
-      say: 'You are service X, which is Cassandra with quorum reads and writes. First we store a value.',
+      caption: 'Service X needs three of its five nodes for every request. n4 writes grey.',
+      outcome: 'Three nodes have stored grey, so the write succeeds.',
+      explanation:
+        'Service X keeps N = 5 copies, or replicas, of one value: a colour. A write waits until W = 3 copies have it, and a read asks R = 3 copies, counting the node’s own. The number that a request needs is called its quorum, and the dots count towards it. Any two sets of three share a node, so a read always finds the latest write.',
+      say: 'The students are service X, which is Cassandra with quorum reads and writes.',
       cards: { n4: { button: 'Write grey', prompt: 'Store a value for everyone to read later.' } },
     },
     'service-y': {
       caption: 'Service Y needs only one node for a request. Three of its five nodes have crashed.',
-      say: 'Y also keeps five copies, but each node answers on its own. Bots run it.',
+      explanation:
+        'Service Y also keeps five copies, but each node answers alone, from its own copy. The crossed-out nodes have crashed, and do nothing at all.',
+      say: 'Bots run service Y.',
     },
     question: {
-      given: 'A read needs three nodes in X, one in Y.',
-      say: 'The picture shows service X and the partition that is about to hit it. We count only requests sent to nodes that are running.',
+      given: 'A read needs three nodes in X, and one node in Y.',
+      explanation:
+        'The picture shows service X. None of its nodes crashes, but the link between group A and group B is about to fail. This is called a network partition. Then every running node of each service gets one read. Crashed nodes get none, and do not count.',
     },
     majority: {
-      caption: 'A partition splits X. Side B reads.',
+      caption: 'The partition splits service X. The three nodes in group B read.',
       outcome: 'Each read reaches three nodes, and succeeds.',
-      say: 'Each node counts itself. Users on this side notice nothing.',
+      explanation:
+        'The zigzag is the partition. Each node in group B counts itself and its two neighbours, which makes a quorum. Users on this side notice nothing.',
       cards: { n4: read, n5: read, n3: read },
     },
     minority: {
-      caption: 'n1 and n2 read.',
-      outcome: 'They know that three are out of reach, and refuse.',
-      say: 'Side B has been silent for half a minute, so they do not even ask it. Ask n1 and n2 to read out their replies. They got a fast response, but did they get what they asked for?',
+      caption: 'Now n1 and n2 read, in group A.',
+      outcome: 'They can reach only two copies, so both reply with an error.',
+      explanation:
+        'Group B has been silent for half a minute, so n1 and n2 do not even ask it. They reply at once that there is no quorum. That is a fast response, but the users did not get what they asked for.',
+      say: 'Have n1 and n2 read out their replies.',
       cards: { n1: read, n2: read },
       faq: [
         {
           question: 'They have a copy, so why don’t they return it?',
           answer:
-            'Side B may have changed the value. A quorum read promises the latest confirmed write, and two nodes cannot keep that promise.',
+            'Group B may have changed the value. A quorum read promises the latest confirmed write, and two nodes cannot keep that promise.',
+          forStudents: true,
         },
       ],
     },
     survivors: {
-      caption: 'Now service Y, where only two nodes run. Both get a read.',
+      caption: 'In service Y, only two nodes are running. Each gets a read.',
       outcome: 'Each answers alone, so both reads succeed.',
-      say: 'Bots run service Y. Most of it is down, and yet no request to a running node fails.',
+      explanation:
+        'Most of service Y is down, and yet no request to a running node fails. Each percentage is the share of a node’s requests that succeeded.',
     },
     result: {
-      say: 'Available does not mean switched on, and it does not mean quick to say no. It means that running nodes do what they are asked.',
+      caption: 'All five nodes of X are running, but two of them can only reply with errors.',
+      say: 'Available does not mean switched on, and it does not mean quick to say no.',
       faq: [
         {
           question: 'So is Y the better design?',
           answer:
-            'It is more available, but during a partition its nodes can return stale values. X returns an error instead. Which is worse depends on the application.',
+            'It is more available, but during a partition its nodes can return old values. X returns an error instead. Which is worse depends on the application.',
+          forStudents: true,
         },
       ],
     },
     services: {
       caption: 'Does every running node serve its clients?',
-      outcome: 'In Y, yes. In X, only on the side with a majority.',
+      outcome: 'In Y, yes. In X, only on the side that has a quorum.',
+      explanation:
+        'On a dashboard of running servers, X looks perfect, and Y with three crashes looks terrible. For a user who reaches a running node, it is the other way round.',
       say: 'Ask which service looks better on a server dashboard, and which looks better to its users.',
-      checks: { available: { label: 'Running nodes that serve reads', yes: 'All', no: 'Only side B' } },
+      checks: { available: { label: 'Running nodes that serve reads', yes: 'All', no: 'Only group B' } },
     },
     availability: {
-      caption: 'In the same partition, every node of Y answers: Y is available.',
-      say: 'So far the two services had different faults. With the same fault, the only difference is the rule. Operators also use the word for the percentage of requests that succeed. That is a different measure.',
+      caption: 'In the same partition as X, every node of Y still answers. Y is available.',
+      explanation: paragraphs(
+        'So far, the two services had different faults. Here Y meets X’s partition, and each bar is one of its five reads. All succeed, so the difference lies in the rule, not in the fault.',
+        'This strict meaning of availability comes from the CAP theorem, which says what a database can promise during a partition.',
+      ),
     },
     none: {
       caption: 'Each read needs five copies, and reaches only four.',
-      outcome: 'Four nodes are up, and all four refuse.',
-      say: 'There is no partition here. One crash is enough when every request needs every copy.',
+      outcome: 'Four nodes are running, and all four refuse.',
+      explanation:
+        'There is no partition here. When every request needs every copy, one crash is enough to stop the whole service. The more nodes a request needs, the more faults can make it fail.',
+    },
+    apply: {
+      explanation:
+        'Service Z is stricter than X: its quorum is all five copies. The network works, and each of the four running nodes gets a read.',
     },
     summary: {
-      takeaway: 'A node that runs but refuses requests is not available.',
+      takeaway:
+        'A node that runs but refuses requests is not available. The most available design answers alone, and its answers can be out of date.',
+      explanation:
+        'To judge a service, count the requests that succeed, not the machines that run. An error is a response, but it does not serve the user.',
       faq: [
         {
           question: 'What does “99.9% available” mean, then?',
           answer:
             'It is a service level objective (SLO): a target for the share of requests that succeed over a period. If two of five nodes refuse for 30 seconds, that minute scores 80%, but the hour scores 99.7%. A stale answer counts as a success, so set a target for correctness too.',
+          forStudents: true,
         },
       ],
     },

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const checkOut = { button: 'Open cart', prompt: 'Time to check out. Is everything there?' };
 
@@ -23,7 +24,10 @@ export const twoShoppers: LessonWords = {
     'Not with last write wins on the whole cart, which discards one phone’s changes. Track changes per item and merge them, taking care to remember removals.',
   slides: {
     lobby: {
-      say: 'Two people share a cart in an online shop. The shop never refuses to add an item, even when its network is broken.',
+      explanation: paragraphs(
+        'An online shop keeps each shopping cart on several servers, called nodes. It never refuses to add an item, even when the network between the nodes is broken, which is called a partition.',
+        'Two people share one cart, and shop on different sides of a partition. You will find out what is in their cart once the network works again.',
+      ),
     },
     apples: {
       caption: 'n3 adds apples. The whole cart is saved as one value.',

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const applesAreBack: LessonWords = {
   title: 'Merging two carts',
@@ -20,7 +21,11 @@ export const applesAreBack: LessonWords = {
     'Whenever items can be removed: the version that missed the removal brings the item back. Record removals, with tombstones or a CRDT such as an observed-remove set.',
   slides: {
     lobby: {
-      say: 'In “A shared shopping cart”, one cart replaced the other and an item was lost. Amazon’s Dynamo merges the carts instead.',
+      explanation: paragraphs(
+        'An online shop keeps each shopping cart on several servers, called nodes. While the network between them is broken, which is called a partition, both sides can change the same cart. Keeping only one of the two carts would lose items, so Amazon’s database Dynamo merges them instead.',
+        'You will find out whether merging always gives the cart that the shoppers wanted.',
+      ),
+      say: 'This lesson follows on from “A shared shopping cart”.',
     },
     apples: {
       caption: 'n3 adds bread, and sends the whole cart to every node.',

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const whoDecides: LessonWords = {
   title: 'Ordering writes without timestamps',
@@ -21,7 +22,10 @@ export const whoDecides: LessonWords = {
     'Whether one write had seen the other, or the two were concurrent. That detects a conflict, but does not say which value is right.',
   slides: {
     lobby: {
-      say: 'Timestamps always name a winner, even when two people knew nothing of each other. This database tracks who knew what instead.',
+      explanation: paragraphs(
+        'A database keeps copies of its data on several servers, called nodes. When two nodes hold different values, it must decide which is newer. Timestamps always name a winner, even when the two writers knew nothing of each other.',
+        'This database tracks instead which writes each value has seen. You will learn to tell a newer value from a real conflict.',
+      ),
     },
     grey: {
       caption: 'No timestamps: each value counts the writes it has seen.',

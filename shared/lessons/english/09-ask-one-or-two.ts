@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const askOneOrTwo: LessonWords = {
   title: 'How many copies should a read ask?',
@@ -20,7 +21,10 @@ export const askOneOrTwo: LessonWords = {
     'Every read reaches at least one replica that has the latest confirmed write. In exchange, requests wait for more replicas, and fail when too few are reachable.',
   slides: {
     lobby: {
-      say: 'In Cassandra, every request says how many copies must answer. We will see what that number buys.',
+      explanation: paragraphs(
+        'The database Cassandra keeps copies of its data on several servers, called nodes. Every request says how many copies must answer it. Asking fewer is faster, and works when some nodes are out of reach.',
+        'You will find out what a read gains by asking more copies, and what that costs.',
+      ),
     },
     grey: {
       caption: 'Three nodes keep a copy each (N = 3). A write goes to all three, and waits for two (W = 2).',

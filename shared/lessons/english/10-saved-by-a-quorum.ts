@@ -1,10 +1,12 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const savedByAQuorum: LessonWords = {
   title: 'Quorums and clocks',
-  question: 'n1’s clock is 60 s ahead. It writes orange; 7 s later, n2 writes blue. What do n2 and n3 read?',
+  question:
+    'n1’s clock is 60 seconds ahead. n1 writes orange, and 7 seconds later n2 writes blue. What do n2 and n3 then read?',
   choices: ['Both read blue', 'Both read orange', 'One reads blue, one reads orange'],
-  headline: 'Both read orange: n1’s fast clock gave it the higher timestamp.',
+  headline: 'Both read orange, the earlier write.',
   term: {
     name: 'Clock skew',
     definition:
@@ -14,17 +16,25 @@ export const savedByAQuorum: LessonWords = {
   decides:
     'The two reads after both writes. Both returned orange, although blue was written later and had been confirmed.',
   explains:
-    'n1’s clock is a minute fast, so orange’s timestamp is 53 seconds higher than blue’s. The nodes acknowledged blue, compared the timestamps and kept orange. A quorum makes reads and writes overlap, but the clocks still decide which value counts as newest.',
+    'n1’s clock is a minute fast, so orange’s timestamp is 53 seconds higher than blue’s. Every node received blue, compared the timestamps, and kept orange. So “last write wins” really means that the highest timestamp wins. No node failed and no error appeared, yet a confirmed write is gone.',
   hint: 'Have the class work out both timestamps before you show the second write. Then ask how long n2 would have to wait before one of its writes took effect.',
   interview: 'Are reads always up to date if W + R > N?',
   answer:
     'No. If versions are ordered by timestamps, clock skew can let an older write beat a newer one. Sloppy quorums and partly failed writes also break the guarantee.',
   slides: {
-    lobby: { say: 'This time the network stays healthy and nothing crashes. Every request uses a quorum.' },
+    lobby: {
+      explanation: paragraphs(
+        'A database keeps copies of its data on three servers, called nodes. Every write waits for two of the copies, and every read asks two. That number is called a quorum, and it makes each read reach a node that received the latest write.',
+        'But when a read finds two different values, how does it know which is the latest? This database looks at clocks. You will see what happens when one of them is wrong.',
+      ),
+      say: 'The network stays healthy in this lesson, and nothing crashes.',
+    },
     timestamps: {
-      caption: 'Each write gets a timestamp, which travels with its value.',
-      outcome: 'Purple’s is higher, so it replaces grey.',
-      say: 'That is last write wins. There are three copies, and every request waits for two.',
+      caption: 'Each write gets a timestamp: the time on the writer’s clock. It travels with the value.',
+      outcome: 'Purple’s timestamp is higher, so purple replaces grey.',
+      explanation:
+        'The database stores one value, a colour. n3 wrote grey at 12:00:04, and n2 wrote purple at 12:00:06. Whenever a node has two values, it keeps the one with the higher timestamp. This rule is called last write wins.',
+      say: 'The database is Cassandra.',
       cards: {
         n3: { button: 'Write grey', prompt: 'Store the first value.' },
         n2: { button: 'Write purple', prompt: 'Replace grey with a newer value.' },
@@ -32,70 +42,88 @@ export const savedByAQuorum: LessonWords = {
     },
     skew: {
       caption: 'n1’s clock goes wrong: it is now 60 seconds ahead of the others.',
-      say: 'Clocks drift, and the service that corrects them can fail unnoticed.',
+      explanation:
+        'Every computer has its own clock, and clocks drift apart. A service normally corrects them, but it can fail unnoticed. n1 does not know that its clock is wrong, and neither do the others.',
     },
     question: {
-      given: 'W = R = 2. The highest timestamp wins.',
-      say: 'You have all the rules. Follow each write to the three copies.',
+      given: 'Every request waits for two copies. The highest timestamp wins.',
+      explanation:
+        'The network works, so both writes will reach all three nodes. Work out the timestamp of each write from the clocks in the picture.',
     },
     orange: {
       caption: 'n1 writes orange.',
       outcome: 'Its timestamp is a minute in the future.',
-      say: 'The other nodes do not compare the timestamp with their own clocks.',
+      explanation:
+        'The true time is 12:00:10, but n1 stamps orange with 12:01:10. The other nodes do not compare a timestamp with their own clocks. They only see that it is higher than purple’s.',
       cards: { n1: { button: 'Write orange', prompt: 'Your clock is fast, but you do not know that.' } },
     },
     blue: {
       caption: 'Seven seconds later, n2 writes blue.',
-      outcome: 'It is confirmed, but its timestamp is lower, so orange stays.',
-      say: 'Compare the two timestamps. To the nodes, blue looks like an old write that arrived late.',
+      outcome: 'The write is confirmed, but its timestamp is lower, so orange stays.',
+      explanation:
+        'n2’s clock is right, so blue gets 12:00:17. To the nodes, blue looks like an old write that arrived late. They reply “ok” and ignore it, and n2 confirms the write to its user.',
       cards: { n2: { button: 'Write blue', prompt: 'Replace orange with a newer value.' } },
       faq: [
         {
           question: 'Why confirm a write that has no effect?',
           answer:
-            'The acknowledgement means that the write was received, not that it won. Writes often arrive out of order, so this is not treated as an error.',
+            'A node’s “ok” means that it received the write, not that the write won. Writes often arrive out of order, so this is not treated as an error.',
+          forStudents: true,
         },
       ],
     },
     reads: {
-      caption: 'n2 and n3 each read from a quorum.',
+      caption: 'n2 and n3 each read, from two copies.',
       outcome: 'Both get orange. The confirmed blue is lost.',
-      say: 'Even n2 cannot read its own write. Asking all three copies would not help, because they all agree.',
+      explanation:
+        'Even n2 cannot read the value that it has just written. Asking all three copies would not help, because they all agree on orange.',
       cards: {
         n2: { button: 'Read', prompt: 'Your blue was confirmed. Is it there?' },
         n3: { button: 'Read', prompt: 'Which of the two writes do you see?' },
       },
     },
     result: {
-      say: 'Last write wins really means highest timestamp wins. No node failed and no error appeared, yet a confirmed write is gone.',
+      caption: 'n1’s fast clock gave orange a higher timestamp than the later write, blue.',
       faq: [
         {
           question: 'Doesn’t clock synchronisation fix this?',
           answer:
-            'It usually keeps the skew down to milliseconds, but never to zero. Two writes that are closer together than the skew can still be put in the wrong order.',
+            'It usually keeps clocks within milliseconds of each other, but never exactly equal. Two writes that are closer together than that difference can still be put in the wrong order.',
+          forStudents: true,
         },
       ],
     },
     'clock-skew': {
-      caption: 'Every copy acknowledges blue, but keeps the higher timestamp.',
-      say: 'Overlap guarantees that a read meets a copy that received blue. It does not guarantee that the copy kept it.',
+      caption: 'Every node replies “ok” to blue, but keeps the value with the higher timestamp.',
+      explanation:
+        'Here is the write of blue again, message by message. A quorum guarantees that a read reaches a node that received blue. It does not guarantee that the node kept it. That depends on the clocks.',
     },
     log: {
-      caption: 'The fix: a leader numbers the writes, ignoring clocks.',
+      caption: 'The fix: one node, the leader, numbers the writes, and ignores the clocks.',
       outcome: 'Blue gets the next number, so blue stays.',
-      say: 'This is etcd with the same wrong clock and the same requests. A write’s position in the log decides its order.',
+      explanation:
+        'This is another database, etcd, with the same wrong clock and the same requests. Every write goes through the leader, with the crown, which adds it to a numbered list, the log. All nodes copy that list, and the last entry is the current value. The price is that writes stop whenever there is no leader.',
     },
     'catching-up': {
-      caption: 'The slow node writes after 5 seconds, and after 31.',
-      outcome: 'Only the second timestamp is higher than orange’s.',
-      say: 'Both writes are confirmed, so the client cannot tell which one took effect.',
+      caption: 'n2 writes blue after 5 seconds, and grey after 31 seconds.',
+      outcome: 'Only grey’s timestamp is higher than orange’s.',
+      explanation:
+        'n2’s writes are ignored until its clock has passed 12:00:40, which takes 30 seconds. That is why n3 still reads orange after blue: a stale, or out-of-date, answer. Both writes get an OK, so n2’s user cannot tell which one took effect.',
     },
-    apply: { given: 'The highest timestamp wins.' },
-    summary: { takeaway: 'With a wrong clock, an earlier write can beat a later one.' },
+    apply: {
+      given: 'The highest timestamp wins.',
+      explanation:
+        'We are back to timestamps, and this time a clock is behind. Orange has the timestamp 12:00:40, while n2’s clock shows 12:00:11. The slow clock keeps running at the normal speed.',
+    },
+    summary: {
+      takeaway:
+        'If timestamps order the writes, a wrong clock lets an earlier write beat a later one. Quorums do not prevent that.',
+      explanation:
+        'Last write wins is simple, and needs no leader, but it is only as good as the clocks. Where a confirmed write must never vanish, let a leader put the writes in order.',
+    },
   },
   apply: {
-    question:
-      'A node’s clock is 30 seconds slow. Another node has just written a value. When can the slow node overwrite it?',
+    question: 'n2’s clock is 30 seconds slow, and n1 has just written orange. When can n2 overwrite it?',
     choices: ['Immediately', 'Never', 'After 30 seconds'],
     explains:
       'Its timestamps stay lower than that value’s until its clock catches up. For 30 seconds, its writes are confirmed and then ignored.',

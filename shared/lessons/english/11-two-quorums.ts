@@ -1,58 +1,71 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const twoQuorums: LessonWords = {
   title: 'Quorums with stand-ins',
-  question: 'In a partition, Home 1 writes blue, then Home 2 orange. Which writes are confirmed?',
+  question:
+    'During a partition, Home 1 writes blue, and then Home 2 writes orange. Which writes are confirmed?',
   choices: ['Both', 'Neither', 'Only orange', 'Only blue'],
-  headline: 'Both succeed: A fills its quorum with stand-ins.',
+  headline: 'Both writes are confirmed.',
   term: {
     name: 'Sloppy quorum',
-    definition: 'A quorum that counts stand-ins for unreachable nodes. Two such quorums need not overlap.',
+    definition:
+      'A quorum that counts stand-ins for unreachable nodes. Two such quorums need not share a node.',
   },
   labels: { n2: 'Home 1', n4: 'Home 2', n6: 'Home 3' },
   runs: { main: 'Sloppy quorum', outage: 'One home node is down', strict: 'Strict quorum' },
   decides:
     'The two writes during the partition, which both succeeded. With a strict quorum, only orange did.',
   explains:
-    'Each side found two nodes to confirm its write, because other nodes stood in for the unreachable home nodes. The two quorums had no node in common, so A’s read missed orange. W + R > N guarantees overlap only among the same N nodes.',
+    'Each side found two nodes to confirm its write, because other nodes stood in for the home nodes that it could not reach. So the database kept working on both sides. But it promises only that two nodes have your write. It does not promise that the next reader will ask one of them.',
   hint: 'Have the class name the nodes that confirmed blue and those that confirmed orange, and look for one in both lists. Then ask which kind of quorum a shop would want for its carts.',
   interview: 'Why would a database let other nodes confirm a write in place of its usual replicas?',
   answer:
     'To stay writable during failures and partitions. The cost is that read and write quorums may no longer overlap, so reads can be stale and versions can conflict.',
   slides: {
     lobby: {
-      say: 'Amazon built Dynamo to keep taking writes whatever fails. It uses quorums too, with one twist.',
+      explanation: paragraphs(
+        'A large database runs on many servers, called nodes, and stores each value on three of them. A write waits for two nodes, and a read asks two, so every read should meet the latest write. The number of nodes that a request needs is called its quorum.',
+        'Amazon built its database Dynamo to keep taking writes whatever fails, so it lets other nodes stand in for missing ones. You will see what that does to the quorum.',
+      ),
     },
     grey: {
-      caption: 'The colour lives on three home nodes out of six.',
-      outcome: 'A write succeeds once two nodes confirm it.',
-      say: 'Large clusters do not store everything everywhere. In the terms of “Quorums by hand”, N is three, and W and R are two.',
+      caption: 'The colour is stored on three of the six nodes, called its home nodes.',
+      outcome: 'A write is confirmed once two nodes have stored it.',
+      explanation:
+        'The database has N = 3 copies, or replicas, of this value. The other three nodes are homes for other data. Home 3 sends grey to the other two homes, and answers OK once W = 2 nodes have it, counting itself. The dots on the request count them.',
       cards: { n6: { button: 'Write grey', prompt: 'Store a value, and watch which nodes keep it.' } },
     },
     read: {
       caption: 'n3 has no copy, so it asks the home nodes.',
-      outcome: 'A read succeeds once two nodes answer.',
-      say: 'Two plus two is more than three, so this read must meet the write.',
+      outcome: 'A read succeeds once two nodes have answered.',
+      explanation:
+        'A read waits for R = 2 answers, and returns the newest. The write reached two of the three homes, and the read asks two of the same three. So they must share a node, and the read finds the write. As a formula: W + R > N.',
       cards: { n3: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' } },
     },
     'stand-in': {
-      caption: 'What if a home node is down during the write?',
-      outcome: 'A stand-in keeps its copy, with a hint: who it is for.',
-      say: 'It is like a neighbour taking in your parcel. The stand-in’s confirmation counts like any other.',
+      caption: 'What if a home node has crashed when a write arrives?',
+      outcome: 'Another node stands in. It keeps the copy, with a hint that says whom it is for.',
+      explanation:
+        'Home 3 is down, so its copy goes to n1 instead. This is like a neighbour taking in your parcel. Any node that the writer can reach may stand in, and its answer counts towards the quorum like a home’s.',
       cards: { n4: { button: 'Write grey' } },
     },
     handoff: {
-      caption: 'Home 3 returns, and the stand-in hands the copy over. This is hinted handoff.',
-      say: 'The stand-in then deletes its own copy. Now back to our cluster, where nothing has failed yet.',
+      caption: 'Home 3 returns, and the stand-in hands the copy over. This is called hinted handoff.',
+      explanation:
+        'The picture shows the messages in order of time. n1 tries every few seconds to deliver the copy. Once Home 3 has it, n1 deletes its own.',
+      say: 'The next slide returns to the students’ cluster, where nothing has failed yet.',
     },
     question: {
-      given: 'Any two nodes can confirm: homes or stand-ins.',
-      say: 'The six nodes are split three and three. Work out who could confirm each write.',
+      given: 'Any two nodes can confirm a write, whether homes or stand-ins.',
+      explanation:
+        'All six nodes are running again, but the link between group A and group B is about to fail. This is called a network partition. To a node, one that is out of reach looks just like one that has crashed. Work out who could confirm each write.',
     },
     blue: {
-      caption: 'In a partition, Home 1 writes blue. No other home is in reach.',
-      outcome: 'Stand-ins make up the quorum, so the write succeeds.',
-      say: 'Look at the nodes that held nothing a moment ago.',
+      caption: 'During the partition, Home 1 writes blue. It cannot reach another home.',
+      outcome: 'Stand-ins make up the quorum, so the write is confirmed.',
+      explanation:
+        'The zigzag is the partition. n1 and n3 held nothing a moment ago. Now they keep blue for Home 2 and Home 3, and the first of their answers completes the quorum.',
       cards: {
         n2: { button: 'Write blue', prompt: 'The other two home nodes are out of reach. Try anyway.' },
       },
@@ -60,64 +73,80 @@ export const twoQuorums: LessonWords = {
         {
           question: 'What happens to a stand-in’s copy?',
           answer:
-            'When the partition heals, the stand-in delivers it to the home node and deletes its own. Blue and orange are then kept as siblings, as in “Merging by hand”.',
+            'When the partition ends, the stand-in delivers it to the home node, and deletes its own. If the other side has also written, Dynamo keeps both values, and a reader must merge them, as in “Merging by hand”.',
         },
       ],
     },
     orange: {
       caption: 'Home 2 writes orange.',
-      outcome: 'It succeeds too, while A still holds blue.',
-      say: 'The two quorums share no node. With strict majorities this could not happen.',
-      cards: { n4: { button: 'Write orange', prompt: 'Change the colour on side B.' } },
+      outcome: 'This write is confirmed too, while group A still holds blue.',
+      explanation:
+        'Group B has two home nodes, which is a quorum, and n5 stands in for the third. The two writes were confirmed by completely different nodes, so neither side knows about the other’s write.',
+      cards: { n4: { button: 'Write orange', prompt: 'Change the colour in group B.' } },
     },
     stale: {
-      caption: 'A read at n1 hears from two nodes, both in A.',
-      outcome: 'The read set misses the write set: a stale read.',
-      say: 'Two plus two is more than three, but more than three nodes now hold this value.',
+      caption: 'n1 reads, and hears from two nodes, both in group A.',
+      outcome: 'Neither has orange, the latest write, so the read is stale.',
+      explanation:
+        'A read is stale if it returns a value that a confirmed write has already replaced. The nodes that confirmed orange are its write set, and those that answered n1 are the read set. Each set has two nodes, but the two sets share none.',
       cards: {
         n5: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' },
         n1: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' },
       },
     },
     result: {
-      say: 'A sloppy quorum promises that two nodes have your write. It does not promise that the next reader will ask one of them.',
+      caption: 'Group A has only one home node, but fills its quorum with stand-ins.',
       faq: [
         {
           question: 'Why require two confirmations at all, then?',
-          answer: 'For durability. The write is on two machines, so it survives if one of them is lost.',
+          answer: 'So that the write is not lost. It is on two machines, and survives if one of them breaks.',
+          forStudents: true,
         },
       ],
     },
     sloppy: {
       caption: 'With stand-ins, a read and a write can share no node.',
-      say: 'Each side counted to two, but among different nodes. W + R > N guarantees overlap only among the same N nodes.',
+      explanation:
+        'W + R > N guarantees a shared node only if reads and writes choose among the same N nodes. With stand-ins, they choose among all six, and two plus two is not more than six.',
     },
     strict: {
       caption: 'With a strict quorum, only home nodes count.',
-      outcome: 'A has just one, so blue is not confirmed.',
-      say: 'Only one side can have two of the three home nodes. The overlap is back, and side A pays for it.',
+      outcome: 'Group A has just one home node, so blue is not confirmed.',
+      explanation:
+        'Here is the same partition without stand-ins. Only one side can have two of the three home nodes, so every read meets every confirmed write again. Group A pays for that with errors.',
       cards: { n2: { button: 'Write blue' } },
     },
     quorums: {
-      caption: 'The same N, W and R.',
-      outcome: 'Stand-ins buy availability at the cost of stale reads.',
-      say: 'When a database advertises quorums, ask which nodes are allowed to count.',
+      caption: 'Both designs have the same N, W and R.',
+      outcome: 'Stand-ins keep both sides working, at the cost of stale reads.',
+      explanation:
+        'The numbers alone do not tell you what a database guarantees. When one advertises quorums, ask which nodes are allowed to count.',
       checks: {
-        available: { label: 'Writes', yes: 'Confirmed on both sides', no: 'Confirmed only in B' },
+        available: { label: 'Writes', yes: 'Confirmed on both sides', no: 'Confirmed only in group B' },
         current: { label: 'Stale reads in this run', yes: 'None', no: 'One' },
       },
     },
     'too-early': {
       caption: 'The home nodes answer, but blue is still with the stand-ins.',
-      outcome: 'The read succeeds with grey: a stale read.',
-      say: 'The network is healthy again. The read stays stale until the handoff.',
+      outcome: 'The read succeeds with grey, so it is stale.',
+      explanation:
+        'Two home nodes answer, which is a quorum, and neither has heard of blue. The network is healthy, and no error appears. Reads stay stale until the stand-ins hand blue over.',
       cards: { n4: { button: 'Read' } },
     },
-    summary: { takeaway: 'Stand-ins keep writes going, but reads can miss them.' },
+    apply: {
+      explanation:
+        'There is no partition now, and all six nodes are running. A read goes to the home nodes whenever it can reach them, and uses stand-ins only for those that it cannot.',
+    },
+    summary: {
+      takeaway:
+        'Stand-ins keep writes going when home nodes are out of reach. The price: reads can miss those writes.',
+      explanation:
+        'A sloppy quorum suits data such as a shopping cart, where refusing a write is worse than reading an old value. If reads must find the latest confirmed write, only the home nodes may count.',
+    },
   },
   apply: {
     question:
-      'While the homes were down, only stand-ins confirmed blue. Before any handoff, a read asks the restarted homes. What does it return?',
+      'While all home nodes were down, only stand-ins stored blue. The homes have restarted, and a read asks them before any handoff. What does it return?',
     choices: ['Blue', 'Grey', 'An error'],
     explains:
       'Two home nodes answer, so the read succeeds. Neither has blue yet, so the value is stale until the stand-ins hand it over.',

@@ -1,42 +1,53 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const pressLikeTogether: LessonWords = {
   title: 'Counting likes',
-  question: 'All five nodes start a like at the same instant. All are confirmed. What does the counter show?',
+  question:
+    'The counter is 1. All five nodes start a like at the same instant, and all five are confirmed. What does the counter show?',
   unit: 'likes',
-  headline: 'The counter shows 2: every like read 1 and wrote 2.',
+  headline: 'The counter shows 2.',
   term: {
     name: 'Lost update',
     definition:
-      'Two clients read the same value, change it and write it back, so one change overwrites the other.',
+      'Two programs read the same value, change it and write it back, so that one change overwrites the other.',
   },
   labels: { db: 'Database', t1: 'Till 1', t2: 'Till 2' },
   runs: { main: 'Read, add one, write back', increments: 'Send “add one”' },
   decides: 'The final read of the counter. It returned 2, although six likes had been confirmed.',
   explains:
-    'Each like is a read followed by a write. All five nodes read 1 before any of them had written, so all five wrote 2. Quorums protect each step, but nothing keeps other clients out between the steps.',
+    'Each like is a read followed by a write. All five nodes read 1 before any of them had written, so all five wrote 2. Every single read and write was correct. The mistake lies between the two steps, where nothing keeps the other nodes out.',
   hint: 'Act it out: write 1 on the board, let five students note it and add one, then let each in turn replace the number with their result. Time is paused until all five have tapped, so their likes really are simultaneous.',
   interview: 'Many clients increment one counter on many nodes. How do you avoid losing updates?',
   answer:
     'Avoid a separate read and write. Use an atomic increment, compare-and-set with a retry, or a replicated counter that adds up each node’s increments exactly once.',
   slides: {
     lobby: {
-      say: 'We will count the likes on a post. The network is healthy, the clocks are right, and nothing crashes.',
+      explanation: paragraphs(
+        'A website counts the likes on a post. It runs on five servers, called nodes, and each keeps a copy of the counter. Nothing will break in this lesson: the network works, and no node crashes.',
+        'What can go wrong with adding one? You will find out when several people press Like at the same moment.',
+      ),
     },
     'first-write': {
       caption: 'A like has two steps: read the counter, then write one more.',
-      outcome: 'The counter is 1.',
-      say: 'This is how most of us would program it first. Each step takes a moment, because it crosses the network.',
+      outcome: 'n1 reads 0 and writes 1.',
+      explanation: paragraphs(
+        'The picture shows the messages between two of the five nodes, in order of time. A read asks most of the nodes for their copy, and a write waits until most of them have stored the new number. Then the like is confirmed with an OK.',
+        'This is how most of us would program it first. Each step takes a moment, because it crosses the network.',
+      ),
+      say: 'Reads and writes both use a majority quorum.',
       cards: { n1: { button: 'Like', prompt: 'Be the first to like the post.' } },
     },
     question: {
       given: 'A like reads the counter, then writes one more.',
-      say: 'All five start together and work at about the same speed. Follow the two steps for each of them, and answer with a number.',
+      explanation:
+        'All five nodes start together, and work at about the same speed. Follow the two steps for each of them. What does each node read, and what does it then write?',
     },
     read: {
-      caption: 'All five like at once, and first read. We follow two.',
-      outcome: 'Nobody has written yet, so every answer is 1.',
-      say: 'Each of these reads is correct: the counter really is 1.',
+      caption: 'All five nodes like the post at once. Step one: each reads the counter.',
+      outcome: 'Nobody has written yet, so every node reads 1.',
+      explanation:
+        'The picture follows n1 and n2, and the other three do the same. Each of these reads is correct: the counter really is 1.',
       cards: {
         n1: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
         n2: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
@@ -46,52 +57,66 @@ export const pressLikeTogether: LessonWords = {
       },
     },
     write: {
-      caption: 'Step two: each adds one and writes the total.',
-      outcome: 'Each writes 2 and is confirmed, so likes are lost.',
-      say: 'The database sees five requests to store the number 2. It does not know that they were meant to add up.',
+      caption: 'Step two: each node adds one, and writes the total.',
+      outcome: 'Each writes 2 and gets an OK, so likes are lost.',
+      explanation:
+        'The database sees five requests to store the number 2. It does not know that they were meant to add up. Each write simply replaces the one before it.',
       faq: [
         {
-          question: 'Shouldn’t the quorum prevent this?',
+          question: 'Every read asked most of the nodes. Why didn’t that help?',
           answer:
-            'A quorum makes a read see writes that have finished. These writes had not even started when the reads took place.',
+            'That makes a read see all writes that have finished. These writes had not even started when the reads took place.',
+          forStudents: true,
         },
       ],
     },
     count: {
       caption: 'n3 checks the counter.',
-      outcome: 'Six likes were confirmed, but it shows 2.',
+      outcome: 'Six likes were confirmed, but the counter shows 2.',
+      explanation:
+        'There was one like at the start, and then five more. Four of them have vanished. All copies agree, and nobody saw an error, so nothing will ever bring them back.',
       say: 'Ask everyone whose like was confirmed to raise a hand, and compare that with the counter.',
       cards: { n3: { button: 'Count likes', prompt: 'How many likes does the post have?' } },
     },
     result: {
-      say: 'Every read and every write was correct. The bug is in the gap between them.',
+      caption: 'Every node read 1 before any had written, so every node wrote 2.',
       faq: [
         {
           question: 'Can this happen with a single database server?',
           answer:
-            'Yes, and even with two threads in one program. It needs only a read and a write that are not one atomic step.',
+            'Yes, and even with two threads in one program. It needs only a read and a write with a gap between them.',
         },
       ],
     },
     increments: {
       caption: 'The fix: send “add 1” instead of a new total.',
-      outcome: 'Every node applies all five increments and reaches 6.',
-      say: 'Additions give the same sum in any order. Each one carries an ID, so a message that is sent twice still counts once.',
+      outcome: 'Every node applies all five additions, and reaches 6.',
+      explanation:
+        'Now a node does not read first. It tells the others what to change, and each adds that to its own copy. Additions give the same sum in any order. Each one carries an ID, so a message that is sent twice still counts once.',
       cards: { n1: { button: 'Like' }, n2: { button: 'Like' }, n3: { button: 'Like' } },
     },
     overwritten: {
-      caption: 'Both tills work from 10. One writes 7, then the other 8.',
-      outcome: 'The stock is 8: the sale of 3 is lost.',
-      say: 'The true stock is 5. One server is enough for a lost update.',
+      caption: 'Both tills work from 10. Till 1 writes 7, and then till 2 writes 8.',
+      outcome: 'The stored stock is 8, so the sale of 3 is lost.',
+      explanation:
+        'The true stock is 5, but till 2 never saw the first sale. A lost update does not need several copies: one server and two programs are enough. Sending “subtract 3” and “subtract 2” would have given the right answer.',
     },
     apply: {
       given: 'Both tills have read a stock of 10.',
+      explanation:
+        'A shop has one database server, and two tills. Each till reads the stock, subtracts what it sells from the number that it read, and writes the result. In the picture, time runs to the right, and the two sales are still to come.',
       cards: { t1: { button: 'Sell 3' }, t2: { button: 'Sell 2' } },
     },
-    summary: { takeaway: 'Send the change, not a total that you worked out from a read.' },
+    summary: {
+      takeaway:
+        'Send the change, not a total that you worked out from a read. That works for changes, such as additions, whose order does not matter.',
+      explanation:
+        'Whenever a program reads a value and then writes a new one, somebody else can write in between. Let the database apply the change in one step. Where the change depends on a check, ask the database to write only if the value is still the one that you read.',
+    },
   },
   apply: {
-    question: 'Till 1 sells 3 and writes its result. Then Till 2 sells 2 and writes. What is stored?',
+    question:
+      'Till 1 sells 3 and writes its result. Then till 2 sells 2 and writes its result. What is stored?',
     choices: ['A stock of 8', 'A stock of 7', 'A stock of 5', 'A stock of 10'],
     explains:
       'The second till works from the 10 it read and writes 8 over the first till’s 7. The sale of 3 is a lost update: the true stock is 5.',

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const read = { button: 'Read', prompt: 'Your driver asks the new primary.' };
 
@@ -27,7 +28,10 @@ export const mongoSaidOk: LessonWords = {
     'It depends on the write concern. With w: 1, a failover can roll back an acknowledged write. With w: majority, an acknowledged write survives.',
   slides: {
     lobby: {
-      say: 'MongoDB lets each write choose how many nodes must have it before it is confirmed. That choice is called the write concern.',
+      explanation: paragraphs(
+        'The database MongoDB keeps copies of its data on several servers, called nodes. Each write chooses how many nodes must have it before it is confirmed. That choice is called the write concern.',
+        'You will find out how much a confirmation is worth when the network between the nodes breaks.',
+      ),
     },
     write: {
       caption: 'Clients write directly to the leader, which MongoDB calls the primary.',

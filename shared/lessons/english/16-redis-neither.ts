@@ -1,74 +1,94 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const redisNeither: LessonWords = {
   title: 'Failover in Redis Cluster',
-  question: 'The master n2 is cut off. It is sent blue after 5 s, and orange after 30 s. What happens?',
+  question:
+    'The master n2 is cut off. It is sent blue after 5 seconds, and orange after 30 seconds. What happens to the two writes?',
   choices: ['Both refused', 'Both accepted', 'Blue lost, orange refused', 'Blue kept, orange refused'],
-  headline: 'Redis accepts blue and loses it, then refuses orange.',
+  headline: 'Blue is confirmed and then lost. Orange is refused.',
   term: {
     name: 'Asynchronous replication',
     definition: 'The master confirms a write before its replicas have it, so a failover can lose that write.',
   },
-  runs: { main: 'Redis Cluster', cp: 'etcd (CP)', ap: 'Vector clocks (AP)' },
+  runs: { main: 'Redis Cluster', cp: 'etcd (CP)', ap: 'Keeps both values (AP)' },
   decides:
     'The two writes on the minority side. Blue succeeded but no node had it at the end, and orange was refused.',
   explains:
-    'The master confirmed blue before its replica had it. A majority of the masters then promoted that replica, and the old master discarded its own data when it rejoined. By the time orange arrived, the master had noticed the partition and refused. So Redis Cluster is neither consistent nor available in the CAP sense.',
+    'The master confirmed blue before its replica had it. The other masters then promoted that replica, and the old master threw its own data away when it rejoined. By the time orange arrived, the old master had noticed the partition, and refused. So Redis Cluster can both lose a write and turn one away.',
   hint: 'Ask whether this makes Redis a bad product. It is very fast, and in a cache a lost value costs only another trip to the database.',
   interview: 'Is Redis Cluster CP or AP?',
   answer:
     'Neither. It can lose acknowledged writes in a failover, and it refuses requests on the minority side of a partition.',
   slides: {
-    lobby: { say: 'Databases are often sorted into CP and AP. Let us see where Redis Cluster belongs.' },
+    lobby: {
+      explanation: paragraphs(
+        'Redis Cluster is a very fast database that runs on several servers, called nodes. When the network between them breaks, which is called a partition, a database can keep at most one of two promises. It can be consistent (CP), and never give a wrong answer. Or it can be available (AP), and never refuse a request.',
+        'Which one is Redis Cluster? You will cut off one of its nodes, and find out.',
+      ),
+    },
     write: {
-      caption: 'The colour’s master, n2, confirms a write at once.',
-      outcome: 'Its replica gets a copy afterwards.',
-      say: 'There are three masters, each with a share of the keys and one replica. We follow just one key.',
+      caption: 'The colour belongs to one node, its master, n2. The master confirms a write at once.',
+      outcome: 'A second node, its replica, gets a copy afterwards.',
+      explanation:
+        'The picture shows the messages in order of time. n2 stores grey and answers OK without waiting for anybody. Only then does the copy reach n5. The replica is a spare, which takes over if the master fails.',
       cards: { n2: { button: 'Write grey', prompt: 'You are the master for this key.' } },
     },
     masters: {
-      caption: 'Three masters share the keys, and the colour belongs to n2.',
-      outcome: 'A client asks that master directly.',
-      say: 'A Redis node never forwards a request. The replicas of n1 and n3 are not drawn. The masters also watch each other. One that cannot reach a majority of the masters for 15 seconds stops, and that majority promotes its replica. Replicas have no vote.',
+      caption: 'Three masters share the data, and each has one replica.',
+      outcome: 'A request for the colour goes straight to its master, n2.',
+      explanation:
+        'The masters, with their crowns, also watch each other. If one is cut off from the other two for 15 seconds, it stops serving, and the other two promote its replica to master. This is called a failover. When the old master returns, it becomes a replica, and replaces its own data with the new master’s.',
+      say: 'A Redis node never forwards a request. The replicas of n1 and n3 are not drawn, and have no vote.',
       cards: { n1: { button: 'Read', prompt: 'Your read goes to the master for this key.' } },
     },
     question: {
-      given: 'A master confirms alone. Cut off for 15\u00a0s, it stops and is replaced.',
-      say: 'For each write, ask whether the master has noticed the partition yet, and whether the replica can hear it.',
+      given: 'A master confirms alone. After 15 seconds of being cut off, it stops and is replaced.',
+      explanation:
+        'The partition will separate n2 from its replica and from the other masters. Later it heals, which means that the network works again. For each write, ask whether n2 has stopped yet, and whether the replica can hear about it.',
     },
     early: {
-      caption: 'Five seconds into a partition, n2 is sent blue.',
-      outcome: 'It confirms at once. The copy does not reach its replica.',
+      caption: 'Five seconds into the partition, n2 is sent blue.',
+      outcome: 'n2 confirms blue at once, but the copy cannot reach its replica.',
+      explanation:
+        'The zigzag is the partition. n2 has not noticed it yet, and behaves as always. The writer has an OK, although blue exists on only one node.',
       say: 'Ask the student at n2 to read out the answer. Is that value safe?',
       cards: { n2: { button: 'Write blue after\u00a05\u00a0s', prompt: 'You are the master for this key.' } },
     },
     election: {
       caption: 'After 15 seconds, n2 stops. Two of the three masters vote to promote its replica, n5.',
-      say: 'This is the failover. Only masters vote, so count masters, not nodes. n2 reaches no other master, and stops.',
+      explanation:
+        'This is the failover. n1 and n3 are a majority of the masters, so they may replace n2. The term is a number that grows with each such vote, so that nodes can tell the newer master from the older. n5 takes over with the only value that it has: grey.',
+      say: 'Only masters vote, so count masters, not nodes.',
     },
     late: {
       caption: 'After 30 seconds, n2 is sent orange.',
       outcome: 'n2 has stopped serving, so orange is refused.',
-      say: 'The literal error is CLUSTERDOWN. Stopping limits the damage to the first 15 seconds.',
+      explanation:
+        'n2 can reach no other master, so it assumes that it has been replaced. Stopping limits the damage to the first 15 seconds. But it also means that a running node turns a request away.',
+      say: 'The literal error is CLUSTERDOWN.',
       cards: {
         n2: { button: 'Write orange after\u00a030\u00a0s', prompt: 'Your client can still reach you.' },
       },
     },
     failover: {
-      caption: 'A client in B cannot reach n2, and finds the new master.',
+      caption: 'n3 reads. It cannot reach n2, so it asks the new master, n5.',
       outcome: 'n5 never received blue, and answers grey.',
-      say: 'The new master has no way of knowing that it has missed a write.',
+      explanation:
+        'This read is stale: it returns a value that a confirmed write has already replaced. The new master has no way of knowing that it has missed a write.',
       cards: { n3: { button: 'Read', prompt: 'Your side has a new master for this key.' } },
     },
     heal: {
-      caption: 'The partition heals. The old master copies the new one.',
+      caption: 'The partition heals. The old master becomes a replica, and copies the new master.',
       outcome: 'Grey overwrites the confirmed blue.',
-      say: 'There is no merge and no error. The old master simply replaces its data.',
+      explanation:
+        'There is no merge, and no error. n2 simply replaces its data, and with that the only copy of blue is gone.',
       faq: [
         {
-          question: 'Does the WAIT command prevent this?',
+          question: 'Can a writer wait for the replica?',
           answer:
-            'It tells the client how many replicas have the write, so the client would know that blue is unsafe. It does not undo the write or make Redis strongly consistent.',
+            'Yes. The WAIT command tells it how many replicas have the write, so it would know that blue is unsafe. But that does not undo the write, or make Redis consistent.',
+          forStudents: true,
         },
       ],
       cards: {
@@ -78,21 +98,26 @@ export const redisNeither: LessonWords = {
       },
     },
     result: {
-      say: 'A CP system would not have lost blue, and an AP system would not have refused orange. Let us check that.',
+      caption: 'Blue never reached the replica that took over. By the time of orange, n2 had stopped.',
+      say: 'A CP system would not have lost blue, and an AP system would not have refused orange.',
     },
     asynchronous: {
       caption: 'Blue was confirmed while only one node had it.',
-      say: 'Not waiting for the replica is what makes Redis fast.',
+      explanation:
+        'Replication means copying writes to other nodes. It is asynchronous if the master does not wait for that before it answers. Not waiting is what makes Redis so fast, and it is also why a confirmed write can be lost.',
     },
     compare: {
-      caption: 'The same requests in three systems.',
+      caption: 'Three databases get the same requests during the same partition.',
       outcome: 'Redis Cluster is neither consistent (CP) nor available (AP).',
-      say: 'The CAP theorem says that you cannot have both. It does not promise that you get either one. Vector clocks keep both writes, but pay with a stale read.',
+      explanation:
+        'etcd confirms a write only once most of its nodes have it, so it refuses writes on the smaller side, but loses none. The second database accepts everything and keeps both sides’ values, but gives a stale read. Redis Cluster has both faults. No database can keep both promises, and nothing forces it to keep even one.',
+      say: 'The second database uses vector clocks.',
       faq: [
         {
           question: 'Why would anyone design it that way?',
           answer:
-            'Not waiting for replicas makes writes very fast, and never merging keeps the data types simple. For a cache, that is a good trade.',
+            'Not waiting for replicas makes writes very fast, and never merging keeps the data simple. For a cache, whose values can be fetched again, that is a good trade.',
+          forStudents: true,
         },
       ],
       checks: {
@@ -102,27 +127,35 @@ export const redisNeither: LessonWords = {
       },
     },
     apply: {
-      given: 'It confirms alone. Cut off for 3 s, it stops and is replaced.',
+      given: 'A master confirms alone. After 3 seconds of being cut off, it stops and is replaced.',
+      explanation:
+        'An operator wants to stop losing writes, and shortens the wait before a failover, its timeout, from 15 seconds to 3. The partition lasts for 12 seconds.',
       cards: { n2: { button: 'Write blue after\u00a01\u00a0s' } },
     },
     'still-lost': {
       caption: 'The master has not noticed yet, so it confirms blue.',
-      outcome: 'Its replica takes over without blue, and overwrites it.',
-      say: 'The window for lost writes is only shorter. Only waiting for the replica before confirming would tell the client the truth. A very short timeout also causes needless failovers.',
+      outcome: 'Its replica takes over without blue, and later overwrites it.',
+      explanation:
+        'A shorter timeout narrows the time in which writes can be lost, but cannot close it. It also causes needless failovers whenever the network is briefly slow. Only waiting for other nodes before confirming would tell the writer the truth.',
     },
     summary: {
-      takeaway: 'Redis Cluster can both lose confirmed writes and refuse new ones.',
+      takeaway:
+        'Redis Cluster can both lose confirmed writes and refuse new ones, so it is neither CP nor AP. In exchange, it is very fast.',
+      explanation:
+        'Not every database is CP or AP. Ask instead how many nodes have a write when it is confirmed, and what happens to that write in a failover.',
       faq: [
         {
           question: 'How do other databases avoid this loss?',
           answer:
-            'They wait for more copies. MongoDB calls the number a write concern. With w: 1 or any other minority, a failover can roll a confirmed write back. With w: majority, its default, every new primary has the write.',
+            'They wait for more copies. If a majority of the nodes must have a write before it is confirmed, and a new master must be up to date with a majority, then no failover can lose it. MongoDB does that by default.',
+          forStudents: true,
         },
       ],
     },
   },
   apply: {
-    question: 'A master is cut off, and is sent blue 1 s later. What happens to blue?',
+    question:
+      'Now the timeout is only 3 seconds. A master is cut off, and is sent blue 1 second later. What happens to blue?',
     choices: ['It is refused', 'It is confirmed, then lost', 'It is confirmed and kept'],
     explains:
       'The master still confirms without its replica until the timeout is over. A shorter timeout narrows the window in which writes are lost, but cannot close it.',

@@ -1,10 +1,12 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const sixApDatabases: LessonWords = {
   title: 'Conflicts in AP databases',
-  question: 'In a partition, A writes blue, then B orange. What does A read before and after the heal?',
-  choices: ['Orange, orange', 'Blue, orange', 'Blue, blue', 'Error, orange'],
-  headline: 'n2 reads a stale blue, and orange after the heal.',
+  question:
+    'During a partition, region A writes blue, and then region B writes orange. What does A read before the heal, and after it?',
+  choices: ['Orange, then orange', 'Blue, then orange', 'Blue, then blue', 'An error, then orange'],
+  headline: 'Region A reads blue, and then orange.',
   term: {
     name: 'Conflict resolution',
     definition: 'The rule that decides what remains when two sides have written to the same item.',
@@ -12,7 +14,7 @@ export const sixApDatabases: LessonWords = {
   labels: { A: 'Region A', B: 'Region B' },
   runs: {
     main: 'DynamoDB global table',
-    cassandra: 'Cassandra, LOCAL_ONE',
+    cassandra: 'Cassandra',
     riak: 'Riak, siblings off',
     siblings: 'Riak, siblings on',
     couchdb: 'CouchDB',
@@ -21,7 +23,7 @@ export const sixApDatabases: LessonWords = {
   decides:
     'The read in region A during the partition, which returned blue, and the reads after it, which returned orange.',
   explains:
-    'Each region answered from its own copy, so A returned blue although orange was newer: a stale read. After the heal, DynamoDB kept the later write, as a single copy would. All these databases are called AP, but that does not say what happens to conflicting writes.',
+    'Each region answered from its own copy, so A returned blue although orange was newer. After the heal, DynamoDB kept the later write, and dropped the other without telling anybody. That is fine for a plain overwrite. It loses an update if each writer built on what it had read, so some databases handle such a conflict differently.',
   hint: 'Students often confuse Dynamo, the 2007 design that keeps both values, with DynamoDB. CouchDB keeps both but returns only one unless the reader asks for conflicts. DynamoDB also offers strongly consistent global tables, which need a majority of three regions.',
   interview:
     'Two regions write the same item in a DynamoDB global table at about the same time. What happens?',
@@ -29,43 +31,53 @@ export const sixApDatabases: LessonWords = {
     'By default the later write wins, and the other is dropped silently. With multi-region strong consistency, the writes are ordered, and a region without a majority cannot write.',
   slides: {
     lobby: {
-      say: 'Several well-known databases keep accepting writes on both sides of a partition. We will compare what they do with them.',
+      explanation: paragraphs(
+        'A database can keep copies of its data on servers, called nodes, in several regions of the world. When the network between the regions breaks, that is a partition. A database that keeps accepting writes on both sides is called AP: available during a partition.',
+        'Two sides can then write different values to the same item, which is a conflict. You will see how several well-known AP databases resolve it.',
+      ),
     },
     regions: {
-      caption: 'In a DynamoDB global table, each region confirms by itself.',
+      caption: 'In Amazon’s DynamoDB, each region confirms a write by itself.',
       outcome: 'The other region gets its copy afterwards.',
-      say: 'This is the default mode. No request waits for the other region.',
+      explanation:
+        'This database has two regions of three nodes each, and stores one item: a colour. DynamoDB calls that a global table. The picture follows the messages in order of time. n6’s write is confirmed with an OK inside region B, without waiting for region A. Reads also use only their own region.',
+      say: 'This is the default mode of a global table.',
       cards: { n6: { button: 'Write purple', prompt: 'Give the item a first value.' } },
     },
     rule: {
-      caption: 'Region A writes grey. Every write carries a timestamp.',
-      outcome: 'The later timestamp wins, in both regions.',
-      say: 'You know this rule as last write wins. All clocks are correct today.',
+      caption: 'Region A writes grey. Every write carries a timestamp: the time at which it was made.',
+      outcome: 'Grey’s timestamp is later, so grey replaces purple in both regions.',
+      explanation:
+        'Whenever a node has two values for the same item, it keeps the one with the later timestamp. This rule is called last write wins. All clocks are correct in this lesson.',
       cards: {
         n2: { button: 'Write grey', prompt: 'Change the item from the other region.' },
         n3: { button: 'Read', prompt: 'What is the colour now?' },
       },
     },
     question: {
-      given: 'Each region answers alone. The last write wins.',
-      say: 'There are two reads to predict. For each, ask what region A can know at that moment.',
+      given: 'Each region answers alone. The write with the later timestamp wins.',
+      explanation:
+        'The partition heals when the link works again, and the regions then exchange the writes that they missed. There are two reads to predict, both after the two writes. For each, ask what region A can know at that moment.',
     },
     blue: {
-      caption: 'A partition separates the regions. A writes blue.',
-      outcome: 'It is confirmed, but its copy cannot reach B.',
-      say: 'Each region is complete in itself, so customers notice nothing.',
+      caption: 'A partition separates the regions. Region A writes blue.',
+      outcome: 'The write is confirmed, but cannot reach region B.',
+      explanation:
+        'The zigzag is the partition. Each region has everything that it needs to answer, so its customers notice nothing.',
       cards: { n1: { button: 'Write blue', prompt: 'You are a customer in region A.' } },
     },
     orange: {
-      caption: 'Three seconds later, B writes orange.',
-      outcome: 'It is confirmed too, with a later timestamp.',
-      say: 'The table is fully available. It now has two different ideas of the colour.',
+      caption: 'Three seconds later, region B writes orange.',
+      outcome: 'This write is confirmed too, with a later timestamp.',
+      explanation:
+        'No request has failed, but the database now holds two different colours for the same item. Neither region knows about the other’s write.',
       cards: { n5: { button: 'Write orange', prompt: 'You are a customer in region B.' } },
     },
     read: {
       caption: 'Both regions read.',
-      outcome: 'A gets blue, although orange is newer: a stale read.',
-      say: 'This is the price of answering. With a single copy of the data, nobody could read blue after orange had been confirmed.',
+      outcome: 'Region A gets blue, although orange is newer: a stale read.',
+      explanation:
+        'A read is stale if it returns a value that a confirmed write has already replaced. With a single copy of the data, nobody could read blue after orange had been confirmed. This is the price of always answering.',
       cards: {
         n2: { button: 'Read', prompt: 'What is the colour in region A?' },
         n4: { button: 'Read', prompt: 'What is the colour in region B?' },
@@ -81,32 +93,40 @@ export const sixApDatabases: LessonWords = {
     heal: {
       caption: 'The partition heals, and region A catches up.',
       outcome: 'Orange has the later timestamp, so it replaces blue.',
-      say: 'A single copy would also end with orange, the later write. What the partition broke was A’s earlier read.',
+      explanation:
+        'The regions exchange their writes, and both apply the same rule, so both end with orange. Whoever wrote blue is not told. A single copy would also end with orange, because it was written later.',
       cards: { n2: { button: 'Read again', prompt: 'The regions are connected again.' } },
     },
     result: {
-      say: 'The stale read is the violation. Keeping only orange is fine for a plain overwrite, but loses an update if each writer built on what it had read. Ask what else a database could do.',
+      caption: 'Orange cannot reach region A until the heal. Then its later timestamp wins.',
+      say: 'Ask what else a database could do with the two writes.',
     },
     siblings: {
-      caption: 'The same writes in Dynamo, Amazon’s earlier design.',
-      outcome: 'It keeps both as siblings, and the reader must choose.',
-      say: 'Dynamo uses vector clocks to see that neither write knew of the other. Despite the name, DynamoDB does not.',
+      caption: 'Here are the same writes in Dynamo, an earlier database from Amazon.',
+      outcome: 'Dynamo keeps both values, and the reader must choose.',
+      explanation:
+        'Despite its name, Dynamo works differently from DynamoDB. Instead of a timestamp, each value records which earlier writes it has seen. Neither blue nor orange had seen the other, so neither replaces the other. Values that are kept side by side like this are called siblings.',
+      say: 'That record is a vector clock, as in “Merging by hand”.',
       cards: { n2: { button: 'Read' } },
     },
     resolution: {
-      caption: 'CouchDB has a third rule: it keeps both, but a plain read returns one.',
-      say: 'Every server picks the same winner. The other value stays stored, and a reader sees it only by asking for conflicts. All three databases were equally available. They differ in what happens afterwards.',
+      caption: 'CouchDB has a third rule: it keeps both values, but a plain read returns only one.',
+      explanation:
+        'Every CouchDB node picks the same winner, by a fixed rule that ignores time. Here the winner is the older blue, so the read is stale. Orange stays stored, but a reader sees it only by asking for the conflicts. All three databases were equally available, and differ only in what happens afterwards.',
       cards: { n2: { button: 'Plain read, after healing' } },
     },
     compare: {
-      caption: 'All six accept both writes.',
-      outcome: 'What remains depends on product and settings.',
-      say: 'Cassandra and Riak descend from Dynamo. Riak’s setting is allow_mult, whose default depends on the bucket type. The label AP says nothing about conflict resolution.',
+      caption: 'Six set-ups all accept both writes.',
+      outcome: 'What remains depends on the product and its settings.',
+      explanation:
+        'Cassandra and Riak are two more AP databases that descend from Dynamo. Cassandra uses last write wins, and Riak has a setting that turns siblings on or off. So the label AP does not tell you what happens to a conflict.',
+      say: 'Cassandra runs at LOCAL_ONE. Riak’s setting is allow_mult, whose default depends on the bucket type.',
       faq: [
         {
           question: 'Why doesn’t every database keep both?',
           answer:
             'Then every reader has to be able to merge values. Last write wins is much simpler, and is fine for data that is written only once.',
+          forStudents: true,
         },
       ],
       checks: {
@@ -114,17 +134,28 @@ export const sixApDatabases: LessonWords = {
         shown: { label: 'A read returns', yes: 'Both values', no: 'One value' },
       },
     },
-    apply: { given: 'For each item, the last write wins.' },
+    apply: {
+      given: 'For each item, the write with the later timestamp wins.',
+      explanation:
+        'This database uses last write wins again, with n1 in region A and n2 in region B. It began with the colour grey and the size small. Time runs to the right, and each bar is one write.',
+    },
     'per-item': {
       caption: 'Each item is resolved on its own.',
-      outcome: 'B’s later colour and A’s size both remain.',
-      say: 'Only writes to the same item conflict. A single copy would end the same way: values that belong together need one item, or a transaction.',
+      outcome: 'Region B’s later colour and region A’s size both remain.',
+      explanation:
+        'Only writes to the same item conflict. Orange is the later colour, and nothing competes with large. The result is a combination that neither region chose, so values that belong together should be stored as one item.',
+      say: 'A single copy would end in the same way. A transaction is the other remedy.',
     },
-    summary: { takeaway: '“AP” says that both writes are accepted, not that both are kept.' },
+    summary: {
+      takeaway:
+        '“AP” says that both writes are accepted, not that both are kept. Dropping one loses data, and keeping both makes readers merge them.',
+      explanation:
+        'You have seen three rules: keep the later write, keep both and return both, or keep both and return one. Before you rely on an AP database, find out which rule it uses.',
+    },
   },
   apply: {
     question:
-      'In a partition, A changed two items, colour and size. Later, B changed only the colour. What remains after the heal?',
+      'During a partition, region A changed two items, colour and size. Later, region B changed only the colour. What remains after the heal?',
     choices: ['Orange, small', 'Blue, large', 'Orange, large'],
     explains:
       'Conflicts are resolved item by item. Orange is the later colour, and nothing conflicts with large. A single copy would end the same way.',

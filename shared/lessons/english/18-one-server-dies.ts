@@ -1,100 +1,130 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const oneServerDies: LessonWords = {
   title: 'A server crash in HBase',
-  question: 'n4 crashes. Clients update apple and juice, and keep retrying. When do they succeed?',
+  question:
+    'n4 crashes. One program then updates apple, and another updates juice. Both keep retrying. When do they succeed?',
   choices: ['Apple now, juice later', 'Both at once', 'Both much later', 'Apple now, juice never'],
-  headline: 'Apple succeeds at once. Juice waits for the failover.',
+  headline: 'Apple succeeds at once, and juice much later.',
   term: {
     name: 'Failover',
     definition:
-      'Another node takes over from one that has failed. Detecting the failure is usually the slow part.',
+      'Another node takes over from one that has failed. Noticing the failure is usually the slow part.',
   },
   runs: { main: 'HBase', etcd: 'etcd' },
   decides:
     'The time that the two writes took after the crash. Apple took under a second, and juice more than 20 seconds.',
   explains:
-    'Each row is served by exactly one server, so the crash did not affect apple. Juice had to wait until n4’s session expired and another server had replayed its log. Nothing was lost. Instead of saying that a database is down, say which part, and for how long.',
+    'Each row is served by exactly one node, so the crash did not affect apple. Juice had to wait until n4 had been silent for 40 seconds, and another node had rebuilt the row from the log. Nothing was lost. So instead of saying that a database is down, say which part of it, and for how long.',
   hint: 'Time runs faster on the wall, so the wait looks short: ask the student at n3 how long it really took. A service that promises 99.99% may be down for 53 minutes a year. How many such failovers is that?',
   interview: 'One server of your sharded database crashes. What do users notice?',
   answer:
     'Those who need that server’s data wait until the failure is detected and another server has taken over. Everyone else notices nothing.',
   slides: {
     lobby: {
-      say: 'There is no partition today, only a crash. The question is who notices it, and for how long.',
+      explanation: paragraphs(
+        'HBase is a database for more data than fits on one server. It splits the data among many servers, called nodes, so each node is responsible for only a part.',
+        'The network works in this lesson, but one node will crash. You will find out who notices that, and for how long.',
+      ),
     },
     rows: {
-      caption: 'In HBase, exactly one server serves each row.',
-      outcome: 'Apple lives on n1, so the client sends its write there.',
-      say: 'Splitting the data like this is called sharding.',
+      caption: 'In HBase, each row of data is served by exactly one node.',
+      outcome: 'The row “apple” belongs to n1, so n5 sends its write there.',
+      explanation:
+        'This database has five nodes, and stores a shop’s stock, with one row for each product. All reads and writes of a row go to the one node that serves it. Splitting data like this is called sharding.',
       cards: { n5: { button: 'Set apple', prompt: 'Put ten apples in stock.' } },
     },
     log: {
-      caption: 'Juice lives on n4.',
-      outcome: 'Each write also goes into a log, copied to other machines.',
-      say: 'The log is in a shared file system. The other machines store it, but do not serve the row. If n4 is silent for 40 seconds, another server rebuilds its rows from this log.',
+      caption: 'The row “juice” belongs to n4.',
+      outcome: 'Each write also goes into a log, which is copied to other nodes.',
+      explanation:
+        'A log is a list of all the writes that a node has confirmed, or committed. The other nodes only store it, and do not serve the row. If n4 is silent for 40 seconds, n2 gives its rows to another node, which rebuilds them from this log. n2 is called the master, because it assigns the rows.',
+      say: 'The log is in a shared file system.',
       cards: { n4: { button: 'Set juice', prompt: 'Put ten bottles of juice in stock.' } },
     },
     question: {
-      given: 'Each row has one server. Takeover needs 40 seconds of silence.',
-      say: 'For each row, ask which server the write needs, and when that server will be there.',
+      given: 'Each row has one node. Another takes over only after 40 seconds of silence.',
+      explanation:
+        'A crashed node does nothing at all. A program whose request gets no answer sends it again and again. For each row, ask which node the write needs, and when such a node will be there.',
     },
     apple: {
-      caption: 'n4 crashes. A client updates apple.',
-      outcome: 'Its server is running, so it succeeds at once.',
-      say: 'The others cannot tell a crash from a slow network, so nobody takes over from n4 yet.',
+      caption: 'n4 crashes. Then apple is updated.',
+      outcome: 'Apple’s node is still running, so the write succeeds at once.',
+      explanation:
+        'The write takes 75 milliseconds, as on any other day. Meanwhile, the master counts the seconds of n4’s silence. It cannot tell a crash from a slow network, so nobody takes over yet.',
       cards: { n1: { button: 'Set apple', prompt: 'A delivery has arrived: 20 apples are in stock.' } },
     },
     juice: {
-      caption: 'Another client updates juice.',
-      outcome: 'Its server is gone, so it waits and retries.',
-      say: 'Is the database up or down right now? It depends on which customer you ask.',
+      caption: 'Now n3 updates juice.',
+      outcome: 'Juice’s node is gone, so the write waits, and is retried.',
+      explanation:
+        'Is the database up or down right now? That depends on which customer you ask. Apples can be bought as usual, and juice cannot be bought at all.',
       cards: { n3: { button: 'Set juice', prompt: 'A delivery has arrived: 20 bottles are in stock.' } },
     },
     failover: {
-      caption: 'The master reads juice from the log, and hands the row to n5.',
-      say: 'The master assigns the rows, and does this after 40 seconds of silence. ZooKeeper keeps track of which servers are alive. Until n4’s session expires, nobody else may touch its rows.',
+      caption: 'After 40 seconds, the master reads juice from the log, and hands the row to n5.',
+      explanation:
+        'This takeover is called a failover. n4’s own copy is out of reach, but the log on the other nodes has every confirmed write. So n5 starts with the right value, 10.',
+      say: 'ZooKeeper keeps track of which servers are alive. Until n4’s session there expires, nobody else may touch its rows.',
       faq: [
         {
           question: 'Why not take over straight away?',
           answer:
-            'n4 might only be slow. Two servers would then accept writes for the same row, which is split brain.',
+            'n4 might only be slow. Two nodes would then accept writes for the same row, and their copies would disagree.',
+          forStudents: true,
         },
       ],
     },
     retry: {
-      caption: 'The client at n3 retries, and finds the new server, n5.',
+      caption: 'n3 retries once more, and finds the new node, n5.',
       outcome: 'The crash cost time, but no data.',
-      say: 'The client saw no error, only a long wait.',
+      explanation:
+        'The picture shows n3’s attempts in order of time. n5 marks the new value as uncommitted until it is in the log, and then confirms it. The program saw no error, only a wait of 38 seconds.',
       cards: { n2: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
     },
     result: {
+      caption: 'Apple’s node never stopped. Juice had no node until the failover was done.',
       say: 'One fifth of the servers failed, and only their rows were unavailable. Ask how the wait could be made shorter.',
     },
     etcd: {
-      caption: 'In etcd, every node has every row, and the leader crashes.',
-      outcome: 'Another soon leads, so the write does not wait.',
-      say: 'etcd’s timeout is one second. Both are CP systems. The label says nothing about how long an outage lasts.',
+      caption: 'In another database, etcd, every node has every row. Its leader, n4, crashes.',
+      outcome: 'A new leader is elected within two seconds, so this write does not wait.',
+      explanation:
+        'In etcd, all writes go through one node, the leader. The others wait only about a second before they elect a new one, and they have no rows to rebuild. Both databases would rather wait than give a wrong answer, yet their outages differ enormously.',
+      say: 'Both are CP systems. The label says nothing about how long an outage lasts.',
       cards: { n1: { button: 'Set apple' }, n3: { button: 'Set juice' } },
       faq: [
         {
-          question: 'Why doesn’t HBase use a one-second timeout too?',
+          question: 'Why doesn’t HBase wait only one second too?',
           answer:
-            'Its failover is expensive, because a log has to be replayed. A short timeout would trigger one at every long garbage collection.',
+            'Its failover is expensive, because a log has to be replayed. With a short wait, every brief pause of a node would trigger one.',
+          forStudents: true,
         },
       ],
     },
     slowest: {
       caption: 'Apple arrives at once, but the page needs both rows.',
-      outcome: 'It waits for the whole failover.',
-      say: 'With 100 servers and one of them down, about 40% of the pages that need 50 random rows stall.',
+      outcome: 'So the page waits for the whole failover.',
+      explanation:
+        'Time runs to the right, and each bar is one read. A page is as slow as its slowest row, so a request that needs many nodes feels every failure. With 100 nodes and one of them down, about 40% of the pages that need 50 random rows stall.',
       cards: { n2: { button: 'Read apple' }, n3: { button: 'Read juice' } },
     },
-    apply: { given: 'Only n4 serves juice. Takeover needs 40 seconds of silence.' },
-    summary: { takeaway: 'A crash stalls only that server’s rows, until the failover is done.' },
+    apply: {
+      given: 'Only n4 serves juice. Another node takes over after 40 seconds of silence.',
+      explanation:
+        'We are back in HBase. The shop’s page sends both reads at the same time, and can be shown only when it has both answers.',
+    },
+    summary: {
+      takeaway:
+        'A crash stalls only that node’s rows, until the failover is done. But a request that needs many rows waits for the slowest.',
+      explanation:
+        'Sharding limits a crash to one part of the data, and the log keeps that part from being lost. Most of the outage is the time that it takes to be sure that the node has really failed.',
+    },
   },
   apply: {
-    question: 'A page needs both apple and juice. n4 has just crashed. How long does the page take?',
+    question:
+      'A web page needs both apple and juice. n4 has just crashed. How long does the page take to load?',
     choices: ['Under a second', 'About 40 seconds', 'About 20 seconds'],
     explains:
       'A page is as slow as its slowest row, so requests that touch many servers feel every failure. With 100 servers and one of them down, about 40% of the pages that need 50 random rows stall.',

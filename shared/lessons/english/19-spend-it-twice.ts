@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const spendItTwice: LessonWords = {
   title: 'A bank in a partition',
@@ -21,7 +22,12 @@ export const spendItTwice: LessonWords = {
   answer:
     'Compare the cost of a refused payment with the cost of one that is paid twice. The answer may differ for small and large amounts.',
   slides: {
-    lobby: { say: 'Each of you runs a branch of a bank that never wants to turn a customer away.' },
+    lobby: {
+      explanation: paragraphs(
+        'A bank keeps a copy of every account at each of its branches, called nodes. It never wants to turn a customer away, so each branch answers from its own copy.',
+        'You will run one branch, and find out whether the money still adds up after the network between the branches has been broken.',
+      ),
+    },
     accounts: {
       caption: 'Three accounts hold 300 in all. Every node keeps a copy, and answers from it.',
       say: 'Payments only move money around, so the total should always be 300.',

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const coordinatorDies: LessonWords = {
   title: 'Two-phase commit',
@@ -22,7 +23,10 @@ export const coordinatorDies: LessonWords = {
     'If the coordinator fails after the votes, the participants are in doubt and must hold their locks until it returns.',
   slides: {
     lobby: {
-      say: 'Alice’s and Bob’s accounts are on different servers. A transfer has to change both, or neither.',
+      explanation: paragraphs(
+        'Alice’s and Bob’s accounts are on different servers. A transfer between them must change both accounts, or neither. Two-phase commit is the standard way for servers to agree on that.',
+        'You will see how it works, and what happens when the server in charge crashes halfway.',
+      ),
     },
     prepare: {
       caption:

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const onlyLooking: LessonWords = {
   title: 'Reading from a replica',
@@ -19,7 +20,12 @@ export const onlyLooking: LessonWords = {
   answer:
     'Sort them by what is done with the result. A stale balance does little harm on a screen, and a lot of harm if a payment depends on it.',
   slides: {
-    lobby: { say: 'Most requests only read. It is tempting to send them all to the nearest copy.' },
+    lobby: {
+      explanation: paragraphs(
+        'A database often has one main server, the primary, and copies of it nearer to the users, called replicas. Most requests only read, so it is tempting to send them all to the nearest replica.',
+        'You will find out which reads can safely go there when the network breaks.',
+      ),
+    },
     payment: {
       caption: 'The primary takes a deposit, and copies it to the replicas.',
       outcome: 'Alice has 90, on every copy.',

@@ -1,10 +1,11 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const answerBeforeQuestion: LessonWords = {
   title: 'Message order in a chat',
-  question: 'The link from A to C fails. A asks, and B replies. What does C see?',
+  question: 'The link between phones A and C fails. A asks a question, and B replies. What does C see?',
   choices: ['Neither message yet', 'The reply without the question', 'The question, then the reply'],
-  headline: 'C gets the reply without the question.',
+  headline: 'C sees the reply without the question.',
   term: {
     name: 'Causal consistency',
     definition:
@@ -14,29 +15,36 @@ export const answerBeforeQuestion: LessonWords = {
   runs: { main: 'Messages travel alone', causal: 'Messages carry their history' },
   decides: 'C’s read during the partition, which returned the reply but not the question.',
   explains:
-    'The reply had a direct path from B to C, but the question had none from A to C. Every message arrived in the end, yet nothing kept them in order. A causally consistent chat shows a reply only together with what came before it.',
+    'The reply had a working link from B to C, but the question had none from A to C. Every message arrived in the end, yet nothing kept them in order. B’s reply was caused by A’s question, and C saw the effect before its cause.',
   hint: 'Have the student at C read their screen aloud, and ask what they think they have been told to do. A chat can keep causal order without refusing any message: it either sends the history along or holds a reply back until the question arrives.',
   interview: 'What should a chat guarantee about the order of messages?',
   answer:
     'Causal order: nobody sees a reply before the message it answers. Unlike linearizability, this can be guaranteed while staying available during a partition.',
   slides: {
     lobby: {
-      say: 'The three of you in each cluster share a group chat. Every phone keeps its own copy of it.',
+      explanation: paragraphs(
+        'Three friends share a group chat. Each phone keeps its own copy of the chat, and sends new messages straight to the other two. No message is ever lost.',
+        'Is that enough for the conversation to make sense? You will see what happens when one link fails, and which order a chat really needs to keep.',
+      ),
+      say: 'The three students of each cluster share one chat.',
     },
     hello: {
       caption: 'Each phone sends its messages directly to the others.',
       outcome: 'All three now show C’s message.',
-      say: 'Messages appear in the order of arrival. A sender keeps retrying until every phone has confirmed the message, so none is ever lost. No phone forwards the messages of another.',
+      explanation:
+        'Each circle is a phone, with its copy of the chat. Messages appear in the order in which they arrive. A sender keeps retrying until every phone has its message. No phone passes on somebody else’s message.',
       cards: { n3: { button: 'Say hello', prompt: 'Start the conversation.' } },
     },
     question: {
-      given: 'Phones never forward or delay messages.',
-      say: 'B can still reach both of the others. Trace the path of each message separately.',
+      given: 'A phone shows each message as soon as it arrives, and never passes it on.',
+      explanation:
+        'Only one link fails, so B can still reach both of the others. A will ask “Delete?”, and B will answer “Yes”. Trace the path of each message separately.',
     },
     ask: {
       caption: 'The link between A and C fails, and A asks a question.',
-      outcome: 'B receives it. The copy for C is stuck.',
-      say: 'This is a partial partition: both still reach B, and nobody gets an error. A’s phone keeps trying to deliver the question to C.',
+      outcome: 'B receives the question. The copy for C is stuck.',
+      explanation:
+        'A’s phone keeps trying to deliver the question to C. Nobody gets an error, and C has no idea that anything was sent. A failure that stops messages between running devices is called a network partition. This one is partial, because both still reach B.',
       cards: {
         n1: { button: 'Ask', prompt: 'You want to know whether an old file can go.' },
         n2: { button: 'Open chat', prompt: 'Is there anything new?' },
@@ -44,13 +52,16 @@ export const answerBeforeQuestion: LessonWords = {
     },
     read: {
       caption: 'B replies to both, and C opens the chat.',
-      outcome: 'It shows “Yes”, but not the question that it answers.',
-      say: 'Ask the student at C what they are supposed to do.',
+      outcome: 'C’s chat shows “Yes”, but not the question that it answers.',
+      explanation:
+        'On C’s phone, the chat reads “Anyone?”, and then “Yes”. It looks like a reply to C’s own message. C cannot tell that B has just agreed to delete something.',
+      say: 'Ask the student at C what they think has happened.',
       faq: [
         {
           question: 'Would timestamps fix the order?',
           answer:
             'No. A timestamp can sort the messages that C has, but it cannot tell C that one is missing.',
+          forStudents: true,
         },
       ],
       cards: {
@@ -59,31 +70,37 @@ export const answerBeforeQuestion: LessonWords = {
       },
     },
     heal: {
-      caption: 'The partition heals.',
+      caption: 'The link works again.',
       outcome: 'The question finally reaches C, after its reply.',
-      say: 'That is eventual consistency: all copies end up with the same messages. It promises nothing about what you see on the way.',
+      explanation:
+        'All three phones now have the same messages. That much is called eventual consistency: the copies get the same updates in the end. It promises nothing about what you see on the way.',
       cards: {
         n3: { button: 'Open chat', prompt: 'Does the reply make sense now?' },
       },
     },
     result: {
+      caption: 'The reply has a working link to C, and the question does not.',
       say: 'Ask for other conversations in which the order matters. Then ask what B’s reply would have to bring along.',
     },
     causal: {
-      caption: 'The fix: a reply carries everything its sender has seen.',
-      say: 'This is the same partition. B sends its whole version of the chat, so the question travels with the reply. A message depends on everything that its sender had seen. Messages that do not depend on each other need no order.',
+      caption: 'The fix: each message carries everything that its sender has seen.',
+      explanation:
+        'The same link is down, but B now sends its whole chat, so the question travels with the reply. One message counts as a cause of another if the second sender had seen it before writing. Causal consistency keeps exactly those messages in order.',
       faq: [
         {
           question: 'Isn’t it expensive to send the whole history?',
           answer:
-            'Yes. Real systems send only a small summary, such as a vector clock, and the receiver holds a message back until it has everything the summary names.',
+            'Yes. Real systems send only a small summary of what the sender has seen. The receiver holds a message back until it has everything that the summary names.',
+          forStudents: true,
         },
       ],
     },
     compare: {
-      caption: 'The same partition, twice.',
-      outcome: 'Causal order costs no availability.',
-      say: 'Neither chat refused a message. The CAP theorem rules out linearizability during a partition, but not causal consistency, as long as each user stays with their own copy.',
+      caption: 'Two chats meet the same broken link.',
+      outcome: 'The second keeps the order, and still refuses no request.',
+      explanation:
+        'Neither chat made anybody wait or gave an error. A stronger promise, that everybody always sees the very latest message, would have to refuse requests during a partition. Causal order does not, as long as each person stays with their own copy.',
+      say: 'The stronger promise is linearizability, which the CAP theorem rules out for an available system.',
       checks: {
         order: { label: 'C saw the reply', yes: 'With its question', no: 'Without its question' },
         available: { label: 'Requests', yes: 'All succeeded', no: 'Some failed' },
@@ -92,13 +109,23 @@ export const answerBeforeQuestion: LessonWords = {
     'either-order': {
       caption: 'Neither sender had seen the other’s post.',
       outcome: 'The phones disagree on the order, and that is allowed.',
-      say: 'The two posts are concurrent: neither can be the cause of the other.',
+      explanation:
+        'Each phone shows its own post first. The two posts are concurrent: neither can be the cause of the other, so causal consistency says nothing about their order. Making every phone show the same order is a further guarantee.',
       cards: { n1: { button: 'Post' }, n3: { button: 'Post' } },
     },
-    summary: { takeaway: 'Causal consistency: no reply appears without its question.' },
+    apply: {
+      explanation:
+        'This is a new, empty chat, and all links work. A posts “Lunch?” while C posts “Snow!”. Ask yourself whether either post can be the cause of the other.',
+    },
+    summary: {
+      takeaway:
+        'With causal consistency, no reply appears without its question. Unrelated messages can still appear in different orders.',
+      explanation:
+        'Delivering every message is not enough, because messages can overtake each other. Keeping each message behind those that its sender had seen makes a conversation readable, and works even while links are down.',
+    },
   },
   apply: {
-    question: 'A and C post at once. Which order does causal consistency require?',
+    question: 'A and C post at the same moment. Which order does causal consistency require?',
     choices: ['A’s post first', 'The same on every phone', 'No particular order'],
     explains:
       'Causal consistency orders only events where one could have influenced the other. Unrelated posts may reach different readers in different orders.',

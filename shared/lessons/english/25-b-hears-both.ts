@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const bHearsBoth: LessonWords = {
   title: 'When one link fails',
@@ -21,7 +22,10 @@ export const bHearsBoth: LessonWords = {
     'It depends on where the leader is. If it is in the third data centre, all of them can. Otherwise the one that cannot reach the leader has to stop.',
   slides: {
     lobby: {
-      say: 'Networks rarely split into two clean halves. Today only one link out of three will fail.',
+      explanation: paragraphs(
+        'A database runs on three servers, called nodes, and one of them, the leader, handles all writes. Textbooks split such a network into two clean halves, but real faults are rarely so tidy.',
+        'Here only one of the three links fails. You will find out who can still write.',
+      ),
     },
     leader: {
       caption: 'A is the leader, and sends heartbeats to B and C.',

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const noCableIsCut: LessonWords = {
   title: 'Firewalls and slow links',
@@ -20,7 +21,10 @@ export const noCableIsCut: LessonWords = {
     'A partition needs no damaged cable. A firewall rule, a misconfiguration or enough congestion has the same effect: requests time out.',
   slides: {
     lobby: {
-      say: 'No cable breaks and no machine crashes in this lesson. We will see whether that is enough to keep a cluster working.',
+      explanation: paragraphs(
+        'A database runs on several servers, called nodes, which must hear from each other to confirm a write. In this lesson, no cable breaks and no node crashes.',
+        'You will find out whether a firewall or a slow link can do the same harm.',
+      ),
     },
     write: {
       caption: 'A write at n2 travels to the leader, and back.',

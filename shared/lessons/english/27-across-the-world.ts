@@ -1,10 +1,11 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const acrossTheWorld: LessonWords = {
   title: 'Replicas on three continents',
-  question: 'How long does a write at the leader take?',
+  question: 'The leader in the US writes. How long does it wait before it can confirm the write?',
   choices: ['About 2 ms', 'About 80 ms', 'About 150 ms', 'About 230 ms'],
-  headline: 'About 80 ms: a majority needs one node in Europe.',
+  headline: 'The write takes about 80 ms.',
   term: {
     name: 'PACELC',
     definition: 'In a Partition, choose Availability or Consistency. Else, choose Latency or Consistency.',
@@ -27,36 +28,51 @@ export const acrossTheWorld: LessonWords = {
   },
   decides: 'The time that the leader’s write took, which was one round trip between the US and Europe.',
   explains:
-    'The two US nodes are not a majority, so the leader waits for the nearest third copy, in Europe. It does not wait for Asia. Even when nothing is broken, strong consistency costs a round trip to a majority; skipping the wait risks stale reads.',
+    'The two US nodes are not a majority, so the leader waits for the nearest third copy, which is in Europe. The write travels there, and the reply travels back. The leader does not wait for Asia. Nothing was broken, and yet waiting for a majority had a price: this delay, which is called latency.',
   hint: 'Have the students in the US, Europe and Asia compare how long their writes took. Without the wait, the copies agree again within a second, but “eventually” promises no time at all, and a partition can make it hours.',
   interview: 'What does strong consistency cost when nothing is broken?',
   answer:
     'Latency. Each write, and each linearizable read, waits for other nodes, and the wait grows with the distance to the nearest majority.',
   slides: {
-    lobby: { say: 'Nothing will fail in this lesson. The only obstacle is the speed of light.' },
+    lobby: {
+      explanation: paragraphs(
+        'A database can keep copies of its data on servers, called nodes, on several continents. The data then survives the loss of a whole region. To be consistent, so that no read returns an old value, the nodes must check with each other on every request.',
+        'Nothing will fail in this lesson. The only obstacle is the speed of light, and you will work out what it costs.',
+      ),
+    },
     regions: {
       caption: 'The leader is in the US. Its messages take 40 ms to reach Europe, and 75 ms to reach Asia.',
-      say: 'This is etcd. Spreading the nodes like this lets the data survive the loss of any one region. The leader sends each write to all nodes at once, and counts itself towards the majority.',
+      explanation: paragraphs(
+        'This database has five nodes, and stores one value: a colour. Every write goes through one node, the leader, which wears the crown. The leader sends the write to all others at once, and each replies “ok”. It confirms the write once it knows that a majority has it: three of the five, counting itself.',
+        'A message within a region takes 1 ms, a thousandth of a second.',
+      ),
+      say: 'The database is etcd.',
     },
     question: {
-      given: 'It needs 3 of 5 nodes. Europe is 40\u00a0ms away, one way.',
-      say: 'Put the five nodes in the order in which their acknowledgements arrive.',
+      given: 'It needs 3 of the 5 nodes. Europe is 40 ms away and Asia 75 ms, one way.',
+      explanation:
+        'Put the five nodes in the order in which the leader hears from them. Remember that the leader learns nothing until a reply has come back.',
     },
     'at-leader': {
       caption: 'The leader writes grey.',
       outcome: 'The third copy is in Europe: 40 ms there, and 40 ms back.',
-      say: 'The second US node answers at once, and Europe completes the majority. Asia’s answer comes too late to matter, and is not drawn.',
+      explanation:
+        'The picture shows the messages in order of time. A node first stores grey as uncommitted, which means not yet final. US 2 replies at once, which makes two copies. Europe’s reply makes three, so the leader commits grey and confirms it. A journey there and back is called a round trip.',
+      say: 'Asia’s reply comes too late to matter, and is not drawn.',
       cards: { n1: { button: 'Write grey', prompt: 'You are the leader. Note how long it takes.' } },
     },
     'from-asia': {
-      caption: 'Asia writes blue.',
-      outcome: 'About 160 ms to the leader and back, plus 80 for its majority.',
-      say: 'The other nodes have had their turns before it. Five such writes in a row would take more than a second.',
+      caption: 'Now Asia writes blue.',
+      outcome: 'It takes about 160 ms to reach the leader and hear back, plus 80 ms for the majority.',
+      explanation:
+        'Asia’s write first travels to the leader in the US. The leader then makes its round trip to Europe, and finally tells Asia that the write is committed. Five such writes in a row would take more than a second.',
+      say: 'The other nodes have had their turns before Asia.',
       faq: [
         {
           question: 'Would faster servers help?',
           answer:
             'No. Nearly all of this time is spent in the cable. Light in fibre covers about 200 kilometres per millisecond.',
+          forStudents: true,
         },
       ],
       cards: {
@@ -67,38 +83,47 @@ export const acrossTheWorld: LessonWords = {
       },
     },
     result: {
-      say: 'There was no partition, and consistency still had a price. Ask how a write could be made to take only 2 ms.',
+      caption: 'A majority needs one node in Europe, which is 40 ms there and 40 ms back.',
+      say: 'Ask how a write could be made to take only 2 ms.',
     },
     'speed-up': {
       caption: 'Customers abroad want faster writes. What do you change?',
       options: { async: 'Confirm first, replicate later', europe: 'Move the leader to Europe' },
-      say: 'Each option has a price. Ask who will pay it.',
+      explanation:
+        'You could let every node confirm a write at once, and send it to the others, or replicate it, afterwards. Or you could keep the majority, and move the leader nearer to some of the customers. Each option has a price. This choice is not graded.',
+      say: 'Ask who will pay for each option.',
     },
     'us-pays': {
       caption: 'The leader is now in Europe. US 1 writes grey.',
-      outcome: 'It now takes two round trips across the Atlantic.',
-      say: 'The US now makes the extra round trip that Europe used to make.',
+      outcome: 'The write now takes two round trips across the Atlantic.',
+      explanation:
+        'One round trip takes the write to the leader and the confirmation back. The other collects the leader’s third copy. Moving the leader has only moved the delay from Europe to the US.',
     },
     'europe-leads': {
-      caption: 'Europe 2 writes purple.',
-      outcome: 'It leads, but its third copy is still an ocean away.',
-      say: 'No region has three nodes, so every write crosses an ocean, wherever the leader is.',
+      caption: 'Europe 2, the new leader, writes purple.',
+      outcome: 'Its third copy is still an ocean away.',
+      explanation:
+        'Europe’s writes are faster than before, but still take 80 ms. No region has three nodes, so every write must cross an ocean, wherever the leader is.',
     },
     stale: {
       caption: 'The US confirms orange at once. Europe reads 20 ms later.',
-      outcome: 'Orange is still crossing the Atlantic: a stale read.',
-      say: 'The write has been confirmed, but Europe cannot know about it yet. A moment later all copies will agree.',
+      outcome: 'Orange is still crossing the Atlantic, so Europe gets the old value: a stale read.',
+      explanation:
+        'Now no request waits for another node, so every write is instant. But a confirmed write takes 40 ms to reach Europe, and any read in that time misses it. A moment later, all copies agree.',
       faq: [
         {
           question: 'Does 40 ms of staleness matter?',
           answer:
             'Not for a like count. It does for a lock, a unique user name, or the last seat on a flight.',
+          forStudents: true,
         },
       ],
     },
     compare: {
-      caption: 'No partition in any of these runs.',
-      outcome: 'The choice is still there: low latency or consistency.',
+      caption: 'Nothing fails in any of these three designs.',
+      outcome: 'You must still choose between low latency and consistency.',
+      explanation:
+        'Both designs that wait for a majority are slow, wherever the leader is, but their reads are never out of date. The design that confirms first is instant, but a read can be stale: it can miss a write that is already confirmed.',
       say: 'CAP describes the rare bad day. This trade-off applies to every request on every good day.',
       checks: {
         fast: { label: 'Writes', yes: 'Instant', no: '80 ms or more' },
@@ -106,19 +131,31 @@ export const acrossTheWorld: LessonWords = {
       },
     },
     pacelc: {
-      caption: 'Without the wait, Asia’s write is instant, but other copies lag.',
-      say: 'The first half is the CAP theorem. The second half is today’s lesson.',
+      caption: 'Without the wait, Asia’s write is instant, but the other copies lag behind.',
+      explanation:
+        'The name PACELC lists two choices. The first arises in a partition, when the network breaks: a database must then give up availability, which means answering every request, or consistency. The second is this lesson’s, and arises on every normal day: wait for other nodes, or risk a stale read.',
+      say: 'The first half is the CAP theorem.',
     },
     'one-region': {
-      caption: 'Three US nodes are a majority.',
+      caption: 'The three US nodes are a majority by themselves.',
       outcome: 'The write is confirmed before another region has it.',
-      say: 'If the US region failed now, this confirmed write would exist nowhere else.',
+      explanation:
+        'The leader now needs only a round trip within its own region, which takes 2 ms. But that weakens the reason for spreading the nodes. If the US region failed at this moment, the confirmed write would exist nowhere else, and the two remaining nodes would have no majority.',
     },
-    apply: { given: 'It needs 3 of 5 nodes.' },
-    summary: { takeaway: 'A consistent write costs a round trip to the nearest majority.' },
+    apply: {
+      given: 'The leader needs 3 of the 5 nodes.',
+      explanation:
+        'We are back to waiting for a majority, with the leader in the US. Once more, find the nearest third copy.',
+    },
+    summary: {
+      takeaway:
+        'A consistent write costs a round trip to the nearest majority. Skipping that wait is fast, but allows stale reads.',
+      explanation:
+        'Distance sets the price of consistency, even when nothing is broken. You can shorten the wait by keeping a majority in one region, but then you depend on that region.',
+    },
   },
   apply: {
-    question: 'One European node moves to the US. How long does a write at the leader take now?',
+    question: 'One of the European nodes moves to the US. How long does a write at the leader take now?',
     choices: ['About 80 ms', 'About 40 ms', 'About 2 ms'],
     explains:
       'Three US nodes are a majority, so writes take about 2 ms. But if that region fails, the two remaining nodes have no majority, and may lack the latest writes.',

@@ -1,13 +1,15 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 export const cableIsMended: LessonWords = {
   title: 'After the partition heals',
-  question: 'n1 misses a write of blue. A minute after the partition heals, how many nodes read blue?',
+  question:
+    'n1 misses a write of blue during a partition. A minute after the partition heals, all three nodes read. How many get blue?',
   unit: 'nodes',
-  headline: 'Two nodes read blue. Nothing ever told n1.',
+  headline: 'Two nodes get blue, and n1 still gets grey.',
   term: {
     name: 'Anti-entropy repair',
-    definition: 'Replicas compare their data and copy over what one of them has missed.',
+    definition: 'Replicas compare all their data, and copy over whatever one of them has missed.',
   },
   runs: {
     main: 'No help for n1',
@@ -18,39 +20,48 @@ export const cableIsMended: LessonWords = {
   decides:
     'The three reads a minute after the partition healed. n2 and n3 returned blue, and n1 still returned grey.',
   explains:
-    'Replicas do not converge by themselves. Something has to resend the missed write, or compare the copies. This cluster did neither, so n1 stayed stale without any error. Cassandra normally collects missed writes for the first three hours of an outage; after a longer one, only a repair brings all data up to date.',
+    'Copies do not become equal by themselves. Something has to resend the missed write, or compare the copies. This database did neither, so n1 stayed out of date, without any error. The next three steps show three ways to fix that.',
   hint: 'The cluster runs with maxHintWindow 0 and readRepair NONE. That stands for a partition that has outlasted the hints. Ask what a dashboard would have to show for anyone to notice.',
   interview: 'What do you monitor in an eventually consistent database?',
   answer:
     'How far the replicas are behind, and when repair last completed. Error rates do not show staleness, because no request fails.',
   slides: {
     lobby: {
-      say: 'Eventual consistency says that replicas agree in the end. Today we look at what that takes.',
+      explanation: paragraphs(
+        'A database keeps copies of its data, called replicas, on several servers, called nodes. If the network cuts one node off for a while, that node misses some writes. Many databases promise eventual consistency: the replicas will agree again in the end.',
+        'But “in the end” is not a mechanism. You will find out what actually has to happen once the network works again.',
+      ),
     },
     replicas: {
-      caption: 'A write goes to all three replicas. One is enough to confirm it.',
-      outcome: 'All three hold grey.',
-      say: 'This is Cassandra. Reads also ask just one replica: here, the node’s own copy.',
+      caption: 'A write goes to all three replicas, but one is enough to confirm it.',
+      outcome: 'The network works, so all three hold grey.',
+      explanation:
+        'This database, Cassandra, keeps N = 3 copies of one value: a colour. A node sends each write once, to every node that it can reach. It answers OK, which confirms the write, as soon as W = 1 copy has it. A read uses only the node’s own copy.',
       cards: { n3: { button: 'Write grey', prompt: 'Give all three replicas a first value.' } },
     },
     question: {
-      given: 'Nodes read their own copy, and keep nothing for absent peers.',
-      say: 'Think about which messages each node receives, and when. Cassandra normally keeps writes for an unreachable node. We have switched that off, so that a short partition behaves like a very long one.',
+      given: 'A node reads its own copy. Nobody keeps the writes that another node has missed.',
+      explanation:
+        'In a network partition, all nodes keep running, but no message crosses between two sides. When it heals, messages cross again. Think about which messages n1 receives, and when.',
+      say: 'Cassandra normally keeps writes for an unreachable node. That is switched off here, so that a short partition behaves like a very long one.',
     },
     partition: {
-      caption: 'A partition isolates n1. The nodes’ status messages, called gossip, no longer get through.',
-      say: 'After several seconds without gossip from n1, the others mark it as down and stop sending writes to it.',
+      caption: 'A partition cuts n1 off. The nodes’ status messages, called gossip, no longer get through.',
+      explanation:
+        'The zigzag is the partition. Nodes gossip every second, to tell each other who is alive. After several seconds without gossip from n1, the others consider it down, and stop sending writes to it.',
     },
     write: {
       caption: 'n2 writes blue.',
-      outcome: 'One copy is enough to confirm it. n1 is left with grey.',
-      say: 'One acknowledgement is enough, so the client has no idea that a replica was left out.',
+      outcome: 'The write is confirmed, and n1 is left with grey.',
+      explanation:
+        'n2 sends blue only to n3. One copy is enough for an OK, so the writer has no idea that a replica was left out.',
       cards: { n2: { button: 'Write blue', prompt: 'n1 is unreachable, but one replica is enough.' } },
     },
     heal: {
       caption: 'The partition heals, and a minute passes.',
       outcome: 'Gossip flows again, but carries no data: n1 still holds grey.',
-      say: 'The nodes greet each other again, but nobody mentions blue. Waiting longer would change nothing.',
+      explanation:
+        'The picture shows the messages between n1 and n2, in order of time. The nodes tell each other that they are alive again, but nobody mentions blue. Waiting longer would change nothing.',
       faq: [
         {
           question: 'Doesn’t gossip spread the data?',
@@ -62,41 +73,60 @@ export const cableIsMended: LessonWords = {
     read: {
       caption: 'Every node reads its own copy.',
       outcome: 'n1 returns grey: a stale read, with no error anywhere.',
-      say: 'Every request has succeeded. A dashboard of errors and uptime would look perfect.',
+      explanation:
+        'A read is stale if it returns a value that a confirmed write has already replaced. The network is healthy, and every request has succeeded. A dashboard that counts errors would look perfect.',
       cards: {
         n1: { button: 'Read', prompt: 'Your link has been back for a minute.' },
         n2: { button: 'Read', prompt: 'What does your copy say?' },
         n3: { button: 'Read', prompt: 'What does your copy say?' },
       },
     },
-    result: { say: '“Eventually” is not a mechanism. Ask for ways in which n1 could learn about blue.' },
+    result: {
+      caption: 'Blue was sent only once, while n1 was cut off. Nothing ever told n1.',
+      say: 'Ask for ways in which n1 could learn about blue.',
+    },
     handoff: {
-      caption: 'First fix: n2 keeps the missed write as a hint.',
-      outcome: 'After the heal, it hands blue over.',
-      say: 'This is called hinted handoff. It is quick and automatic, but hints are collected only for the first three hours of an outage.',
+      caption: 'First fix: n2 keeps the write that n1 missed. Such a stored write is called a hint.',
+      outcome: 'After the heal, n2 hands blue over to n1.',
+      explanation:
+        'This is called hinted handoff, and Cassandra normally has it switched on. It is quick and automatic. But hints take up space, so a node collects them only for the first three hours of an outage. Writes after that leave no hint.',
     },
     'read-repair': {
-      caption: 'Second fix, read repair: a read asks several copies.',
-      outcome: 'It finds n1’s old value, and sends it blue.',
-      say: 'Cassandra first compares checksums, which are not drawn. Read repair does nothing for reads from one replica, or for data that nobody reads.',
+      caption: 'Second fix: a read asks several copies, and compares them.',
+      outcome: 'It finds that n1’s value is old, and sends blue to n1.',
+      explanation:
+        'This is called read repair. It fixes only what somebody reads, and only if the read asks more than one copy. Data that nobody reads stays out of date.',
+      say: 'Cassandra first compares checksums, which are not drawn.',
       cards: { n2: { button: 'Read all copies' } },
     },
     'anti-entropy': {
-      caption: 'Third fix: an operator runs repair, which needs no hint and no reader.',
-      say: 'Repair finds any difference, however old. It reads all the data, so operators schedule it, typically once a week. Entropy is the drift between the copies. Replicas compare hashes first, so that they send only what differs.',
+      caption: 'Third fix: an operator runs a repair, which needs no hint and no reader.',
+      explanation:
+        'A repair finds every difference, however old. The replicas first compare short checksums, so that they send only what differs. But they must read all their data to do that, so operators schedule it, typically once a week. “Entropy” here means the drift between the copies.',
       cards: { n1: { button: 'Run repair' } },
     },
     'both-fixes': {
       caption: 'The hint delivers only the early write, blue.',
-      outcome: 'Only a repair finds the later square.',
-      say: 'In this run hints are collected for 30 seconds instead of three hours.',
+      outcome: 'Only a repair finds the later write, square.',
+      explanation:
+        'There was no hint for square, so the handoff leaves n1 with the old circle. Restarting n1 would not help, because it would come back with the same data. A repair compares everything, and so finds what is missing.',
+      say: 'In this run, hints are collected for 30 seconds instead of three hours.',
       cards: { n1: { button: 'Run repair' } },
     },
-    summary: { takeaway: 'Replicas converge only if something resends or compares the data.' },
+    apply: {
+      explanation:
+        'This database stores two values, a colour and a shape. n2 wrote blue early in the partition, and kept a hint “for n1”. It wrote square much later. The partition is about to heal.',
+    },
+    summary: {
+      takeaway:
+        'Replicas agree again only if something resends or compares the data. Until then, reads are stale, and no error tells you.',
+      explanation:
+        'Hints cover short outages, and read repair covers data that is read often. Only a regular repair covers everything, which is why an eventually consistent database needs one.',
+    },
   },
   apply: {
     question:
-      'During a long partition, n2 stopped keeping hints: the writes that n1 missed. What brings n1 fully up to date?',
+      'A partition lasted so long that n2 stopped collecting hints for n1. What brings n1 fully up to date?',
     choices: ['The stored hints', 'A repair', 'Restarting n1'],
     explains:
       'Cassandra collects hints only for the first three hours of an outage, so later writes leave none. Only a repair compares all the data and finds them.',

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const check = { button: 'Read', prompt: 'You are a customer. Is the service working?' };
 
@@ -21,7 +22,12 @@ export const breakThePromise: LessonWords = {
   answer:
     'State the target as a share of requests over a period. Then inject the fault on purpose, and measure.',
   slides: {
-    lobby: { say: '“Highly available” means nothing until it is a number. Today we set one, and test it.' },
+    lobby: {
+      explanation: paragraphs(
+        'Many services call themselves “highly available”, which means little until it is a number. Here you set one: a share of requests that must succeed in each minute.',
+        'Then the network between the service’s servers, called nodes, breaks for a while. You will work out whether the service still meets its target.',
+      ),
+    },
     promise: {
       caption: 'Our target: 90% of requests succeed in each minute.',
       outcome: 'So far all do. Even a read has to ask the leader.',

@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const SYSTEMS = [
   ['main', 'etcd'],
@@ -39,7 +40,12 @@ export const allThree: LessonWords = {
   answer:
     'During a partition, the nodes on at least one side must either refuse a request or risk a wrong answer. It does not say that you can pick any two of three.',
   slides: {
-    lobby: { say: 'We put well-known databases through the same partitions, and check their answers.' },
+    lobby: {
+      explanation: paragraphs(
+        'Databases keep copies of their data on several servers, called nodes. When the network between them breaks, which is called a partition, we would like every answer to be right, and every request to be served.',
+        'You will put well-known databases through the same partitions, and check whether any of them manages both.',
+      ),
+    },
     available: {
       caption: 'Consistent: it acts like one copy. Available: every running node serves requests.',
       outcome: 'Without a partition, etcd is both.',

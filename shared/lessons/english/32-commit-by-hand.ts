@@ -1,125 +1,178 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const RESTART = 'The coordinator restarts and announces its decisions. Does the money still add up?';
 
 export const commitByHand: LessonWords = {
   title: 'Two-phase commit by hand',
   question:
-    'In two-phase commit, you voted yes, and the coordinator goes silent. Which rule always keeps the total correct?',
-  choices: ['Commit after a timeout', 'Abort after a timeout', 'Keep waiting', 'Any shared rule'],
-  headline: 'Only waiting is safe, and it blocks the account.',
+    'In two-phase commit, you have voted yes, and the coordinator goes silent. Which rule always keeps the total correct?',
+  choices: [
+    'Commit after a timeout',
+    'Abort after a timeout',
+    'Keep waiting',
+    'Any rule that all nodes share',
+  ],
+  headline: 'Only waiting is always safe.',
   term: {
     name: 'In-doubt transaction',
-    definition: 'One that a participant has voted yes on without learning the outcome.',
+    definition: 'A transaction on which a node has voted yes, without learning the outcome.',
   },
   runs: { main: 'Your decisions', commit: 'Guess commit', abort: 'Guess abort', wait: 'Wait' },
   score: { ok: 'Requests served', fail: 'Requests failed', damage: 'Errors in the books' },
   decides:
     'Three runs by bots with the same transfers. Guessing commit created money, guessing abort destroyed money, and waiting made customers time out.',
   explains:
-    'After voting yes, a node cannot tell whether the silent coordinator committed or aborted, so either guess can be wrong. Waiting keeps the transfer atomic, but the account stays locked until the coordinator is back.',
+    'After voting yes, a node cannot tell whether the silent coordinator committed or aborted, so either guess can be wrong. Waiting keeps the total correct. But the account stays locked until the coordinator is back, and its customers get errors, as Cleo does here. Real systems shorten that wait by keeping copies of the coordinator’s decision on several nodes.',
   hint: 'A guess that turned out right was luck: the phones in doubt showed the same card whether the outcome was commit or abort. Participants cannot ask each other in this lesson.',
   interview: 'A transaction has been in doubt for an hour and is blocking customers. Should you force it?',
   answer:
     'Only after finding the outcome in the coordinator’s log or at another participant. A heuristic commit or abort can contradict the real decision, and the data must then be repaired by hand.',
   slides: {
     lobby: {
-      say: 'Each of you is a bank server with one account. A transfer must change two accounts or neither, and your node does whatever you press.',
+      explanation: paragraphs(
+        'A bank keeps five accounts of 100 on five servers, called nodes. A transfer takes money from an account on one node, and adds it to an account on another. It must change both accounts or neither, or the bank’s total of 500 goes wrong. Such an all-or-nothing change is called a transaction.',
+        'You are one of the nodes. You will play two-phase commit, the standard way to agree on a transaction, and find its weak spot.',
+      ),
+      say: 'Each student’s node does whatever they press.',
     },
     practice: {
       caption:
-        'Practice. Phase 1: n2 and n4 vote on a transfer. Phase 2: the coordinator, n3, commits or aborts it.',
-      say: 'Those are the two phases. Vote yes only if your account can do its part; commit only if both voted yes. Everybody gets both roles in the next round.',
+        'Practice: a transfer has two phases. First, n2 and n4 vote on it. Then the coordinator, n3, tells them the outcome.',
+      explanation: paragraphs(
+        'The node that runs a transfer is its coordinator, and the two nodes with the accounts are its participants. In phase 1, the coordinator asks them to prepare. Each votes yes only if its account can do its part, and a yes locks the account.',
+        'In phase 2, the coordinator decides. If both voted yes, it commits, which makes the transfer final. Otherwise it aborts, and nothing changes.',
+      ),
+      say: 'Everybody gets both roles in the next round.',
     },
     'round-1': {
-      caption: 'Round 1: five transfers. Vote on your account, and decide when you coordinate.',
-      say: 'No talking: you know only what is on your phone. Read the amounts carefully.',
+      caption:
+        'Round 1: five transfers. Vote when your account is involved, and decide when you are the coordinator.',
+      explanation:
+        'Read the amounts carefully: an account may not pay more than it has. As the coordinator, look at both votes before you commit.',
+      say: 'No talking: students know only what is on their phones.',
     },
     'debrief-1': {
       label: 'Round 1: vote and decide',
-      caption: 'Both accounts must change, or neither: commit only if both voted yes.',
-      say: 'With honest votes and a coordinator that needs every yes, the total stays at 500. A commit despite a no changes only one account.',
+      caption: 'Both accounts must change, or neither. So commit only if both participants voted yes.',
+      explanation:
+        'With honest votes, and a coordinator that needs every yes, the total stays at 500. A commit despite a no changes only one of the two accounts, and so creates or destroys money.',
     },
     'moment-1': {
-      caption: 'Rewind to one decision. Would you have decided differently?',
-      say: 'In this round every phone had all the information it needed. That is about to change.',
+      caption: 'Here is one decision again. Would you have decided differently?',
+      explanation:
+        'In this round, every node had all the information that it needed, and every message arrived. That is about to change.',
     },
     question: {
-      say: 'Your account is locked from the moment you vote yes, and customers are queueing. The next two rounds will test your answer.',
+      explanation: paragraphs(
+        'Your yes was a promise to do whatever the coordinator decides, and your account is locked until you hear. You do not know how the other participant voted. The coordinator may have crashed before deciding, or after telling the other participant.',
+        'A timeout would mean that you stop waiting after a fixed time. The next two rounds will test your answer.',
+      ),
     },
     'round-2': {
       caption:
-        'Round 2: a yes locks your account until you hear the outcome. Keep the money right, and your customers served.',
-      say: 'Again, no talking. I won’t tell you what is going on.',
+        'Round 2: a yes locks your account until you hear the outcome. Try to keep the total right, and your customers served.',
+      explanation:
+        'While an account is locked, its customers cannot use it. A node that has voted yes and heard no outcome is in doubt. It can keep waiting, or guess.',
+      say: 'Again, no talking. Do not say what is going on.',
     },
     'debrief-2': {
       label: 'Round 2: in doubt',
-      caption: 'Coordinator n1 crashed before n3 and n5 heard the outcome.',
-      say: 'Ask n3 and n5 what their phones said. Both had voted yes and heard nothing, whichever way their transfer had been decided.',
+      caption: 'The coordinator, n1, crashed before n3 and n5 heard the outcome.',
+      explanation:
+        'n1 ran two transfers. Its decisions reached the two payers, but not the two receivers, n3 and n5. Each of those saw only silence, whichever way its own transfer had been decided. A balance that is marked uncommitted is what the account would hold after a commit.',
+      say: 'Ask n3 and n5 what their phones said.',
       faq: [
         {
           question: 'Why not ask the other participant?',
           answer:
-            'That is called cooperative termination, and here it would help. It fails when the coordinator crashes before telling anybody, or when the one who knows is down too.',
+            'Here that would help. But it fails when the coordinator crashes before telling anybody, or when the node that knows is down too.',
+          forStudents: true,
         },
       ],
     },
     'moment-2': {
-      caption: 'Rewind to one decision in doubt: wait, or guess?',
-      say: 'The previous slide showed what it could not know. For a node in doubt, commit and abort look the same.',
+      caption: 'Here is one decision in doubt again. Should the node wait, or guess?',
+      explanation:
+        'Nothing that this node saw says how the other participant voted, or what the coordinator decided. For a node in doubt, a committed transfer and an aborted one look the same.',
     },
     'restart-2': {
       caption: RESTART,
-      say: 'Nodes that waited now finish correctly. A wrong guess stays wrong: databases call it a heuristic outcome, and somebody must repair it by hand.',
+      explanation:
+        'The coordinator saved its decisions before it crashed, so it can repeat them now. Nodes that waited finish correctly. A wrong guess stays wrong, and somebody must repair the account by hand.',
+      say: 'Databases call a guess a heuristic outcome.',
     },
     'round-3': {
-      caption: 'Round 3: new roles. Choose a rule for waiting or guessing, then follow it.',
+      caption: 'Round 3: the roles change. Choose a rule for waiting or guessing, and then follow it.',
+      explanation:
+        'Perhaps a fixed rule does better than deciding case by case. Decide now what you will do whenever you are in doubt.',
       say: 'Give each cluster a minute to agree before you start this round. Then no more talking.',
     },
     'debrief-3': {
       label: 'Round 3: with a rule',
-      caption: 'Coordinator n5 crashed before n1, n2 and n4 heard the outcome.',
-      say: 'Ask a cluster for its rule. When the outcomes differ, any rule that guesses is wrong for some of the transfers.',
+      caption: 'The coordinator, n5, crashed before n1, n2 and n4 heard the outcome.',
+      explanation:
+        'n5 ran three transfers, and Cleo had the money for only one of them. So the right outcome was not the same for all three nodes in doubt. Any rule that always makes the same guess is then wrong for somebody.',
+      say: 'Ask a cluster for its rule.',
     },
     'moment-3': {
-      caption: 'Rewind: waiting blocks customers, and a guess may be wrong.',
-      say: 'A rule gives the node no more information. It only chooses between blocked customers and wrong balances.',
+      caption: 'Here is one more decision. Waiting blocks customers, and a guess may be wrong.',
+      explanation:
+        'A rule gives the node no more information. It only chooses in advance between blocked customers and wrong balances.',
     },
-    'restart-3': { caption: RESTART, say: 'Compare the total with the 500 that we began with.' },
+    'restart-3': {
+      caption: RESTART,
+      explanation:
+        'Compare the total with the 500 that the bank began with. Next, bots will follow each rule without a slip.',
+    },
     'wrong-guess': {
-      caption: 'Bots guess abort. The commit reached n2, but not n3.',
-      outcome: 'Boris pays, and Cleo gets nothing.',
-      say: 'Guessing commit fails in the same way when the decision was abort.',
+      caption: 'These bots always guess abort. The coordinator’s commit reached n2, but not n3.',
+      outcome: 'Boris pays 20, and Cleo gets nothing.',
+      explanation:
+        'n2 took the money from Boris, as it was told. n3 gave up waiting and aborted, so the money never arrived, and the total is 480. Guessing commit fails in the same way when the decision was abort.',
     },
     compare: {
-      caption: 'Bots try each rule. One transfer was aborted, another committed.',
-      outcome: 'Guessing corrupts the books. Waiting blocks customers.',
-      say: 'This is the CAP choice again: availability or consistency. Two-phase commit chooses to wait.',
+      caption: 'Bots try each rule on two transfers. One was aborted, and the other committed.',
+      outcome: 'Guessing makes the total wrong. Waiting blocks customers.',
+      explanation:
+        'Guessing commit created money, and guessing abort destroyed some. Only waiting kept the total at 500, but the customers of the locked accounts were not served. Two-phase commit chooses to wait.',
+      say: 'This is the CAP choice again: availability or consistency.',
       checks: {
         available: { label: 'Customers', yes: 'Served', no: 'Timed out' },
         correct: { label: 'Total money', yes: 'Correct', no: 'Wrong' },
       },
     },
     result: {
-      say: 'The practical fix is to shorten the wait: replicate the coordinator with a consensus protocol, so that its decision survives a crash. “A Raft election by hand” elects such a group’s leader.',
+      caption: 'A node in doubt cannot tell a commit from an abort, so its account stays locked.',
+      say: '“A Raft election by hand” elects the leader of a group that could keep the coordinator’s decision.',
     },
     'free-to-abort': {
-      caption: 'After a no, only abort is possible, so n2 locks nothing. n3 voted yes, and must wait.',
-      say: 'Only a participant that voted yes is in doubt.',
+      caption: 'After a no, only an abort is possible, so n2 locks nothing. n3 voted yes, and must wait.',
+      explanation:
+        'A coordinator may commit only if every participant voted yes. So n2 already knows the outcome, and can abort at once. n3 does not know about n2’s vote, so n3 alone is in doubt.',
+    },
+    apply: {
+      explanation:
+        'Boris has 100, so his node, n2, votes no on a transfer of 300. Then the coordinator crashes. Think about which outcomes are still possible.',
     },
     summary: {
-      takeaway: 'In doubt, waiting blocks, and a guess can be wrong.',
+      takeaway:
+        'Two-phase commit changes all accounts or none. The price: a node that has voted yes must wait for the coordinator, however long that takes.',
+      explanation:
+        'A yes gives up the right to decide alone. If the coordinator then goes silent, waiting blocks the account, and a guess can be wrong.',
       faq: [
         {
           question: 'Could the participants ask each other?',
           answer:
             'That helps if one of them has heard the decision, or has not voted yes. If all voted yes and none has heard, they must still wait for the coordinator.',
+          forStudents: true,
         },
       ],
     },
   },
   apply: {
-    question: 'In two-phase commit, you voted no, and the coordinator goes silent. What may you safely do?',
+    question:
+      'In two-phase commit, you have voted no, and the coordinator goes silent. What may you safely do?',
     choices: ['Abort at once', 'Commit at once', 'Nothing but wait'],
     explains:
       'A coordinator may commit only with every yes, so after your no the outcome can only be abort. Only a participant that voted yes is in doubt.',

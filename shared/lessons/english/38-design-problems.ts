@@ -1,4 +1,5 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
+import { paragraphs } from '../paragraphs.ts';
 
 const served = (label: string): { label: string; yes: string; no: string } => ({
   label,
@@ -8,12 +9,12 @@ const served = (label: string): { label: string; yes: string; no: string } => ({
 
 export const designProblems: LessonWords = {
   title: 'Five design problems',
-  question: 'Posts go through the primary, and Asia is cut off from it. What still works there?',
+  question: 'Every post must go through the primary, and Asia is cut off from it. What still works in Asia?',
   choices: ['Reading and posting', 'Only reading', 'Only posting', 'Neither'],
-  headline: 'Only reading: a fallback does not make a feed AP.',
+  headline: 'Only reading still works.',
   term: {
     name: 'Graceful degradation',
-    definition: 'Offering less instead of failing altogether.',
+    definition: 'When something fails, a service offers less instead of stopping altogether.',
   },
   labels: {
     n1: 'US',
@@ -43,59 +44,77 @@ export const designProblems: LessonWords = {
   },
   decides: 'Asia’s requests during the partition: the read from its replica succeeded, and the post did not.',
   explains:
-    'A replica or a cache can answer reads, although its answers may be stale. Posts still go to the one primary, which Asia cannot reach. A store is AP only if every running node can serve every request.',
+    'A replica can answer reads, although its answers may be stale. Posts still go to the one primary, which Asia cannot reach. So this feed is neither CP nor AP: one read was stale, and one write did not succeed. It can still be a sensible design, because most people only read.',
   hint: 'Each of the first four problems takes about three minutes and stands alone. Before each vote, have pairs say which mistake the business can live with.',
   interview: 'Design a social feed for three continents. What happens when one is cut off?',
   answer:
     'Store each post in its own region and replicate it in the background, so that every region can read and post. If the local database fails, fall back to a cached feed. Accept that posts arrive late, and give each an ID so that retries do not duplicate it.',
   slides: {
     lobby: {
-      say: 'Five systems, as an interviewer would set them. Each runs in the US, Europe and Asia, and each loses its link to Asia. Find the design that meets the requirements, and then its price.',
+      explanation: paragraphs(
+        'A worldwide service keeps copies of its data on three servers, called nodes: one each in the US, Europe and Asia. Sometimes the network breaks, and cuts Asia off. This is a network partition, and no design gets through one for free.',
+        'Here are five design problems, as a job interviewer might set them. For each, find the design that meets the requirements, and then see its price.',
+      ),
+      say: 'Each system loses its link to Asia in the same way.',
     },
     cache: {
-      caption: 'Problem 1: a cache. A partition cuts Asia off. Which design keeps serving pages there?',
-      given: 'An old page is fine. In Redis Cluster, only a master outside Asia has it.',
-      options: { redis: 'Redis Cluster', majority: 'A majority store', local: 'A copy per region' },
+      caption:
+        'Problem 1: a cache of web pages. A partition cuts Asia off. Which design keeps serving pages there?',
+      given: 'An old page is acceptable.',
+      options: { redis: 'Redis Cluster', majority: 'Ask a majority', local: 'A copy per region' },
       checks: { served: served('Page in Asia') },
-      say: 'Redis Cluster gives each key one master, which serves its reads and writes. This page’s master is not in Asia.',
+      explanation: paragraphs(
+        'Redis Cluster is a popular cache. It gives each page to one node, its master, which handles all reads and writes of that page. This page’s master is outside Asia.',
+        'In the second design, every request needs a majority: two of the three nodes. In the third, each region answers from its own copy, and passes changes on when it can.',
+      ),
       cards: { n1: { button: 'Update page' }, n3: { button: 'Load page' } },
     },
     'cache-results': {
-      caption: 'This cache should be AP. Redis Cluster is not: each key has one master.',
+      caption: 'Only a copy per region keeps serving Asia. This cache should be AP.',
+      explanation:
+        'A design is AP, available in a partition, if every running node keeps answering, even from an old copy. It is CP, consistent in a partition, if it would rather fail than give an old answer. Asking a majority is CP, and Asia alone is not a majority. Redis Cluster fails too, because Asia cannot reach the master.',
       say: 'A product’s name does not settle the question. Ask which node must answer a request.',
       faq: [
         {
           question: 'So is Redis Cluster CP?',
           answer:
-            'Refusing requests does not make a store consistent. “Failover in Redis Cluster” tests that.',
+            'No. Refusing requests does not make a database consistent. “Failover in Redis Cluster” tests that.',
+          forStudents: true,
         },
       ],
     },
     'cache-cost': {
-      caption: 'The price of a copy per region:',
-      outcome: 'Asia serves the old page, and cannot tell.',
+      caption: 'This is the price of a copy per region.',
+      outcome: 'Asia serves the old page, and cannot tell that it is old.',
+      explanation:
+        'The zigzag is the partition. The US has updated the page, but the change cannot cross. So Asia’s read is stale: it returns a value that has already been replaced. For a cache, that is better than no page at all.',
       say: 'An expiry time limits how old a page can get. But once it has expired, a region that is cut off must choose again: serve it, or fail.',
       cards: { n1: { button: 'Update page' }, n3: { button: 'Load page' } },
     },
     shop: {
       caption:
-        'Problem 2: a shop has two lamps. Asia will be cut off. How can both sides sell, but never oversell?',
+        'Problem 2: a shop has two lamps, and Asia will be cut off. How can both sides sell, but never sell too many?',
       options: { majority: 'Ask a majority', shares: 'Divide the stock', local: 'Sell, merge later' },
       checks: {
         served: served('Order in Asia'),
         stock: { label: 'Two lamps', yes: 'Two sold', no: 'Three sold' },
       },
-      say: 'Browsing can be AP, as in “Designing a shop”. The stock is the hard part. Three customers want the two lamps.',
+      explanation:
+        'Two customers in the US and one in Asia each want a lamp. The shop can ask a majority before each sale. It can divide the stock beforehand, so that the US and Asia each own one lamp. Or each side can sell from its own copy of the whole stock, and merge the counts when the network works again.',
+      say: 'Browsing can be AP, as in “Designing a shop”. The stock is the hard part.',
       cards: { n1: { button: 'Buy lamp' }, n3: { button: 'Buy lamp' } },
     },
     'shop-results': {
-      caption: 'Give each region its own share beforehand. This is called escrow.',
-      say: 'Each region alone decides about its share, so it needs nobody’s agreement. Ask whether this beats the CAP theorem.',
+      caption: 'Give each region its own share of the stock beforehand. This is called escrow.',
+      explanation:
+        'Each region decides alone about its own share, so it needs nobody’s agreement, and the shares never add up to more than the stock. With a majority, Asia cannot sell at all. With a full copy on each side, three customers buy two lamps.',
+      say: 'Ask whether this beats the CAP theorem.',
     },
     'shop-cost': {
-      caption: 'The price of dividing the stock:',
+      caption: 'This is the price of dividing the stock.',
       outcome: 'The US says “sold out”, while Asia still has a lamp.',
-      say: 'A single copy would have sold that lamp. So the theorem stands: the shop has only chosen a cheaper mistake than overselling.',
+      explanation:
+        'The second US customer is turned away, although the shop as a whole could have served them. So escrow does not escape the trade-off. It only chooses a cheaper mistake than selling a lamp that does not exist.',
       cards: { n1: { button: 'Buy lamp' } },
     },
     chat: {
@@ -106,17 +125,21 @@ export const designProblems: LessonWords = {
         served: served('Send in Asia'),
         kept: { label: 'Confirmed messages', yes: 'Kept', no: 'One lost' },
       },
-      say: 'Both people write into the same chat during the partition. Think about what happens after the heal too.',
+      explanation:
+        'Two people write into the same chat, one on each side. In the first design, each node accepts a message, and keeps resending it until the others have it. In the second, each message needs a majority. In the third, each node accepts messages, and when the partition ends, the chat that was changed later replaces the other.',
+      say: 'Remind the class to think about what happens after the heal too.',
       cards: { n1: { button: 'Send “Call me”' }, n3: { button: 'Send “Landed!”' } },
     },
     'chat-results': {
-      caption: 'A chat should be AP, with a merge that keeps every message.',
-      say: 'Two of these designs are AP, and one of them loses a message. Choosing AP is only half of a design.',
+      caption: 'Queue and resend. A chat should be AP, with a merge that keeps every message.',
+      explanation:
+        'With a majority, Asia cannot send. The other two designs are both AP, but keeping only the later chat throws away a message that was already confirmed. Choosing AP is only half of a design: you must also say how the two sides are merged.',
     },
     'chat-cost': {
-      caption: 'The price of a queue:',
-      outcome: 'Both messages are accepted, but neither has arrived yet.',
-      say: 'That is why messaging apps show one tick for “sent” and two for “delivered”.',
+      caption: 'This is the price of a queue.',
+      outcome: 'Both messages are accepted, but neither has reached the other person yet.',
+      explanation:
+        'Each message waits at its sender’s node until the partition ends. That is why messaging apps show one tick for “sent” and two for “delivered”.',
       cards: { n1: { button: 'Send “Call me”' }, n3: { button: 'Send “Landed!”' } },
     },
     bank: {
@@ -127,33 +150,40 @@ export const designProblems: LessonWords = {
         served: served('Balance in Asia'),
         money: { label: 'Alice’s €100', yes: '€80 spent', no: '€160 spent' },
       },
-      say: 'Alice has €100. She looks at her balance in Asia, and a payment of €80 arrives on each side.',
+      explanation:
+        'Alice has €100. She looks at her balance in Asia, and a payment of €80 is attempted on each side. A CP request asks a majority, and an AP request uses the nearest copy. The bank can use one kind for everything, or choose separately for payments and for showing the balance.',
       cards: { n1: { button: 'Pay 80' }, n3: { button: 'Pay 80' } },
     },
     'bank-results': {
       caption: 'Payments ask a majority. The balance on the screen comes from the nearest copy.',
-      say: 'Both kinds of request use the same store here: etcd lets each read choose. Asia’s payment is still refused.',
+      explanation:
+        'If everything is CP, Asia cannot even show a balance. If everything is AP, each side sees €100 and pays €80, so the account is overdrawn. The mixed design refuses Asia’s payment, but still shows a balance there.',
+      say: 'Both kinds of request use the same database here: etcd lets each read choose.',
     },
     'bank-cost': {
-      caption: 'The price of a local balance:',
+      caption: 'This is the price of showing the nearest copy.',
       outcome: 'Asia shows €100, although only €20 is left.',
-      say: 'This is safe only while no decision rests on that number. A payment must check the balance again, with a majority.',
+      explanation:
+        'The payment in the US reached a majority, with Europe, and went through. Asia has not heard of it. The old number is harmless only while no decision rests on it, so a payment must always check the balance again, with a majority.',
       cards: { n1: { button: 'Pay 80' }, n3: { button: 'Show balance' } },
     },
     feed: {
-      caption: 'Problem 5: a social feed. Posts go through the primary.',
-      outcome: 'It copies them to a replica in each region.',
-      say: 'The app reads from the primary. If that fails, it falls back to the replica in its own region, and then to a cached feed.',
+      caption: 'Problem 5: a social feed. Every post goes through one node, the primary.',
+      outcome: 'The primary copies each post to the other regions.',
+      explanation:
+        'The primary, with the crown, is in the US, and is the only node that accepts writes. The other nodes are replicas: they keep a copy, and follow the primary. The app normally reads from the primary too. If that fails, it falls back to the replica in its own region.',
       cards: { n2: { button: 'Post “Hello”', prompt: 'Start the feed from Europe.' } },
     },
     question: {
-      given: 'If the primary fails, the app reads a replica or cache.',
-      say: 'The designer says: “With these fallbacks we always respond, so we are AP.” Is that right?',
+      given: 'If the app cannot read from the primary, it reads from a replica.',
+      explanation:
+        'The designer says: “With this fallback we always respond, so we are AP.” Test that claim. For a read and for a post in Asia, ask which node must answer, and whether Asia can reach it.',
     },
     primary: {
-      caption: 'The US posts news. Asia asks the primary for the feed.',
-      outcome: 'That read fails.',
-      say: 'Without a fallback, this would be an error page.',
+      caption: 'The US posts some news. Asia asks the primary for the feed.',
+      outcome: 'Asia’s read cannot cross the partition, and fails.',
+      explanation:
+        'The app waits for five seconds, and then gives up. This is called a timeout. Without a fallback, the user would now see an error page.',
       cards: {
         n1: { button: 'Post “News”', prompt: 'You can still reach the primary.' },
         n3: { button: 'Read from primary', prompt: 'Load the feed.' },
@@ -162,25 +192,37 @@ export const designProblems: LessonWords = {
     replica: {
       caption: 'The app falls back to Asia’s replica.',
       outcome: 'It gets a feed, but without the news.',
-      say: 'A cache is one more copy, and may be older still. Neither knows what it is missing.',
+      explanation:
+        'The replica in Asia is on the right side of the partition, so it answers at once. Its copy is stale, and it cannot know what it is missing.',
       cards: { n3: { button: 'Read from replica', prompt: 'Try the copy in your own region.' } },
     },
     post: {
       caption: 'Asia tries to post a photo.',
-      outcome: 'It cannot reach the primary, and has no fallback for writes.',
-      say: 'A replica only follows its primary. It cannot accept a post.',
+      outcome: 'The post cannot reach the primary, and there is no fallback for writes.',
+      explanation:
+        'A replica only follows its primary, so it cannot accept a post. The request times out. Its outcome is shown as unknown, because the app cannot tell whether the post or only the reply was lost.',
       cards: { n3: { button: 'Post “Photo”', prompt: 'Share your photo.' } },
     },
     result: {
-      say: 'This feed is neither CP nor AP: one read was stale, and one write failed. It can still be a sensible design.',
+      caption: 'A replica can answer a read, but only the primary can accept a post.',
     },
     'local-posts': {
       caption: 'Each region stores its own posts, and sends them on later.',
-      outcome: 'Both post. The feeds differ until the heal.',
-      say: 'Now the feed is AP. Posts are easy to merge, because each is a new item.',
+      outcome: 'Both regions can post. Their feeds differ until the partition ends.',
+      explanation:
+        'More replicas or a larger cache would only serve more reads. To accept a write while it is cut off, a region must be allowed to confirm the write alone. Now the feed is AP. Posts are easy to merge later, because each is a new item.',
       cards: { n1: { button: 'Post “News”' }, n3: { button: 'Post “Photo”' } },
     },
-    summary: { takeaway: 'For each request, ask who must answer it, and which mistake you can afford.' },
+    apply: {
+      explanation:
+        'The company now wants people in Asia to be able to post while they are cut off. A cache is one more copy that is kept only for reading. Think about what each change would do for a write.',
+    },
+    summary: {
+      takeaway:
+        'For each request, ask which nodes must answer it, and which mistake you can afford. Every design has a price in a partition.',
+      explanation:
+        'The cache showed an old page, the shop turned a customer away, the chat delivered late, and the bank showed an old balance. None of the designs avoided the partition’s cost. Each moved it to where the business could bear it.',
+    },
   },
   apply: {
     question: 'Posts go through one primary. Which change lets Asia post during a partition?',

@@ -102,12 +102,13 @@ describe.each(lessons.map((file) => [file.id, file] as const))('%s', (id, file) 
     expect(rehearsal.evidence.filter(({ run }) => !before.has(run))).toEqual([]);
   });
 
-  test('has words for every card and advice for every scene', () => {
+  test('has words for every card, and an explanation or a note for every scene', () => {
     const { slides, cards } = checked.plan;
     const unlabelled = [...cards.values()].filter(({ step, node }) => {
       return slides.find(({ stepsEnd }) => step < stepsEnd)?.words.cards?.[node] === undefined;
     });
     expect(unlabelled).toEqual([]);
-    expect(slides.filter(({ spec, words }) => 'id' in spec && words.say === undefined)).toEqual([]);
+    const bare = slides.filter(({ spec, words }) => 'id' in spec && !words.explanation && !words.say);
+    expect(bare).toEqual([]);
   });
 });

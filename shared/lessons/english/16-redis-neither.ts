@@ -155,7 +155,7 @@ export const redisNeither: LessonWords = {
   },
   apply: {
     question:
-      'Now the timeout is only 3 seconds. A master is cut off, and is sent blue 1 second later. What happens to blue?',
+      'This cluster replaces a master after only 3 seconds. A master is cut off, and is sent blue 1 second later. What happens to blue?',
     choices: ['It is refused', 'It is confirmed, then lost', 'It is confirmed and kept'],
     explains:
       'The master still confirms without its replica until the timeout is over. A shorter timeout narrows the window in which writes are lost, but cannot close it.',

@@ -82,7 +82,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
   },
   '35-merging-by-hand': {
     question:
-      'Can your apples survive? One of you adds apples, and afterwards the other removes them. Find a way to have apples left after the heal.',
+      'Can your apples survive? During the partition, one of you adds apples, and afterwards the other removes them. Find a way to have apples left after the heal.',
     choices: [],
     headline: 'Add on one side, then remove on the other.',
     explains:

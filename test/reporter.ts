@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { appendFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
 import { recordResult } from '#scripts/support/failed-tests.mjs';
@@ -28,6 +28,7 @@ export default class SummaryLine implements Reporter {
       printSlowest(modules);
       printOutgrown(modules);
     }
+    recordDurations(modules);
     recordResults(this.#root, modules, unhandledErrors);
     const counts = { passed: 0, failed: unhandledErrors.length, skipped: 0 };
     for (const module of modules) countModule(module, counts);
@@ -38,12 +39,23 @@ export default class SummaryLine implements Reporter {
   }
 }
 
-/** Elapsed time, including imports. `.ci/run` merges these lines of all suites. */
+/** Elapsed time, including imports. */
+function timeOf(module: TestModule): { file: string; seconds: number } {
+  const { setupDuration, collectDuration, duration } = module.diagnostic();
+  return { file: module.relativeModuleId, seconds: (setupDuration + collectDuration + duration) / 1000 };
+}
+
+/** For `.ci/run --store-durations`. A failed file may have stopped early or waited for a timeout, so it is left out. */
+function recordDurations(modules: readonly TestModule[]): void {
+  const output = process.env['TEST_DURATIONS_FILE'];
+  if (output === undefined) return;
+  const times = modules.filter((module) => module.state() === 'passed').map(timeOf);
+  appendFileSync(output, times.map(({ file, seconds }) => `${seconds.toFixed(1)} ${file}\n`).join(''));
+}
+
+/** `.ci/run` merges these lines of all suites. */
 function printSlowest(modules: readonly TestModule[]): void {
-  const times = modules.map((module) => {
-    const { setupDuration, collectDuration, duration } = module.diagnostic();
-    return { file: module.relativeModuleId, seconds: (setupDuration + collectDuration + duration) / 1000 };
-  });
+  const times = modules.map(timeOf);
   console.log(`The ${SLOWEST_FILES} slowest files:`);
   for (const { file, seconds } of times.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_FILES))
     console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);

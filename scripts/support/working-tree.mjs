@@ -27,8 +27,17 @@ export function changedSince(root, commit) {
   return [...changed, ...untrackedFiles(root)];
 }
 
-/** The latest ancestor that `npm run release` committed. Null without one, as in a shallow clone. */
+/** The same files, in the order of their last change: uncommitted ones, then those of the newest commit, and so on. */
+export function latestChangesSince(root, commit) {
+  const changed = new Set(changedSince(root, commit));
+  const history = ['--name-only', '--no-renames', '--format=', '--end-of-options', `${commit}..HEAD`, '--'];
+  const ordered = [...changedSince(root, 'HEAD'), ...listWithGit(root, 'log', ...history), ...changed];
+  return [...new Set(ordered)].filter((file) => changed.has(file));
+}
+
+/** The latest ancestor that `npm run release` committed. Null without one, as in a shallow clone or an archive. */
 export function lastRelease(root) {
+  if (!existsSync(path.join(root, '.git'))) return null;
   const candidates = listWithGit(root, 'log', '--format=%H %s', '--grep=^Release ');
   return candidates.find((entry) => /^\w+ Release \d+\.\d+\.\d+$/.test(entry))?.split(' ')[0] ?? null;
 }

@@ -137,7 +137,7 @@ export const whoMayWrite: LessonWords = {
     },
     summary: {
       takeaway:
-        'Only a side with a majority can read or write, so two sides never disagree. The price: every other side answers with errors.',
+        'Only a side with a majority can read or write, so answers never conflict. The price: every other side answers with errors.',
       explanation:
         'A cluster that needs a majority keeps working as long as more than half of its nodes can reach each other. Users on any other side of a partition get no service, although their nodes are running. Could a cleverer database serve both sides, and still never be wrong? The next lesson answers that.',
     },

@@ -85,7 +85,7 @@ export const oneCopy: LessonWords = {
       caption: 'Two designs meet the same partition.',
       outcome: 'Each gives up one of the two properties.',
       explanation:
-        'Group B cannot hear about blue, whatever the design. So it can either give no answer, or answer with an old value. There is no third way.',
+        'Once group A has confirmed blue, group B can only give no answer, or an old one. The only other way is to refuse the write of blue, and that gives up availability too.',
       checks: {
         consistent: {
           label: 'Consistent',

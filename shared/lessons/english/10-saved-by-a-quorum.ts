@@ -119,7 +119,7 @@ export const savedByAQuorum: LessonWords = {
       takeaway:
         'If timestamps order the writes, a wrong clock lets an earlier write beat a later one. Quorums do not prevent that.',
       explanation:
-        'Last write wins is simple, and needs no leader, but it is only as good as the clocks. Where a confirmed write must never vanish, let a leader put the writes in order.',
+        'Last write wins is simple, and needs no leader, but it is only as good as the clocks. Where a confirmed write must never vanish, let a leader put the writes in order, and confirm each only once most nodes have it.',
     },
   },
   apply: {

@@ -26,7 +26,7 @@ export const twoQuorums: LessonWords = {
     lobby: {
       explanation: paragraphs(
         'A large database runs on many servers, called nodes, and stores each value on three of them. A write waits for two nodes, and a read asks two, so every read should meet the latest write. The number of nodes that a request needs is called its quorum.',
-        'Amazon built its database Dynamo to keep taking writes whatever fails, so it lets other nodes stand in for missing ones. You will see what that does to the quorum.',
+        'Amazon’s database Dynamo lets other nodes stand in for missing ones. You will see what that does to the quorum.',
       ),
     },
     grey: {
@@ -40,7 +40,7 @@ export const twoQuorums: LessonWords = {
       caption: 'n3 has no copy, so it asks the home nodes.',
       outcome: 'A read succeeds once two nodes have answered.',
       explanation:
-        'A read waits for R = 2 answers, and returns the newest. The write reached two of the three homes, and the read asks two of the same three. So they must share a node, and the read finds the write. As a formula: W + R > N.',
+        'A read waits for R = 2 answers, and returns the newest. A confirmed write is on at least two of the three homes, and a read hears from two of the same three. So they must share a node, and the read finds the write. As a formula: W + R > N.',
       cards: { n3: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' } },
     },
     'stand-in': {

@@ -171,7 +171,7 @@ export const pressPayAgain: LessonWords = {
       takeaway:
         'A timeout means “unknown”, not “failed”. Give a request an ID before you retry it, and have the server remember the IDs.',
       explanation:
-        'No network can promise that a message arrives exactly once. Retries make sure that it arrives, and idempotent requests make sure that repeats do no harm.',
+        'No network can promise that a message arrives exactly once. Retrying gets a request through once the network recovers, and an idempotent request makes sure that repeats do no harm.',
       faq: [
         {
           question: 'Does a timeout mean that a cable is cut?',

@@ -118,7 +118,7 @@ export const oldFlag: LessonWords = {
         {
           question: 'Is a read replica of an SQL database any different?',
           answer:
-            'No. It lags behind the main server, for as long as a partition lasts. Send a read that decides something, such as a password check, to the main server, and accept that it can fail.',
+            'No. It can lag behind the main server at any time, and a partition makes the lag last longer. Send a read that decides something, such as a password check, to the main server, and accept that it can fail.',
           forStudents: true,
         },
       ],

@@ -37,7 +37,7 @@ export const sixApDatabases: LessonWords = {
       ),
     },
     regions: {
-      caption: 'In Amazon’s DynamoDB, each region confirms a write by itself.',
+      caption: 'By default, each region of Amazon’s DynamoDB confirms a write by itself.',
       outcome: 'The other region gets its copy afterwards.',
       explanation:
         'This database has two regions of three nodes each, and stores one item: a colour. DynamoDB calls that a global table. The picture follows the messages in order of time. n6’s write is confirmed with an OK inside region B, without waiting for region A. Reads also use only their own region.',
@@ -148,7 +148,7 @@ export const sixApDatabases: LessonWords = {
     },
     summary: {
       takeaway:
-        '“AP” says that both writes are accepted, not that both are kept. Dropping one loses data, and keeping both makes readers merge them.',
+        '“AP” says that both writes are accepted, not that both are kept. Dropping one can lose an update, and keeping both makes readers merge them.',
       explanation:
         'You have seen three rules: keep the later write, keep both and return both, or keep both and return one. Before you rely on an AP database, find out which rule it uses.',
     },

@@ -16,7 +16,7 @@ export const oneServerDies: LessonWords = {
   decides:
     'The time that the two writes took after the crash. Apple took under a second, and juice more than 20 seconds.',
   explains:
-    'Each row is served by exactly one node, so the crash did not affect apple. Juice had to wait until n4 had been silent for 40 seconds, and another node had rebuilt the row from the log. Nothing was lost. So instead of saying that a database is down, say which part of it, and for how long.',
+    'Each row is served by exactly one node, so the crash did not affect apple. Juice had to wait until n4 had been silent for 40 seconds, and the row had been rebuilt from the log. Nothing was lost. So instead of saying that a database is down, say which part of it, and for how long.',
   hint: 'Time runs faster on the wall, so the wait looks short: ask the student at n3 how long it really took. A service that promises 99.99% may be down for 53 minutes a year. How many such failovers is that?',
   interview: 'One server of your sharded database crashes. What do users notice?',
   answer:
@@ -39,7 +39,7 @@ export const oneServerDies: LessonWords = {
       caption: 'The row “juice” belongs to n4.',
       outcome: 'Each write also goes into a log, which is copied to other nodes.',
       explanation:
-        'A log is a list of all the writes that a node has confirmed, or committed. The other nodes only store it, and do not serve the row. If n4 is silent for 40 seconds, n2 gives its rows to another node, which rebuilds them from this log. n2 is called the master, because it assigns the rows.',
+        'A log is a list of all the writes that a node has confirmed, or committed. The other nodes only store it, and do not serve the row. If n4 is silent for 40 seconds, n2 rebuilds its rows from this log, and gives them to another node. n2 is called the master, because it assigns the rows.',
       say: 'The log is in a shared file system.',
       cards: { n4: { button: 'Set juice', prompt: 'Put ten bottles of juice in stock.' } },
     },
@@ -119,7 +119,7 @@ export const oneServerDies: LessonWords = {
       takeaway:
         'A crash stalls only that node’s rows, until the failover is done. But a request that needs many rows waits for the slowest.',
       explanation:
-        'Sharding limits a crash to one part of the data, and the log keeps that part from being lost. Most of the outage is the time that it takes to be sure that the node has really failed.',
+        'Sharding limits a crash to one part of the data, and the log keeps that part from being lost. Most of the outage is the wait before the master gives up on the silent node.',
     },
   },
   apply: {

@@ -71,7 +71,7 @@ export const oneShopTwoStores: LessonWords = {
   },
   decides: 'The checkout on side B: its read of the cart missed the rug, and its sale succeeded.',
   explains:
-    'The cart is AP, so group A confirmed the rug without telling group B. The checkout read B’s copy of the cart, and correctly sold what it found there. A CP database protects its own data, but cannot make up for a stale read elsewhere. That is why shops show you the order once more before you pay.',
+    'The cart is AP, so group A confirmed the rug without telling group B. The checkout read B’s copy of the cart, and correctly sold what it found there. A CP database protects its own data, but cannot make up for a stale read elsewhere. Showing the order once more before payment would let Ada notice the missing rug.',
   hint: 'The six choices earn no marks: each has a cost, and the business decides which is lower. Ask a student from each camp for their reason. If time is short, take the last two by a show of hands.',
   interview: 'Should an online shop use a CP or an AP database?',
   answer:
@@ -97,7 +97,7 @@ export const oneShopTwoStores: LessonWords = {
         say: 'Each student’s own choice is played.',
       },
       results: {
-        caption: 'Most shops make the catalogue AP. An old price costs less than an error page.',
+        caption: 'AP is the usual choice for a catalogue. An old price costs less than an error page.',
         explanation:
           'Neither choice is free. With CP, the customer in group A cannot see the catalogue at all, and buys elsewhere. With AP, the customer is served, but may see a stale price: one that has already been replaced.',
         say: 'Each phone shows what its student’s choice cost in the run.',
@@ -120,7 +120,7 @@ export const oneShopTwoStores: LessonWords = {
         say: 'An order is a claim, like a stroke in the live class.',
       },
       results: {
-        caption: 'Most shops make the stock CP. Nothing can produce a second lamp afterwards.',
+        caption: 'Stock that cannot be replaced should be CP. No merge can produce a second lamp.',
         explanation:
           'With AP, each side finds one lamp in its own copy, and sells it. The shop must then cancel an order that it has confirmed. With CP, the lamp is sold only once, but the customer in group A gets an error.',
         say: 'Ask a student who chose AP what they would tell the second buyer. A shop that can restock tomorrow may well prefer that apology.',
@@ -143,7 +143,7 @@ export const oneShopTwoStores: LessonWords = {
           'Think of a customer with a phone and a laptop, which reach different nodes. When the network works again, the partition has healed. If both sides accepted a change, the shop must then merge the two carts into one.',
       },
       results: {
-        caption: 'Most shops make the cart AP. Two carts can be merged, although that needs a rule.',
+        caption: 'AP is the usual choice for a cart. Two carts can be merged, although that needs a rule.',
         explanation:
           'Adding an item takes nothing away from another customer, so the shop can keep both items. Finding a good merge rule is real work, as the lesson “Merging by hand” shows. Amazon accepted that work so that adding to a cart would not fail.',
       },
@@ -165,7 +165,7 @@ export const oneShopTwoStores: LessonWords = {
       },
       results: {
         caption:
-          'Most shops make payment CP. A refused payment can be tried again, but money that is spent twice is lost.',
+          'CP is the usual choice for payment. A refused payment can be tried again, but money that is spent twice is lost.',
         explanation:
           'With CP, the customer in group A gets an error, and can pay later. With AP, both sides accept the same card. Some businesses do accept small payments without a check, but they set a limit, and budget for the losses.',
       },
@@ -186,7 +186,7 @@ export const oneShopTwoStores: LessonWords = {
           'Ask the same two questions. What does the reader lose if the reviews do not load? And would the reader ever notice that the newest one is missing?',
       },
       results: {
-        caption: 'Most shops make reviews AP. A review that appears late harms nobody.',
+        caption: 'AP is the usual choice for reviews. A review that appears late harms nobody.',
         explanation:
           'With CP, the reader in group A sees no reviews at all. With AP, only the newest one is missing. Each review is a new item, so the two lists can later be merged without a conflict.',
       },
@@ -207,7 +207,8 @@ export const oneShopTwoStores: LessonWords = {
           'A recommendation is a guess at what a customer might like. Ask yourself whether an out-of-date guess is a wrong answer at all.',
       },
       results: {
-        caption: 'Most shops make recommendations AP. Yesterday’s suggestion is nearly as good as today’s.',
+        caption:
+          'AP is the usual choice for recommendations. Yesterday’s suggestion is nearly as good as today’s.',
         explanation:
           'So the usual design has four AP features and two CP features. The two CP features, stock and payment, both hand out something that exists only once. Your design may differ, if you weigh the costs differently.',
         say: 'Ask whose design differs, and why.',
@@ -296,7 +297,7 @@ export const oneShopTwoStores: LessonWords = {
       caption: 'Both sides sell the last ticket.',
       outcome: 'No merge can undo that.',
       explanation:
-        'Two lists of reviews or wishes can simply be combined. But two people cannot have the same seat, and both were told that it is theirs. Ticket sales are like the shop’s stock, and should be CP.',
+        'Reviews can simply be combined, and wish lists can be merged like carts. But two people cannot have the same seat, and both were told that it is theirs. Ticket sales are like the shop’s stock, and should be CP.',
       faq: [
         {
           question: 'Is a majority the only way to avoid that?',
@@ -331,6 +332,6 @@ export const oneShopTwoStores: LessonWords = {
       'A theatre’s website accepts changes on both sides of a partition. Which data cannot safely be merged afterwards?',
     choices: ['Reviews', 'Ticket sales', 'Wish lists', 'All three'],
     explains:
-      'A ticket can be sold only once. Reviews and wish lists from both sides of a partition can simply be merged.',
+      'A ticket can be sold only once. Reviews and wish lists from both sides of a partition can be merged.',
   },
 };

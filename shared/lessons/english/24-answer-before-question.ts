@@ -73,7 +73,7 @@ export const answerBeforeQuestion: LessonWords = {
       caption: 'The link works again.',
       outcome: 'The question finally reaches C, after its reply.',
       explanation:
-        'All three phones now have the same messages. That much is called eventual consistency: the copies get the same updates in the end. It promises nothing about what you see on the way.',
+        'All three phones now have the same messages, but C still shows them in the wrong order. Delivering every message promises nothing about their order.',
       cards: {
         n3: { button: 'Open chat', prompt: 'Does the reply make sense now?' },
       },

@@ -36,7 +36,7 @@ export const acrossTheWorld: LessonWords = {
   slides: {
     lobby: {
       explanation: paragraphs(
-        'A database can keep copies of its data on servers, called nodes, on several continents. The data then survives the loss of a whole region. To be consistent, so that no read returns an old value, the nodes must check with each other on every request.',
+        'A database can keep copies of its data on servers, called nodes, on several continents. The data then survives the loss of a whole region. To be consistent, so that no read returns an old value, the nodes must wait for each other.',
         'Nothing will fail in this lesson. The only obstacle is the speed of light, and you will work out what it costs.',
       ),
     },
@@ -133,7 +133,7 @@ export const acrossTheWorld: LessonWords = {
     pacelc: {
       caption: 'Without the wait, Asia’s write is instant, but the other copies lag behind.',
       explanation:
-        'The name PACELC lists two choices. The first arises in a partition, when the network breaks: a database must then give up availability, which means answering every request, or consistency. The second is this lesson’s, and arises on every normal day: wait for other nodes, or risk a stale read.',
+        'The name PACELC lists two choices. The first arises in a partition, when the network breaks: a database must then choose between answering every request (availability) and never giving an old answer (consistency). The second is this lesson’s, and arises on every normal day: wait for other nodes, or risk a stale read.',
       say: 'The first half is the CAP theorem.',
     },
     'one-region': {

@@ -121,7 +121,7 @@ export const cableIsMended: LessonWords = {
       takeaway:
         'Replicas agree again only if something resends or compares the data. Until then, reads are stale, and no error tells you.',
       explanation:
-        'Hints cover short outages, and read repair covers data that is read often. Only a regular repair covers everything, which is why an eventually consistent database needs one.',
+        'Hints cover short outages, and read repair covers data that is read often. Of the three fixes, only a repair covers everything, which is why Cassandra needs one regularly.',
     },
   },
   apply: {

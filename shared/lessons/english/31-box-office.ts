@@ -119,7 +119,8 @@ export const boxOffice: LessonWords = {
     'seats-2': {
       caption: 'The doors open for the gala.',
       explanation:
-        'The majority rule never sells a seat twice: any two majorities share a node, and that node agrees to only one buyer. The customers of the smaller side pay for that. “Unless a node objects” sells on both sides, and so sells some seats twice. “If all five agree” sells nothing at all during a partition.',
+        'This is the hall after your team’s rule has had its way. Look for red seats, which were sold twice, and amber seats, whose customer was turned away. Tonight, one red seat costs as much as ten amber ones.',
+      say: 'A majority rule never sells twice, and the customers of the smaller side pay for that. A team that needed all five nodes sold nothing at all.',
     },
     'round-3': {
       caption:
@@ -155,7 +156,7 @@ export const boxOffice: LessonWords = {
       caption: 'These bots sell only if a majority agrees.',
       outcome: 'Ben is refused a free seat. This rule gives up availability.',
       explanation:
-        'A service is available if every running node serves its customers. n2 reaches only n1, and two of five is not a majority. Nobody else wanted this seat, but n2 could not know that.',
+        'A service is available if every running node serves its customers. n2 reaches only n1, and two of five is not a majority. Nobody else wanted this seat, but n2 could not know that. In exchange, this rule never sells a seat twice: any two majorities share a node, and that node agrees to only one buyer.',
     },
     selling: {
       caption: 'These bots sell unless a node objects.',
@@ -200,8 +201,9 @@ export const boxOffice: LessonWords = {
     },
   },
   apply: {
-    question: 'An ATM loses its link to the bank, but still pays out up to €100. What does the bank keep?',
-    choices: ['Consistency', 'Availability', 'Both, for small sums'],
+    question:
+      'An ATM loses its link to the bank, but still pays out up to €100. For these small withdrawals, what does the bank keep?',
+    choices: ['Consistency', 'Availability', 'Both'],
     explains:
       'The machine serves customers without knowing their balance, so an account can be overdrawn. The limit caps the cost of that conflict; it does not prevent it.',
   },

@@ -65,7 +65,7 @@ export const commitByHand: LessonWords = {
     },
     question: {
       explanation: paragraphs(
-        'Your yes was a promise to do whatever the coordinator decides, and your account is locked until you hear. You do not know how the other participant voted. The coordinator may have crashed before deciding, or after telling the other participant.',
+        'You have voted yes, so your account is locked. You do not know how the other participant voted. The coordinator may have crashed before deciding, or after telling the other participant.',
         'A timeout would mean that you stop waiting after a fixed time. The next two rounds will test your answer.',
       ),
     },
@@ -103,16 +103,17 @@ export const commitByHand: LessonWords = {
       say: 'Databases call a guess a heuristic outcome.',
     },
     'round-3': {
-      caption: 'Round 3: the roles change. Choose a rule for waiting or guessing, and then follow it.',
+      caption:
+        'Round 3: the roles change. Which fixed rule should a node in doubt follow: wait, commit or abort?',
       explanation:
-        'Perhaps a fixed rule does better than deciding case by case. Decide now what you will do whenever you are in doubt.',
+        'Perhaps a fixed rule does better than deciding case by case. Choose one now, and follow it if you are in doubt. If other nodes are in doubt instead, check afterwards what your rule would have done for them.',
       say: 'Give each cluster a minute to agree before you start this round. Then no more talking.',
     },
     'debrief-3': {
       label: 'Round 3: with a rule',
       caption: 'The coordinator, n5, crashed before n1, n2 and n4 heard the outcome.',
       explanation:
-        'n5 ran three transfers, and Cleo had the money for only one of them. So the right outcome was not the same for all three nodes in doubt. Any rule that always makes the same guess is then wrong for somebody.',
+        'n5 ran three transfers from Cleo’s account. If everybody follows the rules, one of them commits and two abort. A rule that always makes the same guess is then wrong for somebody.',
       say: 'Ask a cluster for its rule.',
     },
     'moment-3': {

@@ -24,7 +24,7 @@ export const electionByHand: LessonWords = {
   slides: {
     lobby: {
       explanation: paragraphs(
-        'A database often runs on several servers, called nodes, which together form a cluster. One of them, the leader, puts all writes in order. When the leader fails, the others must choose a new one, and they must never end up with two.',
+        'A database often runs on several servers, called nodes, which together form a cluster. One of them, the leader, puts all writes in order. When the leader fails, the others must choose a new one, and one election must never have two winners.',
         'Raft is a widely used set of rules for that election. You are one of five nodes, and cast its votes yourself. You will try the rules, break them, and see why each is needed.',
       ),
       say: 'Each student’s node does whatever they press.',
@@ -122,7 +122,7 @@ export const electionByHand: LessonWords = {
       takeaway:
         'A majority to win, and one vote per node, give at most one leader per term. Without a majority, there is no leader at all.',
       explanation:
-        'Any two majorities share a node, and that node votes only once, even across a crash. Raft would rather have no leader for a while than two.',
+        'Any two majorities share a node, and that node votes only once, even across a crash. Raft would rather have no leader for a while than two in the same term.',
     },
   },
   apply: {

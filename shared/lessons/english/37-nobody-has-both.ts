@@ -4,9 +4,9 @@ import { paragraphs } from '../paragraphs.ts';
 export const nobodyHasBoth: LessonWords = {
   title: 'Why nobody can have both',
   question:
-    'During a partition, n1 is asked to write blue. Then n2 reads. Which promises does this database keep?',
+    'During a partition, n1 is asked to write blue. Then n2 reads. Which promises are kept for these two requests?',
   choices: ['Both', 'Only consistency', 'Only availability'],
-  headline: 'It keeps only consistency, because the write failed.',
+  headline: 'Only consistency is kept, because the write failed.',
   term: {
     name: 'CAP theorem',
     definition: 'During a partition, no database can guarantee both consistency and availability.',
@@ -69,7 +69,7 @@ export const nobodyHasBoth: LessonWords = {
       caption:
         'n2 could be in either of two worlds. It receives the same messages in both, so it gives the same answer in both.',
       explanation: paragraphs(
-        'In World 1, nobody writes during the partition, so the right answer is orange. In World 2, n1 confirms blue before the read begins, as an available node must, so the right answer is blue.',
+        'In World 1, nobody writes during the partition, so the right answer is orange. In World 2, n1 confirms blue, as an available node must sooner or later. The read begins after that, so the right answer is blue.',
         'The news of blue cannot cross the partition. To n2, the two worlds look exactly alike. The next four steps try each of its choices in both worlds.',
       ),
       say: 'These are two runs of the simulator, which has compared all of n2’s inputs, including their times and random numbers, and found no difference. Each phone shows what its own answer did. Ask who was right in both.',
@@ -149,7 +149,7 @@ export const nobodyHasBoth: LessonWords = {
     question: {
       given: 'n1 confirms a write only after n2 has replied. n2 answers reads from its own copy.',
       explanation:
-        'Nothing works at n2, which leaves one hope: changing n1. In this database, n1 never confirms a write that n2 has not received. If n2 does not reply within a second, n1 drops the write and reports an error. Remember that each promise covers every request, reads and writes alike.',
+        'Nothing works at n2, which leaves one hope: changing n1. In this database, n1 never confirms a write that n2 has not received. If n2 does not reply within a second, n1 drops the write and reports an error. Remember that both promises cover reads and writes alike.',
       say: 'The partition and the requests are those of World 2.',
     },
     careful: {
@@ -229,14 +229,14 @@ export const nobodyHasBoth: LessonWords = {
       ],
     },
     healthy: {
-      caption: 'Without a partition, etcd keeps both promises.',
-      outcome: '“Pick two” is misleading: the choice arises only during a partition.',
+      caption: 'Without a partition or a crash, etcd keeps both promises.',
+      outcome: '“Pick two” is misleading: the theorem forces a choice only during a partition.',
       explanation:
         'Every node reaches a majority, so every request succeeds, and n2 reads the latest write. The slogan suggests that a CP database is never available. But the proof needed lost messages. CP and AP only say what a database gives up while a partition lasts.',
     },
     apply: {
       explanation:
-        'CAP is often summed up as “pick two of C, A and P”. Here is etcd again, but this time no message is lost, so every node can reach the other two. n1 will write blue, and then n2 will read.',
+        'CAP is often summed up as “pick two of C, A and P”. Here is etcd again, but this time every node is running, and can reach the other two. n1 will write blue, and then n2 will read.',
     },
     summary: {
       takeaway:

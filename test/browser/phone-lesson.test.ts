@@ -81,10 +81,13 @@ test('a small phone draws a prediction’s timeline from left to right, with an 
   const teacher = await teach(stage, room);
   await teacher.nextUntil(() => teacher.view().slide.section === 'predict');
   const edges = () =>
-    phone.locator('.lanes > .bar', { hasText: 'waiting' }).evaluate((bar) => {
+    phone.locator('[data-mark=open]').evaluate((bar) => {
       const { borderTopColor, borderRightWidth } = getComputedStyle(bar);
       const page = getComputedStyle(document.querySelector('main')).backgroundColor;
       return { isOutlined: borderTopColor !== page, borderRightWidth };
     });
   await expect.poll(edges).toEqual({ isOutlined: true, borderRightWidth: '0px' });
+  const waiting = await phone.locator('[data-mark=open]').boundingBox();
+  const planned = await phone.locator('[data-mark=planned]').boundingBox();
+  expect(waiting.x + waiting.width).toBeGreaterThan(planned.x + planned.width);
 });

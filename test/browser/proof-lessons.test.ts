@@ -36,7 +36,7 @@ test('moments are placed by touch, mouse and keyboard, and count as homework', a
   await playTo('Drag the dots');
   // A forced action does not wait until a new exercise takes taps.
   await write.click({ trial: true });
-  await write.locator('.bar').tap({ force: true });
+  await write.locator('[data-mark]').tap({ force: true });
   await choose('Yes, like this');
   await expectAccessible(page);
 

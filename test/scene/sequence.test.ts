@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { layOut } from '#client/src/diagrams/timeline/layout.ts';
 import { fansOf } from '#client/src/diagrams/timeline/sequence/labels.ts';
 import { layOutChart } from '#client/src/diagrams/timeline/sequence/layout.ts';
 import { describeTimeline } from '#client/src/diagrams/timeline/describe.ts';
@@ -84,36 +83,28 @@ describe('the sequence view', () => {
 });
 
 describe('the layout', () => {
-  test.each([
-    ['a wall', WALL, false],
-    ['a phone', { width: 23, height: 26 }, true],
-  ])(
-    'on %s keeps the order of all messages, and every text in the picture and clear of the others',
-    (_, box, isUpright) => {
-      const overlaps = (a, b) =>
-        Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 0.1 &&
-        Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > 0.1;
-      for (const [id, chart] of [commit, retries, continents].flatMap(Object.entries)) {
-        const { lines, texts, scale } = layOutChart(chart, chart.sequence, measure, box, isUpright);
-        const ends = chart.sequence.arrows.flatMap(({ sent, ended }, i) => [
-          { at: sent, x: lines[i].start.x },
-          { at: ended ?? Infinity, x: lines[i].end.x },
-        ]);
-        expect(
-          ends.filter((a) => ends.some((b) => a.at < b.at && a.x >= b.x)),
-          id,
-        ).toEqual([]);
-        const boxes = [...texts].filter(([key]) => key !== 'axis');
-        expect(
-          boxes.filter(([, a]) => boxes.some(([, b]) => a !== b && overlaps(a, b))),
-          id,
-        ).toEqual([]);
-        expect(Math.max(...boxes.map(([, { x, width }]) => x + width)) * scale, id).toBeLessThan(
-          isUpright ? box.height : box.width,
-        );
-      }
-    },
-  );
+  test('on a wall keeps the order of all messages, and every text in the picture and clear of the others', () => {
+    const overlaps = (a, b) =>
+      Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 0.1 &&
+      Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > 0.1;
+    for (const [id, chart] of [commit, retries, continents].flatMap(Object.entries)) {
+      const { lines, texts, scale } = layOutChart(chart, chart.sequence, measure, WALL);
+      const ends = chart.sequence.arrows.flatMap(({ sent, ended }, i) => [
+        { at: sent, x: lines[i].start.x },
+        { at: ended ?? Infinity, x: lines[i].end.x },
+      ]);
+      expect(
+        ends.filter((a) => ends.some((b) => a.at < b.at && a.x >= b.x)),
+        id,
+      ).toEqual([]);
+      const boxes = [...texts].filter(([key]) => key !== 'axis');
+      expect(
+        boxes.filter(([, a]) => boxes.some(([, b]) => a !== b && overlaps(a, b))),
+        id,
+      ).toEqual([]);
+      expect(Math.max(...boxes.map(([, { x, width }]) => x + width)) * scale, id).toBeLessThan(WALL.width);
+    }
+  });
 
   test('draws the way to Asia nearly twice as long as the way to Europe', () => {
     const { script } = BUILT_IN.find(({ id }) => id === '27-across-the-world');
@@ -123,7 +114,7 @@ describe('the layout', () => {
       messages: { hide: ['commit', 'heartbeat'] },
     };
     const chart = run(script).at(6160, { since: 6000, view }).timeline;
-    const { lines, breaks } = layOutChart(chart, chart.sequence, measure, WALL, false);
+    const { lines, breaks } = layOutChart(chart, chart.sequence, measure, WALL);
     const [europe, asia] = ['n3', 'n5']
       .map((node) => lines[chart.sequence.arrows.findIndex(({ to }) => to === node)])
       .map(({ start, end }) => end.x - start.x);
@@ -131,11 +122,9 @@ describe('the layout', () => {
     expect(breaks).toEqual([]);
   });
 
-  test('marks each pause that it compresses, with and without messages', () => {
+  test('marks each pause that it compresses', () => {
     const chart = retries['lost-requests'];
-    const { breaks } = layOutChart(chart, chart.sequence, measure, WALL, false);
+    const { breaks } = layOutChart(chart, chart.sequence, measure, WALL);
     expect(breaks.map(({ ms }) => Math.round(ms / 1000))).toEqual([5, 5, 2]);
-    const { shapes } = layOut({ ...retries.persist, sequence: undefined }, measure, WALL);
-    expect(shapes.map(({ kind }) => kind)).toContain('break');
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { layOut, textKey, type Box } from '#client/src/diagrams/timeline/layout.ts';
+import { layOut, textKey } from '#client/src/diagrams/timeline/history/layout.ts';
+import type { Box } from '#client/src/diagrams/timeline/measure.ts';
 import { describeTimeline } from '#client/src/diagrams/timeline/describe.ts';
 import { judgeableOf } from '#shared/histories/judgeable.ts';
 import { checkParts } from '#shared/checker/check.ts';
@@ -172,8 +173,8 @@ describe('any history', () => {
 
   test('is laid out with its order and overlaps, and no text on another', () => {
     const measure = (key: string) => ({
-      width: key === '' ? 0 : key.startsWith('core') ? 2 : 5,
-      height: key === '' ? 0 : key.startsWith('details') ? 2.4 : 1.2,
+      width: key === '' ? 0 : key.startsWith('bar') ? 7 : 5,
+      height: key === '' ? 0 : key.startsWith('remarks') ? 2.4 : 1.2,
     });
     const overlaps = (a: Box, b: Box): boolean =>
       Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 0.01 &&
@@ -181,7 +182,7 @@ describe('any history', () => {
     for (const operations of histories(60)) {
       const timeline = timelineOf(operations, { history: operations });
       const { texts, scale } = layOut(timeline, measure, { width: 49, height: 20 });
-      const boxOf = (id: string): Box => texts.get(textKey('core', id))!;
+      const boxOf = (id: string): Box => texts.get(textKey('bar', id))!;
       const wrong = operations.flatMap((a) =>
         operations.filter(
           (b) => a.returned! < b.invoked !== boxOf(a.id).x + boxOf(a.id).width < boxOf(b.id).x,

@@ -6,19 +6,19 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { SceneContext } from '../subject.ts';
 import { duration } from '../units/units.ts';
 import { t } from './messages.ts';
-import type { FaultBand } from './model.ts';
+import type { Band } from './model.ts';
 
 /** Up to this many nodes of a side are named; more are counted. */
 const NAMES_MAX = 3;
 
 type TimedCommand = { readonly at: number; readonly command: Command };
-type Condition = Pick<FaultBand, 'kind' | 'label' | 'sides' | 'namesSides'>;
+type Condition = Pick<Band, 'kind' | 'label' | 'sides' | 'namesSides'>;
 
 /**
  * The faults of a run, including planned ones. A cluster does not remember past faults, so they are replayed from its
  * script and then corrected by its present state, which an instructor may have changed.
  */
-export function faultBands(subject: SceneContext): FaultBand[] {
+export function faultBands(subject: SceneContext): Band[] {
   const { simulation, options, history } = subject;
   const { now } = simulation;
   const { steps = [], offset = 0 } = options;
@@ -48,8 +48,8 @@ class FaultReplay {
   readonly #subject: SceneContext;
   readonly #network: Faults;
   readonly #stopped = new Map<NodeId, 'crash' | 'freeze'>();
-  readonly #open = new Map<string, FaultBand>();
-  readonly #closed: FaultBand[] = [];
+  readonly #open = new Map<string, Band>();
+  readonly #closed: Band[] = [];
 
   constructor(subject: SceneContext) {
     const { nodes, groups } = subject.simulation.world;
@@ -57,7 +57,7 @@ class FaultReplay {
     this.#network = new Faults(nodes, clone(groups) as Record<string, NodeId[]>);
   }
 
-  get bands(): FaultBand[] {
+  get bands(): Band[] {
     return [...this.#closed, ...this.#open.values()].sort((a, b) => a.from - b.from);
   }
 

@@ -76,6 +76,8 @@ export type Bar = {
   /** Empty where `got` says it all, and for a planned request. */
   readonly outcome: string;
   readonly got: readonly TimelineValue[];
+  /** The value of a write that has been sent. */
+  readonly wrote?: TimelineValue;
   readonly anomaly: string | null;
   readonly notes: readonly Note[];
 };
@@ -89,11 +91,10 @@ export type Band = {
   readonly until: number | null;
   /** The nodes that it affects. Links between different sides are affected, and links within a side are not. */
   readonly sides: readonly (readonly NodeId[])[];
+  /** Its label names its sides already. */
+  readonly namesSides?: boolean;
   readonly isPlanned: boolean;
 };
-
-/** `namesSides`: its label names its sides already. */
-export type FaultBand = Band & { readonly namesSides?: boolean };
 
 export type CopyStep = {
   /** The request that takes effect here. Null for the value that the copy starts with, and for undrawn writes. */

@@ -9,7 +9,7 @@ import { duration } from '../units/units.ts';
 import { shorten } from '../values.ts';
 import { sideName } from './faults.ts';
 import { t } from './messages.ts';
-import { isNetworkBand, type Band, type Bar, type CopyStep, type FaultBand, type Timeline } from './model.ts';
+import { isNetworkBand, type Band, type Bar, type CopyStep, type Timeline } from './model.ts';
 import { plainValue, singleCopy } from './single-copy.ts';
 
 /** A request that took this long says so. Milliseconds. */
@@ -89,6 +89,7 @@ export function barOf(operation: OperationRecord, timedFrom = NOTABLE): Omit<Bar
     mark: OUTCOME_MARKS[outcome.kind],
     outcome: took !== null && took >= timedFrom ? withDuration(text, took) : text,
     got: hasValue ? valuesRead(operation).map(plainValue) : [],
+    ...(kind === 'write' && { wrote: plainValue(operation.value) }),
     anomaly: null,
     notes: [],
   };
@@ -118,7 +119,7 @@ export function bySide(nodes: readonly NodeId[], bands: readonly Band[]): NodeId
 /** The bands that affect some lanes. A label names the sides unless the lanes show them. */
 export function bandsOn(
   lanes: readonly NodeId[],
-  bands: readonly FaultBand[],
+  bands: readonly Band[],
   label: (node: NodeId) => string,
 ): Band[] {
   return bands.flatMap(({ namesSides = false, ...band }): Band[] => {
@@ -131,6 +132,7 @@ export function bandsOn(
       {
         ...band,
         sides,
+        ...((namesSides || needsNames) && { namesSides: true }),
         label: needsNames ? t('between', { label: band.label, sides: names.join(' | ') }) : band.label,
       },
     ];

@@ -13,11 +13,13 @@
     display: block;
     width: fit-content;
     min-width: 1.7em;
+    max-width: var(--name-width, 8em);
     padding: 0.16em 0.25em;
     border: 0.09em solid var(--ink-soft);
     border-radius: 0.85em;
     background: var(--surface);
     font-weight: 750;
     text-align: center;
+    overflow-wrap: anywhere;
   }
 </style>

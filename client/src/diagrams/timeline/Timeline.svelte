@@ -1,43 +1,49 @@
 <script lang="ts">
   import type { Timeline } from '#shared/scene/timeline/model.ts';
-  import Lanes from './Lanes.svelte';
-  import Rows from './Rows.svelte';
-  import Chart from './sequence/Chart.svelte';
   import { describeTimeline } from './describe.ts';
+  import Lanes from './history/Lanes.svelte';
+  import Chart from './sequence/Chart.svelte';
+  import UprightChart from './upright/Chart.svelte';
+  import UprightHistory from './upright/History.svelte';
 
-  /** Fills its box, which must have a height, and scales its text to suit. */
+  /**
+   * A history or a message chart. In a wide box it fills the box, and scales its text to suit. In a narrow one it is
+   * upright, and takes the height that it needs: in a box of fixed height it shrinks, or it
+   * scrolls if the page sets `--timeline-overflow: auto`.
+   */
   type Props = {
     readonly timeline: Timeline;
-    /** Time runs down, and the box takes the height that it needs. */
+    /** Upright at any width, with the time of each request. */
     readonly isList?: boolean;
-    /** Time runs to the right even in a narrow box, as long as the text stays legible. */
-    readonly prefersLanes?: boolean;
     /** Makes each request of a list a button that goes to its moment. */
     readonly onseek?: ((at: number) => void) | null;
     readonly onmotion?: (isMoving: boolean) => void;
   };
-  const { timeline, isList = false, prefersLanes = false, onseek = null, onmotion }: Props = $props();
+  const { timeline, isList = false, onseek = null, onmotion }: Props = $props();
 
-  /** In a narrower box, time runs down. In em. */
+  /** A narrower box gets the upright form. In em. */
   const WIDE = 30;
-  /** A narrow box that is flatter than this has no room for a sequence chart to run down. */
-  const UPRIGHT_RATIO = 2;
-  /** Lanes in a narrow box may shrink their text this far. */
-  const LEGIBLE_SCALE = 0.75;
+  /** The upright form prefers to be this wide, but its text stays legible. In em. */
+  const UPRIGHT_WIDTH = 24;
   const SHRINK = { step: 0.95, min: 0.3 };
 
   let element = $state<HTMLElement>();
-  let rows = $state<HTMLElement | null>(null);
-  let box = $state.raw({ width: 0, height: 0 });
-  /** The box in which lanes turned out too small. */
-  let crampedBox = $state.raw<typeof box | null>(null);
+  let upright = $state<HTMLElement | null>(null);
+  /** Null until it is measured, and where nothing has a size. */
+  let box = $state.raw<{ width: number; height: number } | null>(null);
+
+  /** A chart waits for this, because its motion must start in the form that stays. */
+  let isFormKnown = $state(false);
+
+  const { sequence } = $derived(timeline);
 
   $effect(() => {
     const root = element;
+    isFormKnown = true;
     if (root === undefined || isList || !('fonts' in document)) return;
     const measure = (): void => {
       const em = parseFloat(getComputedStyle(root).fontSize);
-      box = { width: root.clientWidth / em, height: root.clientHeight / em };
+      box = root.clientWidth > 0 ? { width: root.clientWidth / em, height: root.clientHeight / em } : null;
     };
     measure();
     const observer = new ResizeObserver(measure);
@@ -52,15 +58,22 @@
 
   $effect(() => {
     void timeline;
-    if (rows === null || element === undefined || box.height === 0) return;
+    if (upright === null || element === undefined || box === null) return;
+    upright.style.setProperty('--preferred', `${Math.min(1, box.width / UPRIGHT_WIDTH)}em`);
+    if (getComputedStyle(element).overflowY === 'auto') {
+      upright.style.removeProperty('--shrink');
+      // A keyboard can only scroll what it can focus.
+      if (upright.offsetHeight > element.clientHeight + 1) element.tabIndex = 0;
+      return;
+    }
     for (let scale = 1; scale > SHRINK.min; scale *= SHRINK.step) {
-      rows.style.fontSize = `${scale}em`;
-      if (rows.offsetHeight <= element.clientHeight) return;
+      upright.style.setProperty('--shrink', String(scale));
+      if (upright.offsetHeight <= element.clientHeight + 1) return;
     }
   });
 
   $effect(() => {
-    if (timeline.sequence === undefined || box.height === 0) onmotion?.(false);
+    if (sequence === undefined) onmotion?.(false);
   });
 </script>
 
@@ -71,26 +84,22 @@
   role={isList ? 'group' : 'img'}
   aria-label={describeTimeline(timeline)}
 >
-  {#if timeline.sequence !== undefined && box.height > 0}
-    <Chart
-      {timeline}
-      sequence={timeline.sequence}
-      {box}
-      isUpright={box.width < WIDE && box.width < UPRIGHT_RATIO * box.height}
-      onmotion={(isMoving) => onmotion?.(isMoving)}
-    />
-  {:else if box.width >= WIDE && box.height > 0}
-    <Lanes {timeline} {box} />
-  {:else if prefersLanes && box.height > 0 && crampedBox !== box}
-    <Lanes
-      {timeline}
-      {box}
-      onscale={(scale) => {
-        if (scale < LEGIBLE_SCALE) crampedBox = box;
-      }}
-    />
+  {#if box !== null && box.width >= WIDE}
+    <div class="wide">
+      {#if sequence === undefined}
+        <Lanes {timeline} {box} />
+      {:else}
+        <Chart {timeline} {sequence} {box} onmotion={(isMoving) => onmotion?.(isMoving)} />
+      {/if}
+    </div>
   {:else}
-    <div class="narrow" bind:this={rows}><Rows {timeline} {onseek} isFilled={!isList} /></div>
+    <div class="upright" bind:this={upright}>
+      {#if sequence === undefined}
+        <UprightHistory {timeline} isTimed={isList} {onseek} />
+      {:else if isFormKnown}
+        <UprightChart {timeline} {sequence} onmotion={(isMoving) => onmotion?.(isMoving)} />
+      {/if}
+    </div>
   {/if}
 </div>
 
@@ -102,17 +111,27 @@
     color: var(--ink);
     line-height: 1.2;
     text-align: left;
+    direction: ltr;
   }
-  .filled {
+  .filled,
+  .wide {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     height: 100%;
   }
-  .filled .narrow {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-self: center;
-    min-height: 100%;
+  .filled {
+    overflow-y: var(--timeline-overflow, visible);
+  }
+  .wide {
+    contain: size;
+  }
+  .upright {
+    align-self: start;
+  }
+  .filled > .upright {
+    /* 12 px on a screen of 320 px, and 14 px on one of 390 px. */
+    --legible: clamp(0.75rem, 3.6vw, 0.875rem);
+    font-size: calc(var(--shrink, 1) * max(var(--legible), var(--preferred, 1em)));
   }
   @media (prefers-reduced-motion: reduce) {
     .timeline {
@@ -161,6 +180,18 @@
     .bar.open,
     .bar.info {
       border-style: dashed;
+    }
+    .upright .chip {
+      max-width: 100%;
+    }
+    /* A list reads as one line. */
+    :is(.upright, .lanes) .list:not(.chat) {
+      flex-flow: row wrap;
+      column-gap: 0.3em;
+      justify-content: center;
+    }
+    :is(.upright, .lanes) .list:not(.chat) .item:not(:last-child) .text::after {
+      content: ',';
     }
     .span {
       background: var(--tint);

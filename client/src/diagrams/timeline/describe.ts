@@ -2,12 +2,14 @@ import { shownText } from '#shared/scene/contents.ts';
 import type { Arrow, Band, Bar, NodeState, Timeline } from '#shared/scene/timeline/model.ts';
 import { chain, joinWithAnd } from '../stage/parts/describe-node.ts';
 import { t as partText } from '../stage/parts/messages.ts';
-import { bandLabel } from './labels.ts';
+import { precedenceOf } from './history/single-copy.ts';
+import { bandLabel, laneName, precedenceLabel } from './labels.ts';
 import { t } from './messages.ts';
 
 /** The text equivalent: what happens in order, with exact times so that overlaps can be told. */
-export function describeTimeline({ lanes, bars, bands, copy, summary, sequence }: Timeline): string {
-  const nameOf = (id: string): string => lanes.find((lane) => lane.id === id)?.label ?? id;
+export function describeTimeline(timeline: Timeline): string {
+  const { lanes, bars, bands, copy, summary, sequence } = timeline;
+  const nameOf = (id: string): string => laneName(timeline, id);
   const lineOf = (item: Bar | Band): string => {
     if ('sides' in item) {
       const sides = item.sides.filter(({ length }) => length > 0).map((side) => side.map(nameOf).join(', '));
@@ -30,11 +32,13 @@ export function describeTimeline({ lanes, bars, bands, copy, summary, sequence }
   const unexplained = bars.filter(({ id }) =>
     copy?.some(({ bar, isExplained }) => bar === id && !isExplained),
   );
+  const precedence = precedenceOf(timeline);
   return [
     ...events.sort((a, b) => a.at - b.at).map(({ text }) => text),
     ...lanes.flatMap(({ label, note }) => (note === null ? [] : `${label}: ${note.text}`)),
     ...(held.length === 0 ? [] : [t('wouldHold', { values: chain(held, (pair) => t('andThen', pair)) })]),
     ...unexplained.map(({ lane, label }) => t('unexplained', { label, sender: nameOf(lane) })),
+    ...(precedence === null ? [] : [precedenceLabel(timeline, precedence)]),
     ...summary.map(({ text }) => text),
   ].reduce((text, line) => `${text} ${line}.`, t('title'));
 }

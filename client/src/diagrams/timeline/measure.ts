@@ -1,4 +1,9 @@
-import type { Measure } from './layout.ts';
+export type Size = { readonly width: number; readonly height: number };
+export type Box = Size & { readonly x: number; readonly y: number };
+/** The measured size of a text, by its key. */
+export type Measure = (key: string) => Size;
+
+const GROWTH = { max: 1.5, room: 1.1 };
 
 /** The sizes of the elements with `data-text`, in em of their container. */
 export function measureTexts(container: HTMLElement): Measure {
@@ -10,4 +15,9 @@ export function measureTexts(container: HTMLElement): Measure {
     ]),
   );
   return (key) => sizes.get(key) ?? { width: 0, height: 0 };
+}
+
+/** Text shrinks until it fits, and grows only while that leaves room around it. `fit`: the largest scale that fits. */
+export function textScale(fit: number): number {
+  return Math.min(fit, GROWTH.max, Math.max(1, fit / GROWTH.room));
 }

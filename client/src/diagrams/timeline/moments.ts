@@ -1,4 +1,11 @@
-import type { Band, Bar, CopyStep, Timeline } from '#shared/scene/timeline/model.ts';
+import {
+  isNetworkBand,
+  type Arrow,
+  type Band,
+  type Bar,
+  type CopyStep,
+  type Timeline,
+} from '#shared/scene/timeline/model.ts';
 
 /**
  * The order of what happens in the same millisecond. A request that starts when another ends overlaps it, as it does
@@ -90,7 +97,8 @@ export class Moments {
         [from, PHASE.plannedStart],
         [from, PHASE.plannedEnd],
       ];
-    return [[from, PHASE.start], until === null ? [now, PHASE.now] : [until, PHASE.end]];
+    // A request that still waits runs to the edge, or it would seem to end before those that are planned.
+    return [[from, PHASE.start], until === null ? null : [until, PHASE.end]];
   }
 
   #effect(step: CopyStep): Moment | null {
@@ -113,6 +121,41 @@ export function tracksOf<Span extends { readonly from: number; readonly until: n
 }
 
 /** The side of a band that each lane is on; -1 if the band does not affect it. */
-export function sidesOf({ sides }: Band, { lanes }: Timeline): number[] {
+function sidesOf({ sides }: Band, { lanes }: Timeline): number[] {
   return lanes.map(({ id }) => sides.findIndex((side) => side.includes(id)));
+}
+
+/** The network fault that takes over when one ends, so that the network does not heal in between. */
+export function successorOf(band: Band, { bands }: Timeline): Band | undefined {
+  return isNetworkBand(band)
+    ? bands.find((next) => next.kind === band.kind && next.from === band.until)
+    : undefined;
+}
+
+/** When a fault or a lease ended. Null if it has not, or if another fault took over. */
+export function recoveryTime(band: Band, timeline: Timeline): number | null {
+  const { from, until } = band;
+  const hasEnded = until !== null && from < until && until <= timeline.now;
+  return hasEnded && successorOf(band, timeline) === undefined ? until : null;
+}
+
+/** The lanes whose next neighbour is on another side of a fault. */
+export function dividedLanes(band: Band, timeline: Timeline): number[] {
+  const sides = sidesOf(band, timeline);
+  return sides.flatMap((side, i) => (side === -1 || [-1, side].includes(sides[i + 1] ?? -1) ? [] : i));
+}
+
+/** The lane after which a partition stops a message. Without one, the message ends just before its receiver. */
+export function stoppingLane(arrow: Arrow, timeline: Timeline): number {
+  const [sender = 0, receiver = 0] = [arrow.from, arrow.to].map((node) =>
+    timeline.lanes.findIndex(({ id }) => id === node),
+  );
+  const cut = timeline.bands
+    .filter(
+      ({ kind, from, until }) =>
+        kind === 'partition' && from <= (arrow.ended ?? -1) && (until ?? Infinity) > arrow.sent,
+    )
+    .flatMap((band) => dividedLanes(band, timeline))
+    .find((lane) => lane >= Math.min(sender, receiver) && lane < Math.max(sender, receiver));
+  return cut ?? (receiver > sender ? receiver - 1 : receiver);
 }

@@ -5,15 +5,14 @@
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import { t } from '../../text/figures/messages.ts';
 
-  /** A scene in a grid cell. It takes the cell's size and never adds to it. */
+  /** A scene in a grid cell. It takes the cell's size, and only an upright timeline adds to it. */
   type Props = {
     readonly scene: Scene | null;
     /** Changes whenever the motion is to start from its beginning. */
     readonly showing?: string;
-    readonly prefersLanes?: boolean;
     readonly onmotion?: (isMoving: boolean) => void;
   };
-  const { scene, showing = '', prefersLanes = false, onmotion }: Props = $props();
+  const { scene, showing = '', onmotion }: Props = $props();
 
   provideShowing(() => showing);
 
@@ -23,12 +22,11 @@
 </script>
 
 <div class="cell">
-  <div class="picture">
+  <div class={['picture', { flowing: scene?.timeline !== undefined }]}>
     {#if scene === null}<p class="centered text-faint">
         {t('loadingPicture')}
       </p>{:else if scene.timeline !== undefined}{#key showing}<Timeline
           timeline={scene.timeline}
-          {prefersLanes}
           onmotion={(isMoving) => onmotion?.(isMoving)}
         />{/key}{:else}<Stage {scene} isSlide onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
   </div>
@@ -44,6 +42,10 @@
     position: absolute;
     inset: 0;
     overflow: hidden;
+  }
+  .flowing {
+    position: static;
+    height: 100%;
   }
   p {
     height: 100%;

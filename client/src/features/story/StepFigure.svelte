@@ -6,7 +6,7 @@
   import VotesFigure from './figures/VotesFigure.svelte';
   import type { Figure } from './step.ts';
 
-  /** A step's picture, from stored results. Its parent sets `--picture-size`, `--scene-height` and `--scene-text`. */
+  /** A step's picture, from stored results. Its parent sets `--picture-size`, `--scene-text`, and `--scene-height` or `--scene-min-height`. */
   type Props = { readonly figure: Figure; readonly isStill: boolean; readonly isWide: boolean };
   const { figure, isStill, isWide }: Props = $props();
 </script>

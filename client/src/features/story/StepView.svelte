@@ -3,7 +3,7 @@
   import StepFigure from './StepFigure.svelte';
   import StepText from './StepText.svelte';
 
-  /** One step of a story at rest, for a file. Its parent sets `--picture-size`, `--scene-height` and `--scene-text`. */
+  /** One step of a story at rest, for a file. Its parent sets `--picture-size`, `--scene-text`, and `--scene-height` or `--scene-min-height`. */
   const { step }: { readonly step: StoryStep } = $props();
 
   const { figure } = $derived(step);

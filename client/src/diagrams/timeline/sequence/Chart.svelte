@@ -2,20 +2,20 @@
   import { isNetworkBand, type SequenceChart, type Timeline } from '#shared/scene/timeline/model.ts';
   import { duration } from '#shared/scene/units/units.ts';
   import NoteLine from '../../stage/parts/NoteLine.svelte';
-  import SceneIcon from '../../stage/parts/SceneIcon.svelte';
-  import ValueChip from '../../stage/parts/ValueChip.svelte';
   import { namedColour } from '../../stage/parts/value-colours.ts';
-  import BreakMark from '../BreakMark.svelte';
+  import BreakMark from './BreakMark.svelte';
   import LaneName from '../LaneName.svelte';
   import { bandLabel } from '../labels.ts';
-  import type { Box, Size } from '../layout.ts';
-  import { measureTexts } from '../measure.ts';
+  import { measureTexts, type Box, type Size } from '../measure.ts';
   import { t } from '../messages.ts';
   import { Moments } from '../moments.ts';
   import Outcome from '../Outcome.svelte';
+  import Remarks from '../Remarks.svelte';
+  import ArrowLabel from './ArrowLabel.svelte';
   import ArrowLine from './ArrowLine.svelte';
   import { fansOf } from './labels.ts';
   import { layOutChart, type ChartLayout } from './layout.ts';
+  import StateLabel from './StateLabel.svelte';
   import { Sweep } from './sweep.svelte.ts';
 
   /** A timeline with its messages as sloping arrows. `box` is in em. */
@@ -23,11 +23,9 @@
     readonly timeline: Timeline;
     readonly sequence: SequenceChart;
     readonly box: Size;
-    /** Time runs down. */
-    readonly isUpright: boolean;
     readonly onmotion: (isMoving: boolean) => void;
   };
-  const { timeline, sequence, box, isUpright, onmotion }: Props = $props();
+  const { timeline, sequence, box, onmotion }: Props = $props();
 
   const STACKINGS = ['none', 'parts', 'lists'] as const;
   type Stacking = (typeof STACKINGS)[number];
@@ -56,12 +54,12 @@
     const layOut = (stacking: Stacking): ChartLayout => {
       // Set directly, because it must apply before the texts are measured.
       chart.dataset['stacking'] = stacking;
-      return layOutChart(timeline, sequence, measureTexts(chart), size, isUpright);
+      return layOutChart(timeline, sequence, measureTexts(chart), size);
     };
     let best: { stacking: Stacking; scale: number } = { stacking: 'none', scale: 0 };
     for (const stacking of STACKINGS) {
       const tried = layOut(stacking);
-      if (isUpright || tried.scale >= 1) return tried;
+      if (tried.scale >= 1) return tried;
       if (tried.scale > best.scale) best = { stacking, scale: tried.scale };
     }
     return layOut(best.stacking);
@@ -69,13 +67,11 @@
   $effect(() => onmotion(layout === null || sweep.isMoving));
 
   const HIDDEN = 'visibility:hidden';
-  const corner = (x: number, y: number): string =>
-    isUpright ? `left:${y}em;top:${x}em` : `left:${x}em;top:${y}em`;
+  const corner = (x: number, y: number): string => `left:${x}em;top:${y}em`;
   function shape(place: Box | undefined, cursor = sweep.position): string {
     if (place === undefined || cursor < place.x) return HIDDEN;
     const length = Math.min(place.width, cursor - place.x);
-    const [width, height] = isUpright ? [place.height, length] : [length, place.height];
-    return `${corner(place.x, place.y)};width:${width}em;height:${height}em`;
+    return `${corner(place.x, place.y)};width:${length}em;height:${place.height}em`;
   }
   function text(key: string): { 'data-text': string; style: string } {
     const place = layout?.texts.get(key);
@@ -85,19 +81,14 @@
 </script>
 
 <div class="sequence" data-stage data-moving={sweep.isMoving} data-motion-ms={Math.round(sweep.durationMs)}>
-  <div
-    class="chart"
-    class:upright={isUpright}
-    bind:this={element}
-    style:font-size="{layout?.scale ?? 1}em"
-    style:--column="{(box.width - 1) / Math.max(2.5, timeline.lanes.length)}em"
-  >
+  <div class="chart" bind:this={element} style:font-size="{layout?.scale ?? 1}em">
     {#each layout?.lanes ?? [] as lane, i (i)}<div class="line" style={shape(lane, Infinity)}></div>{/each}
     <div class="line axis" style={shape(layout?.axis, Infinity)}></div>
     {#each layout?.dividers ?? [] as divider, i (i)}
       <div class={['divider', divider.kind]} style={shape(divider)}></div>
     {/each}
-    {#each sequence.states as { holdings, notes, isLocked }, i (i)}
+    {#each sequence.states as state, i (i)}
+      {@const { holdings, isLocked } = state}
       <div
         class="state"
         class:locked={isLocked}
@@ -105,14 +96,7 @@
         style:--value={namedColour(holdings[0]?.values[0]?.text ?? '')}
       ></div>
       <div class="text held" class:locked={isLocked} {...text(`state ${i}`)}>
-        {#each holdings as { label, values }, j (j)}
-          {label}
-          {#each values as value, k (k)}
-            <ValueChip {value} />{#if value.tag !== null}<NoteLine note={value.tag} />{/if}
-          {/each}
-        {/each}
-        {#if isLocked}<span><SceneIcon name="lock" />{t('locked')}</span>{/if}
-        {#each notes as note, j (j)}<NoteLine {note} />{/each}
+        <StateLabel {state} />
       </div>
     {/each}
     {#each timeline.bands as band, i (i)}
@@ -127,36 +111,31 @@
         class={['bar', outcome.style === HIDDEN ? 'open' : bar.mark]}
         style={shape(layout?.strips.get(`request ${bar.id}`))}
       ></div>
-      <div class="text request" {...text(`request ${bar.id}`)}>{bar.label}</div>
-      <div class="text request" {...outcome}><Outcome {bar} part="all" /></div>
+      <div class="text request asked" {...text(`request ${bar.id}`)}>{bar.label}</div>
+      <div class="text request" {...outcome}><Outcome {bar} /><Remarks {bar} /></div>
     {/each}
     <svg viewBox="0 0 1 1">
-      <g transform={isUpright ? 'matrix(0 1 1 0 0 0)' : null}>
-        {#each sequence.arrows as arrow, i (i)}
-          {@const line = layout?.lines[i]}
-          {#if line !== undefined}
-            <ArrowLine
-              {arrow}
-              {line}
-              cursor={sweep.position}
-              isEarlier={(arrow.ended ?? Infinity) < sequence.since}
-            />
-          {/if}
-        {/each}
-      </g>
+      {#each sequence.arrows as arrow, i (i)}
+        {@const line = layout?.lines[i]}
+        {#if line !== undefined}
+          <ArrowLine
+            {arrow}
+            {line}
+            cursor={sweep.position}
+            isEarlier={(arrow.ended ?? Infinity) < sequence.since}
+          />
+        {/if}
+      {/each}
     </svg>
-    {#each labels as { word, wordLabel, values, delay }, i (i)}
-      <div class="text label" {...text(`fan ${i}`)}>
-        {wordLabel ?? word}{#each values as value, j (j)}<ValueChip {value} />{/each}
-        {#if delay !== null}<span class="time">{duration(delay)}</span>{/if}
-      </div>
+    {#each labels as arrow, i (i)}
+      <div class="text label" {...text(`fan ${i}`)}><ArrowLabel {arrow} /></div>
     {/each}
     {#each timeline.lanes as { id, label, note } (id)}
       <div class="text name" {...text(`name ${id}`)}>
         <LaneName {label} {note} />
       </div>
     {/each}
-    <div class="text time" {...text('axis')}>{isUpright ? '↓' : t('time')}</div>
+    <div class="text time" {...text('axis')}>{t('time')}</div>
     {#each layout?.breaks ?? [] as { x, ms, hasLabel }, i (i)}
       <div style={x <= sweep.position ? corner(x, layout?.axis.y ?? 0) : HIDDEN}>
         <BreakMark />
@@ -216,6 +195,10 @@
   .request {
     background: var(--surface);
   }
+  .asked,
+  .chart :global(.chip) {
+    max-width: 13em;
+  }
   .label {
     padding-inline: 0.15em;
     background: var(--ground);
@@ -244,33 +227,17 @@
     justify-content: center;
     font-size: var(--type-l);
   }
-  .upright {
-    --axis-turn: 90deg;
-  }
-  .upright .text {
-    flex-wrap: wrap;
-    justify-content: center;
-    min-width: min-content;
-    max-width: var(--column);
-    padding-inline: 0.2em;
-    background: var(--ground);
-    text-align: center;
-  }
-  .upright .request {
-    background: var(--surface);
-    box-shadow: 0 0 0 0.06em var(--line-strong);
-  }
   .chart .locked {
     background: var(--accent);
     color: var(--on-ink);
   }
   /* A list lies along its lane. */
-  .chart:not(.upright) :global(.chip.list) {
+  .chart :global(.chip.list) {
     flex-direction: row;
     column-gap: 0.4em;
     max-width: none;
   }
-  .chart:not(.upright) :global(.list:not(.chat) .item + .item) {
+  .chart :global(.list:not(.chat) .item + .item) {
     padding-left: 0.4em;
     border-left: 0.06em solid var(--line-strong);
   }

@@ -1,5 +1,5 @@
 import type { Arrow } from '#shared/scene/timeline/model.ts';
-import type { Box, Size } from '../layout.ts';
+import type { Box, Size } from '../measure.ts';
 
 export type Point = { readonly x: number; readonly y: number };
 export type Line = { readonly start: Point; readonly end: Point };

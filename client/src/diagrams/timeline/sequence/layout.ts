@@ -4,16 +4,14 @@ import {
   type SequenceChart,
   type Timeline,
 } from '#shared/scene/timeline/model.ts';
-import { textScale, type Box, type Measure, type Size } from '../layout.ts';
-import { Moments, sidesOf, tracksOf } from '../moments.ts';
+import { textScale, type Box, type Measure, type Size } from '../measure.ts';
+import { dividedLanes, Moments, stoppingLane, tracksOf } from '../moments.ts';
+import type { Room } from '../spacing.ts';
 import { fansOf, placeLabel, type Line } from './labels.ts';
 import { bandSpan, laneTracks, type Strip } from './strips.ts';
-import { TimeAxis, type Room } from './time-axis.ts';
+import { TimeAxis } from './time-axis.ts';
 
-/*
- * Lays out a sequence chart, in em. `x` is always the direction of time: an upright chart is computed from transposed
- * sizes, and drawn transposed. There, strips are thin and their texts follow each other down the lane.
- */
+/* Lays out a sequence chart with time running to the right. All lengths are in em. */
 
 export type ChartLayout = {
   readonly scale: number;
@@ -32,9 +30,7 @@ export type ChartLayout = {
 };
 
 const PAD = 0.3;
-const LEVEL = { gap: 1.9, gapMax: 14, hop: 2, pause: 0.8, axis: 1.9 };
-const UPRIGHT = { gap: 0, gapMax: Infinity, hop: 2, pause: 0.6, axis: 1 };
-const THIN = 0.45;
+const SPACING = { gap: 1.9, gapMax: 14, hop: 2, pause: 0.8, axis: 1.9 };
 /** The width of a pause's duration on the axis. */
 const BREAK_LABEL = 3.9;
 
@@ -55,31 +51,24 @@ export function layOutChart(
   sequence: SequenceChart,
   measure: Measure,
   box: Size,
-  isUpright: boolean,
 ): ChartLayout {
-  const turn = ({ width, height }: Size): Size =>
-    isUpright ? { width: height, height: width } : { width, height };
-  return new Chart(timeline, sequence, (key) => turn(measure(key)), isUpright).place(turn(box));
+  return new Chart(timeline, sequence, measure).place(box);
 }
 
 class Chart {
   readonly #timeline: Timeline;
   readonly #sequence: SequenceChart;
   readonly #measure: Measure;
-  readonly #isUpright: boolean;
-  readonly #spacing: typeof LEVEL;
   readonly #moments: Moments;
   readonly #axis: TimeAxis;
   readonly #rows: readonly Row[];
   /** The labels of partitions and slow links. */
   readonly #header: readonly Strip[][];
 
-  constructor(timeline: Timeline, sequence: SequenceChart, measure: Measure, isUpright: boolean) {
+  constructor(timeline: Timeline, sequence: SequenceChart, measure: Measure) {
     this.#timeline = timeline;
     this.#sequence = sequence;
     this.#measure = measure;
-    this.#isUpright = isUpright;
-    this.#spacing = isUpright ? UPRIGHT : LEVEL;
     this.#moments = new Moments(timeline);
     this.#axis = new TimeAxis(timeline, sequence, this.#moments);
     this.#rows = timeline.lanes.map(({ id }, i, { length }) => this.#row(id, i > 0 && i === length - 1));
@@ -91,23 +80,22 @@ class Chart {
   }
 
   place(box: Size): ChartLayout {
-    const [rows, spacing, measure] = [this.#rows, this.#spacing, this.#measure];
+    const [rows, measure] = [this.#rows, this.#measure];
     const rooms = this.#rooms();
     const namesWidth = Math.max(...rows.map(({ id }) => measure(`name ${id}`).width));
-    const left = Math.max(namesWidth + 2 * PAD, measure('axis').width + (this.#isUpright ? 2 * PAD : 0));
-    const solid = rows.reduce((sum, { above, below }) => sum + above + below, PAD + spacing.axis);
+    const left = Math.max(namesWidth + 2 * PAD, measure('axis').width);
+    const solid = rows.reduce((sum, { above, below }) => sum + above + below, PAD + SPACING.axis);
     const between = Math.max(1, rows.length - 1);
     const fit = Math.min(
       box.width / (left + (this.#axis.positions(rooms, 0).at(-1) ?? 0) + PAD),
       box.height /
-        (solid + between * (this.#sequence.arrows.length + this.#header.length > 0 ? spacing.gap : PAD)),
+        (solid + between * (this.#sequence.arrows.length + this.#header.length > 0 ? SPACING.gap : PAD)),
     );
-    // Upright, larger text would leave no room for labels between the lanes.
-    const scale = this.#isUpright ? Math.min(1, fit) : textScale(fit);
+    const scale = textScale(fit);
     const [width, height] = [box.width / scale - PAD, box.height / scale];
     const positions = this.#axis.positions(rooms, width - left).map((position) => left + position);
     const x = (moment: number): number => positions[moment] ?? left;
-    const gap = Math.min(spacing.gapMax, (height - solid) / between);
+    const gap = Math.min(SPACING.gapMax, (height - solid) / between);
     let edge = PAD + (height - solid - gap * (rows.length - 1)) / 2;
     const ys = rows.map(({ above, below }) => {
       edge += above + below + gap;
@@ -122,7 +110,7 @@ class Chart {
       const size = measure(key);
       texts.set(key, { ...size, x: start, y: middle - size.height / 2, at });
     };
-    put('axis', 0, axis.y + (this.#isUpright ? 0 : 2 * PAD), 0);
+    put('axis', 0, axis.y + 2 * PAD, 0);
     for (const [i, { id, tracks }] of rows.entries()) {
       const y = ys[i] ?? 0;
       put(`name ${id}`, 0, y, 0);
@@ -134,7 +122,7 @@ class Chart {
             y: y + track.offset,
             height: track.height,
           });
-          const middle = this.#isUpright ? y : y + track.offset + track.height / 2;
+          const middle = y + track.offset + track.height / 2;
           put(key, x(from) + PAD, middle, x(from));
           if (endKey !== undefined) put(endKey, x(until) - measure(endKey).width - PAD, middle, x(until));
         }
@@ -150,7 +138,7 @@ class Chart {
     const dividers = this.#timeline.bands.flatMap((band, i) => {
       if (!isNetworkBand(band)) return [];
       const { from, until } = bandSpan(band, this.#sequence, this.#moments);
-      const levels = dividedAfter(sidesOf(band, this.#timeline)).map((lane) => borders[lane] ?? 0);
+      const levels = dividedLanes(band, this.#timeline).map((lane) => borders[lane] ?? 0);
       const along = (y: number): Line => ({ start: { x: x(from), y }, end: { x: x(until), y } });
       label(`band ${i}`, (levels.length > 0 ? levels : borders).map(along), x(from));
       return levels.map((y) => ({ kind: band.kind, x: x(from), width: x(until) - x(from), y, height: 0 }));
@@ -174,19 +162,19 @@ class Chart {
       );
     let [above, below] = [0, 0];
     const tracks = all.map((strips, i) => {
-      const height = this.#isUpright ? THIN : tallest(strips) + PAD;
+      const height = tallest(strips) + PAD;
       if (i === 0) above = below = height / 2;
       else if (isLast) below += height;
       else above += height;
       return { strips, height, offset: isLast ? below - height : -above };
     });
-    const half = Math.max(this.#measure(`name ${id}`).height, this.#isUpright ? tallest(all.flat()) : 0) / 2;
+    const half = this.#measure(`name ${id}`).height / 2;
     return { id, tracks, above: Math.max(above, half), below: Math.max(below, half) };
   }
 
   #rooms(): Room[] {
     const { arrows } = this.#sequence;
-    const { hop, pause } = this.#spacing;
+    const { hop, pause } = SPACING;
     const length = (key?: string): number => (key === undefined ? 0 : this.#measure(key).width + PAD);
     const strips = this.#rows.map(({ tracks }) => tracks.flatMap((track) => track.strips));
     const inside = [...strips, ...this.#header].flat().map(({ key, endKey, from, until }) => ({
@@ -207,14 +195,7 @@ class Chart {
       }),
     );
     const pauses = this.#axis.breaks.map(({ moment }) => ({ from: moment, until: moment + 1, least: pause }));
-    const arrivals = (lane: number): number[] =>
-      arrows
-        .filter(({ to, fate }) => to === this.#rows[lane]?.id && fate === 'delivered')
-        .map((arrow) => this.#span(arrow).until);
-    const stacked = this.#isUpright
-      ? strips.flatMap((lane, i) => stackedRooms(lane, arrivals(i), length))
-      : [];
-    return [...inside, ...labelled, ...pauses, ...stacked];
+    return [...inside, ...labelled, ...pauses];
   }
 
   #span({ sent, ended }: Arrow): { from: number; until: number } {
@@ -243,16 +224,7 @@ class Chart {
     const start = { x: x(from), y: edge(sender, from, isDown) };
     if (arrow.fate === 'delivered' || arrow.fate === 'node-down')
       return { start, end: { x: x(until), y: edge(receiver, until, !isDown) } };
-    const cut = this.#timeline.bands
-      .filter(
-        (band) =>
-          band.kind === 'partition' &&
-          band.from <= (arrow.ended ?? -1) &&
-          (band.until ?? Infinity) > arrow.sent,
-      )
-      .flatMap((band) => dividedAfter(sidesOf(band, this.#timeline)))
-      .find((lane) => lane >= Math.min(sender, receiver) && lane < Math.max(sender, receiver));
-    return { start, end: { x: x(until), y: borders[cut ?? (isDown ? receiver - 1 : receiver)] ?? 0 } };
+    return { start, end: { x: x(until), y: borders[stoppingLane(arrow, this.#timeline)] ?? 0 } };
   }
 
   /** Where durations would collide, the longer pause keeps its own. */
@@ -263,33 +235,9 @@ class Chart {
       .map(({ moment, ms }) => {
         const middle = (x(moment) + x(moment + 1)) / 2;
         const isInside = middle + BREAK_LABEL / 2 < x(this.#moments.last);
-        const hasLabel =
-          !this.#isUpright && isInside && labelled.every((other) => Math.abs(other - middle) > BREAK_LABEL);
+        const hasLabel = isInside && labelled.every((other) => Math.abs(other - middle) > BREAK_LABEL);
         if (hasLabel) labelled.push(middle);
         return { x: middle, ms, hasLabel };
       });
   }
-}
-
-/** The lanes whose next neighbour is on another side of a fault. */
-function dividedAfter(sides: readonly number[]): number[] {
-  return sides.flatMap((side, i) => (side === -1 || [-1, side].includes(sides[i + 1] ?? -1) ? [] : i));
-}
-
-/** Room for texts that share one lane: each lies after its strip's start, or before its end. */
-function stackedRooms(
-  strips: readonly Strip[],
-  arrivals: readonly number[],
-  length: (key?: string) => number,
-): Room[] {
-  const texts = strips.flatMap(({ key, endKey, from, until }) => [
-    { moment: from, before: 0, after: length(key) },
-    ...(endKey === undefined ? [] : [{ moment: until, before: length(endKey), after: 0 }]),
-  ]);
-  // An outcome must not cover the arrow that brought it.
-  return [...texts, ...arrivals.map((moment) => ({ moment, after: 0 }))].flatMap((first) =>
-    texts
-      .filter(({ moment }) => moment > first.moment)
-      .map(({ moment, before }) => ({ from: first.moment, until: moment, least: first.after + before })),
-  );
 }

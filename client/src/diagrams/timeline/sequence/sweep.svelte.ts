@@ -1,11 +1,12 @@
 import { untrack } from 'svelte';
 import { everyFrame } from '../../../ui/frames.ts';
+import { prefersStillness } from '../../../ui/stillness.ts';
 import { Stepper } from '../../stage/motion/stepper.svelte.ts';
 
 /** How long the cursor takes to cross a whole chart. */
 const CROSSING_MS = 4500;
 /** Moments that are closer together than this belong to one step. In em. */
-const STEP_MIN = 3;
+export const STEP_MIN = 3;
 
 /** The time cursor that uncovers a chart. Create it while a component initialises. */
 export class Sweep {
@@ -30,7 +31,7 @@ export class Sweep {
     let known: readonly number[] = [];
     $effect.pre(() => {
       const next = positions();
-      if (next === undefined || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+      if (next === undefined || prefersStillness()) return;
       const previous = known;
       known = next;
       if (next.length === previous.length) return;

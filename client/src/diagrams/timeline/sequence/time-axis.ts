@@ -1,8 +1,6 @@
 import type { SequenceChart, Timeline } from '#shared/scene/timeline/model.ts';
 import type { Moments } from '../moments.ts';
-
-/** The least distance between two moments, by their indices. In em. */
-export type Room = { readonly from: number; readonly until: number; readonly least: number };
+import { spread, type Room } from '../spacing.ts';
 
 /** Keeps the order of two moments visible. In em. */
 const STEP = 0.08;
@@ -45,39 +43,6 @@ export class TimeAxis {
 
   /** The position of each moment. The last is at `length`, or beyond it if the rooms do not fit. */
   positions(rooms: readonly Room[], length: number): number[] {
-    const tight = this.#packed(rooms, 0);
-    if ((tight.at(-1) ?? 0) >= length) return tight;
-    let [low, high] = [0, length / WEIGHT.instant];
-    while (high - low > 0.001) {
-      const middle = (low + high) / 2;
-      if ((this.#packed(rooms, middle).at(-1) ?? 0) <= length) low = middle;
-      else high = middle;
-    }
-    return this.#packed(rooms, low);
+    return spread({ weights: this.#weights, step: STEP, rooms }, length);
   }
-
-  /** The mean of the earliest and the latest positions: it has every room, and shares out the slack inside each. */
-  #packed(rooms: readonly Room[], stretch: number): number[] {
-    const gaps = this.#weights.map((weight) => Math.max(STEP, stretch * weight));
-    const last = gaps.length;
-    const mirrored = rooms.map(({ from, until, least }) => ({
-      from: last - until,
-      until: last - from,
-      least,
-    }));
-    const early = earliest(gaps, rooms);
-    const fromEnd = earliest([...gaps].reverse(), mirrored).reverse();
-    return early.map((position, i) => (position + (early[last] ?? 0) - (fromEnd[i] ?? 0)) / 2);
-  }
-}
-
-function earliest(gaps: readonly number[], rooms: readonly Room[]): number[] {
-  const positions = [0];
-  for (const [i, gap] of gaps.entries()) {
-    const required = rooms
-      .filter(({ from, until }) => until === i + 1 && from < until)
-      .map(({ from, least }) => (positions[from] ?? 0) + least);
-    positions.push(Math.max((positions[i] ?? 0) + gap, ...required));
-  }
-  return positions;
 }

@@ -23,7 +23,10 @@
     container-type: inline-size;
   }
   .box {
-    height: var(--scene-height);
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: var(--scene-height, auto);
+    min-height: var(--scene-min-height, 0);
     font-size: var(--scene-text);
   }
 </style>

@@ -26,7 +26,7 @@
   section {
     --picture-size: 20em;
     /* In units of the picture's width, so that a layout that was measured once holds on every screen. */
-    --scene-height: 105cqw;
+    --scene-min-height: 105cqw;
     --scene-text: 4cqw;
     display: grid;
     grid-template-columns: minmax(0, 1fr);

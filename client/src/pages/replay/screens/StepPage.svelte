@@ -49,7 +49,7 @@
   }
   .page {
     --picture-size: clamp(13rem, 40dvh, 22rem);
-    --scene-height: clamp(18rem, 48dvh, 105cqw);
+    --scene-min-height: clamp(18rem, 48dvh, 105cqw);
     --scene-text: 1em;
     padding: 0.6em max(0.6em, 2.5%) 1em;
     overflow-y: auto;

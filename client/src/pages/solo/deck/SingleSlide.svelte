@@ -61,6 +61,11 @@
     border-radius: var(--radius-pill);
     background: var(--surface);
   }
+  @media screen and (max-width: 32rem) {
+    main {
+      --timeline-overflow: auto;
+    }
+  }
   @media print {
     button {
       display: none;

@@ -40,7 +40,7 @@
 <style>
   .premise {
     grid-template-rows: minmax(0, 1fr);
-    height: clamp(14rem, 100vh - 30rem, 24rem);
+    min-height: clamp(14rem, 100vh - 30rem, 24rem);
     margin-inline: calc(-1 * var(--space-2));
     font-size: var(--text-s);
     overflow-wrap: normal;

@@ -24,7 +24,9 @@
 </script>
 
 {#if isPremise && figure.kind === 'scene'}
-  <Picture scene={figure.hasOwnNode ? markNode(figure.scene, node) : figure.scene} prefersLanes />
+  <Picture scene={figure.hasOwnNode ? markNode(figure.scene, node) : figure.scene} />
+{:else if figure.kind === 'scene' && figure.scene.timeline !== undefined}
+  <div class="growing"><Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} /></div>
 {:else}
   <div class="figure">
     <Canvas>
@@ -46,6 +48,13 @@
 <style>
   .table {
     align-self: start;
+  }
+  .growing {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 16rem;
+    margin-inline: calc(-1 * var(--space-2));
+    font-size: var(--text-s);
   }
   .figure {
     height: 29rem;

@@ -4,7 +4,10 @@
   import type { PuzzleRequest } from '#shared/teaching/exercises/moments.ts';
   import { latestWrite, type Placement } from '#shared/teaching/exercises/placement.ts';
   import { coloursOf } from '../../../../diagrams/stage/parts/value-colours.ts';
+  import CopyStrip from '../../../../diagrams/timeline/history/CopyStrip.svelte';
   import { t as timelineText } from '../../../../diagrams/timeline/messages.ts';
+  import HistoryLine from '../../../../diagrams/timeline/upright/HistoryLine.svelte';
+  import RequestBar from '../../../../diagrams/timeline/upright/RequestBar.svelte';
   import OutcomeMark from '../../../../ui/OutcomeMark.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';
   import { t } from './messages.ts';
@@ -23,12 +26,13 @@
 
   const slots = $derived(Math.max(...requests.map(({ until }) => until)) + 1);
   const colours = $derived(coloursOf(requests.map(({ shown }) => shown.text)));
-  const writes = $derived(
+  const dots = $derived(requests.map(({ from }, i) => ({ at: ((placement[i] ?? from) + 0.5) / slots })));
+  const stretches = $derived(
     requests
-      .flatMap(({ isWrite, shown }, i) => (isWrite ? { shown, at: (placement[i] ?? 0) + 0.5 } : []))
-      .sort((a, b) => a.at - b.at),
+      .flatMap(({ isWrite, shown }, i) => (isWrite ? { value: shown, from: dots[i]?.at ?? 0 } : []))
+      .sort((a, b) => a.from - b.from)
+      .map((write, i, writes) => ({ ...write, until: writes[i + 1]?.from ?? 1 })),
   );
-  const percent = (length: number): string => `${(100 * length) / slots}%`;
 
   /** Where the pointer came down, until it has moved sideways: a finger may only want to scroll. */
   let origin: { x: number; y: number } | null = null;
@@ -74,20 +78,10 @@
     <div
       class={['row', { movable: onmove !== undefined }]}
       role="presentation"
-      style:--value={colours.get(shown.text)}
       onpointerdown={grab}
       onpointermove={(event) => drag(event, i)}
       onpointerup={(event) => place(event, i)}
     >
-      <p>
-        <span class="indent" style:width={percent(from)}></span>
-        <span class="label truncate" dir="auto">
-          <Sentence parts={t.parts('action', action)} />
-          {#if onmove === undefined && (held?.value ?? null) !== value}
-            <strong><OutcomeMark outcome="fail" size="1em" />{t('mismatch', { held: heldText })}</strong>
-          {/if}
-        </span>
-      </p>
       <input
         class="unseen"
         type="range"
@@ -99,27 +93,32 @@
         aria-valuetext={t('position', { slot, from, until, held: heldText })}
         oninput={({ currentTarget }) => step(currentTarget, i)}
       />
-      <div class="bar" style:left={percent(from)} style:width={percent(until - from + 1)}></div>
-      <div class="drop" style:left={percent(slot + 0.5)} style:--rows={requests.length - i - 1}></div>
-      <div class={['dot', { write: isWrite }]} style:left={percent(slot + 0.5)}></div>
+      <HistoryLine indent={from / slots} drops={dots.slice(0, i)}>
+        {#snippet label()}
+          <span dir="auto"><Sentence parts={t.parts('action', action)} /></span>
+          {#if onmove === undefined && (held?.value ?? null) !== value}
+            <strong><OutcomeMark outcome="fail" size="1em" />{t('mismatch', { held: heldText })}</strong>
+          {/if}
+        {/snippet}
+        <RequestBar
+          from={from / slots}
+          until={(until + 1) / slots}
+          mark="ok"
+          colour={colours.get(shown.text)}
+          dot={dots[i] ?? null}
+        />
+      </HistoryLine>
     </div>
   {/each}
-  <div class="copy" aria-hidden="true">
-    {#each writes as { shown, at }, i (i)}
-      <b
-        style:left={percent(at)}
-        style:width={percent((writes[i + 1]?.at ?? slots) - at)}
-        style:--value={colours.get(shown.text)}>{shownText(shown)}</b
-      >
-    {/each}
-  </div>
-  <p class="axis" aria-hidden="true"><b>{timelineText('copy')}</b>{timelineText('time')}</p>
+  <div class="copy" aria-hidden="true"><CopyStrip {stretches} {colours} /></div>
+  <p class="axis" aria-hidden="true"><b>{timelineText('key.copy')}</b>{timelineText('time')}</p>
 </div>
 
 <style>
   .board {
-    --row: 3em;
-    padding: 0.3em 0.8em;
+    --bar-height: 1.5em;
+    --dot-size: 1.1em;
+    padding: 0.4em 0.8em 0.3em;
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
     background: var(--surface);
@@ -131,96 +130,29 @@
   }
   .row {
     position: relative;
-    height: var(--row);
   }
   .movable {
     cursor: ew-resize;
     touch-action: pan-y pinch-zoom;
-  }
-  .row > div {
-    position: absolute;
-    pointer-events: none;
-  }
-  p {
-    display: flex;
-  }
-  .label {
-    z-index: 2;
-    flex: none;
-    max-width: 100%;
-    background: var(--surface);
   }
   strong {
     display: inline-flex;
     gap: 0.2em;
     align-items: center;
     color: var(--fail);
-    vertical-align: bottom;
   }
-  .bar {
-    top: 1.3em;
-    height: 1.5em;
-    border: 2px solid var(--value);
-    border-radius: 0.35em;
-    background: var(--sunken);
-  }
-  input:focus-visible + .bar {
+  input:focus-visible + :global(* [data-mark]) {
     outline: 3px solid var(--focus);
     outline-offset: 1px;
   }
-  .dot {
-    top: 1.5em;
-    z-index: 2;
-    width: 1.1em;
-    height: 1.1em;
-    border: 0.2em solid var(--ink);
-    border-radius: 50%;
-    background: var(--surface);
-    translate: -50%;
-  }
-  .write {
-    background: var(--ink);
-  }
-  .drop {
-    top: 2em;
-    z-index: 1;
-    height: calc(var(--rows) * var(--row) + 1.3em);
-    border-left: 2px dotted var(--line-strong);
-    translate: -50%;
-  }
+  /* Dragging can make a stretch as short as one slot, and the board must keep its height. */
   .copy {
-    position: relative;
-    height: 1.6em;
-    margin-block: 0.3em 0.1em;
-    background: var(--sunken);
-  }
-  .copy b {
-    position: absolute;
-    overflow: hidden;
-    border-left: 2px solid var(--ink);
-    background: var(--line);
-    line-height: 1.6;
-    text-align: center;
-    /* Dragging can make a stretch as short as one slot. */
-    text-overflow: ellipsis;
     white-space: nowrap;
   }
-  @media (max-width: 22rem) {
-    .copy b {
-      font-size: 0.85em;
-      line-height: calc(1.6 / 0.85);
-    }
-  }
   .axis {
+    display: flex;
     justify-content: space-between;
+    margin-top: 0.1em;
     color: var(--ink-soft);
-  }
-  @supports (color: color-mix(in srgb, red, red)) {
-    .bar {
-      background: color-mix(in srgb, var(--value) 12%, var(--surface));
-    }
-    .copy b {
-      background: color-mix(in srgb, var(--value) 35%, var(--surface));
-    }
   }
 </style>

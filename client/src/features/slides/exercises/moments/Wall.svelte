@@ -8,7 +8,7 @@
 </script>
 
 <div class="moments">
-  <div class="picture"><Timeline timeline={(results ?? task).timeline} /></div>
+  <Timeline timeline={(results ?? task).timeline} />
   {#if results !== null}
     {@const { solved, misplaced, impossible } = results.counts}
     {#if solved + misplaced + impossible > 1}
@@ -31,8 +31,5 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.4em;
     height: 100%;
-  }
-  .picture {
-    contain: size;
   }
 </style>

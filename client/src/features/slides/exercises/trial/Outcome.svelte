@@ -38,7 +38,9 @@
     padding: var(--space-2) var(--space-3);
   }
   div {
-    height: 23rem;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 23rem;
     font-size: var(--text-s);
     overflow-wrap: normal;
   }

@@ -10,6 +10,6 @@
     height: 0.7em;
     border-inline: 0.09em solid var(--ink-soft);
     background: var(--ground);
-    transform: translate(-50%, -50%) rotate(var(--axis-turn, 0deg)) skewX(-25deg);
+    transform: translate(-50%, -50%) skewX(-25deg);
   }
 </style>

@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { shownText } from '#shared/scene/contents.ts';
+  import { inkOn } from '../../../ui/ink.ts';
+  import SceneIcon from '../../stage/parts/SceneIcon.svelte';
+  import type { Stretch } from './single-copy.ts';
+
+  /** What a single copy holds over time. Positions run from 0 to 1. */
+  type Props = {
+    readonly stretches: readonly Stretch[];
+    readonly colours: ReadonlyMap<string, string>;
+    /** Where a read got something else. */
+    readonly crosses?: readonly number[];
+  };
+  const { stretches, colours, crosses = [] }: Props = $props();
+</script>
+
+<div class="strip">
+  {#each stretches as { value, from, until }, i (i)}
+    {@const colour = colours.get(value.text)}
+    {@const textEnd = Math.min(until, ...crosses.filter((at) => at > from))}
+    <b
+      style:margin-left="{100 * from}%"
+      style:width="{100 * (until - from)}%"
+      style:padding-right={textEnd < until ? `calc(${100 * (until - textEnd)}% + 0.75em)` : null}
+      style:background={colour}
+      style:color={colour && inkOn(colour)}><span dir="auto">{shownText(value)}</span></b
+    >
+  {/each}
+  {#each crosses as at, i (i)}<i style:left="{100 * at}%"><SceneIcon name="refused" /></i>{/each}
+</div>
+
+<style>
+  .strip {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    width: 100%;
+    min-height: 1.7em;
+    background: var(--line);
+  }
+  b {
+    display: flex;
+    grid-area: 1 / 1;
+    align-items: center;
+    box-shadow: -0.08em 0 var(--surface);
+  }
+  span {
+    min-width: 0;
+    padding: 0.15em 0 0.15em 0.4em;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    overflow-wrap: anywhere;
+  }
+  i {
+    position: absolute;
+    top: 50%;
+    display: grid;
+    place-items: center;
+    width: 1.45em;
+    height: 1.45em;
+    border: 0.12em solid var(--surface);
+    border-radius: 50%;
+    background: var(--fail);
+    color: var(--on-ink);
+    translate: -50% -50%;
+  }
+  i :global(svg) {
+    margin: 0;
+  }
+</style>

@@ -17,7 +17,7 @@ import type { Lesson } from './lesson.ts';
 import type { LessonPlan } from './planning/plan.ts';
 import { allGrades, answerText } from './questions/question-results.ts';
 import { MAIN_RUN } from './planning/scripts.ts';
-import type { EvidenceLine, LessonLabel, Term } from './slide.ts';
+import type { ComparedRun, EvidenceLine, LessonLabel, Term } from './slide.ts';
 import { textScopeOf } from './translation/lesson-scope.ts';
 
 export function labelOf(lesson: Lesson): LessonLabel {
@@ -33,6 +33,10 @@ export function storyName({ words }: Lesson, name: NodeId): string {
 
 export function runLabel(lesson: Lesson, run: string): string {
   return lookUp(lesson.words.runs ?? {}, run) ?? (run === MAIN_RUN ? t('run.main') : run);
+}
+
+export function ownRunFlag({ words }: Lesson, run: string): Pick<ComparedRun, 'isUnnamedOwnRun'> {
+  return run === MAIN_RUN && words.runs?.[MAIN_RUN] === undefined ? { isUnnamedOwnRun: true } : {};
 }
 
 /** The name of a run where it has to be told apart from others. */
@@ -78,8 +82,10 @@ export function evidenceLine(
   const labelled = slides.findLast((slide) => slide.run === run)?.picture.requests ?? [];
   const cards = labelled.filter((one) => one.node === node && canonical(one.request) === canonical(request));
   const card = cards[earlier] ?? cards.at(-1);
+  const runName = runLabelIfSeveral(lesson, run);
   return {
-    run: runLabelIfSeveral(lesson, run),
+    run: runName,
+    ...(runName !== null && ownRunFlag(lesson, run)),
     who: storyName(lesson, node),
     action: card?.label ?? requestLabel(request),
     outcome,

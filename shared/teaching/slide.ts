@@ -13,6 +13,7 @@ import type {
 } from './decisions/decision-view.ts';
 import type { PhoneDisplay, WallDisplay } from './exercises/kinds.ts';
 import type { SlideExplanation } from './explanation.ts';
+import type { TermId } from './terms/terms.ts';
 
 /* What the screens are sent during a lesson. The server computes all of it; screens only draw it. */
 
@@ -54,6 +55,8 @@ export type VoteResult = {
 export type EvidenceLine = {
   /** The name of its run; null in a lesson that has only one. */
   readonly run: string | null;
+  /** The lesson has no name for this run, so `run` calls it the class's. */
+  readonly isUnnamedOwnRun?: true;
   /** The node, or its name in the story. */
   readonly who: string;
   /** The request in the words of its card: "Pay 20". */
@@ -333,6 +336,8 @@ export type PresenterNotes = {
   readonly act: number;
   /** What students may read about the slide, if it has any such text. */
   readonly explanation?: SlideExplanation;
+  /** The course's terms that the explanations of earlier slides have used, if any. */
+  readonly earlierTerms?: readonly TermId[];
   readonly say: string | null;
   readonly faq: readonly { readonly question: string; readonly answer: string }[];
   /** The lesson's current or coming question, with the votes per round and the answer. */

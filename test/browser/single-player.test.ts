@@ -2,9 +2,11 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { fileFragment } from '#client/src/features/lesson-picker/links.ts';
 import { boxOffice } from '#shared/lessons/english/31-box-office.ts';
+import { english } from '#shared/lessons/english/index.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { operate, PHONE, Stage } from '../support/browser.ts';
+import { firstSentence } from '../support/lesson-text.ts';
 import { firstSentence } from '../support/lesson-text.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
@@ -22,7 +24,11 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
   const player = new HomeworkPage(page);
   await player.slide.getByText('Bots play the other 4 nodes.').waitFor();
   await page.evaluate(() => {
-    const count = () => sessionStorage.setItem('taps', String(Number(sessionStorage.getItem('taps')) + 1));
+    const count = ({ target }: Event) => {
+      // Read on only scrolls.
+      if ((target as Element).closest('[data-reads-on]') !== null) return;
+      sessionStorage.setItem('taps', String(Number(sessionStorage.getItem('taps')) + 1));
+    };
     addEventListener('click', count, true);
   });
 
@@ -35,20 +41,56 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
   await player.playUntil(() =>
     player.slide.getByText('You sold 2A after hearing from 2 of 5 nodes.').isVisible(),
   );
-  await player.slide.getByText('partition', { exact: true }).waitFor();
+  await player.slide.getByRole('img').getByText('partition', { exact: true }).waitFor();
   await expectAccessible(page);
 
   await player.playUntil(async () => {
-    const { text, hidden } = await player.slide.evaluate((main: HTMLElement) => ({
-      text: main.innerText,
-      hidden: main.scrollHeight - main.clientHeight,
-    }));
-    expect(text).not.toMatch(/student|\bclass\b|phone|\bwall\b/i);
-    expect(hidden, text).toBeLessThanOrEqual(1);
-    return text.includes('More lessons');
+    const text = await player.slide.innerText();
+    expect(text).not.toMatch(/student|\bclass\b|phone|\bwall\b|the round/i);
+    return text.includes('Next part');
   });
   await player.slide.getByText('You answered 0 of 2 questions right.').waitFor();
   await expectNow(page.evaluate(() => Number(sessionStorage.getItem('taps')))).toBeLessThanOrEqual(45);
+
+  await page.getByRole('link', { name: 'Lessons' }).click();
+  const finished = page.getByRole('listitem').filter({ has: page.getByText('Finished', { exact: true }) });
+  await expect.poll(() => finished.allInnerTexts()).toEqual([expect.stringContaining('Box office')]);
+});
+
+test('an explanation follows the player’s turn, moves nothing, and has to be read before Next', async () => {
+  const page = await open('/solo.html#homework&lesson=34-quorums-by-hand');
+  await page.setViewportSize({ width: 320, height: 568 });
+  const player = new HomeworkPage(page);
+  const { explanation, caption } = english['34-quorums-by-hand'].slides.copies;
+  const lastParagraph = player.slide.getByText(explanation.split('\n').at(-1));
+  const controls = page.getByRole('group', { name: 'Lesson controls' });
+  const readOn = controls.getByRole('button', { name: 'Read on' });
+  const picture = () => page.locator('[data-area=picture]').boundingBox();
+
+  await player.playUntilTask(firstSentence(caption));
+  await expectNow(lastParagraph.count()).toBe(0);
+  const before = await picture();
+  await player.playUntil(() => readOn.isVisible());
+  await expectNow(picture()).toEqual(before);
+
+  const next = controls.getByRole('button', { name: 'Next' });
+  await player.playUntil(() => next.isVisible());
+  const [text, button] = [await lastParagraph.boundingBox(), await next.boundingBox()];
+  expect(text.y + text.height).toBeLessThanOrEqual(button.y);
+  await player.slide.getByRole('button', { name: 'confirmed' }).click();
+  await page.getByRole('dialog', { name: 'confirmed' }).getByText('answered OK').waitFor();
+  await expectAccessible(page);
+});
+
+test('an assigned lesson leads to the next part of its course, and is counted as finished', async () => {
+  const page = await open('/solo.html?homework#course=seminar&open=05-both-said-yes');
+  const player = new HomeworkPage(page);
+  const nextPart = page.getByRole('button', { name: 'Next part' });
+  await player.playUntil(() => nextPart.isVisible());
+  await nextPart.click();
+  await page.getByRole('heading', { name: english['06-two-shoppers'].title, level: 2 }).waitFor();
+  await page.getByRole('button', { name: 'My results' }).click();
+  await page.getByText('1 of 7 lessons finished').waitFor();
 });
 
 test('a goal is reached with requests from two nodes', async () => {
@@ -61,12 +103,12 @@ test('a goal is reached with requests from two nodes', async () => {
   await page.getByText('Not reached yet').waitFor();
   for (const node of ['n1', 'n3']) {
     await page.getByRole('group', { name: 'Send from' }).getByRole('button', { name: node }).click();
-    await page.getByText(`You are ${node}`).waitFor();
+    await page.getByRole('button', { name: node, pressed: true }).waitFor();
     await operate(page, 'Read');
   }
   await page.getByText('Reached', { exact: true }).waitFor();
   await expectAccessible(page);
-  await player.playUntil(() => page.getByRole('heading', { name: 'Goal reached.' }).isVisible());
+  await player.playUntil(() => player.slide.getByText('Goal reached.').isVisible());
   await player.finish();
   await page.getByText('Finished: 1 of 1 right').waitFor();
 });
@@ -83,5 +125,5 @@ test('Confirm waits while an answer is half changed, and then plays what is show
   await tap(/^n1/, /^n3/, /^n1/);
   await page.getByRole('button', { name: 'Answer above first', disabled: true }).press('Enter');
   await tap(/^n5/, /^Confirm/);
-  await page.getByText('Read (R = 2): n3, n5').first().waitFor();
+  await page.getByText('The read reached n3 and n5.').first().waitFor();
 });

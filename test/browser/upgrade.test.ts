@@ -77,7 +77,7 @@ describe('homework begun with version 0.3.2', () => {
     const homework = await waitForTask(page, saved.slide, 'Ada wants seat 6A.');
     await homework.task.getByRole('button', { name: 'Refuse' }).click();
     await homework.task.filter({ hasText: 'Ben wants seat 6B.' }).waitFor();
-    await page.getByText('You are n2').waitFor();
+    await page.getByText('You are n2').waitFor({ state: 'attached' });
     await page.getByRole('button', { name: 'My results' }).click();
     expect(readJson(await homework.saveResultFile())).toMatchObject({
       name: earlier.name,

@@ -2,6 +2,13 @@ import { render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
 import Actions from '#client/src/pages/solo/player/Actions.svelte';
 
+function mainButton(content, { hasUnreadText = false, isReview = false } = {}): string {
+  const play = { awaited: null, turnId: null, next: 'slide', isRunning: false };
+  const slide = { index: 3, isReview, content };
+  render(Actions, { play, slide, reading: { hasUnreadText }, nextPart: null, onfinish: null });
+  return screen.getAllByRole('button').at(-1).textContent.trim();
+}
+
 test.each([
   [{ kind: 'debrief', report: null }, 'Running…'],
   [{ kind: 'debrief', report: null, hasFailed: true }, 'Next'],
@@ -9,7 +16,11 @@ test.each([
   [{ kind: 'moment', isLoading: true }, 'Running…'],
   [{ kind: 'moment', isLoading: false }, 'Next'],
 ])('a single player cannot skip a debrief that is still loading: %j offers “%s”', (content, label) => {
-  const play = { awaited: null, turnId: null, next: 'slide' };
-  render(Actions, { play, slide: { index: 3, isReview: false, content }, onfinish: null });
-  expect(screen.getAllByRole('button').at(-1).textContent.trim()).toBe(label);
+  expect(mainButton(content)).toBe(label);
+});
+
+test('Next waits for text that the player has not seen, unless they are looking back', () => {
+  const content = { kind: 'plot' };
+  expect(mainButton(content, { hasUnreadText: true })).toBe('Read on');
+  expect(mainButton(content, { hasUnreadText: true, isReview: true })).toBe('Next');
 });

@@ -1,12 +1,12 @@
-import { render, screen } from '@testing-library/svelte';
+import { screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import ExerciseStep from '#client/src/pages/solo/player/steps/ExerciseStep.svelte';
 import { run } from '../support/scenes.ts';
-import { questionOf } from './slide-support.ts';
+import { questionOf, sceneContent } from './slide-support.ts';
+import { showStep } from './solo-step.ts';
 
 const scene = run({ system: 'etcd', steps: [] }).at(1);
 const own = { question: 1, choices: ['CP', 'AP'], sizes: [2], mine: null, isRight: null, display: null };
-const student = { lesson: { activity: { exercise: own } }, voting: { openQuestion: null } };
+const voter = { lesson: { activity: { exercise: own } }, voting: { openQuestion: null } };
 
 test.each([
   [false, 1],
@@ -14,14 +14,47 @@ test.each([
 ])(
   'an open exercise in homework (has details: %s) shows its given fact and %i picture',
   (hasDetails, count) => {
-    const { container } = render(ExerciseStep, {
-      student,
-      content: { kind: 'question', question: questionOf(), given: 'An old page is fine.', scene, goal: null },
-      exercise: { hasDetails, show: null, display: null },
-      isReview: false,
-    });
+    const { container } = showStep(
+      { kind: 'question', question: questionOf(), given: 'An old page is fine.', scene, goal: null },
+      { voter },
+      { exercise: { hasDetails, show: null, display: null } },
+    );
     expect(screen.getByText('An old page is fine.').parentElement.textContent).toContain('Given:');
     expect(container.querySelectorAll('[data-area="picture"]')).toHaveLength(count);
     expect(screen.getByRole('group', { name: 'Your answer' })).toBeTruthy();
   },
 );
+
+const task = { values: ['orange', 'blue'] };
+
+function reveal(display) {
+  const revealedExercise = { ...own, mine: 0, isRevealed: true, display };
+  const exercise = { hasDetails: true, show: null, display: null };
+  return showStep(sceneContent(), { revealedExercise }, { exercise }).text();
+}
+
+test('a design’s reveal says what the player chose', () => {
+  const design = { written: ['n1', 'n4'], reads: 3 };
+  const text = reveal({ kind: 'quorum-design', task, outcome: { design } });
+  expect(text).toContain('You chose W = 2 and R = 3.');
+  expect(text).toContain('once blue has reached n1 and n4. A read then asks any 3 of the five copies.');
+});
+
+test('an attack’s reveal says what came of both reads', () => {
+  const made = { written: ['n1', 'n2'], read: ['n5', 'n4'], isStale: true };
+  const received = { written: ['n1', 'n2', 'n3'], read: ['n4', 'n5', 'n1'], isStale: false, isBot: true };
+  expect(reveal({ kind: 'quorum-attack', task, outcome: { made, received } })).toMatch(
+    /You broke the bot’s design.*reached n4 and n5\..*returned orange.*could not break your design, W = 3 and R = 3.*found blue on n1,/,
+  );
+});
+
+test('one player is told of no team', () => {
+  const display = { kind: 'team-trial', task: { team: 0 }, outcome: null };
+  const step = showStep(
+    { kind: 'question', question: questionOf(), given: null, scene: null, goal: null },
+    { voter: { ...voter, lesson: { activity: { exercise: { ...own, display } } } } },
+    { exercise: { hasDetails: false, show: null, display: null } },
+  );
+  expect(step.text()).toContain('AP');
+  expect(step.text()).not.toMatch(/team/i);
+});

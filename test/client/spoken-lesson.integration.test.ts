@@ -1,12 +1,11 @@
 import { render } from '@testing-library/svelte';
 import { describe, expect, test } from 'vitest';
-import QuestionStep from '#client/src/pages/solo/player/steps/QuestionStep.svelte';
-import ResultStep from '#client/src/pages/solo/player/steps/ResultStep.svelte';
 import PairGuess from '#client/src/pages/student/canvas/merge/PairGuess.svelte';
 import { exerciseCard } from '#client/src/pages/student/node/cards.ts';
 import { announce, announcements } from '#client/src/ui/announce.svelte.ts';
 import { listen } from './listen.ts';
 import { openPhone, stepOf } from './phone-support.ts';
+import { explained, showStep } from './solo-step.ts';
 import { questionOf, resultContent, TERM } from './slide-support.ts';
 
 const term = { name: 'Quorum', definition: 'The copies that must answer.' };
@@ -113,21 +112,25 @@ describe('on a phone', () => {
 });
 
 describe('played alone', () => {
-  test('a question comes with its premise', async () => {
+  test('a question comes with its explanation and its premise, once', async () => {
     const heard = listen();
-    const question = questionOf();
+    const question = questionOf({ text: 'Which write succeeds?' });
     const content = { kind: 'question', question, given: 'The clocks agree.', scene: null, goal: null };
-    render(QuestionStep, { voting: { question: null }, content, decided: null });
-    expect(await heard()).toEqual([`${question.text} Given: The clocks agree.`]);
+    const step = showStep(content, { explanation: explained('A partition splits the nodes.') });
+    expect(await heard()).toEqual([
+      `${question.text} A partition splits the nodes. Given: The clocks agree.`,
+    ]);
+    await step.update({ ...content, question: { ...question, answered: 1 } });
+    expect(await heard()).toEqual([]);
   });
 
   test('a result comes with its answer, explanation and term', async () => {
     const heard = listen();
     const content = resultContent({ term: TERM, scene: null });
-    render(ResultStep, { play: { voter: { lesson: { activity: null } } }, content, namesTerm: true });
+    showStep(content, { explanation: explained(content.explanation) });
     const said = await heard();
     expect(said).toHaveLength(1);
     for (const part of [content.headline, content.explanation, TERM.definition])
-      expect(said[0]).toContain(part);
+      expect(said[0].split(part)).toHaveLength(2);
   });
 });

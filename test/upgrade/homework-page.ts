@@ -11,7 +11,7 @@ export const SMALL_LAPTOP = { viewport: { width: 900, height: 640 }, reducedMoti
 const ENGLISH_LABELS = {
   task: /^Your (turn|decision)$/,
   controls: 'Lesson controls',
-  next: /^(Start|Next|See what happened|See what happens|Confirm answer|Show the result)$/,
+  next: /^(Start|Next|Read on|See what happened|See what happens|Confirm answer|Show the result)$/,
   answers: 'Your answer',
   running: 'Running…',
   finish: 'Finish',
@@ -21,7 +21,7 @@ const ENGLISH_LABELS = {
 export const CHINESE_LABELS = {
   task: /^(轮到你了|你的决定)$/,
   controls: '课程控制',
-  next: /^(开始|下一步|确认答案|看看会发生什么)$/,
+  next: /^(开始|下一步|继续阅读|确认答案|看看会发生什么)$/,
   answers: '你的答案',
   running: '运行中…',
   finish: '完成',
@@ -82,7 +82,11 @@ export class HomeworkPage {
 
   /** Next is the same element on every slide, so pressing it again before the slide has changed could skip one. */
   async #press(target: ElementHandle<Element>): Promise<void> {
-    const left = await target.evaluate((button) => button.closest('.steps')?.closest('main')?.dataset.slide);
+    const left = await target.evaluate((button) =>
+      button.matches('[data-reads-on]')
+        ? undefined
+        : button.closest('.steps')?.closest('main')?.dataset.slide,
+    );
     await target.click({ timeout: 2000 });
     if (left !== undefined)
       await this.frame.locator(`main[data-slide="${left}"]`).waitFor({ state: 'detached', timeout: 10_000 });

@@ -69,6 +69,8 @@ test('homework runs in a worker, and survives a reload', async () => {
   const slide = (): Promise<string> => phone.waitFor(`return document.querySelector('main')?.dataset.slide`);
   /** What the lesson is waiting for: a card, an answer or the main button. */
   const NEXT_STEP = `
+    document.querySelector('main [data-scrolls]')?.scrollTo({ top: 1e6, behavior: 'instant' });
+    if (document.querySelector('[data-reads-on]')) return null;
     const answer = document.querySelector('main [aria-pressed=true]') ? null : document.querySelector('main li button:enabled');
     const button = [...document.querySelectorAll('[data-area=actions] button')].at(-1);
     const isReady = button && !button.disabled && button.getAttribute('aria-disabled') !== 'true';

@@ -6,6 +6,7 @@ import type { Card } from '#shared/teaching/planning/plan.ts';
 import { answerText, countsOf } from '#shared/teaching/questions/question-results.ts';
 import type { PresenterNotes } from '#shared/teaching/slide.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
+import { termsBefore } from '#shared/teaching/terms/terms-before.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { turnout } from '../teaching/turnout.ts';
@@ -17,9 +18,11 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
   const { spec, words: own = {} } = plan.slides[position.shown] ?? {};
   const kind = spec && slideKind(spec);
   const explanation = spec && explanationOf(plan.lesson, { spec, words: own });
+  const earlierTerms = termsBefore(plan, driver.path, position.shown);
   return {
     act,
     ...(explanation && { explanation }),
+    ...(earlierTerms.length > 0 && { earlierTerms }),
     say: own.say ?? kind?.defaultNote?.(plan.lesson) ?? null,
     faq: own.faq ?? kind?.defaultFaq?.(plan.lesson) ?? [],
     question: exerciseQuestion(driver, roster) ?? currentQuestion(driver, roster),

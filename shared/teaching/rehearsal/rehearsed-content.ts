@@ -5,7 +5,7 @@ import { MAIN_RUN } from '../planning/scripts.ts';
 import type { RehearsalSummary } from './rehearsal-summary.ts';
 import type { Still } from './rehearsal.ts';
 import type { SlideOf } from '../slide-spec.ts';
-import { runLabel, runLabelIfSeveral } from '../slide-text.ts';
+import { ownRunFlag, runLabel, runLabelIfSeveral } from '../slide-text.ts';
 import type { ComparedRun, SlideContent } from '../slide.ts';
 
 /* The content of slides that depend only on how bots played the lesson. */
@@ -47,10 +47,6 @@ function longestTextOf({ slides }: LessonPlan, run: string): number {
     .filter((slide) => slide.run === run && (slide.spec.kind === 'scene' || slide.spec.kind === 'recap'))
     .map(({ words: { caption = '', outcome = '' } }) => widthOf(caption + outcome));
   return Math.max(0, ...widths);
-}
-
-function ownRunFlag({ words }: LessonPlan['lesson'], run: string): Pick<ComparedRun, 'isUnnamedOwnRun'> {
-  return run === MAIN_RUN && words.runs?.[MAIN_RUN] === undefined ? { isUnnamedOwnRun: true } : {};
 }
 
 /** Once a goal is set, the class's own run is no longer the rehearsed one. */

@@ -1,5 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { check } from '../../ui/icons.ts';
   import { conceptName, type Concept } from './concepts/concepts.ts';
   import { t } from './messages.ts';
 
@@ -15,6 +17,8 @@
     readonly note?: string | null;
     readonly concepts: readonly Concept[];
     readonly picture: Snippet;
+    /** This browser has played it to its end. */
+    readonly isFinished?: boolean;
     /** Its buttons and links. */
     readonly children: Snippet;
   };
@@ -26,6 +30,7 @@
     note = null,
     concepts,
     picture,
+    isFinished = false,
     children,
   }: Props = $props();
 </script>
@@ -37,6 +42,9 @@
       {#if position !== null}<span class="text-faint">{position}</span>{/if}
       <span lang={titleLanguage}>{title}</span>
     </p>
+    {#if isFinished}<p class="finished h-stack gap-1 tint-ok text-ok text-xs">
+        <Icon path={check} size={14} />{t('finished')}
+      </p>{/if}
     <p class="text-s text-soft">{details}</p>
     {#if note !== null}<p class="text-xs text-soft">{note}</p>{/if}
     {#if concepts.length > 0}
@@ -53,6 +61,7 @@
 
 <style>
   li {
+    position: relative;
     display: grid;
     grid-template: auto 1fr auto / minmax(0, 1fr);
     overflow: hidden;
@@ -68,6 +77,14 @@
     font-size: var(--text-m);
     font-weight: 700;
     line-height: 1.25;
+  }
+  .finished {
+    position: absolute;
+    inset: var(--space-2) var(--space-2) auto auto;
+    padding: 2px var(--space-2);
+    border: 1px solid;
+    border-radius: var(--radius-pill);
+    font-weight: 650;
   }
   .concepts,
   .actions {

@@ -33,6 +33,7 @@ export const t = defineMessages({
   'revision.open': 'Open',
   severalSystems: 'several systems',
   given: 'given',
+  finished: 'Finished',
   concepts: 'Concepts',
   alsoIn: 'Also in {languages}',
   runsIn: 'Runs in {language}',

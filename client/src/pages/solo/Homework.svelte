@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { COURSES } from '#shared/lessons/courses.ts';
   import { startingLanguage } from '../../features/lesson-picker/lesson-languages.ts';
   import { courseHomeworkLink, inLanguage, type LessonSource } from '../../features/lesson-picker/links.ts';
   import { t as common } from '../../text/messages.ts';
@@ -49,7 +50,7 @@
   const loadOverview = () => Promise.all([import('./homework/Overview.svelte'), loadAssignment()]);
 
   /** A course keeps its current lesson in the address, so that a reload returns to it. */
-  function play(lesson: AssignedLesson | null): void {
+  function play(lesson: Pick<AssignedLesson, 'key' | 'source'> | null): void {
     playing = lesson?.source ?? null;
     if (address.kind !== 'course' || isScormPackage) return;
     const link = inLanguage(courseHomeworkLink(address.course, lesson?.key), FIXED_LANGUAGE);
@@ -64,6 +65,9 @@
         play(null);
         progress.leave();
       },
+      parts: address.kind === 'course' ? COURSES[address.course] : [],
+      isFinished: (part) => progress.results[part]?.isFinished === true,
+      onopen: (part) => play({ key: part, source: part }),
       warning: () => progress.warning,
     };
   }

@@ -1,5 +1,8 @@
 <script lang="ts">
+  import ListChecks from '@lucide/svelte/icons/list-checks';
+  import RefreshCcw from '@lucide/svelte/icons/refresh-ccw';
   import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { pathOf } from '../../ui/router.ts';
@@ -8,22 +11,32 @@
 
   type Props = {
     readonly title: string;
+    /** Default: the start page. */
+    readonly back?: { readonly href: string; readonly label: string };
+    /** On a phone, the button is an icon, which leaves the title its room. */
+    readonly isCompact?: boolean;
     /** Homework leads to its results, and cannot be started over. */
     readonly onresults?: (() => void) | null;
     readonly onstartover: () => void;
     readonly children: Snippet;
   };
-  let { title, onresults = null, onstartover, children }: Props = $props();
+  let { title, back, isCompact = false, onresults = null, onstartover, children }: Props = $props();
 
+  const isNarrow = new MediaQuery('(max-width: 40rem)');
   let isConfirming = $state(false);
+  const label = $derived(onresults === null ? t('startOver') : t('myResults'));
+  const press = $derived(onresults ?? (() => (isConfirming = true)));
 </script>
 
-<WorkspaceBar back={{ href: pathOf({ name: 'home' }), label: t('home') }} {title}>
+<WorkspaceBar back={back ?? { href: pathOf({ name: 'home' }), label: t('home') }} {title}>
   {@render children()}
-  {#if onresults !== null}
-    <Button size="s" onclick={onresults}>{t('myResults')}</Button>
+  {#if isCompact && isNarrow.current}
+    {@const ButtonIcon = onresults === null ? RefreshCcw : ListChecks}
+    <Button size="s" tone="quiet" aria-label={label} title={label} onclick={press}>
+      {#snippet icon()}<ButtonIcon size={20} aria-hidden="true" />{/snippet}
+    </Button>
   {:else}
-    <Button size="s" onclick={() => (isConfirming = true)}>{t('startOver')}</Button>
+    <Button size="s" onclick={press}>{label}</Button>
   {/if}
 </WorkspaceBar>
 

@@ -6,5 +6,10 @@ export interface HomeworkHooks {
   readonly onresult: (result: LessonResult) => void;
   /** The student wants to see or hand in their results. */
   readonly onleave: () => void;
+  /** The IDs of the assigned course's lessons and live rounds, in order. Empty if the homework is one lesson. */
+  readonly parts: readonly string[];
+  readonly isFinished: (part: string) => boolean;
+  /** The student goes straight to another of them. */
+  readonly onopen: (part: string) => void;
   readonly warning: () => ProgressWarning | null;
 }

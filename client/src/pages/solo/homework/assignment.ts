@@ -33,12 +33,12 @@ const Labelled = v.object({
 export type Section = { readonly title: string | null; readonly lessons: readonly AssignedLesson[] };
 
 export function courseAssignment(course: CourseId): Assignment {
-  return { title: courseTitle(course), lessons: COURSES[course].map(assigned) };
+  return { title: courseTitle(course), lessons: COURSES[course].map(assignedPart) };
 }
 
 /** `language`: the one in which it would start. */
 export function lessonAssignment(key: string, source: LessonSource, language: string): Assignment {
-  const lesson = typeof source === 'string' ? assigned(source) : assignedFile(key, source, language);
+  const lesson = typeof source === 'string' ? assignedPart(source) : assignedFile(key, source, language);
   return { title: lesson.title, lessons: [lesson] };
 }
 
@@ -62,7 +62,7 @@ export function unitOf({ lessons }: Assignment): 'lesson' | 'part' {
 }
 
 /** A built-in lesson or a live round, in the page's language. */
-function assigned(id: string): AssignedLesson {
+export function assignedPart(id: string): AssignedLesson {
   const names = { key: id, source: id };
   const round = findLiveRound(id);
   if (round !== null)

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { deleteAllHomework } from '../../../features/browser-data/homework-data.ts';
+import { deleteAllHomework, homeworkStorageName } from '../../../features/browser-data/homework-data.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { isScormPackage } from '../../../ui/site.ts';
 import { listStorage, readStorage, writeStorage } from '../../../ui/storage.ts';
 import type { ClassSpec } from '../solo-class.svelte.ts';
-import { homeworkStorageName, storeText } from './progress-storage.ts';
+import { storeText } from './progress-storage.ts';
 import type { Progress, ProgressWarning } from './progress.ts';
 import { LessonResult, RESULT_FORMAT, RESULT_VERSION, updateResult, type ResultFile } from './result-file.ts';
 

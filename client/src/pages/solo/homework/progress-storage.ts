@@ -1,6 +1,10 @@
 import * as v from 'valibot';
 import { classKeys, storedSites } from '../../../features/browser-data/class-database.ts';
-import { HOMEWORK_ENTRIES, HOMEWORK_KEYS } from '../../../features/browser-data/homework-data.ts';
+import {
+  HOMEWORK_ENTRIES,
+  HOMEWORK_KEYS,
+  homeworkStorageName,
+} from '../../../features/browser-data/homework-data.ts';
 import { serverPath } from '../../../ui/server-path.ts';
 import { listStorage, readStorage, writeStorage } from '../../../ui/storage.ts';
 import { LessonResult } from './result-file.ts';
@@ -10,11 +14,6 @@ const SHARED = `${HOMEWORK_ENTRIES}:`;
 const SHARED_RESULT = `${SHARED}result:`;
 
 const StoredResult = v.pipe(v.string(), v.parseJson(), LessonResult);
-
-/** The name of an entry in local storage that belongs to this site's homework. */
-export function homeworkStorageName(name: string): string {
-  return `${HOMEWORK_ENTRIES}@${serverPath('/')}:${name}`;
-}
 
 /** False if the browser has not stored the text. */
 export function storeText(name: string, text: string): boolean {

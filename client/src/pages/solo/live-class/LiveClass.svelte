@@ -5,6 +5,7 @@
   import { pressClickerKey, watchFocusSource } from '../../../features/slides/clicker-keys.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
+  import { markFinished } from '../../../features/browser-data/finished-parts.ts';
   import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { whenShown } from '../../../ui/frame.ts';
@@ -76,6 +77,7 @@
 
   async function reportResult(): Promise<void> {
     const [played, isFinished] = [round, driver.step?.next === 'finished'];
+    if (played !== null && homework === null && isFinished) markFinished(played.id);
     if (played === null || homework === null) return;
     homework.onresult(liveRoundResultOf(played, await fetchQuestions(keys.code, keys.tokens[0]), isFinished));
   }

@@ -1,29 +1,31 @@
 <script lang="ts">
+  import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import { tick } from 'svelte';
-  import type { Slide } from '#shared/teaching/slide.ts';
-  import { hasMotion, isLoading } from '../../../features/slides/content.ts';
+  import { hasMotion, hasSteps, isLoading } from '../../../features/slides/content.ts';
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';
-  import type { Playthrough } from './playthrough.svelte.ts';
+  import type { OtherPart } from './course-place.ts';
+  import type { StepContext } from './step-context.ts';
   import Turn from './Turn.svelte';
   import { t } from './messages.ts';
 
-  /** The one thing to do next: a card, a decision, or Next. Nothing here skips a turn, a question or a debrief. */
-  type Props = {
-    readonly play: Playthrough;
-    readonly slide: Slide;
+  /** The one thing to do next: a card, a decision, reading on, or Next. Nothing here skips a turn, a question or a text. */
+  type Props = StepContext & {
+    /** What follows this lesson. */
+    readonly nextPart: OtherPart | null;
     /** Null outside homework. */
     readonly onfinish: (() => void) | null;
   };
-  const { play, slide, onfinish }: Props = $props();
+  const { play, slide, reading, nextPart, onfinish }: Props = $props();
 
   /** The second half of a double tap must not press the button that has taken the first one's place. */
   const READING_MS = 400;
 
   const { awaited, turnId, voter } = $derived(play);
   const { content } = $derived(slide);
-  const situation = $derived(`${slide.index} ${turnId}`);
+  let readOnPresses = $state(0);
+  const situation = $derived(`${slide.index} ${turnId} ${readOnPresses}`);
   let armedFor = $state<string | null>(null);
   const isArmed = $derived(armedFor === situation);
   let area = $state<HTMLElement>();
@@ -39,33 +41,76 @@
     return () => clearTimeout(timer);
   });
 
-  const primary = $derived.by((): { label: string; press: (() => void) | null } => {
-    const next = (label: string): typeof primary => ({ label, press: () => play.move('next') });
-    if (play.next === 'end') return { label: t('finish'), press: onfinish };
-    if (play.next !== 'slide' || isLoading(content)) return { label: t('running'), press: null };
+  type Action = {
+    readonly label: string;
+    readonly press?: (() => void) | undefined;
+    readonly href?: string | undefined;
+  };
+
+  const isAnswered = $derived(
+    content.kind === 'question' &&
+      content.question.answered > 0 &&
+      voter.voting.mine !== null &&
+      voter.voting.progress === null,
+  );
+  const isWaiting = $derived(play.isRunning || isLoading(content));
+  const offersReading = $derived(reading.hasUnreadText && !isWaiting && !isAnswered && !slide.isReview);
+  const isEnd = $derived(play.next === 'end');
+
+  const onward = $derived.by((): Action => {
+    const next = (label: string): Action => ({ label, press: () => play.move('next') });
+    if (isEnd && nextPart !== null)
+      return { label: t('nextPart'), press: nextPart.open, href: nextPart.href };
+    if (isEnd && onfinish !== null) return { label: t('finish'), press: onfinish };
+    if (isEnd) return { label: t('moreLessons'), href: pathOf({ name: 'lessons' }) };
+    if (isWaiting) return { label: t('running') };
     if (slide.isReview) return next(t('next'));
     if (content.kind === 'lobby') return next(t('start'));
     if (content.kind === 'round') return next(t('reveal'));
     if (content.kind === 'question' && content.question.isOpen && content.question.kind !== 'goal') {
       const { progress } = voter.voting;
-      if (progress === 'unsent' || progress === 'edited') return { label: t('finishAnswer'), press: null };
-      const isAnswered = content.question.answered > 0 && voter.voting.mine !== null;
+      if (progress === 'unsent' || progress === 'edited') return { label: t('finishAnswer') };
       const [choose, confirm] =
         slide.fork === undefined ? [t('choose'), t('confirm')] : [t('chooseOption'), t('playOption')];
-      return isAnswered && progress === null ? next(confirm) : { label: choose, press: null };
+      return isAnswered ? next(confirm) : { label: choose };
     }
     return next(content.kind === 'scene' && content.goal !== null ? t('endGoal') : t('next'));
   });
-  /** Decisions come and go during such a slide, and the picture should keep its size. */
+  const primary: Action = $derived(offersReading ? { label: t('readOn'), press: readOn } : onward);
+  /** Decisions come and go during such a slide, and a picture that fills the screen should keep its size. */
   const hasDecisions = $derived(
-    !slide.isReview &&
-      (content.kind === 'round' || (content.kind === 'scene' && content.deciding !== undefined)),
+    !slide.isReview && content.kind === 'scene' && content.deciding !== undefined,
   );
+
+  const canPlayAgain = $derived.by(() => {
+    if (slide.exercise === undefined) return hasMotion(content) && hasSteps(content);
+    const { kind, results } = slide.exercise.display ?? {};
+    return results != null && ('scene' in results || kind === 'worlds');
+  });
+
+  function readOn(): void {
+    readOnPresses++;
+    reading.readOn();
+  }
+
+  function press(event: MouseEvent): void {
+    if (isArmed) primary.press?.();
+    else event.preventDefault();
+  }
+
+  function playAgain(): void {
+    reading.isReleased = !reading.isHeldBack;
+    play.move('play-again');
+  }
 </script>
 
 <div
   bind:this={area}
-  class={{ turn: awaited !== null, roomy: hasDecisions && play.next !== 'slide' }}
+  class={{
+    turn: awaited !== null,
+    roomy: hasDecisions && isWaiting && play.explanation === null,
+    covering: reading.hasMoreBelow,
+  }}
   role="group"
   aria-label={t('controls')}
   tabindex="-1"
@@ -78,34 +123,49 @@
       {#if slide.index > 0}
         <Button aria-disabled={!isArmed} onclick={() => isArmed && play.move('back')}>{t('back')}</Button>
       {/if}
-      {#if hasMotion(content)}
-        <Button aria-label={t('again')} title={t('again')} onclick={() => play.move('play-again')}>
-          {#snippet icon()}<RotateCcw size={20} aria-hidden="true" />{/snippet}
+      {#if isEnd && nextPart !== null && onfinish !== null}
+        <Button aria-disabled={!isArmed} onclick={() => isArmed && onfinish()}>{t('finish')}</Button>
+      {:else if canPlayAgain}
+        <Button title={t('again')} onclick={playAgain}>
+          <span class="again h-stack"
+            ><RotateCcw size={20} aria-hidden="true" /><span>{t('again')}</span></span
+          >
         </Button>
       {/if}
-      {#if play.next === 'end' && onfinish === null}
-        <Button tone="primary" wide href={pathOf({ name: 'lessons' })}>{t('moreLessons')}</Button>
-      {:else}
-        <Button
-          tone={primary.press === null ? 'plain' : 'primary'}
-          wide
-          aria-disabled={primary.press === null || !isArmed}
-          onclick={() => isArmed && primary.press?.()}
-        >
-          {primary.label}
-        </Button>
-      {/if}
+      <Button
+        tone={offersReading || (primary.press ?? primary.href) === undefined ? 'plain' : 'primary'}
+        wide
+        href={primary.href}
+        aria-disabled={primary.press === undefined || !isArmed}
+        data-reads-on={offersReading || undefined}
+        onclick={press}
+      >
+        {#snippet icon()}{#if offersReading}<ArrowDown size={20} aria-hidden="true" />{/if}{/snippet}
+        {primary.label}
+      </Button>
     </div>
   {/if}
 </div>
 
 <style>
   [data-area] {
+    position: relative;
+    z-index: 20;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-content: end;
+    padding: var(--space-2) var(--side) calc(var(--space-2) + env(safe-area-inset-bottom));
     background: var(--ground);
     outline: none;
+  }
+  /* The text fades under the buttons, which shows that it continues. */
+  .covering::before {
+    content: '';
+    position: absolute;
+    inset: auto 0 100%;
+    height: 2em;
+    background: linear-gradient(transparent, var(--ground));
+    pointer-events: none;
   }
   .roomy {
     min-height: 10.5em;
@@ -122,5 +182,48 @@
   .steps > :global(:not(:last-child)) {
     flex: none;
     padding-inline: var(--space-3);
+  }
+  .steps > :global(.button.button[data-reads-on]) {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+    color: var(--accent);
+  }
+  @media (max-width: 48rem) {
+    /* The icon alone, but still named for a screen reader. */
+    .again span {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+  @media (orientation: landscape) and (min-width: 34rem) {
+    [data-area] {
+      height: calc(var(--target) + 2 * var(--gap));
+      min-height: 0;
+      padding: var(--gap) var(--wide-side);
+    }
+    .covering::before {
+      display: none;
+    }
+    .steps > :global(:last-child) {
+      max-width: var(--text-column);
+      margin-inline-start: auto;
+    }
+    /* A turn grows upwards into the column of text, which is still empty, and leaves the picture its size. */
+    .turn {
+      background: none;
+    }
+    .turn > :global(section) {
+      position: absolute;
+      inset: auto var(--wide-side) var(--gap) auto;
+      width: var(--text-column);
+      max-height: calc(100dvh - 5rem);
+      padding: var(--gap);
+      overflow-y: auto;
+      border-radius: var(--radius-l);
+      background: var(--accent-tint);
+    }
   }
 </style>

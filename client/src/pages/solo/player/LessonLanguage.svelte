@@ -28,8 +28,10 @@
 
 <style>
   select {
-    justify-self: center;
+    justify-self: start;
+    min-height: 2.5rem;
+    margin-top: var(--space-1);
     width: auto;
-    font-size: var(--text-m);
+    font-size: 1rem;
   }
 </style>

@@ -1,18 +1,22 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { markFinished } from '../../../features/browser-data/finished-parts.ts';
   import { progressOf } from '../../../features/slides/content.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import { followLessonLanguage } from '../../../ui/language.svelte.ts';
+  import { pathOf } from '../../../ui/router.ts';
+  import { isScormPackage } from '../../../ui/site.ts';
   import type { ClassViewProps } from '../class-view.ts';
   import { lessonResultOf } from '../homework/lesson-result.ts';
   import StorageNotice from '../homework/StorageNotice.svelte';
   import RoomHeader from '../RoomHeader.svelte';
   import { t as soloText } from '../messages.ts';
   import Actions from './Actions.svelte';
+  import { coursePlaceOf } from './course-place.ts';
   import LessonLanguage from './LessonLanguage.svelte';
   import { nameOf, Playthrough } from './playthrough.svelte.ts';
-  import Screen from './Screen.svelte';
+  import { Reading } from './reading.svelte.ts';
   import StepView from './StepView.svelte';
   import { t } from './messages.ts';
 
@@ -29,14 +33,36 @@
   const title = $derived(slide?.lesson.title ?? '');
   const isSeated = $derived(play.seats.every(({ seat }) => seat.nodeView !== null));
 
+  const progress = $derived(slide && progressOf(slide));
+  const builtInId = $derived(props.isBuiltIn ? slide?.lesson.id : undefined);
+  const place = $derived(
+    builtInId === undefined ? null : coursePlaceOf(builtInId, homework && { ...homework, onopen: openPart }),
+  );
+  const reading = $derived.by(() => {
+    void index;
+    return new Reading();
+  });
+  let main = $state<HTMLElement>();
+
   $effect(() => {
     if (index !== undefined) void untrack(reportResult);
+  });
+  $effect(() => {
+    if (homework === null && builtInId !== undefined && play.next === 'end') markFinished(builtInId);
+  });
+  // A course site's frame may reach below the window, and take the main button with it.
+  $effect(() => {
+    if (isScormPackage) main?.querySelector('[data-area="actions"]')?.scrollIntoView({ block: 'nearest' });
   });
 
   async function reportResult(): Promise<void> {
     const shown = slide;
     if (homework === null || shown === null) return;
     homework.onresult(lessonResultOf(shown, await fetchQuestions(keys.code, keys.tokens[0])));
+  }
+
+  function openPart(id: string): void {
+    void reportResult().then(() => homework?.onopen(id));
   }
 
   async function finish(): Promise<void> {
@@ -47,20 +73,28 @@
 
 <svelte:head><title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title></svelte:head>
 
-<div class="player">
-  <RoomHeader {title} onresults={homework?.onleave ?? null} onstartover={props.onstartover}>
-    {#if isSeated && index !== 0}<b class="seat tint-accent text-s text-accent" dir="auto"
+<div class={['player', { cover: index === 0 }]}>
+  <RoomHeader
+    {title}
+    back={{ href: pathOf({ name: 'lessons' }), label: t('lessons') }}
+    isCompact={index !== 0}
+    onresults={homework?.onleave ?? null}
+    onstartover={props.onstartover}
+  >
+    {#if isSeated && progress !== null && index !== 0}
+      <b class="seat tint-accent text-s text-accent" dir="auto"
         >{t('youAre', { name: nameOf(play.active) })}</b
-      >{/if}
+      >
+      <span class="count tabular text-s text-soft" aria-hidden="true">{t('shortStep', progress)}</span>
+    {/if}
   </RoomHeader>
   <div class="notice">
-    {#if slide !== null}
-      {@const { step, steps } = progressOf(slide)}
+    {#if progress !== null}
       <div
         class="progress"
         role="img"
-        aria-label={t('step', { step, steps })}
-        style:width="{(100 * step) / steps}%"
+        aria-label={t('step', progress)}
+        style:width="{(100 * progress.step) / progress.steps}%"
       ></div>
     {/if}
     <StorageNotice
@@ -70,8 +104,8 @@
     />
   </div>
   {#if slide !== null && isSeated}
-    <Screen {slide}>
-      {#key `${slide.index} ${slide.repeats}`}<StepView {play} {slide}>
+    <main bind:this={main} data-slide={slide.index} data-kind={slide.content.kind}>
+      {#key `${slide.index} ${slide.repeats}`}<StepView {play} {slide} {reading} {place}>
           <LessonLanguage
             lesson={slide.lesson}
             languages={slide.isReview ? [] : props.languages}
@@ -79,8 +113,14 @@
             onchoose={props.onlanguage}
           />
         </StepView>{/key}
-      <Actions {play} {slide} onfinish={homework === null ? null : finish} />
-    </Screen>
+      <Actions
+        {play}
+        {slide}
+        {reading}
+        nextPart={place?.next ?? null}
+        onfinish={homework === null ? null : finish}
+      />
+    </main>
   {:else}
     <p class="starting" role="status">{soloText('starting')}</p>
   {/if}
@@ -95,6 +135,53 @@
     overflow: hidden;
     background: var(--ground);
   }
+  main {
+    --gutter: var(--space-3);
+    --gap: var(--space-3);
+    --headline: 1.2em;
+    --unit: 1em;
+    /* From the window's edge to a step with one column, and to one with two. */
+    --side: max(var(--gutter), (100vw - 44rem) / 2);
+    --wide-side: max(var(--gutter), (100vw - 100rem) / 2);
+    --text-column: clamp(17rem, 34vw, 32rem);
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    font-size: 1rem;
+    line-height: 1.3;
+    overflow-wrap: break-word;
+  }
+  @media (max-width: 22rem) {
+    main {
+      --gutter: var(--space-2);
+      font-size: var(--text-s);
+    }
+  }
+  @media (min-width: 36rem) and (min-height: 36rem) {
+    main {
+      --gutter: clamp(var(--space-5), 3vw, 2.5rem);
+      --gap: var(--space-4);
+      --headline: 1.6em;
+      font-size: clamp(1rem, 0.6rem + 0.65vw, var(--text-l));
+    }
+  }
+  /* The cover has the title in large type, so the header shows where its arrow leads instead. */
+  .cover > :global(header h1) {
+    opacity: 0;
+  }
+  .cover > :global(header > a) {
+    padding-inline: var(--space-3);
+  }
+  .cover > :global(header > a > span) {
+    position: static;
+    width: auto;
+    height: auto;
+    clip-path: none;
+  }
+  .count {
+    padding-inline: var(--space-1);
+    font-weight: 600;
+    white-space: nowrap;
+  }
   .seat {
     flex: none;
     max-width: 35vw;
@@ -103,6 +190,11 @@
     border-radius: var(--radius-pill);
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  @media (max-width: 40rem) {
+    .seat {
+      display: none;
+    }
   }
   .progress {
     height: 3px;

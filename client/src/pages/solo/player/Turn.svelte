@@ -8,12 +8,14 @@
   import { spokenCard } from '../../student/lesson/focus.ts';
   import { t as lessonText } from '../../student/lesson/messages.ts';
   import type { StudentState } from '../../student/state/student-state.svelte.ts';
+  import { nameOf } from './playthrough.svelte.ts';
   import { t } from './messages.ts';
 
   /** One decision or card of the player's node. */
   const props: { readonly student: StudentState; readonly isArmed: boolean } = $props();
   const { lesson, turns, seat } = untrack(() => props.student);
 
+  const name = $derived(nameOf(props.student));
   const { card } = lesson;
   const open = turns.turn?.open ?? null;
   const decision = $derived(open && wordDecision(open, seat.nodeView?.id ?? ''));
@@ -45,7 +47,7 @@
   </section>
 {:else if card !== null}
   <section aria-label={t('yourTurn')}>
-    <p><b>{t('turnLead')}</b> <bdi>{prompt}</bdi></p>
+    <p><b>{t('turnLead', { name })}</b> <bdi>{prompt}</bdi></p>
     <button type="button" class="send" dir="auto" disabled={!isReady} onclick={() => lesson.playCard()}>
       {card.button}
     </button>

@@ -1,4 +1,6 @@
-import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
+import type { SlideExplanation } from '#shared/teaching/explanation.ts';
+import type { ExerciseActivity, PresenterNotes, Slide } from '#shared/teaching/slide.ts';
+import type { TermId } from '#shared/teaching/terms/terms.ts';
 import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { SlideCue } from '#shared/wire/slides.ts';
@@ -14,6 +16,8 @@ import { StudentState } from '../../student/state/student-state.svelte.ts';
  */
 export class Playthrough {
   slide: Slide | null = $state.raw(null);
+  explanation: SlideExplanation | null = $state.raw(null);
+  earlierTerms: readonly TermId[] = $state.raw([]);
   /** What Next does. */
   next: PresenterNotes['next']['does'] = $state('wait');
   /** The seat from which free requests are sent. */
@@ -22,6 +26,8 @@ export class Playthrough {
   /** The seat that answers the questions. */
   readonly voter: StudentState;
   readonly #connection: Connection;
+  /** By slide. A seat is told only of the exercise that the lesson has reached, and Back needs the earlier ones. */
+  #revealed: Readonly<Record<number, ExerciseActivity | undefined>> = {};
   #act = 0;
   #isClosed = false;
 
@@ -37,6 +43,8 @@ export class Playthrough {
     }));
     this.#connection.on('slide', ({ slide, notes }) => {
       this.slide = slide;
+      this.explanation = notes?.explanation ?? null;
+      this.earlierTerms = notes?.earlierTerms ?? [];
       this.next = notes?.next.does ?? 'wait';
       this.#act = notes?.act ?? 0;
     });
@@ -48,7 +56,20 @@ export class Playthrough {
     return this.seats.find(({ lesson, turns }) => (lesson.card ?? turns.turn?.open ?? null) !== null) ?? null;
   }
 
-  /** Identifies that card or decision. */
+  /** The slide is still playing, or is waiting for the player's turn. */
+  get isRunning(): boolean {
+    return this.awaited !== null || (this.next !== 'slide' && this.next !== 'end');
+  }
+
+  /** The player's answer to the exercise that the slide reveals, with its outcome. */
+  get revealedExercise(): ExerciseActivity | null {
+    if (this.slide === null) return null;
+    if (this.slide.isReview) return this.#revealed[this.slide.index] ?? null;
+    const exercise = this.voter.lesson.activity?.exercise;
+    return exercise?.isRevealed === true ? exercise : null;
+  }
+
+  /** Identifies the awaited card or decision. */
   get turnId(): string | null {
     const { awaited } = this;
     return awaited && [this.node, awaited.lesson.card?.ref, awaited.turns.turn?.open?.id].join();
@@ -70,6 +91,8 @@ export class Playthrough {
   move(move: Extract<SlideCue['move'], 'next' | 'back' | 'play-again'>, branch?: number): void {
     const from = this.slide?.index;
     if (from === undefined) return;
+    const revealed = this.revealedExercise;
+    if (revealed !== null) this.#revealed = { ...this.#revealed, [from]: revealed };
     const cue: SlideCue = {
       kind: 'slide',
       move,

@@ -1,11 +1,13 @@
 <script lang="ts">
   import { cellsOf, columnsOf, rowsOf } from '../../../../features/slides/comparison.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
-  import Picture from '../../../../features/slides/Picture.svelte';
   import Verdict from '../../../../features/slides/Verdict.svelte';
   import { narrate } from '../../../../ui/narration.ts';
   import { runLabel } from '../own-labels.ts';
-  import Lead from './Lead.svelte';
+  import Step from '../Step.svelte';
+  import Headline from './Headline.svelte';
+  import Outcome from './Outcome.svelte';
+  import ScenePicture from './ScenePicture.svelte';
   import Term from './Term.svelte';
 
   /** A card for each run, since a phone has no room for columns. Runs without pictures that end alike share one. */
@@ -15,53 +17,55 @@
   const runs = $derived(
     content.runs.map((run) => ({ ...run, label: runLabel(run.label, run.isUnnamedOwnRun) })),
   );
+  const hasPictures = $derived(runs.every(({ scene }) => scene !== null));
   const cards = $derived(
-    runs.every(({ scene }) => scene !== null)
+    hasPictures
       ? runs.map((run) => ({ labels: [run.label], cells: cellsOf(run), scene: run.scene }))
       : rowsOf(runs).map((row) => ({ ...row, scene: null })),
   );
 </script>
 
-<Lead text={content.caption}>
-  {#if content.outcome !== null}<p class="outcome" dir="auto">{content.outcome}</p>{/if}
-</Lead>
-<div data-area="detail" {@attach narrate}>
-  <div class="runs v-stack">
-    {#each cards as { labels, cells, scene }, i (i)}
-      <section class="card">
-        <h3 dir="auto">{labels.join(' · ')}</h3>
-        {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
-        {#each cells as cell, j (j)}<p class="check">
-            <bdi class="text-soft">{columns[j]}</bdi>
-            <Verdict {cell} />
-          </p>{/each}
-      </section>
-    {/each}
-  </div>
-  {#if content.term !== null}<Term term={content.term} />{/if}
-</div>
+{#snippet outcome()}<Outcome text={content.outcome ?? ''} />{/snippet}
+{#snippet closing()}{#if content.term !== null}<Term term={content.term} />{/if}{/snippet}
+
+<Step
+  outcome={content.outcome === null ? undefined : outcome}
+  closing={content.term === null ? undefined : closing}
+>
+  {#snippet lead()}<Headline text={content.caption} />{/snippet}
+  {#snippet picture()}
+    <div class={['runs v-stack', { pictured: hasPictures }]} {@attach narrate}>
+      {#each cards as { labels, cells, scene }, i (i)}
+        <section class="card">
+          <h3 dir="auto">{labels.join(' · ')}</h3>
+          {#if scene !== null}<ScenePicture {scene} />{/if}
+          {#each cells as cell, j (j)}<p class="check">
+              <bdi class="text-soft">{columns[j]}</bdi>
+              <Verdict {cell} />
+            </p>{/each}
+        </section>
+      {/each}
+    </div>
+  {/snippet}
+</Step>
 
 <style>
-  .outcome {
-    color: var(--accent);
-    font-weight: 720;
-  }
   .runs {
     grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
   }
+  .pictured {
+    --picture-text: 0.875rem;
+    flex: 1 0 auto;
+  }
   .card {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-content: start;
+    display: flex;
+    flex-direction: column;
     gap: 0.2em;
-    padding: 0.5em 0.7em;
+    min-width: 0;
+    padding: 0.5em;
   }
   h3 {
     font-size: 1em;
-  }
-  .picture {
-    height: 16rem;
-    font-size: var(--text-s);
   }
   .check {
     display: flex;

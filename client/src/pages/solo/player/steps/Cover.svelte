@@ -1,45 +1,110 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Slide } from '#shared/teaching/slide.ts';
-  import { progressOf } from '../../../../features/slides/content.ts';
-  import { narrate } from '../../../../ui/narration.ts';
+  import { lookUp } from '#shared/base/table.ts';
+  import { nodesOf } from '#shared/scene/contents.ts';
+  import { ROW_NODES_MAX } from '#shared/scene/row/plan.ts';
+  import type { ContentOf } from '../../../../features/slides/content.ts';
   import { isScormPackage } from '../../../../ui/site.ts';
   import { t as homeworkText } from '../../homework/messages.ts';
-  import { nameOf, type Playthrough } from '../playthrough.svelte.ts';
+  import type { CoursePlace } from '../course-place.ts';
+  import { nameOf } from '../playthrough.svelte.ts';
+  import Step from '../Step.svelte';
+  import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
+  import NodeRow from './NodeRow.svelte';
 
-  type Props = { readonly play: Playthrough; readonly slide: Slide; readonly children: Snippet };
-  const { play, slide, children }: Props = $props();
+  /** The start screen: what the lesson is for, and whom the player plays. The picture shows no fault and no request. */
+  type Props = {
+    readonly content: ContentOf<'lobby'>;
+    readonly place: CoursePlace | null;
+    readonly children: Snippet;
+  };
+  const { content, place, children }: Props = $props();
 
-  const others = $derived(play.voter.seat.nodeView?.peers.length ?? 0);
+  const { play, slide } = $derived.by(getStep());
+  const { title, minutes } = $derived(slide.lesson);
+  const { nodeView } = $derived(play.voter.seat);
+  const others = $derived(nodeView?.peers.length ?? 0);
+  const nodes = $derived.by(() => {
+    if (nodeView === null) return [];
+    const clients = (content.scene ? nodesOf(content.scene) : []).flatMap(({ isClient, ids }) =>
+      isClient ? ids : [],
+    );
+    const ids = [nodeView.id, ...nodeView.peers.map(({ id }) => id)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    return ids.map((id) => ({
+      label: lookUp(play.voter.lesson.activity?.labels ?? {}, id) ?? id,
+      isClient: clients.includes(id),
+      tag: id === nodeView.id ? t('you') : undefined,
+    }));
+  });
 </script>
 
-<div class="cover v-stack gap-4 text-soft" {@attach narrate}>
-  <h2 dir="auto">{slide.lesson.title}</h2>
-  <div class="card">
-    <p class="seat" dir="auto">{t('youAre', { name: nameOf(play.voter) })}</p>
-    <p>{play.seats.length > 1 ? t('severalSeats') : t('company', { others })}</p>
-  </div>
-  <p>{t('pace', { steps: progressOf(slide).steps })}</p>
-  {#if isScormPackage}<p class="text-s">{homeworkText('resuming')}</p>{/if}
-  {@render children()}
-</div>
+{#snippet picture()}<div class="cluster"><NodeRow {nodes} /></div>{/snippet}
+
+<Step picture={nodes.length > 0 && nodes.length <= ROW_NODES_MAX ? picture : undefined}>
+  {#snippet lead()}
+    <div class="title">
+      <p class="text-accent">
+        {place?.section == null
+          ? t('minutes', { minutes })
+          : t('sectionAndMinutes', { section: place.section, minutes })}
+      </p>
+      <h2 dir="auto">{title}</h2>
+    </div>
+  {/snippet}
+  {#snippet closing()}
+    <div class="facts v-stack gap-1 text-soft">
+      <p>
+        {t('youPlay', { name: nameOf(play.voter) })}
+        {play.seats.length > 1 ? t('severalSeats') : t('company', { others })}
+        {t('pace')}
+      </p>
+      {#if place !== null && place.buildsOn.length > 0}
+        <p class="builds h-wrap">
+          {t('buildsOn')}
+          {#each place.buildsOn as { title, href, open }, i (i)}
+            {#if open !== undefined}<button type="button" onclick={open}>{title}</button>
+            {:else if href !== undefined}<a {href}>{title}</a>
+            {:else}<b>{title}</b>{/if}
+          {/each}
+        </p>
+      {/if}
+      {#if isScormPackage}<p>{homeworkText('resuming')}</p>{/if}
+      {@render children()}
+    </div>
+  {/snippet}
+</Step>
 
 <style>
-  .cover {
+  .title p {
+    margin-bottom: 0.15em;
+    font-size: var(--type-s);
+    font-weight: 650;
+  }
+  h2 {
+    font-size: calc(1.35 * var(--headline));
+    font-weight: 780;
+    letter-spacing: -0.025em;
+  }
+  .cluster {
+    display: grid;
     flex: 1;
-    align-content: center;
-    text-align: center;
   }
-  .cover h2 {
-    color: var(--ink);
-    font-size: min(var(--type-3xl), 8vw);
-    font-weight: 800;
-    text-wrap: balance;
+  .facts {
+    font-size: var(--type-s);
   }
-  .seat {
+  .builds {
+    align-items: baseline;
+    gap: 0 0.7em;
+  }
+  button,
+  a {
+    padding: 0.2em 0;
+    border: 0;
+    background: none;
     color: var(--accent);
-    font-size: var(--type-xl);
-    font-weight: 800;
+    font-weight: 620;
+    text-align: start;
+    text-decoration: underline;
   }
 </style>

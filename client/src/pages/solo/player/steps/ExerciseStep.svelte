@@ -1,39 +1,42 @@
 <script lang="ts">
-  import type { ExerciseView } from '#shared/teaching/slide.ts';
+  import type { ExerciseActivity, ExerciseView } from '#shared/teaching/slide.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import ExerciseWall from '../../../../features/slides/exercises/ExerciseWall.svelte';
-  import Picture from '../../../../features/slides/Picture.svelte';
   import ExerciseForm from '../../../student/exercise/ExerciseForm.svelte';
-  import type { StudentState } from '../../../student/state/student-state.svelte.ts';
-  import Lead from './Lead.svelte';
+  import Step from '../Step.svelte';
+  import { getStep } from '../step-context.ts';
+  import Headline from './Headline.svelte';
+  import ScenePicture from './ScenePicture.svelte';
+  import PictureBox from './PictureBox.svelte';
 
-  /** The player's own answer and outcome. Further reveals, and Back, show what a wall would. */
-  type Props = {
-    readonly student: StudentState;
-    readonly content: ContentOf<'question' | 'scene'>;
-    readonly exercise: ExerciseView;
-    readonly isReview: boolean;
-  };
-  const { student, content, exercise, isReview }: Props = $props();
+  /** An exercise's task. After Back, it shows what a wall would. */
+  type Props = { readonly content: ContentOf<'question'>; readonly exercise: ExerciseView };
+  const { content, exercise }: Props = $props();
 
-  const own = $derived(student.lesson.activity?.exercise);
+  const { play, slide } = $derived.by(getStep());
+  const own = $derived(slide.isReview ? undefined : play.voter.lesson.activity?.exercise);
+  /** An exercise with details draws the player's own case, and the wall's picture is only an example. */
+  const scene = $derived(exercise.hasDetails && !slide.isReview ? null : content.scene);
+  const hasWallTask = $derived(
+    slide.isReview && (exercise.display?.kind === 'moments' || exercise.display?.kind === 'worlds'),
+  );
+
+  /** One player is no team. */
+  function withoutTeam(activity: ExerciseActivity): ExerciseActivity {
+    const { display } = activity;
+    return display?.kind === 'team-trial' ? { ...activity, display: { ...display, task: null } } : activity;
+  }
 </script>
 
-{#if content.kind === 'scene'}
-  <Lead text={content.caption} />
-{:else}
-  <Lead text={content.question.text} given={content.given} isQuestion />
-{/if}
-{#if isReview || exercise.show !== null}
-  <div data-area="picture">
-    {#if content.scene === null}<ExerciseWall display={exercise.display} />{:else}<Picture
-        scene={content.scene}
-      />{/if}
-  </div>
-{:else if own !== undefined}
-  <!-- An exercise with details draws the player's own case, and the wall's picture is only an example. -->
-  {#if content.scene !== null && !exercise.hasDetails}
-    <div data-area="picture"><Picture scene={content.scene} /></div>
-  {/if}
-  <div data-area="detail"><ExerciseForm exercise={own} voting={student.voting} /></div>
-{/if}
+{#snippet picture()}
+  {#if scene === null}<PictureBox><ExerciseWall display={exercise.display} /></PictureBox>{:else}<ScenePicture
+      {scene}
+    />{/if}
+{/snippet}
+{#snippet form()}
+  {#if own !== undefined}<ExerciseForm exercise={withoutTeam(own)} voting={play.voter.voting} />{/if}
+{/snippet}
+
+<Step picture={scene !== null || hasWallTask ? picture : undefined} given={content.given} {form}>
+  {#snippet lead()}<Headline text={content.question.text} isQuestion />{/snippet}
+</Step>

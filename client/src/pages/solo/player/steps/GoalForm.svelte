@@ -13,7 +13,7 @@
   const seats = $derived(play.seats.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b))));
 </script>
 
-<div data-area="form">
+<div class="v-stack contained">
   <GoalBar {goal} showsText />
   <div class="nodes h-stack h-wrap gap-1" role="group" aria-label={t('sendFrom')}>
     <span aria-hidden="true">{t('sendFrom')}</span>

@@ -3,61 +3,51 @@
   import DecisionFacts from '../../../../features/decisions/DecisionFacts.svelte';
   import { t as roundText } from '../../../../features/slides/by-hand/messages.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
-  import Picture from '../../../../features/slides/Picture.svelte';
   import { deedText, wordDecision } from '../../../../text/decisions.ts';
-  import { narrate } from '../../../../ui/narration.ts';
-  import type { Playthrough } from '../playthrough.svelte.ts';
-  import { withOwnNode } from '../scenes.ts';
-  import { t } from '../messages.ts';
   import { moverAt } from '../own-labels.ts';
-  import Lead from './Lead.svelte';
+  import { withOwnNode } from '../scenes.ts';
+  import Step from '../Step.svelte';
+  import { getStep } from '../step-context.ts';
+  import { t } from '../messages.ts';
+  import Headline from './Headline.svelte';
+  import Outcome from './Outcome.svelte';
+  import ScenePicture from './ScenePicture.svelte';
 
   /** One decision as its node saw it, and what the node could not know. */
-  const { play, content }: { readonly play: Playthrough; readonly content: ContentOf<'moment'> } = $props();
+  const { content }: { readonly content: ContentOf<'moment'> } = $props();
 
+  const { play } = $derived.by(getStep());
   const node = $derived(play.node);
   const { moment, side } = $derived(content);
-  const emptyText = $derived(content.hasFailed === true ? roundText('replayFailed') : roundText('noMoment'));
 </script>
 
-<Lead text={content.caption} />
-{#if moment === null}
-  <p role="status">{content.isLoading ? roundText('loading') : emptyText}</p>
-{:else}
-  {@const { move, damage } = moment}
-  {@const isOwn = play.isOwn(move.node)}
-  {@const text = wordDecision(move, move.node)}
-  {#if side !== 'node'}<div data-area="picture"><Picture scene={withOwnNode(moment.scene, node)} /></div>{/if}
-  <div data-area="detail" {@attach narrate}>
-    {#if side !== 'cluster'}
-      <section>
-        <p>
-          <span class="text-soft">{isOwn ? t('youSaw') : t('botSaw', { node: move.node })}</span>
-          <b>{text.title}</b>
-        </p>
-        <DecisionFacts facts={text.facts} />
-      </section>
-    {/if}
-    <p class="outcome">
-      {deedText(move, moverAt(move.node, isOwn))}
-      {damage === null ? text.option(move.option).effect : describeDamage(damage)}
-    </p>
-  </div>
-{/if}
+{#snippet picture()}
+  {#if moment !== null}<ScenePicture scene={withOwnNode(moment.scene, node)} />{/if}
+{/snippet}
 
-<style>
-  [data-area='picture'] {
-    --picture-min: 17rem;
-  }
-  section {
-    display: grid;
-    gap: 0.35em;
-    padding: 0.5em 0.6em;
-    border-radius: var(--radius-m);
-    background: var(--accent-tint);
-  }
-  .outcome {
-    color: var(--accent);
-    font-weight: 720;
-  }
-</style>
+<Step picture={moment === null || side === 'node' ? undefined : picture} isRunning={content.isLoading}>
+  {#snippet lead()}
+    <Headline text={content.caption} />
+    {#if content.isLoading}<p role="status">{t('replaying')}</p>{/if}
+  {/snippet}
+  {#snippet outcome()}
+    {#if moment === null}
+      <p>{content.hasFailed === true ? t('replayFailed') : roundText('noMoment')}</p>
+    {:else}
+      {@const { move, damage } = moment}
+      {@const isOwn = play.isOwn(move.node)}
+      {@const text = wordDecision(move, move.node)}
+      {@const effect = damage === null ? text.option(move.option).effect : describeDamage(damage)}
+      {#if side !== 'cluster'}
+        <section class="callout tint-accent v-stack gap-1">
+          <p>
+            <span class="text-soft">{isOwn ? t('youSaw') : t('botSaw', { node: move.node })}</span>
+            <b>{text.title}</b>
+          </p>
+          <DecisionFacts facts={text.facts} />
+        </section>
+      {/if}
+      <Outcome text="{deedText(move, moverAt(move.node, isOwn))} {effect}" />
+    {/if}
+  {/snippet}
+</Step>

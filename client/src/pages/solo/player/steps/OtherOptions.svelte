@@ -9,16 +9,12 @@
 </script>
 
 {#if fork.options.some(({ isPlayed }) => !isPlayed)}
-  <div data-area="form">
-    <div role="group" aria-label={t('otherOptions')}>
-      {#each fork.options as { text, isPlayed }, option (option)}
-        {#if !isPlayed}
-          <Button size="s" onclick={() => play.move('next', option)}
-            >{t('tryOption', { option: text })}</Button
-          >
-        {/if}
-      {/each}
-    </div>
+  <div role="group" aria-label={t('otherOptions')}>
+    {#each fork.options as { text, isPlayed }, option (option)}
+      {#if !isPlayed}
+        <Button size="s" onclick={() => play.move('next', option)}>{t('tryOption', { option: text })}</Button>
+      {/if}
+    {/each}
   </div>
 {/if}
 

@@ -1,21 +1,18 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
-  import Picture from '../../../../features/slides/Picture.svelte';
   import { numberText } from '../../../../text/questions.ts';
   import Choices from '../../../student/question/Choices.svelte';
   import NumberAnswer from '../../../student/question/NumberAnswer.svelte';
   import { t as voteText } from '../../../student/question/messages.ts';
-  import type { Voting } from '../../../student/question/voting.svelte.ts';
-  import Lead from './Lead.svelte';
+  import Step from '../Step.svelte';
+  import { getStep } from '../step-context.ts';
+  import Headline from './Headline.svelte';
+  import ScenePicture from './ScenePicture.svelte';
 
-  type Props = {
-    readonly voting: Voting;
-    readonly content: ContentOf<'question'>;
-    /** When looking back at a fork: the option that was played last, and how to play another. */
-    readonly decided: { readonly option: number; readonly onchoose: (option: number) => void } | null;
-  };
-  const { voting, content, decided }: Props = $props();
+  const { content }: { readonly content: ContentOf<'question'> } = $props();
 
+  const { play, slide } = $derived.by(getStep());
+  const { voting } = $derived(play.voter);
   const { question, given, scene } = $derived(content);
   /** Null when looking back at an earlier question. */
   const current = $derived(voting.question?.text === question.text ? voting.question : null);
@@ -23,14 +20,25 @@
   const isOpen = $derived(current?.is === 'open');
 </script>
 
-<Lead text={question.text} {given} isQuestion />
-{#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
-{#if question.kind !== 'goal'}
-  <div data-area="detail" role="group" aria-label={voteText('yourAnswer')}>
-    {#if decided !== null}
-      <Choices choices={question.choices} mine={decided.option} isOpen onanswer={decided.onchoose} />
+{#snippet picture()}<ScenePicture {scene} />{/snippet}
+{#snippet form()}
+  <div role="group" aria-label={voteText('yourAnswer')}>
+    {#if slide.fork?.isDecided === true}
+      <Choices
+        choices={question.choices}
+        mine={slide.fork.option}
+        isOpen
+        isCompact
+        onanswer={(option) => play.move('next', option)}
+      />
     {:else if question.kind === 'choice'}
-      <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
+      <Choices
+        choices={question.choices}
+        {mine}
+        {isOpen}
+        isCompact
+        onanswer={(choice) => voting.answer(choice)}
+      />
     {:else if current?.span}
       {#if isOpen}<NumberAnswer span={current.span} {voting} />{/if}
       {#if mine !== null}
@@ -38,13 +46,12 @@
       {/if}
     {/if}
   </div>
-{/if}
+{/snippet}
 
-<style>
-  [data-area='picture'] {
-    --picture-min: 12rem;
-  }
-  [data-area='detail'] {
-    padding: var(--space-1);
-  }
-</style>
+<Step
+  picture={scene === null ? undefined : picture}
+  {given}
+  form={question.kind === 'goal' ? undefined : form}
+>
+  {#snippet lead()}<Headline text={question.text} isQuestion />{/snippet}
+</Step>

@@ -1,128 +1,96 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Evidence from '../../../../features/slides/Evidence.svelte';
-  import Picture from '../../../../features/slides/Picture.svelte';
-  import { t } from '../../../../features/slides/messages.ts';
-  import { narrate } from '../../../../ui/narration.ts';
+  import { t as slideText } from '../../../../features/slides/messages.ts';
   import { t as voteText } from '../../../student/question/messages.ts';
-  import type { Playthrough } from '../playthrough.svelte.ts';
-  import Lead from './Lead.svelte';
+  import { runLabel } from '../own-labels.ts';
+  import Step from '../Step.svelte';
+  import { getStep } from '../step-context.ts';
+  import { t } from '../messages.ts';
+  import AnswerStrip from './AnswerStrip.svelte';
+  import Headline from './Headline.svelte';
+  import Outcome from './Outcome.svelte';
+  import ScenePicture from './ScenePicture.svelte';
   import Term from './Term.svelte';
 
-  /** The player's own verdict in place of a class's votes, or the term that names it. */
-  type Props = {
-    readonly play: Playthrough;
-    readonly content: ContentOf<'result'>;
-    readonly namesTerm: boolean;
-  };
-  const { play, content, namesTerm }: Props = $props();
+  /** The player's own answer in place of a class's votes, or the term that names the result. */
+  const { content }: { readonly content: ContentOf<'result'> } = $props();
 
-  const { beat, question, goal, term, evidence, picture } = $derived(content);
+  const { play, slide, reading } = $derived.by(getStep());
+  const { beat, question, goal, evidence, picture: excerpt } = $derived(content);
   const vote = $derived(content.votes.at(-1));
-  const verdict = $derived.by(() => {
-    if (goal !== null) return goal.reached > 0 ? 'right' : 'wrong';
-    if (vote === undefined || vote.voters === 0 || content.rightChoice === null) return 'neutral';
-    return vote.right > 0 ? 'right' : 'wrong';
-  });
+  const isRight = $derived(
+    vote === undefined || vote.voters === 0 || content.rightChoice === null ? null : vote.right > 0,
+  );
   const mine = $derived.by(() => {
     const latest = play.voter.lesson.activity?.result;
     // Of an earlier question, the slide knows only the choice, or the range in which a number was counted.
     if (latest?.question === question.text) return latest.mine;
     return question.choices[vote?.counts.findIndex((count) => count > 0) ?? -1] ?? null;
   });
+  /** A number's choices are only ranges, so the headline gives its answer. */
+  const rightAnswer = $derived(
+    question.kind === 'choice' ? (question.choices[content.rightChoice ?? -1] ?? null) : null,
+  );
   /** The picture is of one run, so it is left out where the answer rests on several. */
   const scene = $derived(
-    picture === undefined && (beat !== null || new Set(evidence.map(({ run }) => run)).size > 1)
+    excerpt === undefined && (beat !== null || new Set(evidence.map(({ run }) => run)).size > 1)
       ? null
       : content.scene,
   );
+  /** The strip has the right choice already, so the question takes the place of a headline that would repeat it. */
+  const isQuestionHeadline = $derived(content.headline === rightAnswer && mine !== null);
+  const headline = $derived.by(() => {
+    if (beat === 'term') return content.explanation;
+    if (content.solution !== undefined) return slideText('wouldHaveWorked', { solution: content.solution });
+    return excerpt?.caption ?? (isQuestionHeadline ? question.text : content.headline);
+  });
+  const term = $derived(
+    slide.section !== 'apply' && (beat !== 'votes' || excerpt !== undefined) ? content.term : null,
+  );
+  const showsEvidence = $derived(beat === null && evidence.length > 0);
+  const reason = $derived.by(() => {
+    const { reason: caption } = content;
+    const isRepeated =
+      caption !== undefined && play.explanation?.paragraphs.some((text) => text.includes(caption));
+    return beat === 'term' || isRepeated === true ? null : (caption ?? null);
+  });
+  const outcomeText = $derived(excerpt?.outcome ?? reason);
+
   let hasPlayed = $state(false);
-  /** The caption of a run that must play before the verdict. */
-  const pending = $derived(hasPlayed ? null : (picture?.caption ?? null));
+  /** A run that the player has not seen yet plays before its verdict. */
+  const isMoving = $derived(scene !== null && excerpt?.caption != null && !hasPlayed);
+  const isPending = $derived(isMoving && !reading.isReleased && !slide.isReview);
 </script>
 
-{#if beat === 'term' && term !== null && scene !== null}
-  <Lead text={content.explanation} />
-  <div data-area="picture"><Picture {scene} /></div>
-  <div data-area="detail" {@attach narrate}><Term {term} /></div>
-{:else if beat === 'term' && term !== null}
-  <div class="term" {@attach narrate}>
-    <Lead text={content.explanation} />
-    <Term {term} />
-  </div>
-{:else}
-  {#if pending !== null}
-    <Lead text={pending} />
-  {:else}
-    <Lead
-      text={goal === null || verdict === 'neutral'
-        ? voteText(`verdict.${verdict}`)
-        : voteText(`goalVerdict.${verdict}`)}
-    >
-      {#if picture === undefined}<p class="question" dir="auto">{question.text}</p>{/if}
-      {#if mine !== null}<p class={['answer', verdict]}>{voteText('yourAnswer')}: <bdi>{mine}</bdi></p>{/if}
-      {#if content.headline !== mine}
-        <p class="answer">
-          {#if verdict === 'wrong' && goal === null}{t('rightAnswer')}:{/if}
-          <bdi>{content.headline}</bdi>
-        </p>
-      {/if}
-    </Lead>
+{#snippet picture()}
+  <ScenePicture {scene} onmotion={(moves) => (hasPlayed ||= !moves)} />
+{/snippet}
+{#snippet outcome()}
+  {#if outcomeText !== null}<Outcome text={outcomeText} />{/if}
+  {#if showsEvidence}
+    <Evidence
+      lines={evidence.map((line) => ({ ...line, run: line.run && runLabel(line.run, line.isUnnamedOwnRun) }))}
+    />
   {/if}
-  {#if scene !== null}<div data-area="picture">
-      <Picture {scene} onmotion={(isMoving) => (hasPlayed ||= !isMoving)} />
-    </div>{/if}
-  <div
-    data-area="detail"
-    style:visibility={pending === null ? null : 'hidden'}
-    {@attach pending === null && narrate}
-  >
-    {#if picture?.caption}<p dir="auto">{picture.caption} <b>{picture.outcome}</b></p>{/if}
-    {#if beat === null && evidence.length > 0}<Evidence lines={evidence} />{/if}
-    {#if picture !== undefined}
-      <details class="card">
-        <summary class="text-strong">{t('why')}</summary>
-        <p dir="auto">{content.explanation}</p>
-      </details>
-    {:else if content.explanation !== ''}
-      <section class="card">
-        <h3 class="eyebrow">{t('why')}</h3>
-        <p dir="auto">{content.explanation}</p>
-      </section>
-    {/if}
-    {#if (beat === null || picture !== undefined) && namesTerm && term !== null}<Term {term} />{/if}
-  </div>
-{/if}
+{/snippet}
+{#snippet closing()}{#if term !== null}<Term {term} />{/if}{/snippet}
 
-<style>
-  .term {
-    display: grid;
-    flex: 1;
-    align-content: center;
-    gap: var(--space-5);
-    font-size: var(--type-m);
-  }
-  .answer {
-    padding: 0.5em 0.8em;
-    border-radius: var(--radius-m);
-    background: var(--accent-tint);
-  }
-  bdi {
-    font-weight: 700;
-  }
-  .right {
-    background: var(--ok-tint);
-    color: var(--ok);
-  }
-  .wrong {
-    background: var(--fail-tint);
-    color: var(--fail);
-  }
-  .question {
-    color: var(--ink-soft);
-    font-size: var(--type-s);
-  }
-  .card {
-    padding: 0.6em 0.8em;
-  }
-</style>
+<Step
+  picture={scene === null ? undefined : picture}
+  outcome={outcomeText !== null || showsEvidence ? outcome : undefined}
+  closing={term === null ? undefined : closing}
+  {isMoving}
+>
+  {#snippet lead()}
+    {#if beat !== 'term' && goal !== null}
+      <AnswerStrip
+        text={voteText(`goalVerdict.${goal.reached > 0 ? 'right' : 'wrong'}`)}
+        isRight={goal.reached > 0}
+      />
+    {:else if beat !== 'term' && mine !== null}
+      <AnswerStrip text={t('yourAnswer', { answer: mine })} {isRight} {rightAnswer} {isPending} />
+    {/if}
+    {#if headline !== ''}<Headline text={headline} isQuestion={headline === question.text} />{/if}
+  {/snippet}
+</Step>

@@ -1,15 +1,16 @@
 <script lang="ts">
   import { asKnownDecision } from '#shared/systems/decisions.ts';
-  import { t as roundText } from '../../../../features/slides/by-hand/messages.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';
-  import type { Playthrough } from '../playthrough.svelte.ts';
+  import Step from '../Step.svelte';
+  import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
-  import Lead from './Lead.svelte';
+  import Headline from './Headline.svelte';
 
-  /** A hidden scene: the player sees only what their node knows. */
-  const { play, content }: { readonly play: Playthrough; readonly content: ContentOf<'round'> } = $props();
+  /** A hidden scene: the player sees only what their node knows. It asks for decisions, so its explanation comes first. */
+  const { content }: { readonly content: ContentOf<'round'> } = $props();
 
+  const { play } = $derived.by(getStep());
   const share = $derived(content.clusters[0]?.share ?? 0);
   const nodeView = $derived.by(() => {
     const { seat, turns } = play.active;
@@ -24,13 +25,18 @@
   });
 </script>
 
-<Lead text={content.caption}>
-  <div class="track" role="img" aria-label={roundText('progress', { percent: Math.round(100 * share) })}>
-    <div style:width="{100 * share}%"></div>
-  </div>
-  <p role="status">{content.isPlaying ? t('ownView') : t('roundOver')}</p>
-</Lead>
-{#if nodeView !== null}<div data-area="detail"><NodeOverview {nodeView} hasGlossary={false} /></div>{/if}
+<Step>
+  {#snippet lead()}
+    <Headline text={content.caption} />
+    <div class="track" role="img" aria-label={t('played', { percent: Math.round(100 * share) })}>
+      <div style:width="{100 * share}%"></div>
+    </div>
+    <p role="status">{content.isPlaying ? t('ownView') : t('allDecided')}</p>
+  {/snippet}
+  {#snippet picture()}
+    {#if nodeView !== null}<NodeOverview {nodeView} hasGlossary={false} />{/if}
+  {/snippet}
+</Step>
 
 <style>
   .track {

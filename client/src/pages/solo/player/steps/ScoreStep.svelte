@@ -2,8 +2,9 @@
   import PointsTable from '../../../../features/slides/by-hand/PointsTable.svelte';
   import { botStandings, teamStandings } from '../../../../features/slides/by-hand/standings.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
+  import Step from '../Step.svelte';
   import { t } from '../messages.ts';
-  import Lead from './Lead.svelte';
+  import Headline from './Headline.svelte';
 
   /** The trade-off in each round. One cluster makes no scatter plot, so it is a table with bars. */
   const { content }: { readonly content: ContentOf<'plot'> } = $props();
@@ -13,7 +14,7 @@
     content.panels.map(({ label, clusters, bots }) => ({
       label,
       rows: [
-        ...clusters.map((score) => ({ ...score, label: t('yourTeam'), isOwn: true })),
+        ...clusters.map((score) => ({ ...score, label: t('yourRun'), isOwn: true })),
         ...bots.map((score) => ({ ...score, isOwn: false })),
       ],
     })),
@@ -23,37 +24,39 @@
   );
 </script>
 
-<Lead text={content.caption} />
-<div data-area="detail">
-  {#if content.points !== undefined}
-    <PointsTable
-      rounds={content.panels.map(({ label }) => label)}
-      rows={[...teamStandings(content.panels, () => t('yourTeam')), ...botStandings(content.panels)]}
-      hasTotal={content.points === 'teams'}
-    />
-  {:else}
-    <table>
-      <thead>
-        <tr>
-          <td></td>
-          {#each COUNTS as count (count)}<th scope="col" dir="auto">{content.labels[count]}</th>{/each}
-        </tr>
-      </thead>
-      {#each rounds as { label, rows }, i (i)}
-        <tbody>
-          <tr><th scope="rowgroup" colspan="3" dir="auto">{label}</th></tr>
-          {#each rows as row, j (j)}
-            <tr class={{ own: row.isOwn }}>
-              <th scope="row" dir="auto">{row.label}</th>
-              {#each COUNTS as count (count)}
-                <td class={['tabular', count]} style:--share="{(100 * row[count]) / max}%">{row[count]}</td>
-              {/each}
-            </tr>
-          {/each}
-        </tbody>
-      {/each}
-    </table>{/if}
-</div>
+<Step>
+  {#snippet lead()}<Headline text={content.caption} />{/snippet}
+  {#snippet picture()}
+    {#if content.points !== undefined}
+      <PointsTable
+        rounds={content.panels.map(({ label }) => label)}
+        rows={[...teamStandings(content.panels, () => t('yourRun')), ...botStandings(content.panels)]}
+        hasTotal={content.points === 'teams'}
+      />
+    {:else}
+      <table>
+        <thead>
+          <tr>
+            <td></td>
+            {#each COUNTS as count (count)}<th scope="col" dir="auto">{content.labels[count]}</th>{/each}
+          </tr>
+        </thead>
+        {#each rounds as { label, rows }, i (i)}
+          <tbody>
+            <tr><th scope="rowgroup" colspan="3" dir="auto">{label}</th></tr>
+            {#each rows as row, j (j)}
+              <tr class={{ own: row.isOwn }}>
+                <th scope="row" dir="auto">{row.label}</th>
+                {#each COUNTS as count (count)}
+                  <td class={['tabular', count]} style:--share="{(100 * row[count]) / max}%">{row[count]}</td>
+                {/each}
+              </tr>
+            {/each}
+          </tbody>
+        {/each}
+      </table>{/if}
+  {/snippet}
+</Step>
 
 <style>
   table {

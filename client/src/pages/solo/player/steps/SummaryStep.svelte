@@ -1,37 +1,54 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
-  import Picture from '../../../../features/slides/Picture.svelte';
-  import { narrate } from '../../../../ui/narration.ts';
-  import type { Playthrough } from '../playthrough.svelte.ts';
+  import type { OtherPart } from '../course-place.ts';
+  import Step from '../Step.svelte';
+  import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
-  import Lead from './Lead.svelte';
+  import Headline from './Headline.svelte';
+  import ScenePicture from './ScenePicture.svelte';
   import Term from './Term.svelte';
 
-  const { play, content }: { readonly play: Playthrough; readonly content: ContentOf<'summary'> } = $props();
+  type Props = { readonly content: ContentOf<'summary'>; readonly next: OtherPart | null };
+  const { content, next }: Props = $props();
 
+  const { play } = $derived.by(getStep());
   const { takeaway, scene, term } = $derived(content);
   const score = $derived(play.voter.lesson.activity?.score);
 </script>
 
-{#snippet detail()}
-  {#if term !== null}<Term {term} />{/if}
-  {#if score !== undefined && score.of > 0}<p class="callout tint-accent"><b>{t('score', score)}</b></p>{/if}
-{/snippet}
+{#snippet picture()}<ScenePicture {scene} />{/snippet}
 
-{#if scene === null}
-  <div class="summary v-stack gap-4">
-    <Lead text={takeaway ?? content.headline} />
-    <div class="v-stack gap-4" data-area="detail" {@attach narrate}>{@render detail()}</div>
-  </div>
-{:else}
-  <Lead text={takeaway ?? content.headline} />
-  <div data-area="picture"><Picture {scene} /></div>
-  <div data-area="detail" {@attach narrate}>{@render detail()}</div>
-{/if}
+<Step picture={scene === null ? undefined : picture}>
+  {#snippet lead()}
+    <p class="kicker text-accent">{t('remember')}</p>
+    <Headline text={takeaway ?? content.headline} />
+  {/snippet}
+  {#snippet closing()}
+    {#if term !== null}<Term {term} />{/if}
+    {#if score !== undefined && score.of > 0}<p class="text-strong">{t('score', score)}</p>{/if}
+    {#if next !== null}
+      <div class="card">
+        <p class="kicker text-soft">
+          {next.minutes === null
+            ? t('upNext')
+            : t('sectionAndMinutes', { section: t('upNext'), minutes: next.minutes })}
+        </p>
+        <p class="text-strong">{next.title}</p>
+      </div>
+    {/if}
+  {/snippet}
+</Step>
 
 <style>
-  .summary {
-    flex: 1;
-    align-content: center;
+  .kicker {
+    font-size: var(--type-s);
+    font-weight: 650;
+  }
+  .kicker.text-accent {
+    margin-bottom: calc(-1 * var(--space-2));
+  }
+  .card {
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
   }
 </style>

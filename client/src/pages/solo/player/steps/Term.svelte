@@ -1,24 +1,17 @@
 <script lang="ts">
   import type { Term } from '#shared/teaching/slide.ts';
 
-  /** The term opens its definition, as it does on the wall. */
+  /** The term that the lesson teaches. */
   const { term }: { readonly term: Term } = $props();
 </script>
 
-<dl dir="auto">
+<dl class="callout tint-accent" dir="auto">
   <dt class="text-accent">{term.name}</dt>
   <dd>{term.definition}</dd>
 </dl>
 
 <style>
-  dt,
-  dd {
-    display: inline;
-  }
   dt {
-    font-weight: 780;
-  }
-  dt::after {
-    content: '.';
+    font-weight: 740;
   }
 </style>

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import Database from '@lucide/svelte/icons/database';
+  import User from '@lucide/svelte/icons/user';
+  import type { SceneValue } from '#shared/scene/model.ts';
+  import ValueChip from '../../../../diagrams/stage/parts/ValueChip.svelte';
+
+  /** A small, still picture of nodes. The text beside it says the same, so screen readers skip it. */
+  type Node = {
+    readonly label: string;
+    /** Without one, the node shows an icon. */
+    readonly value?: Omit<SceneValue, 'tag'> | undefined;
+    readonly isClient?: boolean;
+    /** Singles the node out, with this word. */
+    readonly tag?: string | undefined;
+  };
+  const { nodes }: { readonly nodes: readonly Node[] } = $props();
+
+  const hasTags = $derived(nodes.some(({ tag }) => tag !== undefined));
+</script>
+
+<div class="nodes" aria-hidden="true" style:--count={Math.max(4, nodes.length)}>
+  {#each nodes as { label, value, isClient, tag }, i (i)}
+    <div class={['node', { tagged: tag }]}>
+      {#if hasTags}<small>{tag}</small>{/if}
+      <b class="centered" dir="auto">{label}</b>
+      {#if value !== undefined}<ValueChip {value} />{:else if isClient}<User size="1.7em" />{:else}<Database
+          size="1.7em"
+        />{/if}
+    </div>
+  {/each}
+</div>
+
+<style>
+  .nodes {
+    display: flex;
+    align-items: center;
+    justify-content: space-evenly;
+    padding: var(--space-3) var(--space-1);
+    container-type: inline-size;
+    border-radius: var(--radius-l);
+    background: var(--sunken);
+  }
+  .node {
+    display: grid;
+    justify-items: center;
+    gap: 0.4em;
+    color: var(--ink-faint);
+    font-size: min(1.6rem, 20cqw / var(--count));
+    line-height: 1.1;
+    text-align: center;
+    overflow-wrap: normal;
+  }
+  b {
+    min-width: 2.7em;
+    min-height: 2.7em;
+    padding-inline: 0.4em;
+    border: 0.1em solid var(--ink-soft);
+    border-radius: 1.35em;
+    background: var(--surface);
+    color: var(--ink);
+  }
+  .tagged b {
+    border-color: var(--accent);
+    box-shadow: 0 0 0 0.13em var(--accent);
+  }
+  small {
+    height: 1.1em;
+    color: var(--accent);
+    font-size: 0.9em;
+    font-weight: 700;
+    white-space: nowrap;
+  }
+</style>

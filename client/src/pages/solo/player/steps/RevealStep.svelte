@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { decodeAnswer } from '#shared/teaching/exercises/answer.ts';
+  import type { ExerciseView } from '#shared/teaching/slide.ts';
+  import type { ContentOf } from '../../../../features/slides/content.ts';
+  import ExerciseWall from '../../../../features/slides/exercises/ExerciseWall.svelte';
+  import MomentsPhone from '../../../../features/slides/exercises/moments/Phone.svelte';
+  import Worlds from '../../../../features/slides/exercises/worlds/Worlds.svelte';
+  import Step from '../Step.svelte';
+  import { getStep } from '../step-context.ts';
+  import AnswerStrip from './AnswerStrip.svelte';
+  import Headline from './Headline.svelte';
+  import PictureBox from './PictureBox.svelte';
+  import { ownAnswerOf } from './reveals/own-answer.ts';
+  import OwnAttacks from './reveals/OwnAttacks.svelte';
+  import OwnDesign from './reveals/OwnDesign.svelte';
+  import OwnTrial from './reveals/OwnTrial.svelte';
+  import ScenePicture from './ScenePicture.svelte';
+
+  /** What the player chose in an exercise, and what came of it. Further reveals show the rule, as on the wall. */
+  type Props = { readonly content: ContentOf<'scene'>; readonly exercise: ExerciseView };
+  const { content, exercise }: Props = $props();
+
+  /** Two pictures, one above the other. In em. */
+  const WORLDS_HEIGHT = 38;
+
+  const { play } = $derived.by(getStep());
+  const wall = $derived(exercise.display);
+  const own = $derived(exercise.show === null ? play.revealedExercise : null);
+  const display = $derived(own?.display ?? null);
+  const answer = $derived(own && ownAnswerOf(own));
+  const wallScene = $derived(wall?.results != null && 'scene' in wall.results ? wall.results.scene : null);
+  const ignore = (): void => undefined;
+</script>
+
+<Step>
+  {#snippet lead()}
+    {#if answer !== null}<AnswerStrip {...answer} />{/if}
+    <Headline text={content.caption} />
+  {/snippet}
+  {#snippet picture()}
+    {#if (wall?.kind === 'trial' || wall?.kind === 'team-trial') && wall.results !== null}
+      <OwnTrial
+        results={wall.results}
+        option={display?.kind === wall.kind ? (display.outcome?.option ?? null) : null}
+      />
+    {:else if wall?.kind === 'worlds' && wall.results !== null}
+      <PictureBox height={WORLDS_HEIGHT}
+        ><Worlds values={wall.task.values} outcome={wall.results} /></PictureBox
+      >
+    {:else if display?.kind === 'quorum-design' && display.outcome?.design}
+      <OwnDesign design={display.outcome.design} values={display.task?.values} />
+    {:else if display?.kind === 'quorum-attack' && display.outcome !== null}
+      <OwnAttacks outcome={display.outcome} values={display.task?.values} />
+    {:else if display?.kind === 'moments' && own?.mine != null}
+      <MomentsPhone
+        task={display.task}
+        outcome={display.outcome}
+        answer={decodeAnswer(own.mine, own.sizes)}
+        onanswer={ignore}
+        ondraft={() => ignore}
+      />
+    {:else if wallScene !== null}
+      <ScenePicture scene={wallScene} />
+    {:else}
+      <PictureBox><ExerciseWall display={wall} /></PictureBox>
+    {/if}
+  {/snippet}
+</Step>

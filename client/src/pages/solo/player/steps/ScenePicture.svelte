@@ -1,0 +1,37 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Scene } from '#shared/scene/model.ts';
+  import Picture from '../../../../features/slides/Picture.svelte';
+  import { pictureHeight } from '../picture-height.ts';
+  import PictureBox from './PictureBox.svelte';
+
+  /** A step's picture, under the name of its run. It has the height that it needs, whatever text follows. */
+  type Props = {
+    readonly scene: Scene | null;
+    readonly run?: string | null;
+    /** Stands opposite the run's name. */
+    readonly tool?: Snippet | undefined;
+    readonly onmotion?: (isMoving: boolean) => void;
+  };
+  const { scene, run = null, tool, onmotion }: Props = $props();
+</script>
+
+{#if run !== null || tool !== undefined}
+  <div class="bar h-stack">
+    {#if run !== null}<b class="text-soft" dir="auto">{run}</b>{/if}
+    {@render tool?.()}
+  </div>
+{/if}
+<PictureBox height={pictureHeight(scene)}>
+  <Picture {scene} onmotion={(isMoving) => onmotion?.(isMoving)} />
+</PictureBox>
+
+<style>
+  .bar {
+    align-items: end;
+    font-size: max(var(--text-xs), 0.85em);
+  }
+  b {
+    font-weight: 620;
+  }
+</style>

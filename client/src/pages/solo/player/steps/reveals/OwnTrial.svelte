@@ -1,0 +1,69 @@
+<script lang="ts">
+  import type { TrialResults, TriedOption } from '#shared/teaching/exercises/trial.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import Mark from '../../../../../features/slides/exercises/Mark.svelte';
+  import { speak } from '../../../../../ui/narration.ts';
+  import { t } from '../../messages.ts';
+  import ScenePicture from '../ScenePicture.svelte';
+
+  /** How each option that was tried did in each case, and a run of the player's own. */
+  type Props = { readonly results: TrialResults; readonly option: TriedOption | null };
+  const { results, option }: Props = $props();
+
+  const tried = $derived(results.options.filter(({ cases }) => cases !== null));
+  const spoken = $derived(option?.cases.map(({ label, text }) => `${label}: ${text}`) ?? []);
+</script>
+
+<table lang={lessonLanguage()} {@attach speak(...spoken)}>
+  <thead>
+    <tr>
+      <td></td>
+      {#each results.cases as label, i (i)}<th scope="col" class="text-soft" dir="auto">{label}</th>{/each}
+    </tr>
+  </thead>
+  <tbody>
+    {#each tried as { text, votes, cases }, i (i)}
+      <tr>
+        <th scope="row" class={{ 'text-accent': votes > 0 }} dir="auto">
+          {votes > 0 ? t('ownNode', { name: text }) : text}
+        </th>
+        {#each cases ?? [] as { passes, text }, c (c)}
+          <td class={passes ? 'tint-ok' : 'tint-fail'}><Mark isGood={passes} {text} /></td>
+        {/each}
+      </tr>
+    {/each}
+  </tbody>
+</table>
+{#if option !== null}
+  <ScenePicture
+    scene={option.scene}
+    run={t('ownCase', { label: option.cases[option.pictured]?.label ?? '' })}
+  />
+{/if}
+
+<style>
+  table {
+    width: 100%;
+    border-collapse: separate;
+    border-spacing: 0.2em;
+    font-size: 0.85em;
+    line-height: 1.15;
+    overflow-wrap: normal;
+    hyphens: auto;
+  }
+  th,
+  td {
+    padding: 0.45em 0.25em;
+    border-radius: 0.4em;
+    font-weight: 650;
+    text-align: center;
+  }
+  thead th {
+    padding-block: 0;
+    vertical-align: bottom;
+  }
+  tbody th {
+    padding-inline-start: 0;
+    text-align: start;
+  }
+</style>

@@ -1,0 +1,32 @@
+import { decodeAnswer } from '#shared/teaching/exercises/answer.ts';
+import type { ExerciseActivity } from '#shared/teaching/slide.ts';
+import { t as momentsText } from '../../../../../features/slides/exercises/moments/messages.ts';
+import { t } from '../../messages.ts';
+
+export type OwnAnswer = {
+  readonly text: string;
+  readonly isRight: boolean | null;
+  readonly rightAnswer: string | null;
+};
+
+/** The player's answer to an exercise, in the words of its buttons. Null where the picture has to tell it. */
+export function ownAnswerOf({ display, choices, sizes, mine, isRight }: ExerciseActivity): OwnAnswer | null {
+  if (display === null || mine === null) return null;
+  const [choice = 0] = decodeAnswer(mine, sizes);
+  switch (display.kind) {
+    case 'quorum-design':
+    case 'quorum-attack':
+      return null;
+    case 'moments': {
+      const { isPossible = false, isMisplaced = false } = display.outcome ?? {};
+      if (isPossible && isMisplaced) return { text: t('misplaced'), isRight, rightAnswer: null };
+      const answerText = (saysPossible: boolean): string => momentsText(saysPossible ? 'yes' : 'impossible');
+      const answer = answerText(isPossible === isRight);
+      return { text: t('yourAnswer', { answer }), isRight, rightAnswer: answerText(isPossible) };
+    }
+    case 'trial':
+    case 'team-trial':
+    case 'worlds':
+      return { text: t('youChose', { choice: choices[choice] ?? '' }), isRight, rightAnswer: null };
+  }
+}

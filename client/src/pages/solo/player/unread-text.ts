@@ -1,0 +1,38 @@
+import type { Reading } from './reading.svelte.ts';
+
+/** Less than half a line may be cut off. CSS pixels. */
+const SLACK_PX = 8;
+
+/** An attachment for a step's text, which tells `reading` whether the end of the text has been on screen. */
+export function trackUnreadText(reading: Reading): (text: HTMLElement) => () => void {
+  return (text) => {
+    const page = text.closest('main') ?? text;
+    let seenUntil = 0;
+
+    function update(): void {
+      const scroller = scrollerOf(text);
+      if (scroller !== reading.scroller) seenUntil = 0;
+      reading.scroller = scroller;
+      if (scroller === null) return;
+      seenUntil = Math.max(seenUntil, scroller.scrollTop + scroller.clientHeight);
+      const end =
+        text.getBoundingClientRect().bottom - scroller.getBoundingClientRect().top + scroller.scrollTop;
+      reading.hasMoreBelow = text.offsetHeight > 0 && end > seenUntil + SLACK_PX;
+    }
+
+    const observer = new ResizeObserver(update);
+    // The text moves when anything above it changes its height.
+    for (const element of [text, page, ...page.querySelectorAll('[data-area]')]) observer.observe(element);
+    page.addEventListener('scroll', update, { capture: true, passive: true });
+    return () => {
+      observer.disconnect();
+      page.removeEventListener('scroll', update, { capture: true });
+    };
+  };
+}
+
+/** On a phone the whole step scrolls, and on a wide screen only the column of text. */
+function scrollerOf(element: HTMLElement): HTMLElement | null {
+  const parent = element.parentElement;
+  return parent === null || getComputedStyle(parent).overflowY === 'auto' ? parent : scrollerOf(parent);
+}

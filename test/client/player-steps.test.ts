@@ -1,0 +1,52 @@
+import { screen } from '@testing-library/svelte';
+import { expect, test } from 'vitest';
+import { questionOf, resultContent, sceneContent } from './slide-support.ts';
+import { explained, showStep } from './solo-step.ts';
+
+const explanation = explained('The partition stops <b>every</b> message.');
+const [TEXT] = explanation.paragraphs;
+
+test('a scene’s explanation waits until the scene has run, and stays plain text', async () => {
+  const step = showStep(sceneContent(), { explanation, isRunning: true });
+  expect(step.text()).not.toContain('stops');
+  await step.update(sceneContent({ outcome: 'Blue is lost.' }), { isRunning: false });
+  expect(step.text()).toContain(`Blue is lost. ${TEXT}`);
+});
+
+test('a question’s explanation comes before its choices', () => {
+  const content = { kind: 'question', question: questionOf(), given: null, scene: null, goal: null };
+  expect(showStep(content, { explanation }).text()).toMatch(/succeeds\?.*The partition stops.*Neither/);
+});
+
+test('a step lists its questions for students, and the terms so far', () => {
+  const questions = [{ question: 'Is that rare?', answer: 'No.' }];
+  const step = showStep(sceneContent(), {
+    explanation: { ...explanation, questions },
+    earlierTerms: ['node'],
+  });
+  expect(screen.getByText('Is that rare?').closest('details').textContent).toContain('No.');
+  expect(step.text()).toContain('Terms so far: partition, node');
+});
+
+test('a wrong answer stands beside the right one, which is one of the choices', () => {
+  const votes = [{ counts: [1, 0, 0, 0], right: 0, voters: 1 }];
+  const { container } = showStep(resultContent({ votes }));
+  expect(container.querySelector('[data-mark=wrong]').textContent).toMatch(
+    /Your answer: Neither\s+The answer:\s+Only green, in the larger group/,
+  );
+  expect(screen.getByRole('heading').textContent.trim()).toBe('Only the majority can write.');
+});
+
+test.each(['Three of five is a majority.', 'The partition stops'])('a result says “%s” once', (reason) => {
+  const step = showStep(resultContent({ reason }), { explanation });
+  expect(step.text().split(reason)).toHaveLength(2);
+});
+
+test('the evidence calls the class’s run the player’s', () => {
+  const [line] = resultContent().evidence;
+  const text = showStep(
+    resultContent({ evidence: [{ ...line, run: 'This class', isUnnamedOwnRun: true }] }),
+  ).text();
+  expect(text).toContain('Your run');
+  expect(text).not.toContain('This class');
+});

@@ -147,4 +147,5 @@ export const twoQuorums: LessonDefinition = {
       when: { ops: { kind: 'read' }, are: { got: 'grey', stale: true } },
     },
   },
+  summary: { from: 20000, view: { ...without(copies, 'all'), sets: true } },
 };

@@ -106,4 +106,5 @@ export const pressLikeTogether: LessonDefinition = {
       when: { held: 'stock', is: 8 },
     },
   },
+  summary: { run: 'increments', from: 5000, until: 8000, view: three('ok') },
 };

@@ -204,4 +204,5 @@ export const pressPayAgain: LessonDefinition = {
       },
     },
   },
+  summary: { run: 'ids', from: 12000, view: exchange },
 };

@@ -110,4 +110,5 @@ export const whoHasTheLock: LessonDefinition = {
       when: { held: 'page', is: 'A’s edit' },
     },
   },
+  summary: { run: 'fenced', from: 18000, until: 23000, view: saves },
 };

@@ -112,4 +112,5 @@ export const answerBeforeQuestion: LessonDefinition = {
       when: { held: 'room', distinct: 2 },
     },
   },
+  summary: { run: 'causal', from: 9000, until: 11000, view: sequence(['n2', 'n3'], ['ok']) },
 };

@@ -144,4 +144,10 @@ export const cableIsMended: LessonDefinition = {
       when: { all: [allBlue, { held: 'shape', is: 'square' }] },
     },
   },
+  summary: {
+    run: 'repair',
+    from: 85000,
+    until: 90000,
+    view: sequence(['n1', 'n2'], ['ok'], { messages: { show: ['compare'] } }),
+  },
 };

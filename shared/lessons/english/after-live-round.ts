@@ -29,7 +29,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     question:
       'Can you get a write confirmed while a read fails? The network is partitioned, with W = 2 and R = 4.',
     choices: [],
-    headline: 'Either side can write, but neither side can read.',
+    headline: 'Write on either side, then read on either side.',
     explains:
       'Two copies confirm a write, so either side can write. A read that settled for the copies on its own side could miss that write. R = 4 prevents that by making the read fail. It does not help to be the larger side: only W and R count, and a small W needs a large R.',
     decides: 'Whether your cluster had both a confirmed write and a failed read during the goal.',

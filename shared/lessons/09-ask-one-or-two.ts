@@ -83,7 +83,7 @@ export const askOneOrTwo: LessonDefinition = {
       when: { ops: isolatedReads, last: { got: 'grey', stale: true } },
     },
     { kind: 'scene', id: 'two', until: 19000, when: { ops: isolatedReads, last: { class: 'fail' } } },
-    { kind: 'result', picture: { view: sequence(['n1', 'n3'], ['ok']) } },
+    { kind: 'result', picture: { view: sequence(['n1', 'n2', 'n3']) } },
     {
       kind: 'term',
       id: 'rule',

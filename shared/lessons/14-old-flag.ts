@@ -87,7 +87,10 @@ export const oldFlag: LessonDefinition = {
       view: sequence(['n2', 'n5'], ['session', 'commit', 'vote', 'leader']),
       when: syncedReadFails,
     },
-    { kind: 'result', picture: { until: 15000, view: sequence(['n1', 'n4'], ['session', 'commit', 'ok']) } },
+    {
+      kind: 'result',
+      picture: { until: 15000, view: sequence(['n1', 'n5', 'n4'], ['session', 'commit', 'ok']) },
+    },
   ],
   choices: [
     { ops: cutOffRead, are: { got: 'on' } },

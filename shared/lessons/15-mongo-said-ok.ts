@@ -113,7 +113,7 @@ export const mongoSaidOk: LessonDefinition = {
       run: 'two',
       from: 19000,
       until: 50000,
-      view: sequence(['n1', 'n2', 'n4'], ['heartbeat', 'ok', 'vote?', 'vote', 'no', 'read', 'value']),
+      view: sequence(['n1', 'n2', 'n4'], ['heartbeat', 'vote?', 'vote', 'no', 'read', 'value']),
       when: { all: [blueConfirmed, { held: 'colour', is: 'grey' }] },
     },
     {

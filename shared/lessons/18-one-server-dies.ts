@@ -136,7 +136,11 @@ export const oneServerDies: LessonDefinition = {
       id: 'etcd',
       run: 'etcd',
       from: 15000,
-      view: sequence(['n3', 'n2', 'n4'], ['all'], { keys: ['juice'], from: 14000, durations: true }),
+      view: sequence(['n3', 'n2', 'n4'], ['heartbeat', 'vote?', 'vote', 'leader', 'no', 'ok'], {
+        keys: ['juice'],
+        from: 14000,
+        durations: true,
+      }),
       when: { ops: { phase: 'during' }, are: { class: 'ok', took: { max: 2000 } } },
     },
   ],

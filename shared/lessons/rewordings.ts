@@ -2,6 +2,8 @@
 
 /** For a built-in lesson that was only reworded: its content version, and the version that its results keep. */
 export const KEPT_VERSIONS: Readonly<Record<string, string>> = {
+  "70622352": "574f1e82",
+  "95140137": "00eed462",
   "8c3cc70e": "6da7ad9b",
   "8744bb3d": "46047183",
   "3284891f": "3ac2abcf",
@@ -9,15 +11,141 @@ export const KEPT_VERSIONS: Readonly<Record<string, string>> = {
   "df9ad853": "f0a5011d",
   "aaf9b695": "de878b20",
   "fe85e120": "4e8247be",
-  "8629fefc": "9e3f2e42"
+  "297e5f87": "6da7ad9b",
+  "d7faa2b4": "4e6be05b",
+  "b3d8ad76": "1f6c31eb",
+  "17a326bd": "46047183",
+  "f4f3f25a": "6d4f4fb7",
+  "2e51c76f": "07eb1d9d",
+  "fbc77a1f": "23bb81f1",
+  "bda34de6": "6395f938",
+  "c846d6ac": "c12df3d2",
+  "a433812e": "12238d70",
+  "7c6e647c": "3ddf21e6",
+  "96b3f137": "1d665ec1",
+  "dc2bdaf4": "60f5029d",
+  "a358cbe2": "42ce61c7",
+  "3cd4e2bb": "4bf8306b",
+  "0182373a": "3ac2abcf",
+  "e3352c4f": "5939bf8d",
+  "c5b49d5c": "cdde1d71",
+  "a996252b": "41d86a35",
+  "faa24002": "dc36f7bd",
+  "02f1331c": "1c1e083b",
+  "3ab103d4": "ff59d6fe",
+  "7fff5e28": "fe1f5c80",
+  "b6e465e9": "9e3f2e42",
+  "a8956e7a": "f0a5011d",
+  "26b99dda": "de878b20",
+  "c5c8f204": "4e8247be"
 };
 
 /** By result version: the digest of a reworded question, and that of its first wording. */
 export const KEPT_QUESTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  "46047183": {
+    "2abc6429e5c409f0": "eae61b2b0b85fb16"
+  },
+  "6da7ad9b": {
+    "8d3e373b4ea2f3aa": "8c1063f1dff61011",
+    "1f1e40509aef8954": "e1b2c0089f217a71"
+  },
+  "00eed462": {
+    "92e3e0638d64eb18": "87972d4fdef4cac4"
+  },
+  "4e6be05b": {
+    "df7324a85398eea2": "ad8b35c9d7b12703"
+  },
+  "1f6c31eb": {
+    "ab4c66303dea882c": "15a9108a8c0a3b28"
+  },
+  "07eb1d9d": {
+    "bd9001ca9c0184ad": "0bfa02aa1eb35461",
+    "0f6bba5a25094d64": "6b4aff1faf372b98"
+  },
+  "23bb81f1": {
+    "02dc5944fd6f684a": "ab2c4eef662665a7",
+    "010452317e3f83ee": "cbf3d81f6f353bdd"
+  },
+  "6395f938": {
+    "63cb4068ef0fdaeb": "a42e2887cf4561ae",
+    "28c64a645208ce0b": "5f6c961b4526d61e"
+  },
+  "c12df3d2": {
+    "c93a26d677fff9d0": "fd90424bd5058215",
+    "1f55519f302a0966": "6d26b7549db01d7d"
+  },
+  "12238d70": {
+    "1f633efa4204fb1d": "34cb5cddcc7bb70d",
+    "943771b71746a663": "4f599cd84c800298"
+  },
+  "1d665ec1": {
+    "c2868f77e7df3e1e": "dd9a8372f71d62cd",
+    "e952822bfd19e8e4": "f037a9ab635637e0"
+  },
+  "60f5029d": {
+    "494e347ad103fe30": "97d61c6fb349499f",
+    "5116e43fda68bc01": "c1cfe74b22d875ce"
+  },
+  "42ce61c7": {
+    "67e5047e3f92325b": "00f90053127c5f77",
+    "572985887fce0967": "2df25af336c69c9f"
+  },
+  "4bf8306b": {
+    "f0f428cdcec281e7": "ce1194a642c77758",
+    "c4c7d3049f764c7d": "22dc15a2da6c4faa"
+  },
+  "3ac2abcf": {
+    "50c7c0c28c0d5996": "781758ac27075684",
+    "f1ad1bfc68659112": "9ba7eb48cdf966d3"
+  },
+  "5939bf8d": {
+    "3bc51d1b1c4ed075": "bdf5d7a112ff84bf",
+    "ab02d61b96b01d3a": "e534d62c257c0bc5"
+  },
+  "cdde1d71": {
+    "6230df7ed82742f8": "25df6df65fb06cea",
+    "1b22ce9237f64914": "689a8f3c3c082edb"
+  },
+  "41d86a35": {
+    "8917b5aa0882d376": "3e1e3d41504379f7",
+    "95964627c3ed3311": "9894c6590c6f4445"
+  },
+  "dc36f7bd": {
+    "049c3ba63f150a2d": "27d5319572d0f837",
+    "7029be1704807cfd": "900670f66ee4bc1a"
+  },
+  "1c1e083b": {
+    "049c3ba63f150a2d": "27d5319572d0f837",
+    "7029be1704807cfd": "900670f66ee4bc1a"
+  },
+  "ff59d6fe": {
+    "a67af78c55e56a68": "3b7a1bdef02751ed",
+    "22c384e8b26446cf": "7dc02d482d2afe1f"
+  },
+  "fe1f5c80": {
+    "b8617210969fe995": "f4bf4602dcf2d9ef"
+  },
   "9e3f2e42": {
-    "3acf2d3653015a01": "ae69b04c7c559f17",
+    "9fc4b257b1c36e92": "ae69b04c7c559f17",
     "8c16b66e8618180a": "078323fe628512b8",
     "2011fb036b654d64": "66ef7209d38a1a3f",
-    "5739080f0dbab145": "088c2cb57c933314"
+    "e144cb1de9859d65": "088c2cb57c933314"
+  },
+  "f0a5011d": {
+    "c931862994bc15c9": "c5802ad168b322b9",
+    "87ee7c7b1b94955e": "81025de6d22ad666"
+  },
+  "de878b20": {
+    "bbf74bad518df85d": "eec6d9a4d6772ea8",
+    "c63e278eabf3aabd": "14fb373ae0552231"
+  },
+  "4e8247be": {
+    "5eae78dbd9dfd5ff": "592997e098ac2db5",
+    "f17aa5898ec49222": "77b72eccc9aea7ee"
+  },
+  "574f1e82": {
+    "f9e613dda8a37016": "c66a3c4c29b71749",
+    "ca7b428ae17f9e94": "1030458b5f2d24ea",
+    "90128e526e662d44": "fba4c25ec21e08b1"
   }
 };

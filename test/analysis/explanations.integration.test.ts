@@ -80,8 +80,8 @@ test('a failed transfer is more telling than a correct read of a balance', () =>
 });
 
 test.each([
-  ['dynamo', 91, 'n3-6', /It gets red\..* n3 is no replica, but stands in for one/],
-  ['primary-replica', 90, 'n5-4', /It is told no\..*“insufficient funds: alice has 15”/],
+  ['dynamo', 91, 'n3-6', /It gets red\..* n3 is not a replica, but stands in for one/],
+  ['primary-replica', 90, 'n5-4', /It is refused\..*“insufficient funds: alice has 15”/],
   ['riak', 91, 'n1-15', /“alice” took effect\. Whether it lasts could not be traced/],
   ['vector-clock', 120, 'n3-6', /took effect\. The conflicting writes are kept side by side\. Later, newer/],
   ['voldemort', 121, 'n5-3', /but only 2 succeeded”\n/],
@@ -181,8 +181,8 @@ test.each([
   ['two-phase-commit', 20045, 'n3-21', /Neither its debit nor its credit is on any copy/],
   ['two-phase-commit', 20046, 'n6-1', /gets an error\. Some of its messages are stopped/],
   ['cassandra', 21015, 'n5-2', /delivered to n4\. What is stored there comes from other writes/],
-  ['dynamo', 23010, 'n3-4', /n3 is no replica, but stands in for one: its own empty store counts/],
-  ['zookeeper', 23003, 'n2-6', /only serves reads .* A sync is no read/],
+  ['dynamo', 23010, 'n3-4', /n3 is not a replica, but stands in for one: its answer counts although/],
+  ['zookeeper', 23003, 'n2-6', /only serves reads .* A sync is not a read/],
   ['primary-replica', 24040, 'n2-2', /^(?![^]*a message that was stopped)[^]*Its messages are slow/],
   ['hbase', 24024, 'n4-10', /n5 takes over the key/],
   ['mongodb', 25007, 'n3-5', /^(?![^]*The leader, n1, is out of reach)[^]*n3 reaches only 1 of 7/],

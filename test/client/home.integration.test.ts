@@ -97,9 +97,9 @@ test('on the canvas, the form states a system’s rule for a stroke under its se
 test('the shop can have a store of its own for its stock, with its own settings', async () => {
   await openForm();
   await fireEvent.click(await screen.findByRole('radio', { name: /^Dynamo \(/, hidden: true }));
-  expect(screen.queryByRole('combobox', { name: /^Store for/ })).toBeNull();
+  expect(screen.queryByRole('combobox', { name: /^Database for/ })).toBeNull();
   await fireEvent.click(screen.getByRole('radio', { name: 'Hybrid shop' }));
-  await fireEvent.change(screen.getByRole('combobox', { name: 'Store for the stock' }), {
+  await fireEvent.change(screen.getByRole('combobox', { name: 'Database for the stock' }), {
     target: { value: 'etcd' },
   });
   await fireEvent.change(screen.getByRole('spinbutton', { name: 'heartbeatMs', hidden: true }), {

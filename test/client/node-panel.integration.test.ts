@@ -167,5 +167,5 @@ test('slow heartbeats are no silence', () => {
 
 test('a node with two stores is not described by the rules of one', () => {
   const cluster = new WatchedCluster('riak', { workload: 'shop', stores: { stock: { system: 'etcd' } } });
-  for (const view of cluster.pass(FRAME_MS)) expect(roleSummary(view)).toMatch('runs 2 separate stores');
+  for (const view of cluster.pass(FRAME_MS)) expect(roleSummary(view)).toMatch('runs 2 separate databases');
 });

@@ -3,7 +3,7 @@ import { t as pickerText } from '#client/src/features/lesson-picker/messages.ts'
 import { t as peopleText } from '#client/src/pages/console/people/messages.ts';
 import { ENGLISH, setLanguageSource } from '#shared/text/catalogue.ts';
 import { clockTime, duration, paceText } from '#client/src/text/format.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 
 test.each([
   [['A'], 'A', 'A'],
@@ -23,6 +23,28 @@ test.each([
   onTestFinished(() => setLanguageSource(() => ENGLISH));
   expect(formatList(['A', 'B', 'C'], 'commas')).toBe(list);
   expect([duration(1200), clockTime(7400), paceText(1500)].join(' ')).toBe(numbers);
+});
+
+test.each([
+  [['n4', 'n5'], 'and', 'n4 和 n5'],
+  [['n3', 'n4', 'n5'], 'or', 'n3、n4 或 n5'],
+  [['橙色', '蓝色'], 'and', '橙色和蓝色'],
+  [['你', 'n5'], 'and', '你和 n5'],
+  [['A和B', '你'], 'and', 'A和B 和你'],
+] as const)(
+  'a Chinese list of %j has spaces only between its conjunction and Latin text',
+  (items, style, list) => {
+    setLanguageSource(() => ({ tag: 'zh-Hans', translation: {} }));
+    onTestFinished(() => setLanguageSource(() => ENGLISH));
+    expect(formatList(items, style)).toBe(list);
+  },
+);
+
+test('sentences are joined by a space, except after full-width punctuation', () => {
+  expect(joinSentences('', 'One.', false, undefined, null, 'Two.')).toBe('One. Two.');
+  expect(joinSentences('好。', '对吗？', '“是。”', 'Timed out.', 'n1 等待。')).toBe(
+    '好。对吗？“是。”Timed out. n1 等待。',
+  );
 });
 
 test('a count of one takes the singular', () => {

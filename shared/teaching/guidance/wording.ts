@@ -1,5 +1,5 @@
 import { displayName, ENGLISH, withLanguage } from '../../text/catalogue.ts';
-import { formatList } from '../../text/lists.ts';
+import { formatList, joinSentences } from '../../text/lists.ts';
 import type { Phrase, QuestionPhrases } from '../questions/phrase.ts';
 import type { Question } from '../questions/question.ts';
 import { t } from './messages.ts';
@@ -48,8 +48,7 @@ export function wordQuestion<Asked extends PhrasedQuestion>(asked: Asked): Asked
 export function textOf(phrases: readonly Phrase[]): string | null {
   const sentences = phrases.map(sentenceOf);
   if (sentences.length === 0 || sentences.includes(null)) return null;
-  // A full-width full stop includes its space.
-  return sentences.join(' ').replaceAll('。 ', '。');
+  return joinSentences(...sentences);
 }
 
 function sentenceOf({ key, values, list = [], alternatives = [] }: Phrase): string | null {

@@ -15,7 +15,7 @@ export const t = defineMessages({
   'state.waiting': '{node}: waiting',
   'state.confirmed': '{node}: confirmed',
   'state.answered': '{node}: answered',
-  'state.refused': '{node}: told no',
+  'state.refused': '{node}: refused',
   'state.error': '{node}: error',
   'state.lost': '{node}: lost',
   'state.stale': '{node}: stale',

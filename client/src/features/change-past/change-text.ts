@@ -4,7 +4,7 @@ import { FIGURES, isHarm, type Figure, type HarmFigure } from '#shared/what-if/c
 import type { Edit, Link, Problem } from '#shared/what-if/edit.ts';
 import { nodesLabel } from '../../diagrams/stage/live/nodes-label.ts';
 import { capitalize } from '../../text/format.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
 import { shortSystemTitle } from '../cluster-setup/short-system-title.ts';
 import type { FrameHeadlineText } from '../frame/frame-headline.ts';
@@ -70,7 +70,7 @@ export function headlineOf(outcome: ChangeOutcome): FrameHeadlineText {
       lead === undefined
         ? t(isHarmless ? 'effect.harmless' : 'effect.same', { change })
         : t(`effect.${lead.figure}`, { ...lead, change }),
-    detail: sentences.filter(Boolean).join(' '),
+    detail: joinSentences(...sentences),
   };
 }
 

@@ -2,6 +2,7 @@
   import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
   import { GROUP_COUNTS } from '#shared/round/groups.ts';
   import { isCanvas } from '#shared/workloads/canvas.ts';
+  import { joinSentences } from '#shared/text/lists.ts';
   import ByHandChoice from './ByHandChoice.svelte';
   import { onCanvas, strokeRuleSentences } from './canvas-systems.ts';
   import type { Chosen, SetupDraft } from './draft.svelte.ts';
@@ -53,7 +54,7 @@
 {#if strokeRule.length > 0}
   <p class="rule tint-info text-s" role="status">
     <b>{t('strokeRule', { system: system?.title ?? '' })}</b>
-    {strokeRule.join(' ')}
+    {joinSentences(...strokeRule)}
   </p>
 {/if}
 <ByHandChoice {draft} />

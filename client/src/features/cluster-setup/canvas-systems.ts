@@ -1,3 +1,4 @@
+import { joinSentences } from '#shared/text/lists.ts';
 import type { StrokeRule } from '#shared/boards/canvas/prediction.ts';
 import { isExclusive, strokeRuleOf } from '#shared/boards/canvas/stroke-rule.ts';
 import type { Family } from '#shared/systems/system.ts';
@@ -16,7 +17,7 @@ export function onCanvas(system: OfferedSystem): OfferedSystem {
   return {
     ...system,
     family: system.family === 'textbook' ? system.family : familyOf(rule),
-    summary: ruleSentences(shortRule(rule)).join(' '),
+    summary: joinSentences(...ruleSentences(shortRule(rule))),
   };
 }
 

@@ -22,7 +22,7 @@ export const t = defineMessages({
   workload: 'Workload',
   invariant: 'Invariant:',
   anomaly: 'Possible anomaly:',
-  store: 'Store for the {part}',
+  store: 'Database for the {part}',
   sameStore: 'Same as the main system',
   storeText: 'Every node then runs two systems: one for the {part} and one for everything else.',
   nodes: 'Nodes',

@@ -1,5 +1,6 @@
 import { describeDamage } from '#shared/analysis/damage.ts';
 import { widthOf } from '#shared/text/width.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { moveText, wordDecision } from '../../text/decisions.ts';
 import { shownTeamTitle } from '../decisions/team-text.ts';
 import { t as roundText } from './by-hand/messages.ts';
@@ -108,7 +109,7 @@ function debriefOutcome({ report, labels }: ContentOf<'debrief'>): string {
   if (damage === undefined) return roundText('noDamage', { count: report.score.fail, label: labels.fail });
   const cause = damage.move === null ? roundText('byRule') : moveText(damage.move);
   const more = others.length > 0 ? [roundText('moreDamage', { count: others.length })] : [];
-  return [describeDamage(damage), cause, ...more].join(' ');
+  return joinSentences(describeDamage(damage), cause, ...more);
 }
 
 function momentOutcome({ moment, side }: ContentOf<'moment'>): string {

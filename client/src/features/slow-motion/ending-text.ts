@@ -4,10 +4,10 @@ import { parseKey } from '#shared/boards/canvas/picture.ts';
 import { boardKeyText } from '../../diagrams/journey/board-text.ts';
 import { valueCounts } from '../../diagrams/journey/versions.ts';
 import { exactTime } from '../../text/format.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
-import { copiesDiffer, join, NAMES_MAX, nodesText, type Context } from './step-context.ts';
+import { copiesDiffer, NAMES_MAX, nodesText, type Context } from './step-context.ts';
 import { systemTextOf } from './system-text.ts';
 
 /* The last step's words. Whatever they say of the copies is counted in the picture that they stand above. */
@@ -33,10 +33,14 @@ function transferText(
   const node = context.nameOf(own.node);
   const told = halvesText(halves, own.key);
   if (ending.kind === 'lost' || ending.kind === 'siblings')
-    return { ...general, detail: join(told, general.detail) };
+    return { ...general, detail: joinSentences(told, general.detail) };
   if (!isConfirmedWrite(own))
-    return { text: t('unknown.text', { node }), tone: 'info', detail: join(doubtText(context), told) };
-  if (ending.kind === 'conflicting') return { ...general, detail: join(told, general.detail) };
+    return {
+      text: t('unknown.text', { node }),
+      tone: 'info',
+      detail: joinSentences(doubtText(context), told),
+    };
+  if (ending.kind === 'conflicting') return { ...general, detail: joinSentences(told, general.detail) };
   const isKept = halves.every(({ outcome }) => outcome === 'kept');
   return {
     text: t(isKept ? 'kept.text' : 'unsettled.text', { node }),
@@ -48,7 +52,7 @@ function transferText(
 function halvesText(halves: readonly Half[], source: string): string {
   for (const shared of ['unseen', 'unknown'] as const)
     if (halves.every(({ outcome }) => outcome === shared)) return t(`halves.${shared}`);
-  return join(
+  return joinSentences(
     ...halves.map(({ key, outcome }) => {
       const half = t(key === source ? 'debit' : 'credit', { key });
       return t(`half.${outcome}`, { half });
@@ -98,7 +102,7 @@ function fateText(ending: Ending, context: Context): HeadlineText {
       return {
         ...text,
         tone: 'fail',
-        detail: join(
+        detail: joinSentences(
           text.detail,
           olderConflictText(context),
           ending.isOlderThanSecond && t('siblings.beforeSecond'),
@@ -111,11 +115,11 @@ function fateText(ending: Ending, context: Context): HeadlineText {
       const isGone =
         storesItsValue(own) && holdersIn(context).length === 0 && equalValueIn(context) !== 'maybe';
       const detail = isGone
-        ? join(replacementText(context), equalValueText(context))
+        ? joinSentences(replacementText(context), equalValueText(context))
         : // A copy without the write may be behind it or already past it, so a count would mislead.
-          join(
+          joinSentences(
             !storesItsValue(own) && copies,
-            hasSiblings(context) && join(t('siblings.text'), olderConflictText(context)),
+            hasSiblings(context) && joinSentences(t('siblings.text'), olderConflictText(context)),
             t('replaced.later'),
           );
       return { text: t('replaced.text', { node }), tone: 'info', detail };
@@ -125,20 +129,20 @@ function fateText(ending: Ending, context: Context): HeadlineText {
         return {
           text: t('unsettled.text', { node }),
           tone: 'info',
-          detail: join(copies, hasSiblings(context) && t('siblings.text'), t('unsettled.detail')),
+          detail: joinSentences(copies, hasSiblings(context) && t('siblings.text'), t('unsettled.detail')),
         };
       return {
         text: t('unknown.text', { node }),
         tone: 'info',
-        detail: join(doubt, unconfirmedCopiesText(context)),
+        detail: joinSentences(doubt, unconfirmedCopiesText(context)),
       };
     case 'undone': {
       const nodes = nodesText(ending.holders, context);
-      const detail = join(t(`undone.${ending.by}`, { nodes }), doubt);
+      const detail = joinSentences(t(`undone.${ending.by}`, { nodes }), doubt);
       return { text: t('unknown.text', { node }), tone: 'info', detail };
     }
     case 'never-stored': {
-      const detail = join(equalValueText(context), doubt);
+      const detail = joinSentences(equalValueText(context), doubt);
       return { text: t('never-stored.text', { node }), tone: 'info', detail };
     }
     case 'kept':
@@ -150,7 +154,7 @@ function fateText(ending: Ending, context: Context): HeadlineText {
         return { text: t('unsettled.text', { node }), tone: 'info', detail: equalValueText(context) };
       return own.class === 'ok'
         ? { text: t('kept.text', { node }), tone: 'info', detail: copies }
-        : { text: t('kept.unconfirmed', { node }), tone: 'info', detail: join(copies, doubt) };
+        : { text: t('kept.unconfirmed', { node }), tone: 'info', detail: joinSentences(copies, doubt) };
     case 'superseded':
       return { text: t('unsettled.text', { node }), tone: 'info', detail: t('superseded.detail') };
     case 'unchanged':
@@ -268,7 +272,7 @@ function copiesText(context: Context): string {
     if (counts.length === 0) return '';
     return name === null ? t('copies.key', { key, values }) : t('copies.named', { name, values });
   };
-  return join(keyText(own.key, 'copy'), own.to !== undefined && keyText(own.to, 'destinationCopy'));
+  return joinSentences(keyText(own.key, 'copy'), own.to !== undefined && keyText(own.to, 'destinationCopy'));
 }
 
 function lostKeyOf({ step: { event }, journey }: Context): string {
@@ -300,7 +304,7 @@ function lostText(ending: EndingOf<'lost'>, context: Context): HeadlineText {
     text: t('lost.text', { node: nameOf(own.node) }),
     tone: 'fail',
     term: t(`lost.term.${ending.rule === 'merge' ? 'other' : ending.rule}`),
-    detail: join(
+    detail: joinSentences(
       !isGone && !isTransfer && copiesText(context),
       causeText(),
       isSoldTwice && t('lost.seat'),
@@ -315,7 +319,7 @@ function staleText({ cause, sources }: EndingOf<'stale'>, context: Context): str
   const { journey, nameOf } = context;
   const standIns = sources.filter((node) => journey.owners?.includes(node) === false);
   const hasStandIns = systemTextOf(journey.system).standIn !== undefined && standIns.length > 0;
-  return join(
+  return joinSentences(
     t(`stale.${cause}`, { nodes: formatList(sources.slice(0, NAMES_MAX).map(nameOf)) }),
     hasStandIns && t('stale.standIn', { nodes: nodesText(standIns, context) }),
   );
@@ -338,7 +342,7 @@ function readText({ verdict }: EndingOf<'read'>, context: Context): HeadlineText
     return {
       text,
       tone: 'info',
-      detail: join(copiesDiffer(context) && copiesText(context), t('read.unchecked.detail')),
+      detail: joinSentences(copiesDiffer(context) && copiesText(context), t('read.unchecked.detail')),
     };
   if (verdict === 'siblings')
     return { text, tone: 'fail', term: t('siblings.term'), detail: t('siblings.detail') };

@@ -1,9 +1,9 @@
 import type { JourneyStep, PastFault, Stall } from '#shared/analysis/journey/model.ts';
 import type { GroupLink, LinkState } from '#shared/analysis/network/links.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
-import { join, NAMES_MAX, nodesText, secondsOf, type Context } from './step-context.ts';
+import { NAMES_MAX, nodesText, secondsOf, type Context } from './step-context.ts';
 
 export function downNodesIn({ nodes }: JourneyStep): NodeId[] {
   return Object.keys(nodes).filter((node) => nodes[node]?.isDown);
@@ -53,7 +53,7 @@ export function pastFaultText({ nodes, agoMs }: PastFault, context: Context): st
 }
 
 export function stallText({ from, to, isOneWay, others = 0 }: Stall): string {
-  return join(
+  return joinSentences(
     t(isOneWay ? 'stalled.oneWay' : 'stalled', { from, to }),
     others > 0 && t('stalled.others', { count: others }),
   );

@@ -1,7 +1,8 @@
 import type { StepEvent } from '#shared/analysis/journey/model.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 import { downNodesIn, faultSentences, hasFaultyLinks, stallText } from './network-text.ts';
-import { copiesDiffer, join, nodesText, type Context, type StepText } from './step-context.ts';
+import { copiesDiffer, nodesText, type Context, type StepText } from './step-context.ts';
 
 type Recovery = Extract<StepEvent, { kind: 'recovery' }>;
 
@@ -15,7 +16,7 @@ export function recoveryText(event: Recovery, context: Context): StepText {
   const transfer = event.isWipe ? 'wipe' : event.transfer;
   const isHeal = isRepair && hasFaultyLinks(before) && !hasFaultyLinks(step);
   const restarted = isRepair ? downNodesIn(before).filter((node) => !step.nodes[node]?.isDown) : [];
-  const repairs = join(
+  const repairs = joinSentences(
     isHeal ? t('recovery.heal') : isRepair && before.isCut && !step.isCut && t('recovery.uncut'),
     restarted.length > 0 &&
       t('recovery.restart', { count: restarted.length, nodes: nodesText(restarted, context) }),
@@ -31,14 +32,14 @@ export function recoveryText(event: Recovery, context: Context): StepText {
     text: repairs === '' ? t(isRepair ? 'recovery.repair' : 'recovery.meet') : repairs,
     tone: 'info',
     ...(transfer !== null && { term: t(`${transfer}.term`) }),
-    detail: join(
+    detail: joinSentences(
       transfer !== null && t(`${transfer}.detail`, { count: updated.length, nodes }),
       bringsOtherWrites && t('handoffOfOthers'),
       afterMs >= NOTABLE_DELAY_MS && t('recovery.after', { seconds: Math.round(afterMs / 1000) }),
       transfer !== null && updated.length === 0 && t('recovery.before'),
       updated.length > 0 && copiesDiffer(context) && t('copies.differ'),
       handoffAfterMs !== undefined &&
-        join(
+        joinSentences(
           t('handoffAfter', { seconds: Math.max(1, Math.round(handoffAfterMs / 1000)) }),
           isHandoffTooLate && t('handoffTooLate'),
         ),

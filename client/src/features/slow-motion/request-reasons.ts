@@ -1,11 +1,12 @@
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { isReading, isUnmet } from '#shared/analysis/rules/model.ts';
 import { isWrite, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { answerOf } from '../../diagrams/journey/request-states.ts';
 import { isCommitted, isVote } from '../../text/reasons/rule-text.ts';
 import { reasonText, type ReasonText } from '../../text/reasons/steps/step-reason.ts';
 import { t } from './messages.ts';
-import { join, nodesText, type Context } from './step-context.ts';
+import { nodesText, type Context } from './step-context.ts';
 import { leaderReadText, systemTextOf } from './system-text.ts';
 
 const HTTP_ACCEPTED = 202;
@@ -30,7 +31,7 @@ export function explanationOf(request: OperationRecord, reason: Reason, context:
   const isCount = rule?.kind === 'count';
   return {
     ...text,
-    detail: join(
+    detail: joinSentences(
       rule !== undefined && isReading(rule) && isWrite(request) && t('readsFirst'),
       text.detail,
       isInOwnWords && standIn.detail,
@@ -94,7 +95,7 @@ export function failureText(request: OperationRecord, { kind, rule }: Reason, { 
   const isOnlySlow =
     (kind === 'delayed' && rule?.kind !== 'state') ||
     (wasSlow && rule?.kind === 'role' && rule.role === 'replicating');
-  return join(isOnlySlow && slowFailure, rule?.kind === 'count' && refusal?.(request));
+  return joinSentences(isOnlySlow && slowFailure, rule?.kind === 'count' && refusal?.(request));
 }
 
 /** A reason of the followed request, unless an earlier step has given it. */

@@ -7,7 +7,7 @@ import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import { answerOf } from '../../diagrams/journey/request-states.ts';
 import { boardRequestText, boardValueText, isInAuction } from '../../diagrams/journey/board-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import { displayName } from '#shared/text/catalogue.ts';
 import { operationText, optionText } from '../../text/operations.ts';
 import { t } from './messages.ts';
@@ -20,7 +20,7 @@ import {
   refusalsText,
   untoldText,
 } from './request-reasons.ts';
-import { join, nodesText, secondsOf, type Context, type StepText } from './step-context.ts';
+import { nodesText, secondsOf, type Context, type StepText } from './step-context.ts';
 import { systemTextOf } from './system-text.ts';
 
 /** After this long, the system may have reacted to the fault, so the two requests are not alike. */
@@ -89,16 +89,18 @@ export function requestText(
   const hasStopped = answer === 'confirmed' && step.hops.some(({ isStopped }) => isStopped);
   return {
     label: t(`label.${verb}`, { node: request.node }),
-    text: join(sends, t(`told.${answer}`, { value: valueIn(request) })),
+    text: joinSentences(sends, t(`told.${answer}`, { value: valueIn(request) })),
     tone: answer === 'waiting' || answer === 'error' ? 'fail' : 'info',
     ...(term !== undefined && { term }),
-    detail: join(
+    detail: joinSentences(
       gapMs >= LONG_GAP_MS && t('later', { seconds: Math.round(gapMs / 1000), node: nameOf(own.node) }),
       options.length > 0 && !isInAuction(request) && t('options', { options: formatList(options) }),
       systemTextOf(journey.system).optionsNote?.(request),
       isAnswered && attemptsText(attempts, context),
       hasOnlyRead && !(reason.rule !== undefined && isReading(reason.rule)) && t('readsFirst'),
-      isSkipped && answer === 'confirmed' ? t('skipped') : join(detail, countNotes(reason, request, context)),
+      isSkipped && answer === 'confirmed'
+        ? t('skipped')
+        : joinSentences(detail, countNotes(reason, request, context)),
       answer === 'answered' && ownStandInText(reason, context),
       refusalsText(reason, context),
       isAnswered && failureText(request, reason, context),
@@ -142,7 +144,7 @@ export function answerText(
     label: t('label.answer'),
     text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
     tone: 'info',
-    detail: join(
+    detail: joinSentences(
       isRetried ? t('retried') : missedNewLeader && t('missedNewLeader'),
       delay,
       attemptsText(attempts, context),

@@ -35,8 +35,3 @@ export function copiesDiffer({ journey, step }: Context): boolean {
 export function secondsOf(ms: number): number {
   return ms < 1000 ? Math.max(1, Math.ceil(ms / 100)) / 10 : Math.round(ms / 1000);
 }
-
-/** Joins the sentences that are there. */
-export function join(...sentences: readonly (string | false | undefined)[]): string {
-  return sentences.filter((sentence) => typeof sentence === 'string' && sentence !== '').join(' ');
-}

@@ -1,5 +1,6 @@
 import type { Journey, StepEvent } from '#shared/analysis/journey/model.ts';
 import { isWrite, type NodeId } from '#shared/sim/operation.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { boardKeyText } from '../../diagrams/journey/board-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
@@ -11,7 +12,7 @@ import { showsOtherWrite } from './other-writes.ts';
 import { recoveryText } from './recovery-text.ts';
 import { explanationOf, untoldText } from './request-reasons.ts';
 import { answerText, requestText } from './request-text.ts';
-import { join, NAMES_MAX, nodesText, type Context, type StepText } from './step-context.ts';
+import { NAMES_MAX, nodesText, type Context, type StepText } from './step-context.ts';
 import { systemTextOf } from './system-text.ts';
 
 /** Further faults are named below the headline. */
@@ -25,7 +26,7 @@ export function stepTextsOf(journey: Journey, reader: NodeId | null = null): Ste
     const text = textOf(step.event, context);
     return {
       ...text,
-      detail: join(networkNews(context), text.detail, showsOtherWrite(context) && t('otherWrites')),
+      detail: joinSentences(networkNews(context), text.detail, showsOtherWrite(context) && t('otherWrites')),
     };
   });
 }
@@ -34,8 +35,9 @@ export function stepTextsOf(journey: Journey, reader: NodeId | null = null): Ste
 function networkNews({ step, before = step }: Context): string {
   const { event } = step;
   const isAboutNetwork = event.kind === 'fault' || (event.kind === 'recovery' && event.isRepair);
-  const faults = join(...faultSentences(step));
-  if (isAboutNetwork || event.kind === 'ending' || faults === join(...faultSentences(before))) return '';
+  const faults = joinSentences(...faultSentences(step));
+  if (isAboutNetwork || event.kind === 'ending' || faults === joinSentences(...faultSentences(before)))
+    return '';
   return faults === '' ? t('network.over') : t('network.now', { faults });
 }
 
@@ -91,7 +93,7 @@ function textOf(event: StepEvent, context: Context): StepText {
       return {
         label: t('label.ending'),
         ...text,
-        detail: join(
+        detail: joinSentences(
           whichRequestText(context),
           text.detail,
           event.isRivalLost && t('stale.rivalLost'),
@@ -122,13 +124,14 @@ function networkText(event: Extract<StepEvent, { kind: 'start' | 'fault' }>, con
   const reason = event.kind === 'fault' ? event.reason : undefined;
   return {
     label: t(step.isCut ? 'label.cut' : faults.length > 0 ? 'label.fault' : 'label.start'),
-    text: faults.length === 0 ? t('network.healthy') : join(...headline),
+    text: faults.length === 0 ? t('network.healthy') : joinSentences(...headline),
     tone: 'info',
-    detail: join(
+    detail: joinSentences(
       ...faults.filter((sentence) => !headline.includes(sentence)),
       ...(event.kind === 'start' ? (event.past ?? []).map((fault) => pastFaultText(fault, context)) : []),
       event.kind === 'start' && placementText(context),
-      reason !== undefined && join(t('heldUp'), explanationOf(journey.requests.own, reason, context).detail),
+      reason !== undefined &&
+        joinSentences(t('heldUp'), explanationOf(journey.requests.own, reason, context).detail),
     ),
   };
 }
@@ -140,7 +143,7 @@ function placementText(context: Context): string {
   const shown = journey.groups.flatMap(({ nodes }) => nodes);
   const leaders = shown.filter((node) => step.nodes[node]?.leads);
   const [leader = ''] = leaders.map(nameOf);
-  return join(
+  return joinSentences(
     replicasText(shown, context),
     leaders.length === 1 &&
       t(journey.system === 'redis-cluster' ? 'stored.owner' : 'stored.leader', { node: leader }),

@@ -3,7 +3,7 @@ import type { OwnPart, StoryRound, RoundChapter } from '#shared/story/model.ts';
 import { byStatus } from '../../diagrams/canvas/marks.ts';
 import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { shortTitle } from '../../text/format.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import { t as mergeText } from '../boards/canvas/merge/messages.ts';
 import { statusText, verdictOn } from '../boards/canvas/own-result/result-text.ts';
 import { t as canvasText } from '../boards/canvas/verdict/messages.ts';
@@ -94,7 +94,7 @@ function cutStep(
 /** How the system answers a stroke. In the ready rounds, a student learns that from their own node. */
 function ruleNotes({ setup }: RoundChapter, own: OwnPart | null, rule: readonly string[]): Note[] {
   if (setup === 'quorum-loss') return [plain(t.parts('cut.quorum'))];
-  return rule.length === 0 || (setup !== null && own !== null) ? [] : [plain(rule.join(' '))];
+  return rule.length === 0 || (setup !== null && own !== null) ? [] : [plain(joinSentences(...rule))];
 }
 
 function ownCutNotes(round: StoryRound, own: OwnPart, role: readonly Note[]): Note[] {

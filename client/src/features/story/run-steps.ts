@@ -1,3 +1,4 @@
+import { joinSentences } from '#shared/text/lists.ts';
 import { reasonNotes } from './node-notes.ts';
 import type { FreePlayChapter, Moment, OwnPart } from '#shared/story/model.ts';
 import { findingMapOf } from '../../diagrams/map/map-view.ts';
@@ -61,11 +62,11 @@ export function momentSteps(moments: readonly Moment[], own: OwnPart | null, lan
 }
 
 function totalsText({ writes, conflicts, clusters }: NonNullable<FreePlayChapter['totals']>): string {
-  return [
+  return joinSentences(
     writes.ok + writes.fail + writes.info === 0 ? t('freePlay.noWrites') : t('freePlay.writes', writes),
     ...(conflicts > 0 ? [t('freePlay.conflicts', { count: conflicts })] : []),
     ...(clusters > 1 ? [t('freePlay.clusters', { count: clusters })] : []),
-  ].join(' ');
+  );
 }
 
 function requestNotes(own: OwnPart | null): Note[] {

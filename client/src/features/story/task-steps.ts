@@ -1,4 +1,5 @@
 import type { OwnPart, RoundChapter } from '#shared/story/model.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { t as regionsText } from '../boards/canvas/regions/messages.ts';
 import { judgedMapOf } from '../boards/canvas/regions/plan-map.ts';
 import { lessonOf, taskText, verdictOnPlan } from '../boards/canvas/regions/plan-text.ts';
@@ -11,7 +12,7 @@ import { plain, type Note, type StoryStep } from './step.ts';
 export function taskNotes({ task, setup }: RoundChapter): Note[] {
   const regions = findRegionsSetup(setup);
   if (task === undefined || regions === null) return [];
-  return [plain(`${taskText(task.id)} ${regionsText(`rule.${regions.id}`)}`)];
+  return [plain(joinSentences(taskText(task.id), regionsText(`rule.${regions.id}`)))];
 }
 
 /** What the reader's plan would have done, or else a plan that works. Nothing if the plans were never replayed. */

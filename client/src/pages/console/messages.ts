@@ -76,7 +76,7 @@ export const t = defineMessages({
   'kill.part.lease':
     '<b>A lease:</b> the server owns this class for four seconds at a time. If it stops renewing the lease, another server can take over.',
   'kill.part.token':
-    '<b>A fencing token:</b> each new owner gets a new token. The store rejects writes from earlier owners.',
+    '<b>A fencing token:</b> each new owner gets a new token. The database rejects writes from earlier owners.',
   'kill.part.log':
     '<b>A log:</b> every command is logged before it is acknowledged, so the next owner can rebuild the same state.',
   'kill.others': 'Other classes on that server will fail over too.',

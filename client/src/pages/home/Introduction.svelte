@@ -2,6 +2,7 @@
   import CirclePlay from '@lucide/svelte/icons/circle-play';
   import { SAMPLE_CLASS } from '#shared/classroom/recording-id.ts';
   import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
+  import { joinSentences } from '#shared/text/lists.ts';
   import { liveClassLink, teachFragment } from '../../features/lesson-picker/links.ts';
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
@@ -42,7 +43,9 @@
     <p class="text-fail text-strong break-anywhere" role="alert">{starter.failure}</p>
   {/if}
   <p class="text-s text-soft">
-    {isStaticSite ? `${t('durationAlone', { alone })} ${t('noServer')}` : t('duration', { minutes, alone })}
+    {isStaticSite
+      ? joinSentences(t('durationAlone', { alone }), t('noServer'))
+      : t('duration', { minutes, alone })}
   </p>
   <a
     class="callout tint-accent h-stack text-strong"

@@ -124,7 +124,7 @@ export const t = defineMessages({
     '<name>{node}</name> confirms a write at once, and keeps it in its outbox until the other nodes have it.',
   'role.any-node': 'At the level ANY, one replica is enough, or even a hint on <name>{node}</name>.',
   'role.unopposed':
-    '<name>{node}</name> asks all nodes to hold the seat, and sells it unless they object. Silence is no objection.',
+    '<name>{node}</name> asks all nodes to hold the seat, and sells it unless they object. Silence does not count as an objection.',
   'role.only-copy': '<name>{node}</name> has the key’s only copy.',
   'role.leader': 'It must go through the leader, <name>{node}</name>.',
   'role.leaseholder': 'The leader, <name>{node}</name>, answers from its own copy while it holds its lease.',

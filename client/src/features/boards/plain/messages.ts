@@ -33,7 +33,7 @@ export const t = defineMessages({
   compared: 'The same requests on {count, number} systems',
   theorem: 'CAP: during a partition, no system can guarantee both consistency and availability.',
   inconclusive: 'These requests did not force every system to choose.',
-  escaped: 'Keeping both in one run is no guarantee: a complete partition forces the choice.',
+  escaped: 'Keeping both in one run is not a guarantee: a complete partition forces the choice.',
   'escape.leader-in-reach': 'No request was cut off from the leader, {leader}.',
   'escape.nothing-to-cross': 'No request depended on a write from across the cut.',
   'escape.detour': 'Messages got around the cut, through nodes that reach both ends.',

@@ -1,5 +1,6 @@
 import type { WitnessRequest } from '#shared/analysis/review/witness.ts';
-import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
+import { joinSentences } from '#shared/text/lists.ts';
+import { harmlessCutHeadline, harmText } from '../review/finding-text.ts';
 import type { GuaranteeResult, TradeOff } from '#shared/analysis/trade-off.ts';
 import type { Escape, Replayed, RequestTruth, Verdict } from '#shared/boards/plain/model.ts';
 import { sacrificeOf } from '#shared/boards/plain/verdict.ts';

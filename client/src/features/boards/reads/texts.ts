@@ -1,4 +1,5 @@
-import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
+import { joinSentences } from '#shared/text/lists.ts';
+import { harmlessCutHeadline, harmText } from '../review/finding-text.ts';
 import {
   hasWaitedForHeal,
   PREDICTIONS,

@@ -1,12 +1,8 @@
 import { isServing, isSimplePartition, type Finding } from '#shared/analysis/review/model.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { groupsText } from '../../../text/reasons/groups/group-text.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
-
-/** Joins the sentences that are there. */
-export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
-  return sentences.filter((sentence) => typeof sentence === 'string' && sentence !== '').join(' ');
-}
 
 /** Whom the faults harmed and why, where a board's own words for one clean cut would not tell. */
 export function harmText(finding: Finding | undefined): string {

@@ -1,5 +1,6 @@
 import type { Finding } from '#shared/analysis/review/model.ts';
-import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
+import { joinSentences } from '#shared/text/lists.ts';
+import { harmlessCutHeadline, harmText } from '../review/finding-text.ts';
 import type { DesignHarms } from '#shared/boards/shop/costs.ts';
 import { FEATURES, type Design } from '#shared/boards/shop/design.ts';
 import { revealHeadline } from '#shared/boards/shop/headline.ts';

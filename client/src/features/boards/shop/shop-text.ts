@@ -8,7 +8,7 @@ import {
   type ShopComparison,
 } from '#shared/boards/shop/costs.ts';
 import { CHOICES, FEATURES, type Choice, type Design, type Feature } from '#shared/boards/shop/design.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 
@@ -25,12 +25,13 @@ export function featureList(features: readonly Feature[]): string {
 
 /** “CP: Stock. AP: Prices, Reviews.” A feature without a choice is left out. */
 export function choicesText(choiceOf: (feature: Feature) => Choice | null): string {
-  return CHOICES.flatMap((choice) => {
+  const sentences = CHOICES.flatMap((choice) => {
     const features = FEATURES.filter((feature) => choiceOf(feature) === choice);
     return features.length === 0
       ? []
       : t('choices', { choice: choice.toUpperCase(), features: featureList(features) });
-  }).join(' ');
+  });
+  return joinSentences(...sentences);
 }
 
 /** What the teacher's new costs have changed; null if the best design is the same. */

@@ -11,7 +11,7 @@ import {
   situationText,
 } from '../../../diagrams/status/situation-text.ts';
 import type { HeadlineText } from '../../round/headline.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import { t } from '../messages.ts';
 import { sidesLabel } from '../../../text/narrative/sides-label.ts';
 
@@ -57,14 +57,14 @@ export function writeAvailabilityOf(account: NetworkAccount, groups: readonly Gr
       .filter(({ nodes }) => nodes.length > 0);
     const others = present.filter((status) => !isWriting(status) && status !== 'unknown');
     return saying(
-      [t('apart', { who: nameAll(inOrder(writers, groups)) }), ...others.map(sentenceOn)].join(' '),
+      joinSentences(t('apart', { who: nameAll(inOrder(writers, groups)) }), ...others.map(sentenceOn)),
     );
   }
   const [best = 'cannot'] = present;
   if (parties.length < 2 || (present.length === 1 && best !== 'can'))
     return saying(isWriting(best) ? t(`can.${best}`, { who: runners(groups, sides) }) : t(`nobody.${best}`));
 
-  const text = present.map(sentenceOn).join(' ');
+  const text = joinSentences(...present.map(sentenceOn));
   const worstStatus = present.findLast((status) => status !== 'unknown');
   const worst = parties.find(({ status }) => status === worstStatus);
   if (worst === undefined) return saying(text);

@@ -1,3 +1,4 @@
+import { joinSentences } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 import type { SeatingPreview } from './next-act.ts';
 
@@ -9,5 +10,5 @@ export function seatingText({ people, waiting, clusters, keeps, nodes }: Seating
   if (clusters > 1) sentences.push(t('seating.clusters', { clusters, nodes }));
   if (people > nodes) sentences.push(t('seating.share', { nodes }));
   else if (waiting > 0 && people + waiting <= nodes) sentences.push(t('seating.room', { waiting }));
-  return sentences.join(' ');
+  return joinSentences(...sentences);
 }

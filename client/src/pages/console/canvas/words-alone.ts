@@ -3,6 +3,7 @@ import { resultOf } from '#shared/boards/canvas/results.ts';
 import { premiseOf } from '#shared/teaching/guidance/canvas-question.ts';
 import { premiseStatements, ruleSentences } from '#shared/teaching/guidance/stroke-rule/rule-statements.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 /** Replaces a step's prompts for a class while nobody has joined. The rest of the step stays as it is. */
@@ -20,7 +21,7 @@ export function wordsAlone({ classroom: { canvas }, live: { simulation } }: Clus
       // Without students there is no prediction, which would state the rule.
       const premise = premiseOf(simulation);
       const rule = premise === null ? [] : ruleSentences(premiseStatements(premise));
-      return { hint: [...rule, t('alone.predict')].join(' ') };
+      return { hint: joinSentences(...rule, t('alone.predict')) };
     }
     case 'paint':
       return { hint: t('alone.paint') };

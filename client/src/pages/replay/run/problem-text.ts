@@ -1,3 +1,4 @@
+import { joinSentences } from '#shared/text/lists.ts';
 import { clockTime } from '../../../text/format.ts';
 import { t } from '../messages.ts';
 import type { OpenedRecording } from './open.ts';
@@ -10,8 +11,8 @@ export function problemText({ run, problem }: OpenedRecording): string | null {
   if (problem.kind === 'unsupported') return t('problem.unsupported', problem);
   if (problem.kind !== 'damaged') return t(`problem.${problem.kind}`);
   const { damage } = problem;
-  return [
+  return joinSentences(
     run === null ? t('problem.unplayable') : t('problem.damaged', { time: clockTime(run.end) }),
     ...(damage === null ? [] : [damage.torn ? t('problem.torn') : t('problem.line', damage)]),
-  ].join(' ');
+  );
 }

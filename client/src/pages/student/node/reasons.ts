@@ -3,7 +3,7 @@ import { outcomeOf } from '#shared/describe/outcome.ts';
 import { keyName, nodeName, type Labels } from '#shared/describe/story-names.ts';
 import { valuesText, valueText } from '#shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import { t } from '../messages.ts';
 import type { NodeWork } from './node-work.ts';
 import type { NodeSnapshot } from './node-snapshot.ts';
@@ -60,7 +60,7 @@ function reasonOf(record: OperationRecord, node: Node): string {
   const silent = silentOf(node);
   if (outcome.kind === 'ok' || outcome.kind === 'not-applied') {
     return record.kind === 'read' && silent.length > 0 && askedNobody(record, node)
-      ? `${t('reason.maybeOld')} ${noAnswerText(silent, node.labels)}`
+      ? joinSentences(t('reason.maybeOld'), noAnswerText(silent, node.labels))
       : '';
   }
   const { quorum } = node.work;

@@ -1,4 +1,5 @@
 import type { StudentLessonView } from '#shared/teaching/slide.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { answerText, happenedIn, type QuestionView, decidingRequestText } from '../../../text/questions.ts';
 import { t } from './messages.ts';
 
@@ -19,7 +20,7 @@ export function resultOf(question: QuestionView): QuestionResult {
     headline: happenedIn(past) ?? t('notGraded'),
     mine: mine === null ? null : answerText(past, mine),
     isRight,
-    explanation: [by === null ? '' : decidingRequestText(by), why ?? ''].join(' ').trim(),
+    explanation: joinSentences(by !== null && decidingRequestText(by), why),
     term: null,
     changed: false,
   };

@@ -1,6 +1,6 @@
 import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
 import type { Finding } from '#shared/analysis/review/model.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 /** A wall has room for this many reasons. */
@@ -25,12 +25,12 @@ export function groupsText(groups: Finding['groups']): string {
     .filter(({ name }) => name !== '')
     .map((group) => (group.reason === 'ignored-votes' ? { ...group, reason: 'no-route-to-leader' } : group));
   const reasons = new Set(named.toSorted((a, b) => b.harmed - a.harmed).map(({ reason }) => reason));
-  return [...reasons]
+  const sentences = [...reasons]
     .flatMap((reason) => GROUP_REASONS.filter((worded) => worded === reason))
     .slice(0, REASONS_MAX)
     .map((reason) => {
       const names = named.filter((group) => group.reason === reason).map(({ name }) => name);
       return t(`group.${reason}`, { groups: formatList(names) });
-    })
-    .join(' ');
+    });
+  return joinSentences(...sentences);
 }

@@ -1,5 +1,6 @@
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { isUnmet, majorityOf, type Rule } from '#shared/analysis/rules/model.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import { isVague, ruleSentences, wordingOf } from '../rule-text.ts';
 import { t } from './messages.ts';
 
@@ -13,7 +14,7 @@ export function reasonText(reason: Reason, client: string): ReasonText {
   const sentences = ruleSentences(rule, isServing(kind)).map((parts) =>
     parts.map(({ text }) => text).join(''),
   );
-  const detail = [...sentences, ...(wording === 'both' ? [byKind.detail] : [])].join(' ').trim();
+  const detail = joinSentences(...sentences, wording === 'both' && byKind.detail);
   const isOwner =
     rule.kind === 'role' && ['only-copy', 'master', 'region-server', 'resource'].includes(rule.role);
   const term = ruleTerm(rule) ?? (isOwner || !isVague(kind) ? byKind.term : undefined);
@@ -40,7 +41,7 @@ function kindText(reason: Reason, client: string): ReasonText {
     case 'no-majority': {
       const counted = votes && t('why.no-majority', { ...votes, node, needed: majorityOf(votes.of) });
       const unreached = reason.leader && t('why.leaderOutOfReach', { leader });
-      return { term: t(`term.${kind}`), detail: [unreached ?? [], counted ?? []].flat().join(' ') };
+      return { term: t(`term.${kind}`), detail: joinSentences(...[unreached ?? [], counted ?? []].flat()) };
     }
     case 'too-few-replicas':
       return {

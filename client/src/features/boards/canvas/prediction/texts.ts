@@ -1,3 +1,4 @@
+import { joinSentences } from '#shared/text/lists.ts';
 import { OUTCOMES, type Prediction, type Reason } from '#shared/boards/canvas/prediction.ts';
 import { t } from '#shared/teaching/guidance/canvas-prediction/messages.ts';
 import { reasonText } from '#shared/teaching/guidance/canvas-prediction/reason-text.ts';
@@ -37,7 +38,7 @@ export function predictionTexts({ text, choices, right, why, prediction }: Asked
 /** The question with its stored text replaced, for lists and cards that show any kind of question. */
 export function withPredictionTexts<Question extends Asked>(asked: Question): Question {
   const { rule, question, choices, reason } = predictionTexts(asked);
-  return { ...asked, text: [...rule, question].join(' '), choices, why: reason };
+  return { ...asked, text: joinSentences(...rule, question), choices, why: reason };
 }
 
 function rulingText(reason: Reason, isMarked: boolean): string {

@@ -8,7 +8,7 @@ import {
 import type { PlanOutcome } from '#shared/boards/canvas/regions/model.ts';
 import { cutsOf, endsOf, NO_CUTS } from '#shared/boards/canvas/regions/plans.ts';
 import { REGIONS, taskNumber, type TaskId } from '#shared/boards/canvas/regions/setups.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import { t } from './messages.ts';
 
 export function taskText(task: TaskId): string {
@@ -48,7 +48,7 @@ export function reasonText(task: TaskId, outcomes: readonly PlanOutcome[], plan:
   });
   if (isReplaced) sentences.push(t(task === 'two-leaders' ? 'why.promoted' : 'why.elected'));
   else if (outcome.regions.every(({ service }) => service === 'yes')) sentences.push(t('why.served'));
-  return sentences.join(' ');
+  return joinSentences(...sentences);
 }
 
 /** What the task teaches, if its replays bear that out. */
@@ -79,7 +79,7 @@ export function verdictOnPlan(
     outcome && outcomeText(task, outcome),
     reasonText(task, outcomes, shown),
   ];
-  const text = sentences.join(' ').trim();
+  const text = joinSentences(...sentences);
   if (plan === null) return { heading: t('own.none'), tone: 'plain', shown, text };
   return solutions.includes(plan)
     ? { heading: t('own.works'), tone: 'ok', shown, text }

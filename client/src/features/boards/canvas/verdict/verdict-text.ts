@@ -1,7 +1,8 @@
 import type { Finding } from '#shared/analysis/review/model.ts';
 import type { RoundVerdict } from '#shared/boards/canvas/verdict.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
-import { harmText, joinSentences, sparedText } from '../../review/finding-text.ts';
+import { joinSentences } from '#shared/text/lists.ts';
+import { harmText, sparedText } from '../../review/finding-text.ts';
 import { t as reviewText } from '../../review/messages.ts';
 import { t } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import { checkingCrashesHeadline, joinSentences } from '../../review/finding-text.ts';
+import { checkingCrashesHeadline } from '../../review/finding-text.ts';
 import type { Design } from '#shared/boards/shop/design.ts';
 import type { Phase } from '#shared/round/phases.ts';
 import { shoppingHeadline, type ShoppingHeadline } from '#shared/boards/shop/headline.ts';
@@ -6,7 +6,7 @@ import type { ShopView } from '#shared/boards/shop/model.ts';
 import { shopSidesOf, type ShopSide } from '#shared/boards/shop/sides.ts';
 import type { RoundView } from '#shared/wire/round.ts';
 import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
 import { t as shopText } from '../messages.ts';
 import { revealText } from '../reveal-text.ts';

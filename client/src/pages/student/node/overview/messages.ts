@@ -38,5 +38,5 @@ export const t = defineMessages({
   'job.primarySilent': 'The primary, {node}, has gone silent. Your node cannot tell why.',
   'job.replicates': 'Your node keeps a copy of the keys of its master, {node}.',
   'job.alone': 'Your node answers without asking anybody, and tells the others afterwards.',
-  'job.stores': 'Your node runs {count, number} separate stores, each with its own rules.',
+  'job.stores': 'Your node runs {count, number} separate databases, each with its own rules.',
 });

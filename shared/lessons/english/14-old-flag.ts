@@ -18,7 +18,7 @@ export const oldFlag: LessonWords = {
   hint: 'Compare with “Leaders and network partitions”, where etcd checked each read with a majority and returned an error. Ask for one setting where a few seconds of stale reads are harmless, and one where they are not.',
   interview: 'Can ZooKeeper return stale data?',
   answer:
-    'Yes. Each server answers reads from its own copy, which may lag. Calling sync first narrows the gap but is no guarantee, because a deposed leader can answer it without a quorum. Only writes are linearizable.',
+    'Yes. Each server answers reads from its own copy, which may lag. Calling sync first narrows the gap but is not a guarantee, because a deposed leader can answer it without a quorum. Only writes are linearizable.',
   slides: {
     lobby: {
       explanation: paragraphs(

@@ -130,7 +130,7 @@ export const sixApDatabases: LessonWords = {
         },
       ],
       checks: {
-        kept: { label: 'Stores', yes: 'Both values', no: 'Only orange' },
+        kept: { label: 'It keeps', yes: 'Both values', no: 'Only orange' },
         shown: { label: 'A read returns', yes: 'Both values', no: 'One value' },
       },
     },

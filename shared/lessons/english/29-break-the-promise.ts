@@ -82,7 +82,7 @@ export const breakThePromise: LessonWords = {
     available: {
       caption: 'What if every node answers by itself in the partition?',
       outcome: 'Every request succeeds, but some reads are stale.',
-      say: 'This store never waits for a majority. It meets the availability target by giving up consistency.',
+      say: 'This database never waits for a majority. It meets the availability target by giving up consistency.',
     },
     compare: {
       caption: 'The same partition, two designs.',

@@ -22,7 +22,7 @@ export const quorumsByHand: LessonWords = {
   explains:
     'Only W and R count, so it does not help that group B is the larger side. A read that settled for B’s three copies would have missed blue. A small W makes writes easy, but needs a large R to stay safe. One side could write while the other reads only if W and R fitted side by side into N, and R + W > N rules that out.',
   hint: 'Do not give the rule away: let the class find the diagonal in the table of attacks. An attack that fails against a safe design is the point, so attacks earn no marks.',
-  interview: 'Does R + W > N make a store linearizable?',
+  interview: 'Does R + W > N make a database linearizable?',
   answer:
     'No. It makes every read overlap every confirmed write. While a write is unfinished, one read can return it and a later read can miss it. Readers must also write the value back to a quorum before they answer, and versions must be ordered without relying on clocks.',
   slides: {

@@ -18,7 +18,7 @@ export const nobodyHasBoth: LessonWords = {
   hint: 'Invite any other design, and ask two things about it. Does n1 confirm blue during the partition? Does n2 answer the read? A no gives up availability. With two yeses, the two worlds are back.',
   interview: 'Sketch the proof of the CAP theorem.',
   answer:
-    'Assume a store that is linearizable and available. Split its nodes in two, and lose all messages between the sides. A write on one side must complete, and so must a later read on the other. The reading side cannot tell this run from one without the write, in which it must return the old value. So it returns the old value here too, which is not linearizable.',
+    'Assume a database that is linearizable and available. Split its nodes in two, and lose all messages between the sides. A write on one side must complete, and so must a later read on the other. The reading side cannot tell this run from one without the write, in which it must return the old value. So it returns the old value here too, which is not linearizable.',
   slides: {
     lobby: {
       explanation: paragraphs(
@@ -53,7 +53,7 @@ export const nobodyHasBoth: LessonWords = {
       caption:
         'P is for partition tolerance. A partition is the fault that the database must survive: the network loses all messages between two sides.',
       explanation: paragraphs(
-        'Here is a database with three nodes. The zigzag is a network partition: blue reaches n3, but cannot reach n2. Every node is still running, and clients can still reach their nodes.',
+        'Here is another database, with three nodes. Its name, last write wins, does not matter yet. The zigzag is a network partition: blue reaches n3, but cannot reach n2. Every node is still running, and clients can still reach their nodes.',
         'C and A are promises that a database makes. A partition is something that happens to it. The question is whether both promises can survive one.',
       ),
     },

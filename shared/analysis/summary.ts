@@ -5,6 +5,7 @@ import { isCorrectRefusal } from '../describe/outcome.ts';
 import type { Simulation } from '../engine/api.ts';
 import { isWrite, type NodeId } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
+import { shortenAmong } from '../text/shorten.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
 import { fatesOf } from './fates/fates.ts';
 import { idsWith } from './fates/model.ts';
@@ -47,16 +48,19 @@ export function summarize(simulation: Simulation, lost = countLost(simulation)):
   const situation = assess(simulation);
   const { headline, conflicts, sides, rivals } = accountOf(simulation, situation);
   const key = keysOfWorkload(simulation.plan.workload)[0];
+  const held = sides.map(({ nodes }) => (key === undefined ? null : heldAt(simulation, nodes, key)));
+  const texts = held.filter((text) => text !== null);
   return {
     headline,
     text: englishText({ ...situation, headline, rivals }),
     conflicts,
-    sides: sides.map(({ groups, nodes, state }) => {
+    sides: sides.map(({ groups, nodes, state }, side) => {
+      const text = held[side] ?? null;
       return {
         groups,
         nodes: nodes.length,
         state,
-        holds: key === undefined ? null : heldAt(simulation, nodes, key),
+        holds: text === null ? null : shortenAmong(text, texts, SHOWN_MAX),
       };
     }),
     writes: { ...endsOf(simulation), lost },
@@ -94,9 +98,7 @@ function heldAt({ world }: Simulation, nodes: readonly NodeId[], key: string): s
     if (values.length > 0) counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   const [most] = [...counts].sort((a, b) => b[1] - a[1]);
-  if (most === undefined) return null;
-  const characters = [...most[0]];
-  return characters.length > SHOWN_MAX ? `${characters.slice(0, SHOWN_MAX - 1).join('')}…` : most[0];
+  return most?.[0] ?? null;
 }
 
 function shown(value: Json): string {

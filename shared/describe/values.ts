@@ -20,6 +20,11 @@ export function rawValueText(value: StoredValue | undefined): string {
   return withLanguage(ENGLISH, () => valueText(value));
 }
 
+/** The values that these requests carry, and each item of a list, as they are stored. */
+export function valueTextsOf(requests: readonly { readonly value?: StoredValue | undefined }[]): string[] {
+  return [...new Set(requests.flatMap(({ value = null }) => value ?? []).map(String))];
+}
+
 /** Siblings side by side: `red | blue`. */
 export function valuesText(values: readonly StoredValue[]): string {
   return values.length === 0 ? valueText(null) : values.map(valueText).join(' | ');

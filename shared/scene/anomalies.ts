@@ -1,6 +1,7 @@
 import { fatesOf } from '../analysis/fates/fates.ts';
 import { openingValue } from '../analysis/empty-copy.ts';
 import { outcomeOf } from '../describe/outcome.ts';
+import { valueTextsOf } from '../describe/values.ts';
 import type { OperationRecord, StoredValue } from '../sim/operation.ts';
 import { t } from './messages.ts';
 import type { SceneContext } from './subject.ts';
@@ -101,7 +102,7 @@ function itemAnomaly(
       (other) => other.value !== update.value || other.kind === update.kind || precedes(other, update),
     );
     if (!isLastWord || !precedes(update, read)) continue;
-    const item = nameOf(update.value);
+    const item = nameOf(update.value, valueTextsOf(updates));
     if (update.kind !== 'remove' && !items.includes(update.value)) return t('request.missing', { item });
     // Siblings are not merged yet, so the removal may still win.
     if (update.kind === 'remove' && got.length === 1 && items.includes(update.value))

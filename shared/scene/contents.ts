@@ -30,6 +30,13 @@ export function hasUncommitted({ holdings }: SceneNode): boolean {
   );
 }
 
+/** Whether its vector clocks need a table, because they do not stand on the values. */
+export function hasVersionTable(scene: Scene): boolean {
+  if (scene.versions === null) return false;
+  const values = nodesOf(scene).flatMap(({ holdings }) => holdings.flatMap((holding) => holding.values));
+  return values.every(({ clock }) => clock === undefined);
+}
+
 /** Each state of the network during the scene's sequence, in order. */
 export function networksOf(scene: Scene): Network[] {
   return [...(scene.story?.keyframes ?? []).flatMap(({ network }) => network ?? []), networkOf(scene)];

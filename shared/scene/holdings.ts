@@ -4,21 +4,13 @@ import { pendingWrite } from '../describe/own-copy.ts';
 import type { NodeId } from '../sim/operation.ts';
 import { LOG_VIEW, type LogView, type ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
+import { displayName } from '../text/catalogue.ts';
 import { formatList } from '../text/lists.ts';
 import { t } from './messages.ts';
 import type { Holding, LogEntry, Note, SceneValue } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { SceneContext } from './subject.ts';
-import {
-  ITEMS_MAX,
-  keyLabel,
-  nameOf,
-  shorten,
-  shownTextOf,
-  shownValues,
-  textOf,
-  withLabel,
-} from './values.ts';
+import { ITEMS_MAX, keyLabel, shorten, shownTextOf, shownValues, textOf, withLabel } from './values.ts';
 
 /** As many log cells as fit on a card. */
 const CELLS_MAX = 3;
@@ -32,7 +24,11 @@ export function reportOf(subject: SceneContext, node: NodeId): ReplicaView {
 }
 
 /** What a node holds under the keys in view. */
-export function holdingsOf(subject: SceneContext, node: NodeId, tagOf?: Overlay['tag']): Holding[] {
+export function holdingsOf(
+  subject: SceneContext,
+  node: NodeId,
+  { tag: tagOf, clock: clockOf }: Overlay = {},
+): Holding[] {
   const view = reportOf(subject, node);
   const earlier = subject.options.earlier?.at(-1)?.groups.flatMap(({ nodes }) => nodes) ?? [];
   const before = earlier.find(({ ids }) => ids.includes(node))?.holdings ?? [];
@@ -44,11 +40,13 @@ export function holdingsOf(subject: SceneContext, node: NodeId, tagOf?: Overlay[
     const state = lookUp(view.data, key)?.isUncommitted === true ? { state: 'uncommitted' as const } : {};
     const values = shownValues(subject, key, copy.values).map((value, i, { length }) => {
       if (copy.isStandIn) return { ...value, tag: i === length - 1 ? (hint?.tag ?? null) : null };
-      return value.isEmpty ? value : { ...value, ...state, tag: tagOf?.(node, key) ?? null };
+      if (value.isEmpty) return value;
+      const clock = clockOf?.(node, key, i);
+      return { ...value, ...state, tag: tagOf?.(node, key) ?? null, ...(clock && { clock }) };
     });
     const old = before.find((holding) => holding.key === key);
     const wasInView = earlier.some((other) => other.holdings.some((holding) => holding.key === key));
-    const pending = pendingOf(subject, view, key) ?? droppedOf(view, values, old);
+    const pending = pendingOf(subject, view, key) ?? droppedOf(subject, view, values, old);
     const isInStore = key.includes('/') && subject.storyName(key) !== undefined;
     const needsLabel = subject.keys.length > 1 || isInStore || values.some(({ text }) => NUMBER.test(text));
     // A second cart would double the card.
@@ -99,6 +97,7 @@ export function pendingOf(subject: SceneContext, view: ReplicaView, key: string)
 
 /** The write that was uncommitted in the previous picture, if the log has lost it. */
 function droppedOf(
+  { valueTexts }: SceneContext,
   { log = [] }: ReplicaView,
   values: readonly SceneValue[],
   old?: Holding,
@@ -109,7 +108,7 @@ function droppedOf(
   const kept = log.filter(({ key, state }) => key === old?.key && state !== 'rolled-back');
   const isKept =
     write.isEmpty ||
-    [textOf(values), ...kept.map(({ value }) => shorten(String(value)))].includes(write.text);
+    [textOf(values), ...kept.map(({ value }) => shorten(String(value), valueTexts))].includes(write.text);
   return isKept ? undefined : { ...write, tag: null, state: 'rolled-back' };
 }
 
@@ -139,7 +138,7 @@ function changeOf(
   // A long cart hides some items, which must not look removed.
   const isWhole = [...old, ...values].every(({ items }) => (items?.length ?? 0) < ITEMS_MAX);
   const removed = [...new Set(itemsIn(old))].filter((item) => !itemsIn(values).includes(item));
-  return { isChanged, was, ...(isWhole && removed.length > 0 && { removed: removed.map(nameOf) }) };
+  return { isChanged, was, ...(isWhole && removed.length > 0 && { removed: removed.map(displayName) }) };
 }
 
 function hasSeveralStores({ simulation }: SceneContext): boolean {

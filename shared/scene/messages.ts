@@ -17,6 +17,7 @@ export const t = defineMessages({
   free: 'free',
   keptFor: 'for {owners}',
   moreItems: '+{count} more',
+  concurrentVersions: '{values} are concurrent: each is ahead in a counter',
 
   'role.leader': 'leader',
   'role.follower': 'follower',

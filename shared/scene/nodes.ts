@@ -33,7 +33,7 @@ export function sceneNode(
     isLeader: status === 'up' && LEADING_ROLES.includes(view.role) && view.isRefusing !== true,
     isClient: subject.view(node).role === 'client',
     isFocused: subject.options.focus.includes(node),
-    holdings: holdingsOf(subject, node, overlay.tag),
+    holdings: holdingsOf(subject, node, overlay),
     log: loggedOnly(subject, node),
     meter: null,
     ...detail,

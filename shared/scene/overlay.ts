@@ -1,5 +1,5 @@
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
-import type { Badge, LogEntry, Meter, Note, SceneNode, Tone, VersionTable } from './model.ts';
+import type { Badge, LogEntry, Meter, Note, SceneNode, SceneValue, Tone, VersionTable } from './model.ts';
 
 /** Nodes that are drawn together, under a group's name if they have one. */
 export type Block = { readonly name: string | null; readonly nodes: readonly NodeId[] };
@@ -23,6 +23,8 @@ export type Overlay = {
   readonly blocks?: readonly Block[];
   readonly node?: (node: NodeId) => NodeDetail;
   readonly tag?: (node: NodeId, key: string) => Note | null;
+  /** `index`: of the value among the node's siblings. */
+  readonly clock?: (node: NodeId, key: string, index: number) => SceneValue['clock'];
   readonly group?: (nodes: readonly NodeId[]) => Meter | null;
   readonly request?: (operation: OperationRecord) => RequestDetail;
   /** Draw only the requests that the story names. */

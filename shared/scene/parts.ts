@@ -127,6 +127,8 @@ export type SceneValue = {
   readonly isEmpty: boolean;
   /** Its timestamp, version or lock. */
   readonly tag: Note | null;
+  /** Its vector clock, in the picture of a few nodes on a slide. `writer` is a node's label. */
+  readonly clock?: readonly { readonly writer: string; readonly count: number; readonly isAhead: boolean }[];
   readonly thing?: Thing;
   /** Default: committed. */
   readonly state?: LogEntry['state'];

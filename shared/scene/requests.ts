@@ -14,7 +14,7 @@ import type { SceneOutcome, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { SceneContext } from './subject.ts';
 import { duration } from './units/units.ts';
-import { keyLabel, shorten, shownValues } from './values.ts';
+import { keyLabel, nameOf, shownValues } from './values.ts';
 
 /** The latest operations, among which those in the picture are chosen. */
 const CANDIDATES_MAX = 24;
@@ -211,8 +211,10 @@ function storyLabelOf(
 }
 
 function defaultLabel(subject: SceneContext, { kind, key, value = null, to }: AnyRequest): string {
+  // Only the value is shortened, so that it reads as it does in the copies.
+  const shown = typeof value === 'string' ? nameOf(value, subject.valueTexts) : value;
   if (kind === 'write' && subject.keys.length > 1)
-    return shorten(t('request.writeTo', { key: keyLabel(subject, key), value: displayName(String(value)) }));
+    return t('request.writeTo', { key: keyLabel(subject, key), value: nameOf(value, subject.valueTexts) });
   const target = to === undefined ? {} : { to: subject.label(to) };
-  return shorten(requestLabel({ kind, key: keyLabel(subject, key), value, ...target }));
+  return requestLabel({ kind, key: keyLabel(subject, key), value: shown, ...target });
 }

@@ -1,5 +1,6 @@
 import { copiesOf, type Copy } from '../analysis/copies.ts';
 import { lookUp } from '../base/table.ts';
+import { valueTextsOf } from '../describe/values.ts';
 import type { Simulation } from '../engine/api.ts';
 import type { Traffic } from '../sim/command.ts';
 import {
@@ -36,6 +37,7 @@ export class SceneContext {
   /** `history` reaches back to the start, so sums over it are exact. */
   readonly isHistoryComplete: boolean;
   readonly #copies = new Map<string, ReadonlyMap<NodeId, Copy>>();
+  #valueTexts: readonly string[] | undefined;
 
   constructor(simulation: Simulation, options: SceneOptions) {
     this.simulation = simulation;
@@ -53,6 +55,17 @@ export class SceneContext {
     this.nodes = new Set(chosen.length > 0 ? chosen : simulation.world.nodes);
     this.views = new Map(simulation.header.nodes.map((node) => [node, simulation.world.view(node)]));
     this.isQuestion = options.isQuestion === true || options.planned.length > 0;
+  }
+
+  /** Every value of the run, including those that its script has yet to write, so that each is shortened alike on all slides. */
+  get valueTexts(): readonly string[] {
+    if (this.#valueTexts !== undefined) return this.#valueTexts;
+    const { planned, steps = [] } = this.options;
+    const scripted = [...planned, ...steps.map(({ command }) => command)].flatMap((command) =>
+      command.kind === 'operate' ? [command.operation] : [],
+    );
+    this.#valueTexts = valueTextsOf([...this.history, ...scripted]);
+    return this.#valueTexts;
   }
 
   label(name: string): string {

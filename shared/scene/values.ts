@@ -2,6 +2,7 @@ import { openingValue } from '../analysis/empty-copy.ts';
 import { keyName } from '../describe/story-names.ts';
 import type { StoredValue } from '../sim/operation.ts';
 import { displayName } from '../text/catalogue.ts';
+import { shortenAmong } from '../text/shorten.ts';
 import { shownText } from './contents.ts';
 import { t } from './messages.ts';
 import type { SceneValue } from './model.ts';
@@ -10,7 +11,8 @@ import { resurrectedIn, thingOf } from './things.ts';
 
 export const ITEMS_MAX = 5;
 const SIBLINGS_MAX = 3;
-const TEXT_MAX = 32;
+/** A translated value, which may be this long, is always shown whole. */
+const TEXT_MAX = 40;
 
 /** Stored values as people read them. A key that holds nothing gives one value that says so. */
 export function shownValues(
@@ -22,7 +24,7 @@ export function shownValues(
   const thing = thingOf(workload, key);
   const values = stored.length === 0 ? [null] : stored;
   const shown = values.slice(0, SIBLINGS_MAX).map((held): SceneValue => {
-    const value = shownValue(held ?? openingValue(workload, key), thing === 'cart');
+    const value = shownValue(subject, held ?? openingValue(workload, key), thing === 'cart');
     const isLock = workload.offers.some(({ kind, keys }) => kind === 'lock' && keys.includes(key));
     if (isLock && value.isEmpty) return { ...value, text: t('free') };
     if (thing === undefined) return value;
@@ -30,13 +32,13 @@ export function shownValues(
     if (value.items === null) return thing === 'cart' || thing === 'chat' ? value : { ...value, thing };
     if (thing === 'chat')
       return { ...value, thing, senders: value.items.map((item) => senderOf(subject, key, item)) };
-    const back = resurrectedIn(subject, key).map((item) => shorten(String(item)));
+    const back = resurrectedIn(subject, key).map((item) => shorten(String(item), subject.valueTexts));
     return { ...value, thing, resurrected: value.items.filter((item) => back.includes(item)) };
   });
   const rest = values.length - shown.length;
   return rest === 0
     ? shown
-    : [...shown, { ...shownValue(null, false), text: t('moreItems', { count: rest }) }];
+    : [...shown, { ...shownValue(subject, null, false), text: t('moreItems', { count: rest }) }];
 }
 
 /** A key without the name of its store. */
@@ -44,14 +46,14 @@ export function keyLabel(subject: SceneContext, key: string): string {
   return keyName(subject.options.labels, key);
 }
 
-export function shorten(text: string): string {
-  const characters = [...text];
-  return characters.length <= TEXT_MAX ? text : `${characters.slice(0, TEXT_MAX - 1).join('')}…`;
+/** `others`: the values that it could be shown beside. It keeps the part in which it differs from them. */
+export function shorten(text: string, others: readonly string[] = []): string {
+  return shortenAmong(text, others, TEXT_MAX);
 }
 
-/** One value or item as readers see it. */
-export function nameOf(value: StoredValue): string {
-  return shorten(displayName(String(value)));
+/** One value or item as readers see it. `others` is as for `shorten`. */
+export function nameOf(value: StoredValue, others: readonly string[] = []): string {
+  return shorten(displayName(String(value)), others);
 }
 
 /** Leaves out a label that is the text itself, as every label is in English. */
@@ -71,20 +73,27 @@ export function textOf(values: readonly SceneValue[]): string {
 /** The name of the sending node's client, or else of the node. Null if several nodes have sent the same text. */
 function senderOf(subject: SceneContext, key: string, text: string): string | null {
   const sent = subject.history.filter(
-    (one) => one.key === key && one.kind !== 'read' && shorten(String(one.value)) === text,
+    (one) =>
+      one.key === key && one.kind !== 'read' && shorten(String(one.value), subject.valueTexts) === text,
   );
   const [sender, ...others] = new Set(sent.map(({ node }) => node));
   if (sender === undefined || others.length > 0) return null;
   return subject.storyName(`${sender}/client`) ?? subject.label(sender);
 }
 
-function shownValue(value: StoredValue, isSet: boolean): SceneValue {
+function shownValue({ valueTexts }: SceneContext, value: StoredValue, isSet: boolean): SceneValue {
+  const textOfItem = (item: StoredValue): string => shorten(String(item), valueTexts);
   if (value === null || (typeof value === 'object' && value.length === 0))
     return { text: t('empty'), items: null, isEmpty: true, tag: null };
   if (typeof value !== 'object')
-    return { ...withLabel(shorten(String(value)), nameOf(value)), items: null, isEmpty: false, tag: null };
-  const all = value.map((item) => shorten(String(item)));
-  const names = new Map(value.map((item) => [shorten(String(item)), nameOf(item)]));
+    return {
+      ...withLabel(textOfItem(value), nameOf(value, valueTexts)),
+      items: null,
+      isEmpty: false,
+      tag: null,
+    };
+  const all = value.map(textOfItem);
+  const names = new Map(value.map((item) => [textOfItem(item), nameOf(item, valueTexts)]));
   // A set comes in any order; a list in another order is another list.
   if (isSet) all.sort();
   const hidden = all.length > ITEMS_MAX ? all.length - ITEMS_MAX + 1 : 0;

@@ -38,12 +38,9 @@ const text = (length: number) => SENTENCE.repeat(13).slice(0, length);
 const times = <T>(count: number, make: (index: number) => T) =>
   Array.from({ length: count }, (_, i) => make(i));
 
-function partitionScene(): Scene {
-  const plan = planOf(v.parse(Lesson, { ...whoMayWrite, minutes: 1, words: english[whoMayWrite.id] }));
-  return rehearse(plan).stills[plan.questionSlide]?.scenes.get('main') as Scene;
-}
-
-const scene = partitionScene();
+const plan = planOf(v.parse(Lesson, { ...whoMayWrite, minutes: 1, words: english[whoMayWrite.id] }));
+const lessonScenes = rehearse(plan).stills.map(({ scenes }) => scenes.get('main'));
+const scene = lessonScenes[plan.questionSlide] as Scene;
 const { votes } = resultContent();
 const goal = { text: 'Make two nodes return different values.', reached: 2, clusters: 6 };
 const range = { min: 0, max: 60, unit: 'seconds' };
@@ -334,6 +331,23 @@ test.each([
     const { texts, clipped, overlapping } = await page.evaluate<Inspection>('inspectSlide()');
     expect.soft([...clipped, ...overlapping], name).toEqual([]);
     expect.soft(Math.round(Math.min(...texts.map(({ size }) => size))), name).toBeGreaterThanOrEqual(minimum);
+  }
+});
+
+test.each([
+  [390, 14],
+  [320, 12],
+])('on a phone %i px wide, a cluster’s picture grows and keeps its text at %i px', async (width, minimum) => {
+  // The window is tall, because the inspection counts what is scrolled out of view as clipped.
+  await page.setViewportSize({ width, height: 1200 });
+  await page.addScriptTag({ path: 'scripts/support/storyboard/inspect-slide.js' });
+  for (const [index, one] of lessonScenes.entries()) {
+    if (one === undefined || one.timeline !== undefined) continue;
+    await page.evaluate(`showPicture(${JSON.stringify({ scene: one })})`);
+    const { texts, clipped, overlapping } = await page.evaluate<Inspection>('inspectSlide()');
+    expect.soft([...clipped, ...overlapping], `slide ${index}`).toEqual([]);
+    const smallest = Math.min(...texts.map(({ size }) => size));
+    expect.soft(smallest, `slide ${index}`).toBeGreaterThan(minimum - 0.05);
   }
 });
 

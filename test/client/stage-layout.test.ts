@@ -38,6 +38,14 @@ test('a message stops at the partition, and not where one used to be', () => {
   expect(pointAt(path, stop).x).toBeLessThan(gaps[1][0].x);
 });
 
+test('between long names, the partition’s label moves down instead of shrinking the picture', () => {
+  const scene = minorityWrite().at(9000, { since: 7000 });
+  const [short, long] = [2.3, 9].map((nameWidth) => layOutScene(scene, { nameWidth }));
+  expect(short.places.get('link 1').y).toBeCloseTo(short.places.get('node n2').y);
+  expect(long.places.get('link 1').y).toBeGreaterThan(long.places.get('requests n1').y);
+  expect(long.fill).toBeLessThanOrEqual(1.001);
+});
+
 describe.each([
   ['wall', WALL, 'x'],
   ['phone', PHONE, 'y'],

@@ -10,17 +10,18 @@ export const PHONE = { width: 24, height: 32 };
 /** A scene's last frame, with the sizes that a browser typically measures. */
 export function layOutScene(
   scene: Scene,
-  { box = WALL, isLive = false, copy = { width: 4.5, height: 2.2 }, requestHeight = 3 } = {},
+  { box = WALL, isLive = false, copy = { width: 4.5, height: 2.2 }, requestHeight = 3, nameWidth = 2.3 } = {},
 ): Layout {
   const all = elementsOf(scene);
   const elements = isCrowded(all, isLive) ? all : focusElements(all);
   const row = columnsOf(scene, elements, isLive);
   const sizes = new Map([
     ...row.columns.flatMap(({ id, isAbsent, requests }) => [
-      [`node ${id}`, { width: 2.3, height: 2.3 }] as const,
+      [`node ${id}`, { width: nameWidth, height: 2.3 }] as const,
       ...(isAbsent ? [] : [[`copy ${id}`, copy] as const]),
       ...(requests.length === 0 ? [] : [[`requests ${id}`, { width: 7, height: requestHeight }] as const]),
     ]),
+    ['link 1', { width: 4.9, height: 1.4 }],
     ...elements.trails.flatMap(({ labels }) =>
       labels.map(({ key }) => [key, { width: 3, height: 1.3 }] as const),
     ),

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { hasVersionTable } from '#shared/scene/contents.ts';
 import type { ScriptStep } from '#shared/simulate/script.ts';
 import { held, nodeIn, nodesIn, run, texts } from '../support/scenes.ts';
 
@@ -260,6 +261,39 @@ describe('views', () => {
     });
     expect(clockRows(vectors.at(5000))).toEqual(['blue: [1] 0 1 0 0', 'red: 0 0 1 0 0 outdated']);
     expect(vectors.at(5000, { isQuestion: true }).versions).toBeNull();
+  });
+
+  test('siblings: on a slide each version carries its own clock, and live play keeps the table', () => {
+    const vectors = run({
+      system: 'vector-clock',
+      steps: [cut(500), write(1000, 'n1', 'blue'), write(1000, 'n4', 'green'), { at: 2000, do: 'heal' }],
+    });
+    const scene = vectors.at(20_000);
+    const clocks = nodeIn(scene, 'n2').holdings[0].values.map(({ text, clock }) => [
+      text,
+      ...clock.map(({ writer, count, isAhead }) => `${writer}: ${count}${isAhead ? ' ahead' : ''}`),
+    ]);
+    expect(clocks).toEqual([
+      ['blue', 'n1: 1 ahead', 'n4: 0'],
+      ['green', 'n1: 0', 'n4: 1 ahead'],
+    ]);
+    expect([scene, vectors.at(20_000, { isLive: true })].map(hasVersionTable)).toEqual([false, true]);
+  });
+
+  test('quorum: the rule names no R that a coming request of the script contradicts', () => {
+    const read = { do: 'read', node: 'n1', key: 'colour' } as const;
+    const cluster = run({
+      system: 'cassandra',
+      knobs: { consistency: 'QUORUM' },
+      steps: [
+        { ...read, at: 1000, options: { consistency: 'ONE' } },
+        { ...read, at: 3000 },
+      ],
+    });
+    const view = { kind: 'quorum' } as const;
+    expect(texts(cluster.at(2000, { view }).summary).join()).toContain('R = 1');
+    const steps = cluster.planned().map((command) => ({ at: 3000, command, kind: 'card' }));
+    expect(texts(cluster.at(2000, { view, steps }).summary).join()).not.toContain('R =');
   });
 
   test('siblings: those of one coordinator are counted, since their counters look ordered', () => {

@@ -16,6 +16,8 @@ import { SimulatedClass } from './simulated-class.ts';
 
 /** Views are sent four times a second, and the server takes two presses a second. */
 const SETTLE_MS = 500;
+/** After a heal, a message can wait five seconds for its next retransmission. */
+const CONVERGE_MS = 6000;
 
 /** Gives a lesson from its lobby to its summary, and yields each slide at its end, with its ID and what is wrong on the phones. Every branch of a fork is played. The caller may stop early. */
 export async function* giveLesson(
@@ -34,6 +36,9 @@ export async function* giveLesson(
     for (;;) {
       await clock.pass(SETTLE_MS);
       await clock.until(`the end of slide ${simulated.view.slide.index}`, () => isOver(simulated));
+      // Once a goal is closed, time runs on after the scene, and the class watches the copies come to agree.
+      const planned = planOf(lesson).slides[simulated.view.slide.index]?.spec;
+      if (planned?.kind === 'scene' && planned.closesGoal === true) await clock.pass(CONVERGE_MS);
       await answer(server, simulated, lesson);
       await clock.until('the phones', () =>
         simulated.phones.every(({ activity }) => activity?.step?.slide === simulated.view.slide.index),

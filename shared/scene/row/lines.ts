@@ -1,6 +1,7 @@
 import { widthOf } from '../../text/width.ts';
-import { shownText } from '../contents.ts';
+import { hasVersionTable, shownText } from '../contents.ts';
 import type { Holding, Meter, Scene, SceneNode, SceneRequest, SceneValue } from '../model.ts';
+import { versionNotes } from '../version-notes.ts';
 
 /* Estimates of how many lines of text the parts of a picture take. A screen measures what it really draws. */
 
@@ -13,6 +14,7 @@ const TABLE_LINES = 3;
 /** Widths, in letters. */
 const DOT_LETTERS = 2;
 const ICON_LETTERS = 3;
+const COUNTER_LETTERS = 5;
 const DURATION_LETTERS = 10;
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
@@ -27,11 +29,12 @@ function meterLines(meter: Meter | null, letters: number): number {
 }
 
 function valueLines(value: SceneValue): number {
-  const { items, tag, thing } = value;
+  const { items, tag, thing, clock = [] } = value;
   const lines = items?.length ?? wrapped(shownText(value), LETTERS.copy);
   return (
     lines * (thing === 'chat' ? 1.2 : 1) +
     (tag === null ? 0 : wrapped(tag.badge?.text ?? tag.text, LETTERS.copy)) +
+    1.2 * Math.ceil((COUNTER_LETTERS * clock.length) / LETTERS.copy) +
     (thing === 'cart' ? FRAME : 0.25)
   );
 }
@@ -42,7 +45,8 @@ function holdingLines({ values, label, pending, hint, removed, store, was }: Hol
     (value) => 2 + Math.max(...(value.itemLabels ?? value.items ?? [shownText(value)]).map(widthOf)),
   );
   const heights = values.map(valueLines);
-  const isOneRow = sum(widths) + widthOf(label ?? '') <= LETTERS.copy;
+  const hasClocks = values.some(({ clock }) => clock !== undefined);
+  const isOneRow = !hasClocks && sum(widths) + widthOf(label ?? '') <= LETTERS.copy;
   const isUncommitted = [...values, pending].some((value) => value?.state === 'uncommitted');
   const own = isOneRow ? Math.max(1, ...heights) : sum(heights);
   return own + countOf(hint, removed, store, was) + Number(isUncommitted);
@@ -93,15 +97,16 @@ export function footerLines(scene: Scene): number {
 /** What an upright picture has under its last node. */
 export function summaryLines(scene: Scene): number {
   const { sets = [], versions, meter } = scene;
-  const table =
-    versions === null ? 0 : TABLE_LINES + sum(versions.rows.map(({ value }) => valueLines(value)));
+  const rows = hasVersionTable(scene) ? (versions?.rows ?? []) : [];
+  const table = rows.length === 0 ? 0 : TABLE_LINES + sum(rows.map(({ value }) => valueLines(value)));
   const texts = sum(summaryOf(scene).map((text) => wrapped(text, LETTERS.underList)));
   return texts + Math.min(1, sets.length) + Number(meter?.kind === 'bar') + table;
 }
 
 /** A rule in words is for pictures that do not show it at work. */
-function summaryOf({ summary, meter, story }: Scene): string[] {
+function summaryOf(scene: Scene): string[] {
+  const { summary, meter, story } = scene;
   const hasMessages = story?.steps.some(({ kind }) => kind === 'message') === true;
   const notes = summary.filter(({ isDetail }) => isDetail !== true || !hasMessages);
-  return [...notes, ...(meter === null ? [] : [meter])].map(({ text }) => text);
+  return [...versionNotes(scene), ...notes, ...(meter === null ? [] : [meter])].map(({ text }) => text);
 }

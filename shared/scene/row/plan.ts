@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { looksOf, networksOf, nodesOf, regionsOf } from '../contents.ts';
+import { hasVersionTable, looksOf, networksOf, nodesOf, regionsOf } from '../contents.ts';
 import type { Network } from '../message-sequence/model.ts';
 import type { RowPlan, Scene } from '../model.ts';
 import { copyLines, footerLines, LETTERS, requestLines, sum, summaryLines } from './lines.ts';
@@ -46,7 +46,7 @@ export function planRow(scenes: readonly Scene[], spareLines = 0): RowPlan {
       groups.some(({ label, meter }) => label !== null || meter !== null),
     ),
     hasMessages: scenes.some(hasArcs),
-    writers: most(({ versions }) => versions?.writers.length ?? 0),
+    writers: most((scene) => (hasVersionTable(scene) ? (scene.versions?.writers.length ?? 0) : 0)),
   };
 }
 

@@ -119,7 +119,7 @@ function pastBars(subject: SceneContext, faults: readonly Band[], storySince: nu
     if (operation === undefined || !isStory(operation) || !isInView(operation)) return [];
     const { label, got } = request;
     const notes = request.notes.map(plainNote);
-    const bar = barOf(operation, timedFrom);
+    const bar = barOf(operation, subject.valueTexts, timedFrom);
     // An anomaly in the past could answer the question.
     const anomaly = isQuestion ? null : request.anomaly;
     return [

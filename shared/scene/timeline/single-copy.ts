@@ -1,5 +1,5 @@
 import { outcomeOf } from '../../describe/outcome.ts';
-import { rawValueText, valueText } from '../../describe/values.ts';
+import { rawValueText, valueText, valueTextsOf } from '../../describe/values.ts';
 import type { OperationKind, OperationRecord, StoredValue } from '../../sim/operation.ts';
 import { amountOf, tookPlace, valuesRead } from '../anomalies.ts';
 import { shorten, withLabel } from '../values.ts';
@@ -42,6 +42,7 @@ export function singleCopy(
   const initial = isCounter ? 0 : null;
   const explained = [...updates];
   for (const read of reads) if (linearize([...explained, read], initial) !== null) explained.push(read);
+  const texts = valueTextsOf(history);
   const start = Math.min(...data.map(({ invoked }) => invoked));
   let at = -Infinity;
   let opening: StoredValue = initial;
@@ -51,7 +52,12 @@ export function singleCopy(
     const bar = isDrawn(operation) ? operation.id : null;
     if (at < start) opening = value;
     else
-      steps.push({ bar, at, value: operation.kind === 'read' ? null : plainValue(value), isExplained: true });
+      steps.push({
+        bar,
+        at,
+        value: operation.kind === 'read' ? null : plainValue(value, texts),
+        isExplained: true,
+      });
   }
   for (const read of reads)
     if (!explained.includes(read))
@@ -59,12 +65,13 @@ export function singleCopy(
   steps.sort((a, b) => a.at - b.at);
   return opening === initial
     ? steps
-    : [{ bar: null, at: null, value: plainValue(opening), isExplained: true }, ...steps];
+    : [{ bar: null, at: null, value: plainValue(opening, texts), isExplained: true }, ...steps];
 }
 
-export function plainValue(value: StoredValue): TimelineValue {
+/** `others` is as for `shorten`. */
+export function plainValue(value: StoredValue, others: readonly string[]): TimelineValue {
   return {
-    ...withLabel(shorten(rawValueText(value)), shorten(valueText(value))),
+    ...withLabel(shorten(rawValueText(value), others), shorten(valueText(value), others)),
     items: null,
     isEmpty: value === null,
   };

@@ -1,12 +1,13 @@
 import { outcomeOf, OUTCOME_MARKS, returnsValue } from '../../describe/outcome.ts';
 import { outcomeLabel } from '../../describe/causes/outcome-label.ts';
 import { requestLabel } from '../../describe/requests/request-label.ts';
+import { valueTextsOf } from '../../describe/values.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, OperationKind, OperationRecord } from '../../sim/operation.ts';
 import { displayName } from '../../text/catalogue.ts';
 import { valuesRead } from '../anomalies.ts';
 import { duration } from '../units/units.ts';
-import { shorten } from '../values.ts';
+import { nameOf } from '../values.ts';
 import { sideName } from './faults.ts';
 import { t } from './messages.ts';
 import { isNetworkBand, type Band, type Bar, type CopyStep, type Timeline } from './model.ts';
@@ -45,11 +46,16 @@ export function timelineOf(operations: readonly OperationRecord[], options: Opti
   const label = (node: NodeId): string => lookUp(labels, node) ?? node;
   const sorted = [...operations].sort((a, b) => a.invoked - b.invoked);
   const hasOneKey = sorted.every(({ key }) => key === sorted[0]?.key);
+  const texts = valueTextsOf([...sorted, ...(history ?? [])]);
   const bars = sorted.map((operation) => {
-    const text = shorten(requestLabel(operation));
+    const { value } = operation;
+    const text = requestLabel({
+      ...operation,
+      value: typeof value === 'string' ? nameOf(value, texts) : value,
+    });
     const namesKey = hasOneKey || !NAMED_BY_VALUE.includes(operation.kind);
     return {
-      ...barOf(operation),
+      ...barOf(operation, texts),
       label: namesKey ? text : t('onKey', { request: text, key: displayName(operation.key) }),
     };
   });
@@ -75,7 +81,12 @@ export function timelineOf(operations: readonly OperationRecord[], options: Opti
 }
 
 /** A request that took `timedFrom` milliseconds or more says how long. */
-export function barOf(operation: OperationRecord, timedFrom = NOTABLE): Omit<Bar, 'label'> {
+/** `others`: the values that a returned one must be told from. */
+export function barOf(
+  operation: OperationRecord,
+  others: readonly string[],
+  timedFrom = NOTABLE,
+): Omit<Bar, 'label'> {
   const { id, node, kind, invoked, returned } = operation;
   const outcome = outcomeOf(operation);
   const hasValue = returnsValue(kind) && outcome.kind === 'ok';
@@ -88,8 +99,8 @@ export function barOf(operation: OperationRecord, timedFrom = NOTABLE): Omit<Bar
     until: returned,
     mark: OUTCOME_MARKS[outcome.kind],
     outcome: took !== null && took >= timedFrom ? withDuration(text, took) : text,
-    got: hasValue ? valuesRead(operation).map(plainValue) : [],
-    ...(kind === 'write' && { wrote: plainValue(operation.value) }),
+    got: hasValue ? valuesRead(operation).map((value) => plainValue(value, others)) : [],
+    ...(kind === 'write' && { wrote: plainValue(operation.value, others) }),
     anomaly: null,
     notes: [],
   };

@@ -89,7 +89,7 @@ function verdict(subject: SceneContext, key: string): Note[] {
   if (winner === undefined || loser === undefined || winner.text === loser.text) return [];
   if (!valuesHeld(subject, key).every((value) => String(value) === winner.text)) return [];
   const describe = ({ text, time }: typeof winner): string =>
-    `${shorten(text.split(',').map(displayName).join(', '))} (${timeOfDay(time)})`;
+    `${shorten(text.split(',').map(displayName).join(', '), subject.valueTexts)} (${timeOfDay(time)})`;
   return [
     {
       text: t('clocks.winner', { winner: describe(winner), loser: describe(loser) }),

@@ -35,8 +35,8 @@ export const t = defineMessages({
   'quorum.side': '{have} of {of}: {isMajority, select, true {majority} other {no majority}}',
   'quorum.leaderOutOfReach': 'cannot reach the leader',
   'quorum.memberOutOfReach': 'member {member} cannot reach the leader',
-  'quorum.request': 'has\u00a0{have}, needs\u00a0{need}',
-  'quorum.waitedFor': 'waited for {need}\u00a0of\u00a0{of}',
+  'quorum.request': '{have, plural, one {#\u00a0node} other {#\u00a0nodes}}, needs\u00a0{need}',
+  'quorum.waitedFor': 'waited for {need, plural, one {#\u00a0node} other {#\u00a0nodes}}',
   'quorum.withStandIns':
     '{home}\u00a0home + {standIns}\u00a0{standIns, plural, one {stand‑in} other {stand‑ins}}',
 

@@ -1,7 +1,13 @@
 import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { hubsIn } from '../../analysis/hubs.ts';
 import { keysOf } from '../../base/table.ts';
-import { isAdministration, type NodeId, type OperationRecord } from '../../sim/operation.ts';
+import type { Command } from '../../engine/command.ts';
+import {
+  isAdministration,
+  type NodeId,
+  type OperationRecord,
+  type OperationRequest,
+} from '../../sim/operation.ts';
 import { quorumOf } from '../../systems/cassandra/consistency.ts';
 import type { Meter, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
@@ -49,15 +55,17 @@ export function quorum(subject: SceneContext): Overlay {
 
 function describeRule(subject: SceneContext, { replicas, isMajority, need }: QuorumRule): string {
   const { history, options, simulation } = subject;
-  const planned = options.planned.flatMap((command) =>
-    command.kind === 'operate' ? [command.operation] : [],
-  );
+  const planned = requestsAmong(options.planned);
+  // A slide's caption can announce a request before its student has sent it.
+  const scripted = requestsAmong((options.steps ?? []).map(({ command }) => command));
   /** Null unless all requests agree. Where each request may choose, the default says nothing about those to come. */
   const needed = (isRead: boolean): number | null => {
-    const sent = [...history, ...planned].filter(({ kind }) => (kind === 'read') === isRead);
+    const isCounted = ({ kind }: Pick<OperationRequest, 'kind'>): boolean => (kind === 'read') === isRead;
+    const sent = [...history, ...planned].filter(isCounted);
     if (sent.length === 0)
       return isMajority || simulation.plan.system.options.length === 0 ? need(isRead, {}) : null;
-    const [count = null, ...others] = new Set(sent.map((request) => need(isRead, request.options ?? {})));
+    const all = [...sent, ...scripted.filter(isCounted)];
+    const [count = null, ...others] = new Set(all.map((request) => need(isRead, request.options ?? {})));
     return others.length === 0 ? count : null;
   };
   if (!isMajority) {
@@ -73,6 +81,10 @@ function describeRule(subject: SceneContext, { replicas, isMajority, need }: Quo
     need: majority,
     of: replicas.length,
   });
+}
+
+function requestsAmong(commands: readonly Command[]): OperationRequest[] {
+  return commands.flatMap((command) => (command.kind === 'operate' ? [command.operation] : []));
 }
 
 function reachOf(subject: SceneContext, { replicas, isSloppy }: QuorumRule, from: NodeId): number {
@@ -130,7 +142,7 @@ function requestMeter(
     have,
     need,
     of,
-    text: tone === 'good' ? t('quorum.waitedFor', { need, of }) : t('quorum.request', { have, need }),
+    text: tone === 'good' ? t('quorum.waitedFor', { need }) : t('quorum.request', { have, need }),
     tone,
   });
   // A request is answered as soon as it has the acknowledgements that it needs.

@@ -1,17 +1,24 @@
 import { shownText } from '../contents.ts';
 import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
+import { ROW_NODES_MAX } from '../row/plan.ts';
 import type { SceneContext } from '../subject.ts';
 import { shownValues, shownTextOf } from '../values.ts';
 import { t } from './messages.ts';
-import { versionTable } from './versions.ts';
+import { clockAt, versionTable } from './versions.ts';
 
 export function siblings(subject: SceneContext): Overlay {
   if (subject.isQuestion) return {};
   const tables = subject.keys.flatMap((key) => versionTable(subject, key) ?? []);
   const [versions = null] = tables.sort((a, b) => b.rows.length - a.rows.length);
   const others = subject.keys.filter((key) => key !== versions?.key);
-  return { versions, summary: others.flatMap((key) => describeConflict(subject, key)).slice(0, 1) };
+  const summary = others.flatMap((key) => describeConflict(subject, key)).slice(0, 1);
+  // A crowd has no copy for each node, and live play has no room in them, so there the clocks stay in their table.
+  const hasRoom = subject.options.isLive !== true && subject.nodes.size <= ROW_NODES_MAX;
+  if (versions === null || !hasRoom) return { versions, summary };
+  const clock: Overlay['clock'] = (node, key, index) =>
+    key === versions.key ? clockAt(subject, versions, node, index) : undefined;
+  return { versions, summary, clock };
 }
 
 function describeConflict(subject: SceneContext, key: string): Note[] {

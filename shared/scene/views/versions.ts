@@ -1,4 +1,5 @@
 import { lookUp } from '../../base/table.ts';
+import type { NodeId } from '../../sim/operation.ts';
 import type { Note, SceneValue, VersionTable } from '../model.ts';
 import type { SceneContext } from '../subject.ts';
 import { keyLabel, shownValues } from '../values.ts';
@@ -8,6 +9,8 @@ const VECTOR = /^[^\s:]+:\d+( [^\s:]+:\d+)*$/;
 /** A larger table cannot be read from a distance. */
 const COLUMNS_MAX = 6;
 const ROWS_MAX = 4;
+/** A clock on a value with more counters leaves out the nodes that have never written. */
+const ALL_COUNTERS_MAX = 3;
 
 type Version = {
   readonly value: SceneValue;
@@ -54,6 +57,26 @@ export function versionTable(subject: SceneContext, key: string): VersionTable |
       };
     }),
   };
+}
+
+/** The row of the table that belongs to one of a node's siblings. */
+export function clockAt(
+  subject: SceneContext,
+  { key, writers, rows }: VersionTable,
+  node: NodeId,
+  index: number,
+): SceneValue['clock'] {
+  const text = lookUp(subject.view(node).data, key)?.version?.split(' | ')[index] ?? '';
+  if (!VECTOR.test(text)) return undefined;
+  const clock = parseClock(text);
+  const row = rows.find(({ counters }) =>
+    writers.every(({ id }, i) => counters[i]?.count === (clock.get(id) ?? 0)),
+  );
+  const isShown = (column: number): boolean =>
+    writers.length <= ALL_COUNTERS_MAX || rows.some(({ counters }) => counters[column]?.count !== 0);
+  return row?.counters.flatMap((counter, i) =>
+    isShown(i) ? { writer: writers[i]?.label ?? '', ...counter } : [],
+  );
 }
 
 function heldVersions(subject: SceneContext, key: string): Version[] {

@@ -2,6 +2,7 @@ import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { valuesRead } from '../../scene/anomalies.ts';
 import type { Timeline, TimelineValue } from '../../scene/timeline/model.ts';
+import { valueTextsOf } from '../../describe/values.ts';
 import { plainValue } from '../../scene/timeline/single-copy.ts';
 import { timelineOf } from '../../scene/timeline/timeline.ts';
 import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
@@ -71,7 +72,12 @@ export const moments: ExerciseKind<
     const requests = history.map((operation): PuzzleRequest => {
       const { id, node } = operation;
       const request = registerRequestOf(operation);
-      return { ...request, id, client: lookUp(labels, node) ?? node, shown: plainValue(request.value) };
+      return {
+        ...request,
+        id,
+        client: lookUp(labels, node) ?? node,
+        shown: plainValue(request.value, valueTextsOf(history)),
+      };
     });
     const grid = onGrid(requests);
     const solved = inNodeOrder(timelineOf(history, { labels, history }));

@@ -10,6 +10,10 @@ const TOLERANCE = 0.08;
 export class Measurements {
   /** In em of the surrounding text. */
   box: Size = $state.raw(DEFAULT_BOX);
+  /** The size of the surrounding text, in pixels. */
+  fontSize = $state(0);
+  /** In pixels. Infinite until something has been measured. */
+  screenWidth = $state(Infinity);
   /** By `data-measure`, in em of the stage, so they hold however far it shrinks. */
   sizes: ReadonlyMap<string, Size> = $state.raw(new Map());
   /** The first measured layout has been drawn, so later moves may glide. */
@@ -50,6 +54,8 @@ export class Measurements {
       width: field.clientWidth / outer,
       height: Math.max(1, field.clientHeight / outer + below * (own / outer - 1)),
     };
+    this.fontSize = outer;
+    this.screenWidth = innerWidth;
     if (!isAlike(box, this.box)) this.box = box;
     const sizes = new Map(
       [...field.querySelectorAll<HTMLElement>('[data-measure]')].map((element) => {

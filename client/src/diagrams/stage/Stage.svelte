@@ -29,7 +29,7 @@
   /**
    * The picture of a cluster: a row of nodes, or a list in an upright box. It fills its box, and its text is at least as
    * large as the surrounding text unless it would not fit. It plays the scene's sequence once, and continues it when
-   * the scene grows.
+   * the scene grows. On a phone, a slide's picture asks for the height that it needs, and shrinks only in a fixed box.
    */
   type Props = {
     readonly scene: Scene;
@@ -62,7 +62,7 @@
   const subject = $derived(isLive ? [row.columns.length, row.isCrowd, row.writers].join() : scene);
   const fitted = new FittedLayout(
     () => field,
-    () => ({ elements, row, network }),
+    () => ({ elements, row, network, isSlide }),
     () => subject,
   );
   const layout = $derived(fitted.current);
@@ -99,7 +99,7 @@
   style:font-size="{fitted.scale}em"
   style:--disc="{DISC}em"
 >
-  <div class="field" bind:this={field}>
+  <div class="field" bind:this={field} style:--wanted-height="{fitted.wantedHeight / fitted.scale}em">
     <div class="picture" role="img" aria-label={describeScene(scene)}>
       <Backdrop {layout} {showsVerdicts} />
       <Messages trails={elements.trails} {layout} {playhead} />
@@ -132,7 +132,7 @@
         {/if}
       {/each}
       {#if showsVerdicts}<Sets sets={elements.sets} {layout} />{/if}
-      {#if scene.versions !== null}
+      {#if scene.versions !== null && row.writers > 0}
         <Placed key="table" {layout} isShown={showsVerdicts}
           ><VersionTableView table={scene.versions} /></Placed
         >
@@ -162,13 +162,19 @@
     color: var(--ink);
     line-height: 1.15;
     text-align: center;
-    contain: strict;
+    contain: inline-size layout paint style;
   }
   .ready {
     --glide: var(--gentle);
   }
   .field {
     position: relative;
+  }
+  /* It makes a box without a fixed height grow. */
+  .field::before {
+    display: block;
+    height: var(--wanted-height);
+    content: '';
   }
   .picture {
     position: absolute;

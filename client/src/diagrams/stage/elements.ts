@@ -7,6 +7,7 @@ import type {
   SequenceMessage,
   SequenceStep,
 } from '#shared/scene/message-sequence/model.ts';
+import { versionNotes } from '#shared/scene/version-notes.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 
 /** Everything that a scene puts on the stage at any time. */
@@ -22,6 +23,7 @@ export type Elements = {
   readonly summary: readonly Note[];
   readonly meter: Meter | null;
   readonly sets: readonly NodeSet[];
+  readonly hasConcurrentVersions: boolean;
   /** The nodes that have no part in the picture's claim. */
   readonly bystanders: readonly NodeId[];
 };
@@ -60,8 +62,11 @@ export function elementsOf(scene: Scene): Elements {
     ),
     meter: scene.meter,
     // A rule in words is for pictures that do not show it at work.
-    summary: scene.summary.filter(({ isDetail }) => isDetail !== true || messages.length === 0),
+    summary: [...versionNotes(scene), ...scene.summary].filter(
+      ({ isDetail }) => isDetail !== true || messages.length === 0,
+    ),
     sets: scene.sets ?? [],
+    hasConcurrentVersions: scene.versions?.rows.some(({ relation }) => relation?.tone === 'warning') ?? false,
     bystanders: [],
   };
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { ShownStake } from '#shared/teaching/merge/round.ts';
   import type { MergeView } from '#shared/wire/merge.ts';
   import { rawValueText, valuesText, valueText } from '#shared/describe/values.ts';
   import { shorten } from '#shared/scene/values.ts';
@@ -21,6 +22,10 @@
     if (merge.phase === 'open') return t('question', { key: displayName(merge.key) });
     return merge.phase === 'written' ? mergeResultText(merge) : t('discarded.headline');
   });
+
+  function lossText(loss: ShownStake): string {
+    return loss.isRemoval || loss.item === null ? stakeLabel(loss) : valueText(loss.item);
+  }
 </script>
 
 {#snippet swatch(text: string)}
@@ -51,11 +56,9 @@
           <section class={{ lost: !areReplaced }}>
             <h2>{areReplaced ? t('discarded.replaced') : t('discarded.lost')}</h2>
             {#each merge.loses.slice(0, LOSSES_MAX) as loss, i (i)}
-              {@const { item, node, isRemoval } = loss}
+              {@const { item, node } = loss}
               <p>
-                {@render swatch(String(item))}<bdi
-                  >{shorten(isRemoval || item === null ? stakeLabel(loss) : valueText(item))}</bdi
-                >
+                {@render swatch(String(item))}<bdi>{shorten(lossText(loss), merge.loses.map(lossText))}</bdi>
                 {t('discarded.told', { node })}
               </p>
             {/each}

@@ -23,13 +23,14 @@
       ? merge.votes
       : [...merge.votes].sort((a, b) => opinions(b) - opinions(a)).slice(0, ROWS_MAX - 1);
   });
+  const texts = $derived(rows.map(({ item }) => valueText(item)));
 </script>
 
 <div class="outcome">
   <section>
     <h2>{t('votes')} · {t('proposed', { count: merge.proposed, of: merge.students })}</h2>
     <VoteChart
-      choices={rows.map(({ item }) => shorten(valueText(item)))}
+      choices={texts.map((text) => shorten(text, texts))}
       counts={[rows.map(({ votes }) => votes)]}
       totals={rows.map(() => merge.proposed)}
       highlighted={rows.flatMap(({ item }, index) => (merge.keep.includes(item) ? index : []))}

@@ -11,6 +11,7 @@
 
   const COLUMNS_MAX = 6;
   const rows = $derived(areSets(versions) ? candidatesOf(versions) : []);
+  const texts = $derived(candidatesOf(versions).map(valueText));
 </script>
 
 <div style:--columns={Math.min(COLUMNS_MAX, versions.length)} style:--rows={Math.max(1, rows.length)}>
@@ -25,7 +26,7 @@
             style:grid-row={Math.max(0, rows.indexOf(item)) + 1}
             dir="auto"
           >
-            {shorten(valueText(item))}
+            {shorten(valueText(item), texts)}
           </li>
         {:else}
           <li class="centered">{valueText(version)}</li>

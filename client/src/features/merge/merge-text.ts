@@ -17,15 +17,17 @@ export function stakeLabel({ label, request }: ShownStake): string {
 /** The confirmed writes that a merge loses. */
 export function lossesLabel(losses: readonly ShownStake[]): string {
   if (losses.length === 0) return t('noLosses');
-  const labels = new Set(losses.map((loss) => `“${shorten(stakeLabel(loss))}”`));
+  const texts = losses.map(stakeLabel);
+  const labels = new Set(texts.map((text) => `“${shorten(text, texts)}”`));
   return listWithRest([...labels].slice(0, NAMED_LOSSES_MAX), losses.length);
 }
 
 /** The items that a merge keeps. */
 export function itemsLabel(items: readonly Value[]): string {
   if (items.length === 0) return t('noItems');
+  const texts = items.map(valueText);
   return listAtMost(
-    items.map((item) => shorten(valueText(item))),
+    texts.map((text) => shorten(text, texts)),
     NAMED_ITEMS_MAX,
   );
 }

@@ -55,6 +55,8 @@
     display: grid;
     grid-row: 2;
     margin: 0.2em 0.4em;
+    /* An upright picture must not make its card grow. */
+    contain: size;
   }
   p {
     display: flex;

@@ -5,7 +5,7 @@
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import { t } from '../../text/figures/messages.ts';
 
-  /** A scene in a grid cell. It takes the cell's size, and only an upright timeline adds to it. */
+  /** A scene in a grid cell. It takes the cell's size, and only an upright picture adds to it. */
   type Props = {
     readonly scene: Scene | null;
     /** Changes whenever the motion is to start from its beginning. */
@@ -22,7 +22,7 @@
 </script>
 
 <div class="cell">
-  <div class={['picture', { flowing: scene?.timeline !== undefined }]}>
+  <div class="picture">
     {#if scene === null}<p class="centered text-faint">
         {t('loadingPicture')}
       </p>{:else if scene.timeline !== undefined}{#key showing}<Timeline
@@ -34,18 +34,12 @@
 
 <style>
   .cell {
-    position: relative;
     height: 100%;
     min-height: 0;
   }
   .picture {
-    position: absolute;
-    inset: 0;
-    overflow: hidden;
-  }
-  .flowing {
-    position: static;
     height: 100%;
+    overflow: hidden;
   }
   p {
     height: 100%;

@@ -2,14 +2,26 @@ import { clamp } from '../../base/geometry.ts';
 import { Measurements } from '../../base/measurements.svelte.ts';
 import type { Elements } from '../elements.ts';
 import type { Columns } from './columns.ts';
+import { growingListScale } from './list.ts';
 import { layOut, plannedScale, type Layout } from './layout.ts';
 
-type Inputs = { readonly elements: Elements; readonly row: Columns; readonly network: number };
+type Inputs = {
+  readonly elements: Elements;
+  readonly row: Columns;
+  readonly network: number;
+  readonly isSlide: boolean;
+};
 
 const SCALE_MIN = 0.35;
 /** What one step may leave of the text's size. */
 const STEP = { least: 0.85, most: 0.97 };
 const FILL_MAX = 1.003;
+/** In pixels. */
+const PHONE_WIDTH_MAX = 512;
+/** The smallest text of a growing list: 12 px on a screen of 320 px, and 14 px on one of 390 px. */
+const LEGIBLE = { least: 12, most: 14, shareOfScreen: 0.036 };
+/** More than a measurement's rounding. In em. */
+const HEIGHT_SLACK = 0.15;
 
 /** A stage's layout, whose text shrinks until everything fits. Create it while a component initialises. */
 export class FittedLayout {
@@ -21,27 +33,45 @@ export class FittedLayout {
   #shrunk: { readonly attempt: object; readonly scale: number } | null = $state.raw(null);
   /** A new object whenever fitting starts afresh. */
   readonly #attempt = $derived.by(() => ({ subject: this.#subject(), box: this.#measured.box }));
+  readonly #isShrunk = $derived(this.#shrunk?.attempt === this.#attempt);
+  /** The picture is a list that asks its box for height, instead of fitting into what it gets. */
+  readonly #canGrow = $derived.by(
+    () => this.#inputs().isSlide && this.#measured.screenWidth <= PHONE_WIDTH_MAX,
+  );
+  readonly #plannedScale = $derived.by(() => {
+    const { box, fontSize, screenWidth } = this.#measured;
+    if (!this.#canGrow) return plannedScale(this.#inputs().row, box);
+    const legible = clamp(LEGIBLE.shareOfScreen * screenWidth, LEGIBLE.least, LEGIBLE.most);
+    return Math.max(legible / fontSize, growingListScale(box));
+  });
 
+  /** What a growing list asks for, in em of the surrounding text. Otherwise 0. */
+  wantedHeight = $state(0);
   readonly scale: number = $derived.by(() =>
-    this.#shrunk?.attempt === this.#attempt
-      ? this.#shrunk.scale
-      : plannedScale(this.#inputs().row, this.#measured.box),
+    this.#isShrunk ? (this.#shrunk?.scale ?? 1) : this.#plannedScale,
   );
   readonly current: Layout = $derived.by(() => {
     const { elements, row, network } = this.#inputs();
     const { box, sizes } = this.#measured;
-    return layOut(elements, row, network, { box, sizes, scale: this.scale });
+    return layOut(elements, row, network, { box, sizes, scale: this.scale, canGrow: this.#canGrow });
   });
 
   /** While `subject` stays the same, text that had to shrink does not grow again. */
   constructor(field: () => HTMLElement | undefined, inputs: () => Inputs, subject: () => unknown) {
     this.#inputs = inputs;
     this.#subject = subject;
-    this.#measured = new Measurements(field, () => (this.#drawn = this.current));
+    this.#measured = new Measurements(field, () => [(this.#drawn = this.current), this.wantedHeight]);
     $effect(() => {
       const { current, scale } = this;
       const isSettled = current === this.#drawn && this.#measured.sizes.size > 0;
-      if (!isSettled || current.fill <= FILL_MAX || scale <= SCALE_MIN) return;
+      if (!isSettled) return;
+      // Text that has shrunk asks for no less, because a box that changes would start the fitting afresh.
+      const wanted = current.wantedHeight === undefined ? 0 : scale * current.wantedHeight + HEIGHT_SLACK;
+      if (!this.#isShrunk && Math.abs(wanted - this.wantedHeight) > HEIGHT_SLACK / 3) {
+        this.wantedHeight = wanted;
+        return;
+      }
+      if (current.fill <= FILL_MAX || scale <= SCALE_MIN) return;
       const smaller = scale * clamp(1 / Math.sqrt(current.fill), STEP.least, STEP.most);
       // The surrounding text's size is the least that the last row can read, so it is never skipped.
       this.#shrunk = { attempt: this.#attempt, scale: scale > 1 ? Math.max(1, smaller) : smaller };

@@ -5,7 +5,7 @@ import type { Elements } from '../elements.ts';
 import type { Columns } from './columns.ts';
 import { bordersOf, tilesOf } from './gestures.ts';
 import { placeLabels } from './labels.ts';
-import { listScale, placeList } from './list.ts';
+import { listScale, placeGrowingList, placeList } from './list.ts';
 import { divide, isCut, type Division } from './panels.ts';
 import type { Content, Placement } from './placement.ts';
 import { labelsOf, routesOf, stopSignsOf, type Route, type Terrain } from './routes.ts';
@@ -21,7 +21,7 @@ export type Layout = GestureLayout &
     readonly places: ReadonlyMap<string, Box>;
     /** The line through the gap before each panel; null for the first. */
     readonly gaps: readonly (Segment | null)[];
-    /** Partitions that have healed within the sequence. They still explain the messages that stopped there. */
+    /** Partitions that have healed within the sequence. They still explain stopped messages and concurrent versions. */
     readonly healed: readonly Segment[];
     readonly terrain: Terrain;
     readonly routes: ReadonlyMap<string, Route>;
@@ -32,6 +32,8 @@ type Frame = {
   readonly box: Size;
   readonly scale: number;
   readonly sizes: ReadonlyMap<string, Size>;
+  /** The picture is a list, whatever the shape of its box, and says how much height it wants. */
+  readonly canGrow?: boolean;
 };
 
 const NOWHERE = boxAt(0, 0, 0, 0);
@@ -55,16 +57,17 @@ export function layOut(
   elements: Elements,
   row: Columns,
   network: number,
-  { box, scale, sizes }: Frame,
+  { box, scale, sizes, canGrow = false }: Frame,
 ): Layout {
   const { trails, regions, networks, sets } = elements;
   const size = { width: box.width / scale, height: box.height / scale };
   const sizeOf = (key: string): Size => sizes.get(key) ?? { width: 0, height: 0 };
-  const isUpright = isUprightIn(box, row);
+  const isUpright = canGrow || isUprightIn(box, row);
   const divisions = networks.map((state) => divide(row, elements, state));
   const division = divisions[network] ?? divide(row, elements, { sides: [], links: [] });
   const content = { row, division, sets, size, sizeOf, hasArcs: trails.length > 0 };
-  const { boxes, ...placement } = isUpright ? placeList(content) : placeRow(content);
+  const placeUpright = canGrow ? placeGrowingList : placeList;
+  const { boxes, ...placement } = isUpright ? placeUpright(content) : placeRow(content);
   const boxOf = (kind: string, id: NodeId): Box => boxes.get(`${kind} ${id}`) ?? NOWHERE;
 
   const along = ({ x, y }: Box): number => (isUpright ? y : x);
@@ -109,6 +112,7 @@ export function layOut(
 
   const gaps = division.panels.map(({ start }) => (start === 0 ? null : lineAt(gapBefore(start))));
   const hasStopped = trails.some(({ isStopped, isFaded }) => isStopped && !isFaded);
+  const showsHealed = present.length === 0 && (hasStopped || elements.hasConcurrentVersions);
   const handles =
     seats ??
     new Map([...discs].map(([id, disc]) => [id, around([{ ...disc, width: 0 }, boxOf('copy', id)])]));
@@ -120,7 +124,7 @@ export function layOut(
     division,
     places: new Map([...boxes, ...labels]),
     gaps,
-    healed: present.length === 0 && hasStopped ? (latest ?? []).map(lineAt) : [],
+    healed: showsHealed ? (latest ?? []).map(lineAt) : [],
     terrain,
     routes,
     detail: row.isCrowd ? 'disc' : 'card',

@@ -28,6 +28,10 @@ const PLANNED_SCALE_MIN = 0.76;
 type Lanes = Readonly<Record<'messages' | 'copyLeft' | 'copyWidth' | 'requestsLeft', number>>;
 /** One node's line, from `top` to `bottom`. A heading may stand above it, from `start`. */
 type Line = Readonly<Record<'start' | 'top' | 'bottom', number>> & { readonly column: Column };
+/** The heights of one node's line: what stands above it, what the plan reserves with and without requests, and what it needs now. */
+type Part = Readonly<Record<'gap' | 'heading' | 'wanted' | 'forCopy' | 'needed', number>> & {
+  readonly column: Column;
+};
 
 /** The text's size at which all pictures of a run fit. It depends on the plan and the box alone. */
 export function listScale(row: Columns, box: Size): number {
@@ -35,6 +39,22 @@ export function listScale(row: Columns, box: Size): number {
   const height =
     borders + LINE * row.summaryLines + sum(row.columns.map((column) => plannedHeight(row, column)));
   return Math.min(box.width / WIDTH_MIN, clamp(box.height / height, PLANNED_SCALE_MIN, 1));
+}
+
+/** The text's size in a list that gets the height that it needs. */
+export function growingListScale({ width }: Size): number {
+  return Math.min(1, width / WIDTH_MIN);
+}
+
+/** A list on a page that scrolls. It keeps no room for the summaries and requests of the run's other pictures. */
+export function placeGrowingList(planned: Content): Placement {
+  const content = { ...planned, row: { ...planned.row, summaryLines: 0 } };
+  const footer = content.size.height - placeFooter(content, new Map(), content.row.writers > 0);
+  const parts = partsOf(content, 0);
+  const lines = sum(
+    parts.map(({ gap, heading, forCopy, needed }) => gap + heading + Math.max(forCopy, needed)),
+  );
+  return { ...placeList(content), wantedHeight: lines + Math.max(footer, MARGIN) };
 }
 
 export function placeList(content: Content): Placement {
@@ -120,16 +140,11 @@ function stackHeight({ sizeOf }: Content, columns: readonly Column[]): number {
   );
 }
 
-/**
- * Each line gets its share of the height by the run's plan, and more only if its content needs that. The last requests
- * may reach into the room of a summary that this picture lacks, as far as `end`.
- */
-function linesOf(content: Content, floor: number): { lines: Line[]; end: number; needed: number } {
-  const { row, division, size, sizeOf } = content;
+/** `spare`: room below the last line that its requests may use. */
+function partsOf(content: Content, spare: number): Part[] {
+  const { row, division, sizeOf } = content;
   const { order, panels } = division;
-  const summaryTop = size.height - LINE * row.summaryLines - MARGIN;
-  const spare = Math.max(0, floor - summaryTop);
-  const parts = stretchesOf(content).flatMap(([start, end]) => {
+  return stretchesOf(content).flatMap(([start, end]) => {
     const columns = order.slice(start, end);
     const panel = panels.find((one) => one.start === start);
     const isWide = row.gaps.includes(start) || panel?.link != null;
@@ -149,6 +164,18 @@ function linesOf(content: Content, floor: number): { lines: Line[]; end: number;
       };
     });
   });
+}
+
+/**
+ * Each line gets its share of the height by the run's plan, and more only if its content needs that. The last requests
+ * may reach into the room of a summary that this picture lacks, as far as `end`.
+ */
+function linesOf(content: Content, floor: number): { lines: Line[]; end: number; needed: number } {
+  const { row, division, size } = content;
+  const { order } = division;
+  const summaryTop = size.height - LINE * row.summaryLines - MARGIN;
+  const spare = Math.max(0, floor - summaryTop);
+  const parts = partsOf(content, spare);
   const borders = sum(parts.map(({ gap, heading }) => gap + heading));
   const needed = borders + sum(parts.map((part) => part.needed));
   const room = Math.min(floor, Math.max(needed, summaryTop)) - borders;

@@ -30,6 +30,8 @@ export type Placement = {
   readonly setLanes: readonly Box[];
   /** How much room the content needs, as a share of what it has. Above 1, the text must shrink. */
   readonly fill: number;
+  /** Only for a list that can grow: the height at which everything fits. */
+  readonly wantedHeight?: number;
 };
 
 /** Sizes that add up to `total`: in proportion to what is wanted, but never less than what is needed. */

@@ -1,3 +1,4 @@
+import { widthOf } from '#shared/text/width.ts';
 import { boxAt, clamp, type Box, type Size } from '../../base/geometry.ts';
 import type { Columns } from './columns.ts';
 import { DISC, LINE, placeFooter, widthFill, type Content, type Placement } from './placement.ts';
@@ -15,6 +16,8 @@ const COPY = { width: 13, least: 2.2, usual: 3.6, padding: 0.5, offset: 0.25 };
 const REQUEST_WIDTH = { least: 9, most: 12 };
 /** What the longest word of a link's label needs. */
 const LINK_WIDTH = 5.4;
+/** With less room between two names than its longest word needs, a link's label moves to the foot of the gap. */
+const LINK_WORD = { padding: 1, perLetter: 0.45 };
 const STEM = 0.9;
 const SET = 1.75;
 const BOTTOM = 0.35;
@@ -53,8 +56,11 @@ export function placeRow(content: Content): Placement {
     Math.max(0, ...order.map(({ id }) => sizeOf(`${kind} ${id}`).height));
   const sides = Math.max(0, ...division.panels.map((_, i) => sizeOf(`side ${i}`).height));
   const requests = tallest('requests');
+  const lowered = [...division.panels.keys()].filter((i) => i > 0 && !fitsBetweenNames(content, grid, i));
+  const links = Math.max(0, ...lowered.map((i) => sizeOf(`link ${i}`).height));
+  const foot = (sides > 0 ? sides + 0.2 : 0) + BOTTOM;
   const below =
-    SET * sets.length + (requests > 0 ? STEM + requests : 0) + (sides > 0 ? sides + 0.2 : 0) + BOTTOM;
+    SET * sets.length + (requests > 0 ? STEM + requests : 0) + (links > 0 ? links + 0.2 : 0) + foot;
   const lanes = laneHeights(content, floor - below - COPY.offset, tallest('node'), tallest('copy'));
   const copyTop = lanes.messages + lanes.nodes + COPY.offset;
   const setsTop = copyTop + lanes.copies;
@@ -62,7 +68,8 @@ export function placeRow(content: Content): Placement {
   for (const [i, { id }] of order.entries()) {
     const room = column - 2 * MARGIN;
     const width = row.isCrowd ? room : Math.min(room, COPY.width);
-    boxes.set(`node ${id}`, boxAt(leftOf(i) + MARGIN, lanes.messages, room, lanes.nodes));
+    const name = row.isCrowd ? room : column - MARGIN;
+    boxes.set(`node ${id}`, boxAt(leftOf(i) + (column - name) / 2, lanes.messages, name, lanes.nodes));
     boxes.set(`copy ${id}`, boxAt(leftOf(i) + (column - width) / 2, copyTop, width, lanes.copies));
     const span = requestSpan(content, grid, i);
     const { height } = sizeOf(`requests ${id}`);
@@ -77,7 +84,14 @@ export function placeRow(content: Content): Placement {
     const inner = right - left - 2 * MARGIN;
     boxes.set(`title ${i}`, boxAt(left + MARGIN, 0.2, inner, TITLE - 0.2));
     boxes.set(`side ${i}`, boxAt(left + MARGIN, floor - BOTTOM - sides, inner, sides));
-    if (i > 0) boxes.set(`link ${i}`, linkBox(content, grid, lanes, i));
+    if (lowered.includes(i))
+      boxes.set(`link ${i}`, {
+        x: gapAt(grid, start),
+        y: floor - foot - links / 2,
+        width: column,
+        height: links,
+      });
+    else if (i > 0) boxes.set(`link ${i}`, linkBox(content, grid, lanes, i));
     return boxAt(left, 0, right - left, floor);
   });
   // Arcs pass between the titles of two wide panels, and under any others.
@@ -130,21 +144,41 @@ function requestSpan(
   return { left: clamp(leftOf(index) + (column - width) / 2, from, to - width), width };
 }
 
-/** A link's label stands on the gap before a panel, between the two nodes there. */
-function linkBox(
-  { row, division, sizeOf }: Content,
+/** The middle of the gap before a column. */
+function gapAt({ column, leftOf }: Grid, index: number): number {
+  return (leftOf(index - 1) + column + leftOf(index)) / 2;
+}
+
+/** The space between the two names at the gap before a panel. */
+function betweenNames(
+  { division, sizeOf }: Content,
   { column, leftOf }: Grid,
-  lanes: Lanes,
   panel: number,
-): Box {
+): { left: number; right: number } {
   const { start = 0 } = division.panels[panel] ?? {};
-  const x = (leftOf(start - 1) + column + leftOf(start)) / 2;
-  const { height } = sizeOf(`link ${panel}`);
-  if (row.isCrowd) return { x, y: lanes.messages - height / 2 - 0.3, width: column, height };
   const names = division.order.slice(start - 1, start + 1).map(({ id }) => sizeOf(`node ${id}`).width);
   const [before = 0, after = 0] = names;
-  const left = leftOf(start - 1) + (column + before) / 2 + 0.15;
-  const right = leftOf(start) + (column - after) / 2 - 0.15;
+  return {
+    left: leftOf(start - 1) + (column + before) / 2 + 0.15,
+    right: leftOf(start) + (column - after) / 2 - 0.15,
+  };
+}
+
+function fitsBetweenNames(content: Content, grid: Grid, panel: number): boolean {
+  const label = content.division.panels[panel]?.link?.label;
+  if (content.row.isCrowd || label == null) return true;
+  const { left, right } = betweenNames(content, grid, panel);
+  const letters = Math.max(...label.split(' ').map(widthOf));
+  return right - left >= LINK_WORD.padding + LINK_WORD.perLetter * letters;
+}
+
+/** A link's label stands on the gap before a panel, between the two nodes there. */
+function linkBox(content: Content, grid: Grid, lanes: Lanes, panel: number): Box {
+  const { row, division, sizeOf } = content;
+  const x = gapAt(grid, division.panels[panel]?.start ?? 0);
+  const { height } = sizeOf(`link ${panel}`);
+  if (row.isCrowd) return { x, y: lanes.messages - height / 2 - 0.3, width: grid.column, height };
+  const { left, right } = betweenNames(content, grid, panel);
   const y = lanes.messages + lanes.nodes - Math.max(lanes.nodes, height) / 2;
   // Beside a long name, it gives way to the other side.
   const centred = 2 * Math.min(x - left, right - x);

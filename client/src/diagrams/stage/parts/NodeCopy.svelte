@@ -6,6 +6,7 @@
   import NoteLine from './NoteLine.svelte';
   import SceneIcon from './SceneIcon.svelte';
   import ValueChip from './ValueChip.svelte';
+  import VectorClock from './VectorClock.svelte';
   import { t } from './messages.ts';
 
   /** What a node holds, and what it says about itself. */
@@ -38,7 +39,9 @@
     const values = holdings.flatMap(({ values: own, pending }) => [...own, ...(pending ? [pending] : [])]);
     const [value, ...others] = values;
     const isShort = value?.items === null && widthOf(shownText(value)) <= LARGE_MAX;
-    return isRoomy && isShort && others.length === 0 && holdings[0]?.label === null;
+    return (
+      isRoomy && isShort && value.clock === undefined && others.length === 0 && holdings[0]?.label === null
+    );
   });
   const hasSeats = $derived(node.notes.filter(({ badge }) => badge?.shape === 'seat').length > 1);
 </script>
@@ -56,8 +59,13 @@
           >{label}</span
         >{/if}
       {#each values as value, i (i)}
-        <div class="value" class:inline={value.tag?.badge?.text === ''}>
+        <div
+          class="value"
+          class:inline={value.tag?.badge?.text === ''}
+          class:versioned={value.clock !== undefined}
+        >
           <ValueChip {value} />
+          {#if value.clock !== undefined}<VectorClock clock={value.clock} />{/if}
           {#if value.tag !== null}<NoteLine note={value.tag} />{/if}
         </div>
       {/each}
@@ -151,6 +159,19 @@
   }
   .ledger > .key:first-child {
     margin-right: auto;
+  }
+  /* Each version has a line of its own, with its clock beside it if there is room. */
+  .versioned {
+    flex: 1 1 100%;
+    flex-flow: row wrap;
+    gap: 0.1em 0.3em;
+    justify-content: center;
+    margin-block: 0.08em;
+  }
+  /* The counters of siblings then stand in columns. */
+  .versioned > :global(.chip) {
+    justify-content: center;
+    min-width: 4.2em;
   }
   .inline {
     flex-direction: row;

@@ -8,7 +8,7 @@
   import SlideView from '../../slides/SlideView.svelte';
   import { t } from '../messages.ts';
 
-  /** A lesson's slide. A class that has already joined sees its new cluster in place of the large join code. */
+  /** A lesson's slide. A class that has already joined sees its new cluster in place of the large join code, once bots have rehearsed it. */
   type Props = {
     readonly classroom: ClassroomState;
     readonly slide: Slide;
@@ -22,10 +22,10 @@
   const isFirstAct = $derived((classroom.summary?.act ?? 1) === 1);
 </script>
 
-{#if content.kind === 'lobby' && content.students > 0 && !isFirstAct && poll === null}
+{#if content.kind === 'lobby' && content.scene !== null && content.students > 0 && !isFirstAct && poll === null}
   {@const detail = t('stillJoined', { count: content.students })}
   <Frame where={[t('nextLesson')]} headline={{ text: lesson.title, detail }} {join}>
-    {#if content.scene !== null}<Stage scene={content.scene} />{/if}
+    <Stage scene={content.scene} />
   </Frame>
 {:else}
   <SlideView {slide} code={join.code} joinUrl={join.url} isNewAddress={join.isNewAddress} {poll} />

@@ -1,4 +1,5 @@
 import type { TriedOption } from '../teaching/exercises/trial.ts';
+import { writtenExplanation, type SlideExplanation } from '../teaching/explanation.ts';
 import type { Lesson } from '../teaching/lesson.ts';
 import { pathOf } from '../teaching/planning/forks.ts';
 import type { LessonPlan } from '../teaching/planning/lesson-plan.ts';
@@ -50,6 +51,14 @@ export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSum
   return inLessonLanguage(lesson, () => slides.flatMap((seen) => stillOf(plan, seen, rehearsal) ?? []));
 }
 
+/** The explanations of the first `count` scenes of the class's own run, which are its chapter's moments. */
+export function momentExplanations(lesson: Lesson, count: number): (SlideExplanation | null)[] {
+  return planOf(lesson)
+    .slides.filter(({ spec, isFree }) => isOwnScene(spec) && !isFree)
+    .slice(0, count)
+    .map(({ words }) => writtenExplanation(words));
+}
+
 function stillOf(
   plan: LessonPlan,
   { index, question }: SeenSlide,
@@ -61,7 +70,18 @@ function stillOf(
   const rehearsed = { plan, slide, still: rehearsal.stills[index] };
   const { run, caption, outcome, scene } = stillContent(rehearsed);
   const after = momentsBefore(plan, index);
-  const still = { slide: index, after, question, run, caption, lines: [], outcome, scene };
+  const explanation = writtenExplanation(words);
+  const still = {
+    slide: index,
+    after,
+    question,
+    run,
+    caption,
+    lines: [],
+    outcome,
+    scene,
+    ...(explanation && { explanation }),
+  };
 
   if (question !== null) {
     // A name that the lesson gives to a run can give the answer away.

@@ -17,6 +17,7 @@ import type { SystemChoice } from '../boards/canvas/votes.ts';
 import type { CanvasSetup } from '../boards/canvas/setups.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
+import type { SlideExplanation } from '../teaching/explanation.ts';
 import type { TextScope } from '../text/scope.ts';
 import type { ActResult } from '../wire/act-result.ts';
 import type { LearnedLesson } from '../wire/ending.ts';
@@ -124,6 +125,7 @@ export type LessonStill = {
   readonly lines: readonly string[];
   readonly outcome: string | null;
   readonly scene: Scene | null;
+  readonly explanation?: SlideExplanation;
 };
 
 export type LessonChapter = ChapterBase &
@@ -137,6 +139,8 @@ export type LessonChapter = ChapterBase &
     readonly moments: readonly Moment[];
     /** Missing, or empty, for a lesson that ended under release 0.6.0 or earlier. */
     readonly stills?: readonly LessonStill[];
+    /** For each of its moments. Missing if none has one. */
+    readonly explanations?: readonly (SlideExplanation | null)[];
     /** The number of the question that the lesson began with. */
     readonly prediction: number | null;
     /** Null unless the class reached the lesson's result. */

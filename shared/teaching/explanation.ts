@@ -1,5 +1,6 @@
 import type { Lesson } from './lesson.ts';
 import type { PlannedSlide } from './planning/plan.ts';
+import type { SlideWords } from './slide-spec.ts';
 import { slideKind } from './slides/kinds.ts';
 
 /** What a student may read about a slide, besides its caption. It is plain text, and never holds a teacher's note. */
@@ -14,10 +15,19 @@ export function explanationOf(
   lesson: Lesson,
   { spec, words }: Pick<PlannedSlide, 'spec' | 'words'>,
 ): SlideExplanation | null {
-  const text = words.explanation ?? slideKind(spec).defaultExplanation?.(lesson);
-  const paragraphs = text?.split(/\s*\n\s*\n\s*/) ?? [];
-  const questions = (words.faq ?? [])
+  const explanation = words.explanation ?? slideKind(spec).defaultExplanation?.(lesson);
+  return writtenExplanation({ ...words, explanation });
+}
+
+/** Without a result's default explanation, for a page that shows its question's `explains` anyway. */
+export function writtenExplanation({ explanation, faq = [] }: SlideWords): SlideExplanation | null {
+  const paragraphs = explanation === undefined ? [] : paragraphsOf(explanation);
+  const questions = faq
     .filter(({ forStudents }) => forStudents === true)
     .map(({ question, answer }) => ({ question, answer }));
   return paragraphs.length + questions.length === 0 ? null : { paragraphs, questions };
+}
+
+export function paragraphsOf(text: string): string[] {
+  return text.split(/\n\s*\n/).map((paragraph) => paragraph.trim());
 }

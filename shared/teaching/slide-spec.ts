@@ -12,6 +12,7 @@ const PLOTTED_RUNS_MAX = 3;
 const CAPTION_MAX = 160;
 const LABEL_MAX = 40;
 const EXPLANATION_MAX = 1200;
+export const FAQ_MAX = 3;
 
 const Id = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,30}$/, 'must be lower-case letters, digits and hyphens'));
 const Points = v.pipe(v.number(), v.safeInteger(), v.minValue(-1000), v.maxValue(1000));
@@ -236,7 +237,7 @@ const SlideWords = v.strictObject({
   /** What the teacher might say or do. Students never see it. */
   say: v.optional(words(EXPLAINS_MAX)),
   /** Questions that students are likely to ask here. */
-  faq: v.optional(v.pipe(v.array(FaqEntry), v.maxLength(3))),
+  faq: v.optional(v.pipe(v.array(FaqEntry), v.maxLength(FAQ_MAX))),
   /** The card of each node that sends a request in the slide. */
   cards: v.optional(
     v.record(Name, v.strictObject({ button: words(LABEL_MAX), prompt: v.optional(words(CAPTION_MAX)) })),

@@ -71,3 +71,8 @@ export function contentVersion(lesson: object): string {
   );
   return digest({ ...content, version: undefined }).slice(0, VERSION_DIGITS);
 }
+
+/** Names a student's copy of a lesson. Unlike `contentVersion`, it also changes with an explanation. */
+export function copyVersion(lesson: object): string {
+  return digest({ ...withoutNotes(lesson), version: undefined }).slice(0, VERSION_DIGITS);
+}

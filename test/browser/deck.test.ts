@@ -1,11 +1,13 @@
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fileFragment, lessonInFragment } from '#client/src/features/lesson-picker/links.ts';
+import { t } from '#client/src/pages/solo/deck/messages.ts';
 import { sentencesOf } from '#client/src/features/slides/sentences.ts';
 import { bothSaidYes as words } from '#shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { NOTED_LESSON } from '../support/noted-lesson.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 
@@ -52,6 +54,29 @@ test('a teacher prints a lesson’s slides one per page, with and without answer
 
   await slides.first().getByRole('button', { name: 'Link or embed' }).click();
   await page.getByText('Other sites cannot embed this server’s pages.').waitFor();
+});
+
+test('lecture notes have the purpose and each explanation, and a handout has none after the first question', async () => {
+  const page = await open(`${host.url}solo.html${fileFragment(NOTED_LESSON)}&slides`);
+  const explained = async () =>
+    [...(await page.locator('main').innerText()).matchAll(/<b>explanation<\/b> of ([\w-]+)/g)].map(
+      ([, id]) => id,
+    );
+  await page.getByLabel(t('layout.notes')).check();
+  await expect.poll(explained).toEqual(Object.keys(NOTED_LESSON.words.slides));
+  await page.getByText('PUBLIC answer on read').waitFor();
+  await expectNow(page.locator('main').innerText()).not.toContain('PRIVATE');
+  await expectNow(printedPages(page)).toBeLessThan(
+    await page.getByRole('region', { name: /^Slide \d/ }).count(),
+  );
+  await expectAccessible(page);
+
+  await page.getByLabel(t('version.questions')).check();
+  await expect.poll(explained).toEqual(['lobby', 'setup', 'question']);
+
+  await page.goto(`${host.url}solo.html?slides${fileFragment(NOTED_LESSON)}&slide=read`);
+  await page.getByRole('button', { name: t('explain') }).click();
+  await page.getByRole('dialog').getByText('PUBLIC <b>explanation</b> of read.').waitFor();
 });
 
 test('a slide of a teacher’s own lesson plays in a page on another site, without the notes', async () => {

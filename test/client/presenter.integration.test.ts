@@ -152,6 +152,17 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
+test('the explanation stands above the notes as plain text, and nothing is shown twice', () => {
+  const paragraphs = ['Blue is <b>later</b>.', 'So green is lost.'];
+  const timesShown = (text: string) => pageText().split(text).length - 1;
+  show({}, { explanation: { paragraphs, questions: NOTES.faq } });
+  expect([...paragraphs, NOTES.say, NOTES.faq[0].answer].map(timesShown)).toEqual([1, 1, 1, 1]);
+  expect(pageText().indexOf(paragraphs[1])).toBeLessThan(pageText().indexOf(NOTES.say));
+
+  show({}, { explanation: { paragraphs, questions: [] }, say: paragraphs.join('\n\n') });
+  expect(paragraphs.map(timesShown)).toEqual([1, 1]);
+});
+
 describe('Next and Back', () => {
   test('a press names the slide it was meant for, and a double click advances once', async () => {
     await press('Next step');

@@ -5,6 +5,7 @@ import { english } from '#shared/lessons/english/index.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
 import { unpackFixtures } from '../support/fixture-files.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
+import { NOTED_LESSON } from '../support/noted-lesson.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
@@ -72,6 +73,20 @@ test('a lesson’s chapter has every run and premise that the wall has shown, in
   await room.give(ID);
   await room.restart('stop');
   expect(await headings()).toEqual([...shown.values()]);
+});
+
+test('each step of a lesson has its slide’s explanation, once the class has seen that slide', async () => {
+  const room = await VirtualClass.open(NOTED_LESSON, 2);
+  const explainedSlides = async () => {
+    const { sections } = await (await ServedClass.of(room)).read(room.students[0].token);
+    return sections[0].steps.flatMap(
+      ({ explanation }) => explanation?.paragraphs[0].match(/of (.+)\./)[1] ?? [],
+    );
+  };
+  await room.playTo('predict');
+  expect(await explainedSlides()).toEqual(['setup']);
+  await room.playTo('summary');
+  expect(await explainedSlides()).toEqual(['setup', 'question', 'read', 'result', 'apply', 'summary']);
 });
 
 test('in free play, each student gets their own system and cluster, and the public story has one of each system', async () => {

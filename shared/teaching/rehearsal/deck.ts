@@ -1,3 +1,4 @@
+import { explanationOf, writtenExplanation, type SlideExplanation } from '../explanation.ts';
 import type { LessonPlan, PlannedSlide } from '../planning/plan.ts';
 import { inLessonLanguage } from '../translation/lesson-scope.ts';
 import type { RehearsalSummary } from './rehearsal-summary.ts';
@@ -19,10 +20,15 @@ export type DeckSlide = {
   readonly run: string | null;
   readonly givesAnswer: boolean;
   readonly content: PrintedContent;
+  readonly explanation: SlideExplanation | null;
+  /** Its explanation may build on the answer to an earlier question, even if the slide itself gives none away. */
+  readonly followsQuestion: boolean;
 };
 
 export type Deck = {
   readonly title: string;
+  /** What the lesson is for. */
+  readonly purpose: SlideExplanation | null;
   readonly slides: readonly DeckSlide[];
   /** How many slides are left out because they show what a class has decided. */
   readonly omitted: number;
@@ -31,7 +37,8 @@ export type Deck = {
 /** It has every branch of a fork, and no lobby. */
 export function deckOf(plan: LessonPlan, rehearsal: RehearsalSummary): Deck {
   const slides = inLessonLanguage(plan.lesson, () => printSlides(plan, rehearsal));
-  return { title: plan.lesson.words.title, slides, omitted: plan.slides.length - 1 - slides.length };
+  const purpose = writtenExplanation(plan.slides[0]?.words ?? {});
+  return { title: plan.lesson.words.title, purpose, slides, omitted: plan.slides.length - 1 - slides.length };
 }
 
 function printSlides(plan: LessonPlan, rehearsal: RehearsalSummary): DeckSlide[] {
@@ -45,7 +52,18 @@ function printSlides(plan: LessonPlan, rehearsal: RehearsalSummary): DeckSlide[]
     if (printed === null) continue;
     const run = printed.namesRun === true && source.still.scene !== null ? source.still.run : null;
     const givesAnswer = kind.givesAnswer?.(spec, index > plan.questionSlide) ?? isAfterQuestion;
-    slides.push({ id: slideId(spec), section, run, givesAnswer, content: printed.content });
+    const { content } = printed;
+    const showsExplains = content.kind === 'answer' && content.scene === null;
+    const explanation = showsExplains ? writtenExplanation(slide.words) : explanationOf(plan.lesson, slide);
+    slides.push({
+      id: slideId(spec),
+      section,
+      run,
+      givesAnswer,
+      content,
+      explanation,
+      followsQuestion: isAfterQuestion,
+    });
     isAfterQuestion ||= isVotingSlide(spec);
   }
   return slides;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { contentVersion } from '#shared/teaching/student-copy.ts';
+  import { copyVersion } from '#shared/teaching/student-copy.ts';
   import Button from '../../ui/Button.svelte';
   import CopyText from '../../ui/CopyText.svelte';
   import { saveText } from '../../ui/download.ts';
@@ -12,7 +12,7 @@
   let { lesson, language }: { readonly lesson: object; readonly language: string | null } = $props();
 
   // A corrected lesson gets another name, so that it is not mistaken for the earlier file.
-  const name = $derived(`homework-${'id' in lesson ? String(lesson.id) : ''}-${contentVersion(lesson)}`);
+  const name = $derived(`homework-${'id' in lesson ? String(lesson.id) : ''}-${copyVersion(lesson)}`);
   const file = $derived(`${name}.json`);
 </script>
 

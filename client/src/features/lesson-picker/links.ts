@@ -22,9 +22,10 @@ export class LessonLinkError extends Error {
   override readonly name = 'LessonLinkError';
 }
 
-/** A lesson or a live round for one player, with nothing to hand in. */
+/** A lesson or a live round for one player, with nothing to hand in. A teacher may pass it on, so it has no notes. */
 export function soloLink(lesson: LessonSource): string {
-  return serverPath(`/solo.html#play&${lessonParameter(lesson)}`);
+  const shown = typeof lesson === 'string' ? lesson : withoutNotes(lesson);
+  return serverPath(`/solo.html#play&${lessonParameter(shown)}`);
 }
 
 /** The live class for one player, with bots as classmates. */

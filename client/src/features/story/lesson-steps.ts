@@ -1,4 +1,5 @@
 import type { LessonChapter, LessonStill, OwnPart } from '#shared/story/model.ts';
+import type { SlideExplanation } from '#shared/teaching/explanation.ts';
 import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { t } from './messages.ts';
 import { momentSteps } from './run-steps.ts';
@@ -10,7 +11,7 @@ export function lessonSteps(
   own: OwnPart | null,
   questions: readonly Question[],
 ): Pick<Section, 'steps' | 'outcome'> {
-  const { learned, moments, stills = [], language: lang = SOURCE_LANGUAGE } = chapter;
+  const { learned, moments, stills = [], explanations = [], language: lang = SOURCE_LANGUAGE } = chapter;
   const prediction = questions.find(({ number }) => number === chapter.prediction);
   const isPlaced = ({ number }: Question): boolean => stills.some(({ question }) => question === number);
   const stillsAfter = (matches: (after: number | null) => boolean): StoryStep[] =>
@@ -28,6 +29,7 @@ export function lessonSteps(
       ? { heading: t('lesson.unfinished') }
       : { heading: learned.answer, isQuoted: true, lang }),
     ...pictureOf(resultStill, lang),
+    ...explained(resultStill?.explanation, lang),
     notes: reason === '' ? [] : [quoted('plain', reason, lang)],
     // The prediction's own step has shown its votes.
     questions: prediction === undefined ? others : [{ ...prediction, votes: null }],
@@ -43,7 +45,10 @@ export function lessonSteps(
   return {
     steps: [
       ...(prediction === undefined || isPlaced(prediction) ? [] : votesSteps(prediction, 'question')),
-      ...momentSteps(moments, own, lang).flatMap((step, i) => [...stillsAfter((after) => after === i), step]),
+      ...momentSteps(moments, own, lang).flatMap((step, i) => [
+        ...stillsAfter((after) => after === i),
+        { ...step, ...explained(explanations[i], lang) },
+      ]),
       ...stillsAfter((after) => after !== null && after >= moments.length),
       result,
       ...stillsAfter((after) => after === null),
@@ -63,7 +68,7 @@ function takeawayOf({ takeaway, question = '', answer }: Learned): string {
 
 function takeawaySteps(learned: Learned, still: LessonStill | undefined, lang: Lang): StoryStep[] {
   const { takeaway, term, definition } = learned;
-  if (takeaway === null && term === null) return [];
+  if (takeaway === null && term === null && still?.explanation === undefined) return [];
   const terms =
     term === null ? [] : [definition === null ? term : t.parts('lesson.term', { term, definition })];
   const notes = terms.map((text) => quoted('takeaway', text, lang));
@@ -75,9 +80,17 @@ function takeawaySteps(learned: Learned, still: LessonStill | undefined, lang: L
       isQuoted: true,
       lang,
       ...pictureOf(still, lang),
+      ...explained(still?.explanation, lang),
       notes,
     },
   ];
+}
+
+function explained(
+  explanation: SlideExplanation | null | undefined,
+  lang: Lang,
+): Pick<StoryStep, 'explanation'> {
+  return explanation ? { explanation: { ...explanation, lang } } : {};
 }
 
 function pictureOf(still: LessonStill | undefined, lang: Lang): Pick<StoryStep, 'label' | 'figure'> {
@@ -105,6 +118,7 @@ function stillSteps(
     isQuoted: true,
     lang,
     ...pictureOf(still, lang),
+    ...explained(still.explanation, lang),
     notes: [
       ...lines.map((line) => quoted('plain', line, lang)),
       ...(outcome === null ? [] : [quoted('takeaway', outcome, lang)]),
@@ -123,6 +137,7 @@ function stillSteps(
     heading: t('lesson.answers'),
     notes: [],
     questions: [question],
+    ...(!hasPremise && explained(still.explanation, lang)),
   };
   return [...premise, answer];
 }

@@ -1,5 +1,6 @@
 import type { Component } from 'svelte';
 import type { Chapter, ComparisonChapter, Moment, OwnPart, StoryRound } from '#shared/story/model.ts';
+import type { SlideExplanation } from '#shared/teaching/explanation.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { MarkKind } from '../../diagrams/canvas/marks.ts';
 import type { MapView } from '../../diagrams/map/model.ts';
@@ -32,6 +33,8 @@ export type StoryStep = {
   readonly notes: readonly Note[];
   /** Shown below the notes, with their answers. */
   readonly questions?: readonly Question[];
+  /** Of a lesson's slide. It stands last. */
+  readonly explanation?: SlideExplanation & { readonly lang: Lang };
   /** It has the reader's own result, so their slow motions are offered here. */
   readonly hasOwnResult?: boolean;
   /** In its chapter's recording, in virtual milliseconds. */
@@ -83,6 +86,6 @@ export function plain(text: Note['text']): Note {
   return { kind: 'plain', text };
 }
 
-export function hasText({ notes, questions = [], map = null }: StoryStep): boolean {
-  return notes.length + questions.length > 0 || map !== null;
+export function hasText({ notes, questions = [], map = null, explanation }: StoryStep): boolean {
+  return notes.length + questions.length > 0 || map !== null || explanation !== undefined;
 }

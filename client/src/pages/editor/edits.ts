@@ -2,10 +2,11 @@ import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { closingRun } from '#shared/teaching/questions/lesson-questions.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { planOf, questionTime } from '#shared/teaching/planning/plan.ts';
-import type { Excerpt, SlideSpec, SlideWords } from '#shared/teaching/slide-spec.ts';
+import type { Excerpt, PlannedSpec, SlideSpec, SlideWords } from '#shared/teaching/slide-spec.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import type { CreatableKind } from '#shared/teaching/slides/kind.ts';
 import { createSlide, slideKind } from '#shared/teaching/slides/kinds.ts';
+import { allSlides } from '#shared/teaching/slides/outline.ts';
 import type { ScriptStep } from '#shared/simulate/script.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
@@ -114,6 +115,11 @@ export function slideWords({ words }: Lesson, id: string): SlideWords {
   return words.slides[id] ?? {};
 }
 
+/** The slides that can have an explanation and notes, although they are not in the lesson's own list. */
+export function unnumberedSlides(lesson: Pick<Lesson, 'apply' | 'slides'>): PlannedSpec[] {
+  return allSlides(lesson, lesson.slides === undefined ? [{ kind: 'question' }, { kind: 'result' }] : []);
+}
+
 export function removeOutcome(lesson: Lesson, id: string): void {
   const slide = lesson.slides?.find((one) => 'id' in one && one.id === id);
   if (slide !== undefined && 'when' in slide) slide.when = undefined;
@@ -160,12 +166,17 @@ function newSlide(lesson: Lesson, kind: CreatableKind, shows: Excerpt): SlideSpe
 export function removeClosingQuestion(lesson: Lesson): void {
   removeClosingRecap(lesson);
   lesson.apply = lesson.words.apply = undefined;
+  for (const id of ['apply', 'apply-result']) delete lesson.words.slides?.[id];
 }
 
 function removeClosingRecap(lesson: Lesson): void {
   const id = closingRun(lesson)?.id;
   if (lesson.apply === undefined || id === undefined) return;
+  const { explanation, say, faq } = lesson.words.slides?.[id] ?? {};
   delete lesson.words.slides?.[id];
+  // The answer's slide only loses its picture, and goes by its default ID from now on.
+  if (lesson.apply.answer !== undefined && (explanation ?? say ?? faq) !== undefined)
+    Object.assign(slideWords(lesson, 'apply-result'), { explanation, say, faq });
   lesson.apply.answer = lesson.apply.recap = undefined;
 }
 

@@ -1,10 +1,12 @@
 import { unreachable } from '#shared/base/assert.ts';
 import { findLookalikeKey, visibleForm } from '#shared/simulate/lookalike-keys.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
 import { formatList } from '#shared/text/lists.ts';
 import type { DryRun, Problem } from '../../features/lesson-picker/dry-run.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { UNMARKED } from './answers.ts';
+import { unnumberedSlides } from './edits.ts';
 import { englishName } from './languages.ts';
 import { actionLabel } from './steps.ts';
 import { t } from './text/problems/messages.ts';
@@ -107,13 +109,13 @@ export function letterOf(index: number): string {
 /** The forms' name for a field of the file. */
 function fieldName(place: string, field: string): string {
   const isInRule = /^(?:choices\[|goal|number\.of)|\.when\b/.test(place);
-  return isInRule && field !== '' ? t('rule') : (t.lookUp(`fields.${field}`) ?? field);
+  return isInRule && field !== ''
+    ? t('rule')
+    : (t.lookUp(`fields.${field.replace(/^faq\[\d+\]/, 'faq')}`) ?? field);
 }
 
-function anchorOf(
-  place: string,
-  { slides = [], words }: Lesson,
-): [anchor: string | null, where: string, rest: string] {
+function anchorOf(place: string, lesson: Lesson): [anchor: string | null, where: string, rest: string] {
+  const { slides = [], words } = lesson;
   const [listed = '', list, digits] =
     /^(script\.steps|slides|choices|words\.choices)\[(\d+)\]/.exec(place) ?? [];
   const [index, rest] = [Number(digits), place.slice(listed.length)];
@@ -125,6 +127,9 @@ function anchorOf(
   const [named = '', table, name = ''] = /^(words\.slides|runs|words\.runs)\.([^.]+)/.exec(place) ?? [];
   const after = place.slice(named.length);
   if (table === 'words.slides') {
+    const unnumbered = unnumberedSlides(lesson).find((spec) => slideId(spec) === name);
+    if (unnumbered !== undefined && /^\.(?:explanation|say|faq)\b/.test(after))
+      return [named, placeText.lookUp(`unnumbered.${unnumbered.kind}`) ?? name, after];
     const at = slides.findIndex((slide) => ('id' in slide ? slide.id : slide.kind) === name);
     return at === -1
       ? ['slides', placeText('field.slides'), `.${name}${after}`]

@@ -1,3 +1,4 @@
+import { momentExplanations } from '#shared/story/lesson-stills.ts';
 import type { Chapter, LessonChapter } from '#shared/story/model.ts';
 import { chapterBase, type RunSource } from '#shared/story/run-chapters.ts';
 import { voteResults } from '#shared/teaching/questions/question-results.ts';
@@ -58,6 +59,10 @@ function lessonChapter(
   const [prediction, apply] = [graded('prediction'), graded('apply')];
   const textScope = stored.history.textScopeOf(act);
   const { id, title, sourceTitle, term = null, definition = null, takeaway = null } = lesson;
+  const moments = run.review?.moments ?? [];
+  const position = stored.history.positionOf(act);
+  const playedScenes = moments.filter(({ kind }) => kind === 'scene').length;
+  const explanations = position === null ? [] : momentExplanations(position.lesson, playedScenes);
   return {
     ...chapterBase(run),
     kind: 'lesson',
@@ -65,8 +70,9 @@ function lessonChapter(
     title,
     ...(sourceTitle !== undefined && { sourceTitle }),
     ...textScope,
-    moments: run.review?.moments ?? [],
+    moments,
     stills: run.review?.stills ?? [],
+    ...(explanations.some((explanation) => explanation !== null) && { explanations }),
     prediction: prediction === undefined ? null : asked.indexOf(prediction) + 1,
     learned:
       prediction === undefined

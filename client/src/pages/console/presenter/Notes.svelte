@@ -1,5 +1,6 @@
 <script lang="ts">
   import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import QuestionBar from '../poll/QuestionBar.svelte';
   import Decisions from './Decisions.svelte';
   import ForkOptions from './ForkOptions.svelte';
@@ -9,16 +10,34 @@
   import { waitingLines } from './waiting.ts';
   import { t } from './messages.ts';
 
-  /** What only the teacher should read. */
+  /** The slide's explanation, and below it what only the teacher should read. */
   let { classroom, slide, notes }: LessonProps = $props();
 
   const endsClass = $derived('setup' in (classroom.partAfterLesson ?? {}));
   const advice = $derived(endsClass ? t('advice.classOver') : adviceFor(slide, notes));
   const waiting = $derived(waitingLines(notes));
   const { poll } = $derived(classroom);
-  const say = $derived(poll === null ? notes.say : null);
+  const paragraphs = $derived(poll === null ? (notes.explanation?.paragraphs ?? []) : []);
+  // A result without texts of its own has its question's `explains` as both its explanation and its note.
+  const isRepeated = $derived(wordsIn(notes.say ?? '') === wordsIn(paragraphs.join(' ')));
+  const say = $derived(poll === null && !isRepeated ? notes.say : null);
+
+  function wordsIn(text: string): string {
+    return text.replace(/\s+/g, ' ');
+  }
 </script>
 
+{#if paragraphs.length > 0}
+  <section>
+    <h2>{t('explanation')}</h2>
+    {#key slide.index}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div class="reading" role="group" aria-label={t('explanation')} tabindex="0" data-scrolls>
+        <ExplanationText {paragraphs} lang={lessonLanguage()} />
+      </div>
+    {/key}
+  </section>
+{/if}
 {#if say !== null}
   <section>
     <h2>{t('say')}</h2>
@@ -82,6 +101,17 @@
   .lead {
     font-size: clamp(var(--text-m), 1.6vw, var(--text-xl));
     line-height: 1.4;
+  }
+  /* A long explanation scrolls by itself, so that the notes below it stay in view. A shadow shows that it goes on. */
+  @media (min-width: 64.01rem) {
+    .reading {
+      max-height: 42vh;
+      overflow-y: auto;
+      outline-offset: -2px;
+      background:
+        linear-gradient(to top, var(--surface) 50%, transparent) bottom / 100% 2rem no-repeat local,
+        linear-gradient(to top, var(--line), transparent) bottom / 100% 0.6rem no-repeat;
+    }
   }
   .waiting {
     background: var(--pending-tint);

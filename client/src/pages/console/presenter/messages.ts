@@ -55,6 +55,7 @@ export const t = defineMessages({
   sparseVote:
     '{answered, plural, =0 {Nobody has voted.} one {Only # of {of} has voted.} other {Only # of {of} have voted.}} Close the vote anyway?',
   notes: 'Your notes',
+  explanation: 'Explanation (students can read it too)',
   say: 'Say',
   todo: 'What to do',
   faq: 'If somebody asks',

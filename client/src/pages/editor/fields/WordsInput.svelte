@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { t as formText } from '../forms/messages.ts';
   import { getSession } from '../session.svelte.ts';
   import { t } from '../text/places/messages.ts';
   import Place from './Place.svelte';
@@ -10,6 +11,8 @@
   let { name, rows = 1 }: { readonly name: Required | 'headline' | 'unit'; readonly rows?: number } =
     $props();
 
+  const PRIVATE = ['hint', 'interview', 'answer'];
+
   const session = getSession();
 
   function onchange(text: string): void {
@@ -20,5 +23,11 @@
 </script>
 
 <Place at="words.{name}">
-  <TextInput label={t(`field.words.${name}`)} value={session.lesson.words[name]} {rows} {onchange} />
+  <TextInput
+    label={t(`field.words.${name}`)}
+    value={session.lesson.words[name]}
+    {rows}
+    {onchange}
+    {...PRIVATE.includes(name) && { hint: formText('private') }}
+  />
 </Place>

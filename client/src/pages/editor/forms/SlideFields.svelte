@@ -9,7 +9,6 @@
   import { requestCondition } from '../conditions.ts';
   import { removeOutcome, removeSlide, slideWords, splitSlide } from '../edits.ts';
   import NumberInput from '../fields/NumberInput.svelte';
-  import RemoveButton from '../fields/RemoveButton.svelte';
   import Row from '../fields/Row.svelte';
   import TextInput from '../fields/TextInput.svelte';
   import { getSession } from '../session.svelte.ts';
@@ -17,6 +16,7 @@
   import { t } from './messages.ts';
   import { t as editText } from '../text/edits/messages.ts';
   import Rule from './Rule.svelte';
+  import SlideNotes from './SlideNotes.svelte';
 
   let { index }: { readonly index: number } = $props();
 
@@ -137,29 +137,7 @@
     {/each}
   </Row>
 {/each}
-<TextInput
-  label={t('say')}
-  rows={2}
-  value={words.say}
-  onchange={(text) => (edit().say = unlessEmpty(text))}
-/>
-{#each words.faq ?? [] as entry, i (i)}
-  <Row>
-    <TextInput
-      label={t('faqQuestion')}
-      rows={2}
-      value={entry.question}
-      onchange={(text) => (entry.question = text)}
-    />
-    <TextInput
-      label={t('faqAnswer')}
-      rows={2}
-      value={entry.answer}
-      onchange={(text) => (entry.answer = text)}
-    />
-    <RemoveButton label={t('removeFaq')} onclick={() => words.faq?.splice(i, 1)} />
-  </Row>
-{/each}
+<SlideNotes {id} />
 {#if 'id' in slide}
   <Row>
     {#each fields as part (part.field)}

@@ -1,6 +1,7 @@
 <script lang="ts">
+  import { slideId } from '#shared/teaching/slide-spec.ts';
   import Button from '../../../ui/Button.svelte';
-  import { slideWords, useAutomaticSlides, useOwnSlides } from '../edits.ts';
+  import { slideWords, unnumberedSlides, useAutomaticSlides, useOwnSlides } from '../edits.ts';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';
   import Row from '../fields/Row.svelte';
@@ -11,7 +12,9 @@
   import { unlessEmpty } from '../values.ts';
   import { t } from './messages.ts';
   import SlideForm from './SlideForm.svelte';
+  import SlideNotes from './SlideNotes.svelte';
   import SummaryPicture from './SummaryPicture.svelte';
+  import UnnumberedSlide from './UnnumberedSlide.svelte';
 
   const session = getSession();
   const { lesson, played } = $derived(session);
@@ -23,12 +26,7 @@
 
 <Section title={t('slides')} text={lesson.slides === undefined ? t('automatic') : t('staged')}>
   <Place at="slides">
-    <TextInput
-      label={t('lobbySay')}
-      rows={2}
-      value={lesson.words.slides?.['lobby']?.say}
-      onchange={(text) => (slideWords(lesson, 'lobby').say = unlessEmpty(text))}
-    />
+    <Place at="words.slides.lobby"><SlideNotes id="lobby" /></Place>
     {#if lesson.slides === undefined}
       <NumberInput
         label={t('asksAt')}
@@ -50,6 +48,11 @@
       {#each lesson.slides as slide, index (index)}
         <SlideForm {index} id={'id' in slide ? slide.id : slide.kind} />
       {/each}
+    {/if}
+    {#each unnumberedSlides(lesson) as spec (slideId(spec))}
+      {#if spec.kind !== 'lobby'}<UnnumberedSlide {spec} />{/if}
+    {/each}
+    {#if lesson.slides !== undefined}
       <Row
         ><Button size="s" onclick={() => session.draft.report(useAutomaticSlides(lesson))}
           >{t('automaticSlides')}</Button

@@ -80,7 +80,8 @@ export const t = defineMessages({
   'outcomes.open': 'no answer before the run ends',
   withBots: 'With bots:',
   slides: 'Slides',
-  automatic: 'The slides follow the steps automatically, with plain captions.',
+  automatic:
+    'The slides follow the steps automatically, with plain captions. To explain each step, write your own captions.',
   ownSlides: 'Write my own captions',
   staged:
     'These slides are written by hand. After changing a step, check their captions and card buttons, or let them follow the steps automatically.',
@@ -113,8 +114,19 @@ export const t = defineMessages({
   removeOutcome: 'Remove the outcome',
   button: 'Card button at {node}',
   prompt: 'Card text at {node}',
+  purpose: 'What the lesson is for (optional)',
+  purposeHint: 'Students read this before they begin. It also opens the lecture notes.',
+  slideExplanation: 'Explanation of this slide (optional)',
+  slideExplanationHint:
+    'Students read this in homework, on their phones and in print, so give no later answer away. A blank line begins a paragraph.',
+  resultExplanationHint:
+    'Students read this in homework, on their phones and in print. If it is empty, they get the lesson’s explanation from the section below.',
+  private: 'Only you see this. Students’ links and files leave it out.',
   say: 'What to say (optional)',
   lobbySay: 'What to say while students join (optional)',
+  faq: 'Likely question {number}',
+  addFaq: 'Add a likely question',
+  faqForStudents: 'Show this question and answer to students too',
   faqQuestion: 'A likely question',
   faqAnswer: 'Your answer',
   'check.label': 'Compared by',

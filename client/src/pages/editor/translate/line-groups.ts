@@ -25,6 +25,7 @@ const SLIDE_FIELDS = [
   'checks',
   'outcome',
   'takeaway',
+  'explanation',
   'say',
   'faq',
 ];
@@ -90,7 +91,7 @@ function slideTitles(lesson: Lesson): Map<string, string> {
   const specs = allSlides(lesson, lesson.slides ?? [{ kind: 'question' }, { kind: 'result' }]);
   return new Map(
     specs.map((spec, number) => {
-      if (number === 0) return [slideId(spec), t('group.lobby')];
+      if (number === 0) return [slideId(spec), placeText('unnumbered.lobby')];
       const name = number > (lesson.slides?.length ?? 0) ? placeText.lookUp(`unnumbered.${spec.kind}`) : null;
       return [slideId(spec), name ?? placeText('slide', { number })];
     }),

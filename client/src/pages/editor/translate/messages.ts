@@ -66,7 +66,6 @@ export const t = defineMessages({
   'po.tooManyLines': 'the translation would have {count} lines, and the limit is {max}',
 
   'group.question': 'Title and question',
-  'group.lobby': 'While students join',
   'group.explanation': 'Explanation and notes',
   'group.names': 'Names on the slides',
   'group.script': 'Keys and values in the pictures',
@@ -92,6 +91,7 @@ export const t = defineMessages({
   'slide.checks.label': 'Compared by',
   'slide.checks.yes': 'If it holds',
   'slide.checks.no': 'If it does not',
+  'slide.explanation': 'Explanation for students',
   'slide.say': 'What to say',
   'slide.faq.question': 'A likely question',
   'slide.faq.answer': 'Your answer',

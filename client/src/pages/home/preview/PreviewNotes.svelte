@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { paragraphsOf } from '#shared/teaching/explanation.ts';
+  import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import type { CatalogueEntry } from '../../../features/lesson-picker/catalogue.ts';
   import type { PlayedSlide } from '../../../features/lesson-picker/dry-run.ts';
   import Picture from '../../../features/slides/Picture.svelte';
@@ -30,11 +32,14 @@
   <p>{words.hint}</p>
   <h3>{t('notes')}</h3>
   <ol>
-    {#each slides as { kind, option, words: { caption, outcome, say, faq = [] } }, i (i)}
+    {#each slides as { kind, option, words: { caption, outcome, explanation, say, faq = [] } }, i (i)}
       <li>
         {#if kind === 'fork'}<p class="text-s text-soft">{t('fork')}</p>{/if}
         {#if option !== null}<p class="text-s text-soft">{t('branch', { option })}</p>{/if}
         <p><b>{caption ?? t.lookUp(`slide.${kind}`)}</b> {outcome}</p>
+        {#if explanation !== undefined}
+          <ExplanationText paragraphs={paragraphsOf(explanation)} lang={file.language} />
+        {/if}
         {#if say !== undefined}<p class="text-s text-soft">{t('say', { text: say })}</p>{/if}
         {#each faq as entry (entry.question)}<p class="text-s text-soft">
             <i>{entry.question}</i>

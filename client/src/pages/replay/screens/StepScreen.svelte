@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import ComparisonBoard from '../../../features/boards/canvas/comparison/ComparisonBoard.svelte';
+  import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import Fitted from '../../../features/frame/Fitted.svelte';
   import Frame from '../../../features/frame/Frame.svelte';
   import { hasText, type StoryStep } from '../../../features/story/step.ts';
@@ -26,7 +27,8 @@
   const HEADING_MAX = 110;
 
   const { figure } = $derived(step);
-  const { headline, rest } = $derived(splitStep(step));
+  const { explanation, ...unexplained } = $derived(step);
+  const { headline, rest } = $derived(splitStep(unexplained));
   const where = $derived([chapter.title, step.label ?? '']);
   const size = $derived(step.heading.length > HEADING_MAX ? 'tall' : 'usual');
   /** As the wall showed it. A student gets the chart that marks their own vote. */
@@ -55,7 +57,7 @@
     {:else if figure?.kind === 'result' || figure?.kind === 'merge'}
       <RoundResult {...figure} questions={chapter.questions} aside={hasSide ? fittedText : undefined} />
     {:else}
-      <div class={['wide', figure?.kind ?? 'none', { hasSide }]}>
+      <div class={['wide', figure?.kind ?? 'none', { hasSide: hasSide || explanation !== undefined }]}>
         {#if figure?.kind === 'moment'}
           <div class="scene"><StepFigure {figure} {isStill} isWide /></div>
         {:else if figure !== undefined}
@@ -63,7 +65,16 @@
             <Fitted><div class="figure"><StepFigure {figure} {isStill} isWide /></div></Fitted>
           </div>
         {/if}
-        {#if hasSide}<div class="panel">{@render fittedText()}</div>{/if}
+        {#if hasSide || explanation !== undefined}
+          <div class="side">
+            {#if hasSide}<div class="panel">{@render fittedText()}</div>{/if}
+            {#if explanation !== undefined}
+              <!-- It is read, so it scrolls instead of shrinking. -->
+              <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+              <div class="panel reading" tabindex="0"><ExplanationText {...explanation} /></div>
+            {/if}
+          </div>
+        {/if}
       </div>
     {/if}
   </Frame>
@@ -108,6 +119,17 @@
     border: 1px solid var(--line);
     border-radius: 0.6em;
     background: var(--surface);
+  }
+  .side {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: minmax(0, 1fr);
+    gap: 0.7em;
+  }
+  .panel.reading {
+    display: block;
+    overflow-y: auto;
+    font-size: max(1rem, 2vh);
   }
   .figure {
     display: grid;

@@ -1,7 +1,11 @@
 <script lang="ts">
+  import Info from '@lucide/svelte/icons/info';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import type { Attachment } from 'svelte/attachments';
   import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
   import DeckSlideView from './DeckSlideView.svelte';
   import { t } from './messages.ts';
 
@@ -11,6 +15,7 @@
   const VISIBLE_SHARE = 0.5;
 
   let plays = $state(0);
+  let isExplaining = $state(false);
 
   const playWhenVisible: Attachment = (element) => {
     const observer = new IntersectionObserver(
@@ -44,6 +49,21 @@
   >
     <RotateCcw size={18} aria-hidden="true" />
   </button>
+  {#if slide.explanation !== null}
+    <button
+      class="explain centered text-soft"
+      type="button"
+      aria-haspopup="dialog"
+      aria-label={t('explain')}
+      title={t('explain')}
+      onclick={() => (isExplaining = true)}
+    >
+      <Info size={18} aria-hidden="true" />
+    </button>
+    <Dialog title={t('explanation')} bind:open={isExplaining} wide>
+      <ExplanationText {...slide.explanation} lang={lessonLanguage()} />
+    </Dialog>
+  {/if}
 </main>
 
 <style>
@@ -65,6 +85,9 @@
     main {
       --timeline-overflow: auto;
     }
+  }
+  .explain {
+    right: 2.2rem;
   }
   @media print {
     button {

@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Deck } from '#shared/teaching/rehearsal/deck.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
+  import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import { languagesOf } from '../../../features/lesson-picker/lesson-languages.ts';
   import LinkLanguage from '../../../features/lesson-picker/LinkLanguage.svelte';
   import {
@@ -18,16 +20,20 @@
   import ShareSlide from './ShareSlide.svelte';
   import { t } from './messages.ts';
 
-  /** All slides of a lesson at the end of their motion. Each prints on a page of its own. */
+  /** All slides of a lesson at the end of their motion. They print one per page, or with their explanations as lecture notes. */
   const { deck, lesson }: { readonly deck: Deck; readonly lesson: LessonSource } = $props();
 
   const VERSIONS = ['questions', 'answers'] as const;
+  const LAYOUTS = ['slides', 'notes'] as const;
 
   const versions = $derived(VERSIONS.map((value) => ({ value, label: t(`version.${value}`) })));
   let version = $state<(typeof VERSIONS)[number]>('answers');
+  const layouts = $derived(LAYOUTS.map((value) => ({ value, label: t(`layout.${value}`) })));
+  let layout = $state<(typeof LAYOUTS)[number]>('slides');
   let sharedLink = $state('');
   let isSharing = $state(false);
   const slides = $derived(deck.slides.filter(({ givesAnswer }) => version === 'answers' || !givesAnswer));
+  const isNotes = $derived(layout === 'notes');
   provideMotionStep(() => LAST_FRAME);
 
   function share(link: string): void {
@@ -44,26 +50,39 @@
       language={FIXED_LANGUAGE}
       onchoose={(tag) => location.assign(inLanguage(deckLink(lesson), tag))}
     />
+    <Segmented label={t('layout')} hideLabel options={layouts} bind:value={layout} />
     <Segmented label={t('version')} hideLabel options={versions} bind:value={version} />
-    <Button tone="primary" onclick={() => print()}>{t('print')}</Button>
+    <Button tone="primary" onclick={() => print()}>{t(isNotes ? 'printNotes' : 'print')}</Button>
     <p role="status">
-      {t('pages', { count: slides.length })}
+      {t(isNotes ? 'notesPages' : 'pages', { count: slides.length })}
       {deck.omitted > 0 ? t('omitted', { count: deck.omitted }) : ''}
     </p>
   </div>
-  {#each slides as slide, i (slide)}
-    {@const link = inLanguage(slideLink(lesson, slide.id), FIXED_LANGUAGE)}
-    <section aria-label={t('slide', { number: i + 1 })}>
-      <div class="tools">
-        <b>{t('slide', { number: i + 1 })}</b>
-        <Button size="s" href={link} target="_blank">{t('play')}</Button>
-        <Button size="s" aria-haspopup="dialog" onclick={() => share(link)}>{t('share')}</Button>
+  <div class={layout}>
+    {#if isNotes}
+      <div>
+        <h2 dir="auto" lang={lessonLanguage()}>{deck.title}</h2>
+        {#if deck.purpose !== null}<ExplanationText {...deck.purpose} lang={lessonLanguage()} />{/if}
       </div>
-      <div class="sheet">
-        <DeckSlideView {slide} title={deck.title} page="{i + 1} / {slides.length}" />
-      </div>
-    </section>
-  {/each}
+    {/if}
+    {#each slides as slide, i (slide)}
+      {@const isExplained = isNotes && (version === 'answers' || !slide.followsQuestion)}
+      {@const link = inLanguage(slideLink(lesson, slide.id), FIXED_LANGUAGE)}
+      <section aria-label={t('slide', { number: i + 1 })}>
+        <div class="tools">
+          <b>{t('slide', { number: i + 1 })}</b>
+          <Button size="s" href={link} target="_blank">{t('play')}</Button>
+          <Button size="s" aria-haspopup="dialog" onclick={() => share(link)}>{t('share')}</Button>
+        </div>
+        <div class="sheet">
+          <DeckSlideView {slide} title={deck.title} page="{i + 1} / {slides.length}" />
+        </div>
+        {#if isExplained && slide.explanation !== null}
+          <ExplanationText {...slide.explanation} lang={lessonLanguage()} />
+        {/if}
+      </section>
+    {/each}
+  </div>
 </Page>
 
 <Dialog title={t('share')} bind:open={isSharing}><ShareSlide link={sharedLink} title={deck.title} /></Dialog>
@@ -92,6 +111,29 @@
     aspect-ratio: 16 / 9;
     outline: 1px solid var(--line-strong);
   }
+  /* Paper is as wide as this, so that a slide which was fitted on the screen also fits in print. */
+  .notes {
+    max-width: 640px;
+    margin-inline: auto;
+  }
+  .notes .sheet {
+    max-width: 560px;
+    margin: 0 auto var(--space-3);
+  }
+  .notes > :first-child {
+    margin-top: var(--space-5);
+  }
+  /* On the screen, the page's own heading has the title. */
+  h2 {
+    display: none;
+    margin-bottom: var(--space-2);
+    font-size: var(--text-xl);
+    overflow-wrap: anywhere;
+  }
+  @page notes {
+    size: auto;
+    margin: 15mm;
+  }
   /* A pixel higher than a slide, so that rounding adds no blank page. */
   @page {
     size: 1056px 595px;
@@ -107,11 +149,24 @@
       padding: 0;
       background: none;
     }
-    .sheet {
+    .slides .sheet {
       outline: none;
     }
-    section + section {
+    .slides section + section {
       break-before: page;
+    }
+    :global(html):has(.notes) {
+      page: notes;
+    }
+    .notes {
+      font-size: 10.5pt;
+    }
+    .notes section {
+      padding-top: var(--space-5);
+      break-inside: avoid;
+    }
+    h2 {
+      display: block;
     }
   }
 </style>

@@ -12,7 +12,13 @@ export const t = defineMessages({
   version: 'Version',
   'version.questions': 'Without answers',
   'version.answers': 'With answers',
+  layout: 'Layout',
+  'layout.slides': 'Slides',
+  'layout.notes': 'Lecture notes',
   print: 'Print slides',
+  printNotes: 'Print lecture notes',
+  notesPages:
+    '{count, plural, one {# slide with its explanation} other {# slides with their explanations}}. For a file, choose Save as PDF in the print dialog.',
   pages:
     '{count, plural, one {# slide} other {# slides}}, one per page. For a file, choose Save as PDF in the print dialog.',
   omitted:
@@ -20,6 +26,8 @@ export const t = defineMessages({
   slide: 'Slide {number}',
   play: 'Play',
   playAgain: 'Play again',
+  explain: 'Explain this slide',
+  explanation: 'Explanation',
   share: 'Link or embed',
   link: 'Link',
   embedCode: 'Embed code',

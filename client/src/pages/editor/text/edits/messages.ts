@@ -13,7 +13,8 @@ export const t = defineMessages({
   endMoved: 'The run now ends at {to} s instead of {from} s.',
   settingsReset: 'The previous system’s settings were removed: {names}. Undo brings them back.',
   allKeysShown: 'No step uses “{key}” any more, so its pictures now show every key.',
-  slidesReplaced: 'Your own slides were removed, with their captions and notes. Undo brings them back.',
+  slidesReplaced:
+    'Your own slides were removed, with their captions, explanations and notes. Undo brings them back.',
   forkRemoved:
     'The vote on what to play was removed. Every class now sees the remaining slides of its options.',
   optionRemoved: 'The option “{option}” had no slide left, and was removed from its vote.',

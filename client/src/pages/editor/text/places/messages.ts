@@ -22,6 +22,7 @@ export const t = defineMessages({
   'field.script.until': 'The run ends at (s)',
   'field.slides': 'Slides',
   'field.runs': 'Comparison runs',
+  'unnumbered.lobby': 'While students join',
   'unnumbered.question': 'The question',
   'unnumbered.result': 'The result',
   'unnumbered.apply': 'The closing question',

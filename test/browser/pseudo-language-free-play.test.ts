@@ -80,10 +80,11 @@ test('free play has no text outside the catalogues on the wall or the console', 
   const { text, choices } = students[0].line.all('question').at(-1).question;
   exempt.push(text, ...choices);
   await check('question');
-  await button(page, 'Close the vote').click();
+  // A press that is still on its way would be taken for the next one's request, or make that press stale.
+  await stage.clock.request(() => button(page, 'Close the vote').click());
   await stage.clock.request(() => button(page, 'Heal the network').click());
   await stage.clock.pass(10_000);
-  await button(page, 'Back to the cluster').click();
+  await stage.clock.request(() => button(page, 'Back to the cluster').click());
   await button(page, 'Merge together').click();
   await Promise.all([shows(wall, 'of 5 proposed'), shows(page, 'of 5 proposed')]);
   await students[0].line.request('propose', { merge: 1, keep: ['bread'] });

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { realClock } from '#server/base/clock.ts';
 import { nodeThreads } from '#server/jobs/node-thread.ts';
 import { JobPool } from '#server/jobs/pool.ts';
+import { JOB_LIMITS } from '#server/jobs/queue.ts';
 import type { StartThread } from '#server/jobs/thread.ts';
 import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { request } from '../support/api.ts';
@@ -17,8 +18,16 @@ import { EXAMPLE } from '../teaching/example.ts';
 
 const PATIENTLY_MS = 120_000;
 
+/** A thread that starts from source on a busy machine can use up a check's time, which is not the limit under test. */
+function liftTimeLimit(): void {
+  const { seconds } = JOB_LIMITS.upload;
+  Object.assign(JOB_LIMITS.upload, { seconds: 3600 });
+  onTestFinished(() => void Object.assign(JOB_LIMITS.upload, { seconds }));
+}
+
 /** A server whose threads can be watched. */
 async function startServer(heapMb?: number) {
+  liftTimeLimit();
   const threads: { place: string; isStopped: boolean }[] = [];
   const startThread: StartThread = (onEvent) => {
     const seen = { place: '', isStopped: false };
@@ -31,7 +40,8 @@ async function startServer(heapMb?: number) {
       seen.isStopped = true;
       thread.stop();
     };
-    return { ...thread, stop };
+    // A job also loads the languages that earlier test files have loaded in this worker, which would fill a small heap.
+    return { run: (job) => thread.run({ ...job, languages: [] }), stop };
   };
   const { url } = await startApp({ startThread });
   const open = (lesson: object) => request(url, 'POST /api/classrooms', null, { lesson });

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import tls from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkRedis } from '#server/stores/redis-settings.ts';
@@ -33,6 +34,9 @@ async function expectClassRuns(redisUrl) {
   expect(await write(line, 'red')).toMatchObject({ ok: true });
 }
 
+/** A seat that reconnects more than once a second is soon refused as `crowded`. */
+const pauseBeforeReconnecting = () => sleep(1000);
+
 /** Reconnects until it has its seat, as a page does. Fails if the class is ever refused. */
 async function reconnect(url, code, token) {
   for (;;) {
@@ -48,7 +52,7 @@ async function reconnect(url, code, token) {
     if (line.all('seat').length > 0) return line;
     expect(line.all('gone')).toMatchObject([{ reason: 'draining' }]);
     line.close();
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    await pauseBeforeReconnecting();
   }
 }
 
@@ -85,8 +89,7 @@ test('after a planned FAILOVER the health checks fail until the address leads to
       const line = await reconnect(url, room.code, ana.token);
       const answer = await write(line, 'after the failover').catch(() => ({ ok: false }));
       line.close();
-      // A seat that reconnects more than once a second is soon refused as `crowded`.
-      if (!answer.ok) await new Promise((resolve) => setTimeout(resolve, 1000));
+      if (!answer.ok) await pauseBeforeReconnecting();
       return answer.ok;
     },
     60_000,

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { t as conditionText } from '#client/src/pages/editor/text/conditions/messages.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
 import type { BrowserClass } from '../support/browser.ts';
@@ -73,9 +74,9 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await expect.poll(() => button(editor, 'Start').isDisabled()).toBe(true);
   await field(step, 'Value').fill('green');
 
-  const same = await rewriteChoice(editor, 'A', 'They agree', 'Every node ends up with the same value');
+  const same = await rewriteChoice(editor, 'A', 'They agree', conditionText('kinds.held'));
   await field(same, 'Value').fill('green');
-  await rewriteChoice(editor, 'B', 'They differ', 'The nodes end up with different values');
+  await rewriteChoice(editor, 'B', 'They differ', conditionText('kinds.distinct'));
   await button(editor, 'Remove choice C').click();
   await status(editor, 'B comes true, but A is marked as the right answer');
   await expectAccessible(editor);

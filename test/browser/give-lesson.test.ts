@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { t as presenterText } from '#client/src/pages/console/presenter/messages.ts';
 import { whoMayWrite as words } from '#shared/lessons/english/01-who-may-write.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
@@ -75,23 +76,23 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   let cards = await playUntil(consolePage, phones, /ask the question/);
   await doubleClick(nextButton(consolePage));
   await wall.getByText('0 of 2 answered').waitFor();
-  await button(consolePage, 'Close the vote and run it').click();
+  await button(consolePage, presenterText('next.closeAndRun')).click();
   await consolePage.getByText('Nobody has voted. Close the vote anyway?').waitFor();
   await button(consolePage, 'Keep voting').click();
 
   await button(ana, /Blue/).click();
   await button(ben, /Grey/).click();
-  await consolePage.getByText('The class is split.').waitFor();
-  await button(consolePage, 'Show votes and expected answer').click();
+  await consolePage.getByText(firstSentence(presenterText('advice.disagree'))).waitFor();
+  await button(consolePage, presenterText('showAnswer')).click();
   await consolePage.getByText('Expected answer: An error').waitFor();
   await expectFewControls(consolePage);
   await expectAccessible(consolePage);
-  await button(consolePage, 'Discuss and vote again').click();
+  await button(consolePage, presenterText('voteAgain')).click();
   await ana.getByText('vote again').waitFor();
   await button(ana, /An error/).click();
   await button(ben, /Blue/).click();
   await wall.getByText('2 of 2 answered').waitFor();
-  await button(consolePage, 'Close the vote and run it').click();
+  await button(consolePage, presenterText('next.closeAndRun')).click();
   cards += await playUntil(consolePage, phones, /^Next step/);
 
   await button(consolePage, 'Back').click();

@@ -1,8 +1,10 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { t as changeText } from '#client/src/features/change-past/messages.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { PHONE, Stage } from '../support/browser.ts';
+import { firstSentence } from '../support/lesson-text.ts';
 
 const stage = new Stage();
 const ROUND = 'Round 2: Split brain';
@@ -45,7 +47,7 @@ test('on a phone, a visitor finds out why a stroke was lost, heals earlier, and 
   await page.waitForURL((url) => !url.searchParams.has('change'));
 
   await page.goto(`${page.url()}&change=nonsense`);
-  await page.getByText('The change in this link is not valid.').waitFor();
+  await page.getByText(firstSentence(changeText('problem.malformed'))).waitFor();
 });
 
 test('on a phone, a group’s status is not cut short, and Heal now covers no node', async () => {

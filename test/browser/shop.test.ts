@@ -1,9 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { t as boardText } from '#client/src/features/boards/shop/messages.ts';
+import { t as phoneText } from '#client/src/pages/student/shop/messages.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectFewControls } from '../support/dashboard.ts';
+import { firstSentence } from '../support/lesson-text.ts';
 import { openShop } from './shop-class.ts';
 
 const stage = new SteppedStage();
@@ -18,7 +21,7 @@ test('the large button leads a class from its design to a changed cost, and a st
 
   await press(console, 'Design the shop');
   for (const name of [/old price/, /appear late/, /cannot reserve/, /cannot pay/]) await press(phone, name);
-  await phone.getByText('Your design is in.').waitFor();
+  await phone.getByText(firstSentence(phoneText('design.sent'))).waitFor();
   await othersDesign(() => ({ price: 'ap', review: 'ap', stock: 'ap', card: 'ap' }));
   await wall.getByText('12 designs are in.').waitFor();
   await expectFewControls(console);
@@ -58,7 +61,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   await phone.getByText('It was already €15.').waitFor();
 
   await press(console, 'Compare CP and AP');
-  await heading(wall, 'The cheapest shop mixes CP and AP.');
+  await heading(wall, boardText('best.mixed'));
   await heading(phone, /No design beats yours/);
   await expectAccessible(wall);
   await expectFewControls(console);

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
+import { t as homeText } from '#client/src/pages/home/messages.ts';
 import { setupForm } from '#shared/boards/setups.ts';
 import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
@@ -90,7 +91,7 @@ describe('the student’s page', () => {
     const page = await stage.newPage();
     await page.goto(`http://127.0.0.1:${stage.server.port}/j`);
     await page.getByRole('link', { name: 'Quorum Call' }).first().click();
-    await page.getByRole('heading', { name: 'Your class is the database.' }).waitFor();
+    await page.getByRole('heading', { name: homeText('lead') }).waitFor();
     await page.goBack();
     await page.getByRole('button', { name: 'Join' }).waitFor();
   });

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { BrowserContext, Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { t as inspectText } from '#client/src/pages/replay/inspect/messages.ts';
 import { exportScorm } from '#server/cli/support/scorm-export.ts';
 import { FULL_EFFORT } from '#shared/challenges/search.ts';
 import { testHere } from '../challenges/solutions.ts';
@@ -310,6 +311,6 @@ test('the replay plays recordings from a class export by version 0.3.2 and a dat
     await page.goto(`http://127.0.0.1:${stage.server.port}/recordings`);
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByRole('button', { name: 'Inspect' }).click();
-    await page.getByText('All recorded digests match.').waitFor();
+    await page.getByText(inspectText('checked')).waitFor();
   }
 });

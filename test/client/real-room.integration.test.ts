@@ -1,6 +1,6 @@
 import { render } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { openConnection, type Connection } from '#client/src/net/connection.ts';
 import { newRequestId } from '#client/src/net/request-id.ts';
 import { sendWithRetry } from '#client/src/net/send-with-retry.ts';
@@ -170,7 +170,6 @@ test.each(SEEDS)(
       expect(room.tab.clock.now(), `stuck after ${[...steps.values()].at(-1)}`).toBeLessThan(400_000);
       for (const person of [...teachers, ...students]) person.act(room.tab.clock.now());
       await room.pass(STEP_MS);
-      await vi.dynamicImportSettled();
       for (const { device, intents } of teachers)
         for (const { payload, answer } of device.line.exchanges)
           if (answer.ok && payload.ref !== undefined) steps.set(payload.ref, intents.get(payload.ref));

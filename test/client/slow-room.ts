@@ -8,7 +8,7 @@ import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ServerEventName, ServerPayload } from '#shared/wire/events.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
-import { seedServerDraws } from '../support/seeded-server.ts';
+import { seedRandomBytes, seedServerDraws } from '../support/seeded-server.ts';
 import { SlowNetwork } from './slow-network.ts';
 
 export const STEP_MS = 100;
@@ -34,6 +34,7 @@ export class SlowRoom {
     localStorage.clear();
     sessionStorage.clear();
     seedServerDraws();
+    seedRandomBytes();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });
     vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
     vi.stubGlobal('cancelAnimationFrame', clearTimeout);
@@ -59,6 +60,8 @@ export class SlowRoom {
       await this.tab.clock.pass(STEP_MS);
       await vi.advanceTimersByTimeAsync(STEP_MS);
       flushSync();
+      // Loading a part of a page takes real time, which must not count as time in the class.
+      await vi.dynamicImportSettled();
     }
   }
 

@@ -13,8 +13,16 @@ const impureNames: { readonly [name: string]: string } = {
   globalThis: 'everything comes in as an argument',
 };
 
+/** Parsing is slow, so a file is parsed for a rule only if it has one of the rule's words. */
+const MAY_BE_IMPURE = new RegExp(
+  `\\b(?:${Object.keys(impureNames).join('|')}|Math\\W+random|await|async)\\b`,
+);
+const MAY_BE_UNORDERED =
+  /\bfor\s*\([^;]*?\bin\b|\b(?:Object\W+(?:keys|values|entries|getOwnPropertyNames)|Reflect|Intl|localeCompare|toLocale)/;
+
 /** What must not be in shared/ at all. */
 export function checkPurity(file: ProjectFile): Fault[] {
+  if (!MAY_BE_IMPURE.test(file.text)) return [];
   return collect(file, 'pure', (node) => {
     if (ts.isIdentifier(node) && isReference(node) && Object.hasOwn(impureNames, node.text)) {
       return `${node.text}: ${impureNames[node.text] ?? ''}`;
@@ -30,6 +38,7 @@ export function checkPurity(file: ProjectFile): Fault[] {
 
 /** Walks over something whose order depends on its history or on the machine's language. */
 export function checkOrder(file: ProjectFile): Fault[] {
+  if (!MAY_BE_UNORDERED.test(file.text)) return [];
   return collect(file, 'order', (node) => {
     if (ts.isForInStatement(node)) return 'for … in: walk a table in the order of its sorted names';
     if (isMember(node, 'Object', ['keys', 'values', 'entries', 'getOwnPropertyNames'])) {

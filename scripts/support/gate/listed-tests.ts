@@ -14,9 +14,9 @@ const RELEASED_INTERFACES = [
 ];
 
 const STORED_DATA = [
-  ...integration('server', 'backup', 'file-store', 'killed', 'people', 'recovery', 'stores'),
+  ...integration('server', 'acts', 'backup', 'file-store', 'killed', 'people', 'recovery', 'stores'),
   ...integration('recording', 'damage'),
-  ...integration('teaching', 'marks'),
+  ...integration('teaching', 'absence', 'marks'),
   ...integration('client', 'homework'),
 ];
 

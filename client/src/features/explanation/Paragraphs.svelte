@@ -16,17 +16,24 @@
   const { paragraphs, knownTerms = [], isNarrated = false }: Props = $props();
 
   let opened = $state<TermId | null>(null);
+
+  function openByKey(event: KeyboardEvent, term: TermId): void {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    opened = term;
+  }
 </script>
 
+<!-- A real button is a box: it could not wrap, and the comma after it could start a line. -->
 <div class="paragraphs" {@attach isNarrated && narrate}>
   {#each splitAtTerms(paragraphs) as parts, i (i)}
     <p dir="auto" lang={lessonLanguage()}>
-      {#each parts as { text, term }, j (j)}{#if term === null}{text}{:else}<button
-            type="button"
+      {#each parts as { text, term }, j (j)}{#if term === null}{text}{:else}<span role="button" tabindex="0"
             class={{ known: knownTerms.includes(term) }}
             aria-haspopup="dialog"
             data-term={term}
-            onclick={() => (opened = term)}>{text}</button
+            onclick={() => (opened = term)}
+ onkeydown={(event) => openByKey(event, term)}>{text}</span
           >{/if}{/each}
     </p>
   {/each}
@@ -47,24 +54,13 @@
     gap: 0.65em;
     line-height: 1.45;
   }
-  button {
-    position: relative;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: inherit;
+  span {
+    /* A finger needs more than the height of a word. */
+    padding-block: 0.35rem;
     font-weight: 680;
-    line-height: inherit;
-    text-align: inherit;
     text-decoration: underline dotted var(--accent) 0.1em;
     text-underline-offset: 0.2em;
     cursor: help;
-  }
-  /* A finger needs more than the height of a word. */
-  button::after {
-    content: '';
-    position: absolute;
-    inset: -0.4rem -0.2rem;
   }
   .known {
     font-weight: inherit;

@@ -2,6 +2,7 @@
   import Database from '@lucide/svelte/icons/database';
   import User from '@lucide/svelte/icons/user';
   import type { SceneValue } from '#shared/scene/model.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import ValueChip from '../../../../diagrams/stage/parts/ValueChip.svelte';
 
   /** A small, still picture of nodes. The text beside it says the same, so screen readers skip it. */
@@ -15,10 +16,18 @@
   };
   const { nodes }: { readonly nodes: readonly Node[] } = $props();
 
+  /** In em. A name wraps between its words, and even two nodes are drawn no larger than four. */
+  const SIZE = { column: 4.8, letter: 0.6, padding: 2, row: 20 };
+
+  const width = $derived.by(() => {
+    const longestWords = nodes.map(({ label }) => Math.max(...label.split(' ').map(widthOf)));
+    const columns = longestWords.map((letters) => Math.max(SIZE.column, SIZE.letter * letters + SIZE.padding));
+    return Math.max(SIZE.row, columns.reduce((sum, column) => sum + column, 0));
+  });
   const hasTags = $derived(nodes.some(({ tag }) => tag !== undefined));
 </script>
 
-<div class="nodes" aria-hidden="true" style:--count={Math.max(4, nodes.length)}>
+<div class="nodes" aria-hidden="true" style:--width={width}>
   {#each nodes as { label, value, isClient, tag }, i (i)}
     <div class={['node', { tagged: tag }]}>
       {#if hasTags}<small>{tag}</small>{/if}
@@ -45,12 +54,14 @@
     justify-items: center;
     gap: 0.4em;
     color: var(--ink-faint);
-    font-size: min(1.6rem, 20cqw / var(--count));
+    font-size: min(1.6rem, 100cqw / var(--width));
     line-height: 1.1;
     text-align: center;
     overflow-wrap: normal;
+    word-break: keep-all;
   }
   b {
+    width: min-content;
     min-width: 2.7em;
     min-height: 2.7em;
     padding-inline: 0.4em;

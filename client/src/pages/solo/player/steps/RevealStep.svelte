@@ -27,7 +27,14 @@
   const wall = $derived(exercise.display);
   const own = $derived(exercise.show === null ? play.revealedExercise : null);
   const display = $derived(own?.display ?? null);
-  const answer = $derived(own && ownAnswerOf(own));
+  /** A reveal that tries one choice in both worlds says so if it is the player's. */
+  const triesOwnChoice = $derived(
+    wall?.kind === 'worlds' && wall.results?.choice != null && wall.results.choice === play.revealedExercise?.mine,
+  );
+  const answer = $derived.by(() => {
+    const revealed = triesOwnChoice ? play.revealedExercise : own;
+    return revealed && ownAnswerOf(revealed);
+  });
   const wallScene = $derived(wall?.results != null && 'scene' in wall.results ? wall.results.scene : null);
   const ignore = (): void => undefined;
 </script>

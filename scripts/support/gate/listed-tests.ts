@@ -8,6 +8,7 @@ const EARLIER_RELEASES = ['test/upgrade/', 'test/engines/', ...browser('upgrade'
 
 const RELEASED_INTERFACES = [
   ...integration('server', 'access', 'class', 'commands', 'doors', 'http', 'lesson'),
+  ...integration('teaching', 'private-notes'),
   ...integration('recording', 'programs'),
   ...integration('checker', 'check-program'),
   ...integration('lessons', 'files', 'lessons'),

@@ -1,14 +1,10 @@
 import type { Lesson } from './lesson.ts';
 import type { PlannedSlide } from './planning/plan.ts';
 import type { SlideWords } from './slide-spec.ts';
+import type { SlideExplanation } from './slide.ts';
 import { slideKind } from './slides/kinds.ts';
 
-/** What a student may read about a slide, besides its caption. It is plain text, and never holds a teacher's note. */
-export type SlideExplanation = {
-  readonly paragraphs: readonly string[];
-  /** The `faq` entries that are marked for students. */
-  readonly questions: readonly { readonly question: string; readonly answer: string }[];
-};
+export type { SlideExplanation };
 
 /** Null if the slide has nothing to add to its caption. */
 export function explanationOf(

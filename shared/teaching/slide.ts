@@ -12,7 +12,6 @@ import type {
   TracedDamage,
 } from './decisions/decision-view.ts';
 import type { PhoneDisplay, WallDisplay } from './exercises/kinds.ts';
-import type { SlideExplanation } from './explanation.ts';
 import type { TermId } from './terms/terms.ts';
 
 /* What the screens are sent during a lesson. The server computes all of it; screens only draw it. */
@@ -329,6 +328,13 @@ export type Slide = {
 
 /** Screens replay all steps of a what-if on each change, so there are few. */
 export const WHAT_IF_STEPS_MAX = 12;
+
+/** What a student may read about a slide, besides its caption. It is plain text, and never holds a teacher's note. */
+export type SlideExplanation = {
+  readonly paragraphs: readonly string[];
+  /** The `faq` entries that are marked for students. */
+  readonly questions: readonly { readonly question: string; readonly answer: string }[];
+};
 
 /** What only the teacher sees. */
 export type PresenterNotes = {

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
 import { textOfFile } from '#shared/base/file-text.ts';
-import { lookUp } from '#shared/base/table.ts';
 import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
@@ -146,7 +145,7 @@ async function jobOf(argument: string, isAfterRound: boolean, language: string |
   const file = { ...facts, words: english[facts.id] };
   const given = isAfterRound ? afterLiveRound(parseLesson(file)) : file;
   const builtIn = builtInLanguageFor(language);
-  const lines = lookUp((await builtIn?.loadLessons()) ?? {}, facts.id);
+  const lines = await builtIn?.loadLesson(facts.id);
   const translations = builtIn && lines && { translations: { [builtIn.tag]: lines } };
   return { name: facts.id, file: { ...given, ...translations } };
 }

@@ -8,8 +8,8 @@ const LISTED = /^import \{ (\w+) \} from '\.\/([^']+)\.ts';$/gm;
 
 /**
  * `import loaders from '#shared/systems/index.ts?loaders'` gives what that list imports, each thing under the name of
- * its file and loaded when it is asked for. A phone then loads the system of its class alone, and a new system stands
- * in one list.
+ * its file, in the list's order, and loaded when it is asked for. A phone then loads the system of its class alone, and
+ * a new system stands in one list.
  */
 export function loaders(): Plugin {
   return {
@@ -18,7 +18,12 @@ export function loaders(): Plugin {
       if (!id.endsWith(SUFFIX)) return null;
       const list = id.slice(0, -SUFFIX.length);
       this.addWatchFile(list);
-      const entries = [...readFileSync(list, 'utf8').matchAll(LISTED)].map(([, name = '', file = '']) => {
+      const source = readFileSync(list, 'utf8');
+      const listed = source.slice(source.indexOf('export const')).split(/\W+/);
+      const imports = [...source.matchAll(LISTED)].sort(
+        ([, one = ''], [, other = '']) => listed.indexOf(one) - listed.indexOf(other),
+      );
+      const entries = imports.map(([, name = '', file = '']) => {
         const module = JSON.stringify(path.join(path.dirname(list), `${file}.ts`));
         return `${JSON.stringify(path.basename(file))}: async () => (await import(${module})).${name}`;
       });

@@ -1,17 +1,24 @@
 import '#shared/base/array-copies.ts';
-import type { WorkerRequest } from '#shared/wire/solo.ts';
+import type { StartMessage, StartRequest, WorkerRequest } from '#shared/wire/solo.ts';
 import { realClock } from '../base/clock.ts';
 import { runJob } from '../jobs/run-job.ts';
-import type { JobRequest, ThreadEvent } from '../jobs/thread.ts';
+import type { ThreadEvent } from '../jobs/thread.ts';
 import type { Log } from '../monitoring/log.ts';
-import { JOB_WORKER, startNestedThread } from './job-thread.ts';
+import { JOB_WORKER, nestedThreads, type NestedJob } from './job-thread.ts';
+import { neededSystems } from './needed-systems.ts';
 import type { Port } from './port.ts';
 import { SoloHost } from './solo-host.ts';
+import { loadSystems } from './systems.ts';
 
 /* The second entry point of the service: a Web Worker, started by solo.html. It starts itself again to run jobs. */
 
 type Received = { readonly data: WorkerRequest; readonly ports: readonly Port[] };
-type Scope = { readonly name: string; onmessage: unknown; postMessage(event: ThreadEvent): void };
+type Scope = {
+  readonly name: string;
+  onmessage: unknown;
+  postMessage(event: ThreadEvent): void;
+  reportError(error: unknown): void;
+};
 
 const ignore = (): void => undefined;
 const log: Log = {
@@ -28,12 +35,27 @@ const scope = globalThis as unknown as Scope;
 
 function serve({ data, ports: [port] }: Received): void {
   if (port === undefined) return;
-  if (data.kind === 'start') host = new SoloHost(data, port, realClock, log, startNestedThread);
+  if (data.kind === 'start') void start(data, port);
   else void host?.receive(data, port);
 }
 
-function work({ data }: { readonly data: JobRequest }): void {
-  void runJob(data, jobMemory, (event) => scope.postMessage(event));
+/** Everything that the class can need is downloaded first, so that it can be finished without a network. */
+async function start(request: StartRequest, port: Port): Promise<void> {
+  try {
+    const systems = await neededSystems(request);
+    await loadSystems(systems);
+    host = new SoloHost(request, port, realClock, log, nestedThreads(systems));
+  } catch (error) {
+    port.postMessage({ kind: 'failed', isRefused: false, message: String(error) } satisfies StartMessage);
+  }
+}
+
+/** If the systems do not load, the error makes the service run its jobs itself. */
+function work({ data: { systems, request } }: { readonly data: NestedJob }): void {
+  loadSystems(systems).then(
+    () => runJob(request, jobMemory, (event) => scope.postMessage(event)),
+    (error: unknown) => scope.reportError(error),
+  );
 }
 
 scope.onmessage = scope.name === JOB_WORKER ? work : serve;

@@ -53,11 +53,12 @@ export function afterLiveRound(full: Lesson): Lesson {
 
 /** The built-in lesson whose prediction programs can still answer, if `given` has replaced it with a goal. */
 export function lessonWithReplacedPrediction(
-  given: Lesson,
-  findFull: (id: string) => Lesson,
-): Lesson | undefined {
-  if (given.goal === undefined || !ONCE_PREDICTED.includes(given.id)) return undefined;
-  const full = findFull(given.id);
+  { id, goal }: Lesson,
+  findFull: (id: string) => Promise<Lesson>,
+): Promise<Lesson | undefined> {
+  if (goal === undefined || !ONCE_PREDICTED.includes(id)) return Promise.resolve(undefined);
   // A teacher's own copy has the same ID, but may have another goal.
-  return canonical(given.goal) === canonical(afterLiveRound(full).goal) ? full : undefined;
+  return findFull(id).then((full) =>
+    canonical(goal) === canonical(afterLiveRound(full).goal) ? full : undefined,
+  );
 }

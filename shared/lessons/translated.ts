@@ -8,7 +8,7 @@ export function inBuiltInTranslation(lesson: Lesson, tag: string | undefined): P
   const language = builtInLanguageFor(tag);
   if (language === undefined || lookUp(language.lessonTitles, lesson.id) === undefined)
     return Promise.resolve(lesson);
-  return Promise.all([language.loadLessons(), loadLanguage(tag)]).then(([lessons]) =>
-    translateLesson(lesson, language.tag, lookUp(lessons, lesson.id) ?? {}),
+  return Promise.all([language.loadLesson(lesson.id), loadLanguage(tag)]).then(([lines = {}]) =>
+    translateLesson(lesson, language.tag, lines),
   );
 }

@@ -11,8 +11,8 @@ export type BuiltInLanguage = {
   readonly lessonTitles: Readonly<Table<string>>;
   /** The catalogues in `shared/`. */
   loadMessages(): Promise<Translation>;
-  /** By lesson ID. */
-  loadLessons(): Promise<Readonly<Table<LessonLines>>>;
+  /** Undefined unless the lesson is among `lessonTitles`. */
+  loadLesson(id: string): Promise<LessonLines | undefined>;
 };
 
 /**

@@ -14,12 +14,14 @@ const VIEWS = [
     name: 'rehearsal',
     address: `#rehearse&lesson=${LESSON}`,
     viewport: { width: 1366, height: 768 },
+    targetKb: '1,000',
     isReady: `document.querySelector('[data-kind=scene]') && document.querySelectorAll('nav button bdi').length >= 2`,
   },
   {
     name: 'homework',
     address: `?homework#open=${LESSON}`,
     viewport: { width: 390, height: 664 },
+    targetKb: '900',
     isReady: `document.querySelector('[data-kind=lobby]')`,
   },
 ];
@@ -48,7 +50,7 @@ export const solo: Bench = {
             figure: `${view.name}: downloaded`,
             value: Math.round(bytes / 1000),
             unit: 'kB',
-            note: `gzip, ${files} files; target 1,000`,
+            note: `gzip, ${files} files; target ${view.targetKb}`,
           },
         );
       }

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { LessonLibrary } from '#server/classrooms/teaching/lesson-library.ts';
 import { JobPool } from '#server/jobs/pool.ts';
-import { startNestedThread } from '#server/solo/job-thread.ts';
+import { nestedThreads } from '#server/solo/job-thread.ts';
 import { FakeClock } from '../support/clock.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 
@@ -24,7 +24,7 @@ test.each([
 ])('a tab that %s runs its jobs itself', async (_, Worker) => {
   vi.stubGlobal('Worker', Worker);
   vi.stubGlobal('location', { href: 'worker.js' });
-  const jobs = new JobPool(startNestedThread, new FakeClock()).jobsFor({ kind: 'upload', id: 'local' });
+  const jobs = new JobPool(nestedThreads(null), new FakeClock()).jobsFor({ kind: 'upload', id: 'local' });
   const library = new LessonLibrary(300);
   await expect(library.load({ ...EXAMPLE, expected: 0 }, jobs)).rejects.toThrow('choice 1 comes true');
   expect((await library.load(EXAMPLE, jobs)).id).toBe(EXAMPLE.id);

@@ -6,11 +6,14 @@ import { loaders } from '../loaders.ts';
 import { manual } from '../manual/plugin.ts';
 import { messages } from '../messages/plugin.ts';
 import { BROWSERS } from './browsers.ts';
+import { builtInLessons } from './built-in-lessons.ts';
 import { chunkImports } from './chunk-imports.ts';
 import { packageList } from './package-list.ts';
 import { pageChunks } from './page-chunks.ts';
 import { PHONE_CHUNKS } from './phone-chunks.ts';
 import { phoneFiles } from './phone-files.ts';
+import { soloWorker } from './solo-worker.ts';
+import { systemCopies } from './system-copies.ts';
 import { translationHook } from './translation-hook.ts';
 import { withoutEventDocs, withoutSettingDocs } from './without-docs.ts';
 
@@ -20,7 +23,13 @@ const checks = { bundlerTimings: false };
 /** Every page but the student's. */
 export function pagesConfig(svelte: PluginOption): UserConfig {
   return mergeConfig(clientConfig(svelte), {
-    plugins: [pageChunks(), manual(path.join(import.meta.dirname, '../../../docs')), packageList()],
+    plugins: [
+      builtInLessons(),
+      systemCopies(),
+      pageChunks(),
+      manual(path.join(import.meta.dirname, '../../../docs')),
+      packageList(),
+    ],
     build: {
       // The simulator is one file. `test/browser/page-loads.test.ts` limits what each page downloads.
       chunkSizeWarningLimit: 1500,
@@ -72,7 +81,7 @@ function clientConfig(svelte: PluginOption): UserConfig {
     },
     worker: {
       format: 'es',
-      plugins: () => [messages(), withoutEventDocs()],
+      plugins: () => [soloWorker(), loaders(), builtInLessons(), messages(), withoutEventDocs()],
       rolldownOptions: { checks },
     },
     experimental: {

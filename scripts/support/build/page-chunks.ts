@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { planChunks, type ModuleGraph, type Parts } from './chunk-plan.ts';
+import { SYSTEM_COPY } from './system-copies.ts';
 
 const ROOT = normalizePath(path.join(import.meta.dirname, '../../..'));
 
@@ -9,6 +10,11 @@ const SOLO = /\/entries\/solo\.ts$/;
 const PANE = /\/entries\/pane\.ts$/;
 const HOME = /\/pages\/home\/(Home|Demo)\.svelte$/;
 const WALL = /\/pages\/wall\/WallScreen\.svelte$/;
+/** What a page loads to run one node. Naming it keeps its imports out of the simulator's file. */
+const ONE_NODE = [
+  SYSTEM_COPY,
+  /\/shared\/(workloads\/(index|driver)|systems\/stores\/stores|describe\/messages\/index)\.ts$/,
+];
 
 /**
  * What each page needs for its usual work, given by its entry and the modules that it loads lazily. Everything that those import
@@ -24,7 +30,12 @@ const PAGES = {
   'wall-modes': [SHELL, WALL, /\/wall\/(modes\/(?!challenge)|ending\/Ending\.svelte$)/],
   console: [SHELL, /\/pages\/console\/(Console\.svelte$|modes\/(?!challenge))/],
   alone: [SOLO, /\/live-class\/LiveClass\.svelte$/],
-  homework: [SOLO, /\/homework\/(Overview\.svelte|assignment\.ts)$/, /\/solo\/player\/Player\.svelte$/],
+  homework: [
+    SOLO,
+    /\/homework\/(Overview\.svelte|assignment\.ts)$/,
+    /\/solo\/player\/Player\.svelte$/,
+    ...ONE_NODE,
+  ],
   phone: [PANE, /\/pages\/student\/modes\/(?!challenge)/],
   footage: [
     SHELL,
@@ -52,7 +63,7 @@ export function pageChunks(): Plugin {
       if (error !== undefined) return;
       chunks = planChunks(moduleGraph(this), PAGES, MAX_WASTE);
       for (const id of chunks.keys()) {
-        if (KEPT_APART.test(id)) chunks.delete(id);
+        if (KEPT_APART.test(id) || SYSTEM_COPY.test(id)) chunks.delete(id);
         else if (STYLES.test(id)) chunks.set(id, 'styles');
       }
     },

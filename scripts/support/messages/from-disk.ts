@@ -2,6 +2,7 @@
 
 import path from 'node:path';
 import MessageFormat from '@messageformat/core';
+import { lookUp } from '#shared/base/table.ts';
 import type { Translation } from '#shared/text/catalogue.ts';
 import { unbuiltIdOf } from '#shared/text/define-messages.ts';
 import { encodeTags } from '#shared/text/message-tags.ts';
@@ -26,7 +27,7 @@ export function builtInLanguages(): readonly BuiltInLanguage[] {
       tag,
       lessonTitles: titles,
       loadMessages: () => Promise.resolve(compileMessages(tag)),
-      loadLessons: () => Promise.resolve(lessons),
+      loadLesson: (id: string) => Promise.resolve(lookUp(lessons, id)),
     };
   }));
 }

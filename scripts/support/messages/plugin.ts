@@ -17,7 +17,7 @@ import {
   type Messages,
 } from './catalogue-files.ts';
 import { divideCatalogues, type Division } from './divide-catalogues.ts';
-import { readLessonTranslations } from './lesson-translations.ts';
+import { lessonTranslationPath, readLessonTranslations } from './lesson-translations.ts';
 import { PSEUDO_LANGUAGE, pseudoTranslate } from './pseudo-language.ts';
 import {
   readTranslation,
@@ -38,8 +38,8 @@ const CATALOGUE_ID = /\/(?:client\/src|shared)\/(?:.+\/)?messages\.ts$/;
 const LANGUAGES_ID = /\/client\/src\/text\/languages\.ts$/;
 /** A virtual module with a language's main file, or with that of a part. Its name becomes that of its chunk. */
 const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)(?:\.([\w-]+))?\.compiled$/;
-/** The module `#translations`, and a language's two parts in it. */
-const BUILT_IN_ID = /\/shared\/text\/built-in(?:-(messages|lessons)-([\w-]+))?\.compiled$/;
+/** The module `#translations`, and a language's parts in it: its catalogues, and each of its lessons. */
+const BUILT_IN_ID = /\/shared\/text\/built-in(?:-(messages|lessons)-([\w-]+)(?:\.([\w-]+))?)?\.compiled$/;
 const BUILT_IN = path.posix.join(path.posix.dirname(RUNTIME), 'built-in');
 /** How the compiler writes a message without arguments. A plain string is smaller. */
 const CONSTANT_MESSAGE = /(?<=: )\(\) => ("(?:[^"\\]|\\.)*")(?=,?$)/gm;
@@ -48,6 +48,7 @@ const CONSTANT_MESSAGE = /(?<=: )\(\) => ("(?:[^"\\]|\\.)*")(?=,?$)/gm;
 const parsedCatalogues: FileCache<Messages> = new Map();
 const compiledCatalogues: FileCache<string> = new Map();
 const parsedTranslations: FileCache<TranslationFile> = new Map();
+const parsedLessons: FileCache<ReturnType<typeof readLessonTranslations>> = new Map();
 
 /**
  * Compiles each `messages.ts` to plain functions, and each language to one chunk, or to a few for the phone.
@@ -171,19 +172,27 @@ function loaderOf(folder: string, name: string): string {
 }
 
 function builtInModule(id: string, tags: readonly string[]): string {
-  const [, part, language = ''] = BUILT_IN_ID.exec(id) ?? [];
+  const [, part, language = '', lesson = ''] = BUILT_IN_ID.exec(id) ?? [];
   if (part === 'messages')
     return translationModule(findSharedCatalogues(CLIENT), language, createTranslator(CLIENT, language));
-  if (part === 'lessons')
-    return `export const lessons = ${JSON.stringify(readLessonTranslations(CLIENT, language).lessons)};`;
-  const languages = tags.map(
-    (tag) => `{
+  if (part === 'lessons') {
+    const file = lessonTranslationPath(CLIENT, language);
+    const { lessons } = cachedByContent(parsedLessons, file, () => readLessonTranslations(CLIENT, language));
+    return `export const lines = ${JSON.stringify(lessons[lesson])};`;
+  }
+  const languages = tags.map((tag) => {
+    const { titles } = readLessonTranslations(CLIENT, tag);
+    const loaders = Object.keys(titles).map(
+      (name) =>
+        `[${JSON.stringify(name)}, () => import(${JSON.stringify(`${BUILT_IN}-lessons-${tag}.${name}.compiled`)})]`,
+    );
+    return `{
       tag: ${JSON.stringify(tag)},
-      lessonTitles: ${JSON.stringify(readLessonTranslations(CLIENT, tag).titles)},
+      lessonTitles: ${JSON.stringify(titles)},
       loadMessages: async () => (await import(${JSON.stringify(`${BUILT_IN}-messages-${tag}.compiled`)})).translation,
-      loadLessons: async () => (await import(${JSON.stringify(`${BUILT_IN}-lessons-${tag}.compiled`)})).lessons,
-    }`,
-  );
+      loadLesson: async (id) => (await new Map([${loaders.join(', ')}]).get(id)?.())?.lines,
+    }`;
+  });
   return `const languages = [${languages.join(', ')}];\nexport const builtInLanguages = () => languages;`;
 }
 

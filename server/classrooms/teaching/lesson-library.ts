@@ -1,7 +1,6 @@
 import { currentEngine } from '#shared/engine/engines.ts';
 import { afterLiveRound, lessonWithReplacedPrediction } from '#shared/lessons/after-live-round.ts';
-import { english } from '#shared/lessons/english/index.ts';
-import { LESSONS } from '#shared/lessons/index.ts';
+import { loadLessonFile } from '#shared/lessons/load.ts';
 import { inBuiltInTranslation } from '#shared/lessons/translated.ts';
 import { parseLesson, validateLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
@@ -32,7 +31,7 @@ export class LessonLibrary {
    * Throws LessonError, QueueFull and Cancelled.
    */
   async load(given: unknown, jobs: Jobs, language?: string): Promise<Lesson> {
-    if (typeof given === 'string') return this.#translate(this.#find(given), language);
+    if (typeof given === 'string') return this.#translate(await this.#find(given), language);
     const lesson = inOwnTranslation(validateLesson(given, this.#nodesMax), language);
     if (lesson.language !== undefined) await loadLanguage(lesson.language);
     try {
@@ -45,14 +44,15 @@ export class LessonLibrary {
 
   /** A built-in lesson, for a class that has played the live round before it. Throws LessonError. */
   async afterLiveRound(id: string, language?: string): Promise<Lesson> {
-    const lesson = this.#afterLiveRound.get(id) ?? parseLesson(afterLiveRound(this.#find(id)));
+    const full = await this.#find(id);
+    const lesson = this.#afterLiveRound.get(id) ?? parseLesson(afterLiveRound(full));
     this.#afterLiveRound.set(id, lesson);
     return this.#translate(lesson, language);
   }
 
   /** The prediction that a lesson's goal has replaced, if programs can still answer it. */
   async replacedPrediction(lesson: Lesson): Promise<Question | undefined> {
-    const full = lessonWithReplacedPrediction(lesson, (id) => this.#find(id));
+    const full = await lessonWithReplacedPrediction(lesson, (id) => this.#find(id));
     return full && predictionOf(await this.#translate(full, lesson.language));
   }
 
@@ -78,10 +78,10 @@ export class LessonLibrary {
     return known.get(tag) ?? translated;
   }
 
-  #find(id: string): Lesson {
-    const facts = LESSONS.find((lesson) => lesson.id === id);
-    if (facts === undefined) throw new LessonError('', `there is no lesson ${id}`);
-    const lesson = this.#builtIn.get(id) ?? parseLesson({ ...facts, words: english[id] });
+  async #find(id: string): Promise<Lesson> {
+    const file = await loadLessonFile(id);
+    if (file === undefined) throw new LessonError('', `there is no lesson ${id}`);
+    const lesson = this.#builtIn.get(id) ?? parseLesson(file);
     this.#builtIn.set(id, lesson);
     return lesson;
   }

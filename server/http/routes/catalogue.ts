@@ -1,9 +1,8 @@
 import * as v from 'valibot';
-import { lookUp } from '#shared/base/table.ts';
 import { currentEngine } from '#shared/engine/engines.ts';
-import { english } from '#shared/lessons/english/index.ts';
-import { LESSONS } from '#shared/lessons/index.ts';
 import { languagesOfBuiltIn } from '#shared/lessons/languages.ts';
+import { loadLessonFile, type BuiltInFile } from '#shared/lessons/load.ts';
+import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { Script } from '#shared/simulate/script.ts';
 import { hasMembership, type System } from '#shared/systems/system.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
@@ -33,7 +32,10 @@ export const CATALOGUE_ROUTES: readonly ApiRoute[] = [
       response:
         'Returns `{lessons}`. Each has `id`, `title`, `minutes`, `question`, `interview`, `answer` (to the interview question), `system`, `nodes` and `languages` (the tags of those in which it can run).',
     },
-    handle: () => ok({ lessons: LESSONS.map(describeLesson) }),
+    async handle() {
+      const files = await Promise.all(LESSON_SUMMARIES.map(({ id }) => loadLessonFile(id)));
+      return ok({ lessons: files.filter((file) => file !== undefined).map(describeLesson) });
+    },
   },
   {
     method: 'GET',
@@ -46,26 +48,22 @@ export const CATALOGUE_ROUTES: readonly ApiRoute[] = [
       errors: '404 `not-found`',
     },
     async handle(_context, { param, query }) {
-      const facts = LESSONS.find(({ id }) => id === param);
-      if (facts === undefined) throw new ApiError(404, 'not-found', 'There is no lesson with this ID.');
-      return ok({
-        ...facts,
-        words: english[facts.id],
-        ...(await translationsOf(facts.id, query.get('language'))),
-      });
+      const file = await loadLessonFile(param);
+      if (file === undefined) throw new ApiError(404, 'not-found', 'There is no lesson with this ID.');
+      return ok({ ...file, ...(await translationsOf(file.id, query.get('language'))) });
     },
   },
 ];
 
 async function translationsOf(id: string, tag: string | null): Promise<Pick<Lesson, 'translations'>> {
   const language = builtInLanguageFor(tag ?? undefined);
-  const lines = language && lookUp(await language.loadLessons(), id);
+  const lines = await language?.loadLesson(id);
   return language === undefined || lines === undefined ? {} : { translations: { [language.tag]: lines } };
 }
 
 /** A lesson as the start page shows it. */
-function describeLesson({ id, minutes, script }: (typeof LESSONS)[number]) {
-  const { title = '', question = '', interview = '', answer = '' } = english[id] ?? {};
+function describeLesson({ id, minutes, script, words }: BuiltInFile) {
+  const { title, question, interview = '', answer = '' } = words;
   const { nodes } = v.parse(Script, script);
   return {
     id,

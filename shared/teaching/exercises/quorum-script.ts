@@ -2,6 +2,9 @@ import type { Script } from '../../simulate/script.ts';
 import { COPIES, type Attack } from './quorum-sets.ts';
 import type { Values } from './values.ts';
 
+/** The quorum exercises run on this system, whichever their lesson uses. */
+export const ATTACK_SYSTEM = 'dynamo';
+
 /* The read follows so quickly that no background repair comes between it and the write. */
 export const WRITE_AT = 200;
 export const READ_AT = 270;
@@ -15,7 +18,7 @@ export function attackScript({ written, read }: Attack, [old, value]: Values): S
   };
   return {
     seed: 1,
-    system: 'dynamo',
+    system: ATTACK_SYSTEM,
     knobs: { n: COPIES.length, w: written.length, r: read.length, sloppy: false, hintedHandoff: false },
     nodes: COPIES.length,
     until: END,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { CLASS_COURSE_IDS, COURSES, findLiveRound, LIVE_ROUNDS } from '#shared/lessons/courses.ts';
-  import { LESSONS } from '#shared/lessons/index.ts';
+  import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
   import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { courseHomeworkLink, homeworkLink } from '../../features/lesson-picker/links.ts';
@@ -20,7 +20,7 @@
   }
 
   function minutesOf(part: string): number {
-    return findLiveRound(part)?.minutesAlone ?? LESSONS.find(({ id }) => id === part)?.minutes ?? 0;
+    return findLiveRound(part)?.minutesAlone ?? LESSON_SUMMARIES.find(({ id }) => id === part)?.minutes ?? 0;
   }
 </script>
 

@@ -5,6 +5,7 @@ import {
   roundBefore,
   type LiveRound,
 } from '#shared/lessons/courses.ts';
+import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { translatedTitle } from '#shared/lessons/languages.ts';
 import { classLessonLanguage } from '../../../features/lesson-picker/lesson-languages.ts';
 import { roundName } from '../../../features/round/round-title.ts';
@@ -57,14 +58,12 @@ export class CourseProgress extends ControlStatuses {
   async refresh(current: string | null, students: number): Promise<void> {
     const refresh = ++this.#refreshes;
     try {
-      const [given, { english }] = await Promise.all([
-        fetchGiven(this.#code, this.#secret()),
-        import('#shared/lessons/english/index.ts'),
-      ]);
+      const given = await fetchGiven(this.#code, this.#secret());
       if (refresh !== this.#refreshes) return;
       const id = nextCorePart(current === null ? given : [...given, current], students);
       this.given = given;
-      this.next = id === null ? null : (findLiveRound(id) ?? { id, title: english[id]?.title ?? id });
+      const title = LESSON_SUMMARIES.find((lesson) => lesson.id === id)?.title;
+      this.next = id === null ? null : (findLiveRound(id) ?? { id, title: title ?? id });
     } catch {
       if (refresh === this.#refreshes) this.next = null;
     }

@@ -10,10 +10,12 @@ const COMMON_SHARE_MIN = 0.25;
  * because a copy has an ID of its own. Rejects if the translation does not arrive.
  */
 export async function builtInLines(lesson: Lesson, language: string): Promise<Map<string, string>> {
-  const lessons = (await builtInLanguageFor(language)?.loadLessons()) ?? {};
+  const builtIn = builtInLanguageFor(language);
+  if (builtIn === undefined) return new Map();
+  const lessons = await Promise.all(Object.keys(builtIn.lessonTitles).map((id) => builtIn.loadLesson(id)));
   const own = new Set(linesOf(lesson).map(({ text }) => text));
-  const [closest = []] = Object.values(lessons)
-    .map((lines) => Object.entries(lines).filter(([line]) => own.has(line)))
+  const [closest = []] = lessons
+    .map((lines = {}) => Object.entries(lines).filter(([line]) => own.has(line)))
     .sort((a, b) => b.length - a.length);
   return new Map(closest.length >= own.size * COMMON_SHARE_MIN ? closest : []);
 }

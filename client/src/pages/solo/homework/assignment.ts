@@ -1,9 +1,8 @@
 import * as v from 'valibot';
 import { keysOf, lookUp } from '#shared/base/table.ts';
 import { CLASS_COURSE_IDS, COURSES, findLiveRound, type CourseId } from '#shared/lessons/courses.ts';
-import { english } from '#shared/lessons/english/index.ts';
-import { LESSONS } from '#shared/lessons/index.ts';
 import { translatedTitle } from '#shared/lessons/languages.ts';
+import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
 import { currentLanguage, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { matchLanguage } from '#shared/text/match-language.ts';
@@ -68,10 +67,11 @@ export function assignedPart(id: string): AssignedLesson {
   if (round !== null)
     return { ...names, title: liveRoundTitle(round.id), minutes: round.minutesAlone, isUntranslated: false };
   const translated = translatedTitle(id);
+  const summary = LESSON_SUMMARIES.find((lesson) => lesson.id === id);
   return {
     ...names,
-    title: translated ?? lookUp(english, id)?.title ?? t('untitled'),
-    minutes: LESSONS.find((lesson) => lesson.id === id)?.minutes ?? null,
+    title: translated ?? summary?.title ?? t('untitled'),
+    minutes: summary?.minutes ?? null,
     isUntranslated: translated === undefined && currentLanguage() !== SOURCE_LANGUAGE,
   };
 }

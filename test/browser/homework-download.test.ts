@@ -1,0 +1,87 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { fileFragment } from '#client/src/features/lesson-picker/links.ts';
+import { loadLessonFile } from '#shared/lessons/load.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { PHONE } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
+import { HomeworkPage } from '../upgrade/homework-page.ts';
+
+/** The lesson of `npm run bench -- solo`. */
+const LESSON = '05-both-said-yes';
+const DOWNLOAD_MAX_KB = 900;
+const ASSETS = 'dist/client/assets';
+
+const stage = new SteppedStage();
+let site: StaticHost;
+
+beforeAll(async () => void (site = await hostExportedSite()));
+afterAll(() => site.close());
+
+const read = (file: string) => readFileSync(path.join(ASSETS, file), 'utf8');
+
+async function openHomework(fragment: string) {
+  const page = await stage.newPage(PHONE);
+  site.sent.length = 0;
+  await page.goto(`${site.url}solo.html?homework${fragment}`);
+  return new HomeworkPage(page);
+}
+
+function sentFiles(pattern: RegExp): string[] {
+  return site.sent.map((file) => path.basename(file.path)).filter((name) => pattern.test(name));
+}
+
+test(`homework downloads at most ${DOWNLOAD_MAX_KB} kB, with no other lesson and no system that it does not run`, async () => {
+  const homework = await openHomework(`#open=${LESSON}`);
+  await homework.playUntil(() => homework.task.isVisible());
+
+  const kilobytes = site.sent.reduce((sum, { bytes }) => sum + bytes, 0) / 1000;
+  expect(kilobytes, JSON.stringify(site.sent, null, 1)).toBeLessThanOrEqual(DOWNLOAD_MAX_KB);
+  const scripts = sentFiles(/\.js$/)
+    .filter((name) => name !== 'retry-start.js')
+    .map(read)
+    .join('');
+  const questionOf = async (id: string) => (await loadLessonFile(id)).words.question;
+  expect(scripts.includes(await questionOf(LESSON))).toBe(true);
+  expect(scripts.includes(await questionOf('16-redis-neither'))).toBe(false);
+  const lesson = JSON.stringify(await loadLessonFile(LESSON));
+  const realSystems = SYSTEMS.filter(({ family }) => family !== 'textbook');
+  const downloaded = realSystems.filter(({ summary }) => scripts.includes(summary));
+  expect(downloaded.map(({ id }) => id)).toEqual(
+    realSystems.map(({ id }) => id).filter((id) => lesson.includes(`"system":"${id}"`)),
+  );
+});
+
+test('translated homework downloads the translation of its own lesson only', async () => {
+  const homework = await openHomework(`#lang=de&open=${LESSON}`);
+  await homework.slide.waitFor();
+  expect(sentFiles(/^built-in-lessons/)).toEqual([expect.stringContaining(`de.${LESSON}`)]);
+});
+
+test('a lesson that does not arrive can be loaded again', async () => {
+  const page = await stage.newPage(PHONE);
+  await page.route(`**/lesson-${LESSON}*`, (route) => route.abort());
+  await page.goto(`${site.url}solo.html?homework#open=${LESSON}`);
+  const reload = page.getByRole('button', { name: 'Reload' });
+  await reload.waitFor();
+  await page.unrouteAll();
+  await reload.click();
+  await expect.poll(() => new HomeworkPage(page).slide.isVisible()).toBe(true);
+});
+
+test('a lesson file with an unknown system is told all systems, in their order', async () => {
+  const file = await loadLessonFile(LESSON);
+  const { page } = await openHomework(fileFragment({ ...file, script: { ...file.script, system: 'paxos' } }));
+  await expect.poll(() => page.locator('body').innerText()).toContain(SYSTEMS.map(({ id }) => id).join(', '));
+});
+
+test('no script imports the worker’s own, which WebKit would run a second time', async () => {
+  const homework = await openHomework(`#open=${LESSON}`);
+  await homework.slide.waitFor();
+  const worker = path.basename(homework.page.workers()[0].url());
+  const scripts = readdirSync(ASSETS).filter((name) => name.endsWith('.js'));
+  expect(scripts.filter((name) => read(name).includes(`from"./${worker}"`))).toEqual([]);
+  expect(read(worker)).toContain('from"./service-');
+});

@@ -188,7 +188,8 @@
     max-width: 16em;
   }
   .lanes:global([data-stacked]) .inside :global(.outcome) {
-    max-width: 12.5em;
+    max-width: 11em;
+    text-wrap: balance;
   }
   .lanes:global([data-stacked]) .inside > :global(*) {
     max-width: 13em;

@@ -45,8 +45,8 @@
   const margin = $derived(count === 2 ? PAIR_MARGIN : 0.5 / count);
   const x = (lane: number): number => margin + (lane * (1 - 2 * margin)) / Math.max(1, count - 1);
   const column = $derived(0.98 / count);
-  /** A box that has its line to itself may reach almost to the next lanes, unless a zigzag runs between them. */
-  const wideRoom = $derived(timeline.bands.some(isNetworkBand) ? column : Math.min(1, 1.3 * column));
+  /** A box that has its line to itself may reach almost to the next lanes, unless a zigzag or a message runs down between them. */
+  const wideRoom = $derived(timeline.bands.some(isNetworkBand) || spans.some(({ kind }) => kind === 'flight') ? column : Math.min(1, 1.3 * column));
   /** Names with a word that is too long for a column take turns on two lines. */
   const nameLines = $derived(
     timeline.lanes.some(({ label }) => label.split(' ').some((word) => widthOf(word) * count > NAME_LETTERS))
@@ -76,7 +76,8 @@
     {@const { state } = event}
     <Centred at={x(event.lane)} {room}>
       <div class={['text', 'state', { locked: state.isLocked }]}>
-        {#if state.holdings[0]?.label === null}{t('has')}{/if}
+        <!-- A chat's state has only its new messages. -->
+        {#if state.holdings[0]?.values[0]?.thing === 'chat'}+{:else if state.holdings[0]?.label === null}{t('has')}{/if}
         <StateLabel {state} />
       </div>
     </Centred>
@@ -84,12 +85,14 @@
     {@const { bar } = event}
     {@const hasOutcome = event.kind === 'outcome' || event.isAnswered}
     <Centred at={x(event.lane)} {room}>
-      <div class={['text', 'bar', hasOutcome && bar.mark]}>
-        {#if event.kind === 'request' || event.isAmbiguous}<RequestLabel {bar} />{/if}
-        {#if hasOutcome}
-          {#if bar.got.length > 0}→{/if}
-          <Outcome {bar} /><Remarks {bar} />
-        {/if}
+      {@const hasValue = hasOutcome && bar.got.length > 0}
+      <div class={['bar', hasOutcome && bar.mark]}>
+        <div class="text">
+          {#if event.kind === 'request' || event.isAmbiguous || hasValue}<RequestLabel {bar} />{/if}
+          {#if hasValue}→{/if}
+          {#if hasOutcome}<Outcome {bar} />{/if}
+        </div>
+        {#if hasOutcome}<Remarks {bar} />{/if}
       </div>
     </Centred>
   {:else if event.kind === 'fault' || event.kind === 'recovery'}
@@ -102,7 +105,7 @@
     <Centred at={(from + until) / 2} room={Math.max(LABEL_ROOM, 0.92 * Math.abs(until - from))}>
       <div class="text said">
         <ArrowLabel {arrow} />
-        {#if arrow.fate === 'in-flight'}<span class="text-faint">{t('inFlight')}</span>{/if}
+        {#if arrow.fate === 'in-flight'}<span class="pending text-faint">{t('inFlight')}</span>{/if}
       </div>
     </Centred>
   {/if}
@@ -260,6 +263,10 @@
     font-weight: 600;
   }
   .bar {
+    display: grid;
+    gap: 0.1em;
+    justify-items: center;
+    max-width: 100%;
     padding: 0.15em 0.35em;
   }
   .state,
@@ -270,6 +277,10 @@
   }
   .state {
     padding-block: 0.1em;
+  }
+  .pending {
+    flex-basis: 100%;
+    font-weight: 400;
   }
   .locked {
     padding-inline: 0.3em;

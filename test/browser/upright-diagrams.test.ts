@@ -17,7 +17,8 @@ function inspect(page: Page) {
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const range = document.createRange();
       range.selectNode(node);
-      if (node.textContent.trim() !== '') for (const rect of range.getClientRects()) texts.push({ node, rect });
+      if (node.textContent.trim() !== '')
+        for (const rect of range.getClientRects()) texts.push({ node, rect });
     }
     const overlap = (a: DOMRect, b: DOMRect) =>
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
@@ -30,7 +31,9 @@ function inspect(page: Page) {
         texts.some((other) => other.node !== node && overlap(rect, other.rect)),
     );
     return {
-      smallest: Math.min(...texts.map(({ node }) => parseFloat(getComputedStyle(node.parentElement).fontSize))),
+      smallest: Math.min(
+        ...texts.map(({ node }) => parseFloat(getComputedStyle(node.parentElement).fontSize)),
+      ),
       misplaced: misplaced.map(({ node }) => node.textContent),
     };
   });

@@ -46,7 +46,11 @@
   const x = (lane: number): number => margin + (lane * (1 - 2 * margin)) / Math.max(1, count - 1);
   const column = $derived(0.98 / count);
   /** A box that has its line to itself may reach almost to the next lanes, unless a zigzag or a message runs down between them. */
-  const wideRoom = $derived(timeline.bands.some(isNetworkBand) || spans.some(({ kind }) => kind === 'flight') ? column : Math.min(1, 1.3 * column));
+  const wideRoom = $derived(
+    timeline.bands.some(isNetworkBand) || spans.some(({ kind }) => kind === 'flight')
+      ? column
+      : Math.min(1, 1.3 * column),
+  );
   /** Names with a word that is too long for a column take turns on two lines. */
   const nameLines = $derived(
     timeline.lanes.some(({ label }) => label.split(' ').some((word) => widthOf(word) * count > NAME_LETTERS))
@@ -77,7 +81,9 @@
     <Centred at={x(event.lane)} {room}>
       <div class={['text', 'state', { locked: state.isLocked }]}>
         <!-- A chat's state has only its new messages. -->
-        {#if state.holdings[0]?.values[0]?.thing === 'chat'}+{:else if state.holdings[0]?.label === null}{t('has')}{/if}
+        {#if state.holdings[0]?.values[0]?.thing === 'chat'}+{:else if state.holdings[0]?.label === null}{t(
+            'has',
+          )}{/if}
         <StateLabel {state} />
       </div>
     </Centred>

@@ -135,7 +135,7 @@
   .history {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    padding: 0.7em 0.8em 0.5em;
+    padding: 0.6em 0.8em 0.3em;
     border: 1px solid var(--line);
     border-radius: 1em;
     background: var(--surface);
@@ -173,7 +173,7 @@
   /* From the middle of one line's bar to the middle of another's. */
   .order {
     position: relative;
-    margin-block: -1.05em 1.02em;
+    margin-block: -0.95em 0.92em;
     pointer-events: none;
   }
   .axis,

@@ -33,7 +33,7 @@
     position: relative;
   }
   .line {
-    padding-bottom: 0.5em;
+    padding-bottom: 0.4em;
   }
   .heading {
     display: flex;

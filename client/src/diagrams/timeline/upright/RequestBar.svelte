@@ -60,7 +60,7 @@
     position: absolute;
     top: 100%;
     left: calc(50% - 1px);
-    height: 0.75em;
+    height: 0.65em;
     border-left: 2px dotted var(--mark, var(--line-strong));
     content: '';
   }

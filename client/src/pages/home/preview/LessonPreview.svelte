@@ -159,6 +159,10 @@
     font-size: var(--text-m);
     font-weight: 600;
   }
+  /* An upright timeline takes the height that it needs. */
+  .picture:has(:global(.timeline > .upright)) {
+    aspect-ratio: auto;
+  }
   .picture {
     aspect-ratio: 5 / 2;
     min-height: 11rem;

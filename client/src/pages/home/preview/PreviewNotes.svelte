@@ -67,6 +67,10 @@
     background: var(--ok-tint);
     font-weight: 700;
   }
+  /* An upright timeline takes the height that it needs. */
+  .picture:has(:global(.timeline > .upright)) {
+    aspect-ratio: auto;
+  }
   .picture {
     aspect-ratio: 5 / 2;
     min-height: 11rem;

@@ -42,6 +42,16 @@ test.each(['Three of five is a majority.', 'The partition stops'])('a result say
   expect(step.text().split(reason)).toHaveLength(2);
 });
 
+test('a result leaves out a reason that its explanation gives in nearly the same words', () => {
+  const step = showStep(
+    resultContent({ reason: 'A remove cancels only the adds that its node has seen, so #2 stays.' }),
+    {
+      explanation: explained('A remove cancels only the adds that its node has seen. n1 had not seen #2.'),
+    },
+  );
+  expect(step.text().split('A remove cancels')).toHaveLength(2);
+});
+
 test('the evidence calls the class’s run the player’s', () => {
   const [line] = resultContent().evidence;
   const text = showStep(

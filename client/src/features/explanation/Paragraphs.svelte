@@ -28,12 +28,14 @@
 <div class="paragraphs" {@attach isNarrated && narrate}>
   {#each splitAtTerms(paragraphs) as parts, i (i)}
     <p dir="auto" lang={lessonLanguage()}>
-      {#each parts as { text, term }, j (j)}{#if term === null}{text}{:else}<span role="button" tabindex="0"
+      {#each parts as { text, term }, j (j)}{#if term === null}{text}{:else}<span
+            role="button"
+            tabindex="0"
             class={{ known: knownTerms.includes(term) }}
             aria-haspopup="dialog"
             data-term={term}
             onclick={() => (opened = term)}
- onkeydown={(event) => openByKey(event, term)}>{text}</span
+            onkeydown={(event) => openByKey(event, term)}>{text}</span
           >{/if}{/each}
     </p>
   {/each}

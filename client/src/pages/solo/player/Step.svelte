@@ -141,6 +141,7 @@
       padding: 0 var(--wide-side);
     }
     .pictured [data-area='lead'] {
+      --picture-column: calc(100% - var(--text-column) - var(--gutter));
       grid-area: lead;
     }
     .pictured [data-area='picture'],

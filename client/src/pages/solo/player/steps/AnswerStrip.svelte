@@ -42,7 +42,7 @@
     flex-wrap: wrap;
     justify-content: space-between;
     gap: 0.15em 1.5em;
-    max-width: 50rem;
+    max-width: var(--picture-column, none);
     padding: 0.5em 0.75em;
     border-radius: var(--radius-m);
     background: var(--accent-tint);

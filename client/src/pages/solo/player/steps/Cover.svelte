@@ -30,7 +30,9 @@
     const clients = (content.scene ? nodesOf(content.scene) : []).flatMap(({ isClient, ids }) =>
       isClient ? ids : [],
     );
-    const ids = [nodeView.id, ...nodeView.peers.map(({ id }) => id)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    const ids = [nodeView.id, ...nodeView.peers.map(({ id }) => id)].sort((a, b) =>
+      a.localeCompare(b, 'en', { numeric: true }),
+    );
     return ids.map((id) => ({
       label: lookUp(play.voter.lesson.activity?.labels ?? {}, id) ?? id,
       isClient: clients.includes(id),

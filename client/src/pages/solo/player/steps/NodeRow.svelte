@@ -21,8 +21,13 @@
 
   const width = $derived.by(() => {
     const longestWords = nodes.map(({ label }) => Math.max(...label.split(' ').map(widthOf)));
-    const columns = longestWords.map((letters) => Math.max(SIZE.column, SIZE.letter * letters + SIZE.padding));
-    return Math.max(SIZE.row, columns.reduce((sum, column) => sum + column, 0));
+    const columns = longestWords.map((letters) =>
+      Math.max(SIZE.column, SIZE.letter * letters + SIZE.padding),
+    );
+    return Math.max(
+      SIZE.row,
+      columns.reduce((sum, column) => sum + column, 0),
+    );
   });
   const hasTags = $derived(nodes.some(({ tag }) => tag !== undefined));
 </script>
@@ -54,7 +59,7 @@
     justify-items: center;
     gap: 0.4em;
     color: var(--ink-faint);
-    font-size: min(1.6rem, 100cqw / var(--width));
+    font-size: min(2rem, 100cqw / var(--width));
     line-height: 1.1;
     text-align: center;
     overflow-wrap: normal;

@@ -1,19 +1,32 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** Gives a height to a figure that fills its box, as it does on the wall. `height` is in em, for an upright phone. */
-  const { height = 24, children }: { readonly height?: number; readonly children: Snippet } = $props();
+  /** The box of a picture, which fills it on a wide screen, and makes it grow on a phone. */
+  type Props = {
+    /** For a figure that only ever fills its box. In em. */
+    readonly height?: number;
+    readonly children: Snippet;
+  };
+  const { height, children }: Props = $props();
 </script>
 
-<div class="scene" style:--needed="{height}em">{@render children()}</div>
+<div class="scene" style:--height={height === undefined ? undefined : `${height}em`}>
+  {@render children()}
+</div>
 
 <style>
   .scene {
+    --usual-height: 24em;
     display: grid;
     flex: 1 0 auto;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    min-height: var(--picture-least, var(--needed));
+    min-height: var(--picture-least, var(--height, var(--usual-height)));
     font-size: var(--picture-text, 0.875em);
     overflow-wrap: normal;
+  }
+  @media (max-width: 32rem) {
+    .scene {
+      --usual-height: 8em;
+    }
   }
 </style>

@@ -4,6 +4,7 @@
   import { t as slideText } from '../../../../features/slides/messages.ts';
   import { t as voteText } from '../../../student/question/messages.ts';
   import { runLabel } from '../own-labels.ts';
+  import { isRepeatedIn } from '../repeats.ts';
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
@@ -50,10 +51,8 @@
   );
   const showsEvidence = $derived(beat === null && evidence.length > 0);
   const reason = $derived.by(() => {
-    const { reason: caption } = content;
-    const isRepeated =
-      caption !== undefined && play.explanation?.paragraphs.some((text) => text.includes(caption));
-    return beat === 'term' || isRepeated === true ? null : (caption ?? null);
+    if (beat === 'term' || content.reason === undefined) return null;
+    return isRepeatedIn(content.reason, play.explanation?.paragraphs.join(' ') ?? '') ? null : content.reason;
   });
   const outcomeText = $derived(excerpt?.outcome ?? reason);
 

@@ -20,8 +20,8 @@
   type Props = { readonly content: ContentOf<'scene'>; readonly exercise: ExerciseView };
   const { content, exercise }: Props = $props();
 
-  /** Two pictures, one above the other. In em. */
-  const WORLDS_HEIGHT = 38;
+  /** In em. The two worlds stand one above the other. */
+  const HEIGHT = { worlds: 32, table: 22 };
 
   const { play } = $derived.by(getStep());
   const wall = $derived(exercise.display);
@@ -29,11 +29,13 @@
   const display = $derived(own?.display ?? null);
   /** A reveal that tries one choice in both worlds says so if it is the player's. */
   const triesOwnChoice = $derived(
-    wall?.kind === 'worlds' && wall.results?.choice != null && wall.results.choice === play.revealedExercise?.mine,
+    wall?.kind === 'worlds' &&
+      wall.results?.choice != null &&
+      wall.results.choice === play.revealedExercise?.mine,
   );
   const answer = $derived.by(() => {
     const revealed = triesOwnChoice ? play.revealedExercise : own;
-    return revealed && ownAnswerOf(revealed);
+    return revealed && ownAnswerOf(revealed, wall);
   });
   const wallScene = $derived(wall?.results != null && 'scene' in wall.results ? wall.results.scene : null);
   const ignore = (): void => undefined;
@@ -51,7 +53,7 @@
         option={display?.kind === wall.kind ? (display.outcome?.option ?? null) : null}
       />
     {:else if wall?.kind === 'worlds' && wall.results !== null}
-      <PictureBox height={WORLDS_HEIGHT}
+      <PictureBox height={HEIGHT.worlds}
         ><Worlds values={wall.task.values} outcome={wall.results} /></PictureBox
       >
     {:else if display?.kind === 'quorum-design' && display.outcome?.design}
@@ -69,7 +71,7 @@
     {:else if wallScene !== null}
       <ScenePicture scene={wallScene} />
     {:else}
-      <PictureBox><ExerciseWall display={wall} /></PictureBox>
+      <PictureBox height={HEIGHT.table}><ExerciseWall display={wall} /></PictureBox>
     {/if}
   {/snippet}
 </Step>

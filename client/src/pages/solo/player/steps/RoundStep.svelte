@@ -34,7 +34,7 @@
     <p role="status">{content.isPlaying ? t('ownView') : t('allDecided')}</p>
   {/snippet}
   {#snippet picture()}
-    {#if nodeView !== null}<NodeOverview {nodeView} hasGlossary={false} />{/if}
+    {#if nodeView !== null}<div class="node"><NodeOverview {nodeView} hasGlossary={false} /></div>{/if}
   {/snippet}
 </Step>
 
@@ -53,5 +53,11 @@
   p {
     color: var(--ink-soft);
     font-size: var(--type-s);
+  }
+  /* The panel is sized for a phone, and is all the picture that this step has. */
+  @media (min-width: 64rem) {
+    .node {
+      zoom: 1.5;
+    }
   }
 </style>

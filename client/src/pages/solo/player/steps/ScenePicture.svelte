@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte';
   import type { Scene } from '#shared/scene/model.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
-  import { pictureHeight } from '../picture-height.ts';
   import PictureBox from './PictureBox.svelte';
 
   /** A step's picture, under the name of its run. It has the height that it needs, whatever text follows. */
@@ -22,7 +21,7 @@
     {@render tool?.()}
   </div>
 {/if}
-<PictureBox height={pictureHeight(scene)}>
+<PictureBox>
   <Picture {scene} onmotion={(isMoving) => onmotion?.(isMoving)} />
 </PictureBox>
 

@@ -1,4 +1,5 @@
 import { decodeAnswer } from '#shared/teaching/exercises/answer.ts';
+import type { WallDisplay } from '#shared/teaching/exercises/kinds.ts';
 import type { ExerciseActivity } from '#shared/teaching/slide.ts';
 import { t as momentsText } from '../../../../../features/slides/exercises/moments/messages.ts';
 import { t } from '../../messages.ts';
@@ -10,7 +11,10 @@ export type OwnAnswer = {
 };
 
 /** The player's answer to an exercise, in the words of its buttons. Null where the picture has to tell it. */
-export function ownAnswerOf({ display, choices, sizes, mine, isRight }: ExerciseActivity): OwnAnswer | null {
+export function ownAnswerOf(
+  { display, choices, sizes, mine, isRight }: ExerciseActivity,
+  wall: WallDisplay | null,
+): OwnAnswer | null {
   if (display === null || mine === null) return null;
   const [choice = 0] = decodeAnswer(mine, sizes);
   switch (display.kind) {
@@ -27,6 +31,18 @@ export function ownAnswerOf({ display, choices, sizes, mine, isRight }: Exercise
     case 'trial':
     case 'team-trial':
     case 'worlds':
-      return { text: t('youChose', { choice: choices[choice] ?? '' }), isRight, rightAnswer: null };
+      return {
+        text: t('youChose', { choice: choices[choice] ?? '' }),
+        isRight,
+        rightAnswer: passingOption(wall),
+      };
   }
+}
+
+/** In a trial with marks, exactly one option passes every case. */
+function passingOption(wall: WallDisplay | null): string | null {
+  if (wall?.kind !== 'trial') return null;
+  return (
+    wall.results?.options.find(({ cases }) => cases?.every(({ passes }) => passes) === true)?.text ?? null
+  );
 }

@@ -203,6 +203,8 @@ export type SlideContent =
       readonly caption: string;
       readonly labels: ScoreLabels;
       readonly panels: readonly PlotPanel[];
+      /** The server is still replaying the bots' runs, which the panels lack until then. */
+      readonly isLoading?: true;
       /** A table of these points takes the place of the plot. */
       readonly points?: 'teams' | 'runs';
     }

@@ -60,7 +60,8 @@ test('one answer is played in both worlds', async () => {
   const { page, player, playTo, choose } = await openHomework('37-nobody-has-both');
   await playTo('Everything that has reached n2');
   await choose('Answer blue');
-  await playTo('Your choice in both worlds');
+  const ownChoice = player.slide.filter({ hasText: 'You chose: Answer blue' });
+  await player.playUntil(() => ownChoice.getByText('Correct', { exact: true }).isVisible());
   await expectNow(page.getByRole('region', { name: 'World 1' }).innerText()).toContain('Not consistent');
   await expectNow(page.getByRole('region', { name: 'World 2' }).innerText()).toContain('Correct');
   await expectAccessible(page);

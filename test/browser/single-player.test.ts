@@ -7,7 +7,6 @@ import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { operate, PHONE, Stage } from '../support/browser.ts';
 import { firstSentence } from '../support/lesson-text.ts';
-import { firstSentence } from '../support/lesson-text.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
@@ -44,11 +43,16 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
   await player.slide.getByRole('img').getByText('partition', { exact: true }).waitFor();
   await expectAccessible(page);
 
+  let scoreRows = 0;
   await player.playUntil(async () => {
     const text = await player.slide.innerText();
     expect(text).not.toMatch(/student|\bclass\b|phone|\bwall\b|the round/i);
+    if (text.includes(firstSentence(boxOffice.slides.stakes.caption)) && !text.includes('Running…'))
+      scoreRows = await player.slide.locator('tbody tr').count();
     return text.includes('Next part');
   });
+  // The player's own run, and those of three teams of bots.
+  expect(scoreRows).toBe(4);
   await player.slide.getByText('You answered 0 of 2 questions right.').waitFor();
   await expectNow(page.evaluate(() => Number(sessionStorage.getItem('taps')))).toBeLessThanOrEqual(45);
 

@@ -15,6 +15,7 @@ test.each([
   [{ kind: 'debrief', report: {} }, 'Next'],
   [{ kind: 'moment', isLoading: true }, 'Running…'],
   [{ kind: 'moment', isLoading: false }, 'Next'],
+  [{ kind: 'plot', isLoading: true }, 'Running…'],
 ])('a single player cannot skip a debrief that is still loading: %j offers “%s”', (content, label) => {
   expect(mainButton(content)).toBe(label);
 });

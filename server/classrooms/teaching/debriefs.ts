@@ -69,6 +69,11 @@ export class Debriefs {
     );
   }
 
+  /** Whether `ofRun` is still to give its result. */
+  isRunPending(run: string, index: number): boolean {
+    return this.ofRun(run, index) === null && this.#debriefs.get(`runs.${run} ${index}`)?.hasFailed !== true;
+  }
+
   /** How one of the class's own scenes ended in a cluster. */
   sceneOf(cluster: Cluster, index: number): Scene | null {
     const { plan, store, jobs } = this.#deps;

@@ -116,12 +116,14 @@ export function plotContent(
           : bots.map(({ debrief, label: name }) => ({ ...debrief.score, label: name })),
     };
   });
+  const isLoading = rounds.some(({ index }) => runs.some((run) => debriefs.isRunPending(run, index)));
   return {
     kind: 'plot',
     caption: words.caption ?? '',
     labels: scoreLabelsOf(plan),
     panels,
     ...(points && { points }),
+    ...(isLoading && { isLoading }),
   };
 }
 

@@ -9,7 +9,7 @@ export function progressOf({ index, count, progress }: Slide): NonNullable<Slide
 
 /** Whether the server is still replaying the round that a slide is about. */
 export function isLoading(content: SlideContent): boolean {
-  if (content.kind === 'moment') return content.isLoading;
+  if (content.kind === 'moment' || content.kind === 'plot') return content.isLoading === true;
   return content.kind === 'debrief' && content.report === null && content.hasFailed !== true;
 }
 

@@ -24,15 +24,15 @@
   );
 </script>
 
-<Step>
+<Step isRunning={content.isLoading === true}>
   {#snippet lead()}<Headline text={content.caption} />{/snippet}
   {#snippet picture()}
     {#if content.points !== undefined}
-      <PointsTable
+      <div class="points"><PointsTable
         rounds={content.panels.map(({ label }) => label)}
         rows={[...teamStandings(content.panels, () => t('yourRun')), ...botStandings(content.panels)]}
         hasTotal={content.points === 'teams'}
-      />
+      /></div>
     {:else}
       <table>
         <thead>
@@ -55,10 +55,16 @@
           </tbody>
         {/each}
       </table>{/if}
+    {#if content.isLoading}<p role="status">{t('replaying')}</p>{/if}
   {/snippet}
 </Step>
 
 <style>
+  /* Equal columns would be narrower than their headings. */
+  .points :global(table) {
+    table-layout: auto;
+    font-size: 0.85em;
+  }
   table {
     width: 100%;
     border-collapse: collapse;

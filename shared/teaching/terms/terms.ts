@@ -85,7 +85,9 @@ export function termsIn(paragraphs: readonly string[]): TermId[] {
 }
 
 function formsOf(term: TermId): string[] {
-  return t(term).split(/\s*[,，、]\s*/u);
+  return t(term)
+    .split(/[,，、]/u)
+    .map((form) => form.trim());
 }
 
 function escaped(form: string): string {

@@ -178,4 +178,5 @@ export const electionByHand: LessonDefinition = {
       focus: ['n3'],
     },
   },
+  summary: { run: 'single', until: WRITES_AT, view: votesOnly, focus: ['n3'] },
 };

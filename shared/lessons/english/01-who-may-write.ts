@@ -12,7 +12,7 @@ export const whoMayWrite: LessonWords = {
   },
   decides: 'The read at n2 during the partition, which failed although n2 has a copy.',
   explains:
-    'n2 holds grey, but cannot know whether the other side has replaced it. In fact, group B has elected a leader and written orange. Blue was never confirmed, so n2 may not return that either. Any two majorities share a node, so at most one side of a partition can have one. The other side stops answering rather than risk a wrong answer.',
+    'n2 holds grey, but cannot know whether the other side has replaced it. In fact, group B has elected a leader and written orange. Blue was never confirmed, so n2 may not return that either. Only one side of a partition can have more than half of the nodes. The other side stops answering rather than risk a wrong answer.',
   hint: 'A class that has painted knows that the smaller side cannot write, and often expects it to keep reading. Ask how n2 could know that grey is still the latest value.',
   interview: 'What stops working in a majority-based cluster such as etcd during a network partition?',
   answer:
@@ -29,7 +29,7 @@ export const whoMayWrite: LessonWords = {
       caption: 'Five nodes each keep a copy, and one of them is the leader. The leader wears the crown.',
       explanation: paragraphs(
         'The nodes are called n1 to n5. They store one value, a colour, which is still empty. They stand in two server rooms, group A and group B.',
-        'The leader, n1, decides the order of all writes. It keeps sending small messages, called heartbeats, to show that it is still there. If the other nodes stop hearing them, they can elect a new leader. That takes the votes of a majority: more than half of all nodes, here three.',
+        'The leader, n1, decides the order of all writes. The arrows are its heartbeats: small messages that it keeps sending, to show that it is still there. If the other nodes stop hearing them, they can elect a new leader. That takes the votes of a majority: more than half of all nodes, here three.',
       ),
       say: 'Kubernetes keeps its data in etcd.',
     },
@@ -37,8 +37,8 @@ export const whoMayWrite: LessonWords = {
       caption: 'n3 writes grey. Every write goes through the leader.',
       outcome: 'The write is confirmed once a majority has it: three of the five nodes.',
       explanation: paragraphs(
-        'n3 passes grey to the leader, which sends it to every node. Once three nodes have stored it, the leader declares the write final, or committed. Only then does n3 get its OK, which confirms the write. The dots on the request count the nodes that it waited for.',
-        'Reads need a majority too. Before a node answers, it checks with the leader that its copy is up to date, and the leader checks that a majority still follows it.',
+        'n3 passes grey to the leader, which sends it to every node. Once three nodes have stored it, the leader declares the write final, or committed. Only then does n3 get its OK, which confirms the write. The dots on the request count the nodes that have it, and the upright line marks how many it needs.',
+        'Reads need a majority too. Before a node answers, it asks the leader for the latest value. The leader first makes sure that a majority still follows it.',
       ),
       say: 'Count the dots with the class. The leader does not wait for all five.',
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
@@ -55,7 +55,7 @@ export const whoMayWrite: LessonWords = {
       caption: 'The partition begins, and the leader n1 writes blue.',
       outcome: 'Blue reaches only n2. Two of five is not a majority, so the write waits.',
       explanation:
-        'The zigzag is the partition, and the messages to group B stop there. n1 still believes that it is the leader, so it stores blue and sends it on. But blue is not committed, which is why it is drawn dashed. No read will return a value that is not committed.',
+        'The zigzag is the partition, and the messages to group B stop there. n1 has lost its majority, which is why its crown is pale. But it still believes that it is the leader, so it stores blue and sends it on. Blue is not committed, so it is drawn dashed. No read will return a value that is not committed.',
       say: 'Have the class count the nodes that n1 can reach.',
       faq: [
         {

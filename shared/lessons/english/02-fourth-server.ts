@@ -32,11 +32,11 @@ export const fourthServer: LessonWords = {
       caption: 'A cluster of three nodes is split by a network partition. The leader writes blue.',
       outcome: 'Two of three nodes are a majority, so the write is confirmed.',
       explanation:
-        'The zigzag is the partition: all nodes keep running, but no message crosses it. The leader, with the crown, sends every write to the other nodes. It confirms the write with an OK once a majority has stored it: more than half of all nodes, whether or not it can reach them. The dots count those nodes. So this cluster can do without n3.',
+        'The zigzag is the partition: all nodes keep running, but no message crosses it. The leader, with the crown, sends every write to the other nodes. It confirms the write with an OK once a majority has stored it. A majority is more than half of all nodes, including those that are out of reach. The dots count the nodes that the request reaches, and the upright line marks how many it needs. So this cluster can do without n3.',
       say: 'The database is etcd.',
     },
     four: {
-      caption: 'To be safer, we add a fourth node. n2 writes grey.',
+      caption: 'To be safer, we start again with four nodes. n2 writes grey.',
       outcome: 'The leader copies grey to the others, and a majority confirms it.',
       explanation:
         'This is a new cluster with the same rule, and one more node. The network works. n2 passes its write to the leader. Once a majority has stored grey, the leader tells everybody that it is final, or committed.',
@@ -52,7 +52,7 @@ export const fourthServer: LessonWords = {
       caption: 'The cluster splits evenly, and the leader writes blue.',
       outcome: 'Two of four is only half, so the write waits.',
       explanation:
-        'In the smaller cluster, these same two nodes were enough. Now a majority is three. n1 and n2 have stored blue, but it is not committed, which is why it is drawn dashed.',
+        'In the smaller cluster, these same two nodes were enough. Now a majority is three. n1’s crown is pale, because it has lost its majority. n1 and n2 have stored blue, but it is not committed, which is why it is drawn dashed.',
       say: 'Ask the class what has changed since the cluster of three.',
       cards: { n1: { button: 'Write blue', prompt: 'Try to write in group A.' } },
       faq: [
@@ -93,7 +93,7 @@ export const fourthServer: LessonWords = {
       ],
     },
     unknown: {
-      caption: 'A timeout means “unknown”, not “failed”.',
+      caption: 'A write that times out is “unknown”, not “failed”.',
       outcome: 'Once the network works again, blue takes effect after all.',
       explanation:
         'Time runs to the right, and each bar is a request. n1’s write timed out, but blue stayed stored on n1 and n2. When the partition ended, one of those two was elected leader, and committed blue. So a program whose write times out must allow for both outcomes.',
@@ -125,7 +125,7 @@ export const fourthServer: LessonWords = {
     },
     summary: {
       takeaway:
-        'Four nodes tolerate no more failures than three, so clusters usually have an odd size. Each further failure to survive takes two more nodes.',
+        'Four nodes tolerate no more failures than three, so clusters usually have an odd size. To survive one more failure, add two nodes.',
       explanation:
         'Going from an odd size to an even one raises the majority along with the size, and gains nothing. Three nodes survive one failure, five survive two, and seven survive three.',
       faq: [

@@ -18,7 +18,7 @@ export const everythingIsUp: LessonWords = {
   decides:
     'The share of reads at running nodes that succeeded: three of five in service X, two of two in service Y.',
   explains:
-    'Every node of X was running and replied promptly, but the two in group A could only reply with an error. Y had lost most of its nodes, yet each survivor did what it was asked. Uptime measures whether machines are running. Availability asks whether the running ones carry out requests.',
+    'The picture shows service X. Every node of X was running and replied promptly, but the two in group A could only reply with an error. Y had lost most of its nodes, yet each survivor did what it was asked. Uptime measures whether machines are running. Availability asks whether the running ones carry out requests.',
   hint: 'Have a student in A read out the reply, and ask whether they were served. Some texts define availability as “every request gets a response”. Ask what a server that rejects everything would score.',
   interview: 'All nodes of a service ran for the whole month. Was it available?',
   answer:
@@ -32,9 +32,9 @@ export const everythingIsUp: LessonWords = {
     },
     quorum: {
       caption: 'Service X needs three of its five nodes for every request. n4 writes grey.',
-      outcome: 'Three nodes have stored grey, so the write succeeds.',
+      outcome: 'The write succeeds as soon as three nodes have grey. The others get it too.',
       explanation:
-        'Service X keeps N = 5 copies, or replicas, of one value: a colour. A write waits until W = 3 copies have it, and a read asks R = 3 copies, counting the node’s own. The number that a request needs is called its quorum, and the dots count towards it. Any two sets of three share a node, so a read always finds the latest write.',
+        'Service X keeps N = 5 copies, or replicas, of one value: a colour. A write waits until W = 3 copies have it, and a read asks R = 3 copies, counting the node’s own. The number of copies that a request needs is called its quorum. The dots on the request count the copies, and the upright line marks the quorum. Any two sets of three share a node, so a read always finds the latest write.',
       say: 'The students are service X, which is Cassandra with quorum reads and writes.',
       cards: { n4: { button: 'Write grey', prompt: 'Store a value for everyone to read later.' } },
     },
@@ -94,14 +94,14 @@ export const everythingIsUp: LessonWords = {
       caption: 'Does every running node serve its clients?',
       outcome: 'In Y, yes. In X, only on the side that has a quorum.',
       explanation:
-        'On a dashboard of running servers, X looks perfect, and Y with three crashes looks terrible. For a user who reaches a running node, it is the other way round.',
+        'On a dashboard of running servers, X looks perfect, and Y with three crashes looks terrible. But Y serves every user who reaches a running node, and X does not.',
       say: 'Ask which service looks better on a server dashboard, and which looks better to its users.',
       checks: { available: { label: 'Running nodes that serve reads', yes: 'All', no: 'Only group B' } },
     },
     availability: {
       caption: 'In the same partition as X, every node of Y still answers. Y is available.',
       explanation: paragraphs(
-        'So far, the two services had different faults. Here Y meets X’s partition, and each bar is one of its five reads. All succeed, so the difference lies in the rule, not in the fault.',
+        'So far, the two services had different faults. Here Y meets X’s partition, and each bar is one of its five reads. All succeed, so the difference lies in how many nodes a read needs, not in the fault.',
         'This strict meaning of availability comes from the CAP theorem, which says what a database can promise during a partition.',
       ),
     },

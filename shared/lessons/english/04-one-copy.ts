@@ -17,7 +17,7 @@ export const oneCopy: LessonWords = {
   runs: { main: 'One copy', replicated: 'A copy on every node' },
   decides: 'The five reads during the partition. The two in A succeeded, and the three in B timed out.',
   explains:
-    'The database was running, and its data was correct, but nobody in group B could reach it. Every answer that it gave was the latest value, which is called consistency. But running nodes could not serve their requests, so it lost availability. Keeping one copy did not remove the network. It only decided in advance who loses service when the network breaks.',
+    'Each bar is one read, from asking to the answer or the timeout. The database was running, and its data was correct, but nobody in group B could reach it. Every answer that it gave was the latest value, which is called consistency. But three of the five requests got no answer, so it lost availability. Keeping one copy did not remove the network. It only decided in advance who loses service when the network breaks.',
   hint: 'If someone says that the CAP theorem does not apply to a single node, ask side B whether that helped them. If someone expects B to read grey, ask which node would have stored it.',
   interview: 'Is a single-server database a “CA” system?',
   answer:
@@ -33,7 +33,7 @@ export const oneCopy: LessonWords = {
       caption: 'One node, the database, holds the only copy. n4 writes grey.',
       outcome: 'The other nodes store nothing, so every request goes to the database.',
       explanation:
-        'The database stores one value, a colour. The other four nodes are its clients: they send each read and write over the network, and wait for the reply. Many web applications start like this. With one copy, there is nothing to keep in step.',
+        'The database, with the crown, stores one value: a colour. The other four nodes are its clients: they send each read and write over the network, and wait for the reply. Many web applications start like this. With one copy, there is nothing to keep in step.',
       cards: { n4: { button: 'Write grey', prompt: 'Send a value to the database.' } },
     },
     question: {
@@ -74,7 +74,7 @@ export const oneCopy: LessonWords = {
       caption: 'Only the two nodes on the database’s side of the partition can reach the one copy.',
       faq: [
         {
-          question: 'Doesn’t the CAP theorem say that I can pick any two of C, A and P?',
+          question: 'I have heard that you can “pick two of C, A and P”. Why not C and A?',
           answer:
             'P stands for partitions, and they are not something you pick. When one happens, the only choice left is between consistency and availability.',
           forStudents: true,
@@ -85,7 +85,7 @@ export const oneCopy: LessonWords = {
       caption: 'Two designs meet the same partition.',
       outcome: 'Each gives up one of the two properties.',
       explanation:
-        'Once group A has confirmed blue, group B can only give no answer, or an old one. The only other way is to refuse the write of blue, and that gives up availability too.',
+        'Once group A has confirmed blue, group B can only give no answer, or an old one. Refusing the write of blue would avoid that, but a refused write is a loss of availability too.',
       checks: {
         consistent: {
           label: 'Consistent',
@@ -104,7 +104,7 @@ export const oneCopy: LessonWords = {
       caption: 'The balance changes while the branch is cut off.',
       outcome: 'The branch gets no answer, and later the new balance. It never sees the old one.',
       explanation:
-        'Time runs to the right, and each bar is a request. The first read times out during the partition, which is a loss of availability. A wrong balance would be a loss of consistency, but there is no second copy that could give one.',
+        'Time runs to the right, and each bar is a request. The first read times out during the partition, which is a loss of availability. Then the partition heals: the link works again. A wrong balance would be a loss of consistency, but there is no second copy that could give one.',
     },
     apply: {
       explanation:
@@ -113,7 +113,7 @@ export const oneCopy: LessonWords = {
     summary: {
       takeaway: 'A single copy is always consistent. The price: whoever is cut off from it gets no service.',
       explanation:
-        'A database with one copy still has a network between itself and its clients, so it is not “CA”. During a partition, it makes the same choice as any other system, and it always chooses consistency.',
+        'A database with one copy still has a network between itself and its clients, so it is not “CA”. During a partition, it must give something up, like any other system. What it gives up is always availability.',
     },
   },
   apply: {

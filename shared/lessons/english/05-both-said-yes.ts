@@ -4,17 +4,17 @@ import { paragraphs } from '../paragraphs.ts';
 export const bothSaidYes: LessonWords = {
   title: 'Writing on both sides of a partition',
   question:
-    'During a partition, n4 writes orange, n1 writes blue, and n5 reads. Then the partition heals. What differs from a single copy?',
+    'During a partition, n4 writes orange, n1 writes blue, and n5 reads. Then the partition heals. Which results would be different with a single copy?',
   choices: ['Only the final value', 'The read and the final value', 'Nothing', 'Only n5’s read'],
   headline: 'Only n5’s read differs from a single copy.',
   term: {
     name: 'Eventual consistency',
     definition: 'Once writes stop and all messages have arrived, all copies agree.',
   },
-  runs: { main: 'Plain writes', claims: 'Claims on a free cell' },
+  runs: { main: 'Writing a colour', claims: 'Claims on a free cell' },
   decides: 'The read at n5, which returned orange after blue was confirmed, and the final value, blue.',
   explains:
-    'The coloured strip shows what a single copy would hold: orange, and then blue. So losing orange is not the partition’s fault, because a later write always replaces an earlier one. But a single copy would never return orange after blue was confirmed. n5 did, because it answered without hearing from group A. This database promises only that its copies agree in the end.',
+    'Each bar is a request, and the coloured strip shows what a single copy would hold: orange, and then blue. So losing orange is not the partition’s fault, because a later write always replaces an earlier one. But a single copy would never return orange after blue was confirmed. n5 did, because it answered without hearing from group A. This database promises only that its copies agree in the end.',
   hint: 'Many students blame the partition for the loss of orange. Ask what one server would hold after the same two writes. An overwrite does harm when a write depends on what was there before, as a stroke in the live class does. The slide after the result shows that.',
   interview: 'A database accepts writes on both sides of a partition. What happens to them afterwards?',
   answer:
@@ -77,7 +77,7 @@ export const bothSaidYes: LessonWords = {
       caption: 'The partition heals, and the nodes compare timestamps.',
       outcome: 'Blue is the later write, so every node keeps blue.',
       explanation:
-        'The picture follows the messages between n1 and n4, in order of time. n4 receives blue, which is later than its orange, and takes it. n1 receives the older orange, and ignores it. Three nodes had orange and only two had blue, but this rule counts no nodes.',
+        'The picture follows the messages between n1 and n4, in order of time. n4 receives blue, which is later than its orange, and takes it. n1 receives the older orange, and ignores it. Three nodes had orange and only two had blue, but only the timestamps matter.',
       cards: { n4: { button: 'Read', prompt: 'What does group B say now?' } },
       faq: [
         {
@@ -94,10 +94,10 @@ export const bothSaidYes: LessonWords = {
     },
     claim: {
       caption:
-        'Overwriting does harm when a write depends on a check. Here, two people each claim the same free cell.',
+        'Sometimes overwriting does real harm. Here, two people each claim the same free cell of a drawing.',
       outcome: 'A single copy would refuse the second claim. Here, both are confirmed.',
       explanation: paragraphs(
-        'Think of a cell in a shared drawing, a seat or a user name. A claim succeeds only if the thing is still free, and promises that nobody else will get it.',
+        'A plain write may replace any value. A claim succeeds only if the cell is still free, and promises that nobody else will get it. Booking a seat and taking a user name are claims too.',
         'n4 claimed the cell for orange. n1 could not know that, found the cell free in its own copy, and confirmed blue. After the heal, the last write wins, so the first person loses what they were promised, and is never told.',
       ),
       say: 'That is why the lost strokes in “Split brain” were real harm.',

@@ -16,7 +16,7 @@ export const savedByAQuorum: LessonWords = {
   decides:
     'The two reads after both writes. Both returned orange, although blue was written later and had been confirmed.',
   explains:
-    'n1’s clock is a minute fast, so orange’s timestamp is 53 seconds higher than blue’s. Every node received blue, compared the timestamps, and kept orange. So “last write wins” really means that the highest timestamp wins. No node failed and no error appeared, yet a confirmed write is gone.',
+    'Each bar is one request. n1’s clock is a minute fast, so orange’s timestamp is 53 seconds higher than blue’s. Every node received blue, compared the timestamps, and kept orange. So “last write wins” really means that the highest timestamp wins. No node failed and no error appeared, yet a confirmed write is gone.',
   hint: 'Have the class work out both timestamps before you show the second write. Then ask how long n2 would have to wait before one of its writes took effect.',
   interview: 'Are reads always up to date if W + R > N?',
   answer:
@@ -24,7 +24,7 @@ export const savedByAQuorum: LessonWords = {
   slides: {
     lobby: {
       explanation: paragraphs(
-        'A database keeps copies of its data on three servers, called nodes. Every write waits for two of the copies, and every read asks two. That number is called a quorum, and it makes each read reach a node that received the latest write.',
+        'A database keeps copies of its data on three servers, called nodes. Every write waits for two of the copies, and every read asks two. That number is called a quorum. Two and two of three must overlap, so each read reaches a node that received the latest write.',
         'But when a read finds two different values, how does it know which is the latest? This database looks at clocks. You will see what happens when one of them is wrong.',
       ),
       say: 'The network stays healthy in this lesson, and nothing crashes.',
@@ -54,7 +54,7 @@ export const savedByAQuorum: LessonWords = {
       caption: 'n1 writes orange.',
       outcome: 'Its timestamp is a minute in the future.',
       explanation:
-        'The true time is 12:00:10, but n1 stamps orange with 12:01:10. The other nodes do not compare a timestamp with their own clocks. They only see that it is higher than purple’s.',
+        'n1 writes when the true time is 12:00:10, but stamps orange with 12:01:10. The other nodes do not compare a timestamp with their own clocks. They only see that it is higher than purple’s.',
       cards: { n1: { button: 'Write orange', prompt: 'Your clock is fast, but you do not know that.' } },
     },
     blue: {
@@ -94,7 +94,7 @@ export const savedByAQuorum: LessonWords = {
       ],
     },
     'clock-skew': {
-      caption: 'Every node replies “ok” to blue, but keeps the value with the higher timestamp.',
+      caption: 'The other nodes reply “ok” to blue, but keep the value with the higher timestamp.',
       explanation:
         'Here is the write of blue again, message by message. A quorum guarantees that a read reaches a node that received blue. It does not guarantee that the node kept it. That depends on the clocks.',
     },
@@ -102,7 +102,7 @@ export const savedByAQuorum: LessonWords = {
       caption: 'The fix: one node, the leader, numbers the writes, and ignores the clocks.',
       outcome: 'Blue gets the next number, so blue stays.',
       explanation:
-        'This is another database, etcd, with the same wrong clock and the same requests. Every write goes through the leader, with the crown, which adds it to a numbered list, the log. All nodes copy that list, and the last entry is the current value. The price is that writes stop whenever there is no leader.',
+        'This is another database, etcd, with the same wrong clock and the same requests. The leader wears the crown. It adds every write to a numbered list, called the log, whose latest entries you see here. All nodes copy that list, and the last entry is the current value. The price is that writes stop whenever there is no leader.',
     },
     'catching-up': {
       caption: 'n2 writes blue after 5 seconds, and grey after 31 seconds.',
@@ -119,7 +119,7 @@ export const savedByAQuorum: LessonWords = {
       takeaway:
         'If timestamps order the writes, a wrong clock lets an earlier write beat a later one. Quorums do not prevent that.',
       explanation:
-        'Last write wins is simple, and needs no leader, but it is only as good as the clocks. Where a confirmed write must never vanish, let a leader put the writes in order, and confirm each only once most nodes have it.',
+        'Last write wins is simple, and needs no leader, but it is only as good as the clocks. Where a confirmed write must never vanish, use a leader that numbers the writes, and that waits for a quorum before it confirms one.',
     },
   },
   apply: {

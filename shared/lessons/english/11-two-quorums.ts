@@ -13,11 +13,11 @@ export const twoQuorums: LessonWords = {
       'A quorum that counts stand-ins for unreachable nodes. Two such quorums need not share a node.',
   },
   labels: { n2: 'Home 1', n4: 'Home 2', n6: 'Home 3' },
-  runs: { main: 'Sloppy quorum', outage: 'One home node is down', strict: 'Strict quorum' },
+  runs: { main: 'With stand-ins', outage: 'One home node is down', strict: 'Home nodes only' },
   decides:
     'The two writes during the partition, which both succeeded. With a strict quorum, only orange did.',
   explains:
-    'Each side found two nodes to confirm its write, because other nodes stood in for the home nodes that it could not reach. So the database kept working on both sides. But it promises only that two nodes have your write. It does not promise that the next reader will ask one of them.',
+    'Each side found two nodes to confirm its write: group B had two home nodes, and group A had one home node and a stand-in. So the database kept working on both sides. But it promises only that two nodes have your write. It does not promise that the next reader will ask one of them.',
   hint: 'Have the class name the nodes that confirmed blue and those that confirmed orange, and look for one in both lists. Then ask which kind of quorum a shop would want for its carts.',
   interview: 'Why would a database let other nodes confirm a write in place of its usual replicas?',
   answer:
@@ -33,7 +33,7 @@ export const twoQuorums: LessonWords = {
       caption: 'The colour is stored on three of the six nodes, called its home nodes.',
       outcome: 'A write is confirmed once two nodes have stored it.',
       explanation:
-        'The database has N = 3 copies, or replicas, of this value. The other three nodes are homes for other data. Home 3 sends grey to the other two homes, and answers OK once W = 2 nodes have it, counting itself. The dots on the request count them.',
+        'The database has N = 3 copies, or replicas, of this value. The other three nodes are homes for other data, and the groups A and B will matter later. Home 3 sends grey to the other two homes, and answers OK once W = 2 nodes have it, counting itself. The dots on the request count them.',
       cards: { n6: { button: 'Write grey', prompt: 'Store a value, and watch which nodes keep it.' } },
     },
     read: {
@@ -47,13 +47,13 @@ export const twoQuorums: LessonWords = {
       caption: 'What if a home node has crashed when a write arrives?',
       outcome: 'Another node stands in. It keeps the copy, with a hint that says whom it is for.',
       explanation:
-        'Home 3 is down, so its copy goes to n1 instead. This is like a neighbour taking in your parcel. Any node that the writer can reach may stand in, and its answer counts towards the quorum like a home’s.',
+        'We start again with an empty database. Home 3 is down, so its copy goes to n1 instead. This is like a neighbour taking in your parcel. Any node that the writer can reach may stand in, and its answer counts towards the quorum like a home’s.',
       cards: { n4: { button: 'Write grey' } },
     },
     handoff: {
       caption: 'Home 3 returns, and the stand-in hands the copy over. This is called hinted handoff.',
       explanation:
-        'The picture shows the messages in order of time. n1 tries every few seconds to deliver the copy. Once Home 3 has it, n1 deletes its own.',
+        'The picture shows the messages in order of time, without those of Home 1. n1 tries every few seconds to deliver the copy. Once Home 3 has it, n1 deletes its own.',
       say: 'The next slide returns to the students’ cluster, where nothing has failed yet.',
     },
     question: {
@@ -105,7 +105,7 @@ export const twoQuorums: LessonWords = {
       ],
     },
     sloppy: {
-      caption: 'With stand-ins, a read and a write can share no node.',
+      caption: 'With stand-ins, a read and a write may have no node in common.',
       explanation:
         'W + R > N guarantees a shared node only if reads and writes choose among the same N nodes. With stand-ins, they choose among all six, and two plus two is not more than six.',
     },
@@ -146,7 +146,7 @@ export const twoQuorums: LessonWords = {
   },
   apply: {
     question:
-      'While all home nodes were down, only stand-ins stored blue. The homes have restarted, and a read asks them before any handoff. What does it return?',
+      'While all home nodes were down, only stand-ins stored blue. The homes have restarted, and no handoff has happened yet. What does a read return?',
     choices: ['Blue', 'Grey', 'An error'],
     explains:
       'Two home nodes answer, so the read succeeds. Neither has blue yet, so the value is stale until the stand-ins hand it over.',

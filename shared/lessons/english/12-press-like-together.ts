@@ -29,7 +29,7 @@ export const pressLikeTogether: LessonWords = {
       ),
     },
     'first-write': {
-      caption: 'A like has two steps: read the counter, then write one more.',
+      caption: 'A like has two steps: read the counter, then write that number plus one.',
       outcome: 'n1 reads 0 and writes 1.',
       explanation: paragraphs(
         'The picture shows the messages between two of the five nodes, in order of time. A read asks most of the nodes for their copy, and a write waits until most of them have stored the new number. Then the like is confirmed with an OK.',
@@ -39,7 +39,7 @@ export const pressLikeTogether: LessonWords = {
       cards: { n1: { button: 'Like', prompt: 'Be the first to like the post.' } },
     },
     question: {
-      given: 'A like reads the counter, then writes one more.',
+      given: 'A like reads the counter, then writes that number plus one.',
       explanation:
         'All five nodes start together, and work at about the same speed. Follow the two steps for each of them. What does each node read, and what does it then write?',
     },
@@ -58,9 +58,9 @@ export const pressLikeTogether: LessonWords = {
     },
     write: {
       caption: 'Step two: each node adds one, and writes the total.',
-      outcome: 'Each writes 2 and gets an OK, so likes are lost.',
+      outcome: 'All five write the same number, 2, and all five get an OK.',
       explanation:
-        'The database sees five requests to store the number 2. It does not know that they were meant to add up. Each write simply replaces the one before it.',
+        'The nodes see five requests to store the number 2. They do not know that these were meant to add up. Each write simply replaces the one before it, so only the last like counts, and the others are marked as lost.',
       faq: [
         {
           question: 'Every read asked most of the nodes. Why didn’t that help?',
@@ -92,7 +92,7 @@ export const pressLikeTogether: LessonWords = {
       caption: 'The fix: send “add 1” instead of a new total.',
       outcome: 'Every node applies all five additions, and reaches 6.',
       explanation:
-        'Now a node does not read first. It tells the others what to change, and each adds that to its own copy. Additions give the same sum in any order. Each one carries an ID, so a message that is sent twice still counts once.',
+        'Now a node does not read first. Each arrow is one message that says “add 1”. A node tells the others what to change, and each adds that to its own copy. Additions give the same sum in any order. Each one carries an ID, so a message that is sent twice still counts once.',
       cards: { n1: { button: 'Like' }, n2: { button: 'Like' }, n3: { button: 'Like' } },
     },
     overwritten: {
@@ -111,7 +111,7 @@ export const pressLikeTogether: LessonWords = {
       takeaway:
         'Send the change, not a total that you worked out from a read. That works for changes, such as additions, whose order does not matter.',
       explanation:
-        'Whenever a program reads a value and then writes a new one, somebody else can write in between. Let the database apply the change in one step. Where the change depends on a check, ask the database to write only if the value is still the one that you read.',
+        'Whenever a program reads a value and then writes a new one, somebody else can write in between. So send “add 1”, and let each node read and write its copy in one step.',
     },
   },
   apply: {

@@ -4,7 +4,7 @@ import { paragraphs } from '../paragraphs.ts';
 export const pressPayAgain: LessonWords = {
   title: 'Timeouts and retries',
   question:
-    'The customer has paid 20. Over an unreliable link, they pay another 20, which times out, and so does one retry. What do they know about the total?',
+    'The customer has paid 20. Over an unreliable link, they pay another 20, and retry once. Both attempts time out. What do they know about the total?',
   choices: ['It is 20', 'It is 20, 40 or 60', 'It is 40', 'It is 40 or 60'],
   headline: 'The total could be 20, 40 or 60.',
   term: {
@@ -38,7 +38,7 @@ export const pressPayAgain: LessonWords = {
     lobby: {
       explanation: paragraphs(
         'You press Pay, the spinner turns, and nothing comes back. After a while the app stops waiting, which is called a timeout. Has the payment gone through?',
-        'You will find out whether it is safe to press again, and how real payment systems make it safe.',
+        'Three computers, or nodes, take part: the customer’s, the bank’s and a shop’s. You will find out whether it is safe to press again, and how real payment systems make it safe.',
       ),
     },
     first: {
@@ -62,7 +62,7 @@ export const pressPayAgain: LessonWords = {
       cards: { n2: { button: 'Pay 20', prompt: 'Pay for your second order.' } },
       faq: [
         {
-          question: 'Doesn’t TCP guarantee delivery?',
+          question: 'Doesn’t the internet’s protocol, TCP, guarantee delivery?',
           answer:
             'TCP resends for a while and then gives up. When it does, the sender still does not know whether the other side acted on the request.',
           forStudents: true,
@@ -116,7 +116,7 @@ export const pressPayAgain: LessonWords = {
       caption: 'A reply is lost, and the app retries with the same ID.',
       outcome: 'Payment #2 arrives twice, but is recorded once.',
       explanation:
-        'The first attempt was lost, and the picture begins with the second. The app chose the ID once, before the first attempt. The bank keeps a list of the IDs that it has seen, so it recognises the retry, and only repeats its confirmation.',
+        'The picture leaves out the first attempt, which never reached the bank. The app chose the ID once, before the first attempt. The bank keeps a list of the IDs that it has seen, so it recognises the retry, and only repeats its confirmation.',
       say: 'The ID is called an idempotency key.',
       cards: { n2: { button: 'Pay 20, ID #2' } },
     },
@@ -131,7 +131,7 @@ export const pressPayAgain: LessonWords = {
       caption: 'A reply is lost, and the app retries.',
       outcome: 'The payment is confirmed at last, but the second order is paid twice.',
       explanation:
-        'The first attempt was lost, and the picture begins with the second. That one reached the bank, and so did the third. The app saw one confirmation, and the bank saw two payments.',
+        'The picture leaves out the first attempt, which never reached the bank. The next two both did. The app saw one confirmation, and the bank saw two payments.',
       cards: { n2: { button: 'Pay 20' } },
     },
     policies: {
@@ -147,7 +147,7 @@ export const pressPayAgain: LessonWords = {
     idempotent: {
       caption: 'With an ID, the customer can safely retry until a reply arrives.',
       explanation:
-        '“Add 20” changes the total every time that it arrives. “Record payment #2 of 20” changes it only the first time, so that request is idempotent. The bank must remember each ID for as long as a retry can still arrive.',
+        'A plain “add 20” changes the total every time that it arrives. “Add #2: 20” puts payment #2 on the bank’s list, where it can stand only once. So that request is idempotent. The bank must remember each ID for as long as a retry can still arrive.',
       faq: [
         {
           question: 'Is an idempotent request always safe to retry?',
@@ -165,7 +165,7 @@ export const pressPayAgain: LessonWords = {
     },
     apply: {
       explanation:
-        'The thermostat is set to 19°, and its replies are being lost. These requests carry no ID. Imagine that each one arrives twice, and compare that with arriving once.',
+        'The thermostat is set to 19°. The link has failed in one direction, a one-way partition, so its replies are lost. These requests carry no ID. Imagine that each one arrives twice, and compare that with arriving once.',
     },
     summary: {
       takeaway:

@@ -14,7 +14,7 @@ export const oldFlag: LessonWords = {
   decides:
     'The read at n1 during the partition. It succeeded and returned “on”, two seconds after “off” had been confirmed.',
   explains:
-    'A write needs a majority, but each node answers reads from its own copy. n1 had not yet noticed the partition, so it returned the last value that it knew, two seconds after “off” was confirmed. A majority for writes does not make reads current. Always ask how a system serves its reads.',
+    'The picture looks back at the write and the two reads. A value with a question mark is stored, but not final until a majority has it; n3, the third of that majority, is not drawn. Each node answers reads from its own copy. n1 had not yet noticed the partition, so it returned the last value that it knew, two seconds after “off” was confirmed. A majority for writes does not make reads current. Always ask how a system serves its reads.',
   hint: 'Compare with “Leaders and network partitions”, where etcd checked each read with a majority and returned an error. Ask for one setting where a few seconds of stale reads are harmless, and one where they are not.',
   interview: 'Can ZooKeeper return stale data?',
   answer:
@@ -65,7 +65,7 @@ export const oldFlag: LessonWords = {
       caption: 'n5 and n1 check the flag.',
       outcome: 'n1 asks nobody, and its copy still says “on”.',
       explanation:
-        'n1 has heard nothing for only three seconds, so it still serves requests. Its answer is stale: a confirmed write has already replaced that value. Nothing in the reply shows this. It looks just like n5’s correct one.',
+        'n1 has heard nothing for only three seconds, so it still serves requests. Its answer is stale: a confirmed write has already replaced that value. The picture marks it in red, but the program that asked gets an ordinary reply, and cannot tell.',
       say: 'Ask the student at n1 whether anything in the reply looks suspicious.',
       cards: {
         n5: { button: 'Check flag', prompt: 'Is the feature on or off?' },
@@ -84,13 +84,13 @@ export const oldFlag: LessonWords = {
         'n2 is more careful: it calls sync, which asks the leader for the latest writes before reading.',
       outcome: 'No reply comes, so n2 gives an error instead of “on”.',
       explanation:
-        'The picture shows n2’s question stopping at the partition. With sync, a program chooses no answer over an old one. About ten seconds into the partition, group A notices the silence, and stops serving reads altogether.',
+        'The picture shows n2’s question stopping at the partition. With sync, a program gets an error rather than an old value. About ten seconds into the partition, group A notices the silence, and stops serving reads altogether.',
       cards: { n2: { button: 'Sync, then check', prompt: 'Catch up with the leader before you answer.' } },
       faq: [
         {
           question: 'Does sync guarantee the latest value?',
           answer:
-            'Not quite. The leader answers a sync without asking a majority, so a leader that has been replaced and does not know it yet can still give an old value.',
+            'Not quite. If the leader itself is cut off, the other nodes elect a new one. For a moment the old leader does not know that, and can still answer a sync with an old value.',
           forStudents: true,
         },
       ],
@@ -100,9 +100,9 @@ export const oldFlag: LessonWords = {
     },
     lagging: {
       caption: 'The write is confirmed while it is still on its way to n1.',
-      outcome: 'n2 returns the new photo, and then n1 the old one.',
+      outcome: 'You read the new photo at n2. Later, your friend still gets the old one at n1.',
       explanation:
-        'There is no partition here: the link from the leader to n1 is merely slow. The leader and n2 are a majority, so they confirm the write without n1. A value is marked as uncommitted until the leader knows that a majority has it. Any follower can lag like this, and a partition only makes it last longer.',
+        'There is no partition here: the link from the leader to n1 is merely slow. The leader and n2 are a majority, so they confirm the write without n1. Any follower can lag like this, and a partition only makes it last longer.',
     },
     apply: {
       given: 'The follower n1 reads its own copy.',
@@ -116,7 +116,7 @@ export const oldFlag: LessonWords = {
         'Reading from a follower is fine where a slightly old value does no harm. A read that decides something important must check with other nodes, and accept that it can fail.',
       faq: [
         {
-          question: 'Is a read replica of an SQL database any different?',
+          question: 'Is a read-only copy of an SQL database any different?',
           answer:
             'No. It can lag behind the main server at any time, and a partition makes the lag last longer. Send a read that decides something, such as a password check, to the main server, and accept that it can fail.',
           forStudents: true,

@@ -28,19 +28,20 @@ export const redisNeither: LessonWords = {
       ),
     },
     write: {
-      caption: 'The colour belongs to one node, its master, n2. The master confirms a write at once.',
+      caption:
+        'The database stores a colour on one node, its master, n2. The master confirms a write at once.',
       outcome: 'A second node, its replica, gets a copy afterwards.',
       explanation:
         'The picture shows the messages in order of time. n2 stores grey and answers OK without waiting for anybody. Only then does the copy reach n5. The replica is a spare, which takes over if the master fails.',
-      cards: { n2: { button: 'Write grey', prompt: 'You are the master for this key.' } },
+      cards: { n2: { button: 'Write grey', prompt: 'You are the colour’s master.' } },
     },
     masters: {
-      caption: 'Three masters share the data, and each has one replica.',
+      caption: 'The data is divided among three masters, and each has one replica.',
       outcome: 'A request for the colour goes straight to its master, n2.',
       explanation:
-        'The masters, with their crowns, also watch each other. If one is cut off from the other two for 15 seconds, it stops serving, and the other two promote its replica to master. This is called a failover. When the old master returns, it becomes a replica, and replaces its own data with the new master’s.',
+        'The groups A and B are two server rooms. The masters, with their crowns, also watch each other. If one is cut off from the other two for 15 seconds, it stops serving, and the other two promote its replica to master. This is called a failover. When the old master returns, it becomes a replica, and replaces its own data with the new master’s.',
       say: 'A Redis node never forwards a request. The replicas of n1 and n3 are not drawn, and have no vote.',
-      cards: { n1: { button: 'Read', prompt: 'Your read goes to the master for this key.' } },
+      cards: { n1: { button: 'Read', prompt: 'Your read goes to the colour’s master.' } },
     },
     question: {
       given: 'A master confirms alone. After 15 seconds of being cut off, it stops and is replaced.',
@@ -53,7 +54,7 @@ export const redisNeither: LessonWords = {
       explanation:
         'The zigzag is the partition. n2 has not noticed it yet, and behaves as always. The writer has an OK, although blue exists on only one node.',
       say: 'Ask the student at n2 to read out the answer. Is that value safe?',
-      cards: { n2: { button: 'Write blue after\u00a05\u00a0s', prompt: 'You are the master for this key.' } },
+      cards: { n2: { button: 'Write blue after\u00a05\u00a0s', prompt: 'You are the colour’s master.' } },
     },
     election: {
       caption: 'After 15 seconds, n2 stops. Two of the three masters vote to promote its replica, n5.',
@@ -76,7 +77,7 @@ export const redisNeither: LessonWords = {
       outcome: 'n5 never received blue, and answers grey.',
       explanation:
         'This read is stale: it returns a value that a confirmed write has already replaced. The new master has no way of knowing that it has missed a write.',
-      cards: { n3: { button: 'Read', prompt: 'Your side has a new master for this key.' } },
+      cards: { n3: { button: 'Read', prompt: 'Your side has a new master for the colour.' } },
     },
     heal: {
       caption: 'The partition heals. The old master becomes a replica, and copies the new master.',
@@ -134,7 +135,7 @@ export const redisNeither: LessonWords = {
     },
     'still-lost': {
       caption: 'The master has not noticed yet, so it confirms blue.',
-      outcome: 'Its replica takes over without blue, and later overwrites it.',
+      outcome: 'The replica takes over with grey. After the heal, grey overwrites blue on n2.',
       explanation:
         'A shorter timeout narrows the time in which writes can be lost, but cannot close it. It also causes needless failovers whenever the network is briefly slow. Only waiting for other nodes before confirming would tell the writer the truth.',
     },

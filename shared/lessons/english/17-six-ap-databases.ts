@@ -23,7 +23,7 @@ export const sixApDatabases: LessonWords = {
   decides:
     'The read in region A during the partition, which returned blue, and the reads after it, which returned orange.',
   explains:
-    'Each region answered from its own copy, so A returned blue although orange was newer. After the heal, DynamoDB kept the later write, and dropped the other without telling anybody. That is fine for a plain overwrite. It loses an update if each writer built on what it had read, so some databases handle such a conflict differently.',
+    'Each bar is one request. Each region answered from its own copy, so A returned blue although orange was newer. After the heal, DynamoDB kept the later write, and dropped the other without telling anybody. For a colour, that is fine. But if each region had added a different item to a shopping list, keeping only the later list would lose an item. So some databases handle a conflict differently.',
   hint: 'Students often confuse Dynamo, the 2007 design that keeps both values, with DynamoDB. CouchDB keeps both but returns only one unless the reader asks for conflicts. DynamoDB also offers strongly consistent global tables, which need a majority of three regions.',
   interview:
     'Two regions write the same item in a DynamoDB global table at about the same time. What happens?',
@@ -40,7 +40,7 @@ export const sixApDatabases: LessonWords = {
       caption: 'By default, each region of Amazon’s DynamoDB confirms a write by itself.',
       outcome: 'The other region gets its copy afterwards.',
       explanation:
-        'This database has two regions of three nodes each, and stores one item: a colour. DynamoDB calls that a global table. The picture follows the messages in order of time. n6’s write is confirmed with an OK inside region B, without waiting for region A. Reads also use only their own region.',
+        'This database has two regions of three nodes each, and stores one item: a colour. DynamoDB calls that a global table. The picture follows the messages in order of time. n6 passes its write to n5, which handles this item in region B, and sends it to the other nodes. The write is confirmed with an OK inside region B, without waiting for region A. Reads also use only their own region.',
       say: 'This is the default mode of a global table.',
       cards: { n6: { button: 'Write purple', prompt: 'Give the item a first value.' } },
     },
@@ -50,7 +50,7 @@ export const sixApDatabases: LessonWords = {
       explanation:
         'Whenever a node has two values for the same item, it keeps the one with the later timestamp. This rule is called last write wins. All clocks are correct in this lesson.',
       cards: {
-        n2: { button: 'Write grey', prompt: 'Change the item from the other region.' },
+        n2: { button: 'Write grey', prompt: 'Change the colour from region A.' },
         n3: { button: 'Read', prompt: 'What is the colour now?' },
       },
     },
@@ -105,21 +105,21 @@ export const sixApDatabases: LessonWords = {
       caption: 'Here are the same writes in Dynamo, an earlier database from Amazon.',
       outcome: 'Dynamo keeps both values, and the reader must choose.',
       explanation:
-        'Despite its name, Dynamo works differently from DynamoDB. Instead of a timestamp, each value records which earlier writes it has seen. Neither blue nor orange had seen the other, so neither replaces the other. Values that are kept side by side like this are called siblings.',
+        'Despite its name, Dynamo works differently from DynamoDB. It ignores timestamps, and records instead which earlier writes each writer knew of. Neither writer knew of the other, so neither value replaces the other. After the heal, a read collects both from the nodes. Values that are kept side by side like this are called siblings.',
       say: 'That record is a vector clock, as in “Merging by hand”.',
       cards: { n2: { button: 'Read' } },
     },
     resolution: {
       caption: 'CouchDB has a third rule: it keeps both values, but a plain read returns only one.',
       explanation:
-        'Every CouchDB node picks the same winner, by a fixed rule that ignores time. Here the winner is the older blue, so the read is stale. Orange stays stored, but a reader sees it only by asking for the conflicts. All three databases were equally available, and differ only in what happens afterwards.',
+        'CouchDB prefers the value that has been edited more often, and settles a tie by comparing checksums. So every node picks the same winner, but time plays no part. Here the winner is blue. Orange was written later, so the read counts as stale. Orange stays stored, but a reader sees it only by asking for the conflicts. All three databases were equally available, and differ only in what happens afterwards.',
       cards: { n2: { button: 'Plain read, after healing' } },
     },
     compare: {
       caption: 'Six set-ups all accept both writes.',
       outcome: 'What remains depends on the product and its settings.',
       explanation:
-        'Cassandra and Riak are two more AP databases that descend from Dynamo. Cassandra uses last write wins, and Riak has a setting that turns siblings on or off. So the label AP does not tell you what happens to a conflict.',
+        'Cassandra and Riak are two more AP databases that descend from Dynamo. Cassandra uses last write wins, and Riak has a setting that turns siblings on or off. A cross is not a fault: it only means that one value is dropped or hidden. The label AP does not tell you which of these you get.',
       say: 'Cassandra runs at LOCAL_ONE. Riak’s setting is allow_mult, whose default depends on the bucket type.',
       faq: [
         {
@@ -137,7 +137,7 @@ export const sixApDatabases: LessonWords = {
     apply: {
       given: 'For each item, the write with the later timestamp wins.',
       explanation:
-        'This database uses last write wins again, with n1 in region A and n2 in region B. It began with the colour grey and the size small. Time runs to the right, and each bar is one write.',
+        'This is a new database with only two nodes: n1 in region A, and n2 in region B. It uses last write wins. It began with the colour grey and the size small. Time runs to the right, and each bar is one write.',
     },
     'per-item': {
       caption: 'Each item is resolved on its own.',

@@ -39,7 +39,7 @@ export const oneServerDies: LessonWords = {
       caption: 'The row “juice” belongs to n4.',
       outcome: 'Each write also goes into a log, which is copied to other nodes.',
       explanation:
-        'A log is a list of all the writes that a node has confirmed, or committed. The other nodes only store it, and do not serve the row. If n4 is silent for 40 seconds, n2 rebuilds its rows from this log, and gives them to another node. n2 is called the master, because it assigns the rows.',
+        'A log is a list of all the writes that a node has confirmed, or committed. The other nodes only store it, and do not serve the row. The picture now shows only juice. If n4 is silent for 40 seconds, n2 rebuilds n4’s rows from this log, and gives them to another node. n2 is called the master, because it assigns the rows.',
       say: 'The log is in a shared file system.',
       cards: { n4: { button: 'Set juice', prompt: 'Put ten bottles of juice in stock.' } },
     },
@@ -80,7 +80,7 @@ export const oneServerDies: LessonWords = {
       caption: 'n3 retries once more, and finds the new node, n5.',
       outcome: 'The crash cost time, but no data.',
       explanation:
-        'The picture shows n3’s attempts in order of time. n5 marks the new value as uncommitted until it is in the log, and then confirms it. The program saw no error, only a wait of 38 seconds.',
+        'The picture shows one of n3’s failed attempts, and then the one that succeeds. n5 marks the new value as uncommitted until it is in the log, and then confirms it. The program saw no error, only a wait of 38 seconds: it began three seconds after the crash.',
       cards: { n2: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
     },
     result: {
@@ -89,9 +89,10 @@ export const oneServerDies: LessonWords = {
     },
     etcd: {
       caption: 'In another database, etcd, every node has every row. Its leader, n4, crashes.',
-      outcome: 'A new leader is elected within two seconds, so this write does not wait.',
+      outcome:
+        'A new leader takes over within two seconds. A write three seconds after the crash does not wait.',
       explanation:
-        'In etcd, all writes go through one node, the leader. The others wait only about a second before they elect a new one, and they have no rows to rebuild. Both databases would rather wait than give a wrong answer, yet their outages differ enormously.',
+        'In etcd, all writes go through one node, the leader. It tells the others to commit a write, or make it final, once most of them have it. If it falls silent, they wait only about a second before they vote for a new leader, and they have no rows to rebuild. Both databases would rather wait than give a wrong answer, yet their outages differ enormously.',
       say: 'Both are CP systems. The label says nothing about how long an outage lasts.',
       cards: { n1: { button: 'Set apple' }, n3: { button: 'Set juice' } },
       faq: [
@@ -107,7 +108,7 @@ export const oneServerDies: LessonWords = {
       caption: 'Apple arrives at once, but the page needs both rows.',
       outcome: 'So the page waits for the whole failover.',
       explanation:
-        'Time runs to the right, and each bar is one read. A page is as slow as its slowest row, so a request that needs many nodes feels every failure. With 100 nodes and one of them down, about 40% of the pages that need 50 random rows stall.',
+        'Time runs to the right, and each bar is one read, not to scale. A page is as slow as its slowest row, so a request that needs many nodes feels every failure. Suppose that one node in 100 is down, and each page needs 50 random rows. Then about 40% of all pages stall.',
       cards: { n2: { button: 'Read apple' }, n3: { button: 'Read juice' } },
     },
     apply: {

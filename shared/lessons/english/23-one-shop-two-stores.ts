@@ -44,7 +44,7 @@ export const oneShopTwoStores: LessonWords = {
   term: {
     name: 'Per-operation consistency',
     definition:
-      'Each kind of request can be made CP or AP. One that combines both, like this checkout, is often neither.',
+      'Each kind of request can be made CP or AP. A checkout that combines a CP step and an AP step is neither.',
   },
   labels: {
     riak: 'AP',
@@ -120,16 +120,17 @@ export const oneShopTwoStores: LessonWords = {
         say: 'An order is a claim, like a stroke in the live class.',
       },
       results: {
-        caption: 'Stock that cannot be replaced should be CP. No merge can produce a second lamp.',
+        caption:
+          'Stock that cannot be replaced should be CP. Nothing can conjure up a second lamp afterwards.',
         explanation:
-          'With AP, each side finds one lamp in its own copy, and sells it. The shop must then cancel an order that it has confirmed. With CP, the lamp is sold only once, but the customer in group A gets an error.',
+          'With AP, each side finds one lamp in its own copy, and sells it. The shop must then cancel an order that it has confirmed. With CP, the lamp is sold only once, but the customer in group A gets an error. In the CP database, one node, the leader, wears a crown. The others pass their requests to it, and it needs a majority behind it.',
         say: 'Ask a student who chose AP what they would tell the second buyer. A shop that can restock tomorrow may well prefer that apology.',
       },
       cost: {
         caption: 'This is what CP costs the stock.',
         outcome: 'The customer in group A came first, but only group B can sell.',
         explanation:
-          'In this CP database, a leader, drawn with a crown, handles the requests, and needs a majority behind it. The dots count the nodes that a request reached. n1 reaches only itself, so it cannot know whether the lamp is still there. Its order waits, times out and fails.',
+          'The dots count the nodes that a request reached, and the upright line marks the majority that it needs. n1 reaches only itself, so it cannot know whether the lamp is still there. Its order waits, times out and fails.',
         say: 'An order first reads the stock. That read fails, so the order has certainly failed.',
       },
     }),
@@ -261,7 +262,7 @@ export const oneShopTwoStores: LessonWords = {
       caption: 'The checkout buys what it found in the cart.',
       outcome: 'Group B has a majority, so the lamp is sold.',
       explanation:
-        'The CP database does its job: two of the three nodes record the sale, and this lamp cannot be sold again. It has no way of knowing that the order is incomplete.',
+        'n1 lost its majority in the partition, so group B has chosen n2 as the new leader. The CP database does its job: two of the three nodes record the sale, and this lamp cannot be sold again. It has no way of knowing that the order is incomplete.',
       cards: { n3: { button: 'Checkout buys only lamp', prompt: 'Confirm the order.' } },
     },
     heal: {
@@ -314,14 +315,14 @@ export const oneShopTwoStores: LessonWords = {
     },
     summary: {
       takeaway:
-        'Choose CP or AP for each kind of request, by whether an error or a wrong answer costs more. A request that uses both can suffer both.',
+        'Choose CP or AP for each kind of request, by whether an error or a wrong answer costs more. A checkout that uses both risks both.',
       explanation:
         'Use CP where something can be handed out only once, such as stock, money or seats. Use AP where an old answer does little harm and changes can be merged, such as catalogues, carts and reviews. Then check the places where one feature reads another’s data.',
       faq: [
         {
           question: 'Can an AP database keep a rule such as “no overdraft”?',
           answer:
-            'Only for requests that cannot break it. Both sides may accept deposits. Withdrawals need coordination, because each side would pay out the same money.',
+            'Only for requests that cannot break it. Both sides may accept deposits. For a withdrawal, the nodes must check with each other. Otherwise, each side would pay out the same money.',
           forStudents: true,
         },
       ],

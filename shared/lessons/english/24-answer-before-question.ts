@@ -12,7 +12,7 @@ export const answerBeforeQuestion: LessonWords = {
       'Nobody sees an effect before its cause: a reply never appears without the message it answers.',
   },
   labels: { n1: 'Phone A', n2: 'Phone B', n3: 'Phone C', room: 'chat' },
-  runs: { main: 'Messages travel alone', causal: 'Messages carry their history' },
+  runs: { main: 'A simple chat', causal: 'Messages carry their history' },
   decides: 'C’s read during the partition, which returned the reply but not the question.',
   explains:
     'The reply had a working link from B to C, but the question had none from A to C. Every message arrived in the end, yet nothing kept them in order. B’s reply was caused by A’s question, and C saw the effect before its cause.',
@@ -23,7 +23,7 @@ export const answerBeforeQuestion: LessonWords = {
   slides: {
     lobby: {
       explanation: paragraphs(
-        'Three friends share a group chat. Each phone keeps its own copy of the chat, and sends new messages straight to the other two. No message is ever lost.',
+        'Three friends share a group chat. Each phone is a node: it keeps its own copy of the chat, and sends new messages straight to the other two. No message is ever lost.',
         'Is that enough for the conversation to make sense? You will see what happens when one link fails, and which order a chat really needs to keep.',
       ),
       say: 'The three students of each cluster share one chat.',
@@ -85,7 +85,7 @@ export const answerBeforeQuestion: LessonWords = {
     causal: {
       caption: 'The fix: each message carries everything that its sender has seen.',
       explanation:
-        'The same link is down, but B now sends its whole chat, so the question travels with the reply. One message counts as a cause of another if the second sender had seen it before writing. Causal consistency keeps exactly those messages in order.',
+        'The same link is down, but B now sends its whole chat, so the question travels with the reply. B had read the question before replying, so the question counts as a cause of the reply. Causal consistency never shows a message before its causes. The picture leaves out phone A.',
       faq: [
         {
           question: 'Isn’t it expensive to send the whole history?',
@@ -99,8 +99,8 @@ export const answerBeforeQuestion: LessonWords = {
       caption: 'Two chats meet the same broken link.',
       outcome: 'The second keeps the order, and still refuses no request.',
       explanation:
-        'Neither chat made anybody wait or gave an error. A stronger promise, that everybody always sees the very latest message, would have to refuse requests during a partition. Causal order does not, as long as each person stays with their own copy.',
-      say: 'The stronger promise is linearizability, which the CAP theorem rules out for an available system.',
+        'A request is sending a message, or opening the chat. In both chats, every request succeeded at once, although a link was down. Keeping causes first needs no waiting, because a phone only has to pass on what it has already seen.',
+      say: 'The CAP theorem rules out linearizability during a partition, but not causal consistency, as long as each user stays with their own copy.',
       checks: {
         order: { label: 'C saw the reply', yes: 'With its question', no: 'Without its question' },
         available: { label: 'Requests', yes: 'All succeeded', no: 'Some failed' },
@@ -121,7 +121,7 @@ export const answerBeforeQuestion: LessonWords = {
       takeaway:
         'With causal consistency, no reply appears without its question. Unrelated messages can still appear in different orders.',
       explanation:
-        'Delivering every message is not enough, because messages can overtake each other. Keeping each message behind those that its sender had seen makes a conversation readable, and works even while links are down.',
+        'Delivering every message is not enough, because messages can overtake each other. A chat must also show each message after everything that its sender had read. That works even while links are down.',
     },
   },
   apply: {

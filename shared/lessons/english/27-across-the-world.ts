@@ -51,7 +51,7 @@ export const acrossTheWorld: LessonWords = {
     question: {
       given: 'It needs 3 of the 5 nodes. Europe is 40 ms away and Asia 75 ms, one way.',
       explanation:
-        'Put the five nodes in the order in which the leader hears from them. Remember that the leader learns nothing until a reply has come back.',
+        'The leader has its own copy, so it needs two replies. Which two arrive first? Remember that the leader learns nothing until a reply has come back.',
     },
     'at-leader': {
       caption: 'The leader writes grey.',
@@ -63,9 +63,9 @@ export const acrossTheWorld: LessonWords = {
     },
     'from-asia': {
       caption: 'Now Asia writes blue.',
-      outcome: 'It takes about 160 ms to reach the leader and hear back, plus 80 ms for the majority.',
+      outcome: 'The trip to the leader and back takes 150 ms or a little more, and the majority adds 80 ms.',
       explanation:
-        'Asia’s write first travels to the leader in the US. The leader then makes its round trip to Europe, and finally tells Asia that the write is committed. Five such writes in a row would take more than a second.',
+        'The other nodes have changed the colour meanwhile. Asia’s write first travels to the leader in the US. The leader then makes its round trip to Europe, and finally tells Asia that the write is committed. Five such writes in a row would take more than a second.',
       say: 'The other nodes have had their turns before Asia.',
       faq: [
         {
@@ -109,7 +109,7 @@ export const acrossTheWorld: LessonWords = {
       caption: 'The US confirms orange at once. Europe reads 20 ms later.',
       outcome: 'Orange is still crossing the Atlantic, so Europe gets the old value: a stale read.',
       explanation:
-        'Now no request waits for another node, so every write is instant. But a confirmed write takes 40 ms to reach Europe, and any read in that time misses it. A moment later, all copies agree.',
+        'This is a new run, in which the colour is purple so far. No request waits for another node, so every write is instant. But a confirmed write takes 40 ms to reach Europe, and any read in that time misses it. A moment later, all copies agree.',
       faq: [
         {
           question: 'Does 40 ms of staleness matter?',
@@ -123,7 +123,7 @@ export const acrossTheWorld: LessonWords = {
       caption: 'Nothing fails in any of these three designs.',
       outcome: 'You must still choose between low latency and consistency.',
       explanation:
-        'Both designs that wait for a majority are slow, wherever the leader is, but their reads are never out of date. The design that confirms first is instant, but a read can be stale: it can miss a write that is already confirmed.',
+        'The table has the original design, and both options. With a majority, a write must cross an ocean, whether the leader is in the US or in Europe. A read also checks with the leader first, so it is slow, but never out of date. If nodes confirm first, every request is instant, but a read can be stale: it can miss a confirmed write.',
       say: 'CAP describes the rare bad day. This trade-off applies to every request on every good day.',
       checks: {
         fast: { label: 'Writes', yes: 'Instant', no: '80 ms or more' },
@@ -133,7 +133,7 @@ export const acrossTheWorld: LessonWords = {
     pacelc: {
       caption: 'Without the wait, Asia’s write is instant, but the other copies lag behind.',
       explanation:
-        'The name PACELC lists two choices. The first arises in a partition, when the network breaks: a database must then choose between answering every request (availability) and never giving an old answer (consistency). The second is this lesson’s, and arises on every normal day: wait for other nodes, or risk a stale read.',
+        'This trade-off has a name, PACELC, whose letters stand for two choices. The first arises in a partition, when the network breaks: a database must then choose between answering every request (availability) and never giving an old answer (consistency). The second is this lesson’s, and arises on every normal day: wait for other nodes, or risk a stale read.',
       say: 'The first half is the CAP theorem.',
     },
     'one-region': {

@@ -12,7 +12,7 @@ export const cableIsMended: LessonWords = {
     definition: 'Replicas compare all their data, and copy over whatever one of them has missed.',
   },
   runs: {
-    main: 'No help for n1',
+    main: 'Our database',
     repair: 'An operator runs repair',
     hints: 'Hinted handoff',
     'read-repair': 'Read repair',
@@ -36,11 +36,11 @@ export const cableIsMended: LessonWords = {
       caption: 'A write goes to all three replicas, but one is enough to confirm it.',
       outcome: 'The network works, so all three hold grey.',
       explanation:
-        'This database, Cassandra, keeps N = 3 copies of one value: a colour. A node sends each write once, to every node that it can reach. It answers OK, which confirms the write, as soon as W = 1 copy has it. A read uses only the node’s own copy.',
+        'This database, Cassandra, keeps N = 3 copies of one value: a colour. A node sends each write once, to every node that it can reach. It answers OK, which confirms the write, as soon as W = 1 copy has it, which the first dot on the request shows. A read uses only the node’s own copy.',
       cards: { n3: { button: 'Write grey', prompt: 'Give all three replicas a first value.' } },
     },
     question: {
-      given: 'A node reads its own copy. Nobody keeps the writes that another node has missed.',
+      given: 'A node reads its own copy. Nobody sends a write again to a node that has missed it.',
       explanation:
         'In a network partition, all nodes keep running, but no message crosses between two sides. When it heals, messages cross again. Think about which messages n1 receives, and when.',
       say: 'Cassandra normally keeps writes for an unreachable node. That is switched off here, so that a short partition behaves like a very long one.',
@@ -95,14 +95,14 @@ export const cableIsMended: LessonWords = {
       caption: 'Second fix: a read asks several copies, and compares them.',
       outcome: 'It finds that n1’s value is old, and sends blue to n1.',
       explanation:
-        'This is called read repair. It fixes only what somebody reads, and only if the read asks more than one copy. Data that nobody reads stays out of date.',
+        'This is called read repair. Each value carries the time of its write, so the reader can tell which is newer. Read repair fixes only what somebody reads, and only if the read asks more than one copy. Data that nobody reads stays out of date.',
       say: 'Cassandra first compares checksums, which are not drawn.',
       cards: { n2: { button: 'Read all copies' } },
     },
     'anti-entropy': {
       caption: 'Third fix: an operator runs a repair, which needs no hint and no reader.',
       explanation:
-        'A repair finds every difference, however old. The replicas first compare short checksums, so that they send only what differs. But they must read all their data to do that, so operators schedule it, typically once a week. “Entropy” here means the drift between the copies.',
+        'A repair finds every difference, however old. First, n1 compares a checksum of its data with n2’s. They differ, so n1 asks for n2’s copy. The two then exchange that part of their data in both directions, and each keeps the newer value. A repair must read all the data, so operators schedule it, typically once a week. It is also called anti-entropy, because it undoes the drift between the copies.',
       cards: { n1: { button: 'Run repair' } },
     },
     'both-fixes': {

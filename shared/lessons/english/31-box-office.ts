@@ -21,7 +21,7 @@ export const boxOffice: LessonWords = {
   decides:
     'Two runs by bots with the same customers. Those that need a majority refused free seats; those that sell unless a node objects sold seats twice.',
   explains:
-    'A node that hears nothing cannot tell whether the seat is free or has just been sold on the other side. If it refuses, the seat map stays consistent, but customers are turned away. If it sells, the service stays available, but a seat may be sold twice. The silence is the same in both cases, so no rule escapes that choice.',
+    'A node that hears nothing cannot tell whether the seat is free or has just been sold on the other side. If it refuses, the seat map stays consistent, but customers are turned away. If it sells, the service stays available, but a seat may be sold twice. The silence is the same in both cases, so no rule escapes that choice. This is the CAP theorem, named after consistency, availability and partitions.',
   hint: 'Neither selling nor refusing is a mistake: ask which cost a cinema, an airline and a bank would rather pay. A team that sold on both sides and had no double sale was lucky, unless it had divided the seats.',
   interview: 'Your booking service loses contact with half of its replicas. Should it keep selling?',
   answer:
@@ -77,7 +77,7 @@ export const boxOffice: LessonWords = {
     'seats-1': {
       caption: 'The doors open for the free concert.',
       explanation:
-        'This is the hall after your team’s sales. A red seat has two ticket holders. An amber seat stays empty, although somebody wanted it. Tonight a double sale costs 1 point and a lost customer costs 2, so selling was the better bet.',
+        'This is the hall after your team’s sales. A red seat has two ticket holders. An amber seat stays empty, although somebody wanted it. Tonight a sale earns 2 points, and a double sale costs only 1, so selling was the better bet.',
       say: 'Ask which team has the most points, and what its n1 and n2 did.',
     },
     'moment-1': {
@@ -90,7 +90,7 @@ export const boxOffice: LessonWords = {
       caption:
         'The partition heals: the network works again. If a seat was sold twice, the nodes must agree on who keeps it.',
       explanation:
-        'When the nodes compare their seat maps, they find any double sale, and one customer loses a ticket. Each node chooses for its own copy, so the copies agree only if all choose in the same way. Resolving a conflict therefore needs a common rule, such as “the first sale stands”. From now on, the nodes do that automatically.',
+        'When the nodes compare their seat maps, they find any double sale, and one customer loses a ticket. Each node chooses for its own copy, so the copies agree only if all choose in the same way. That needs a common rule. The bots’ rule is that the first sale stands, and a fixed order settles a tie. From now on, all nodes follow it automatically.',
       say: 'If a team picks different customers, its phones ask again. After five tries, the first sale stands.',
     },
     rule: {
@@ -119,7 +119,7 @@ export const boxOffice: LessonWords = {
     'seats-2': {
       caption: 'The doors open for the gala.',
       explanation:
-        'This is the hall after your team’s rule has had its way. Look for red seats, which were sold twice, and amber seats, whose customer was turned away. Tonight, one red seat costs as much as ten amber ones.',
+        'This is the hall after your team’s rule has had its way. Any red seats were sold twice, and any amber seats stay empty because their customers were turned away. Tonight, one red seat costs as much as ten amber ones.',
       say: 'A majority rule never sells twice, and the customers of the smaller side pay for that. A team that needed all five nodes sold nothing at all.',
     },
     'round-3': {
@@ -156,7 +156,7 @@ export const boxOffice: LessonWords = {
       caption: 'These bots sell only if a majority agrees.',
       outcome: 'Ben is refused a free seat. This rule gives up availability.',
       explanation:
-        'A service is available if every running node serves its customers. n2 reaches only n1, and two of five is not a majority. Nobody else wanted this seat, but n2 could not know that. In exchange, this rule never sells a seat twice: any two majorities share a node, and that node agrees to only one buyer.',
+        'A service is available if every running node serves its customers. n2 reaches only n1, and two of five is not a majority. Nobody else wanted this seat, but n2 could not know that. In exchange, this rule never sells a seat twice: a second sale would need three nodes too, and only two are left that have not agreed to the first.',
     },
     selling: {
       caption: 'These bots sell unless a node objects.',
@@ -202,7 +202,7 @@ export const boxOffice: LessonWords = {
   },
   apply: {
     question:
-      'An ATM loses its link to the bank, but still pays out up to €100. For these small withdrawals, what does the bank keep?',
+      'An ATM loses its link to the bank, but still pays out up to €100. Which promise does it keep for these small withdrawals?',
     choices: ['Consistency', 'Availability', 'Both'],
     explains:
       'The machine serves customers without knowing their balance, so an account can be overdrawn. The limit caps the cost of that conflict; it does not prevent it.',

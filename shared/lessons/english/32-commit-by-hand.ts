@@ -56,7 +56,7 @@ export const commitByHand: LessonWords = {
       label: 'Round 1: vote and decide',
       caption: 'Both accounts must change, or neither. So commit only if both participants voted yes.',
       explanation:
-        'With honest votes, and a coordinator that needs every yes, the total stays at 500. A commit despite a no changes only one of the two accounts, and so creates or destroys money.',
+        'With honest votes, and a coordinator that needs every yes, the total stays at 500. If a node votes yes without the money, or a coordinator commits although somebody voted no, the books go wrong.',
     },
     'moment-1': {
       caption: 'Here is one decision again. Would you have decided differently?',
@@ -65,7 +65,7 @@ export const commitByHand: LessonWords = {
     },
     question: {
       explanation: paragraphs(
-        'You have voted yes, so your account is locked. You do not know how the other participant voted. The coordinator may have crashed before deciding, or after telling the other participant.',
+        'Imagine correct books, and a new transfer. You have voted yes, so your account is locked. You do not know how the other participant voted. The coordinator may have crashed before deciding, or after telling the other participant.',
         'A timeout would mean that you stop waiting after a fixed time. The next two rounds will test your answer.',
       ),
     },
@@ -80,7 +80,7 @@ export const commitByHand: LessonWords = {
       label: 'Round 2: in doubt',
       caption: 'The coordinator, n1, crashed before n3 and n5 heard the outcome.',
       explanation:
-        'n1 ran two transfers. Its decisions reached the two payers, but not the two receivers, n3 and n5. Each of those saw only silence, whichever way its own transfer had been decided. A balance that is marked uncommitted is what the account would hold after a commit.',
+        'n1 ran two transfers. Its decisions reached the two payers, but not the two receivers, n3 and n5. The stop signs show where those two messages were lost. Both receivers saw only silence. A balance that is marked “not committed” is what the account would hold after a commit.',
       say: 'Ask n3 and n5 what their phones said.',
       faq: [
         {
@@ -99,7 +99,7 @@ export const commitByHand: LessonWords = {
     'restart-2': {
       caption: RESTART,
       explanation:
-        'The coordinator saved its decisions before it crashed, so it can repeat them now. Nodes that waited finish correctly. A wrong guess stays wrong, and somebody must repair the account by hand.',
+        'The coordinator saved its decisions before it crashed, so it can repeat them now. Nodes that waited finish correctly. If the total is not 500, the cause is a wrong guess, or a wrong vote or commit in any round so far. Such a mistake stays until somebody repairs the account by hand.',
       say: 'Databases call a guess a heuristic outcome.',
     },
     'round-3': {
@@ -113,7 +113,7 @@ export const commitByHand: LessonWords = {
       label: 'Round 3: with a rule',
       caption: 'The coordinator, n5, crashed before n1, n2 and n4 heard the outcome.',
       explanation:
-        'n5 ran three transfers from Cleo’s account. If everybody follows the rules, one of them commits and two abort. A rule that always makes the same guess is then wrong for somebody.',
+        'n5 ran three transfers from Cleo’s account, and the three receivers were left in doubt. Each transfer had its own outcome, which depended on Cleo’s vote. The receivers could not see those votes, so no fixed guess can be sure to be right for all three.',
       say: 'Ask a cluster for its rule.',
     },
     'moment-3': {
@@ -124,7 +124,7 @@ export const commitByHand: LessonWords = {
     'restart-3': {
       caption: RESTART,
       explanation:
-        'Compare the total with the 500 that the bank began with. Next, bots will follow each rule without a slip.',
+        'Compare the total with the 500 that the bank began with. Any mistake from an earlier round is still in it. Next, bots will follow each rule without a slip.',
     },
     'wrong-guess': {
       caption: 'These bots always guess abort. The coordinator’s commit reached n2, but not n3.',

@@ -16,7 +16,7 @@ export const electionByHand: LessonWords = {
   decides:
     'Two runs of the same election. With one double vote there were two leaders, and without it only one.',
   explains:
-    'Two majorities of three need six votes, and there are five nodes, so one double vote is enough. The cluster then has two leaders, which is called split brain. Here, each leader confirmed a different write. The other nodes mistook blue for the write that they already had, and acknowledged it without storing it, so the copies now disagree.',
+    'Two majorities of three need six votes, and there are five nodes, so one double vote is enough. The cluster then has two leaders, which is called split brain. Here, each leader confirmed a different colour as its first write, so the copies now disagree. Raft has no rule to repair that, because it relies on there being only one leader per term.',
   hint: 'A double vote does no harm unless it completes a second majority, so some clusters get away with it. In this lesson the script starts each election; a real node times out at a random moment, which makes two candidates rare.',
   interview: 'Why must a Raft node write its vote to disk before it answers?',
   answer:
@@ -25,14 +25,14 @@ export const electionByHand: LessonWords = {
     lobby: {
       explanation: paragraphs(
         'A database often runs on several servers, called nodes, which together form a cluster. One of them, the leader, puts all writes in order. When the leader fails, the others must choose a new one, and one election must never have two winners.',
-        'Raft is a widely used set of rules for that election. You are one of five nodes, and cast its votes yourself. You will try the rules, break them, and see why each is needed.',
+        'Raft is a widely used set of rules for that election. Elections are numbered, and the number is called the term. You are one of five nodes, and cast its votes yourself. You will try the rules, break them, and see why each is needed.',
       ),
       say: 'Each student’s node does whatever they press.',
     },
     practice: {
       caption: 'Practice: n3 wants to become the leader. It needs a majority: three of the five votes.',
       explanation: paragraphs(
-        'A node that hears from no leader becomes a candidate. It starts a new election, votes for itself, and asks the others for their votes. Elections are numbered, and the number is called the term. The winner wears the crown.',
+        'A node that hears from no leader becomes a candidate. It starts a new election, votes for itself, and asks the others for their votes. The dots count its votes. The winner wears the crown, and the other nodes become its followers.',
         'Each node also keeps a log, the list of writes that it has stored. A voter should deny a candidate whose log is behind its own.',
       ),
       say: 'Once a candidate has a majority, its student decides whether to lead.',
@@ -48,7 +48,7 @@ export const electionByHand: LessonWords = {
       label: 'Round 1: on instinct',
       caption: 'n1 and n5 competed for term 2. Who voted for whom?',
       explanation:
-        'Raft’s rule is that each node votes only once in a term, for the first suitable candidate that asks. A candidate’s vote for itself counts as its one vote. Check in the picture whether every node kept to that.',
+        'Raft’s rule is that each node votes only once in a term, for the first suitable candidate that asks. A candidate’s vote for itself counts as its one vote. Check in the picture whether every node kept to that. A double vote need not do harm here, because n5’s messages are slow. If n1 becomes the leader, n5 hears of that before its own votes arrive, and is too late to lead.',
       say: 'If there are two leaders, ask how the second got there. If a double vote did no harm, that was luck: n5’s requests were slow.',
       faq: [
         {
@@ -68,13 +68,13 @@ export const electionByHand: LessonWords = {
     'round-2': {
       caption: 'Round 2: break the rules. Can your cluster elect two leaders in one term?',
       explanation:
-        'n2 and n4 are the candidates. If both ask you, try voting for both. After the election, a write is sent to each candidate.',
+        'n2 and n4 are the candidates. If both ask you, try voting for both. The database stores a colour, and after the election, n2 is asked to write orange, and n4 to write blue.',
     },
     'debrief-2': {
       label: 'Round 2: break it',
       caption: 'n2 and n4 competed, and then each received a write.',
       explanation:
-        'Count each candidate’s votes. A double vote does harm only if it completes a second majority. With one leader, the other candidate passes its write on to the winner. With two, each leader handles a write by itself.',
+        'Count each candidate’s votes. A double vote does harm only if it completes a second majority. With one leader, the other candidate passes its write on to the winner. With two, each leader confirms its own write with an OK. Then two guarantees are broken: there is more than one leader, and the copies of the colour differ for good, or diverge.',
       say: 'Ask whether anybody voted twice, and whether both writes were confirmed.',
     },
     'round-3': {
@@ -86,7 +86,7 @@ export const electionByHand: LessonWords = {
       label: 'Round 3: a partition',
       caption: 'A network partition cut off n1 and n2, which are too few for a majority.',
       explanation:
-        'In a partition, all nodes keep running, but no message crosses between the two sides. Only the side with three nodes can elect a leader. Even if n1 declares itself leader, it cannot confirm a write, because a write must be stored by a majority too.',
+        'In a partition, all nodes keep running, but no message crosses between the two sides. Only the side with three nodes can elect a leader. Even if n1 declares itself leader, its crown stays pale: it cannot confirm a write, because a write must be stored by a majority too.',
     },
     'moment-3': {
       caption: 'A candidate has no majority. Should it lead anyway?',
@@ -103,11 +103,11 @@ export const electionByHand: LessonWords = {
       caption: 'The fix: n3 denies the second candidate.',
       outcome: 'Only n1 reaches three of the five votes.',
       explanation:
-        'This is the same election, but n3 votes only once. The node that two majorities would have to share can belong to only one of them. n5 then hears from the winner, and follows it.',
+        'This is the same election, but n3 votes only once. n1 has three votes, which leaves only two for n5. n5 then hears from the winner, and follows it.',
     },
     result: {
       caption: 'Two majorities of three need six votes, and five nodes have only five.',
-      say: 'The followers identify a log entry by its position and term, which is why they mistook blue for orange.',
+      say: 'The followers identify a log entry by its position and term. So they mistook blue for the write that they already had, and acknowledged it without storing it.',
     },
     remembered: {
       caption: 'n3 restarts, and still knows its term and its vote. So it cannot vote twice.',

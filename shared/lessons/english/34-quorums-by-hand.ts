@@ -20,7 +20,7 @@ export const quorumsByHand: LessonWords = {
   runs: { main: 'Five copies', connected: 'Any W and R', small: 'W = 2, R = 2', overlap: 'W = 3, R = 3' },
   decides: 'The write in A, which needed two copies, and the read in B, which reached three and needed four.',
   explains:
-    'Only W and R count, so it does not help that group B is the larger side. A read that settled for B’s three copies would have missed blue. A small W makes writes easy, but needs a large R to stay safe. One side could write while the other reads only if W and R fitted side by side into N, and R + W > N rules that out.',
+    'Only W and R count, so it does not help that group B is the larger side. A read that settled for B’s three copies would have missed blue. A small W makes writes easy, but needs a large R to stay safe. With R + W > N, there are never enough nodes for one side to write while the other side reads.',
   hint: 'Do not give the rule away: let the class find the diagonal in the table of attacks. An attack that fails against a safe design is the point, so attacks earn no marks.',
   interview: 'Does R + W > N make a database linearizable?',
   answer:
@@ -29,16 +29,16 @@ export const quorumsByHand: LessonWords = {
     lobby: {
       explanation: paragraphs(
         'A database keeps the same value on five servers, called nodes, so that it survives when one of them fails. Each node has its own copy. Waiting for all five copies on every write is slow, and fails as soon as one is out of reach. Asking only one copy on a read is fast, but can give you an old value.',
-        'How few copies are enough? You will choose the numbers yourself, and then try to break somebody else’s choice.',
+        'The number of copies that a request waits for is called its quorum. How few are enough? You will choose the numbers yourself, and then try to break somebody else’s choice.',
       ),
       say: 'If the class has played the round, remind it of its two choices there: its own copy, or a majority. Here any number is allowed.',
     },
     copies: {
       caption:
-        'Five nodes each keep a copy. A write waits until a number W of them have it, and a read asks a number R of them.',
+        'Five nodes each keep a copy. A write waits until W copies have it, and a read asks R copies. Here W = 2 and R = 4.',
       explanation: paragraphs(
         'The nodes are called n1 to n5, and the value that they store is a colour. N is the number of copies, or replicas: here five. The groups A and B will matter later.',
-        'n1 sent orange to all the others, but answered OK as soon as W = 2 copies had it. From that moment, the write is confirmed. n4’s read waited for R = 4 copies. Each node counts its own copy too. Every value carries a version number, so a read can return the newest value that it finds.',
+        'n1 sent orange to all the others, but answered OK as soon as W = 2 copies had it. From that moment, the write is confirmed. n4’s read waited for R = 4 copies. The dots on a request count those copies, including the node’s own. Every value carries a version number, so a read can return the newest value that it finds.',
       ),
       say: 'Point at the dots of each request, and count them with the class.',
       cards: {
@@ -98,7 +98,7 @@ export const quorumsByHand: LessonWords = {
       caption: 'If R + W > N, no attack works. Every read then shares a copy with every confirmed write.',
       explanation: paragraphs(
         'Suppose that W = 2 and R = 4. The write leaves out only three copies, so a read that asks four must reach at least one that has blue. The same holds whenever R + W is more than N, whichever copies are chosen.',
-        'The number of nodes that a request must reach is called its quorum. W is the write quorum, R is the read quorum, and R + W > N makes the two overlap.',
+        'W is called the write quorum, and R the read quorum. R + W > N makes the two overlap.',
       ),
       say: 'Let the class find the diagonal in the table.',
     },
@@ -127,7 +127,7 @@ export const quorumsByHand: LessonWords = {
     apply: {
       explanation: paragraphs(
         'Ideally, many copies behave like one. A single copy changes from orange to blue at one moment, and never goes back. A database that always gives the answers of a single copy is called linearizable.',
-        'This database has three nodes. n1 writes blue, and each node uses the new value as soon as it arrives. While n1 is still waiting for all three, n2 reads its own copy, and then n3 does.',
+        'This database has three nodes. n1 writes blue, and each node uses the new value as soon as it arrives, which may be at different times. While n1 is still waiting for all three, n2 reads its own copy, and then n3 does.',
       ),
       cards: slowWrite,
     },
@@ -160,7 +160,7 @@ export const quorumsByHand: LessonWords = {
   },
   apply: {
     question:
-      'N = 3, W = 3 and R = 1. Two reads arrive during a slow write. Must they get answers that a single copy could give?',
+      'N = 3, W = 3 and R = 1. Two reads arrive during a slow write. Is the database sure to answer as a single copy would?',
     choices: ['Yes, as R + W > N', 'No'],
     explains:
       'The overlap covers only confirmed writes. While a write is under way, one read can find the new value and a later read can miss it.',

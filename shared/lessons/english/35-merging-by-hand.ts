@@ -27,7 +27,7 @@ export const mergingByHand: LessonWords = {
   },
   decides: 'The cart on both nodes after the heal.',
   explains:
-    'A remove cancels only the adds that its node has seen. n1 had seen #1 and not #2, so #2 stays on both nodes, although the remove came later. The order of the two changes no longer matters, and neither change is lost. Tags make the add win, which is a design choice: other CRDTs let the remove win.',
+    'A remove cancels only the adds that its node has seen. n1 had seen #1 and not #2, so #2 stays on both nodes, although the remove came later. Both changes took effect, and their order no longer matters. A data type that merges by itself like this is called a CRDT.',
   hint: 'Each student’s own rule is played. The choice earns no mark: every rule fails some case.',
   interview: 'What does a CRDT guarantee, and what does it not?',
   answer:
@@ -42,10 +42,10 @@ export const mergingByHand: LessonWords = {
     },
     versions: {
       caption:
-        'First, a node must notice a conflict. Each value counts the writes that it has seen from each node.',
+        'Before nodes can merge, they must notice a conflict. Here, both sides of a partition have written a colour.',
       outcome: 'Neither write had seen the other, so both stay.',
       explanation: paragraphs(
-        'Take a simple value first: a colour. During a partition, n1 wrote blue and n2 wrote orange. Blue’s counters say “one write from n1, none from n2”, and orange’s say the opposite. Such a list of counters is called a vector clock.',
+        'We begin with something simpler than a cart. n1, in group A, wrote blue, and n2, in group B, wrote orange. Each value is stored with counters of the writes that its writer knew of. Blue’s counters say “one write from n1, none from n2”, and orange’s say the opposite. Such a list of counters is called a vector clock.',
         'A value replaces another only if none of its counters is lower. Here each is ahead in one counter, so the writes are concurrent: made without knowing of each other. Vector clocks detect a conflict, but do not resolve it.',
       ),
       say: 'That is how the live class’s third round found the disputed cells.',
@@ -110,7 +110,7 @@ export const mergingByHand: LessonWords = {
         'These apples get the tag #1, and the next add will get a new one. A remove no longer says “remove apples”. It names the tags that its node can see, such as “remove apples #1”, and removes nothing else.',
       say: 'A node can make a unique tag by itself, from its name and a counter.',
       cards: {
-        n1: { button: 'Add apples', prompt: 'They get the tag #1.' },
+        n1: { button: 'Add apples', prompt: 'The apples will get the tag #1.' },
       },
     },
     question: {
@@ -147,7 +147,7 @@ export const mergingByHand: LessonWords = {
         {
           question: 'What if a remove arrives before its add?',
           answer:
-            'With two nodes that send in order, it cannot. Larger systems deliver changes in causal order, or remember removed tags.',
+            'With two nodes that send in order, it cannot. Larger systems hold the remove back until its add has arrived, or remember the removed tags.',
           forStudents: true,
         },
       ],

@@ -42,7 +42,7 @@ export const couldOneCopy: LessonWords = {
       caption: 'Ada, Ben and Cleo each use a node with its own copy. Cleo writes orange.',
       outcome: 'A write waits for all three copies. A read uses only the reader’s own copy.',
       explanation: paragraphs(
-        'The database stores one value, a colour, in N = 3 copies, or replicas. Cleo’s node sent orange to the other two, and each replied “ok”. Only when W = 3 copies had it did Cleo get her OK, which confirms the write.',
+        'The database stores one value, a colour, in N = 3 copies, or replicas. Cleo’s node sent orange to the other two. Only when W = 3 copies had it did Cleo get her OK, which confirms the write. The three dots on her request count those copies.',
         'That sounds safe. We will come back to this database after some practice with the test.',
       ),
       say: 'This is Cassandra, writing at level ALL and reading at level ONE.',
@@ -68,7 +68,7 @@ export const couldOneCopy: LessonWords = {
     'overlap-answer': {
       caption: 'Yes, one copy could have done it. Blue takes effect between the two reads.',
       explanation:
-        'Cleo read before Ada’s dot, so she got orange. Ben read after it, so he got blue. A write need not take effect when it is sent, or when it is confirmed: any moment in between will do.',
+        'Cleo read before Ada’s dot, so she got orange. Ben read after it, so he got blue. A write may take effect at any moment between being sent and being confirmed.',
       say: 'The wall shows one solution, and the checker accepts every other one too.',
     },
     stale: {
@@ -103,7 +103,7 @@ export const couldOneCopy: LessonWords = {
       caption: 'Cleo reads her own copy.',
       outcome: 'She gets orange, because blue arrives only after her read.',
       explanation:
-        'This picture shows the messages between the nodes, in order of time. Blue reached Ben after 10 milliseconds, and Cleo only after 900. Ada’s write was confirmed at the very end. No request failed, and the copies now agree. But Ben saw blue, and afterwards Cleo saw orange.',
+        'This picture shows the messages that carry blue, in order of time. Blue reached Ben after 10 milliseconds, and Cleo only after 900. Ada’s write was confirmed at the very end. No request failed, and the copies now agree. But Ben saw blue, and afterwards Cleo saw orange.',
       say: 'Ask whether anybody can place the dots.',
       cards: { n3: { button: 'Read', prompt: 'What does your copy hold?' } },
     },
@@ -114,7 +114,7 @@ export const couldOneCopy: LessonWords = {
         {
           question: 'Why not just put Cleo’s read before Ada’s write?',
           answer:
-            'Some dot would have to leave its bar. If only each person’s own order counts, that is allowed. This weaker guarantee is called sequential consistency, and our run does keep it.',
+            'Some dot would have to leave its bar. A weaker guarantee, called sequential consistency, allows that: it only keeps each person’s own requests in order. Our run does keep that one.',
           forStudents: true,
         },
         {
@@ -129,7 +129,7 @@ export const couldOneCopy: LessonWords = {
       caption: 'Now Cleo asks all three copies. Everything else is the same.',
       outcome: 'She gets blue, but has to wait for the slow link.',
       explanation:
-        'This time Cleo’s read collects all three copies, and returns the newest value among them. Both reads get blue, so this history is linearizable. But look at the length of her bar: consistency has cost her almost two seconds. If the link were cut instead of slow, she would get no answer at all.',
+        'This time Cleo’s read collects all three copies, and returns the newest value among them. Both reads get blue, so this history is linearizable. But her question and its reply both cross the slow link, so consistency has cost her almost two seconds. If the link were cut instead of slow, she would get no answer at all.',
       say: 'That is the choice in “Why nobody can have both”.',
       cards: {
         n1: { button: 'Write blue' },
@@ -151,10 +151,9 @@ export const couldOneCopy: LessonWords = {
           forStudents: true,
         },
         {
-          question: 'Is this the C in ACID transactions, or serializability?',
+          question: 'Is this the C in ACID, or serializability?',
           answer:
             'Neither. ACID’s consistency is about an application’s own rules. Serializability orders whole transactions, and need not respect real time.',
-          forStudents: true,
         },
       ],
     },

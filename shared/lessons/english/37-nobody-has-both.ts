@@ -23,7 +23,7 @@ export const nobodyHasBoth: LessonWords = {
     lobby: {
       explanation: paragraphs(
         'A database often runs on several servers, called nodes, and each node keeps a copy of the data. We would like it to make two promises: every answer is right, and every request gets an answer.',
-        'Can it keep both when the network between the nodes breaks? The CAP theorem says that no database can. You will play a node, and try every way out yourself. That is the proof which Seth Gilbert and Nancy Lynch published in 2002.',
+        'Can it keep both when the network between the nodes breaks? The CAP theorem says that no database can. You will play each of two nodes, and try every way out yourself. That is the proof which Seth Gilbert and Nancy Lynch published in 2002.',
       ),
       say: 'If the class has played the live class, remind it that one database refused strokes, and the others promised a cell twice. Ask whether a cleverer database could avoid both.',
     },
@@ -69,7 +69,7 @@ export const nobodyHasBoth: LessonWords = {
       caption:
         'n2 could be in either of two worlds. It receives the same messages in both, so it gives the same answer in both.',
       explanation: paragraphs(
-        'In World 1, nobody writes during the partition, so the right answer is orange. In World 2, n1 confirms blue, as an available node must sooner or later. The read begins after that, so the right answer is blue.',
+        'In World 1, nobody writes during the partition, so the right answer is orange. In World 2, a client writes blue at n1. To be available, n1 must confirm that write. The read begins afterwards, so the right answer is blue.',
         'The news of blue cannot cross the partition. To n2, the two worlds look exactly alike. The next four steps try each of its choices in both worlds.',
       ),
       say: 'These are two runs of the simulator, which has compared all of n2’s inputs, including their times and random numbers, and found no difference. Each phone shows what its own answer did. Ask who was right in both.',
@@ -153,10 +153,10 @@ export const nobodyHasBoth: LessonWords = {
       say: 'The partition and the requests are those of World 2.',
     },
     careful: {
-      caption: 'n1 asks n2 to prepare for blue, and hears nothing. Then n2 reads.',
+      caption: 'n1 tells n2 about blue, and hears no reply. Then n2 reads.',
       outcome: 'Orange is now the right answer, but only because n1 refused the write.',
       explanation:
-        '“Prepare” asks n2 to get ready for the write. The message cannot cross the partition, so n1 gives up, and blue is never written. World 2 can no longer happen, and n2’s orange is correct. But a running node has failed a request: we have only moved the error from the reader to the writer.',
+        'n1’s message cannot cross the partition, so n1 gives up, and blue is never written. World 2 can no longer happen, and n2’s orange is correct. But a running node has failed a request: we have only moved the error from the reader to the writer.',
       cards: {
         n1: { button: 'Write blue', prompt: 'Try to change the colour on your side of the partition.' },
         n2: { button: 'Read', prompt: 'Your node answers from its own copy.' },
@@ -165,7 +165,7 @@ export const nobodyHasBoth: LessonWords = {
         {
           question: 'Is this design always consistent?',
           answer:
-            'No, although this run is. If the partition begins just before the commit arrives, n2 returns a stale value. It would also have to hold back reads while it has a prepared write whose fate it does not know.',
+            'No, although this run is. After n2 has replied, n1 must still tell it that the write is final. If a partition stops that last message, n2 returns a stale value.',
           forStudents: true,
         },
       ],
@@ -187,9 +187,9 @@ export const nobodyHasBoth: LessonWords = {
             'That slogan misleads. Partitions are something that the network does to you. You choose which promise to give up when one happens, and many databases guarantee neither.',
         },
         {
-          question: 'Doesn’t a majority system such as etcd keep both?',
+          question: 'Can a database keep both by letting the larger side decide?',
           answer:
-            'No. etcd serves requests only where more than half of its nodes can reach each other. Availability is about every running node, and those on a smaller side fail their requests.',
+            'No. Availability is about every running node, and those on the smaller side would have to fail their requests. The next step shows such a database.',
           forStudents: true,
         },
       ],
@@ -217,7 +217,7 @@ export const nobodyHasBoth: LessonWords = {
         p: { label: 'P: partition tolerant', yes: 'Keeps its promise', no: 'Keeps neither' },
       },
       explanation:
-        'The table sums up the last two steps. A database tolerates a partition if it still keeps the promise that it chose. etcd keeps C, so it is CP. Last write wins keeps A, so it is AP. No database can guarantee all three ticks during a partition.',
+        'The table sums up the last two steps. Neither database keeps both promises during the partition. etcd keeps C in spite of it, so etcd is called CP. Last write wins keeps A in spite of it, so it is called AP. The proof says that no database can guarantee all three ticks.',
       say: 'Have the class read the names CP and AP off the rows.',
       faq: [
         {

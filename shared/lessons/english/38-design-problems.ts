@@ -72,13 +72,13 @@ export const designProblems: LessonWords = {
     'cache-results': {
       caption: 'Only a copy per region keeps serving Asia. This cache should be AP.',
       explanation:
-        'A design is AP, available in a partition, if every running node keeps answering, even from an old copy. It is CP, consistent in a partition, if it would rather fail than give an old answer. Asking a majority is CP, and Asia alone is not a majority. Redis Cluster fails too, because Asia cannot reach the master.',
+        'A design is AP, available in a partition, if every running node keeps answering, even from an old copy. It is CP, consistent in a partition, if it would rather fail than give an old answer. Asking a majority is CP, and Asia alone is not a majority. Redis Cluster fails too, because Asia cannot reach the master. A read is called stale if it returns a value that has already been replaced.',
       say: 'A product’s name does not settle the question. Ask which node must answer a request.',
       faq: [
         {
           question: 'So is Redis Cluster CP?',
           answer:
-            'No. Refusing requests does not make a database consistent. “Failover in Redis Cluster” tests that.',
+            'No. It fails here, but it can also lose writes that it has confirmed, which a CP database never does. “Failover in Redis Cluster” tests that.',
           forStudents: true,
         },
       ],
@@ -87,7 +87,7 @@ export const designProblems: LessonWords = {
       caption: 'This is the price of a copy per region.',
       outcome: 'Asia serves the old page, and cannot tell that it is old.',
       explanation:
-        'The zigzag is the partition. The US has updated the page, but the change cannot cross. So Asia’s read is stale: it returns a value that has already been replaced. For a cache, that is better than no page at all.',
+        'The zigzag is the partition. The US has updated the page, but the change cannot cross. So Asia’s read is stale. For a cache, that is better than no page at all.',
       say: 'An expiry time limits how old a page can get. But once it has expired, a region that is cut off must choose again: serve it, or fail.',
       cards: { n1: { button: 'Update page' }, n3: { button: 'Load page' } },
     },
@@ -157,21 +157,21 @@ export const designProblems: LessonWords = {
     'bank-results': {
       caption: 'Payments ask a majority. The balance on the screen comes from the nearest copy.',
       explanation:
-        'If everything is CP, Asia cannot even show a balance. If everything is AP, each side sees €100 and pays €80, so the account is overdrawn. The mixed design refuses Asia’s payment, but still shows a balance there.',
+        'If everything is CP, Asia cannot even show a balance. If everything is AP, each side sees €100 and pays €80, so the account is overdrawn, and one payment is later missing from the balance. The mixed design refuses Asia’s payment, but still shows a balance there.',
       say: 'Both kinds of request use the same database here: etcd lets each read choose.',
     },
     'bank-cost': {
       caption: 'This is the price of showing the nearest copy.',
       outcome: 'Asia shows €100, although only €20 is left.',
       explanation:
-        'The payment in the US reached a majority, with Europe, and went through. Asia has not heard of it. The old number is harmless only while no decision rests on it, so a payment must always check the balance again, with a majority.',
+        'In this database, payments go through a leader, with the crown, which needs a majority behind it. The payment in the US reached one, with Europe, and went through. Asia has not heard of it. The old number is harmless only while no decision rests on it, so a payment must always check the balance again, with a majority.',
       cards: { n1: { button: 'Pay 80' }, n3: { button: 'Show balance' } },
     },
     feed: {
       caption: 'Problem 5: a social feed. Every post goes through one node, the primary.',
       outcome: 'The primary copies each post to the other regions.',
       explanation:
-        'The primary, with the crown, is in the US, and is the only node that accepts writes. The other nodes are replicas: they keep a copy, and follow the primary. The app normally reads from the primary too. If that fails, it falls back to the replica in its own region.',
+        'The primary, with the crown, is in the US, and is the only node that accepts writes, so Europe passes its post there. The other nodes are replicas: they keep a copy, and follow the primary. The app normally reads from the primary too. If that fails, it falls back to the replica in its own region.',
       cards: { n2: { button: 'Post “Hello”', prompt: 'Start the feed from Europe.' } },
     },
     question: {
@@ -193,14 +193,14 @@ export const designProblems: LessonWords = {
       caption: 'The app falls back to Asia’s replica.',
       outcome: 'It gets a feed, but without the news.',
       explanation:
-        'The replica in Asia is on the right side of the partition, so it answers at once. Its copy is stale, and it cannot know what it is missing.',
+        'The app can reach the replica in its own region, so it gets an answer at once. Its copy is stale, and it cannot know what it is missing.',
       cards: { n3: { button: 'Read from replica', prompt: 'Try the copy in your own region.' } },
     },
     post: {
       caption: 'Asia tries to post a photo.',
       outcome: 'The post cannot reach the primary, and there is no fallback for writes.',
       explanation:
-        'A replica only follows its primary, so it cannot accept a post. The request times out. Its outcome is shown as unknown, because the app cannot tell whether the post or only the reply was lost.',
+        'A replica only follows its primary, so it cannot accept a post. The request times out. The app has heard nothing, so it cannot even be sure that the post failed, and shows “unknown”.',
       cards: { n3: { button: 'Post “Photo”', prompt: 'Share your photo.' } },
     },
     result: {
@@ -221,7 +221,7 @@ export const designProblems: LessonWords = {
       takeaway:
         'For each request, ask which nodes must answer it, and which mistake you can afford. Every design has a price in a partition.',
       explanation:
-        'The cache showed an old page, the shop turned a customer away, the chat delivered late, and the bank showed an old balance. None of the designs avoided the partition’s cost. Each moved it to where the business could bear it.',
+        'The cache showed an old page, the shop turned a customer away, the chat delivered late, the bank showed an old balance, and the feed could only be read. None of the designs avoided the partition’s cost. Each moved it to where the business could bear it.',
     },
   },
   apply: {

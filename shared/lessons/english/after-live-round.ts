@@ -86,7 +86,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     choices: [],
     headline: 'Add on one side, then remove on the other.',
     explains:
-      'A remove cancels only the adds that its node has seen. The partition hid the new tag from the node that removed the apples. So those apples stay on both nodes, although the remove came later. Tags make the add win, which is a design choice: other CRDTs let the remove win.',
+      'A remove cancels only the adds that its node has seen. The partition hid the new tag from the node that removed the apples. So those apples stay on both nodes, although the remove came later. A data type that merges by itself like this is called a CRDT.',
     decides: 'Whether one node added apples, and the other then removed apples without having seen that tag.',
     slides: {
       question: {

@@ -6,7 +6,6 @@ import { isInStep, outcomeOf, type RequestOutcome } from '../describe/outcome.ts
 import { outcomeLabel } from '../describe/causes/outcome-label.ts';
 import { requestLabel } from '../describe/requests/request-label.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
-import { displayName } from '../text/catalogue.ts';
 import { readAnomaly, valuesRead } from './anomalies.ts';
 import { followedRequests, isReplaced } from './live.ts';
 import { t } from './messages.ts';

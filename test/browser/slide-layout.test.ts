@@ -127,7 +127,11 @@ const USUAL: Record<string, Shown> = {
 
 /** Slides with one idea each, which must not shrink below the size for the last row. */
 const SINGLE: Record<string, Shown> = {
-  scene: { slide: slideOf(sceneContent({ scene, caption: text(90), outcome: text(90), run: 'Lease only' })) },
+  scene: {
+    slide: slideOf(
+      sceneContent({ scene, caption: text(90), outcome: text(90), longestText: 180, run: 'Lease only' }),
+    ),
+  },
   'longest scene': {
     slide: slideOf(sceneContent({ scene, caption: text(160), outcome: text(160), longestText: 320 })),
   },

@@ -38,7 +38,7 @@ test('a storyboard has the real wall at every slide, and a refused file does not
   expect(readFileSync(`${folder}.png`).readUInt32BE(16)).toBeGreaterThan(1280);
 });
 
-test('a storyboard of some slides films their motion on a phone, and reports a slide that is too long', async () => {
+test('a storyboard of some slides films their motion on a phone, and only hints at a slide’s many words', async () => {
   const out = await temporaryFolder();
   const file = path.join(out, 'wordy.json');
   const words = { ...STAGED.words, question: 'Is it so? '.repeat(30).trim() };
@@ -48,7 +48,7 @@ test('a storyboard of some slides films their motion on a phone, and reports a s
   expect(stdout).toMatch(/^01-scene red +\d+ +\d+ +[1-6]$/m);
   expect(stdout).toMatch(/^02-question .*\(hint: over 60 words\)$/m);
   expect(stdout).toMatch(/^Nodes run in [\d.]+ of [\d.]+ minutes \(\d+%\)$/m);
-  expect(stdout).toContain('Slides with problems: 1 of 2');
+  expect(stdout).toContain('Slides with problems: 0 of 2');
   expect(readdirSync(path.join(out, 'wordy'))).toEqual([
     '01-scene-film.png',
     '01-scene.png',

@@ -1,6 +1,7 @@
 import type { ClusterCommand } from '../sim/command.ts';
 import type { OutcomeKind } from '../describe/outcome.ts';
 import type { Scene } from '../scene/scene.ts';
+import type { View } from '../scene/view.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import type { TextScope } from '../text/scope.ts';
 import type {
@@ -384,6 +385,8 @@ export type StudentResult = {
   /** The student's answer as text; null if they did not vote. */
   readonly mine: string | null;
   readonly isRight: boolean | null;
+  /** The right answer as text. Only after a wrong vote. */
+  readonly answer?: string;
   readonly explanation: string;
   readonly term: Term | null;
   /** Extra requests or faults led to another outcome in the student's cluster. */
@@ -403,6 +406,13 @@ export type PhoneFigure =
   | { readonly kind: 'reveal'; readonly display: WallDisplay }
   | { readonly kind: 'table'; readonly checks: readonly string[]; readonly runs: readonly ComparedRun[] };
 
+/** The part of a slide's view that applies to the picture of a single node. */
+export type PhoneView = Pick<View, 'kind' | 'keys'> &
+  Pick<NonNullable<View['messages']>, 'show' | 'hide'> & {
+    /** The wall leaves out the messages of the step's first milliseconds. */
+    readonly skippedMs?: number;
+  };
+
 /** A phone's part in the slide on the wall. After Back, an open vote or goal keeps its own slide. */
 export type PhoneStep = {
   readonly slide: number;
@@ -415,6 +425,10 @@ export type PhoneStep = {
   readonly figure: PhoneFigure | null;
   /** The phone shows its node, with the requests and messages since this virtual time. Null if the wall is about something else. */
   readonly nodeSince: number | null;
+  /** Only with `nodeSince`, and if the slide has a view. */
+  readonly view?: PhoneView;
+  /** Only if the slide has one. In a scene, it arrives once the student's cluster has played that to its end. */
+  readonly explanation?: SlideExplanation;
   /** The phone shows the student's own answer to the exercise, or its outcome. */
   readonly showsExercise: boolean;
   /** Only on the slide that answers a question. */

@@ -39,8 +39,8 @@ test('more time given in the lobby keeps a turn open, and can be taken back', as
   await stage.clock.pass(2 * CARD_TIMEOUT_MS);
   await card.click();
   await phone
-    .getByRole('region', { name: /^Your request/ })
-    .getByText(/was saved|You got/)
+    .getByRole('region', { name: 'What your node knows' })
+    .getByText(/^Request at your node: .*, (OK|got)/)
     .waitFor();
 
   await consolePage.reload();

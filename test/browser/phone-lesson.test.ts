@@ -31,8 +31,8 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
       await expectNow(phone.getByRole('region', { name: 'Run an operation' }).count()).toBe(0);
       await card.click();
       await phone
-        .getByRole('region', { name: /^Your request/ })
-        .getByText(/was saved|You got/)
+        .getByRole('region', { name: 'What your node knows' })
+        .getByText(/^Request at your node: .*, (OK|got)/)
         .waitFor();
       await phone.locator('main h2:focus').waitFor();
       if (cards === 0) await expectAccessible(phone);

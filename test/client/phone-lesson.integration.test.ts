@@ -1,4 +1,4 @@
-import { fireEvent, screen } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ScreenWakeLock } from '#client/src/ui/wake-lock.svelte.ts';
 import { run } from '../support/scenes.ts';
@@ -10,6 +10,13 @@ afterEach(() => vi.useRealTimers());
 const tap = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
 const button = (name: string | RegExp) => screen.queryByRole('button', { name });
 const text = () => document.body.textContent;
+/** The picture's facts as a screen reader has them, and its line of text. */
+function known(): string {
+  const picture = within(screen.getByRole('region', { name: 'What your node knows' }));
+  return [...picture.getAllByRole('listitem'), picture.getByRole('paragraph')]
+    .map(({ textContent }) => textContent)
+    .join('\n');
+}
 const write = (value: string) => ({ kind: 'write', key: 'colour', value }) as const;
 const card = { ref: 'card-1-12', request: write('red'), button: 'Paint it red', prompt: 'You like red.' };
 const result = {
@@ -45,7 +52,7 @@ describe('a card', () => {
     expect(vibrate).toHaveBeenCalledOnce();
   });
 
-  test('is sent once for a double tap, and its outcome is told in plain words before the error', async () => {
+  test('is sent once for a double tap, and its outcome is told in plain words, with the error inside the node', async () => {
     const phone = await openPhone();
     phone.cluster.command({ kind: 'isolate', node: 'n2' });
     await phone.activity({ card });
@@ -56,14 +63,14 @@ describe('a card', () => {
     ]);
     await phone.activity({});
     await phone.sent('operate')[0].answer({ ok: true, seq: 0 });
-    expect((await screen.findByRole('region', { name: 'Your request: Paint it red' })).textContent).toContain(
-      'Waiting',
-    );
+    await vi.waitFor(() => expect(known()).toMatch(/Paint it red, waiting/i));
     phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
     await phone.runUntil(20_000);
-    expect(screen.getByRole('region', { name: 'Your request: Paint it red' }).textContent).toMatch(
-      /We don’t know whether “red” was saved.*unknown.*1 of 3 nodes answers.*(timed out|deadline exceeded)/s,
+    expect(known()).toMatch(
+      /Paint it red, unknown.*We don’t know whether “red” was saved.*1 of 3 nodes answers/s,
     );
+    await tap('Inside your node');
+    expect(text()).toMatch(/timed out|deadline exceeded/);
   });
 
   test('that repeats a request does not show the outcome of the first one', async () => {
@@ -71,10 +78,10 @@ describe('a card', () => {
     phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
     await phone.runUntil(5000);
     await phone.activity({ card });
-    expect(text()).toContain('“red” was saved.');
+    expect(known()).toContain('Paint it red, OK');
     await tap('Paint it red');
     await phone.activity({});
-    expect(text()).not.toContain('“red” was saved.');
+    expect(known()).toMatch(/Paint it red, waiting/i);
   });
 
   test('is retried under its ref while it is offered, and no longer', async () => {
@@ -113,6 +120,57 @@ describe('a card', () => {
   });
 });
 
+describe('an explanation', () => {
+  const explanation = {
+    paragraphs: ['A <b>copy</b> can be old.', 'So a read asks several.'],
+    questions: [{ question: 'Why not all?', answer: 'One may be down.' }],
+  };
+  const openDialog = () => document.querySelector('dialog[open]');
+
+  test('opens on request, stays text, and closes at the next slide', async () => {
+    const phone = await openPhone();
+    await phone.activity({ step: stepOf({ nodeSince: 0 }) });
+    expect(button('Explain this slide')).toBeNull();
+    await phone.activity({ step: stepOf({ nodeSince: 0, explanation }) });
+    expect(text()).not.toContain('can be old');
+    await tap('Explain this slide');
+    await phone.activity({ step: stepOf({ nodeSince: 0, explanation }), isPaused: true });
+    expect(openDialog().textContent).toMatch(
+      /A <b>copy<\/b> can be old.*asks several.*Why not all\?.*be down/s,
+    );
+    await phone.activity({ step: stepOf({ slide: 2, nodeSince: 0, explanation }) });
+    expect(openDialog()).toBeNull();
+  });
+
+  test('waits until the slide’s figure has played', async () => {
+    const phone = await openPhone();
+    const figure = { kind: 'table', checks: [], runs: [] };
+    await phone.activity({
+      task: 'wait',
+      step: stepOf({ figure, explanation, result, isResultDelayed: true }),
+    });
+    expect([button('Explain this slide'), screen.queryByText(result.headline)]).toEqual([null, null]);
+    await screen.findByRole('button', { name: 'Explain this slide' }, { timeout: 20_000 });
+    expect(text()).toContain(result.headline);
+  });
+
+  test('closes when the student’s turn comes, and so does a definition', async () => {
+    const phone = await openPhone();
+    const step = stepOf({ nodeSince: 0, explanation });
+    await phone.activity({ step });
+    await tap('Explain this slide');
+    await phone.activity({ step, card });
+    expect([openDialog(), button('Explain this slide')]).toEqual([null, null]);
+
+    await phone.activity({ step });
+    await tap('Inside your node');
+    await fireEvent.click(within(screen.getByTestId('role')).getByRole('button'));
+    await vi.waitFor(() => expect(openDialog()).not.toBeNull(), 20_000);
+    await phone.activity({ step, card: { ...card, ref: 'card-1-13' } });
+    expect(openDialog()).toBeNull();
+  });
+});
+
 test('nothing offers or suggests a request until free play opens', async () => {
   const phone = await openPhone('dynamo', 'n1', { n: 3, r: 1, w: 1 });
   const { cluster } = phone;
@@ -132,9 +190,7 @@ test('nothing offers or suggests a request until free play opens', async () => {
   expect(button(/^(Write|Read|Merge)/)).toBeNull();
   expect(text()).not.toMatch(/merge|press read/i);
   await tap('Back to the lesson');
-  expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toContain(
-    'Your copy of “Team colour”: 2 versions',
-  );
+  expect(known()).toMatch(/Your copy: Team colour: holds (red and green|green and red)/);
   expect(button('Free play')).toBeNull();
 
   await phone.activity({ task: 'result', result, allowsFreePlay: true });
@@ -147,17 +203,21 @@ test('watching shows whom the node hears, and a pause makes nobody look silent',
   const { cluster, student } = phone;
   const leader = cluster.world.view('n2').leader;
   await phone.activity({});
-  const panel = () => screen.getByRole('region', { name: 'Your node at work' }).textContent;
-  expect(panel()).toMatch(leader === 'n2' ? '3 of 3 nodes answer' : `Writes go to the leader, ${leader}.`);
+  expect(known()).toMatch(leader === 'n2' ? /^Your copy.*leader/ : `${leader}: leader`);
   phone.connection.say('class', summary({ pacePerMille: 10_000 }));
   await vi.waitFor(() => expect(student.seat.clock.now).toBeGreaterThan(3000));
   await phone.activity({ isPaused: true });
   await new Promise((resolve) => setTimeout(resolve, 500));
   expect(student.seat.clock.now).toBe(3000);
+  expect(known()).not.toMatch(/no answer|not heard/);
 
   cluster.command({ kind: 'isolate', node: 'n2' });
   await phone.runUntil(12_000);
-  expect(panel()).toMatch(/No answer from n1, n3\..*Only 1 of 3 nodes answers/s);
+  expect(known()).toMatch(/has (had no answer|not heard) from n1 and n3/);
+  await tap('Inside your node');
+  expect(screen.getByRole('region', { name: 'Your node at work' }).textContent).toMatch(
+    /No answer from n1, n3\..*Only 1 of 3 nodes answers/s,
+  );
 });
 
 test('a step shows nothing of the script’s set-up, or of the step before it', async () => {
@@ -168,13 +228,13 @@ test('a step shows nothing of the script’s set-up, or of the step before it', 
   cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'lead', key: leader } });
   await phone.runUntil(4000);
   await phone.activity({ step: stepOf({ nodeSince: 4000 }) });
-  expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toContain('No value');
-  expect(text()).not.toMatch(/take over|request|Latest messages/);
+  expect(known()).toMatch(/holds empty.*Nothing new has reached your node/s);
+  expect(text()).not.toMatch(/take over|request/i);
   cluster.command({ kind: 'operate', node: 'n2', operation: write('red') });
   await phone.runUntil(4500);
-  expect(text()).toMatch(new RegExp(`“red” was saved.*To ${leader}\\s+write colour: red`, 's'));
+  expect(known()).toMatch(new RegExp(`Write red, OK.*“write red” to ${leader}`, 's'));
   await phone.activity({ step: stepOf({ slide: 2, nodeSince: 4500 }) });
-  expect(text()).not.toMatch(/was saved|Latest messages/);
+  expect(text()).not.toMatch(/write red/i);
 });
 
 test('a read that differs from the copy says that the copy’s value came later', async () => {
@@ -185,7 +245,7 @@ test('a read that differs from the copy says that the copy’s value came later'
   phone.cluster.command({ kind: 'operate', node: 'n1', operation: write('blue') });
   phone.cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'read', key: 'colour' } });
   await phone.runUntil(5000);
-  expect(text()).toMatch(/You got: orange.*“blue” reached your node after this read/s);
+  expect(known()).toMatch(/got orange.*“blue” reached your node after this read/s);
 });
 
 test('a read that differs from the copy is explained even if the phone did not see why', async () => {
@@ -199,13 +259,13 @@ test('a read that differs from the copy is explained even if the phone did not s
   phone.cluster.command({ kind: 'operate', node: 'n1', operation: write('blue') });
   phone.cluster.frame(5000);
   phone.connection.say('seat', phone.cluster.seat());
-  await vi.waitFor(() => expect(text()).toMatch(/You got: orange.*blue.*Your copy differs/s));
+  await vi.waitFor(() => expect(known()).toMatch(/holds blue.*got orange.*Your copy differs/s));
 });
 
 test('a key that nobody has written has its opening value, as on the wall', async () => {
   const phone = await openPhone();
   await phone.activity({ keys: [{ key: 'alice', label: 'Alice', opening: 100 }] });
-  expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toMatch(/Alice.*100/s);
+  expect(known()).toMatch(/Alice.*100/);
 });
 
 test('a vote has what is given and the picture above its choices, and a teacher’s poll does not', async () => {
@@ -222,7 +282,7 @@ test('a vote has what is given and the picture above its choices, and a teacher�
   expect(text()).toMatch(
     /with Ada, Ben,? and 1 more.*Which colour wins\?.*Given: n3 is down\..*n2 \(you\).*Red.*Blue/s,
   );
-  expect(screen.queryByRole('region', { name: 'Your copy' })).toBeNull();
+  expect(screen.queryByRole('region', { name: 'What your node knows' })).toBeNull();
   await phone.question({ number: 2, text: 'Ready?' });
   await phone.activity({ task: 'vote', step, hasPoll: true });
   expect(text()).not.toMatch(/Ada|n3 is down|\(you\)/);
@@ -252,6 +312,7 @@ test('a mark gives way to the next slide’s figure, and then to the takeaway', 
 test.each([
   [{}, 'You called it.', 'Your answer: Blue'],
   [{ mine: 'Red', isRight: false }, 'Not this time.', 'Your answer: Red'],
+  [{ mine: 'Red', isRight: false, answer: 'Blue' }, 'Not this time.', 'The right answer: Blue'],
   [{ mine: null, isRight: null }, 'The result', 'No vote since you joined.'],
   [{ changed: true }, 'You called it.', 'changed the outcome in your cluster'],
 ])('the result %j says “%s”, with the term and the explanation', async (changes, verdict, line) => {
@@ -335,6 +396,9 @@ test('a node uses the wall’s names for nodes, keys and the primary', async () 
   await phone.activity({ labels: { n1: 'Ada', n2: 'Ben', n3: 'Cleo', colour: 'paint' } });
   phone.cluster.command({ kind: 'operate', node: 'n2', operation: write('red') });
   await phone.runUntil(3500);
+  expect(known()).toMatch(/Ada: primary.*Cleo/s);
+  expect(known()).not.toMatch(/n\d|leader/);
+  await tap('Inside your node');
   const shown = ['Your node at work', 'Latest messages']
     .map((name) => screen.getByRole('region', { name }).textContent)
     .join();
@@ -351,7 +415,8 @@ test('a write that the node has stored without a quorum is shown as unconfirmed'
   cluster.command({ kind: 'isolate', node: 'n2' });
   cluster.command({ kind: 'operate', node: 'n2', operation: write('blue') });
   await phone.runUntil(6300);
-  expect(text()).toMatch(/No value.*“blue\?” Your node has stored it/s);
+  expect(known()).toMatch(/holds empty\n.*Your node has stored “blue”, but/s);
+  expect(document.querySelector('.chip.uncommitted').textContent).toContain('blue?');
 });
 
 test('a reply without a value says so', async () => {
@@ -359,7 +424,9 @@ test('a reply without a value says so', async () => {
   await phone.activity({});
   phone.cluster.command({ kind: 'operate', node: 'n1', operation: { kind: 'read', key: 'colour' } });
   await phone.runUntil(3500);
-  await vi.waitFor(() => expect(text()).toContain('colour has no value'));
+  await vi.waitFor(() => expect(known()).toContain('got “empty” back'));
+  await tap('Inside your node');
+  expect(text()).toContain('colour has no value');
 });
 
 test('the top bar has the role in the story, and no group that exists only for grading', async () => {

@@ -3,6 +3,7 @@ import { tick } from 'svelte';
 import { onTestFinished } from 'vitest';
 import type { QuestionView } from '#client/src/text/questions.ts';
 import Student from '#client/src/pages/student/Student.svelte';
+import { KNOWLEDGE_FIGURE } from '#client/src/pages/student/lesson/LessonNode.svelte';
 import { MODES } from '#client/src/pages/student/modes/modes.ts';
 import { loadRunner } from '#client/src/pages/student/parts.ts';
 import { StudentState } from '#client/src/pages/student/state/student-state.svelte.ts';
@@ -29,7 +30,7 @@ export const QUESTION: QuestionView = {
   why: null,
 };
 
-const ACTIVITY: StudentLessonView = {
+export const ACTIVITY: StudentLessonView = {
   lesson: { id: 'colours', title: 'Two writers', minutes: 5 },
   section: 'run',
   task: 'watch',
@@ -65,7 +66,12 @@ export function stepOf(changes: Partial<PhoneStep>): PhoneStep {
 
 /** A rendered student page with a real node behind it and a scripted server. */
 export async function openPhone(system = 'etcd', node = 'n2', knobs = {}) {
-  await Promise.all([loadRunner(ENGINE_NUMBER, choice(system)), MODES.load('plain'), MODES.load('lesson')]);
+  await Promise.all([
+    loadRunner(ENGINE_NUMBER, choice(system)),
+    MODES.load('plain'),
+    MODES.load('lesson'),
+    KNOWLEDGE_FIGURE.load('figure'),
+  ]);
   const token = new SeatToken('K7M2QD', '');
   token.value = 'a-token-of-twenty-letters';
   const connection = new FakeConnection();

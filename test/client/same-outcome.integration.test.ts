@@ -14,6 +14,7 @@ import { operationTable } from '#client/src/features/report/tables.ts';
 import Evidence from '#client/src/features/slides/Evidence.svelte';
 import OperationList from '#client/src/pages/console/operations/OperationList.svelte';
 import RequestTable from '#client/src/pages/replay/inspect/RequestTable.svelte';
+import { drawnRequest } from '#client/src/pages/student/lesson/knowledge/own-request.ts';
 import RequestOutcome from '#client/src/pages/student/node/RequestOutcome.svelte';
 import { canvasNamer } from '#client/src/text/canvas-names.ts';
 import { decidingRequestText } from '#client/src/text/questions.ts';
@@ -96,8 +97,11 @@ const seen = (record: OperationRecord) => ({ ...record, reason: '', since: '' })
 const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
   'phone in free play': ({ record, simulation }) =>
     show(RequestOutcome, { record: seen(record), now: simulation.now, form: 'brief' }, '.word', 'svg'),
-  'phone in a lesson': ({ record, simulation }) =>
-    show(RequestOutcome, { record: seen(record), now: simulation.now, form: 'large' }, '.word', 'svg'),
+  'phone in a lesson': ({ record, simulation }) => {
+    const nodeView = { id: record.node, now: simulation.now, workload: simulation.plan.workload };
+    const subject = { nodeView, view: { kind: 'copies' } } as never;
+    return showOnStage(drawnRequest(subject, { label: 'Request', record: seen(record) }));
+  },
   wall: ({ record, simulation }) => {
     const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
     const [request] =

@@ -43,6 +43,27 @@ describe('on a phone', () => {
     expect(await heard()).toEqual([]);
   });
 
+  test('what has reached the node is announced once, when its cluster pauses', async () => {
+    const phone = await openPhone('last-write-wins');
+    const scene = { caption: 'n1 writes.', step: stepOf({ nodeSince: 3000 }) };
+    const heard = listen();
+    await phone.activity(scene);
+    await heard();
+    phone.cluster.command({
+      kind: 'operate',
+      node: 'n1',
+      operation: { kind: 'write', key: 'colour', value: 'blue' },
+    });
+    await phone.runUntil(4000);
+    expect(await heard()).toEqual([]);
+    await phone.activity({ ...scene, isPaused: true });
+    expect(await heard()).toEqual([
+      'Your node got “write blue” from n1, and answered “ok”. Your copy: Team colour: holds blue.',
+    ]);
+    await phone.activity({ ...scene, isPaused: true, hasTurnAhead: true });
+    expect(await heard()).toEqual([]);
+  });
+
   test('a question comes with its own premise, and its result with the answer', async () => {
     const { phone, heard } = await listenToPhone();
     await phone.activity({

@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { nodeMinutes } from '#scripts/support/storyboard/check-phones.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
+import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import { releasedLesson } from '../lessons/support.ts';
 import { STAGED } from './example.ts';
 import { VirtualClass } from './virtual-class.ts';
@@ -68,4 +70,60 @@ test('nodes run in the class’s own scenes, and not during a vote', () => {
   const scenes = STAGED.slides.filter(({ kind, run }) => kind === 'scene' && run === undefined).length;
   expect(running).toBe(scenes / 2);
   expect(all).toBeGreaterThan(running + 5);
+});
+
+describe('a slide’s explanation', () => {
+  const explained = (id: string) => ({
+    explanation: `About ${id}.`,
+    say: 'A private note.',
+    faq: [
+      { question: 'A private question?', answer: 'A private answer.' },
+      { question: 'Why?', answer: 'Because.', forStudents: true },
+    ],
+  });
+  const slides = Object.fromEntries(
+    planOf(parseLesson(STAGED)).slides.map(({ spec, words }) => [
+      slideId(spec),
+      { ...words, ...explained(slideId(spec)) },
+    ]),
+  );
+  const lesson = { ...STAGED, words: { ...STAGED.words, slides } };
+
+  test('reaches a phone once its scene has run, and at once on other slides, without the teacher’s notes', async () => {
+    const room = await VirtualClass.open(lesson, 1);
+    const [student] = room.students;
+    const plan = planOf(parseLesson(lesson));
+    const sent = [student.activity];
+    student.onEvent = (event, { activity }) => event === 'activity' && sent.push(activity);
+    await room.playTo('summary');
+    await room.pass(300);
+    for (const [index, { spec }] of plan.slides.entries()) {
+      const views = sent.filter(({ step }) => step.slide === index);
+      const expected = {
+        paragraphs: [`About ${slideId(spec)}.`],
+        questions: [{ question: 'Why?', answer: 'Because.' }],
+      };
+      const early = views.filter(
+        ({ card, isPaused, allowsFreePlay }) => card !== null || !(isPaused || allowsFreePlay),
+      );
+      if (isOwnScene(spec))
+        expect(early.map(({ step }) => step.explanation)).toEqual(early.map(() => undefined));
+      else expect(views[0].step.explanation).toEqual(expected);
+      expect(views.at(-1).step.explanation, `slide ${index}`).toEqual(expected);
+    }
+    expect(sent.some(({ card }) => card !== null)).toBe(true);
+    expect(JSON.stringify(sent)).not.toContain('private');
+  });
+
+  test('is not sent beside a mark that shows it already, and a wrong vote gets the right answer', async () => {
+    const room = await VirtualClass.open(STAGED, 2);
+    await room.playTo('predict');
+    await room.vote(room.students[0], STAGED.expected);
+    await room.vote(room.students[1], STAGED.expected === 0 ? 1 : 0);
+    await room.playTo('result');
+    await room.pass(300);
+    const [right, wrong] = room.students.map(({ activity }) => activity.step);
+    expect([right.result.explanation, right.explanation]).toEqual([STAGED.words.explains, undefined]);
+    expect([right.result.answer, wrong.result.answer]).toEqual([undefined, right.result.mine]);
+  });
 });

@@ -65,6 +65,8 @@ export class Screen {
   obeys = false;
   prefers = ({ options }) => options[0];
   onTurn: (turn) => void = nothing;
+  /** Gets every event, including those of the node, which `latest` does not keep. */
+  onEvent: (event: string, payload) => void = nothing;
   /** For a console: whether it gets the `lesson` event. */
   usesLegacyLessons = true;
 
@@ -97,6 +99,7 @@ export class Screen {
       polls: false,
       send: (event, payload) => {
         this.counts[event] = (this.counts[event] ?? 0) + 1;
+        if (connection.open) this.onEvent(event, payload);
         if (!connection.open || !VIEWS.includes(event)) return;
         const text = JSON.stringify(payload);
         this.bytes += text.length;

@@ -51,6 +51,7 @@ export function activityMessages(
     slideQuestion: common?.answers ? firstGraded(driver, [common.answers]) : null,
     isTeamVote: common?.isTeamVote ?? false,
     hasGoal: common?.hasGoal ?? false,
+    isExplanationDelayed: common?.isExplanationDelayed ?? false,
   };
   const byStanding = new Map<string, Message>();
   return (student) => {
@@ -66,21 +67,25 @@ function activityMessage(state: ClassState, common: ClassStep | undefined, stand
   const view = activityView(state, standing);
   if (common === undefined) return sharedMessage('activity', { activity: view });
   const step = phoneStep(state, common, standing);
-  // The figure is large, so only its kind is in the key.
-  const key = JSON.stringify([view, { ...step, figure: step.figure?.kind }]);
+  // The figure and the explanation are large and follow from the slide, so the key only notes that they are there.
+  const key = JSON.stringify([
+    view,
+    { ...step, figure: step.figure?.kind, explanation: 'explanation' in step },
+  ]);
   return sharedMessage('activity', { activity: { ...view, step } }, key);
 }
 
 function phoneStep(
   { driver, slideQuestion }: ClassState,
-  { step, goalButtons }: ClassStep,
-  { timeOffset, slideGrade, teammates, goal }: Standing,
+  { step, explanation, goalButtons }: ClassStep,
+  { timeOffset, slideGrade, teammates, goal, isExplanationWithheld }: Standing,
 ): PhoneStep {
   return {
     ...step,
     nodeSince: step.nodeSince === null ? null : step.nodeSince + timeOffset,
     result: slideQuestion && slideGrade && resultOf(driver, slideQuestion, slideGrade),
     teammates,
+    ...(explanation !== null && !isExplanationWithheld && { explanation }),
     ...(goal && { goal: goalButtons === null ? goal : { ...goal, buttons: goalButtons } }),
   };
 }
@@ -136,11 +141,13 @@ function resultOf({ plan, position }: LessonDriver, asked: AskedQuestion, grade:
   const { question } = marked;
   // The lesson's own headline is about its goal.
   const words = grade.isForReplaced ? {} : plan.lesson.words;
+  const isWrongVote = grade.isRight === false && grade.mine !== null;
   return {
     question: question.text,
     headline: grade.goalHeadline ?? headlineOf({ words }, marked, grade.right),
     mine: grade.mine === null ? null : answerText(question, grade.mine),
     isRight: grade.isRight,
+    ...(isWrongVote && grade.right !== null && { answer: answerText(question, grade.right) }),
     explanation: question.explains ?? '',
     term: termAt(plan, position.reached),
     changed: grade.changed,

@@ -48,6 +48,7 @@ export type StandingQuery = {
   readonly slideQuestion: AskedQuestion | null;
   readonly isTeamVote: boolean;
   readonly hasGoal: boolean;
+  readonly isExplanationDelayed: boolean;
 };
 
 /** Everything in which two students' views of a lesson can differ, as plain data. */
@@ -56,6 +57,7 @@ export type Standing = {
   readonly card: ReturnType<ScriptPlayer['cardAt']>;
   readonly hasTurnAhead: boolean;
   readonly isPaused: boolean;
+  readonly isExplanationWithheld: boolean;
   /** The cluster's time minus the script's. */
   readonly timeOffset: number;
   /** For each key of the query. */
@@ -82,6 +84,7 @@ export function standingOf(
     card,
     hasTurnAhead: hasTurnAhead(driver, student, card),
     isPaused: player.isPaused,
+    isExplanationWithheld: query.isExplanationDelayed && !player.isDone,
     timeOffset: player.timeline?.offset ?? 0,
     openings: query.keys.map((key) => openingValue(workload, key)),
     score: scoreOf(records, student),

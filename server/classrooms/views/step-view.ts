@@ -1,10 +1,12 @@
+import type { View } from '#shared/scene/view.ts';
+import { explanationOf, type SlideExplanation } from '#shared/teaching/explanation.ts';
 import { goalButtonsOf } from '#shared/teaching/planning/goal-buttons.ts';
 import { isGoalOpen, runsNodes } from '#shared/teaching/planning/node-slides.ts';
 import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import { compareContent, stillContent } from '#shared/teaching/rehearsal/rehearsed-content.ts';
 import { headlineOf, termAt } from '#shared/teaching/slide-text.ts';
-import type { GoalButtons, PhoneFigure, PhoneStep } from '#shared/teaching/slide.ts';
+import type { GoalButtons, PhoneFigure, PhoneStep, PhoneView } from '#shared/teaching/slide.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
 import { isVotingSlide } from '#shared/teaching/slides/outline.ts';
@@ -15,7 +17,10 @@ import { resultPicture } from './goal-view.ts';
 
 export type ClassStep = {
   /** The part that is the same on every phone. `nodeSince` is in script time. */
-  readonly step: Omit<PhoneStep, 'result' | 'teammates' | 'goal'>;
+  readonly step: Omit<PhoneStep, 'result' | 'teammates' | 'goal' | 'explanation'>;
+  readonly explanation: SlideExplanation | null;
+  /** The explanation would give the scene away, so each cluster gets it only after playing that. */
+  readonly isExplanationDelayed: boolean;
   /** The question that the slide answers. */
   readonly answers: 'prediction' | 'apply' | null;
   readonly isTeamVote: boolean;
@@ -36,6 +41,10 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
   const hasFigure = !hasNode && !(showsExercise && spec.kind === 'reveal');
   const figure = hasFigure ? figureOf(driver, roster, slide, index) : null;
   const holds = !hasNode && driver.rehearsal?.stills[index]?.holds === true;
+  const nodeSince = hasNode ? Math.max(slide.picture.since, plan.slides[index - 1]?.until ?? 0) : null;
+  const { view } = slide.picture;
+  const answers = spec.kind === 'result' ? 'prediction' : spec.kind === 'apply-result' ? 'apply' : null;
+  const explanation = phoneExplanation(driver, slide, answers);
   const step: ClassStep['step'] = {
     slide: index,
     isReview,
@@ -44,18 +53,45 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
     outcome: holds && !(plan.isByHand && isOwnScene(spec)) ? (words.outcome ?? null) : null,
     term: spec.kind === 'term' || spec.kind === 'summary' ? termAt(plan, index) : null,
     figure,
-    nodeSince: hasNode ? Math.max(slide.picture.since, plan.slides[index - 1]?.until ?? 0) : null,
+    nodeSince,
+    ...(nodeSince !== null && view !== null && { view: phoneView(view, nodeSince) }),
     showsExercise,
     isResultDelayed: figure !== null && slideKind(spec).keepsPhonesWaiting?.(spec) === true,
   };
   return {
     step,
-    answers: spec.kind === 'result' ? 'prediction' : spec.kind === 'apply-result' ? 'apply' : null,
+    explanation,
+    isExplanationDelayed: explanation !== null && hasNode && !isVotingSlide(spec),
+    answers,
     isTeamVote:
       !isReview && (spec.kind === 'ballot' || (spec.kind === 'exercise' && spec.task.kind === 'team-trial')),
     hasGoal: isGoalOpen(plan, index) && !isReview,
     goalButtons: goalButtonsOf(plan),
   };
+}
+
+function phoneView({ kind, keys, messages = {} }: View, nodeSince: number): PhoneView {
+  const { show, hide, from = 0 } = messages;
+  return {
+    kind,
+    ...(keys && { keys }),
+    ...(show && { show }),
+    ...(hide && { hide }),
+    ...(from > nodeSince && { skippedMs: from - nodeSince }),
+  };
+}
+
+function phoneExplanation(
+  driver: LessonDriver,
+  slide: PlannedSlide,
+  answers: ClassStep['answers'],
+): SlideExplanation | null {
+  const explanation = explanationOf(driver.plan.lesson, slide);
+  if (explanation === null || answers === null) return explanation;
+  if (driver.asked(answers)?.is !== 'graded') return null;
+  if (slide.words.explanation !== undefined) return explanation;
+  // A result's default explanation is the one that the student's mark already shows.
+  return explanation.questions.length === 0 ? null : { ...explanation, paragraphs: [] };
 }
 
 function isExercise(spec: PlannedSlide['spec'] | undefined): boolean {

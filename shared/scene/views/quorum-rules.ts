@@ -1,9 +1,16 @@
 import { lookUp } from '../../base/table.ts';
+import type { Choice, Plan } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId, Options } from '../../sim/operation.ts';
+import type { ReplicaView } from '../../sim/protocol.ts';
 import { blockFor, CONSISTENCY_LEVELS, quorumOf } from '../../systems/cassandra/consistency.ts';
 import { latestVoters, systemFor, type Knobs } from '../../systems/system.ts';
-import type { SceneContext } from '../subject.ts';
+
+/** A cluster's configuration, and the views of all its nodes or of a phone's own. */
+type KnownCluster = {
+  readonly simulation: { readonly header: Choice; readonly plan: Pick<Plan, 'system' | 'knobs'> };
+  readonly views: ReadonlyMap<NodeId, ReplicaView>;
+};
 
 /** How a system counts the replicas of one key. */
 export type QuorumRule = {
@@ -16,7 +23,7 @@ export type QuorumRule = {
 };
 
 /** Null for a system that counts no replicas. */
-export function quorumRule(subject: SceneContext, key: string): QuorumRule | null {
+export function quorumRule(subject: KnownCluster, key: string): QuorumRule | null {
   const { header, plan } = subject.simulation;
   const system = systemFor(plan.system, key);
   const { store, knobs } = storeOf(subject, key);
@@ -71,7 +78,7 @@ export function quorumRule(subject: SceneContext, key: string): QuorumRule | nul
 
 /** The store that has a key, with its settings. The main store's name is empty. */
 function storeOf(
-  { simulation: { header, plan } }: SceneContext,
+  { simulation: { header, plan } }: KnownCluster,
   key: string,
 ): { store: string; knobs: Knobs } {
   const store = key.slice(0, Math.max(0, key.indexOf('/')));

@@ -14,6 +14,7 @@ import {
   spokenPicture,
   wallFigure,
 } from './node/cards.ts';
+import { knowledgeFigure } from './lesson/load-knowledge.ts';
 import { loadLabels } from './node/message-labels.ts';
 import type { ModeName } from './modes/modes.ts';
 import { loadRunner } from './parts.ts';
@@ -30,7 +31,7 @@ const LOADS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
   regions: [loadLabels, spokenPicture, ...REGIONS_SETUPS.map(systemLoad), closingScreens, myClass],
   challenge: [myClass],
   plain: [loadLabels, decisionScreen, plainResult, proposalForm, myClass],
-  lesson: [loadLabels, wallFigure, decisionScreen, exerciseCard, myClass],
+  lesson: [knowledgeFigure, loadLabels, wallFigure, decisionScreen, exerciseCard, myClass],
 };
 
 const PAUSE_MIN_MS = 500;

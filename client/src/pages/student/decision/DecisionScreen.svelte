@@ -5,7 +5,8 @@
   import { spokenDecision } from '../../../text/decisions.ts';
   import Button from '../../../ui/Button.svelte';
   import { announce } from '../../../ui/announce.svelte.ts';
-  import NodeOverview from '../node/overview/NodeOverview.svelte';
+  import ExplainButton from '../explain/ExplainButton.svelte';
+  import LessonNode from '../lesson/LessonNode.svelte';
   import { showTopOfPage, vibrate } from '../state/attention.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import DecisionCard from './DecisionCard.svelte';
@@ -29,7 +30,8 @@
   const { turn } = $derived(turns);
   const open = $derived(turn?.open ?? null);
   const isAsking = $derived(student.foreground === 'poll' || student.voting.openQuestion !== null);
-  const isAtStage = $derived(student.foreground === 'lesson' && lesson.activity?.step?.isReview !== true);
+  const step = $derived(lesson.activity?.step);
+  const isAtStage = $derived(student.foreground === 'lesson' && step?.isReview !== true);
   const stage = $derived(isAtStage && !isAsking ? (turn?.stage ?? null) : null);
   const [latest, ...earlier] = $derived([...turns.rounds].reverse());
   let hasRejoinFailed = $state(false);
@@ -99,6 +101,10 @@
   </section>
 {/snippet}
 
+{#snippet explain()}
+  {#if step?.explanation}{#key step.slide}<ExplainButton explanation={step.explanation} />{/key}{/if}
+{/snippet}
+
 {#snippet status()}
   {#if turn?.isSittingOut === true}
     {@render sittingOut()}
@@ -126,6 +132,7 @@
         <RoundReport {round} />
       </details>
     {/each}
+    {@render explain()}
   </main>
 {:else if stage !== null}
   <main>
@@ -135,8 +142,8 @@
         {turn?.isWaiting === true ? t('waiting') : t('readyText')}
       </p>{/if}
     {#if caption !== null}<p dir="auto" lang={lessonLanguage()}>{caption}</p>{/if}
-    {#if stage === 'played' && student.seat.nodeView !== null}
-      <NodeOverview nodeView={student.seat.nodeView} />
+    {#if step?.nodeSince != null && lesson.activity !== null && student.seat.nodeView !== null}
+      <LessonNode {lesson} activity={lesson.activity} nodeView={student.seat.nodeView} />
     {/if}
     {#if made.length > 0}
       <section class="card">
@@ -144,6 +151,7 @@
         {#each made as text, i (i)}<p class={{ soft: i > 0 }}>{text}</p>{/each}
       </section>
     {/if}
+    {@render explain()}
   </main>
 {:else if !isAsking}
   <aside aria-label={t('yourMoves')}>

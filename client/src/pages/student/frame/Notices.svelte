@@ -19,6 +19,8 @@
     readonly showsPace?: boolean;
     /** The round's own line tells the rest. */
     readonly isNodeOnly?: boolean;
+    /** A lesson's picture shows that the node is down or frozen. */
+    readonly isClassOnly?: boolean;
   };
   let {
     seat,
@@ -28,6 +30,7 @@
     lookingAt = null,
     showsPace = false,
     isNodeOnly = false,
+    isClassOnly = false,
   }: Props = $props();
   const summary = $derived(seat.summary);
 
@@ -68,7 +71,7 @@
   <p class="pace text-soft text-s text-strong">{paceNotice(summary.pacePerMille)}</p>
 {/if}
 
-{#if !nodeView.up}
+{#if !isClassOnly && !nodeView.up}
   <section class="notice own">
     <Icon path={powerOff} size={26} />
     <div>
@@ -76,7 +79,7 @@
       <p class="text-soft">{t('crashedText')}</p>
     </div>
   </section>
-{:else if nodeView.paused}
+{:else if !isClassOnly && nodeView.paused}
   <section class="notice own">
     <Icon path={pause} size={26} />
     <div>

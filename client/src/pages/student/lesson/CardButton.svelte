@@ -37,7 +37,7 @@
     line-height: 1.3;
   }
   .progress {
-    line-height: 2;
+    line-height: 1.6;
     text-align: center;
   }
   button {

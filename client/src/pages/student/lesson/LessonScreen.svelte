@@ -4,6 +4,7 @@
   import type { StudentLessonView } from '#shared/teaching/slide.ts';
   import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { widthOf } from '#shared/text/width.ts';
+  import { captionHeadline } from '../../../features/slides/caption-headline.ts';
   import { teamName } from '../../../text/teams/team-names.ts';
   import Button from '../../../ui/Button.svelte';
   import { Narration } from '../../../ui/narration.ts';
@@ -17,9 +18,9 @@
   import QuestionCard from '../question/QuestionCard.svelte';
   import ResultCard from '../question/ResultCard.svelte';
   import { t as voteText } from '../question/messages.ts';
-  import { verdictOf } from '../question/result.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import CardButton from './CardButton.svelte';
+  import ExplainButton from '../explain/ExplainButton.svelte';
   import GoalRequests from './GoalRequests.svelte';
   import LessonNode from './LessonNode.svelte';
   import type { Focus } from './focus.ts';
@@ -49,13 +50,17 @@
   const hasRested = $derived(step?.figure === null || restedSlide === slide);
   const delayedResult = $derived(focus.kind === 'slide' && hasRested ? (step?.result ?? null) : null);
   const result = $derived(focus.kind === 'result' ? focus.result : delayedResult);
-  const tone = $derived(result === null ? focus.kind : verdictOf(result));
   const team = $derived(seat.part !== null && seat.part.clusters > 1 ? teamName(seat.part.cluster) : null);
   /** An exercise with details, or its outcome, has a picture of its own. */
   const showsFigure = $derived(focus.kind !== 'exercise' || focus.exercise.sizes.length === 1);
   const isAsking = $derived(
     focus.kind === 'question' || (focus.kind === 'exercise' && !focus.exercise.isRevealed),
   );
+  const showsNode = $derived(focus.kind === 'watch' || focus.kind === 'turn' || focus.kind === 'goal');
+  const playsFigure = $derived(Boolean(step?.figure) && showsFigure && !isAsking && focus.kind !== 'turn');
+  const hasTurn = $derived(focus.kind === 'turn' || Boolean(student.turns.turn?.open));
+  /** It would run ahead of a figure that is still playing, and hide a turn. */
+  const explanation = $derived(hasTurn || (playsFigure && !hasRested) ? undefined : step?.explanation);
   const offersFreePlay = $derived(
     activity.allowsFreePlay && voting.openQuestion === null && focus.kind !== 'turn' && focus.kind !== 'goal',
   );
@@ -69,8 +74,10 @@
 </script>
 
 {#snippet heading(label: string, text: string)}
-  <p class="label" dir="auto">{label}</p>
-  <h2 class={{ long: widthOf(text) > 60 }} dir="auto" lang={lessonLanguage()}>{text}</h2>
+  <hgroup>
+    <p class="label text-s" dir="auto">{label}</p>
+    <h2 class={{ long: widthOf(text) > 60 }} dir="auto" lang={lessonLanguage()}>{text}</h2>
+  </hgroup>
 {/snippet}
 
 {#snippet given()}
@@ -86,12 +93,6 @@
   {/if}
 {/snippet}
 
-{#snippet node()}
-  <Notices {seat} {nodeView} code={student.code} ended={false} lookingAt={null} showsPace={false} />
-  <!-- The request form shows outcomes itself. -->
-  <LessonNode {lesson} {nodeView} keys={activity.keys} showsRequest={focus.kind !== 'goal'} />
-{/snippet}
-
 {#snippet goalRequests()}
   {#if step?.goal?.buttons}
     <GoalRequests
@@ -103,7 +104,10 @@
   {/if}
 {/snippet}
 
-<main class={[tone, { right: focus.kind === 'goal' && focus.isReached }]} use:guardTaps={focus.id ?? ''}>
+<main
+  class={[focus.kind, { node: showsNode, reached: focus.kind === 'goal' && focus.isReached }]}
+  use:guardTaps={focus.id ?? ''}
+>
   <div class="content v-stack contained gap-3 break-anywhere">
     {#if step?.teammates}
       <p class="callout" dir="auto">{teammatesText(step.teammates, team)}</p>
@@ -127,21 +131,15 @@
       <ResultCard {result} takesVotes={focus.kind !== 'result' || focus.takesVotes} />
     {:else if focus.kind === 'turn'}
       {@render heading(phoneText('yourTurn'), focus.card.prompt ?? t('defaultPrompt'))}
-      {@render node()}
     {:else if focus.kind === 'goal'}
       {@render heading(voteText(focus.isReached ? 'goalVerdict.right' : 'goal'), focus.text)}
       {#if !focus.isReached}
         {@render given()}
         {#if step?.goal}<p class="text-s text-soft" dir="auto">{partnersText(step.goal)}</p>{/if}
       {/if}
-      {@render node()}
     {:else if focus.kind === 'watch'}
-      <h2>{t('watch')}</h2>
-      {#if activity.caption !== null}<p class="caption" dir="auto" lang={lessonLanguage()}>
-          {activity.caption}
-        </p>{/if}
-      {#if activity.hasTurnAhead}<p class="ahead tint-accent text-accent">{t('turnAhead')}</p>{/if}
-      {@render node()}
+      <!-- The rest of the caption is on the wall, and the teacher is speaking. -->
+      {@render heading(activity.lesson.title, captionHeadline(activity.caption ?? t('watch')).text)}
     {:else if activity.section === 'lobby'}
       {@render heading(activity.lesson.title, t('joined'))}
       <p class="caption">{t('lobby')}</p>
@@ -173,7 +171,11 @@
         <Button wide href={pathOf({ name: 'revision' })} target="_blank">{t('revision')}</Button>
       {/if}
     {/if}
-    {#if step?.figure && showsFigure && !isAsking && focus.kind !== 'turn'}
+    {#if showsNode}
+      <Notices {seat} {nodeView} code={student.code} isClassOnly />
+      <LessonNode {lesson} {activity} {nodeView} isAboveForm={focus.kind === 'goal'} />
+    {/if}
+    {#if step?.figure && playsFigure}
       {#key slide}<StepFigure
           figure={step.figure}
           node={nodeView.id}
@@ -182,6 +184,9 @@
     {/if}
   </div>
   <div class={['actions', { pinned: focus.kind === 'turn' || focus.kind === 'goal' }]}>
+    {#if focus.kind === 'watch' && activity.hasTurnAhead}
+      <p class="ahead tint-accent text-accent text-s">{t('turnAhead')}</p>
+    {/if}
     {#if focus.kind === 'turn'}
       <CardButton card={focus.card} {lesson} />
     {:else if focus.kind === 'goal'}
@@ -198,6 +203,9 @@
     {:else if offersFreePlay}
       <Button size="l" wide onclick={onnode}>{t('freePlay')}</Button>
     {/if}
+    {#if explanation !== undefined}
+      {#key slide}<div class="explain"><ExplainButton {explanation} /></div>{/key}
+    {/if}
     <div class="links">
       <button class="text-soft text-strong" type="button" onclick={onnode}>{t('inside')}</button>
       <button class="text-soft text-strong" type="button" onclick={onclass}>
@@ -209,23 +217,12 @@
 
 <style>
   main {
-    --tone: var(--ground);
     display: flex;
     flex: 1;
     flex-direction: column;
     align-items: center;
-    background: var(--tone);
   }
-  .turn {
-    --tone: var(--accent-tint);
-  }
-  .right {
-    --tone: var(--ok-tint);
-  }
-  .wrong {
-    --tone: var(--fail-tint);
-  }
-  .right .label {
+  .reached .label {
     color: var(--ok);
   }
   .content,
@@ -252,6 +249,7 @@
     font-size: var(--text-xl);
     text-wrap: pretty;
   }
+  .node h2,
   .slide-text h2 {
     font-size: var(--text-l);
   }
@@ -263,14 +261,17 @@
     font-size: var(--text-m);
   }
   .ahead {
-    justify-self: start;
     padding: var(--space-1) var(--space-3);
     border-radius: var(--radius-pill);
     font-weight: 700;
+    text-align: center;
   }
   .actions {
     padding: var(--space-2) var(--space-4) env(safe-area-inset-bottom);
-    background: var(--tone);
+    background: var(--ground);
+  }
+  .explain:not(:first-child) {
+    margin-top: var(--space-2);
   }
   .pinned {
     position: sticky;
@@ -296,10 +297,18 @@
     text-decoration: underline;
     text-underline-offset: 0.2em;
   }
+  @media (max-height: 37rem) {
+    .content hgroup h2 {
+      font-size: var(--text-m);
+    }
+  }
   @media (max-height: 42rem) {
     .content {
       gap: var(--space-2);
       padding-top: var(--space-3);
+    }
+    .node .content {
+      padding-block: var(--space-2) 0;
     }
     .content :global(.card) {
       padding: var(--space-2) var(--space-3);
@@ -310,8 +319,9 @@
     .long {
       font-size: var(--text-l);
     }
+    .node .long,
     .goal h2 {
-      font-size: var(--text-m);
+      font-size: var(--text-fit-m);
     }
     .caption,
     .given {

@@ -25,42 +25,46 @@
 
 {#if isPremise && figure.kind === 'scene'}
   <Picture scene={figure.hasOwnNode ? markNode(figure.scene, node) : figure.scene} />
-{:else if figure.kind === 'scene' && figure.scene.timeline !== undefined}
+{:else if figure.kind === 'scene'}
   <div class="growing"><Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} /></div>
+{:else if figure.kind === 'reveal'}
+  <div class="reveal"><Canvas><ExerciseWall display={figure.display} /></Canvas></div>
 {:else}
-  <div class="figure">
-    <Canvas>
-      {#if figure.kind === 'scene'}
-        <Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} />
-      {:else if figure.kind === 'reveal'}
-        <ExerciseWall display={figure.display} />
-      {:else}
-        <div class="table">
-          <Fitted maxHeight="28rem"
-            ><CompareTable columns={columnsOf(figure.checks)} runs={figure.runs} /></Fitted
-          >
-        </div>
-      {/if}
-    </Canvas>
+  <div class="table">
+    <Fitted maxHeight="100rem"><CompareTable columns={columnsOf(figure.checks)} runs={figure.runs} /></Fitted>
   </div>
 {/if}
 
 <style>
-  .table {
-    align-self: start;
+  div {
+    /* The smallest text of a table or an exercise is a tenth smaller than this. */
+    --unit-min: clamp(0.84rem, 4vw, 1rem);
+    margin-inline: calc(-1 * var(--space-2));
+    overflow-wrap: normal;
   }
   .growing {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     min-height: 16rem;
-    margin-inline: calc(-1 * var(--space-2));
     font-size: var(--text-s);
   }
-  .figure {
-    height: 29rem;
-    margin-inline: calc(-1 * var(--space-2));
+  .reveal {
+    height: 38rem;
     overflow: hidden;
     border-radius: var(--radius-m);
-    overflow-wrap: normal;
+  }
+  .table {
+    font-size: var(--unit-min);
+    line-height: 1.25;
+  }
+  /* It is only as tall as its rows, so the table cannot tell from its box that it is on a phone. */
+  .table :global(.paper) {
+    padding-inline: 0.1em;
+  }
+  .table :global(.paper table) {
+    font-size: 1em;
+  }
+  .table :global(.paper :is(th, td)) {
+    padding-inline: 0.25em;
   }
 </style>

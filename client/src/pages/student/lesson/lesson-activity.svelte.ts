@@ -1,14 +1,7 @@
-import { isInStep } from '#shared/describe/outcome.ts';
-import { keyName } from '#shared/describe/story-names.ts';
-import { isAdministration, type OperationRecord, type OperationRequest } from '#shared/sim/operation.ts';
 import type { StudentLessonView } from '#shared/teaching/slide.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
-import { operationText } from '../../../text/operations.ts';
-import { isUpkeep } from '../node/message-log.ts';
-import type { OwnNodeView } from '../node/own-node-view.ts';
-import type { SeenOperation } from '../node/reasons.ts';
 import type { LocalNode } from '../state/seat.svelte.ts';
 import type { LessonCard } from './focus.ts';
 
@@ -18,15 +11,6 @@ type Tap = {
   readonly previous: string | undefined;
   readonly slide: number | undefined;
   readonly state: 'sending' | 'retrying' | 'accepted';
-};
-
-/** The latest request at the student's node. */
-export type LatestRequest = {
-  /** In the words of its card, where this page has seen one. */
-  readonly label: string;
-  readonly isMine: boolean;
-  /** Null until the node has taken it. */
-  readonly record: SeenOperation | null;
 };
 
 /** What the lesson asks of this student, and the card that they have tapped. */
@@ -67,37 +51,13 @@ export class LessonActivity {
     return this.#tap !== null && this.#tap.card.ref === this.card?.ref ? this.#tap.state : null;
   }
 
-  /** Null once the lesson has moved on from it, and for the script's own set-up. */
-  get latestRequest(): LatestRequest | null {
-    const record = this.#seat.nodeView?.operations[0];
-    const tap = this.#tap;
-    const step = this.#activity?.step;
-    if (
-      tap !== null &&
-      tap.slide === step?.slide &&
-      tap.state !== 'retrying' &&
-      record?.id === tap.previous
-    ) {
-      return { label: tap.card.button, isMine: true, record: null };
-    }
-    if (record === undefined || !isInStep(record, step?.nodeSince ?? 0)) return null;
-    const card = [this.#lastCard, tap?.card].find((known) => known && isSameRequest(known.request, record));
-    if (card === undefined && isAdministration(record.kind)) return null;
-    const isMine = card !== undefined && card?.ref === tap?.card.ref;
-    const labels = this.#activity?.labels;
-    const named = {
-      ...record,
-      key: keyName(labels, record.key),
-      ...(record.to !== undefined && { to: keyName(labels, record.to) }),
-    };
-    return { label: card?.button ?? operationText(named), isMine, record };
+  get tap(): Tap | null {
+    return this.#tap;
   }
 
-  /** The node without the messages of earlier steps. */
-  duringStep(nodeView: OwnNodeView): OwnNodeView {
-    const since = this.#activity?.step?.nodeSince ?? 0;
-    const messages = nodeView.messages.filter((entry) => isUpkeep(entry) || entry.lastAt >= since);
-    return { ...nodeView, messages };
+  /** The latest card that this page was dealt, whoever played it. */
+  get lastCard(): LessonCard | null {
+    return this.#lastCard;
   }
 
   playCard(): void {
@@ -137,8 +97,4 @@ export class LessonActivity {
     await this.#sync.nextResync();
     if (!shouldGiveUp()) void this.#send(tap);
   }
-}
-
-function isSameRequest(request: OperationRequest, record: OperationRecord): boolean {
-  return operationText(request) === operationText(record);
 }

@@ -13,12 +13,6 @@ export const t = defineMessages({
   turnAhead: 'Your turn is coming up.',
   given: 'Given:',
   you: '{node} (you)',
-  yourRequest: 'Your request',
-  lastRequest: 'Last request at your node',
-  keptFor: '{key}, kept for {node}',
-  unconfirmed: '“{value}?” Your node has stored it, but has not seen it confirmed.',
-  readDiffers:
-    'Your copy differs from the answer: the read asked other nodes, or the copy has changed since.',
   review: 'Looking back',
   takeaway: 'What to remember',
   revision: 'Revision page',

@@ -55,7 +55,10 @@ function spokenResult(result: QuestionResult, takesVotes: boolean): Sentences {
   const verdict = verdictOf(result);
   return [
     takesVotes || verdict === 'neutral' ? voteText(`verdict.${verdict}`) : voteText(`goalVerdict.${verdict}`),
-    takesVotes ? `${voteText('label.answer')} ${result.headline}` : result.headline,
+    result.answer && `${voteText('label.rightAnswer')} ${result.answer}`,
+    takesVotes && result.answer === undefined
+      ? `${voteText('label.answer')} ${result.headline}`
+      : result.headline,
     spokenTerm(result.term),
     result.explanation,
   ];

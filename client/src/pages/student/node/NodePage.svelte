@@ -69,6 +69,14 @@
     });
   });
 
+  // A dialog would hide a turn, and keep the student from tapping it.
+  const turn = $derived(lesson.card?.ref ?? student.turns.turn?.open?.id);
+  $effect(() => {
+    if (turn === undefined) return;
+    glossary.tapped = null;
+    isClassOpen = false;
+  });
+
   const mergeNumber = $derived(foreground === 'merge' ? student.merging.open?.number : undefined);
   $effect(() => {
     if (mergeNumber === undefined) return;

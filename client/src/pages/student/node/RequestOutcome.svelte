@@ -14,8 +14,8 @@
   type Props = {
     readonly record: SeenOperation;
     readonly now: number;
-    /** `entry` names the request, for a list. `brief` is cut to a few lines, and `large` is the screen's subject. */
-    readonly form: 'entry' | 'brief' | 'large';
+    /** `entry` names the request, for a list. `brief` is cut to a few lines. */
+    readonly form: 'entry' | 'brief';
   };
   const { record, now, form }: Props = $props();
 
@@ -41,7 +41,7 @@
   <div>
     <p class="line">
       <span class="request text-strong"
-        >{isEntry || (form === 'brief' && isPending) ? operationText(record) : sentence}</span
+        >{isEntry || isPending ? operationText(record) : sentence}</span
       >
       <b class="word text-s"><Term text={outcomeName(outcome.kind)} of={outcome.kind} /></b>
       {#if isEntry || isPending}<span class="time tabular text-s text-faint">{time}</span>{/if}
@@ -68,11 +68,6 @@
     flex-wrap: wrap;
     align-items: baseline;
     gap: 0 var(--space-2);
-  }
-  .large .request {
-    font-size: var(--text-l);
-    font-weight: 750;
-    line-height: 1.3;
   }
   .word {
     padding: 0 0.5em;

@@ -39,7 +39,16 @@ export type LogEntry = {
   lastAt: number;
 };
 
+/** One message to or from one node. */
+export type Exchange = Pick<LogEntry, 'direction' | 'label'> & {
+  readonly peer: NodeId;
+  readonly at: number;
+  /** It goes from a client to a server, which has to reply. */
+  readonly isRequest: boolean;
+};
+
 const ENTRIES_MAX = 40;
+const EXCHANGES_MAX = 400;
 const BACKLOG_MAX = 400;
 /** After this much silence, an equal message starts a new entry. Virtual milliseconds. */
 const REPEAT_MS = 3000;
@@ -69,6 +78,10 @@ export function needsAnswer(label: MessageLabel): boolean {
 export class MessageLog {
   /** Called when messages that were waiting for their labels have been added. */
   onLabelled: (() => void) | null = null;
+  /** The latest messages, oldest first, without upkeep that carries no value. */
+  readonly exchanges: Exchange[] = [];
+  /** Before this virtual time, `exchanges` may lack some. */
+  completeSince = 0;
   readonly #self: NodeId;
   readonly #choice: Pick<Choice, 'system' | 'stores'>;
   /** By content, oldest first. */
@@ -101,12 +114,17 @@ export class MessageLog {
       return;
     }
     const topic = topicOf(label);
-    if (topic === null) return;
     if (topic === 'ack') {
       if (!this.#expectedAcks.delete(`${direction} ${peer}`) && label.key === null) return;
     } else if (label.role !== 'background')
       this.#expectedAcks.add(`${direction === 'sent' ? 'received' : 'sent'} ${peer}`);
-    this.#record({ direction, topic, label }, peer, event.at);
+    const { at, body } = event;
+    if (topic !== null) this.#record({ direction, topic, label }, peer, at);
+    if (label.role === 'background' && label.values.length === 0) return;
+    if (
+      this.exchanges.push({ direction, label, peer, at, isRequest: body.kind === 'request' }) > EXCHANGES_MAX
+    )
+      this.completeSince = Math.max(this.completeSince, this.exchanges.shift()?.at ?? 0);
   }
 
   #record(message: Pick<LogEntry, 'direction' | 'topic' | 'label'>, peer: NodeId, at: number): void {

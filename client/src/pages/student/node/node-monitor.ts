@@ -15,7 +15,7 @@ const OPERATIONS_SHOWN = 40;
 export class NodeMonitor {
   readonly log: MessageLog;
   readonly #mirror: Mirror;
-  readonly #nodes: Choice['nodes'];
+  readonly #choice: Choice;
   readonly #contacts: Contacts;
   readonly #reasons: Reasons;
   #role: Role | null = null;
@@ -25,9 +25,10 @@ export class NodeMonitor {
   /** `previous` followed an earlier snapshot of the same node. Its messages and reasons stay on the screen. */
   constructor(mirror: Mirror, choice: Choice, previous?: NodeMonitor) {
     this.#mirror = mirror;
-    this.#nodes = choice.nodes;
+    this.#choice = choice;
     this.#contacts = new Contacts(mirror.heard, choice);
     this.log = previous?.log ?? new MessageLog(mirror.node.id, choice);
+    this.log.completeSince = mirror.now;
     this.#reasons = previous === undefined ? new Reasons(mirror.now) : previous.#reasons;
   }
 
@@ -40,7 +41,8 @@ export class NodeMonitor {
     const { node, plan, view, now, operations: history } = this.#mirror;
     const { id, up, paused } = node;
     const { system, workload, knobs } = plan;
-    const nodes = this.#nodes;
+    const choice = this.#choice;
+    const { nodes } = choice;
     const peers = (view.hub === undefined ? nodes : hubsOf(nodes, knobs))
       .filter((other) => other !== id)
       .map((other): Peer => {
@@ -73,6 +75,7 @@ export class NodeMonitor {
     this.#viewedAt = now;
     const working = { ...snapshot, work: nodeWorkOf(snapshot, this.#roleSince, silenceMs) };
     const latest = history.slice(-OPERATIONS_SHOWN).reverse();
-    return { ...working, history, operations: this.#reasons.annotate(latest, working) };
+    const operations = this.#reasons.annotate(latest, working);
+    return { ...working, history, operations, choice, knobs, machine: node, log: this.log };
   }
 }

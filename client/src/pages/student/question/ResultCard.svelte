@@ -17,19 +17,24 @@
 </script>
 
 <section class={['v-stack contained gap-3 break-anywhere', verdict]} aria-labelledby="verdict">
-  <h2 class="h-stack gap-3" id="verdict">
-    {#if verdict !== 'neutral'}
-      <span class="mark centered"><Icon path={verdict === 'right' ? check : x} size={26} /></span>
+  <div class="strip v-stack contained gap-1">
+    <h2 class="h-stack text-l" id="verdict">
+      {#if verdict !== 'neutral'}
+        <span class="mark centered"><Icon path={verdict === 'right' ? check : x} size={18} /></span>
+      {/if}
+      {takesVotes || verdict === 'neutral' ? t(`verdict.${verdict}`) : t(`goalVerdict.${verdict}`)}
+    </h2>
+    {#if result.mine !== null}
+      <p class="text-s">{t('label.yourAnswer')} <bdi>{result.mine}</bdi></p>
+    {:else if takesVotes}
+      <p class="text-s">{t('didNotVote')}</p>
     {/if}
-    {takesVotes || verdict === 'neutral' ? t(`verdict.${verdict}`) : t(`goalVerdict.${verdict}`)}
-  </h2>
+    {#if result.answer !== undefined}
+      <p class="text-s">{t('label.rightAnswer')} <bdi class="answer">{result.answer}</bdi></p>
+    {/if}
+  </div>
   <p class="question text-s text-soft" dir="auto" lang={lessonLanguage()}>{result.question}</p>
   <p class="headline" dir="auto" lang={lessonLanguage()}>{result.headline}</p>
-  {#if result.mine !== null}
-    <p class="mine text-soft">{t('label.yourAnswer')} <bdi>{result.mine}</bdi></p>
-  {:else if takesVotes}
-    <p class="mine text-soft">{t('didNotVote')}</p>
-  {/if}
   {#if result.changed}<p class="changed tint-info text-s">{t('changed')}</p>{/if}
   {#if result.term !== null}
     <dl class="card v-stack gap-1">
@@ -48,24 +53,31 @@
 <style>
   section {
     --verdict: var(--ink);
+    --tint: var(--sunken);
   }
   .right {
     --verdict: var(--ok);
+    --tint: var(--ok-tint);
   }
   .wrong {
     --verdict: var(--fail);
+    --tint: var(--fail-tint);
+  }
+  .strip {
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--tint);
   }
   h2 {
     color: var(--verdict);
-    font-size: var(--text-3xl);
     font-weight: 800;
   }
   /* A filled disc or an outlined square: the two differ in shape as well as in colour. */
   .mark {
     flex: none;
-    width: 2.75rem;
-    height: 2.75rem;
-    border: 3px solid var(--verdict);
+    width: 1.625rem;
+    height: 1.625rem;
+    border: 2px solid var(--verdict);
     border-radius: var(--radius-s);
   }
   .right .mark {
@@ -82,6 +94,9 @@
   bdi {
     color: var(--verdict);
     font-weight: 650;
+  }
+  .answer {
+    color: var(--ok);
   }
   .changed {
     padding: var(--space-2) var(--space-3);

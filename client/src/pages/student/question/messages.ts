@@ -39,6 +39,7 @@ export const t = defineMessages({
   loading: 'Loading…',
 
   'label.yourAnswer': 'Your answer:',
+  'label.rightAnswer': 'The right answer:',
   'label.answer': 'Answer:',
   'label.result': 'The result:',
   'label.goal': 'Your goal:',

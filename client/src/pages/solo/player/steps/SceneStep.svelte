@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
+  import { duringStep } from './during-step.ts';
   import InsideNode from '../InsideNode.svelte';
   import { runLabel } from '../own-labels.ts';
   import { withOwnNode } from '../scenes.ts';
@@ -24,7 +25,7 @@
 </script>
 
 {#snippet inside()}
-  {#if seat.nodeView !== null}<InsideNode nodeView={lesson.duringStep(seat.nodeView)} />{/if}
+  {#if seat.nodeView !== null}<InsideNode nodeView={duringStep(seat.nodeView, lesson.activity)} />{/if}
 {/snippet}
 {#snippet outcome()}<Outcome text={content.outcome ?? ''} />{/snippet}
 

@@ -36,10 +36,10 @@
 
 <section class="h-wrap" aria-label={t('copy')}>
   {#each copies.slice(0, shownMax) as copy (copy.key)}
-    {@const { key, label = displayName(key), values, fromRead } = copy}
+    {@const { key, values, fromRead } = copy}
     <div class={['key', { wide: details !== undefined && values.length > 1 }]}>
       <h2 class="text-s text-soft">
-        {t('copyOf', { key: label, versions: values.length, isFromRead: fromRead })}
+        {t('copyOf', { key: displayName(key), versions: values.length, isFromRead: fromRead })}
       </h2>
       <div class={['versions', { many: values.length > 3 }]}>
         {#each values as version, i (i)}

@@ -8,8 +8,6 @@ import type { OwnNodeView } from '../own-node-view.ts';
 /** The known values under one key: held by this node, or seen in this student's last read of it. */
 export type KeyValues = {
   readonly key: string;
-  /** The key's name in a lesson's story. */
-  readonly label?: string;
   readonly values: readonly (Value | readonly Value[])[];
   readonly version: string;
   /** The node itself holds nothing under the key; other nodes answered the read. */

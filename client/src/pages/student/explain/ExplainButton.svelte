@@ -1,0 +1,30 @@
+<script lang="ts">
+  import type { SlideExplanation } from '#shared/teaching/explanation.ts';
+  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import { closeOnBack } from '../../../ui/back-button.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { t } from './messages.ts';
+
+  /** Offers a slide's explanation. Removing the button also closes the explanation. */
+  const { explanation }: { readonly explanation: SlideExplanation } = $props();
+
+  let isOpen = $state(false);
+  closeOnBack(
+    () => isOpen,
+    () => (isOpen = false),
+  );
+</script>
+
+<Button wide onclick={() => (isOpen = true)}>{t('explain')}</Button>
+<Dialog bind:open={isOpen} title={t('explanation')}>
+  <div class="v-stack contained gap-3 break-anywhere" lang={lessonLanguage()}>
+    {#each explanation.paragraphs as paragraph, i (i)}<p dir="auto">{paragraph}</p>{/each}
+    {#each explanation.questions as { question, answer }, i (i)}
+      <div>
+        <h3 class="text-m" dir="auto">{question}</h3>
+        <p dir="auto">{answer}</p>
+      </div>
+    {/each}
+  </div>
+</Dialog>

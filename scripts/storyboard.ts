@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import type { Browser } from 'playwright-core';
 import * as v from 'valibot';
 import { textOfFile } from '#shared/base/file-text.ts';
 import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
@@ -10,13 +11,19 @@ import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { LanguageTag } from '#shared/text/language-tag.ts';
 import { builtInLanguageFor } from '#shared/text/scope.ts';
 import { Camera } from './support/storyboard/camera.ts';
-import { buildPages } from './support/storyboard/pages.ts';
+import { buildPages, buildPhonePage } from './support/storyboard/pages.ts';
+import { PHONE_SIZES, PhoneCamera } from './support/storyboard/phone-camera.ts';
 import type { Row } from './support/storyboard/report.ts';
+import { savePhones } from './support/storyboard/save-phones.ts';
 import { saveStoryboard, type Job, type StoryboardOptions } from './support/storyboard/save-storyboard.ts';
-import { startServer } from './support/storyboard/server.ts';
+import { startServer, type Server } from './support/storyboard/server.ts';
+import { startBrowser } from './support/storyboard/tabs.ts';
 import { BROWSER, find } from './test-tools.mjs';
 
 const STUDENTS_MAX = 120;
+const WALL_STUDENTS = 10;
+/** Enough for a right and a wrong vote. Every further cluster takes time, and shows nothing new. */
+const PHONE_STUDENTS = 4;
 const USAGE = `Usage: npm run storyboard -- [LESSON…] [OPTION…]
 
 Gives lessons to simulated students, and reports each slide's words, its smallest text,
@@ -32,10 +39,12 @@ A LESSON is the number in a built-in lesson's ID, or a lesson file. Default: all
   --language de     in this language; a lesson without that translation stays as it is
   --blank-captions  hide captions, outcomes and headlines
   --phone           390×664 instead of 1280×720
+  --student-phones  check a student's phone instead of the wall, for every node, at 390×664 and 320×568;
+                    --out saves them, and sheets of ten, in DIR/NAME-phones
   --dark            the dark theme
-  --students 10     the size of the class`;
+  --students 10     the size of the class; with --student-phones ${PHONE_STUDENTS}, or one for each node`;
 
-type Options = StoryboardOptions & { readonly jobs: readonly Job[] };
+type Options = StoryboardOptions & { readonly jobs: readonly Job[]; readonly checksPhones: boolean };
 
 process.exitCode = await main();
 
@@ -57,22 +66,25 @@ async function main(): Promise<number> {
     return 1;
   }
   const isTranslated = options.language !== undefined;
-  const server = await startServer(await buildPages(path.dirname(import.meta.dirname), isTranslated));
-  let camera: Camera | undefined;
+  const build = options.checksPhones ? buildPhonePage : buildPages;
+  const root = await build(path.dirname(import.meta.dirname), isTranslated);
+  const server = await startServer(root);
+  let browser: Browser | undefined;
   const rows: Row[] = [];
   let failures = 0;
   try {
-    camera = await Camera.start(chromium, options);
+    browser = await startBrowser(chromium);
+    const check = await prepareCheck(server, browser, root, options);
     for (const job of options.jobs) {
       try {
-        rows.push(...(await saveStoryboard(server, camera, job, options)));
+        rows.push(...(await check(job)));
       } catch (error) {
         console.error(`${job.name}: ${messageOf(error)}`);
         failures++;
       }
     }
   } finally {
-    await camera?.close();
+    await browser?.close();
     await server.stop();
   }
   console.log(
@@ -81,14 +93,32 @@ async function main(): Promise<number> {
   return failures === 0 ? 0 : 1;
 }
 
+/** Opens the pages, and returns what checks one lesson on them. */
+async function prepareCheck(
+  server: Server,
+  browser: Browser,
+  root: string,
+  options: Options,
+): Promise<(job: Job) => Promise<Row[]>> {
+  if (options.checksPhones) {
+    const cameras = await Promise.all(
+      PHONE_SIZES.map((size) => PhoneCamera.open(browser, root, size, options)),
+    );
+    return (job) => savePhones(server, cameras, job, options);
+  }
+  const camera = await Camera.open(browser, options);
+  return (job) => saveStoryboard(server, camera, job, options);
+}
+
 /** Null for `--help`. */
 async function readOptions(): Promise<Options | null> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
-      students: { type: 'string', default: '10' },
+      students: { type: 'string' },
       dark: { type: 'boolean', default: false },
       phone: { type: 'boolean', default: false },
+      'student-phones': { type: 'boolean', default: false },
       filmstrip: { type: 'boolean', default: false },
       'blank-captions': { type: 'boolean', default: false },
       'after-round': { type: 'boolean', default: false },
@@ -100,7 +130,10 @@ async function readOptions(): Promise<Options | null> {
   });
   if (values.help) return null;
   if (values.filmstrip && values.out === undefined) throw new Error('--filmstrip needs --out.');
-  const students = Number(values.students);
+  const checksPhones = values['student-phones'];
+  if (checksPhones && (values.phone || values.filmstrip))
+    throw new Error('--phone and --filmstrip are for the wall, so they cannot go with --student-phones.');
+  const students = Number(values.students ?? (checksPhones ? PHONE_STUDENTS : WALL_STUDENTS));
   if (!Number.isInteger(students) || students < 1 || students > STUDENTS_MAX) {
     throw new Error(`--students must be a whole number from 1 to ${STUDENTS_MAX}.`);
   }
@@ -111,6 +144,7 @@ async function readOptions(): Promise<Options | null> {
     positionals.length > 0 ? positionals : LESSONS.map(({ id }) => String(Number.parseInt(id, 10)));
   return {
     jobs: await Promise.all(names.map((name) => jobOf(name, values['after-round'], language))),
+    checksPhones,
     language,
     students,
     isDark: values.dark,

@@ -24,7 +24,7 @@ test('a storyboard has the real wall at every slide, and a refused file does not
   writeFileSync(broken, '{"id": "broken", "minutes": "five"}');
   const { status, stderr } = storyboard(broken, OLDER_FILE, '--students', '3', '--dark', '--out', out);
   expect(stderr).toMatch(/^broken: .*lesson\.minutes/m);
-  expect(stderr).not.toMatch(/13-press-pay-again|The wall reported/);
+  expect(stderr).not.toMatch(/13-press-pay-again|The page reported/);
   expect(status).toBe(1);
 
   const folder = path.join(out, '13-press-pay-again');
@@ -55,6 +55,21 @@ test('a storyboard of some slides films their motion on a phone, and only hints 
     '02-question.png',
   ]);
   expect(readFileSync(path.join(out, 'wordy/01-scene.png')).readUInt32BE(16)).toBe(390);
+});
+
+test('a storyboard of the students’ phones has every node and its turn at both sizes', async () => {
+  const out = await temporaryFolder();
+  const { status, stdout, stderr } = storyboard('37', '--student-phones', '--slides', '1', '--out', out);
+  expect([status, stderr]).toEqual([0, expect.not.stringContaining('error')]);
+  expect(stdout).toMatch(/^01-scene \S+ +8 +\d+$/m);
+  const folder = path.join(out, '37-nobody-has-both-phones');
+  const phones = ['n1', 'n1-turn', 'n2', 'n2-turn'].flatMap((name) =>
+    [320, 390].map((width) => `01-scene-${name}-${width}.png`),
+  );
+  expect(readdirSync(folder).sort()).toEqual([...phones, 'sheet-320-1.png', 'sheet-390-1.png'].sort());
+  expect(new Set(phones.map((file) => readFileSync(path.join(folder, file), 'base64'))).size).toBe(
+    phones.length,
+  );
 });
 
 test('a lesson number that does not exist is refused before anything starts', () => {

@@ -1,7 +1,7 @@
-import path from 'node:path';
-import { chromium, type Browser, type CDPSession, type Page } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 import type { Slide } from '#shared/teaching/slide.ts';
 import type { Inspection } from './report.ts';
+import { capture, drawSheet, NO_TRANSITIONS, openTab, TIMEOUT_MS, type Frame, type Tab } from './tabs.ts';
 
 const WALL = { width: 1280, height: 720, sheetColumns: 2, sheetScale: 0.5 };
 const PHONE = { width: 390, height: 664, sheetColumns: 3, sheetScale: 0.85 };
@@ -11,7 +11,6 @@ export const FRAMES_PER_SHEET = 6;
 const SHORT_MOTION_MS = 2500;
 /** Arrows are counted this often during a motion, which is less than a hop takes. */
 const COUNT_EVERY_MS = 200;
-const TIMEOUT_MS = 120_000;
 
 // Code for the page is text, because this file has no DOM types.
 
@@ -25,7 +24,6 @@ const STOP_TIME = `{
   window.requestAnimationFrame = (draw) => request(() => draw(filmTime));
 }`;
 const MOTION_MS = `Math.max(0, ...[...document.querySelectorAll('[data-stage][data-moving="true"]')].map((stage) => Number(stage.dataset.motionMs)))`;
-const NO_TRANSITIONS = '*, ::before, ::after { transition: none !important; animation: none !important }';
 const NO_CAPTIONS = '[data-caption], [data-slide-header] bdi + bdi { filter: opacity(0) }';
 
 export type CameraOptions = {
@@ -36,9 +34,7 @@ export type CameraOptions = {
   readonly blanksCaptions: boolean;
 };
 
-export type Frame = { readonly label: string; readonly png: Buffer };
-
-/** One browser that shows the real wall and takes pictures of it. */
+/** Shows the real wall, and takes pictures of it. */
 export class Camera {
   readonly #browser: Browser;
   readonly #wall: Tab;
@@ -47,19 +43,12 @@ export class Camera {
   /** The most arrows at full strength so far in the slide's motion. */
   #peakArrows = 0;
 
-  static async start(executablePath: string, options: CameraOptions): Promise<Camera> {
-    const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking'];
-    const browser = await chromium.launch({ executablePath, args });
+  static async open(browser: Browser, options: CameraOptions): Promise<Camera> {
     const { width, height } = options.isPhone ? PHONE : WALL;
     const reducedMotion = options.hasMotion ? 'no-preference' : 'reduce';
-    const context = await browser.newContext({ viewport: { width, height }, reducedMotion });
-    context.setDefaultTimeout(TIMEOUT_MS);
-    const page = await context.newPage();
-    await page.addInitScript({ path: path.join(import.meta.dirname, 'inspect-slide.js') });
-    if (options.hasMotion) await page.addInitScript(STOP_TIME);
-    if (options.isDark) await page.addInitScript(`localStorage.setItem('quorum-call:theme', 'dark')`);
-    page.on('pageerror', (error) => console.error(`The wall reported an error: ${error.message}`));
-    return new Camera(browser, await tabOf(page), options);
+    const wall = await openTab(browser, { viewport: { width, height }, reducedMotion }, options.isDark);
+    if (options.hasMotion) await wall.page.addInitScript(STOP_TIME);
+    return new Camera(browser, wall, options);
   }
 
   private constructor(browser: Browser, wall: Tab, options: CameraOptions) {
@@ -133,36 +122,7 @@ export class Camera {
 
   /** At most FRAMES_PER_SHEET labelled frames in one image. */
   async sheet(frames: readonly Frame[]): Promise<Buffer> {
-    const { width, height, sheetColumns: columns, sheetScale: scale } = this.#options.isPhone ? PHONE : WALL;
-    const [cellWidth, cellHeight] = [Math.round(width * scale) + 8, Math.round(height * scale) + 28];
-    const cells = frames.map(
-      ({ label, png }) =>
-        `<div>${label}<br><img width="${cellWidth - 8}" src="data:image/png;base64,${png.toString('base64')}"></div>`,
-    );
-    const grid = `display:grid;grid-template-columns:repeat(${columns},${cellWidth}px);grid-auto-rows:${cellHeight}px`;
-    const style = `${grid};margin:0 0 0 8px;overflow:hidden;background:#444;color:white;font:bold 16px/24px sans-serif`;
-    this.#sheet ??= await tabOf(await this.#browser.newPage());
-    const { page } = this.#sheet;
-    const rows = Math.ceil(frames.length / columns);
-    await page.setViewportSize({ width: columns * cellWidth + 8, height: rows * cellHeight + 4 });
-    await page.setContent(`<!doctype html><body style="${style}">${cells.join('')}`);
-    await page.evaluate('Promise.all([...document.images].map((image) => image.decode()))');
-    return capture(this.#sheet);
+    this.#sheet ??= await openTab(this.#browser);
+    return drawSheet(this.#sheet, frames, this.#options.isPhone ? PHONE : WALL);
   }
-
-  async close(): Promise<void> {
-    await this.#browser.close();
-  }
-}
-
-type Tab = { readonly page: Page; readonly session: CDPSession };
-
-async function tabOf(page: Page): Promise<Tab> {
-  return { page, session: await page.context().newCDPSession(page) };
-}
-
-/** Playwright's own screenshot spends more time on compression. */
-async function capture({ session }: Tab): Promise<Buffer> {
-  const { data } = await session.send('Page.captureScreenshot', { optimizeForSpeed: true });
-  return Buffer.from(data, 'base64');
 }

@@ -12,27 +12,40 @@ import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
 import type { Camera } from './camera.ts';
 import { PhoneCheck } from './check-phones.ts';
 import type { Server } from './server.ts';
-import { SimulatedClass } from './simulated-class.ts';
+import { SimulatedClass, type StudentFeed } from './simulated-class.ts';
 
 /** Views are sent four times a second, and the server takes two presses a second. */
 const SETTLE_MS = 500;
 /** After a heal, a message can wait five seconds for its next retransmission. */
 const CONVERGE_MS = 6000;
 
-/** Gives a lesson from its lobby to its summary, and yields each slide at its end, with its ID and what is wrong on the phones. Every branch of a fork is played. The caller may stop early. */
+/** A slide at its end. */
+type GivenSlide = {
+  readonly slide: Slide;
+  readonly id: string;
+  /** Where a phone's facts differ from the wall's. */
+  readonly phoneProblems: readonly string[];
+  readonly feeds: readonly StudentFeed[];
+};
+
+/**
+ * Gives a lesson from its lobby to its summary, and yields each slide. Every branch of a fork is played. The caller may
+ * stop early. Without a `camera` for the wall, the class is for a look at its phones, so every node gets a student.
+ */
 export async function* giveLesson(
   server: Server,
-  camera: Camera,
+  camera: Camera | null,
   file: unknown,
   { students, language }: { readonly students: number; readonly language: string | undefined },
-): AsyncGenerator<{ readonly slide: Slide; readonly id: string; readonly phoneProblems: readonly string[] }> {
+): AsyncGenerator<GivenSlide> {
   const { clock, origin } = server;
   const simulated = await SimulatedClass.open(server, file, language);
   try {
     const lesson = inOwnTranslation(v.parse(Lesson, file), language);
     const check = new PhoneCheck(planOf(lesson));
-    await simulated.admit(students);
-    await clock.during('the wall', camera.openWall(origin + simulated.room.screenUrl));
+    const { nodes } = compileRun(lesson, MAIN_RUN).header;
+    await simulated.admit(camera === null ? Math.max(students, nodes.length) : students, camera === null);
+    if (camera !== null) await clock.during('the wall', camera.openWall(origin + simulated.room.screenUrl));
     for (;;) {
       await clock.pass(SETTLE_MS);
       await clock.until(`the end of slide ${simulated.view.slide.index}`, () => isOver(simulated));
@@ -49,6 +62,7 @@ export async function* giveLesson(
         slide,
         id: 'id' in spec ? spec.id : spec.kind,
         phoneProblems: check.problems(slide, simulated.phones),
+        feeds: simulated.takeFeeds(),
       };
       if (notes.next.does === 'end') break;
       const unplayed =

@@ -1,6 +1,6 @@
 /* global document, getComputedStyle, innerHeight, innerWidth, NodeFilter, window */
 
-// Runs in the wall's page, and adds `window.inspectSlide()`. Its result is the `Inspection` of report.ts.
+// Runs in the wall's or a student's page, and adds `window.inspectSlide()`. Its result is the `Inspection` of report.ts.
 (() => {
   /** Pixels by which boxes may cross before it counts. */
   const SLACK = 2;
@@ -40,7 +40,9 @@
   }
 
   function isClipped(element, rectangles) {
-    const bounds = [{ left: 0, top: 0, right: innerWidth, bottom: innerHeight }];
+    // A student's page scrolls, and a slide does not.
+    const bottom = rootOf() === document.body ? document.documentElement.scrollHeight : innerHeight;
+    const bounds = [{ left: 0, top: 0, right: innerWidth, bottom }];
     for (let outer = element; outer !== document.body; outer = outer.parentElement) {
       if (getComputedStyle(outer).overflow !== 'visible') bounds.push(outer.getBoundingClientRect());
     }
@@ -151,7 +153,11 @@
       .map((node) => ({ node, element: node, rectangles: [node.getBoundingClientRect()] }));
     return {
       stage: inspectStages(),
-      texts: texts.map(({ node, element }) => ({ text: node.data.trim(), size: sizeOf(element) })),
+      texts: texts.map(({ node, element }) => ({
+        text: node.data.trim(),
+        size: sizeOf(element),
+        isInPicture: element.closest('[data-figure], figure > :not(figcaption)') !== null,
+      })),
       clipped: [...texts, ...boxes]
         .filter(({ element, rectangles }) => isClipped(element, rectangles))
         .map(({ node }) => nameOf(node)),

@@ -12,7 +12,7 @@ const NAMED_MAX = 2;
 
 /** What inspect-slide.js finds below a slide's header. */
 export type Inspection = {
-  readonly texts: readonly { readonly text: string; readonly size: number }[];
+  readonly texts: readonly { readonly text: string; readonly size: number; readonly isInPicture: boolean }[];
   /** Null without a picture of a cluster. */
   readonly stage: {
     readonly arrows: number;
@@ -23,6 +23,18 @@ export type Inspection = {
   } | null;
   readonly clipped: readonly string[];
   readonly overlapping: readonly string[];
+};
+
+/** What inspect-slide.js finds on a student's page, and the page's height in pixels. */
+export type PhoneInspection = Omit<Inspection, 'stage'> & {
+  readonly brokenWords: readonly string[];
+  readonly height: number;
+};
+
+export type SeenPhone = PhoneInspection & {
+  /** Its node, and whether it is at a turn. */
+  readonly name: string;
+  readonly size: { readonly width: number; readonly height: number; readonly textMin: number };
 };
 
 export type Row = { readonly text: string; readonly hasProblems: boolean };
@@ -54,6 +66,33 @@ export function rowOf(
   const arrows = String(stage?.arrows ?? '').padStart(7);
   const text = `${name.padEnd(32)} ${String(words).padStart(5)} ${String(size).padStart(3)}${arrows}  ${[...problems, ...hints].join('; ')}`;
   return { text: text.trimEnd(), hasProblems: problems.length > 0 };
+}
+
+export const PHONE_HEADING = `${'slide'.padEnd(32)} phones scroll  problems`;
+
+/** One slide's line in the table of students' phones. Each problem is named once, for the first phone that has it. */
+export function phoneRowOf(name: string, phones: readonly SeenPhone[]): Row {
+  const firstWith = new Map<string, string>();
+  for (const phone of phones)
+    for (const problem of problemsOf(phone))
+      if (!firstWith.has(problem)) firstWith.set(problem, `${phone.name} at ${phone.size.width}`);
+  const problems = [...firstWith].map(([problem, phone]) => `${phone}: ${problem}`);
+  const scrolling = phones.filter(({ height, size }) => height > size.height).length;
+  const counts = [phones.length, scrolling].map((count) => String(count).padStart(7)).join('');
+  const text = `${name.padEnd(32)}${counts}  ${problems.join('; ')}`;
+  return { text: text.trimEnd(), hasProblems: problems.length > 0 };
+}
+
+function problemsOf({ texts, clipped, overlapping, brokenWords, size }: SeenPhone): string[] {
+  const [smallest] = texts
+    .filter((text) => Math.round(text.size) < (text.isInPicture ? size.textMin : PHONE_TEXT_MIN_PX))
+    .sort((a, b) => a.size - b.size);
+  return [
+    ...(smallest === undefined ? [] : [`${Math.round(smallest.size)} px: "${smallest.text.slice(0, 24)}"`]),
+    ...listed('clipped', clipped),
+    ...listed('overlap', overlapping),
+    ...listed('broken word', brokenWords),
+  ];
 }
 
 function listed(problem: string, names: readonly string[]): string[] {

@@ -3,12 +3,13 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { Lesson } from '#shared/teaching/lesson.ts';
 import { planOf, type LessonPlan } from '#shared/teaching/planning/plan.ts';
-import { FRAMES_PER_SHEET, type Camera, type CameraOptions, type Frame } from './camera.ts';
+import { FRAMES_PER_SHEET, type Camera, type CameraOptions } from './camera.ts';
 import { nodeMinutes } from './check-phones.ts';
 import { giveLesson } from './give-lesson.ts';
 import { JumpCheck } from './jumps.ts';
 import { HEADING, rowOf, type Row } from './report.ts';
 import type { Server } from './server.ts';
+import type { Frame } from './tabs.ts';
 
 export type Job = { readonly name: string; readonly file: unknown };
 

@@ -24,7 +24,15 @@ type Reply = {
   readonly node?: string;
   readonly token?: string;
 };
-type Student = { readonly socket: Socket; readonly node: string; readonly token: string };
+export type SentEvent = readonly [name: string, payload: unknown];
+/** What a student has been sent. */
+export type StudentFeed = Pick<Phone, 'node' | 'activity'> & { readonly events: readonly SentEvent[] };
+type Student = {
+  readonly socket: Socket;
+  readonly node: string;
+  readonly token: string;
+  readonly events: SentEvent[];
+};
 
 /** A teacher and students on real sockets. Students play each card as soon as they get it, and make each decision at once. */
 export class SimulatedClass {
@@ -92,9 +100,23 @@ export class SimulatedClass {
     });
   }
 
-  async admit(count: number): Promise<void> {
+  /** For the first student at each node, the events since the previous call. They are kept only if `admit` was told to. */
+  takeFeeds(): StudentFeed[] {
+    const feeds = this.#students.map(({ socket, node, events }) => ({
+      node,
+      activity: this.#activities.get(socket) ?? null,
+      events: events.splice(0),
+    }));
+    return feeds
+      .filter(({ node }, index) => feeds.findIndex((first) => first.node === node) === index)
+      .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
+  }
+
+  async admit(count: number, keepsEvents = false): Promise<void> {
     const joins = Array.from({ length: count }, async (_, index) => {
       const socket = this.#connect({ role: 'student', token: null, resume: null });
+      const events: SentEvent[] = [];
+      if (keepsEvents) socket.onAny((name: string, payload: unknown) => events.push([name, payload]));
       let played = '';
       let moves = 0;
       socket.on('activity', ({ activity }: ServerPayload<'activity'>) => {
@@ -117,7 +139,7 @@ export class SimulatedClass {
         name: `Student ${index + 1}`,
       });
       await sendRequest(socket, 'confirm', {});
-      this.#students.push({ socket, node, token });
+      this.#students.push({ socket, node, token, events });
     });
     await this.#server.clock.during('students to join', Promise.all(joins));
   }

@@ -54,6 +54,14 @@ const uiOptions = {
   environment: 'happy-dom',
   setupFiles: ['./test/support/ui-reset.ts', './test/support/ui-timeouts.ts'],
 };
+/**
+ * The quick suite keeps every core busy, so the garbage collector's helper threads would only add overhead. Other suites
+ * test heap limits and measure time, and keep the defaults.
+ */
+const withQuickHeap = <Options extends { execArgv: string[] }>(options: Options): Options => ({
+  ...options,
+  execArgv: [...options.execArgv, '--single-threaded-gc', '--initial-old-space-size=512'],
+});
 const uiPlugins = () => [
   // Styles are left out: happy-dom has no layout, and a cached component could not import them.
   svelte({ emitCss: false, preprocess: [], compilerOptions: { css: 'external', hmr: false } }),
@@ -68,7 +76,7 @@ const emptyComponents = (): Plugin => ({
 
 export default defineConfig({
   test: {
-    reporters: ['default', './test/reporter.ts'],
+    reporters: ['default', './test/reporter.ts', './test/support/precompile.ts'],
     // Server and shared modules keep no state between tests, and loading them again for each file takes seconds.
     isolate: false,
     // Simulations leave much behind that is short-lived: with more room for it, collecting it takes a tenth less time.
@@ -88,7 +96,7 @@ export default defineConfig({
           name: 'node',
           include: ['test/**/*.test.ts'],
           exclude: [...integration, ...browser, ...webkit, ...ui, ...superseded],
-          ...nodeOptions,
+          ...withQuickHeap(nodeOptions),
         },
       },
       {
@@ -108,7 +116,7 @@ export default defineConfig({
       {
         extends: true,
         plugins: uiPlugins(),
-        test: { name: 'ui', include: ui, exclude: uiIntegration, ...uiOptions },
+        test: { name: 'ui', include: ui, exclude: uiIntegration, ...withQuickHeap(uiOptions) },
       },
       {
         extends: true,

@@ -109,7 +109,9 @@ async function prepareAndRun() {
 
 function runVitest(list, env) {
   const vitest = path.join(root, 'node_modules/vitest/vitest.mjs');
-  const child = spawn(process.execPath, [vitest, 'run', ...list], { cwd: root, env, stdio: 'inherit' });
+  // The main process compiles the components, which leaves much short-lived garbage.
+  const command = ['--max-semi-space-size=64', vitest, 'run', ...list];
+  const child = spawn(process.execPath, command, { cwd: root, env, stdio: 'inherit' });
   // The terminal sends an interrupt to the child as well: wait for its end instead of leaving it behind.
   process.on('SIGINT', () => {});
   process.on('SIGTERM', () => child.kill('SIGTERM'));

@@ -93,6 +93,12 @@
   {/if}
 {/snippet}
 
+{#snippet explain()}
+  {#if explanation !== undefined}
+    {#key slide}<div class="explain"><ExplainButton {explanation} /></div>{/key}
+  {/if}
+{/snippet}
+
 {#snippet goalRequests()}
   {#if step?.goal?.buttons}
     <GoalRequests
@@ -182,6 +188,8 @@
           onrest={() => (restedSlide = slide)}
         />{/key}
     {/if}
+    <!-- Among a goal's pinned buttons, it would cover the node's copy. -->
+    {#if focus.kind === 'goal'}{@render explain()}{/if}
   </div>
   <div class={['actions', { pinned: focus.kind === 'turn' || focus.kind === 'goal' }]}>
     {#if focus.kind === 'watch' && activity.hasTurnAhead}
@@ -203,9 +211,7 @@
     {:else if offersFreePlay}
       <Button size="l" wide onclick={onnode}>{t('freePlay')}</Button>
     {/if}
-    {#if explanation !== undefined}
-      {#key slide}<div class="explain"><ExplainButton {explanation} /></div>{/key}
-    {/if}
+    {#if focus.kind !== 'goal'}{@render explain()}{/if}
     <div class="links">
       <button class="text-soft text-strong" type="button" onclick={onnode}>{t('inside')}</button>
       <button class="text-soft text-strong" type="button" onclick={onclass}>
@@ -270,7 +276,10 @@
     padding: var(--space-2) var(--space-4) env(safe-area-inset-bottom);
     background: var(--ground);
   }
-  .explain:not(:first-child) {
+  .content .explain {
+    margin-bottom: var(--space-2);
+  }
+  .actions .explain:not(:first-child) {
     margin-top: var(--space-2);
   }
   .pinned {

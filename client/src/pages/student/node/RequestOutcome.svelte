@@ -40,9 +40,7 @@
   <OutcomeMark outcome={mark} size={form === 'brief' ? 24 : 26} />
   <div>
     <p class="line">
-      <span class="request text-strong"
-        >{isEntry || isPending ? operationText(record) : sentence}</span
-      >
+      <span class="request text-strong">{isEntry || isPending ? operationText(record) : sentence}</span>
       <b class="word text-s"><Term text={outcomeName(outcome.kind)} of={outcome.kind} /></b>
       {#if isEntry || isPending}<span class="time tabular text-s text-faint">{time}</span>{/if}
     </p>

@@ -84,6 +84,8 @@ export type SceneNode = {
   /** It only sends requests. */
   readonly isClient: boolean;
   readonly isFocused: boolean;
+  /** Set by a page on which the ring has another meaning. Default: `isFocused`. */
+  readonly isRinged?: boolean;
   readonly holdings: readonly Holding[];
   readonly log: readonly LogEntry[];
   readonly notes: readonly Note[];

@@ -347,6 +347,8 @@ export type PresenterNotes = {
   readonly explanation?: SlideExplanation;
   /** The course's terms that the explanations of earlier slides have used, if any. */
   readonly earlierTerms?: readonly TermId[];
+  /** An earlier slide has shown a later moment of the run in this slide's picture. */
+  readonly looksBack?: true;
   readonly say: string | null;
   readonly faq: readonly { readonly question: string; readonly answer: string }[];
   /** The lesson's current or coming question, with the votes per round and the answer. */

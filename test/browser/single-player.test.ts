@@ -33,7 +33,7 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
 
   await player.playUntilTask(firstSentence(boxOffice.slides['round-1'].caption));
   await player.task.getByText('n3, n4, and n5 don’t answer.').waitFor();
-  await player.slide.getByText('No answer from n3, n4, n5.').waitFor();
+  await expect.poll(() => player.slide.getByText('silent', { exact: true }).count()).toBe(3);
   await expectNow(player.slide.innerHTML()).not.toMatch(/partition/i);
   await expectAccessible(page);
 
@@ -73,9 +73,10 @@ test('an explanation follows the player’s turn, moves nothing, and has to be r
 
   await player.playUntilTask(firstSentence(caption));
   await expectNow(lastParagraph.count()).toBe(0);
-  const before = await picture();
+  // Its height follows what it draws, which the turn changes.
+  const { x, y, width } = await picture();
   await player.playUntil(() => readOn.isVisible());
-  await expectNow(picture()).toEqual(before);
+  await expectNow(picture()).toMatchObject({ x, y, width });
 
   const next = controls.getByRole('button', { name: 'Next' });
   await player.playUntil(() => next.isVisible());

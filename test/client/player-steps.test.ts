@@ -1,5 +1,6 @@
 import { screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
+import { run } from '../support/scenes.ts';
 import { questionOf, resultContent, sceneContent } from './slide-support.ts';
 import { explained, showStep } from './solo-step.ts';
 
@@ -50,6 +51,20 @@ test('a result leaves out a reason that its explanation gives in nearly the same
     },
   );
   expect(step.text().split('A remove cancels')).toHaveLength(2);
+});
+
+test('a picture rings only the player’s node, and its key lists only the symbols that it has', () => {
+  const scene = run({ system: 'etcd', steps: [] }).at(1);
+  const groups = scene.groups.map((group) => ({
+    ...group,
+    nodes: group.nodes.map((node, i) => ({ ...node, isFocused: true, isLeader: i === 0 })),
+  }));
+  const { container } = showStep(sceneContent({ scene: { ...scene, groups }, deciding: 0 }), { node: 'n2' });
+  const ringed = [...container.querySelectorAll<HTMLElement>('.focused')];
+  expect(ringed.map(({ dataset }) => dataset.node)).toEqual(['n2']);
+  const key = screen.getByText('What the symbols mean').closest('details').textContent;
+  expect(key).toMatch(/Blue ring.*Crown/s);
+  expect(key).not.toMatch(/zigzag|Envelope/);
 });
 
 test('the evidence calls the class’s run the player’s', () => {

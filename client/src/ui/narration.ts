@@ -6,7 +6,7 @@ export const SETTLE_MS = 250;
 
 const BLOCKS = 'h2, h3, p, dt, dd';
 /** Pictures have text equivalents to read at leisure, and live regions speak for themselves. */
-const UNSPOKEN = '.picture, [aria-hidden="true"], [aria-live], [role="status"]';
+const UNSPOKEN = '.picture, dialog, [aria-hidden="true"], [aria-live], [role="status"]';
 
 type Sentences = readonly (string | null | undefined)[];
 

@@ -23,6 +23,7 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
     act,
     ...(explanation && { explanation }),
     ...(earlierTerms.length > 0 && { earlierTerms }),
+    ...(looksBack(driver) && { looksBack: true }),
     say: own.say ?? kind?.defaultNote?.(plan.lesson) ?? null,
     faq: own.faq ?? kind?.defaultFaq?.(plan.lesson) ?? [],
     question: exerciseQuestion(driver, roster) ?? currentQuestion(driver, roster),
@@ -36,6 +37,17 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
     next: nextPressOf(driver, roster),
     canVoteAgain: driver.canVoteAgain,
   };
+}
+
+function looksBack({ plan: { slides }, position: { shown }, path }: LessonDriver): boolean {
+  const slide = slides[shown];
+  const earlier = path.flatMap((index) => (index < shown ? (slides[index] ?? []) : []));
+  return (
+    slide?.isPictured === true &&
+    earlier.some(
+      ({ isPictured, run, pictureAt }) => isPictured && run === slide.run && pictureAt > slide.pictureAt,
+    )
+  );
 }
 
 /** The cards that students have yet to play, in all clusters. */

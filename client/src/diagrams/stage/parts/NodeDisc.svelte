@@ -29,7 +29,7 @@
       long: label.split(' ').some((word) => widthOf(word) > WHOLE_LETTERS_MAX),
       leader: node?.isLeader,
       outvoted: isOutvoted,
-      focused: node?.isFocused,
+      focused: node?.isRinged ?? node?.isFocused,
     },
   ]}
   data-node={id}

@@ -60,7 +60,8 @@ export const t = defineMessages({
   'mark.right': 'Right.',
   'mark.wrong': 'Not this time.',
   misplaced: 'It is possible, but not with your dots.',
-  ownCase: 'Your choice, in the case “{label}”',
+  ownPasses: 'Your choice at work',
+  ownFails: 'Where your choice falls short',
   wasRead: 'read',
   'design.chosen': 'You chose W = {w} and R = {r}.',
   'design.effect':
@@ -71,6 +72,39 @@ export const t = defineMessages({
     'A bot {isStale, select, true {broke} other {could not break}} your design, W = {w} and R = {r}.',
   'attack.stale': 'The read reached {read}. It missed every {newValue} copy, and returned {oldValue}.',
   'attack.fresh': 'The read reached {read}. It found {newValue} on {found}, and returned {newValue}.',
+
+  lookBack: 'A look back at an earlier moment',
+  silent: 'silent',
+  symbols: 'What the symbols mean',
+  'symbol.node': '<b>Circle or oval:</b> a node. The box next to it shows what the node holds.',
+  'symbol.ring': '<b>Blue ring:</b> the node that you play.',
+  'symbol.crown': '<b>Crown:</b> this node is the leader or primary.',
+  'symbol.tiltedCrown':
+    '<b>Pale, tilted crown:</b> this node believes that it leads, but it has no majority or has been replaced.',
+  'symbol.crashed': '<b>Cross on a node:</b> the node has crashed.',
+  'symbol.frozen': '<b>Pause sign:</b> the node is frozen, and does nothing until it wakes up.',
+  'symbol.request': '<b>Card that points at a node:</b> a request to that node, with its answer.',
+  'symbol.dashedRequest':
+    '<b>Dashed request:</b> it has not been sent yet, or is still waiting for its answer.',
+  'symbol.dots':
+    '<b>Row of dots:</b> each filled dot is a node that has answered or voted. The upright line marks how many are needed.',
+  'symbol.uncommitted': '<b>Dashed value with “?”:</b> the node has stored it, but it is not final.',
+  'symbol.struck': '<b>Struck-through value:</b> the node has discarded or removed it.',
+  'symbol.envelope': '<b>Envelope:</b> a value that this node keeps for another node, to deliver later.',
+  'symbol.sets':
+    '<b>Bar along some copies:</b> the copies that confirmed the write (write set), or that answered the read (read set).',
+  'symbol.arrow': '<b>Arrow between nodes:</b> a message. A label on it says what it carries.',
+  'symbol.zigzag': '<b>Red zigzag:</b> the network is broken here, and stops messages.',
+  'symbol.noEntry': '<b>No-entry sign:</b> the broken network has stopped this message.',
+  'symbol.lost': '<b>Cross on an arrow:</b> this message did not arrive.',
+  'symbol.hourglass': '<b>Hourglass on an arrow:</b> this message is still on its way.',
+  'symbol.history': '<b>Bar:</b> one request, from being sent to being answered. Time runs to the right.',
+  'symbol.chart':
+    '<b>Line from a name:</b> what happens at that node, in order of time. The arrow marked “time” gives the direction.',
+  'symbol.waitingLine': '<b>Double line or bar:</b> a request is waiting for its answer.',
+  'symbol.singleCopy':
+    '<b>Dots and coloured strip:</b> when each request may have taken effect, and what a single copy would then hold.',
+  'symbol.earlier': '<b>Pale arrow:</b> a message from an earlier step.',
 
   remember: 'What to remember',
   upNext: 'Up next',

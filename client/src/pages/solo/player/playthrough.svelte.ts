@@ -18,6 +18,8 @@ export class Playthrough {
   slide: Slide | null = $state.raw(null);
   explanation: SlideExplanation | null = $state.raw(null);
   earlierTerms: readonly TermId[] = $state.raw([]);
+  /** The picture goes back to an earlier moment of its run. */
+  looksBack = $state(false);
   /** What Next does. */
   next: PresenterNotes['next']['does'] = $state('wait');
   /** The seat from which free requests are sent. */
@@ -45,6 +47,7 @@ export class Playthrough {
       this.slide = slide;
       this.explanation = notes?.explanation ?? null;
       this.earlierTerms = notes?.earlierTerms ?? [];
+      this.looksBack = notes?.looksBack === true;
       this.next = notes?.next.does ?? 'wait';
       this.#act = notes?.act ?? 0;
     });

@@ -1,21 +1,16 @@
 import type { Scene, SceneNode } from '#shared/scene/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { t } from './messages.ts';
 
-/** Names the player's node on the stage. */
+/** Rings the player's node on the stage, and no other, so that the ring means the same on every step. */
 export function withOwnNode(scene: Scene, own: NodeId | undefined): Scene {
-  const named = <T extends { readonly nodes: readonly SceneNode[] }>(part: T): T => ({
+  const ringed = <T extends { readonly nodes: readonly SceneNode[] }>(part: T): T => ({
     ...part,
-    nodes: part.nodes.map((node) =>
-      node.ids.length === 1 && node.ids[0] === own
-        ? { ...node, label: t('ownNode', { name: node.label }) }
-        : node,
-    ),
+    nodes: part.nodes.map((node) => ({ ...node, isRinged: node.ids.length === 1 && node.ids[0] === own })),
   });
   const { groups, story } = scene;
   return {
     ...scene,
-    groups: groups.map(named),
-    ...(story && { story: { ...story, keyframes: story.keyframes.map(named) } }),
+    groups: groups.map(ringed),
+    ...(story && { story: { ...story, keyframes: story.keyframes.map(ringed) } }),
   };
 }

@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Values } from '#shared/teaching/exercises/values.ts';
   import { displayName } from '#shared/text/catalogue.ts';
+  import { namedColour } from '../../../../diagrams/stage/parts/value-colours.ts';
+  import { inkOn } from '../../../../ui/ink.ts';
 
   /** A row of buttons. With `copies`, each shows the value that it holds. */
   type Props = {
@@ -25,7 +27,11 @@
       {name}
       {#if copies !== undefined}
         {@const isWritten = copies.written.includes(name)}
-        <small class={{ written: isWritten }}>{displayName(copies.values[isWritten ? 1 : 0])}</small>
+        {@const value = copies.values[isWritten ? 1 : 0]}
+        {@const colour = namedColour(value)}
+        <small class={{ written: isWritten }} style:background={colour} style:color={colour && inkOn(colour)}
+          >{displayName(value)}</small
+        >
       {/if}
     </button>
   {/each}

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { lookUp } from '#shared/base/table.ts';
   import { nodesOf } from '#shared/scene/contents.ts';
   import { ROW_NODES_MAX } from '#shared/scene/row/plan.ts';
+  import Paragraphs from '../../../../features/explanation/Paragraphs.svelte';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import { isScormPackage } from '../../../../ui/site.ts';
   import { t as homeworkText } from '../../homework/messages.ts';
@@ -11,7 +11,7 @@
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
-  import NodeRow from './NodeRow.svelte';
+  import OwnCluster from './OwnCluster.svelte';
 
   /** The start screen: what the lesson is for, and whom the player plays. The picture shows no fault and no request. */
   type Props = {
@@ -25,25 +25,19 @@
   const { title, minutes } = $derived(slide.lesson);
   const { nodeView } = $derived(play.voter.seat);
   const others = $derived(nodeView?.peers.length ?? 0);
-  const nodes = $derived.by(() => {
-    if (nodeView === null) return [];
-    const clients = (content.scene ? nodesOf(content.scene) : []).flatMap(({ isClient, ids }) =>
-      isClient ? ids : [],
-    );
-    const ids = [nodeView.id, ...nodeView.peers.map(({ id }) => id)].sort((a, b) =>
-      a.localeCompare(b, 'en', { numeric: true }),
-    );
-    return ids.map((id) => ({
-      label: lookUp(play.voter.lesson.activity?.labels ?? {}, id) ?? id,
-      isClient: clients.includes(id),
-      tag: id === nodeView.id ? t('you') : undefined,
-    }));
-  });
+  const clients = $derived(
+    (content.scene ? nodesOf(content.scene) : []).flatMap(({ isClient, ids }) => (isClient ? ids : [])),
+  );
+  const role = $derived([
+    t('youPlay', { name: nameOf(play.voter) }),
+    play.seats.length > 1 ? t('severalSeats') : t('company', { others }),
+    t('pace'),
+  ]);
 </script>
 
-{#snippet picture()}<div class="cluster"><NodeRow {nodes} /></div>{/snippet}
+{#snippet picture()}<OwnCluster student={play.voter} {clients} />{/snippet}
 
-<Step picture={nodes.length > 0 && nodes.length <= ROW_NODES_MAX ? picture : undefined}>
+<Step picture={others < ROW_NODES_MAX ? picture : undefined}>
   {#snippet lead()}
     <div class="title">
       <p class="text-accent">
@@ -56,11 +50,7 @@
   {/snippet}
   {#snippet closing()}
     <div class="facts v-stack gap-1 text-soft">
-      <p>
-        {t('youPlay', { name: nameOf(play.voter) })}
-        {play.seats.length > 1 ? t('severalSeats') : t('company', { others })}
-        {t('pace')}
-      </p>
+      <Paragraphs paragraphs={[role.join(' ')]} knownTerms={['node']} />
       {#if place !== null && place.buildsOn.length > 0}
         <p class="builds h-wrap">
           {t('buildsOn')}
@@ -87,10 +77,6 @@
     font-size: calc(1.35 * var(--headline));
     font-weight: 780;
     letter-spacing: -0.025em;
-  }
-  .cluster {
-    display: grid;
-    flex: 1;
   }
   .facts {
     font-size: var(--type-s);

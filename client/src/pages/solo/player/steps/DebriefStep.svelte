@@ -6,7 +6,6 @@
   import { isLoading, type ContentOf } from '../../../../features/slides/content.ts';
   import { moveText } from '../../../../text/decisions.ts';
   import { moverAt } from '../own-labels.ts';
-  import { withOwnNode } from '../scenes.ts';
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
@@ -30,7 +29,7 @@
     {:else if seats !== undefined}
       <SeatMap {seats} />
     {:else}
-      <ScenePicture scene={withOwnNode(report.scene, node)} />
+      <ScenePicture scene={report.scene} own={node} />
     {/if}
   {/snippet}
   {#snippet outcome()}

@@ -5,7 +5,6 @@
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import { deedText, wordDecision } from '../../../../text/decisions.ts';
   import { moverAt } from '../own-labels.ts';
-  import { withOwnNode } from '../scenes.ts';
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
@@ -22,7 +21,7 @@
 </script>
 
 {#snippet picture()}
-  {#if moment !== null}<ScenePicture scene={withOwnNode(moment.scene, node)} />{/if}
+  {#if moment !== null}<ScenePicture scene={moment.scene} own={node} />{/if}
 {/snippet}
 
 <Step picture={moment === null || side === 'node' ? undefined : picture} isRunning={content.isLoading}>

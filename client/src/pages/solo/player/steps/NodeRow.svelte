@@ -11,6 +11,7 @@
     /** Without one, the node shows an icon. */
     readonly value?: Omit<SceneValue, 'tag'> | undefined;
     readonly isClient?: boolean;
+    readonly isSilent?: boolean;
     /** Singles the node out, with this word. */
     readonly tag?: string | undefined;
   };
@@ -33,8 +34,8 @@
 </script>
 
 <div class="nodes" aria-hidden="true" style:--width={width}>
-  {#each nodes as { label, value, isClient, tag }, i (i)}
-    <div class={['node', { tagged: tag }]}>
+  {#each nodes as { label, value, isClient, isSilent, tag }, i (i)}
+    <div class={['node', { tagged: tag, silent: isSilent }]}>
       {#if hasTags}<small>{tag}</small>{/if}
       <b class="centered" dir="auto">{label}</b>
       {#if value !== undefined}<ValueChip {value} />{:else if isClient}<User size="1.7em" />{:else}<Database
@@ -85,5 +86,16 @@
     font-size: 0.9em;
     font-weight: 700;
     white-space: nowrap;
+    /* A long word must not widen its column, or the nodes would move. */
+    display: flex;
+    justify-content: center;
+    width: 0;
+  }
+  .silent b {
+    border: 0.1em dashed var(--fail);
+    box-shadow: none;
+  }
+  .silent small {
+    color: var(--fail);
   }
 </style>

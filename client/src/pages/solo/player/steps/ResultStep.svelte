@@ -63,7 +63,11 @@
 </script>
 
 {#snippet picture()}
-  <ScenePicture {scene} onmotion={(moves) => (hasPlayed ||= !moves)} />
+  <ScenePicture
+    {scene}
+    run={play.looksBack ? t('lookBack') : null}
+    onmotion={(moves) => (hasPlayed ||= !moves)}
+  />
 {/snippet}
 {#snippet outcome()}
   {#if outcomeText !== null}<Outcome text={outcomeText} />{/if}

@@ -15,6 +15,7 @@
   import OwnDesign from './reveals/OwnDesign.svelte';
   import OwnTrial from './reveals/OwnTrial.svelte';
   import ScenePicture from './ScenePicture.svelte';
+  import SymbolKey from './SymbolKey.svelte';
 
   /** What the player chose in an exercise, and what came of it. Further reveals show the rule, as on the wall. */
   type Props = { readonly content: ContentOf<'scene'>; readonly exercise: ExerciseView };
@@ -56,6 +57,7 @@
       <PictureBox height={HEIGHT.worlds}
         ><Worlds values={wall.task.values} outcome={wall.results} /></PictureBox
       >
+      <SymbolKey scenes={wall.results.worlds.map(({ scene }) => scene)} />
     {:else if display?.kind === 'quorum-design' && display.outcome?.design}
       <OwnDesign design={display.outcome.design} values={display.task?.values} />
     {:else if display?.kind === 'quorum-attack' && display.outcome !== null}

@@ -1,27 +1,25 @@
 <script lang="ts">
   import { asKnownDecision } from '#shared/systems/decisions.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
-  import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';
+  import InsideNode from '../InsideNode.svelte';
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
   import Headline from './Headline.svelte';
+  import OwnCluster from './OwnCluster.svelte';
 
   /** A hidden scene: the player sees only what their node knows. It asks for decisions, so its explanation comes first. */
   const { content }: { readonly content: ContentOf<'round'> } = $props();
 
   const { play } = $derived.by(getStep());
   const share = $derived(content.clusters[0]?.share ?? 0);
-  const nodeView = $derived.by(() => {
-    const { seat, turns } = play.active;
+  const { seat, turns } = $derived(play.active);
+  /** Those that the open decision names, so that the picture and the decision agree. */
+  const silent = $derived.by(() => {
     const open = turns.turn?.open ?? null;
-    if (seat.nodeView === null || open === null) return seat.nodeView;
-    // The node asks only once before it decides, which alone would not make a peer count as silent.
+    if (open === null) return [];
     const { facts } = asKnownDecision({ ...open, about: '', rule: '' });
-    const { work } = seat.nodeView;
-    const silent = new Set([...work.silent, ...('silent' in facts ? facts.silent : [])]);
-    const heard = new Set([...work.heard].filter((node) => !silent.has(node)));
-    return { ...seat.nodeView, work: { ...work, silent, heard } };
+    return 'silent' in facts ? facts.silent : [];
   });
 </script>
 
@@ -31,10 +29,13 @@
     <div class="track" role="img" aria-label={t('played', { percent: Math.round(100 * share) })}>
       <div style:width="{100 * share}%"></div>
     </div>
-    <p role="status">{content.isPlaying ? t('ownView') : t('allDecided')}</p>
   {/snippet}
   {#snippet picture()}
-    {#if nodeView !== null}<div class="node"><NodeOverview {nodeView} hasGlossary={false} /></div>{/if}
+    <div class="bar h-stack">
+      <p role="status">{content.isPlaying ? t('ownView') : t('allDecided')}</p>
+      {#if seat.nodeView !== null}<InsideNode nodeView={seat.nodeView} />{/if}
+    </div>
+    <OwnCluster student={play.active} {silent} />
   {/snippet}
 </Step>
 
@@ -50,14 +51,9 @@
     background: var(--accent);
     transition: width var(--gentle);
   }
-  p {
+  .bar {
+    align-items: end;
     color: var(--ink-soft);
-    font-size: var(--type-s);
-  }
-  /* The panel is sized for a phone, and is all the picture that this step has. */
-  @media (min-width: 64rem) {
-    .node {
-      zoom: 1.5;
-    }
+    font-size: max(var(--text-xs), 0.85em);
   }
 </style>

@@ -2,17 +2,23 @@
   import type { Snippet } from 'svelte';
   import type { Scene } from '#shared/scene/model.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
+  import { withOwnNode } from '../scenes.ts';
   import PictureBox from './PictureBox.svelte';
+  import SymbolKey from './SymbolKey.svelte';
 
   /** A step's picture, under the name of its run. It has the height that it needs, whatever text follows. */
   type Props = {
     readonly scene: Scene | null;
+    /** The player's node, if they have one in this run. */
+    readonly own?: string | undefined;
     readonly run?: string | null;
     /** Stands opposite the run's name. */
     readonly tool?: Snippet | undefined;
     readonly onmotion?: (isMoving: boolean) => void;
   };
-  const { scene, run = null, tool, onmotion }: Props = $props();
+  const { scene: given, own, run = null, tool, onmotion }: Props = $props();
+
+  const scene = $derived(given && withOwnNode(given, own));
 </script>
 
 {#if run !== null || tool !== undefined}
@@ -24,6 +30,7 @@
 <PictureBox>
   <Picture {scene} onmotion={(isMoving) => onmotion?.(isMoving)} />
 </PictureBox>
+<SymbolKey scenes={scene === null ? [] : [scene]} />
 
 <style>
   .bar {

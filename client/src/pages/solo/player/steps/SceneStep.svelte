@@ -3,7 +3,6 @@
   import { duringStep } from './during-step.ts';
   import InsideNode from '../InsideNode.svelte';
   import { runLabel } from '../own-labels.ts';
-  import { withOwnNode } from '../scenes.ts';
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
   import Headline from './Headline.svelte';
@@ -18,8 +17,7 @@
     content.deciding !== undefined || (!slide.isReview && play.voter.lesson.activity?.task === 'watch'),
   );
   const node = $derived(isOwnRun ? play.node : undefined);
-  const given = $derived(content.scene);
-  const scene = $derived(given && withOwnNode(given, node));
+  const scene = $derived(content.scene);
   const { seat, lesson } = $derived(play.active);
   let isMoving = $state(true);
 </script>
@@ -34,6 +32,7 @@
   {#snippet picture()}
     <ScenePicture
       {scene}
+      own={node}
       run={content.run && runLabel(content.run, content.isUnnamedOwnRun)}
       tool={isOwnRun && !slide.isReview ? inside : undefined}
       onmotion={(moves) => (isMoving = moves)}

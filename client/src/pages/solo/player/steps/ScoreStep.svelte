@@ -28,11 +28,13 @@
   {#snippet lead()}<Headline text={content.caption} />{/snippet}
   {#snippet picture()}
     {#if content.points !== undefined}
-      <div class="points"><PointsTable
-        rounds={content.panels.map(({ label }) => label)}
-        rows={[...teamStandings(content.panels, () => t('yourRun')), ...botStandings(content.panels)]}
-        hasTotal={content.points === 'teams'}
-      /></div>
+      <div class="points">
+        <PointsTable
+          rounds={content.panels.map(({ label }) => label)}
+          rows={[...teamStandings(content.panels, () => t('yourRun')), ...botStandings(content.panels)]}
+          hasTotal={content.points === 'teams'}
+        />
+      </div>
     {:else}
       <table>
         <thead>

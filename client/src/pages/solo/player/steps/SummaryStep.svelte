@@ -16,7 +16,7 @@
   const score = $derived(play.voter.lesson.activity?.score);
 </script>
 
-{#snippet picture()}<ScenePicture {scene} />{/snippet}
+{#snippet picture()}<ScenePicture {scene} run={play.looksBack ? t('lookBack') : null} />{/snippet}
 
 <Step picture={scene === null ? undefined : picture}>
   {#snippet lead()}

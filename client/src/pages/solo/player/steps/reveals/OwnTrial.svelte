@@ -37,7 +37,7 @@
 {#if option !== null}
   <ScenePicture
     scene={option.scene}
-    run={t('ownCase', { label: option.cases[option.pictured]?.label ?? '' })}
+    run={option.cases.every(({ passes }) => passes) ? t('ownPasses') : t('ownFails')}
   />
 {/if}
 

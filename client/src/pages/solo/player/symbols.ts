@@ -1,0 +1,85 @@
+import { hasUncommitted, nodesOf } from '#shared/scene/contents.ts';
+import type { Scene } from '#shared/scene/model.ts';
+import type { Timeline } from '#shared/scene/timeline/model.ts';
+import { elementsOf, isOutvoted } from '../../../diagrams/stage/elements.ts';
+import { focusElements } from '../../../diagrams/stage/focus.ts';
+
+export type SymbolId =
+  | 'node'
+  | 'ring'
+  | 'crown'
+  | 'tiltedCrown'
+  | 'crashed'
+  | 'frozen'
+  | 'request'
+  | 'dashedRequest'
+  | 'dots'
+  | 'uncommitted'
+  | 'struck'
+  | 'envelope'
+  | 'sets'
+  | 'arrow'
+  | 'zigzag'
+  | 'noEntry'
+  | 'lost'
+  | 'hourglass'
+  | 'history'
+  | 'chart'
+  | 'waitingLine'
+  | 'singleCopy'
+  | 'earlier';
+type Presence = readonly (readonly [symbol: SymbolId, isShown: boolean])[];
+
+/** The symbols in a picture's last frame. */
+export function symbolsOf(scene: Scene): SymbolId[] {
+  const all = scene.timeline === undefined ? stageSymbols(scene) : timelineSymbols(scene.timeline);
+  return all.flatMap(([symbol, isShown]) => (isShown ? [symbol] : []));
+}
+
+function stageSymbols(scene: Scene): Presence {
+  const nodes = nodesOf(scene);
+  const requests = nodes.flatMap((node) => node.requests);
+  const holdings = nodes.flatMap((node) => node.holdings);
+  const states = [
+    ...holdings.flatMap(({ values, pending }) => [...values, pending].map((value) => value?.state)),
+    ...nodes.flatMap(({ log }) => log.map(({ state }) => state)),
+  ];
+  const trails = focusElements(elementsOf(scene)).trails.filter(({ isFaded }) => !isFaded);
+  const lastFates = trails.map(({ steps }) => steps.at(-1)?.fate);
+  const stoppedFates = lastFates.filter((_, i) => trails[i]?.isStopped === true);
+  return [
+    ['node', true],
+    ['ring', nodes.some(({ isRinged }) => isRinged === true)],
+    ['crown', nodes.some((node) => node.isLeader && !isOutvoted(node, scene))],
+    ['tiltedCrown', nodes.some((node) => isOutvoted(node, scene))],
+    ['crashed', nodes.some(({ status }) => status === 'crashed')],
+    ['frozen', nodes.some(({ status }) => status === 'frozen')],
+    ['request', requests.length > 0],
+    ['dashedRequest', requests.some(({ fate }) => fate === 'planned' || fate === 'waiting')],
+    ['dots', [...nodes, ...requests].some(({ meter }) => meter?.kind === 'count')],
+    ['uncommitted', nodes.some(hasUncommitted) || states.includes('uncommitted')],
+    ['struck', states.includes('rolled-back') || holdings.some(({ removed = [] }) => removed.length > 0)],
+    ['envelope', holdings.some(({ hint, isHintOnly }) => hint !== undefined || isHintOnly === true)],
+    ['sets', (scene.sets ?? []).length > 0],
+    ['arrow', trails.length > 0],
+    ['zigzag', scene.links.some(({ cut }) => cut !== 'none')],
+    ['noEntry', stoppedFates.some((fate) => fate === 'queued' || fate === 'blocked')],
+    ['lost', stoppedFates.includes('lost')],
+    ['hourglass', lastFates.includes('in-flight')],
+  ];
+}
+
+function timelineSymbols({ bars, bands, copy, sequence }: Timeline): Presence {
+  const arrows = sequence?.arrows ?? [];
+  return [
+    ['history', sequence === undefined],
+    ['chart', sequence !== undefined],
+    ['waitingLine', sequence !== undefined && bars.some(({ mark }) => mark !== 'planned')],
+    ['dashedRequest', bars.some(({ mark }) => mark === 'planned')],
+    ['singleCopy', copy !== null && sequence === undefined],
+    ['arrow', arrows.length > 0],
+    ['earlier', arrows.some(({ ended }) => ended !== null && ended < (sequence?.since ?? 0))],
+    ['zigzag', bands.some(({ kind }) => kind === 'partition')],
+    ['lost', arrows.some(({ fate }) => fate === 'stopped' || fate === 'node-down')],
+  ];
+}

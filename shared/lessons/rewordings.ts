@@ -2,8 +2,9 @@
 
 /** For a built-in lesson that was only reworded: its content version, and the version that its results keep. */
 export const KEPT_VERSIONS: Readonly<Record<string, string>> = {
+  "57706028": "cdde1d71",
+  "67137756": "1f6c31eb",
   "70622352": "574f1e82",
-  "95140137": "00eed462",
   "8c3cc70e": "6da7ad9b",
   "8744bb3d": "46047183",
   "3284891f": "3ac2abcf",
@@ -11,39 +12,38 @@ export const KEPT_VERSIONS: Readonly<Record<string, string>> = {
   "df9ad853": "f0a5011d",
   "aaf9b695": "de878b20",
   "fe85e120": "4e8247be",
-  "297e5f87": "6da7ad9b",
-  "d7faa2b4": "4e6be05b",
-  "b3d8ad76": "1f6c31eb",
-  "17a326bd": "46047183",
+  "6d7c9e71": "6da7ad9b",
+  "9239e659": "00eed462",
+  "a91cfc0b": "4e6be05b",
+  "a9c373b8": "46047183",
   "f4f3f25a": "6d4f4fb7",
-  "2e51c76f": "07eb1d9d",
-  "fbc77a1f": "23bb81f1",
-  "bda34de6": "6395f938",
-  "c846d6ac": "c12df3d2",
-  "a433812e": "12238d70",
+  "3e8de2e8": "07eb1d9d",
+  "91b0d0fc": "23bb81f1",
+  "1a27e5cc": "6395f938",
+  "c67aac33": "c12df3d2",
+  "d6427d9c": "12238d70",
   "7c6e647c": "3ddf21e6",
-  "96b3f137": "1d665ec1",
-  "dc2bdaf4": "60f5029d",
-  "a358cbe2": "42ce61c7",
+  "2cc5eff4": "1d665ec1",
+  "573c7488": "60f5029d",
+  "c75883f8": "42ce61c7",
   "3cd4e2bb": "4bf8306b",
-  "0182373a": "3ac2abcf",
-  "e3352c4f": "5939bf8d",
-  "c5b49d5c": "cdde1d71",
-  "a996252b": "41d86a35",
-  "faa24002": "dc36f7bd",
-  "02f1331c": "1c1e083b",
+  "780d9c90": "3ac2abcf",
+  "a2f55786": "5939bf8d",
+  "9b7859c7": "41d86a35",
+  "567f10f7": "dc36f7bd",
+  "3db0a3dd": "1c1e083b",
   "3ab103d4": "ff59d6fe",
-  "7fff5e28": "fe1f5c80",
-  "b6e465e9": "9e3f2e42",
-  "a8956e7a": "f0a5011d",
+  "683432dd": "fe1f5c80",
+  "c8c2a884": "9e3f2e42",
+  "9c82bccc": "f0a5011d",
   "26b99dda": "de878b20",
-  "c5c8f204": "4e8247be"
+  "6874e115": "4e8247be"
 };
 
 /** By result version: the digest of a reworded question, and that of its first wording. */
 export const KEPT_QUESTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "46047183": {
-    "2abc6429e5c409f0": "eae61b2b0b85fb16"
+    "dd7b84d7bd31c6f6": "eae61b2b0b85fb16"
   },
   "6da7ad9b": {
     "8d3e373b4ea2f3aa": "8c1063f1dff61011",
@@ -64,14 +64,14 @@ export const KEPT_QUESTIONS: Readonly<Record<string, Readonly<Record<string, str
   },
   "23bb81f1": {
     "02dc5944fd6f684a": "ab2c4eef662665a7",
-    "010452317e3f83ee": "cbf3d81f6f353bdd"
+    "9fa124235daeae4e": "cbf3d81f6f353bdd"
   },
   "6395f938": {
     "63cb4068ef0fdaeb": "a42e2887cf4561ae",
     "28c64a645208ce0b": "5f6c961b4526d61e"
   },
   "c12df3d2": {
-    "c93a26d677fff9d0": "fd90424bd5058215",
+    "2698685d82271254": "fd90424bd5058215",
     "1f55519f302a0966": "6d26b7549db01d7d"
   },
   "12238d70": {
@@ -112,11 +112,11 @@ export const KEPT_QUESTIONS: Readonly<Record<string, Readonly<Record<string, str
   },
   "dc36f7bd": {
     "049c3ba63f150a2d": "27d5319572d0f837",
-    "7029be1704807cfd": "900670f66ee4bc1a"
+    "b2111eff0b28c02b": "900670f66ee4bc1a"
   },
   "1c1e083b": {
     "049c3ba63f150a2d": "27d5319572d0f837",
-    "7029be1704807cfd": "900670f66ee4bc1a"
+    "b2111eff0b28c02b": "900670f66ee4bc1a"
   },
   "ff59d6fe": {
     "a67af78c55e56a68": "3b7a1bdef02751ed",
@@ -129,7 +129,7 @@ export const KEPT_QUESTIONS: Readonly<Record<string, Readonly<Record<string, str
     "9fc4b257b1c36e92": "ae69b04c7c559f17",
     "8c16b66e8618180a": "078323fe628512b8",
     "2011fb036b654d64": "66ef7209d38a1a3f",
-    "e144cb1de9859d65": "088c2cb57c933314"
+    "603fe9e867f3117f": "088c2cb57c933314"
   },
   "f0a5011d": {
     "c931862994bc15c9": "c5802ad168b322b9",

@@ -16,6 +16,7 @@ import { soloWorker } from './solo-worker.ts';
 import { systemCopies } from './system-copies.ts';
 import { translationHook } from './translation-hook.ts';
 import { withoutEventDocs, withoutSettingDocs } from './without-docs.ts';
+import { withoutHydration } from './without-hydration.ts';
 
 /** On a slow computer, the bundler would warn about how long its plugins took. */
 const checks = { bundlerTimings: false };
@@ -68,6 +69,7 @@ function clientConfig(svelte: PluginOption): UserConfig {
       chunkImports(),
       phoneFiles(),
       withoutEventDocs(),
+      withoutHydration(),
     ],
     build: {
       outDir: '../dist/client',

@@ -10,14 +10,14 @@ const part = (name: string) =>
   `export const ${name} = () => withTranslation('${name}', () =>\n  import('./${name}.ts'));`;
 
 /** For the main file and each part, the folders of the catalogues that it loads. */
-function divide(sources: Record<string, string>) {
+function divide(sources: Record<string, string>, messages = '// messages') {
   const root = mkdtempSync(path.join(tmpdir(), 'quorum-call-catalogues-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const [name, source] of Object.entries(sources)) {
     writeFileSync(path.join(root, `${name}.ts`), source);
     for (const [catalogue] of source.matchAll(/\w+\/messages\.ts/g)) {
       mkdirSync(path.join(root, path.dirname(catalogue)), { recursive: true });
-      writeFileSync(path.join(root, catalogue), '// messages');
+      writeFileSync(path.join(root, catalogue), messages);
     }
   }
   const { files, filesOfPart } = divideCatalogues(path.join(root, 'page.ts'), root);
@@ -49,6 +49,24 @@ test('two parts share the file of the smaller one, and three the main file', () 
       story: uses('round', 'paint', 'chapters'),
     }),
   ).toEqual({ main: ['round'], canvas: [['paint']], shop: [['cart']], story: [['paint'], ['chapters']] });
+});
+
+test('three parts that share many messages get a file for them, and four the main file', () => {
+  const sources = {
+    page: ['canvas', 'lesson', 'shop', 'story'].map(part).join('\n'),
+    canvas: uses('round', 'stage', 'timeline'),
+    lesson: uses('round', 'stage', 'timeline'),
+    shop: uses('round'),
+    story: uses('round', 'stage', 'timeline'),
+  };
+  const diagrams = [['stage', 'timeline']];
+  expect(divide(sources, '// messages\n'.repeat(500))).toEqual({
+    main: ['round'],
+    canvas: diagrams,
+    lesson: diagrams,
+    shop: [],
+    story: diagrams,
+  });
 });
 
 test('a part inside another is loaded by itself', () => {

@@ -16,9 +16,13 @@ type Reference = { readonly target: string; readonly part: string | undefined };
 const REFERENCE =
   /(?:src=|^\s*import |^\s*(?:import|export) (?!type )[^;]*? from |import\.meta\.glob[^(]*\(\s*|(?:withTranslation\(\s*'([\w-]+)',\s*\(\) =>\s*)?import\()["']((?:[./]|#shared\/)[^"']+\.(?:ts|svelte))["']/gm;
 
+/** What three parts share is worth a request from this much source. Less stays in the main file. */
+const SHARED_FILE_MIN_BYTES = 4000;
+
 /**
  * Divides the catalogues that this entry file can load, now or later. One that only `withTranslation` leads to goes in
- * the file of that part, or of the smaller of two parts. `root` is what an absolute reference starts from.
+ * the file of that part, or of the smaller of two parts. Three parts that share many messages get a file for them.
+ * `root` is what an absolute reference starts from.
  */
 export function divideCatalogues(entry: string, root: string): Division {
   const graph = importGraph(entry, root);
@@ -31,22 +35,27 @@ export function divideCatalogues(entry: string, root: string): Division {
       return { name, needs: cataloguesFrom(starts, graph).filter((catalogue) => !main.has(catalogue)) };
     })
     .sort((a, b) => sizeOf(a.needs) - sizeOf(b.needs));
-  const usersOf = (catalogue: string) => parts.filter(({ needs }) => needs.includes(catalogue));
-  for (const catalogue of parts.flatMap(({ needs }) => needs))
-    if (usersOf(catalogue).length > 2) main.add(catalogue);
+  const usersOf = (catalogue: string): string[] =>
+    parts.filter(({ needs }) => needs.includes(catalogue)).map(({ name }) => name);
+  const needed = [...new Set(parts.flatMap(({ needs }) => needs))].sort();
+  const fileOf = (catalogue: string): string => {
+    const users = usersOf(catalogue);
+    if (users.length <= 2) return users[0] ?? '';
+    const shared = needed.filter((other) => usersOf(other).join() === users.join());
+    return users.length === 3 && sizeOf(shared) >= SHARED_FILE_MIN_BYTES ? users.toSorted().join('-') : '';
+  };
+  const cataloguesIn = (name: string): string[] => needed.filter((catalogue) => fileOf(catalogue) === name);
 
-  const ownFiles = parts
-    .map((part) => ({
-      name: part.name,
-      catalogues: part.needs.filter((catalogue) => !main.has(catalogue) && usersOf(catalogue)[0] === part),
-    }))
-    .filter(({ catalogues }) => catalogues.length > 0);
+  const names = new Set([...parts.map(({ name }) => name), ...needed.map(fileOf)]);
+  const ownFiles = [...names]
+    .map((name) => ({ name, catalogues: cataloguesIn(name) }))
+    .filter(({ name, catalogues }) => name !== '' && catalogues.length > 0);
   const positionsOf = (needs: readonly string[]): number[] =>
     ownFiles.flatMap(({ catalogues }, index) =>
       catalogues.some((one) => needs.includes(one)) ? [index + 1] : [],
     );
   return {
-    files: [{ name: '', catalogues: [...main].sort() }, ...ownFiles],
+    files: [{ name: '', catalogues: [...main, ...cataloguesIn('')].sort() }, ...ownFiles],
     filesOfPart: Object.fromEntries(parts.map(({ name, needs }) => [name, positionsOf(needs)])),
   };
 }

@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core';
 import { build, preview } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
 import { translationHook } from '#scripts/support/build/translation-hook.ts';
+import { english } from '#shared/lessons/english/index.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
@@ -77,7 +78,7 @@ test('the presenter view, the wall and a phone follow a lesson, and keep codes a
   }
   await playUntil('question');
   await presenter.getByRole('button', { name: /CLOSE/ }).waitFor();
-  await phone.getByRole('button', { name: /ONLY B’S READ/ }).click();
+  await phone.getByRole('button', { name: english['05-both-said-yes'].choices[3].toUpperCase() }).click();
   await phone.getByText(/YOUR ANSWER IS IN/).waitFor();
   await playUntil('result');
   await phone.getByRole('heading', { name: /YOU CALLED IT/ }).waitFor();

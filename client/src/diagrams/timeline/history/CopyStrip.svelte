@@ -1,5 +1,6 @@
 <script lang="ts">
   import { shownText } from '#shared/scene/contents.ts';
+  import { widthOf } from '#shared/text/width.ts';
   import { inkOn } from '../../../ui/ink.ts';
   import SceneIcon from '../../stage/parts/SceneIcon.svelte';
   import type { Stretch } from './single-copy.ts';
@@ -12,6 +13,12 @@
     readonly crosses?: readonly number[];
   };
   const { stretches, colours, crosses = [] }: Props = $props();
+
+  /** A word with more letters may be broken. */
+  const WORD_LETTERS_MAX = 8;
+
+  const lettersNeededBy = (text: string): number =>
+    Math.min(WORD_LETTERS_MAX, Math.max(...text.split(' ').map(widthOf)));
 </script>
 
 <div class="strip">
@@ -22,6 +29,7 @@
       style:margin-left="{100 * from}%"
       style:width="{100 * (until - from)}%"
       style:padding-right={textEnd < until ? `calc(${100 * (until - textEnd)}% + 0.75em)` : null}
+      style:--letters={lettersNeededBy(shownText(value))}
       style:background={colour}
       style:color={colour && inkOn(colour)}><span dir="auto">{shownText(value)}</span></b
     >
@@ -43,12 +51,13 @@
     grid-area: 1 / 1;
     align-items: center;
     box-shadow: -0.08em 0 var(--surface);
+    container-type: inline-size;
   }
+  /* A stretch that is too short for its word shows only its colour: the size then falls to zero. */
   span {
     min-width: 0;
     padding: 0.15em 0 0.15em 0.4em;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    font-size: clamp(0px, (100cqw - 0.4em - var(--letters) * 0.6em) * 1000, 1em);
     overflow-wrap: anywhere;
   }
   i {

@@ -5,8 +5,8 @@
   span {
     position: absolute;
     inset: 0 0.4em 0 0;
-    border: solid var(--fail);
-    border-width: 0 0 0.13em 0.13em;
+    border-bottom: 0.13em solid var(--fail);
+    border-left: 0.13em solid var(--fail);
     border-bottom-left-radius: 0.3em;
   }
   span::after {

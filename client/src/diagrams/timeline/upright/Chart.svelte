@@ -92,7 +92,7 @@
     {@const hasOutcome = event.kind === 'outcome' || event.isAnswered}
     <Centred at={x(event.lane)} {room}>
       {@const hasValue = hasOutcome && bar.got.length > 0}
-      <div class={['bar', hasOutcome && bar.mark]}>
+      <div class={['bar', hasOutcome && bar.mark, { anomalous: hasOutcome && bar.anomaly !== null }]}>
         <div class="text">
           {#if event.kind === 'request' || event.isAmbiguous || hasValue}<RequestLabel {bar} />{/if}
           {#if hasValue}→{/if}
@@ -274,6 +274,9 @@
     justify-items: center;
     max-width: 100%;
     padding: 0.15em 0.35em;
+  }
+  .chart .bar.anomalous {
+    border-color: var(--fail);
   }
   .state,
   .said {

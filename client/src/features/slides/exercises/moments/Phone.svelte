@@ -7,6 +7,7 @@
     placementOf,
     type Placement,
   } from '#shared/teaching/exercises/placement.ts';
+  import { clamp } from '../../../../diagrams/base/geometry.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { AnswerProps } from '../answer-props.ts';
   import Board from './Board.svelte';
@@ -21,7 +22,12 @@
   let draft = $state.raw<Placement | null>(null);
 
   const { requests } = $derived(task);
-  const sent = $derived(placementOf(requests, answer));
+  // A program may have answered for this student, with moments outside their bars.
+  const sent = $derived(
+    placementOf(requests, answer)?.map((slot, i) =>
+      clamp(slot, requests[i]?.from ?? slot, requests[i]?.until ?? slot),
+    ) ?? null,
+  );
   const placement = $derived(draft ?? sent ?? requests.map(({ from }) => from + 1));
   const isSent = $derived(sent?.join() === placement.join());
   const isImpossible = $derived(answer?.[0] === IMPOSSIBLE);

@@ -2,6 +2,8 @@
   import { classroomOf } from '#shared/classroom/recording-id.ts';
   import ClassSummary from '../../../features/story/ClassSummary.svelte';
   import Button from '../../../ui/Button.svelte';
+  import LoadFailed from '../../../ui/LoadFailed.svelte';
+  import { retryLoad } from '../../../ui/retry-load.ts';
   import ClusterStrip from '../acts/ClusterStrip.svelte';
   import Crowd from '../acts/Crowd.svelte';
   import type { Controls } from '../controls/controls.ts';
@@ -15,7 +17,6 @@
   import type { Panel } from '../state/drawer.svelte.ts';
   import { t } from '../messages.ts';
   import ConsoleJudge from './ConsoleJudge.svelte';
-  import LiveDiagram from './LiveDiagram.svelte';
   import MomentsPanel from './MomentsPanel.svelte';
   import TimeControls from './TimeControls.svelte';
   import { t as peopleText } from '../people/messages.ts';
@@ -29,6 +30,8 @@
   let { clusterConsole, controls, panel }: Props = $props();
 
   const { classroom, live, networkView } = $derived(clusterConsole);
+
+  const loadDiagram = () => retryLoad(() => import('./LiveDiagram.svelte'));
 </script>
 
 {#if panel === 'cut' || panel === 'quality'}
@@ -74,13 +77,17 @@
 {:else if live.simulation === null || networkView === null}
   <p>{t('notReady')}</p>
 {:else}
-  {#key live.simulation}
-    <!-- A rendering error must not take down the console of a running class. -->
-    <svelte:boundary onerror={(error: unknown) => console.error(error)}>
-      <LiveDiagram simulation={live.simulation} {live} past={clusterConsole.past} {networkView} />
-      {#snippet failed()}<p>{t('pictureFailed')}</p>{/snippet}
-    </svelte:boundary>
-  {/key}
+  {#await loadDiagram() then { default: LiveDiagram }}
+    {#key live.simulation}
+      <!-- A rendering error must not take down the console of a running class. -->
+      <svelte:boundary onerror={(error: unknown) => console.error(error)}>
+        <LiveDiagram simulation={live.simulation} {live} past={clusterConsole.past} {networkView} />
+        {#snippet failed()}<p>{t('pictureFailed')}</p>{/snippet}
+      </svelte:boundary>
+    {/key}
+  {:catch}
+    <LoadFailed />
+  {/await}
 {/if}
 
 <style>

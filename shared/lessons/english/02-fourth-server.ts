@@ -32,7 +32,7 @@ export const fourthServer: LessonWords = {
       caption: 'A cluster of three nodes is split by a network partition. The leader writes blue.',
       outcome: 'Two of three nodes are a majority, so the write is confirmed.',
       explanation:
-        'The zigzag is the partition: all nodes keep running, but no message crosses it. The leader, with the crown, sends every write to the other nodes. It confirms the write with an OK once a majority has stored it. A majority is more than half of all nodes, including those that are out of reach. The dots count the nodes that the request reaches, and the upright line marks how many it needs. So this cluster can do without n3.',
+        'The zigzag is the partition: all nodes keep running, but no message crosses between the two server rooms, group A and group B. The leader, with the crown, sends every write to the other nodes. It confirms the write with an OK once a majority has stored it. A majority is more than half of all nodes, including those that are out of reach. The dots count the nodes that the request waited for, and the upright line marks how many it needs. So this cluster can do without n3.',
       say: 'The database is etcd.',
     },
     four: {
@@ -96,7 +96,7 @@ export const fourthServer: LessonWords = {
       caption: 'A write that times out is “unknown”, not “failed”.',
       outcome: 'Once the network works again, blue takes effect after all.',
       explanation:
-        'Time runs to the right, and each bar is a request. n1’s write timed out, but blue stayed stored on n1 and n2. When the partition ended, one of those two was elected leader, and committed blue. So a program whose write times out must allow for both outcomes.',
+        'Time runs to the right, and each bar is a request. n1’s write timed out, but blue stayed stored on n1 and n2. When the partition ended, one of those two happened to be elected leader, and committed blue. So a program whose write times out must allow for both outcomes.',
     },
     sizes: {
       caption: 'Here are three cluster sizes, each split in two.',
@@ -110,7 +110,7 @@ export const fourthServer: LessonWords = {
     tolerance: {
       caption: 'Five nodes also need three for a majority, so they can lose two.',
       explanation:
-        'Here is the same partition with a fifth node, in group B. That side now has a majority, elects a leader, and confirms orange. To find a cluster’s fault tolerance, subtract its majority from its size. For three, four and five nodes, that gives one, one and two.',
+        'Here is the same partition with a fifth node, in group B. That side now has a majority, elects a leader, and confirms orange. To find a cluster’s fault tolerance, subtract its majority from its size. Three nodes can lose one, four nodes can also lose one, and five can lose two.',
       say: 'In practice, the fifth node often sits at a third site, as a tie-breaker.',
     },
     'two-crashes': {

@@ -60,7 +60,7 @@ export const everythingIsUp: LessonWords = {
       caption: 'Now n1 and n2 read, in group A.',
       outcome: 'They can reach only two copies, so both reply with an error.',
       explanation:
-        'Group B has been silent for half a minute, so n1 and n2 do not even ask it. They reply at once that there is no quorum. That is a fast response, but the users did not get what they asked for.',
+        'The partition has lasted for half a minute, so n1 and n2 do not even ask it. They reply at once that there is no quorum. That is a fast response, but the users did not get what they asked for.',
       say: 'Have n1 and n2 read out their replies.',
       cards: { n1: read, n2: read },
       faq: [
@@ -102,7 +102,7 @@ export const everythingIsUp: LessonWords = {
       caption: 'In the same partition as X, every node of Y still answers. Y is available.',
       explanation: paragraphs(
         'So far, the two services had different faults. Here Y meets X’s partition, and each bar is one of its five reads. All succeed, so the difference lies in how many nodes a read needs, not in the fault.',
-        'This strict meaning of availability comes from the CAP theorem, which says what a database can promise during a partition.',
+        'A service that carries out every request to a running node is called available. This strict meaning comes from the CAP theorem, which says what a database can promise during a partition.',
       ),
     },
     none: {
@@ -119,7 +119,7 @@ export const everythingIsUp: LessonWords = {
       takeaway:
         'A node that runs but refuses requests is not available. The most available design answers alone, and its answers can be out of date.',
       explanation:
-        'To judge a service, count the requests that succeed, not the machines that run. An error is a response, but it does not serve the user.',
+        'The picture shows service X once more. To judge a service, count the requests that succeed, not the machines that run. An error is a response, but it does not serve the user.',
       faq: [
         {
           question: 'What does “99.9% available” mean, then?',

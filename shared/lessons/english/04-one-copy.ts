@@ -17,7 +17,7 @@ export const oneCopy: LessonWords = {
   runs: { main: 'One copy', replicated: 'A copy on every node' },
   decides: 'The five reads during the partition. The two in A succeeded, and the three in B timed out.',
   explains:
-    'Each bar is one read, from asking to the answer or the timeout. The database was running, and its data was correct, but nobody in group B could reach it. Every answer that it gave was the latest value, which is called consistency. But three of the five requests got no answer, so it lost availability. Keeping one copy did not remove the network. It only decided in advance who loses service when the network breaks.',
+    'Each bar is one read, from asking to the answer or the timeout. The database was running, and its data was correct, but nobody in group B could reach it. Every answer that it gave was the latest value, which is called consistency. But three of the five requests got no answer, so it lost availability. Keeping one copy did not remove the network. When the network breaks, whoever is on the far side from that copy loses service.',
   hint: 'If someone says that the CAP theorem does not apply to a single node, ask side B whether that helped them. If someone expects B to read grey, ask which node would have stored it.',
   interview: 'Is a single-server database a “CA” system?',
   answer:

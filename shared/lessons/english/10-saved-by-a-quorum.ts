@@ -24,7 +24,7 @@ export const savedByAQuorum: LessonWords = {
   slides: {
     lobby: {
       explanation: paragraphs(
-        'A database keeps copies of its data on three servers, called nodes. Every write waits for two of the copies, and every read asks two. That number is called a quorum. Two and two of three must overlap, so each read reaches a node that received the latest write.',
+        'A database keeps copies of its data on three servers, called nodes. Every write waits for two of the copies, and every read asks two. That number is called a quorum. The two copies of a write and the two copies of a read always have one in common, so each read reaches a node that received the latest write.',
         'But when a read finds two different values, how does it know which is the latest? This database looks at clocks. You will see what happens when one of them is wrong.',
       ),
       say: 'The network stays healthy in this lesson, and nothing crashes.',
@@ -102,10 +102,10 @@ export const savedByAQuorum: LessonWords = {
       caption: 'The fix: one node, the leader, numbers the writes, and ignores the clocks.',
       outcome: 'Blue gets the next number, so blue stays.',
       explanation:
-        'This is another database, etcd, with the same wrong clock and the same requests. The leader wears the crown. It adds every write to a numbered list, called the log, whose latest entries you see here. All nodes copy that list, and the last entry is the current value. The price is that writes stop whenever there is no leader.',
+        'This is another database, etcd, with the same wrong clock and the same requests. The leader wears the crown. The other nodes pass their writes to it. It adds every write to a numbered list, called the log, whose latest entries you see here. All nodes copy that list, and the last entry is the current value. The price is that writes stop whenever there is no leader.',
     },
     'catching-up': {
-      caption: 'n2 writes blue after 5 seconds, and grey after 31 seconds.',
+      caption: 'n2 writes blue 5 seconds after orange, and grey 31 seconds after orange.',
       outcome: 'Only grey’s timestamp is higher than orange’s.',
       explanation:
         'n2’s writes are ignored until its clock has passed 12:00:40, which takes 30 seconds. That is why n3 still reads orange after blue: a stale, or out-of-date, answer. Both writes get an OK, so n2’s user cannot tell which one took effect.',

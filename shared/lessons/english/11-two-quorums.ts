@@ -85,7 +85,7 @@ export const twoQuorums: LessonWords = {
       cards: { n4: { button: 'Write orange', prompt: 'Change the colour in group B.' } },
     },
     stale: {
-      caption: 'n1 reads, and hears from two nodes, both in group A.',
+      caption: 'n1 reads from two nodes, itself and Home 1, which are both in group A.',
       outcome: 'Neither has orange, the latest write, so the read is stale.',
       explanation:
         'A read is stale if it returns a value that a confirmed write has already replaced. The nodes that confirmed orange are its write set, and those that answered n1 are the read set. Each set has two nodes, but the two sets share none.',
@@ -107,7 +107,7 @@ export const twoQuorums: LessonWords = {
     sloppy: {
       caption: 'With stand-ins, a read and a write may have no node in common.',
       explanation:
-        'W + R > N guarantees a shared node only if reads and writes choose among the same N nodes. With stand-ins, they choose among all six, and two plus two is not more than six.',
+        'W + R > N guarantees a shared node only if reads and writes choose among the N = 3 home nodes. With stand-ins, they choose among all six, and two plus two is not more than six.',
     },
     strict: {
       caption: 'With a strict quorum, only home nodes count.',

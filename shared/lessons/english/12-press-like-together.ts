@@ -60,7 +60,7 @@ export const pressLikeTogether: LessonWords = {
       caption: 'Step two: each node adds one, and writes the total.',
       outcome: 'All five write the same number, 2, and all five get an OK.',
       explanation:
-        'The nodes see five requests to store the number 2. They do not know that these were meant to add up. Each write simply replaces the one before it, so only the last like counts, and the others are marked as lost.',
+        'The nodes see five requests to store the number 2. They do not know that these were meant to add up. The writes simply replace each other, so only one of the five likes counts. The other four, such as these two, are marked as lost.',
       faq: [
         {
           question: 'Every read asked most of the nodes. Why didn’t that help?',
@@ -111,7 +111,7 @@ export const pressLikeTogether: LessonWords = {
       takeaway:
         'Send the change, not a total that you worked out from a read. That works for changes, such as additions, whose order does not matter.',
       explanation:
-        'Whenever a program reads a value and then writes a new one, somebody else can write in between. So send “add 1”, and let each node read and write its copy in one step.',
+        'Whenever a program reads a value and then writes a new one, somebody else can write in between. So send “add 1”, which each node applies to its own copy in one step.',
     },
   },
   apply: {

@@ -29,7 +29,7 @@ export const pressPayAgain: LessonWords = {
   decides:
     'The bank’s total in three runs: 20, 40 and 60. In each of them, the customer saw the same two timeouts.',
   explains:
-    'A lost request and a lost reply look the same to the sender. So a request has three outcomes: success, failure and unknown, and a timeout is the third. In our run only the replies were lost, so two timeouts hid two payments. The customer cannot tell, so the bank must make retries safe.',
+    'A lost request and a lost reply look the same to the sender. So after a timeout, a request has neither succeeded nor failed, as far as the sender knows: its outcome is unknown. In our run only the replies were lost, so two timeouts hid two payments. The customer cannot tell, so the bank must make retries safe.',
   hint: 'Ask the customer to look only at their phone, not at the wall, and to say how much they have paid. Then ask what the bank would need in order to tell a retry from a new payment.',
   interview: 'You send a payment request and it times out. What do you do?',
   answer:
@@ -147,7 +147,7 @@ export const pressPayAgain: LessonWords = {
     idempotent: {
       caption: 'With an ID, the customer can safely retry until a reply arrives.',
       explanation:
-        'A plain “add 20” changes the total every time that it arrives. “Add #2: 20” puts payment #2 on the bank’s list, where it can stand only once. So that request is idempotent. The bank must remember each ID for as long as a retry can still arrive.',
+        'A plain “add 20” changes the total every time that it arrives. “Add #2: 20” puts payment #2 on the bank’s list, unless it is there already. So that request is idempotent. The bank must remember each ID for as long as a retry can still arrive.',
       faq: [
         {
           question: 'Is an idempotent request always safe to retry?',

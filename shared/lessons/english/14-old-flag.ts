@@ -14,7 +14,7 @@ export const oldFlag: LessonWords = {
   decides:
     'The read at n1 during the partition. It succeeded and returned “on”, two seconds after “off” had been confirmed.',
   explains:
-    'The picture looks back at the write and the two reads. A value with a question mark is stored, but not final until a majority has it; n3, the third of that majority, is not drawn. Each node answers reads from its own copy. n1 had not yet noticed the partition, so it returned the last value that it knew, two seconds after “off” was confirmed. A majority for writes does not make reads current. Always ask how a system serves its reads.',
+    'The picture looks back at the write and the two reads. A value with a question mark is stored, but not final yet. n3 also stored “off”, but is not drawn. Each node answers reads from its own copy. n1 had not yet noticed the partition, so it returned the last value that it knew, two seconds after “off” was confirmed. A majority for writes does not make reads current. Always ask how a system serves its reads.',
   hint: 'Compare with “Leaders and network partitions”, where etcd checked each read with a majority and returned an error. Ask for one setting where a few seconds of stale reads are harmless, and one where they are not.',
   interview: 'Can ZooKeeper return stale data?',
   answer:
@@ -30,7 +30,7 @@ export const oldFlag: LessonWords = {
       caption: 'n3 switches the feature on. Every write goes through one node, the leader.',
       outcome: 'The write is confirmed once a majority of the nodes has it.',
       explanation:
-        'The leader wears the crown, and the other nodes are its followers. The leader sends each write to all of them, but waits only for a majority: three of the five, counting itself. The dots on the request count them. Then n3 gets its OK.',
+        'The leader wears the crown, and the other nodes are its followers. The leader sends each write to all of them, but waits only for a majority: three of the five, counting itself. The dots on the request count them. Then n3 gets its OK. The groups A and B will matter later.',
       say: 'Writes work as in “Leaders and network partitions”.',
       cards: { n3: { button: 'Switch on', prompt: 'Release the new feature.' } },
     },
@@ -58,7 +58,7 @@ export const oldFlag: LessonWords = {
       caption: 'The partition cuts group A off. n4 switches the feature off.',
       outcome: 'Three of the five nodes confirm the write. Group A hears nothing.',
       explanation:
-        'The zigzag is the partition. Group B has the leader and a majority, so the write goes through. The operator sees an OK, and believes that the feature is off everywhere.',
+        'The zigzag is the partition. Group B has the leader and a majority, so the write goes through. Whoever flipped the switch sees an OK, and believes that the feature is off everywhere.',
       cards: { n4: { button: 'Switch off', prompt: 'The feature has a bug. Turn it off.' } },
     },
     stale: {

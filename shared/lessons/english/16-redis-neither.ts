@@ -29,7 +29,7 @@ export const redisNeither: LessonWords = {
     },
     write: {
       caption:
-        'The database stores a colour on one node, its master, n2. The master confirms a write at once.',
+        'The database stores a colour. The node in charge of it, n2, is called its master. The master confirms a write at once.',
       outcome: 'A second node, its replica, gets a copy afterwards.',
       explanation:
         'The picture shows the messages in order of time. n2 stores grey and answers OK without waiting for anybody. Only then does the copy reach n5. The replica is a spare, which takes over if the master fails.',
@@ -37,7 +37,7 @@ export const redisNeither: LessonWords = {
     },
     masters: {
       caption: 'The data is divided among three masters, and each has one replica.',
-      outcome: 'A request for the colour goes straight to its master, n2.',
+      outcome: 'n1’s read of the colour goes to the colour’s master, n2.',
       explanation:
         'The groups A and B are two server rooms. The masters, with their crowns, also watch each other. If one is cut off from the other two for 15 seconds, it stops serving, and the other two promote its replica to master. This is called a failover. When the old master returns, it becomes a replica, and replaces its own data with the new master’s.',
       say: 'A Redis node never forwards a request. The replicas of n1 and n3 are not drawn, and have no vote.',
@@ -137,7 +137,7 @@ export const redisNeither: LessonWords = {
       caption: 'The master has not noticed yet, so it confirms blue.',
       outcome: 'The replica takes over with grey. After the heal, grey overwrites blue on n2.',
       explanation:
-        'A shorter timeout narrows the time in which writes can be lost, but cannot close it. It also causes needless failovers whenever the network is briefly slow. Only waiting for other nodes before confirming would tell the writer the truth.',
+        'With a shorter timeout, fewer writes are lost, but some still are. It also causes needless failovers whenever the network is briefly slow. Only waiting for other nodes before confirming would tell the writer the truth.',
     },
     summary: {
       takeaway:

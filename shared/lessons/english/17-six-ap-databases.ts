@@ -40,7 +40,7 @@ export const sixApDatabases: LessonWords = {
       caption: 'By default, each region of Amazon’s DynamoDB confirms a write by itself.',
       outcome: 'The other region gets its copy afterwards.',
       explanation:
-        'This database has two regions of three nodes each, and stores one item: a colour. DynamoDB calls that a global table. The picture follows the messages in order of time. n6 passes its write to n5, which handles this item in region B, and sends it to the other nodes. The write is confirmed with an OK inside region B, without waiting for region A. Reads also use only their own region.',
+        'This database has two regions of three nodes each, and stores one item: a colour. DynamoDB calls that a global table. The picture follows the messages in order of time. n6 passes its write to n5, which handles this item in region B. n5 then sends it to the other nodes. The write is confirmed with an OK inside region B, without waiting for region A. Reads also use only their own region.',
       say: 'This is the default mode of a global table.',
       cards: { n6: { button: 'Write purple', prompt: 'Give the item a first value.' } },
     },
@@ -112,7 +112,7 @@ export const sixApDatabases: LessonWords = {
     resolution: {
       caption: 'CouchDB has a third rule: it keeps both values, but a plain read returns only one.',
       explanation:
-        'CouchDB prefers the value that has been edited more often, and settles a tie by comparing checksums. So every node picks the same winner, but time plays no part. Here the winner is blue. Orange was written later, so the read counts as stale. Orange stays stored, but a reader sees it only by asking for the conflicts. All three databases were equally available, and differ only in what happens afterwards.',
+        'CouchDB picks the winner by comparing fingerprints, or hashes, of the two values. Every node gets the same result, but time plays no part, so it is as good as a coin toss. Here blue happens to win. The picture marks the read as stale, because a single copy would have returned the later orange. Orange stays stored, but a reader sees it only by asking for the conflicts. All three databases were equally available, and differ only in what happens afterwards.',
       cards: { n2: { button: 'Plain read, after healing' } },
     },
     compare: {

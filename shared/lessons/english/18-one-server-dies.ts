@@ -80,7 +80,7 @@ export const oneServerDies: LessonWords = {
       caption: 'n3 retries once more, and finds the new node, n5.',
       outcome: 'The crash cost time, but no data.',
       explanation:
-        'The picture shows one of n3’s failed attempts, and then the one that succeeds. n5 marks the new value as uncommitted until it is in the log, and then confirms it. The program saw no error, only a wait of 38 seconds: it began three seconds after the crash.',
+        'The picture shows one of n3’s failed attempts, and then the one that succeeds. n5 marks the new value as uncommitted until it is in the log, and then confirms it. The program saw no error, only a wait of 38 seconds.',
       cards: { n2: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
     },
     result: {
@@ -92,7 +92,7 @@ export const oneServerDies: LessonWords = {
       outcome:
         'A new leader takes over within two seconds. A write three seconds after the crash does not wait.',
       explanation:
-        'In etcd, all writes go through one node, the leader. It tells the others to commit a write, or make it final, once most of them have it. If it falls silent, they wait only about a second before they vote for a new leader, and they have no rows to rebuild. Both databases would rather wait than give a wrong answer, yet their outages differ enormously.',
+        'In etcd, all writes go through one node, the leader. Once most nodes have a write, the leader sends “commit”, which makes it final. If it falls silent, they wait only about a second before they vote for a new leader, and they have no rows to rebuild. Both databases would rather wait than give a wrong answer, yet their outages differ enormously.',
       say: 'Both are CP systems. The label says nothing about how long an outage lasts.',
       cards: { n1: { button: 'Set apple' }, n3: { button: 'Set juice' } },
       faq: [
@@ -108,7 +108,7 @@ export const oneServerDies: LessonWords = {
       caption: 'Apple arrives at once, but the page needs both rows.',
       outcome: 'So the page waits for the whole failover.',
       explanation:
-        'Time runs to the right, and each bar is one read, not to scale. A page is as slow as its slowest row, so a request that needs many nodes feels every failure. Suppose that one node in 100 is down, and each page needs 50 random rows. Then about 40% of all pages stall.',
+        'Time runs to the right, and each bar is one read, not to scale. A page is as slow as its slowest row, so a request that needs many nodes feels every failure. The more rows a page needs, the likelier it is that one of them is on the failed node.',
       cards: { n2: { button: 'Read apple' }, n3: { button: 'Read juice' } },
     },
     apply: {

@@ -78,7 +78,7 @@ export const whoHasTheLock: LessonWords = {
       caption: 'A wakes up, and carries on where it stopped.',
       outcome: 'Now both editors believe that they hold the lock.',
       explanation:
-        'A had already checked that it holds the lock, and its next step is to save. We can see that the lease has expired. A does not check again, so any news of that comes too late.',
+        'A had already checked that it holds the lock, and its next step is to save. We can see that the lease has expired. But A does not check again.',
       say: 'Ask the student at Editor A to open their eyes. The last thing that they know is that they hold the lock.',
       faq: [
         {
@@ -100,7 +100,7 @@ export const whoHasTheLock: LessonWords = {
       caption: 'B reloads the page.',
       outcome: 'B holds the lock, yet its edit is gone.',
       explanation:
-        'B saved while it held the lease, and got an OK. A’s save came four seconds later, and got an OK too. Only we can see that B’s edit was overwritten: none of the four computers has reported an error.',
+        'B saved while it held the lease, and got an OK. A’s save came four seconds later, and got an OK too. None of the four computers has reported an error.',
       say: 'Ask the students at the lock service and the storage whether they did anything wrong.',
       cards: {
         n1: { button: 'Look at the page', prompt: 'You gave the lock to B. Did it protect B’s work?' },
@@ -122,7 +122,7 @@ export const whoHasTheLock: LessonWords = {
       caption: 'Storage has not seen token 2 yet.',
       outcome: 'So storage accepts A’s write, although A’s lease has expired.',
       explanation:
-        'Storage compares a token only with those that it has seen. A is shut out only once B has shown its token to storage. So a new holder should do that first, before it reads or edits the page.',
+        'Storage compares a token only with those that it has seen. A is shut out only once B has shown its token to storage. So a new holder should send its token to storage at once, before it reads the page.',
     },
     apply: {
       given: 'Storage rejects tokens below the highest it has seen.',

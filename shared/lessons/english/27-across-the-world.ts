@@ -36,7 +36,7 @@ export const acrossTheWorld: LessonWords = {
   slides: {
     lobby: {
       explanation: paragraphs(
-        'A database can keep copies of its data on servers, called nodes, on several continents. The data then survives the loss of a whole region. To be consistent, so that no read returns an old value, the nodes must wait for each other.',
+        'A database can keep copies of its data, called replicas, on servers, called nodes, on several continents. The data then survives the loss of a whole region. To be consistent, so that no read returns an old value, the nodes must wait for each other.',
         'Nothing will fail in this lesson. The only obstacle is the speed of light, and you will work out what it costs.',
       ),
     },
@@ -57,7 +57,7 @@ export const acrossTheWorld: LessonWords = {
       caption: 'The leader writes grey.',
       outcome: 'The third copy is in Europe: 40 ms there, and 40 ms back.',
       explanation:
-        'The picture shows the messages in order of time. A node first stores grey as uncommitted, which means not yet final. US 2 replies at once, which makes two copies. Europe’s reply makes three, so the leader commits grey and confirms it. A journey there and back is called a round trip.',
+        'The picture shows the messages in order of time. A node first stores grey as uncommitted, with a question mark: it is not final yet. US 2 replies at once, which makes two copies. Europe’s reply makes three, so the leader commits grey and confirms it. A journey there and back is called a round trip.',
       say: 'Asia’s reply comes too late to matter, and is not drawn.',
       cards: { n1: { button: 'Write grey', prompt: 'You are the leader. Note how long it takes.' } },
     },
@@ -90,7 +90,7 @@ export const acrossTheWorld: LessonWords = {
       caption: 'Customers abroad want faster writes. What do you change?',
       options: { async: 'Confirm first, replicate later', europe: 'Move the leader to Europe' },
       explanation:
-        'You could let every node confirm a write at once, and send it to the others, or replicate it, afterwards. Or you could keep the majority, and move the leader nearer to some of the customers. Each option has a price. This choice is not graded.',
+        'You could let every node confirm a write at once, and replicate it later: send it to the others afterwards. Or you could keep the majority, and move the leader nearer to some of the customers. Each option has a price. This choice is not graded.',
       say: 'Ask who will pay for each option.',
     },
     'us-pays': {

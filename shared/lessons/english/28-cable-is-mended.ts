@@ -36,7 +36,7 @@ export const cableIsMended: LessonWords = {
       caption: 'A write goes to all three replicas, but one is enough to confirm it.',
       outcome: 'The network works, so all three hold grey.',
       explanation:
-        'This database, Cassandra, keeps N = 3 copies of one value: a colour. A node sends each write once, to every node that it can reach. It answers OK, which confirms the write, as soon as W = 1 copy has it, which the first dot on the request shows. A read uses only the node’s own copy.',
+        'This database, Cassandra, keeps N = 3 copies of one value: a colour. A node sends each write once, to every node that it can reach. As soon as W = 1 copy has the write, the node confirms it with an OK. A read uses only the node’s own copy. The groups A and B will matter later.',
       cards: { n3: { button: 'Write grey', prompt: 'Give all three replicas a first value.' } },
     },
     question: {
@@ -93,7 +93,7 @@ export const cableIsMended: LessonWords = {
     },
     'read-repair': {
       caption: 'Second fix: a read asks several copies, and compares them.',
-      outcome: 'It finds that n1’s value is old, and sends blue to n1.',
+      outcome: 'n2 finds that n1’s value is old, and sends blue to n1.',
       explanation:
         'This is called read repair. Each value carries the time of its write, so the reader can tell which is newer. Read repair fixes only what somebody reads, and only if the read asks more than one copy. Data that nobody reads stays out of date.',
       say: 'Cassandra first compares checksums, which are not drawn.',
@@ -102,7 +102,7 @@ export const cableIsMended: LessonWords = {
     'anti-entropy': {
       caption: 'Third fix: an operator runs a repair, which needs no hint and no reader.',
       explanation:
-        'A repair finds every difference, however old. First, n1 compares a checksum of its data with n2’s. They differ, so n1 asks for n2’s copy. The two then exchange that part of their data in both directions, and each keeps the newer value. A repair must read all the data, so operators schedule it, typically once a week. It is also called anti-entropy, because it undoes the drift between the copies.',
+        'A repair finds every difference, however old. First, n1 compares a checksum of its data with n2’s. They differ, so n1 asks for n2’s copy. The two then send each other the value that differs, and each keeps the newer one. A repair must read all the data, so operators schedule it, typically once a week. It is also called anti-entropy, because it undoes the drift between the copies.',
       cards: { n1: { button: 'Run repair' } },
     },
     'both-fixes': {

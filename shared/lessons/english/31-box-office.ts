@@ -133,7 +133,7 @@ export const boxOffice: LessonWords = {
       label: 'Cinema (only slow)',
       caption: 'There was no partition this time. Every message arrived, but late.',
       explanation:
-        'Every message took a second, and a node gives the others only half a second to reply. At first, that looks exactly like a partition. Nodes that waited got their replies, so they could answer everybody and sell nothing twice. Their customers paid with a few seconds in the queue.',
+        'Every message took a second, and a node gives the others only half a second to reply. At first, that looks exactly like a partition. Nodes that waited got their replies, so they could answer everybody and sell nothing twice. Their customers paid with a few seconds in the queue. If two nodes both sold a seat without waiting, the later sale is cancelled, and is marked “write lost”.',
     },
     standings: {
       caption: 'Here is the final score.',
@@ -144,7 +144,7 @@ export const boxOffice: LessonWords = {
     stakes: {
       caption: 'No strategy wins every round. The right one depends on what each mistake costs.',
       explanation:
-        'Three teams of bots had the same customers as you. Without a majority, one team refuses, one sells, and one asks twice more before it refuses. Selling won the free concert. Refusing won the gala, where a double sale cost twenty times as much. Waiting helped only when the network was slow, and a node cannot see in advance which fault it has.',
+        'Three teams of bots had the same customers as you. They differ in what a node does when it has no majority: refuse, sell, or wait and ask again. Selling won the free concert. Refusing won the gala, where a double sale cost twenty times as much. Waiting helped only when the network was slow, and a node cannot see in advance which fault it has.',
       say: 'The points leave out the customers’ time.',
     },
     question: {
@@ -156,7 +156,7 @@ export const boxOffice: LessonWords = {
       caption: 'These bots sell only if a majority agrees.',
       outcome: 'Ben is refused a free seat. This rule gives up availability.',
       explanation:
-        'A service is available if every running node serves its customers. n2 reaches only n1, and two of five is not a majority. Nobody else wanted this seat, but n2 could not know that. In exchange, this rule never sells a seat twice: a second sale would need three nodes too, and only two are left that have not agreed to the first.',
+        'A service is available if every running node serves its customers. n2 reaches only n1, and two of five is not a majority. Nobody else wanted this seat, but n2 could not know that. In exchange, this rule never sells a seat twice: once three nodes have agreed to one buyer, only two are left for another.',
     },
     selling: {
       caption: 'These bots sell unless a node objects.',

@@ -80,7 +80,7 @@ export const commitByHand: LessonWords = {
       label: 'Round 2: in doubt',
       caption: 'The coordinator, n1, crashed before n3 and n5 heard the outcome.',
       explanation:
-        'n1 ran two transfers. Its decisions reached the two payers, but not the two receivers, n3 and n5. The stop signs show where those two messages were lost. Both receivers saw only silence. A balance that is marked “not committed” is what the account would hold after a commit.',
+        'n1 ran two transfers: Boris pays Cleo 20, and Diego pays Eva 300. The arrows are its decisions. They reached the two payers, but were lost on their way to the receivers’ nodes, n3 and n5. Both receivers saw only silence. A balance that is marked “not committed” is what the account would hold after a commit.',
       say: 'Ask n3 and n5 what their phones said.',
       faq: [
         {
@@ -106,7 +106,7 @@ export const commitByHand: LessonWords = {
       caption:
         'Round 3: the roles change. Which fixed rule should a node in doubt follow: wait, commit or abort?',
       explanation:
-        'Perhaps a fixed rule does better than deciding case by case. Choose one now, and follow it if you are in doubt. If other nodes are in doubt instead, check afterwards what your rule would have done for them.',
+        'Perhaps a fixed rule does better than deciding case by case. Choose one now, and follow it if you are in doubt. Other nodes may be in doubt instead. Then see afterwards whether your rule would have suited them.',
       say: 'Give each cluster a minute to agree before you start this round. Then no more talking.',
     },
     'debrief-3': {
@@ -154,7 +154,7 @@ export const commitByHand: LessonWords = {
     },
     apply: {
       explanation:
-        'Boris has 100, so his node, n2, votes no on a transfer of 300. Then the coordinator crashes. Think about which outcomes are still possible.',
+        'This time, imagine that you are n2. Your customer Boris has 100, so you vote no on a transfer of 300. Then the coordinator crashes. Think about which outcomes are still possible.',
     },
     summary: {
       takeaway:

@@ -16,7 +16,7 @@ export const electionByHand: LessonWords = {
   decides:
     'Two runs of the same election. With one double vote there were two leaders, and without it only one.',
   explains:
-    'Two majorities of three need six votes, and there are five nodes, so one double vote is enough. The cluster then has two leaders, which is called split brain. Here, each leader confirmed a different colour as its first write, so the copies now disagree. Raft has no rule to repair that, because it relies on there being only one leader per term.',
+    'Two majorities of three need six votes, and there are five nodes, so one double vote is enough. The cluster then has two leaders, which is called split brain. Here, each leader confirmed a different colour, so the copies now disagree. Raft has no rule to repair that, because it relies on there being only one leader per term.',
   hint: 'A double vote does no harm unless it completes a second majority, so some clusters get away with it. In this lesson the script starts each election; a real node times out at a random moment, which makes two candidates rare.',
   interview: 'Why must a Raft node write its vote to disk before it answers?',
   answer:
@@ -74,7 +74,7 @@ export const electionByHand: LessonWords = {
       label: 'Round 2: break it',
       caption: 'n2 and n4 competed, and then each received a write.',
       explanation:
-        'Count each candidate’s votes. A double vote does harm only if it completes a second majority. With one leader, the other candidate passes its write on to the winner. With two, each leader confirms its own write with an OK. Then two guarantees are broken: there is more than one leader, and the copies of the colour differ for good, or diverge.',
+        'Count each candidate’s votes. A double vote does harm if it gives the second candidate a majority in time. With one leader, the other candidate passes its write on to the winner. With two, each leader confirms its own write with an OK. Then two guarantees are broken. There is more than one leader, and the copies of the colour diverge: they differ for good.',
       say: 'Ask whether anybody voted twice, and whether both writes were confirmed.',
     },
     'round-3': {

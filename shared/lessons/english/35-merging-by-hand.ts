@@ -156,7 +156,7 @@ export const mergingByHand: LessonWords = {
       takeaway:
         'Copies can agree and still lose a change, so choose a merge rule that fits the data. Even then, reads can be out of date during a partition.',
       explanation:
-        'A cart with tags keeps both adds and removes, and its copies always end up equal. There are such CRDTs for counters, lists and text too. They let every node accept changes without waiting, but they cannot enforce a rule such as “sell the last lamp only once”.',
+        'A cart with tags keeps both adds and removes, and its copies always end up equal. There are such CRDTs for counters, lists and text too. They let every node accept changes without waiting, so a node that is cut off does not know what the other has done. That is why they cannot enforce a rule such as “sell the last lamp only once”.',
     },
   },
 };

@@ -149,7 +149,7 @@ export const nobodyHasBoth: LessonWords = {
     question: {
       given: 'n1 confirms a write only after n2 has replied. n2 answers reads from its own copy.',
       explanation:
-        'Nothing works at n2, which leaves one hope: changing n1. In this database, n1 never confirms a write that n2 has not received. If n2 does not reply within a second, n1 drops the write and reports an error. Remember that both promises cover reads and writes alike.',
+        'No choice at n2 keeps both promises, which leaves one hope: changing n1. In this database, n1 never confirms a write that n2 has not received. If n2 does not reply within a second, n1 drops the write and reports an error. Remember that both promises cover reads and writes alike.',
       say: 'The partition and the requests are those of World 2.',
     },
     careful: {

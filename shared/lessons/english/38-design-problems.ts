@@ -157,14 +157,14 @@ export const designProblems: LessonWords = {
     'bank-results': {
       caption: 'Payments ask a majority. The balance on the screen comes from the nearest copy.',
       explanation:
-        'If everything is CP, Asia cannot even show a balance. If everything is AP, each side sees €100 and pays €80, so the account is overdrawn, and one payment is later missing from the balance. The mixed design refuses Asia’s payment, but still shows a balance there.',
+        'If everything is CP, Asia cannot even show a balance. If everything is AP, each side sees €100 and pays €80, so the account is overdrawn. When the partition ends, or heals, the later balance replaces the earlier one, so the first payment is not even recorded. The mixed design refuses Asia’s payment, but still shows a balance there.',
       say: 'Both kinds of request use the same database here: etcd lets each read choose.',
     },
     'bank-cost': {
       caption: 'This is the price of showing the nearest copy.',
       outcome: 'Asia shows €100, although only €20 is left.',
       explanation:
-        'In this database, payments go through a leader, with the crown, which needs a majority behind it. The payment in the US reached one, with Europe, and went through. Asia has not heard of it. The old number is harmless only while no decision rests on it, so a payment must always check the balance again, with a majority.',
+        'The node with the crown is the leader, which handles payments. The US and Europe are a majority, so the payment in the US went through. Asia has not heard of it. The old number is harmless only while no decision rests on it, so a payment must always check the balance again, with a majority.',
       cards: { n1: { button: 'Pay 80' }, n3: { button: 'Show balance' } },
     },
     feed: {
@@ -193,7 +193,7 @@ export const designProblems: LessonWords = {
       caption: 'The app falls back to Asia’s replica.',
       outcome: 'It gets a feed, but without the news.',
       explanation:
-        'The app can reach the replica in its own region, so it gets an answer at once. Its copy is stale, and it cannot know what it is missing.',
+        'The app can reach the replica in its own region, so it gets an answer at once. The replica’s copy is stale, and the app cannot know what is missing.',
       cards: { n3: { button: 'Read from replica', prompt: 'Try the copy in your own region.' } },
     },
     post: {

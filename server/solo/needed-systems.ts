@@ -9,8 +9,8 @@ const SYSTEM_FIELD = /"system":"([^"]*)"/g;
 const QUORUM_EXERCISE = /"kind":"quorum-(?:design|attack)"/;
 
 /**
- * The IDs of the systems that a class can run. Null in free play, where any can still be chosen. Rejects if a built-in
- * lesson cannot be downloaded.
+ * The IDs of the systems that a class can run. Null for a class with a console, where any can still be chosen. Rejects
+ * if a built-in lesson cannot be downloaded.
  *
  * It searches JSON text, because a lesson file has not been validated yet, and a stored class keeps the lesson that it
  * began with in the format of its own release.
@@ -20,9 +20,9 @@ export async function neededSystems({
   chunks,
   isSinglePlayer,
 }: StartRequest): Promise<string[] | null> {
+  if (!isSinglePlayer) return null;
   const stored = chunks.map(({ text }) => text).join('');
-  if (!('lesson' in opening))
-    return isSinglePlayer ? [...new Set([...ofLiveRounds(), ...namedIn(stored)])] : null;
+  if (!('lesson' in opening)) return [...new Set([...ofLiveRounds(), ...namedIn(stored)])];
   const lesson = typeof opening.lesson === 'string' ? await loadLessonFile(opening.lesson) : opening.lesson;
   return [...new Set(namedIn(JSON.stringify({ lesson }) + stored))];
 }

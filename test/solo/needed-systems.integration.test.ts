@@ -62,3 +62,7 @@ test.each(READY_SETUPS)('a live round can move on to the set-up $id', async (set
 test('free play may run any system', async () => {
   expect(await neededFor({ system: 'etcd' }, { isSinglePlayer: false })).toBeNull();
 });
+
+test('a rehearsal may run any system, because its console can start another lesson', async () => {
+  expect(await neededFor({ lesson: SAMPLE[0] }, { isSinglePlayer: false })).toBeNull();
+});

@@ -1,23 +1,23 @@
 import type { OperationRequest, StoredValue } from '../sim/operation.ts';
+import { shortenAmong } from '../text/shorten.ts';
 import { t } from './messages.ts';
 import { requestLabel } from './requests/request-label.ts';
 import { valueText } from './values.ts';
 
 const QUOTED_MAX = 44;
-/** A sentence does not know the other values, so it keeps the end too, where they most often differ. */
-const END_LENGTH = 14;
 
-function quote(text: string): string {
-  const characters = [...text];
-  if (characters.length <= QUOTED_MAX) return t('quoted', { text });
-  const kept = [...characters.slice(0, QUOTED_MAX - END_LENGTH - 1), '…', ...characters.slice(-END_LENGTH)];
-  return t('quoted', { text: kept.join('') });
+type QuotedRequest = Pick<OperationRequest, 'kind' | 'key' | 'value' | 'to'>;
+
+function quote(text: string, others: readonly string[]): string {
+  return t('quoted', { text: shortenAmong(text, others, QUOTED_MAX) });
 }
 
-export function quotedValue(value: StoredValue): string {
-  return quote(valueText(value));
+/** `others`: the values that it is named beside. A long one keeps the part in which it differs from them. */
+export function quotedValue(value: StoredValue, others: readonly StoredValue[]): string {
+  return quote(valueText(value), others.map(valueText));
 }
 
-export function quotedRequest(request: Pick<OperationRequest, 'kind' | 'key' | 'value' | 'to'>): string {
-  return quote(requestLabel(request));
+/** `others` is as for `quotedValue`. */
+export function quotedRequest(request: QuotedRequest, others: readonly QuotedRequest[]): string {
+  return quote(requestLabel(request), others.map(requestLabel));
 }

@@ -5,12 +5,12 @@ import type { Fate } from './model.ts';
 
 /** A write's fate in a sentence or two, for its phone, the judge and the replay. */
 export function fateText(write: OperationRecord, fate: Fate, cause: OperationRecord | undefined): string {
-  const request = quotedRequest(write);
+  const request = quotedRequest(write, cause === undefined ? [] : [cause]);
   const confirmed = write.class === 'ok';
   const other =
     cause === undefined
       ? t('anotherWrite')
-      : t('writeFrom', { request: quotedRequest(cause), node: cause.node });
+      : t('writeFrom', { request: quotedRequest(cause, [write]), node: cause.node });
   switch (fate) {
     case 'kept':
       return t('kept', { request, confirmed });

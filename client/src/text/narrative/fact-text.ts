@@ -76,7 +76,10 @@ export function factText(fact: Fact): string {
     case 'split-brain-over':
       return t('splitBrainOver');
     case 'overwritten':
-      return t('overwritten', { winner: writeLabel(fact.winner), replaced: writeLabel(fact.replaced) });
+      return t('overwritten', {
+        winner: writeLabel(fact.winner, fact.replaced),
+        replaced: writeLabel(fact.replaced, fact.winner),
+      });
     case 'merged':
       return mergedText(fact);
   }
@@ -127,17 +130,17 @@ function conflictText(fact: FactOf<'conflict'>): string {
   const { versions } = fact;
   const key = displayName(fact.key);
   if (versions.length > 2) return t('manyVersions', { key, count: versions.length });
-  const [first, second] = versions.map(quotedValue);
+  const [first, second] = versions.map((version) => quotedValue(version, versions));
   return first === undefined || second === undefined
     ? t('someConflict', { key })
     : t('twoVersions', { key, first, second });
 }
 
 function lateWriteText({ late, replaced }: FactOf<'late-write'>): string {
-  const values = { replaced: writeLabel(replaced) };
+  const values = { replaced: writeLabel(replaced, late) };
   return late === null
     ? t('unknownLateWrite', values)
-    : t('lateWrite', { ...values, late: writeLabel(late) });
+    : t('lateWrite', { ...values, late: writeLabel(late, replaced) });
 }
 
 function mergedText(fact: FactOf<'merged'>): string {
@@ -147,13 +150,14 @@ function mergedText(fact: FactOf<'merged'>): string {
   return losses.count === 0 ? t('merged', { key }) : t('mergedWithLosses', { key, ...lossValues(losses) });
 }
 
-function writeLabel({ request, side }: SentWrite): string {
-  return t('sentWrite', { request: quotedRequest(request), side });
+function writeLabel({ request, side }: SentWrite, other: SentWrite | null): string {
+  return t('sentWrite', { request: quotedRequest(request, other === null ? [] : [other.request]), side });
 }
 
 function lossValues({ count, examples }: Losses): { count: number; examples: string } {
+  const quoted = examples.map((request) => quotedRequest(request, examples));
   // Different requests can read the same, as two reservations of one seat do.
-  return { count, examples: listWithRest([...new Set(examples.map(quotedRequest))], count) };
+  return { count, examples: listWithRest([...new Set(quoted)], count) };
 }
 
 function someOf(items: readonly string[]): string {

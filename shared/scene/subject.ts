@@ -2,6 +2,7 @@ import { copiesOf, type Copy } from '../analysis/copies.ts';
 import { lookUp } from '../base/table.ts';
 import { valueTextsOf } from '../describe/values.ts';
 import type { Simulation } from '../engine/api.ts';
+import type { Command } from '../engine/command.ts';
 import type { Traffic } from '../sim/command.ts';
 import {
   dataOperations,
@@ -9,6 +10,7 @@ import {
   type NodeId,
   type OperationKind,
   type OperationRecord,
+  type OperationRequest,
 } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import { displayName } from '../text/catalogue.ts';
@@ -61,9 +63,7 @@ export class SceneContext {
   get valueTexts(): readonly string[] {
     if (this.#valueTexts !== undefined) return this.#valueTexts;
     const { planned, steps = [] } = this.options;
-    const scripted = [...planned, ...steps.map(({ command }) => command)].flatMap((command) =>
-      command.kind === 'operate' ? [command.operation] : [],
-    );
+    const scripted = requestsAmong([...planned, ...steps.map(({ command }) => command)]);
     this.#valueTexts = valueTextsOf([...this.history, ...scripted]);
     return this.#valueTexts;
   }
@@ -112,6 +112,10 @@ export class SceneContext {
   }
 }
 
+export function requestsAmong(commands: readonly Command[]): OperationRequest[] {
+  return commands.flatMap((command) => (command.kind === 'operate' ? [command.operation] : []));
+}
+
 /** The key of a lock holds no value to draw. */
 function isLocking(kind: OperationKind): boolean {
   return kind === 'lock' || kind === 'unlock';
@@ -137,7 +141,7 @@ function liveKeys(history: readonly OperationRecord[], workload: Workload): stri
 
 /** The keys that were named last, in the order in which they first came up; null before the first request. */
 function namedKeys(history: readonly OperationRecord[], { planned }: SceneOptions): string[] | null {
-  const coming = planned.flatMap((command) => (command.kind === 'operate' ? [command.operation] : []));
+  const coming = requestsAmong(planned);
   const named = [...history, ...coming].flatMap(({ kind, key, to }) => {
     if (isLocking(kind) || isAdministration(kind)) return [];
     return to === undefined ? [key] : [key, to];

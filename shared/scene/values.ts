@@ -32,7 +32,7 @@ export function shownValues(
     if (value.items === null) return thing === 'cart' || thing === 'chat' ? value : { ...value, thing };
     if (thing === 'chat')
       return { ...value, thing, senders: value.items.map((item) => senderOf(subject, key, item)) };
-    const back = resurrectedIn(subject, key).map((item) => shorten(String(item), subject.valueTexts));
+    const back = resurrectedIn(subject, key).map((item) => shortenedIn(subject, String(item)));
     return { ...value, thing, resurrected: value.items.filter((item) => back.includes(item)) };
   });
   const rest = values.length - shown.length;
@@ -49,6 +49,17 @@ export function keyLabel(subject: SceneContext, key: string): string {
 /** `others`: the values that it could be shown beside. It keeps the part in which it differs from them. */
 export function shorten(text: string, others: readonly string[] = []): string {
   return shortenAmong(text, others, TEXT_MAX);
+}
+
+/** Shortening a text examines every value of the run, so a scene does it once for each text. */
+const shortenedTexts = new WeakMap<SceneContext, Map<string, string>>();
+
+function shortenedIn(subject: SceneContext, text: string): string {
+  const known = shortenedTexts.get(subject) ?? new Map<string, string>();
+  shortenedTexts.set(subject, known);
+  const shortened = known.get(text) ?? shorten(text, subject.valueTexts);
+  known.set(text, shortened);
+  return shortened;
 }
 
 /** One value or item as readers see it. `others` is as for `shorten`. */
@@ -73,16 +84,16 @@ export function textOf(values: readonly SceneValue[]): string {
 /** The name of the sending node's client, or else of the node. Null if several nodes have sent the same text. */
 function senderOf(subject: SceneContext, key: string, text: string): string | null {
   const sent = subject.history.filter(
-    (one) =>
-      one.key === key && one.kind !== 'read' && shorten(String(one.value), subject.valueTexts) === text,
+    (one) => one.key === key && one.kind !== 'read' && shortenedIn(subject, String(one.value)) === text,
   );
   const [sender, ...others] = new Set(sent.map(({ node }) => node));
   if (sender === undefined || others.length > 0) return null;
   return subject.storyName(`${sender}/client`) ?? subject.label(sender);
 }
 
-function shownValue({ valueTexts }: SceneContext, value: StoredValue, isSet: boolean): SceneValue {
-  const textOfItem = (item: StoredValue): string => shorten(String(item), valueTexts);
+function shownValue(subject: SceneContext, value: StoredValue, isSet: boolean): SceneValue {
+  const { valueTexts } = subject;
+  const textOfItem = (item: StoredValue): string => shortenedIn(subject, String(item));
   if (value === null || (typeof value === 'object' && value.length === 0))
     return { text: t('empty'), items: null, isEmpty: true, tag: null };
   if (typeof value !== 'object')

@@ -80,8 +80,10 @@ export function timelineOf(operations: readonly OperationRecord[], options: Opti
   };
 }
 
-/** A request that took `timedFrom` milliseconds or more says how long. */
-/** `others`: the values that a returned one must be told from. */
+/**
+ * A request that took `timedFrom` milliseconds or more says how long. `others`: the values that a returned one must be
+ * told from.
+ */
 export function barOf(
   operation: OperationRecord,
   others: readonly string[],

@@ -1,7 +1,6 @@
 import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { hubsIn } from '../../analysis/hubs.ts';
 import { keysOf } from '../../base/table.ts';
-import type { Command } from '../../engine/command.ts';
 import {
   isAdministration,
   type NodeId,
@@ -11,7 +10,7 @@ import {
 import { quorumOf } from '../../systems/cassandra/consistency.ts';
 import type { Meter, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { SceneContext } from '../subject.ts';
+import { requestsAmong, type SceneContext } from '../subject.ts';
 import { copies } from './copies.ts';
 import { t } from './messages.ts';
 import { quorumRule, type QuorumRule } from './quorum-rules.ts';
@@ -81,10 +80,6 @@ function describeRule(subject: SceneContext, { replicas, isMajority, need }: Quo
     need: majority,
     of: replicas.length,
   });
-}
-
-function requestsAmong(commands: readonly Command[]): OperationRequest[] {
-  return commands.flatMap((command) => (command.kind === 'operate' ? [command.operation] : []));
 }
 
 function reachOf(subject: SceneContext, { replicas, isSloppy }: QuorumRule, from: NodeId): number {

@@ -6,6 +6,8 @@
   const { note }: { readonly note: Note } = $props();
 
   const { badge, skew } = $derived(note);
+  // No-break spaces keep a formula such as “R = 4” on one line.
+  const text = $derived((badge?.text ?? note.text).replace(/ = /g, '\u00a0=\u00a0'));
   // An error always has an icon, which a red value never has.
   const icon = $derived(badge?.icon ?? note.icon ?? (note.tone === 'bad' ? 'anomaly' : undefined));
   /** The clock's hand: up when it is right, a quarter turn away at one minute, and never more than half a turn. */
@@ -22,7 +24,7 @@
       style:--from="{Math.min(0, turn)}turn"
       style:--arc="{Math.abs(turn)}turn"
       style:--hand="{turn}turn"
-    ></span>{:else if icon !== undefined}<SceneIcon name={icon} />{/if}{badge?.text ?? note.text}
+    ></span>{:else if icon !== undefined}<SceneIcon name={icon} />{/if}{text}
 </div>
 
 <style>

@@ -1,13 +1,16 @@
 import { BESIDE_PICTURE_WORDS_MAX } from '../checks/legibility.ts';
+import { isByHand } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import type { SlideKind } from './kind.ts';
 
 export const summary: SlideKind<SlideOf<'summary'>> = {
   announces: () => 'summary',
   plan(spec, builder) {
-    const { summary: chosen } = builder.lesson;
+    const { summary: chosen, script } = builder.lesson;
     const result = builder.slides.find((slide) => slide.spec.kind === 'result');
-    if (chosen !== undefined || result === undefined)
+    // In a lesson played by hand, the rehearsal of the class's own run has the bots' moves.
+    const hasResultPicture = result !== undefined && (result.isExcerpt || !isByHand(script));
+    if (chosen !== undefined || !hasResultPicture)
       return { ...builder.slideWithExcerpt(spec, chosen), section: 'summary' };
     // The picture that decides the lesson's question is its key picture, unless the author has chosen another.
     const { run, isPictured, isExcerpt, pictureAt, picture } = result;

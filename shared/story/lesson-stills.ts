@@ -2,7 +2,7 @@ import type { TriedOption } from '../teaching/exercises/trial.ts';
 import { writtenExplanation, type SlideExplanation } from '../teaching/explanation.ts';
 import type { Lesson } from '../teaching/lesson.ts';
 import { pathOf } from '../teaching/planning/forks.ts';
-import type { LessonPlan } from '../teaching/planning/lesson-plan.ts';
+import type { LessonPlan, PlannedSlide } from '../teaching/planning/lesson-plan.ts';
 import { planOf } from '../teaching/planning/plan.ts';
 import { MAIN_RUN } from '../teaching/planning/scripts.ts';
 import type { LessonPosition } from '../teaching/progress/lesson-progress.ts';
@@ -12,7 +12,7 @@ import { compareContent, showsSolution, stillContent } from '../teaching/rehears
 import { isOwnScene } from '../teaching/slides/builder.ts';
 import { inLessonLanguage } from '../teaching/translation/lesson-scope.ts';
 import { t } from './messages.ts';
-import type { LessonStill } from './model.ts';
+import type { ChapterStills, LessonStill } from './model.ts';
 
 /** `question`: the number of the question that the slide asked. */
 type SeenSlide = { readonly index: number; readonly question: number | null };
@@ -45,35 +45,56 @@ function questionNumberAt(plan: LessonPlan, index: number, { asked }: Questions,
   return position === -1 ? null : position + 1;
 }
 
-/** The stills of those slides that have a question, a table or a captioned picture to show after class. */
-export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSummary): LessonStill[] {
+/** What there is to show after class of the slides that a class has seen. */
+export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSummary): ChapterStills {
   const plan = planOf(lesson);
-  return inLessonLanguage(lesson, () => slides.flatMap((seen) => stillOf(plan, seen, rehearsal) ?? []));
+  return inLessonLanguage(lesson, () => {
+    const seen = slides.flatMap(({ index, question }) => {
+      const slide = plan.slides[index];
+      if (slide === undefined || isOwnScene(slide.spec)) return [];
+      return [{ slide, still: plainStill(plan, slide, { index, question }, rehearsal) }];
+    });
+    const result = seen.find(({ slide }) => slide.spec.kind === 'result');
+    const summary = seen.find(({ slide }) => slide.spec.kind === 'summary');
+    return {
+      stills: seen.flatMap(({ slide, still }) => listedStill(plan, slide, still, rehearsal) ?? []),
+      // A result without a picture of its own shows the class's run, which the chapter's moments have already.
+      ...(result && {
+        resultStill: result.slide.isExcerpt ? result.still : { ...result.still, run: null, scene: null },
+      }),
+      ...(summary && { summaryStill: summary.still }),
+    };
+  });
+}
+
+/** For a result that the lesson did not expect. */
+export function withoutReasons({ explanation: _explanation, ...still }: LessonStill): LessonStill {
+  return { ...still, caption: '' };
 }
 
 /** The explanations of the first `count` scenes of the class's own run, which are its chapter's moments. */
 export function momentExplanations(lesson: Lesson, count: number): (SlideExplanation | null)[] {
   return planOf(lesson)
-    .slides.filter(({ spec, isFree }) => isOwnScene(spec) && !isFree)
+    .slides.filter(isMoment)
     .slice(0, count)
     .map(({ words }) => writtenExplanation(words));
 }
 
-function stillOf(
+function isMoment({ spec, isFree }: PlannedSlide): boolean {
+  return isOwnScene(spec) && !isFree;
+}
+
+function plainStill(
   plan: LessonPlan,
+  slide: PlannedSlide,
   { index, question }: SeenSlide,
   rehearsal: RehearsalSummary,
-): LessonStill | null {
-  const slide = plan.slides[index];
-  if (slide === undefined || isOwnScene(slide.spec)) return null;
-  const { spec, words } = slide;
-  const rehearsed = { plan, slide, still: rehearsal.stills[index] };
-  const { run, caption, outcome, scene } = stillContent(rehearsed);
-  const after = momentsBefore(plan, index);
-  const explanation = writtenExplanation(words);
-  const still = {
+): LessonStill {
+  const { run, caption, outcome, scene } = stillContent({ plan, slide, still: rehearsal.stills[index] });
+  const explanation = writtenExplanation(slide.words);
+  return {
     slide: index,
-    after,
+    after: momentsBefore(plan, index),
     question,
     run,
     caption,
@@ -82,6 +103,17 @@ function stillOf(
     scene,
     ...(explanation && { explanation }),
   };
+}
+
+/** A slide's entry in `stills`. Null unless it has a question, a table or a captioned picture. */
+function listedStill(
+  plan: LessonPlan,
+  slide: PlannedSlide,
+  still: LessonStill,
+  rehearsal: RehearsalSummary,
+): LessonStill | null {
+  const { spec, words } = slide;
+  const { slide: index, question, run, caption, scene } = still;
 
   if (question !== null) {
     // A name that the lesson gives to a run can give the answer away.
@@ -92,14 +124,12 @@ function stillOf(
     return { ...still, run: isNeutral ? run : null, lines: words.given === undefined ? [] : [words.given] };
   }
 
-  if (spec.kind === 'result' || spec.kind === 'summary') {
-    // A result without a picture of its own shows the class's run, which the chapter's moments have already.
-    const isRepeat = spec.kind === 'result' && !slide.isExcerpt;
-    return { ...still, kind: spec.kind, ...(isRepeat && { run: null, scene: null }) };
-  }
-
   if (spec.kind === 'compare') {
-    const comparison = compareContent(rehearsed, spec, rehearsal.requests);
+    const comparison = compareContent(
+      { plan, slide, still: rehearsal.stills[index] },
+      spec,
+      rehearsal.requests,
+    );
     if (comparison.checks.length === 0) return null;
     return { ...still, run: null, scene: null, lines: comparisonRows(comparison) };
   }
@@ -113,14 +143,15 @@ function stillOf(
     return { ...still, run: null, lines: options.map(({ text, cases }) => rowText(text, cases)) };
   }
 
-  const hasCaptionedPicture = scene !== null && caption !== '';
+  const borrowsPicture = spec.kind === 'summary' && plan.lesson.summary === undefined;
+  const hasCaptionedPicture = scene !== null && caption !== '' && !borrowsPicture;
   return hasCaptionedPicture && spec.kind !== 'lobby' ? still : null;
 }
 
 /** How many of the class's own scenes precede a slide; null if it follows the result. */
 function momentsBefore({ slides, resultSlide }: LessonPlan, index: number): number | null {
   if (index > resultSlide) return null;
-  return slides.slice(0, index).filter(({ spec, isFree }) => isOwnScene(spec) && !isFree).length;
+  return slides.slice(0, index).filter(isMoment).length;
 }
 
 function comparisonRows({ checks, runs }: ReturnType<typeof compareContent>): string[] {

@@ -114,8 +114,6 @@ export type LessonStill = {
   readonly slide: number;
   /** How many of the chapter's moments come before it; null if it follows the result. */
   readonly after: number | null;
-  /** Only for these two slides, whose picture and caption go with the chapter's own result and takeaway. */
-  readonly kind?: 'result' | 'summary';
   /** The number of the question that it asks. */
   readonly question: number | null;
   /** The name of its run, in a lesson that has several. */
@@ -128,6 +126,8 @@ export type LessonStill = {
   readonly explanation?: SlideExplanation;
 };
 
+export type ChapterStills = Pick<LessonChapter, 'stills' | 'resultStill' | 'summaryStill'>;
+
 export type LessonChapter = ChapterBase &
   TextScope & {
     readonly kind: 'lesson';
@@ -139,6 +139,10 @@ export type LessonChapter = ChapterBase &
     readonly moments: readonly Moment[];
     /** Missing, or empty, for a lesson that ended under release 0.6.0 or earlier. */
     readonly stills?: readonly LessonStill[];
+    /** What goes with the chapter's result. Its caption is the reason, and may be empty. Missing before that slide. */
+    readonly resultStill?: LessonStill;
+    /** What goes with the chapter's takeaway. Missing before that slide. */
+    readonly summaryStill?: LessonStill;
     /** For each of its moments. Missing if none has one. */
     readonly explanations?: readonly (SlideExplanation | null)[];
     /** The number of the question that the lesson began with. */

@@ -18,7 +18,7 @@ import { dataOperations } from '../sim/operation.ts';
 import { scenesFor, type Captions } from '../teaching/planning/captions.ts';
 import { isIdleRun } from '../teaching/grading/grading.ts';
 import { isCanvas } from '../workloads/canvas.ts';
-import type { LessonStill, Moment, NodeRequest } from './model.ts';
+import type { ChapterStills, Moment, NodeRequest } from './model.ts';
 import { recordedRounds } from './recorded-rounds.ts';
 
 /** What a story takes from replaying one recording. */
@@ -29,7 +29,7 @@ export type RunReview = {
   readonly rounds: readonly RoundRecord[];
   readonly moments: readonly Moment[];
   /** Only for the first cluster of a lesson. */
-  readonly stills?: readonly LessonStill[];
+  readonly stills?: ChapterStills;
   readonly tradeOff: TradeOff | null;
   readonly requests: readonly NodeRequest[];
 };

@@ -250,8 +250,10 @@ export type SlideWords = v.InferOutput<typeof SlideWords>;
 
 /** The optional words that stage a lesson. */
 export const STAGING_WORDS = {
-  /** The answer as one sentence; for a goal, how to reach it. Default: the right choice. */
+  /** The answer as one sentence. Default: the right choice. */
   headline: v.optional(words(CHOICE_MAX)),
+  /** For a goal: how to reach it. The result says so if no cluster has. */
+  solution: v.optional(words(CHOICE_MAX)),
   term: v.optional(v.strictObject({ name: words(LABEL_MAX), definition: words(CAPTION_MAX) })),
   /** Story names for nodes, groups and keys. */
   labels: v.optional(v.record(Name, words(LABEL_MAX))),

@@ -55,6 +55,15 @@ export function rightAnswer(asked: AskedQuestion): number | null {
   return allGrades(asked).find(({ right }) => right !== null)?.right ?? null;
 }
 
+/** Whether a graded prediction is undecided or has an unexpected answer, so that the lesson's reasons do not fit it. */
+export function isUnexpectedResult(asked: AskedQuestion | null, ownAnswer?: number | null): boolean {
+  if (asked?.role?.kind !== 'prediction' || asked.is !== 'graded') return false;
+  const { question } = asked;
+  if (question.goal !== undefined) return false;
+  const right = ownAnswer === undefined ? rightAnswer(asked) : ownAnswer;
+  return right === null || (question.expected !== undefined && !isRight(question, question.expected, right));
+}
+
 /** The answer to one of a lesson's graded questions, as a sentence. */
 export function headlineOf(
   { words }: { readonly words: Pick<Lesson['words'], 'headline'> },

@@ -228,9 +228,9 @@ export type SlideContent =
       /** Only if that part is shown under `scene`. */
       readonly picture?: ResultPicture;
       readonly headline: string;
-      /** Why it came out this way, in a sentence or two. Only if the prediction's result has a caption. */
+      /** Why it came out this way, in a sentence or two. Only if the result has a caption, and is the expected one. */
       readonly reason?: string;
-      /** Only after a goal that no cluster has reached: the lesson's headline, which says how to reach it. */
+      /** Only after a goal that no cluster has reached: how to reach it, if the lesson says so. */
       readonly solution?: string;
       readonly question: SlideQuestion;
       /** Index into `question.choices`; null for a goal, or where the run gave no answer. */

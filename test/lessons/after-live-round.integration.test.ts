@@ -145,10 +145,22 @@ test('a class without a stale read is shown one by bots, and told so', async () 
   await room.playTo('result');
   expect(room.wall.slide.content).toMatchObject({
     headline: 'The goal was not reached.',
-    solution: wordsAfterLiveRound['05-both-said-yes'].headline,
+    solution: wordsAfterLiveRound['05-both-said-yes'].solution,
     picture: { run: 'One way, played by bots' },
   });
 });
+
+test.each([undefined, 'Read on the other side.'])(
+  'a missed goal offers the lesson’s solution (%s), and never its headline',
+  async (solution) => {
+    const lesson = inClass('05-both-said-yes');
+    const words = { ...lesson.words, headline: 'A read was stale.', solution };
+    const room = await VirtualClass.open(JSON.parse(JSON.stringify({ ...lesson, words })), 2);
+    await room.playTo('result');
+    expect(room.wall.slide.content.headline).toBe('The goal was not reached.');
+    expect(room.wall.slide.content.solution).toBe(solution);
+  },
+);
 
 test('a goal that names a value keeps the whole request form', () => {
   const lesson = { ...inClass('05-both-said-yes'), goal: { ops: { kind: 'read', got: 'orange' } } };

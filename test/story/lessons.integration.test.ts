@@ -7,6 +7,7 @@ import { unpackFixtures } from '../support/fixture-files.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { NOTED_LESSON } from '../support/noted-lesson.ts';
 import { clockSetTo } from '../support/set-date.ts';
+import { STAGED } from '../teaching/example.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
 import { ServedClass, textOf } from './served-class.ts';
@@ -88,6 +89,23 @@ test('each step of a lesson has its slide’s explanation, once the class has se
   await room.playTo('summary');
   expect(await explainedSlides()).toEqual(['setup', 'question', 'read', 'result', 'apply', 'summary']);
 });
+
+test.each([undefined, 'n1 is cut off.'])(
+  '`stills` lists a result only with a caption (%s), and the story tells that result once',
+  async (caption) => {
+    const slides = { ...STAGED.words.slides, ...(caption && { result: { caption } }) };
+    const room = await VirtualClass.open({ ...STAGED, words: { ...STAGED.words, slides } }, 1);
+    await room.playTo('summary');
+    const { sections } = await (await ServedClass.of(room)).read(room.students[0].token);
+    const [{ chapter, steps }] = sections;
+    const { stills, resultStill, summaryStill } = chapter;
+    const listed = ({ slide }) => stills.filter((still) => still.slide === slide);
+    expect(listed(resultStill)).toMatchObject(caption ? [{ caption, scene: expect.any(Object) }] : []);
+    expect(listed(summaryStill)).toEqual([]);
+    expect(summaryStill.scene).not.toBeNull();
+    expect(steps.map(({ key }) => key)).not.toContain(`slide-${resultStill.slide}`);
+  },
+);
 
 test('in free play, each student gets their own system and cluster, and the public story has one of each system', async () => {
   const form = (system: string) => ({ system, workload: 'key-value', nodes: 3, seed: 5 });

@@ -15,7 +15,7 @@ import { mergeEntries, type SourceEntry } from './source-entry.ts';
 const WORDS_OF_SLIDE: Readonly<Record<string, readonly string[]>> = {
   lobby: ['title'],
   question: ['question', 'choices', 'unit'],
-  result: ['headline', 'explains', 'decides', 'term.name', 'term'],
+  result: ['headline', 'solution', 'explains', 'decides', 'term.name', 'term'],
   apply: ['apply.question', 'apply.choices'],
   'apply-result': ['apply.explains'],
 };

@@ -8,7 +8,7 @@ import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { answerText } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
-import { headlineOf, labelOf, storyName, termAt } from '#shared/teaching/slide-text.ts';
+import { headlineOf, isUnexpectedResult, labelOf, storyName, termAt } from '#shared/teaching/slide-text.ts';
 import type { PhoneStep, StudentLessonView, StudentResult } from '#shared/teaching/slide.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
@@ -148,7 +148,7 @@ function resultOf({ plan, position }: LessonDriver, asked: AskedQuestion, grade:
     mine: grade.mine === null ? null : answerText(question, grade.mine),
     isRight: grade.isRight,
     ...(isWrongVote && grade.right !== null && { answer: answerText(question, grade.right) }),
-    explanation: question.explains ?? '',
+    explanation: isUnexpectedResult(marked, grade.right) ? '' : (question.explains ?? ''),
     term: termAt(plan, position.reached),
     changed: grade.changed,
   };

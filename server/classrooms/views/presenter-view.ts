@@ -5,6 +5,7 @@ import { applyQuestionOf, predictionOf } from '#shared/teaching/questions/lesson
 import type { Card } from '#shared/teaching/planning/plan.ts';
 import { answerText, countsOf } from '#shared/teaching/questions/question-results.ts';
 import type { PresenterNotes } from '#shared/teaching/slide.ts';
+import { isUnexpectedResult } from '#shared/teaching/slide-text.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
 import { termsBefore } from '#shared/teaching/terms/terms-before.ts';
 import type { Roster } from '../state/roster.ts';
@@ -17,7 +18,8 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
   const { plan, position, act } = driver;
   const { spec, words: own = {} } = plan.slides[position.shown] ?? {};
   const kind = spec && slideKind(spec);
-  const explanation = spec && explanationOf(plan.lesson, { spec, words: own });
+  const isContradicted = spec?.kind === 'result' && isUnexpectedResult(driver.asked('prediction'));
+  const explanation = spec && !isContradicted ? explanationOf(plan.lesson, { spec, words: own }) : null;
   const earlierTerms = termsBefore(plan, driver.path, position.shown);
   return {
     act,

@@ -16,6 +16,7 @@ import type { PlannedSpec, SlideOf } from '#shared/teaching/slide-spec.ts';
 import {
   evidenceLine,
   headlineOf,
+  isUnexpectedResult,
   labelOf,
   rightAnswer,
   storyName,
@@ -146,15 +147,15 @@ function resultContent(
   const ofGoal = resultPicture(driver, slide);
   const { scene } = ofGoal ?? shown;
   const right = rightAnswer(asked);
-  const reason = slide.spec.kind === 'result' ? slide.words.caption : undefined;
-  const solution = goal?.reached === 0 ? driver.plan.lesson.words.headline : undefined;
+  const reason = slide.spec.kind === 'result' && !isUnexpectedResult(asked) ? slide.words.caption : undefined;
+  const solution = goal?.reached === 0 ? driver.plan.lesson.words.solution : undefined;
   const content: ResultContent = {
     kind: 'result',
     beat,
     headline: (goal && goalHeadline(driver)) ?? headlineOf(driver.plan.lesson, asked),
     ...(reason !== undefined && { reason }),
     ...(solution !== undefined && { solution }),
-    explanation: (beat === 'term' ? slide.words.caption : asked.question.explains) ?? '',
+    explanation: beat === 'term' ? (slide.words.caption ?? '') : answerExplanation(asked),
     term: termAt(driver.plan, driver.position.shown),
     question: slideQuestion(asked, roster),
     rightChoice: right === null || goal !== null ? null : optionAt(asked.question, right),
@@ -179,7 +180,7 @@ function summaryContent(shown: Shown): SlideContent | null {
   return {
     kind: 'summary',
     headline: headlineOf(driver.plan.lesson, asked),
-    explanation: asked.question.explains ?? '',
+    explanation: answerExplanation(asked),
     term: termAt(driver.plan, driver.position.shown),
     takeaway: slide.words.takeaway ?? null,
     scene,
@@ -187,6 +188,10 @@ function summaryContent(shown: Shown): SlideContent | null {
     prediction: votesOf(asked, roster),
     apply: votesOf(driver.asked('apply'), roster),
   };
+}
+
+function answerExplanation(asked: AskedQuestion): string {
+  return isUnexpectedResult(asked) ? '' : (asked.question.explains ?? '');
 }
 
 function votesOf(asked: AskedQuestion | null, roster: Roster): VoteResult[] {

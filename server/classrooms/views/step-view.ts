@@ -5,7 +5,7 @@ import { isGoalOpen, runsNodes } from '#shared/teaching/planning/node-slides.ts'
 import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import { compareContent, stillContent } from '#shared/teaching/rehearsal/rehearsed-content.ts';
-import { headlineOf, termAt } from '#shared/teaching/slide-text.ts';
+import { headlineOf, isUnexpectedResult, termAt } from '#shared/teaching/slide-text.ts';
 import type { GoalButtons, PhoneFigure, PhoneStep, PhoneView } from '#shared/teaching/slide.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
@@ -88,7 +88,8 @@ function phoneExplanation(
 ): SlideExplanation | null {
   const explanation = explanationOf(driver.plan.lesson, slide);
   if (explanation === null || answers === null) return explanation;
-  if (driver.asked(answers)?.is !== 'graded') return null;
+  const asked = driver.asked(answers);
+  if (asked?.is !== 'graded' || isUnexpectedResult(asked)) return null;
   if (slide.words.explanation !== undefined) return explanation;
   // A result's default explanation is the one that the student's mark already shows.
   return explanation.questions.length === 0 ? null : { ...explanation, paragraphs: [] };
@@ -102,8 +103,9 @@ function headingOf(driver: LessonDriver, { spec, words }: PlannedSlide): string 
   const { lesson } = driver.plan;
   if (spec.kind === 'question') return lesson.words.question;
   if (spec.kind === 'apply') return lesson.words.apply?.question ?? null;
-  if (spec.kind !== 'summary') return words.caption ?? null;
   const asked = driver.asked('prediction');
+  if (spec.kind === 'result' && isUnexpectedResult(asked)) return null;
+  if (spec.kind !== 'summary') return words.caption ?? null;
   return words.takeaway ?? (asked && `${asked.question.text} ${headlineOf(lesson, asked)}`);
 }
 

@@ -1,6 +1,6 @@
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { stillsOf, type SeenSlides } from '#shared/story/lesson-stills.ts';
-import type { LessonStill } from '#shared/story/model.ts';
+import type { ChapterStills } from '#shared/story/model.ts';
 import { UNREADABLE_RUN, type RunReview } from '#shared/story/review-run.ts';
 import type { Captions } from '#shared/teaching/planning/captions.ts';
 import type { Clock } from '../../base/clock.ts';
@@ -98,13 +98,13 @@ export class RunReviews {
 }
 
 /** A lesson that is too much work to rehearse still has the class's own run. */
-async function rehearseStills({ seen, engine }: ReviewRequest, jobs: Jobs): Promise<LessonStill[]> {
-  if (seen === null) return [];
+async function rehearseStills({ seen, engine }: ReviewRequest, jobs: Jobs): Promise<ChapterStills> {
+  if (seen === null) return {};
   try {
     const rehearsal = await jobs.run('rehearseLesson', { lesson: seen.lesson, engine }, [engine]);
-    return rehearsal === null ? [] : stillsOf(seen, rehearsal);
+    return rehearsal === null ? {} : stillsOf(seen, rehearsal);
   } catch (error) {
-    if (error instanceof JobAborted) return [];
+    if (error instanceof JobAborted) return {};
     throw error;
   }
 }

@@ -29,7 +29,8 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     question:
       'Can you get a write confirmed while a read fails? The network is partitioned, with W = 2 and R = 4.',
     choices: [],
-    headline: 'Write on either side, then read on either side.',
+    headline: 'Either side can write, but neither side can read.',
+    solution: 'Write on either side, then read on either side.',
     explains:
       'Two copies confirm a write, so either side can write. A read that settled for the copies on its own side could miss that write. R = 4 prevents that by making the read fail. It does not help to be the larger side: only W and R count, and a small W needs a large R.',
     decides: 'Whether your cluster had both a confirmed write and a failed read during the goal.',
@@ -54,6 +55,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
       'Can you get a stale read during this partition? A stale read returns a colour that a confirmed write has already replaced.',
     choices: [],
     headline: 'Write on one side, then read on the other.',
+    solution: 'Write on one side, then read on the other.',
     explains:
       'A node answers from its own copy, whether or not a confirmed write has reached it. During a partition, no write reaches the other side, so a read there returns the old colour. A single copy would have returned the new one. This database promises only that its copies agree in the end.',
     decides: 'Whether any read in your cluster returned a value that a confirmed write had already replaced.',
@@ -85,6 +87,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
       'Can your apples survive? During the partition, one of you adds apples, and afterwards the other removes them. Find a way to have apples left after the heal.',
     choices: [],
     headline: 'Add on one side, then remove on the other.',
+    solution: 'Add on one side, then remove on the other.',
     explains:
       'A remove cancels only the adds that its node has seen. The partition hid the new tag from the node that removed the apples. So those apples stay on both nodes, although the remove came later. A data type that merges by itself like this is called a CRDT.',
     decides: 'Whether one node added apples, and the other then removed apples without having seen that tag.',

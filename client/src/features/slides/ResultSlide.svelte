@@ -24,9 +24,11 @@
       <Fitted>
         <div class={['reasons', { quoted: evidence.length > 0 }]}>
           {#if evidence.length > 0}<Card title={t('evidence')}><Evidence lines={evidence} /></Card>{/if}
-          <Card title={t('why')}
-            ><p class="why" dir="auto" lang={lessonLanguage()}>{content.explanation}</p></Card
-          >
+          {#if content.explanation !== ''}
+            <Card title={t('why')}
+              ><p class="why" dir="auto" lang={lessonLanguage()}>{content.explanation}</p></Card
+            >
+          {/if}
         </div>
       </Fitted>
     {:else}

@@ -8,7 +8,7 @@
   import TermStrip from './TermStrip.svelte';
   import { t } from './messages.ts';
 
-  /** A summary whose picture is not ready, as just after a restart: the explanation or the term, and how many were right. */
+  /** A summary that has no picture, or none yet: the explanation or the term, and how many were right. */
   const { content }: { readonly content: ContentOf<'summary'> } = $props();
 
   // During an upgrade, the class can belong to an older server, which sends no `takeaway`.
@@ -18,9 +18,9 @@
 
 <div class="summary">
   <Fitted>
-    {#if takeaway === null}
+    {#if takeaway === null && content.explanation !== ''}
       <Card title={t('why')}><p dir="auto" lang={lessonLanguage()}>{content.explanation}</p></Card>
-    {:else if term !== null}
+    {:else if takeaway !== null && term !== null}
       <p class="term" dir="auto" lang={lessonLanguage()}>
         <dfn class="text-accent">{term.name}</dfn>
         {term.definition}

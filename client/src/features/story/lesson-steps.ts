@@ -14,13 +14,15 @@ export function lessonSteps(
   const { learned, moments, stills = [], explanations = [], language: lang = SOURCE_LANGUAGE } = chapter;
   const prediction = questions.find(({ number }) => number === chapter.prediction);
   const isPlaced = ({ number }: Question): boolean => stills.some(({ question }) => question === number);
+  const { resultStill, summaryStill } = chapter;
+  // The steps of the result and the takeaway show everything of their slides except a table.
+  const isShownElsewhere = ({ slide, lines }: LessonStill): boolean =>
+    lines.length === 0 && (slide === resultStill?.slide || slide === summaryStill?.slide);
   const stillsAfter = (matches: (after: number | null) => boolean): StoryStep[] =>
     stills
-      .filter(({ kind, after }) => kind === undefined && matches(after))
+      .filter((still) => !isShownElsewhere(still) && matches(still.after))
       .flatMap((still) => stillSteps(still, questions, prediction, lang));
   const others = questions.filter((question) => question !== prediction && !isPlaced(question));
-  const resultStill = stills.find(({ kind }) => kind === 'result');
-  const summaryStill = stills.find(({ kind }) => kind === 'summary');
   const reason = resultStill?.caption ?? '';
   const result: StoryStep = {
     key: 'result',

@@ -27,6 +27,7 @@ const FIELD_ANCHORS = [
   'words.question',
   'words.unit',
   'words.headline',
+  'words.solution',
   'words.explains',
   'words.decides',
   'words.hint',

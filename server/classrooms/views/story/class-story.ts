@@ -1,9 +1,9 @@
-import { momentExplanations } from '#shared/story/lesson-stills.ts';
+import { momentExplanations, withoutReasons } from '#shared/story/lesson-stills.ts';
 import type { Chapter, LessonChapter } from '#shared/story/model.ts';
 import { chapterBase, type RunSource } from '#shared/story/run-chapters.ts';
 import { voteResults } from '#shared/teaching/questions/question-results.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
-import { headlineOf } from '#shared/teaching/slide-text.ts';
+import { headlineOf, isUnexpectedResult } from '#shared/teaching/slide-text.ts';
 import { inScope } from '#shared/text/scope.ts';
 import type { LearnedLesson } from '#shared/wire/ending.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
@@ -60,6 +60,7 @@ function lessonChapter(
   const textScope = stored.history.textScopeOf(act);
   const { id, title, sourceTitle, term = null, definition = null, takeaway = null } = lesson;
   const moments = run.review?.moments ?? [];
+  const { stills = [], resultStill, summaryStill } = run.review?.stills ?? {};
   const position = stored.history.positionOf(act);
   const playedScenes = moments.filter(({ kind }) => kind === 'scene').length;
   const explanations = position === null ? [] : momentExplanations(position.lesson, playedScenes);
@@ -71,7 +72,11 @@ function lessonChapter(
     ...(sourceTitle !== undefined && { sourceTitle }),
     ...textScope,
     moments,
-    stills: run.review?.stills ?? [],
+    stills,
+    ...(resultStill && {
+      resultStill: isUnexpectedResult(prediction ?? null) ? withoutReasons(resultStill) : resultStill,
+    }),
+    ...(summaryStill && { summaryStill }),
     ...(explanations.some((explanation) => explanation !== null) && { explanations }),
     prediction: prediction === undefined ? null : asked.indexOf(prediction) + 1,
     learned:

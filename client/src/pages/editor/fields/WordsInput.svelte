@@ -8,8 +8,10 @@
   type Required = 'title' | 'question' | 'explains' | 'decides' | 'hint' | 'interview' | 'answer';
 
   /** One of the lesson's own texts. */
-  let { name, rows = 1 }: { readonly name: Required | 'headline' | 'unit'; readonly rows?: number } =
-    $props();
+  let {
+    name,
+    rows = 1,
+  }: { readonly name: Required | 'headline' | 'solution' | 'unit'; readonly rows?: number } = $props();
 
   const PRIVATE = ['hint', 'interview', 'answer'];
 
@@ -17,7 +19,8 @@
 
   function onchange(text: string): void {
     const { words } = session.lesson;
-    if (name === 'headline' || name === 'unit') words[name] = text === '' ? undefined : text;
+    if (name === 'headline' || name === 'solution' || name === 'unit')
+      words[name] = text === '' ? undefined : text;
     else words[name] = text;
   }
 </script>

@@ -22,6 +22,7 @@
 
 <Section title={t('explanation')}>
   <WordsInput name="headline" />
+  {#if lesson.goal !== undefined}<WordsInput name="solution" />{/if}
   <WordsInput name="explains" rows={3} />
   <Place at="words.term">
     <Row>

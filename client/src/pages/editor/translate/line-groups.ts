@@ -73,6 +73,7 @@ function partsOf(lesson: Lesson): Part[] {
     ...slides,
     part('explanation', t('group.explanation'), [
       'headline',
+      'solution',
       'decides',
       'explains',
       'term.name',

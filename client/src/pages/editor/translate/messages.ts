@@ -70,6 +70,7 @@ export const t = defineMessages({
   'group.names': 'Names on the slides',
   'group.script': 'Keys and values in the pictures',
   'label.headline': 'The answer in one sentence',
+  'label.solution': 'How to reach the goal',
   'label.term.name': 'Key term',
   'label.term.definition': 'Its definition',
   'label.apply.question': 'The new case',

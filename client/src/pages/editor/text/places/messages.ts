@@ -8,6 +8,7 @@ export const t = defineMessages({
   'field.words.question': 'Question',
   'field.words.unit': 'Unit',
   'field.words.headline': 'The answer in one sentence (optional)',
+  'field.words.solution': 'How to reach the goal, shown if nobody does (optional)',
   'field.words.explains': 'Explanation for students',
   'field.words.decides': 'What decides the answer',
   'field.words.hint': 'Note for the teacher',

@@ -2,6 +2,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fileFragment, lessonInFragment } from '#client/src/features/lesson-picker/links.ts';
 import { t } from '#client/src/pages/solo/deck/messages.ts';
+import { t as explainText } from '#client/src/pages/student/explain/messages.ts';
 import { sentencesOf } from '#client/src/features/slides/sentences.ts';
 import { bothSaidYes as words } from '#shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
@@ -75,7 +76,7 @@ test('lecture notes have the purpose and each explanation, and a handout has non
   await expect.poll(explained).toEqual(['lobby', 'setup', 'question']);
 
   await page.goto(`${host.url}solo.html?slides${fileFragment(NOTED_LESSON)}&slide=read`);
-  await page.getByRole('button', { name: t('explain') }).click();
+  await page.getByRole('button', { name: explainText('explain') }).click();
   await page.getByRole('dialog').getByText('PUBLIC <b>explanation</b> of read.').waitFor();
 });
 

@@ -268,7 +268,7 @@ test('a key that nobody has written has its opening value, as on the wall', asyn
   expect(known()).toMatch(/Alice.*100/);
 });
 
-test('a vote has what is given and the picture above its choices, and a teacher’s poll does not', async () => {
+test('a vote has what is given above its choices and the picture below them, and a teacher’s poll does not', async () => {
   const phone = await openPhone();
   const scene = run({ system: 'etcd', nodes: 3, groups: {}, steps: [] }).at(3000);
   const step = stepOf({
@@ -280,8 +280,10 @@ test('a vote has what is given and the picture above its choices, and a teacher�
   await phone.activity({ task: 'vote', step });
   await screen.findByText('n2 (you)', {}, { timeout: 20_000 });
   expect(text()).toMatch(
-    /with Ada, Ben,? and 1 more.*Which colour wins\?.*Given: n3 is down\..*n2 \(you\).*Red.*Blue/s,
+    /with Ada, Ben,? and 1 more.*Which colour wins\?.*Given: n3 is down\..*Red.*Blue.*On the wall.*n2 \(you\)/s,
   );
+  const ringed = [...document.querySelectorAll('.focused')];
+  expect(ringed.map((disc) => disc.textContent.trim())).toEqual(['n2']);
   expect(screen.queryByRole('region', { name: 'What your node knows' })).toBeNull();
   await phone.question({ number: 2, text: 'Ready?' });
   await phone.activity({ task: 'vote', step, hasPoll: true });
@@ -483,4 +485,20 @@ test('a wake lock that was refused on load is requested again at the first tap',
   expect(request).toHaveBeenCalledTimes(2);
   lock.stop();
   expect(sentinel.release).toHaveBeenCalledOnce();
+});
+
+test('only the first sentence of a long caption is the heading', async () => {
+  const phone = await openPhone();
+  const [first, second] = ['The partition begins, and n1 writes.', 'Its message never reaches n2.'];
+  const figure = { kind: 'table', checks: ['Blue'], runs: [] };
+  await phone.activity({ task: 'result', step: stepOf({ heading: `${first} ${second}`, figure }) });
+  expect(screen.getByRole('heading', { name: first })).toBeTruthy();
+  expect(screen.getByText(second).tagName).toBe('P');
+});
+
+test('a wrong voter reads the right answer once', async () => {
+  const phone = await openPhone();
+  const wrong = { ...result, mine: 'Red', isRight: false, answer: result.headline };
+  await phone.activity({ task: 'result', result: wrong, step: stepOf({ result: wrong }) });
+  expect(screen.getByRole('main').textContent.split(result.headline)).toHaveLength(2);
 });

@@ -7,6 +7,7 @@
   import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import DeckSlideView from './DeckSlideView.svelte';
+  import { t as explainText } from '../../student/explain/messages.ts';
   import { t } from './messages.ts';
 
   /** One slide that fills its window or frame. Its motion restarts whenever it comes into view. */
@@ -54,13 +55,13 @@
       class="explain centered text-soft"
       type="button"
       aria-haspopup="dialog"
-      aria-label={t('explain')}
-      title={t('explain')}
+      aria-label={explainText('explain')}
+      title={explainText('explain')}
       onclick={() => (isExplaining = true)}
     >
       <Info size={18} aria-hidden="true" />
     </button>
-    <Dialog title={t('explanation')} bind:open={isExplaining} wide>
+    <Dialog title={explainText('explanation')} bind:open={isExplaining} wide>
       <ExplanationText {...slide.explanation} lang={lessonLanguage()} />
     </Dialog>
   {/if}

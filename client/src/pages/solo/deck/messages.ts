@@ -26,8 +26,6 @@ export const t = defineMessages({
   slide: 'Slide {number}',
   play: 'Play',
   playAgain: 'Play again',
-  explain: 'Explain this slide',
-  explanation: 'Explanation',
   share: 'Link or embed',
   link: 'Link',
   embedCode: 'Embed code',

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { SlideExplanation } from '#shared/teaching/explanation.ts';
   import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
@@ -18,13 +19,5 @@
 
 <Button wide onclick={() => (isOpen = true)}>{t('explain')}</Button>
 <Dialog bind:open={isOpen} title={t('explanation')}>
-  <div class="v-stack contained gap-3 break-anywhere" lang={lessonLanguage()}>
-    {#each explanation.paragraphs as paragraph, i (i)}<p dir="auto">{paragraph}</p>{/each}
-    {#each explanation.questions as { question, answer }, i (i)}
-      <div>
-        <h3 class="text-m" dir="auto">{question}</h3>
-        <p dir="auto">{answer}</p>
-      </div>
-    {/each}
-  </div>
+  <ExplanationText {...explanation} lang={lessonLanguage()} />
 </Dialog>

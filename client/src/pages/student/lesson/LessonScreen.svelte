@@ -86,13 +86,6 @@
     </p>{/if}
 {/snippet}
 
-{#snippet premise()}
-  {@render given()}
-  {#if step?.figure && showsFigure}
-    {#key slide}<StepFigure figure={step.figure} node={nodeView.id} isPremise />{/key}
-  {/if}
-{/snippet}
-
 {#snippet explain()}
   {#if explanation !== undefined}
     {#key slide}<div class="explain"><ExplainButton {explanation} /></div>{/key}
@@ -119,18 +112,18 @@
       <p class="callout" dir="auto">{teammatesText(step.teammates, team)}</p>
     {/if}
     {#if focus.kind === 'question'}
-      <QuestionCard question={focus.question} {voting} {premise} hasPicture={Boolean(step?.figure)} />
+      <QuestionCard question={focus.question} {voting} premise={given} hasPicture={Boolean(step?.figure)} />
     {:else if focus.kind === 'exercise'}
       {#await exerciseCard()}
         <p class="caption">{voteText('loading')}</p>
       {:then loaded}
-        <loaded.default exercise={focus.exercise} {voting} {premise} />
+        <loaded.default exercise={focus.exercise} {voting} premise={given} />
       {:catch}
         <!-- The choice alone is a valid answer. -->
         {#if voting.openQuestion !== null}<QuestionCard
             question={voting.openQuestion}
             {voting}
-            {premise}
+            premise={given}
           />{/if}
       {/await}
     {:else if result !== null}
@@ -157,8 +150,10 @@
     {:else}
       {@const { title } = activity.lesson}
       {@const label = step?.isReview === true ? t('review') : isSummary ? t('takeaway') : title}
+      {@const caption = captionHeadline(step?.heading ?? activity.caption ?? title)}
       <div class="slide-text v-stack contained gap-1">
-        {@render heading(label, step?.heading ?? activity.caption ?? title)}
+        {@render heading(label, caption.text)}
+        {#if caption.detail}<p dir="auto" lang={lessonLanguage()}>{caption.detail}</p>{/if}
         {@render given()}
         {#if step?.outcome}
           <!-- Its room is kept, so that the figure does not move when it appears. -->
@@ -181,7 +176,10 @@
       <Notices {seat} {nodeView} code={student.code} isClassOnly />
       <LessonNode {lesson} {activity} {nodeView} isAboveForm={focus.kind === 'goal'} />
     {/if}
-    {#if step?.figure && playsFigure}
+    {#if step?.figure && showsFigure && isAsking}
+      <!-- The wall shows it too, and above the choices it would push them off the screen. -->
+      {#key slide}<StepFigure figure={step.figure} node={nodeView.id} isPremise />{/key}
+    {:else if step?.figure && playsFigure}
       {#key slide}<StepFigure
           figure={step.figure}
           node={nodeView.id}

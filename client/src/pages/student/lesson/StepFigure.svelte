@@ -10,7 +10,7 @@
     readonly figure: PhoneFigure;
     /** The student's node. */
     readonly node: string;
-    /** It stands above a vote's choices, so it is small and keeps its room while it loads. */
+    /** It belongs to a vote, so it is still and marks the student's node. */
     readonly isPremise?: boolean;
     readonly onrest?: () => void;
   };
@@ -23,11 +23,9 @@
 </script>
 
 <figure class={['v-stack contained gap-1', { premise: isPremise }]}>
-  {#if !isPremise}
-    <figcaption class="text-xs text-soft text-strong" dir="auto">
-      {figure.kind === 'scene' && figure.run !== null ? t('runOnWall', { run: figure.run }) : t('onWall')}
-    </figcaption>
-  {/if}
+  <figcaption class="text-xs text-soft text-strong" dir="auto">
+    {figure.kind === 'scene' && figure.run !== null ? t('runOnWall', { run: figure.run }) : t('onWall')}
+  </figcaption>
   {#await loading}
     <p class="text-soft">{common('loading')}</p>
   {:then { default: WallFigure }}
@@ -39,10 +37,13 @@
 
 <style>
   .premise {
-    grid-template-rows: minmax(0, 1fr);
+    grid-template-rows: auto minmax(0, 1fr);
     min-height: clamp(14rem, 100vh - 30rem, 24rem);
     margin-inline: calc(-1 * var(--space-2));
     font-size: var(--text-s);
     overflow-wrap: normal;
+  }
+  .premise figcaption {
+    padding-inline: var(--space-2);
   }
 </style>

@@ -53,12 +53,11 @@ export function spokenSlide({ activity, step, focus, hasRested }: Shown): Senten
 
 function spokenResult(result: QuestionResult, takesVotes: boolean): Sentences {
   const verdict = verdictOf(result);
+  const headline = result.headline === result.answer ? null : result.headline;
   return [
     takesVotes || verdict === 'neutral' ? voteText(`verdict.${verdict}`) : voteText(`goalVerdict.${verdict}`),
     result.answer && `${voteText('label.rightAnswer')} ${result.answer}`,
-    takesVotes && result.answer === undefined
-      ? `${voteText('label.answer')} ${result.headline}`
-      : result.headline,
+    takesVotes && result.answer === undefined ? `${voteText('label.answer')} ${result.headline}` : headline,
     spokenTerm(result.term),
     result.explanation,
   ];

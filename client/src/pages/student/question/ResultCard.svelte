@@ -34,7 +34,9 @@
     {/if}
   </div>
   <p class="question text-s text-soft" dir="auto" lang={lessonLanguage()}>{result.question}</p>
-  <p class="headline" dir="auto" lang={lessonLanguage()}>{result.headline}</p>
+  {#if result.headline !== result.answer}
+    <p class="headline" dir="auto" lang={lessonLanguage()}>{result.headline}</p>
+  {/if}
   {#if result.changed}<p class="changed tint-info text-s">{t('changed')}</p>{/if}
   {#if result.term !== null}
     <dl class="card v-stack gap-1">

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Scene } from '#shared/scene/model.ts';
+  import { withOwnNode } from '../../../../diagrams/stage/own-node.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
-  import { withOwnNode } from '../scenes.ts';
   import PictureBox from './PictureBox.svelte';
   import SymbolKey from './SymbolKey.svelte';
 

@@ -61,7 +61,10 @@ export function namesOf({ nodeView }: Subject, ids: readonly NodeId[]): string {
 
 function placeholderOf(subject: Subject, id: NodeId): KnownPeer['placeholder'] {
   if (mayKeepCopy(subject, id)) return 'unknownCopy';
-  const hasSent = subject.nodeView.log.exchanges.some(
+  const { exchanges, completeSince } = subject.nodeView.log;
+  // After a reload, the phone cannot know that nothing has arrived.
+  if (completeSince > subject.since) return null;
+  const hasSent = exchanges.some(
     ({ direction, peer, at }) => direction === 'received' && peer === id && at >= subject.since,
   );
   return hasSent ? null : 'noMessage';

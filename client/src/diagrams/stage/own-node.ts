@@ -1,7 +1,7 @@
 import type { Scene, SceneNode } from '#shared/scene/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 
-/** Rings the player's node on the stage, and no other, so that the ring means the same on every step. */
+/** Rings the viewer's own node on the stage, and no other, so that the ring means the same on every step. */
 export function withOwnNode(scene: Scene, own: NodeId | undefined): Scene {
   const ringed = <T extends { readonly nodes: readonly SceneNode[] }>(part: T): T => ({
     ...part,

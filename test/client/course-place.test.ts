@@ -41,3 +41,12 @@ test('a part is finished in this browser after homework, or after playing it alo
   markFinished('played');
   expect(['done', 'begun', 'played', 'other'].filter(isFinishedHere)).toEqual(['done', 'played']);
 });
+
+test('links to other parts keep the language that the teacher has fixed', async () => {
+  vi.resetModules();
+  vi.doMock('#client/src/pages/solo/fixed-language.ts', () => ({ FIXED_LANGUAGE: 'de' }));
+  const inGerman = await import('#client/src/pages/solo/player/course-place.ts');
+  expect(inGerman.coursePlaceOf('37-nobody-has-both', null).next.href).toBe(
+    '/solo.html#lang=de&play&lesson=live-reads',
+  );
+});

@@ -1,5 +1,5 @@
 import { screen } from '@testing-library/svelte';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { run } from '../support/scenes.ts';
 import { questionOf, resultContent, sceneContent } from './slide-support.ts';
 import { explained, showStep } from './solo-step.ts';
@@ -64,7 +64,7 @@ test('a picture rings only the player’s node, and its key lists only the symbo
   expect(ringed.map(({ dataset }) => dataset.node)).toEqual(['n2']);
   const key = screen.getByText('What the symbols mean').closest('details').textContent;
   expect(key).toMatch(/Blue ring.*Crown/s);
-  expect(key).not.toMatch(/zigzag|Envelope/);
+  expect(key).not.toMatch(/zigzag|Envelope|Faint|Red tag|Dark counter/);
 });
 
 test('the evidence calls the class’s run the player’s', () => {
@@ -74,4 +74,38 @@ test('the evidence calls the class’s run the player’s', () => {
   ).text();
   expect(text).toContain('Your run');
   expect(text).not.toContain('This class');
+});
+
+test.each([
+  ['With tokens', true],
+  ['This class', false],
+])('the picture of a summary or result in the run “%s” is named: %s', (name, isNamed) => {
+  const scene = run({ system: 'etcd', steps: [] }).at(1);
+  const summary = { kind: 'summary', takeaway: 'Use tokens.', term: null, scene, run: name };
+  const result = resultContent({ scene, picture: { run: name, caption: null, outcome: null } });
+  for (const content of [summary, result]) expect(showStep(content).text().includes(name)).toBe(isNamed);
+});
+
+test('a scene’s text is released for good once it has been on screen', async () => {
+  const step = showStep(sceneContent({ scene: null }), { explanation, isRunning: true });
+  await new Promise(requestAnimationFrame);
+  expect(step.reading.isReleased).toBe(false);
+  await step.update(sceneContent({ scene: null }), { isRunning: false });
+  await vi.waitFor(() => expect(step.reading.isReleased).toBe(true));
+});
+
+test.each([
+  ['static', 300, 452],
+  ['sticky', 300, 152],
+  ['sticky', 480, 48],
+])('under a %s heading of %i px, “Read on” scrolls a screen of 500 px by %i px', (position, height, top) => {
+  const { container, reading } = showStep(sceneContent());
+  const heading = container.querySelector<HTMLElement>('[data-area="lead"]');
+  heading.style.position = position;
+  vi.spyOn(heading, 'offsetHeight', 'get').mockReturnValue(height);
+  const scrollBy = vi.fn();
+  reading.scroller = Object.assign(heading.parentElement, { scrollBy });
+  vi.spyOn(reading.scroller, 'clientHeight', 'get').mockReturnValue(500);
+  reading.readOn();
+  expect(scrollBy).toHaveBeenCalledWith({ top });
 });

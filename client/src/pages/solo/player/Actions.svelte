@@ -41,11 +41,7 @@
     return () => clearTimeout(timer);
   });
 
-  type Action = {
-    readonly label: string;
-    readonly press?: (() => void) | undefined;
-    readonly href?: string | undefined;
-  };
+  type Action = { readonly label: string; readonly press?: (() => void) | undefined };
 
   const isAnswered = $derived(
     content.kind === 'question' &&
@@ -60,9 +56,9 @@
   const onward = $derived.by((): Action => {
     const next = (label: string): Action => ({ label, press: () => play.move('next') });
     if (isEnd && nextPart !== null)
-      return { label: t('nextPart'), press: nextPart.open, href: nextPart.href };
+      return { label: t('nextPart'), press: nextPart.open ?? goTo(nextPart.href) };
     if (isEnd && onfinish !== null) return { label: t('finish'), press: onfinish };
-    if (isEnd) return { label: t('moreLessons'), href: pathOf({ name: 'lessons' }) };
+    if (isEnd) return { label: t('moreLessons'), press: goTo(pathOf({ name: 'lessons' })) };
     if (isWaiting) return { label: t('running') };
     if (slide.isReview) return next(t('next'));
     if (content.kind === 'lobby') return next(t('start'));
@@ -93,9 +89,13 @@
     reading.readOn();
   }
 
-  function press(event: MouseEvent): void {
+  /** A link in the main button's place would be another element, and lose the keyboard's focus. */
+  function goTo(href: string | undefined): Action['press'] {
+    return href === undefined ? undefined : () => location.assign(href);
+  }
+
+  function press(): void {
     if (isArmed) primary.press?.();
-    else event.preventDefault();
   }
 
   function playAgain(): void {
@@ -133,9 +133,8 @@
         </Button>
       {/if}
       <Button
-        tone={offersReading || (primary.press ?? primary.href) === undefined ? 'plain' : 'primary'}
+        tone={offersReading || primary.press === undefined ? 'plain' : 'primary'}
         wide
-        href={primary.href}
         aria-disabled={primary.press === undefined || !isArmed}
         data-reads-on={offersReading || undefined}
         onclick={press}
@@ -198,7 +197,7 @@
       clip-path: inset(50%);
     }
   }
-  @media (orientation: landscape) and (min-width: 34rem) {
+  @media (orientation: landscape) and (min-width: 34rem) and (min-height: 26rem) {
     [data-area] {
       height: calc(var(--target) + 2 * var(--gap));
       min-height: 0;

@@ -52,6 +52,13 @@
   $effect(() => {
     reading.isHeldBack = hasText && !showsText;
   });
+  // Text that has been on screen stays, even if the picture plays again because the phone was rotated.
+  $effect(() => {
+    if (isRunning || isMoving) return;
+    const shown = reading;
+    const frame = requestAnimationFrame(() => (shown.isReleased = true));
+    return () => cancelAnimationFrame(frame);
+  });
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -131,7 +138,7 @@
       background: var(--ground);
     }
   }
-  @media (orientation: landscape) and (min-width: 34rem) {
+  @media (orientation: landscape) and (min-width: 34rem) and (min-height: 26rem) {
     .pictured {
       display: grid;
       grid-template:

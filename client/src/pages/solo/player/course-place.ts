@@ -2,8 +2,9 @@ import { lookUp } from '#shared/base/table.ts';
 import { classNumberOf, COURSES, positionOf, roundBefore } from '#shared/lessons/courses.ts';
 import { unitTitle } from '#shared/lessons/titles.ts';
 import { GUIDES } from '../../../features/lesson-picker/guides.ts';
-import { soloLink } from '../../../features/lesson-picker/links.ts';
+import { inLanguage, soloLink } from '../../../features/lesson-picker/links.ts';
 import { isScormPackage } from '../../../ui/site.ts';
+import { FIXED_LANGUAGE } from '../fixed-language.ts';
 import type { HomeworkHooks } from '../homework-hooks.ts';
 import { assignedPart } from '../homework/assignment.ts';
 import { t } from './messages.ts';
@@ -33,7 +34,9 @@ export function coursePlaceOf(id: string, homework: HomeworkHooks | null): Cours
     if (homework?.parts.includes(other) === true)
       return { title, minutes, open: () => homework.onopen(other) };
     // Leaving a SCORM package's page would end the course site's session.
-    return isScormPackage ? { title, minutes } : { title, minutes, href: soloLink(other) };
+    return isScormPackage
+      ? { title, minutes }
+      : { title, minutes, href: inLanguage(soloLink(other), FIXED_LANGUAGE) };
   }
   const next = homework === null ? partAfter(id, WHOLE_COURSE) : nextAssigned(id, homework);
   return {

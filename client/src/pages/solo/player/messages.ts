@@ -78,7 +78,7 @@ export const t = defineMessages({
   symbols: 'What the symbols mean',
   'symbol.node': '<b>Circle or oval:</b> a node. The box next to it shows what the node holds.',
   'symbol.ring': '<b>Blue ring:</b> the node that you play.',
-  'symbol.crown': '<b>Crown:</b> this node is the leader or primary.',
+  'symbol.crown': '<b>Crown:</b> the node in charge, which accepts the writes.',
   'symbol.tiltedCrown':
     '<b>Pale, tilted crown:</b> this node believes that it leads, but it has no majority or has been replaced.',
   'symbol.crashed': '<b>Cross on a node:</b> the node has crashed.',
@@ -87,7 +87,15 @@ export const t = defineMessages({
   'symbol.dashedRequest':
     '<b>Dashed request:</b> it has not been sent yet, or is still waiting for its answer.',
   'symbol.dots':
-    '<b>Row of dots:</b> each filled dot is a node that has answered or voted. The upright line marks how many are needed.',
+    '<b>Row of dots at a request:</b> filled dots are the nodes that the request has heard from so far. The upright line marks how many it needs.',
+  'symbol.votes':
+    '<b>Row of dots at a node:</b> filled dots are the votes that the node has so far. The upright line marks how many it needs.',
+  'symbol.absent':
+    '<b>Faint, dashed node:</b> this node plays no part in this picture. The dashes do not mean that it has failed.',
+  'symbol.lostWrite':
+    '<b>Red tag “write lost” or “overwritten”:</b> the write was confirmed, but did not last. Only we can see that: the writer is not told.',
+  'symbol.darkCounter':
+    '<b>Dark counter:</b> it is higher than the same node’s counter on every other value. This value’s writer knew of a write that the others did not.',
   'symbol.uncommitted': '<b>Dashed value with “?”:</b> the node has stored it, but it is not final.',
   'symbol.struck': '<b>Struck-through value:</b> the node has discarded or removed it.',
   'symbol.envelope': '<b>Envelope:</b> a value that this node keeps for another node, to deliver later.',
@@ -103,7 +111,7 @@ export const t = defineMessages({
     '<b>Line from a name:</b> what happens at that node, in order of time. The arrow marked “time” gives the direction.',
   'symbol.waitingLine': '<b>Double line or bar:</b> a request is waiting for its answer.',
   'symbol.singleCopy':
-    '<b>Dots and coloured strip:</b> when each request may have taken effect, and what a single copy would then hold.',
+    '<b>Dots and coloured strip:</b> when each request may have taken effect, and what a single copy would then hold. A red cross means that a single copy could not have given this answer.',
   'symbol.earlier': '<b>Pale arrow:</b> a message from an earlier step.',
 
   remember: 'What to remember',

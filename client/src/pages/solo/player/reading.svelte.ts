@@ -1,3 +1,6 @@
+/** About two lines stay in view after “Read on”, and it scrolls at least this far. CSS pixels. */
+const OVERLAP_PX = 48;
+
 /** How far the player has read one step. */
 export class Reading {
   /** The step's text is waiting for the picture's motion to end. */
@@ -15,7 +18,14 @@ export class Reading {
 
   readOn(): void {
     if (this.isHeldBack) this.isReleased = true;
-    // Less than a screen, because a question's heading covers the top.
-    else this.scroller?.scrollBy({ top: 0.7 * this.scroller.clientHeight });
+    else
+      this.scroller?.scrollBy({ top: Math.max(OVERLAP_PX, uncoveredHeightOf(this.scroller) - OVERLAP_PX) });
   }
+}
+
+/** A question's heading may stick to the top, where it covers the text. */
+function uncoveredHeightOf(scroller: HTMLElement): number {
+  const heading = scroller.querySelector<HTMLElement>('[data-area="lead"]');
+  const isCovering = heading !== null && getComputedStyle(heading).position === 'sticky';
+  return scroller.clientHeight - (isCovering ? heading.offsetHeight : 0);
 }

@@ -1,8 +1,10 @@
 import { hasUncommitted, nodesOf } from '#shared/scene/contents.ts';
+import { t as sceneText } from '#shared/scene/messages.ts';
 import type { Scene } from '#shared/scene/model.ts';
-import type { Timeline } from '#shared/scene/timeline/model.ts';
+import type { Bar, Timeline } from '#shared/scene/timeline/model.ts';
 import { elementsOf, isOutvoted } from '../../../diagrams/stage/elements.ts';
 import { focusElements } from '../../../diagrams/stage/focus.ts';
+import { columnsOf } from '../../../diagrams/stage/layout/columns.ts';
 
 export type SymbolId =
   | 'node'
@@ -14,6 +16,10 @@ export type SymbolId =
   | 'request'
   | 'dashedRequest'
   | 'dots'
+  | 'votes'
+  | 'absent'
+  | 'lostWrite'
+  | 'darkCounter'
   | 'uncommitted'
   | 'struck'
   | 'envelope'
@@ -44,7 +50,13 @@ function stageSymbols(scene: Scene): Presence {
     ...holdings.flatMap(({ values, pending }) => [...values, pending].map((value) => value?.state)),
     ...nodes.flatMap(({ log }) => log.map(({ state }) => state)),
   ];
-  const trails = focusElements(elementsOf(scene)).trails.filter(({ isFaded }) => !isFaded);
+  const elements = focusElements(elementsOf(scene));
+  const { columns, writers } = columnsOf(scene, elements, false);
+  const counters = [
+    ...holdings.flatMap(({ values }) => values.flatMap(({ clock = [] }) => clock)),
+    ...(writers > 0 ? (scene.versions?.rows ?? []) : []).flatMap((row) => row.counters),
+  ];
+  const trails = elements.trails.filter(({ isFaded }) => !isFaded);
   const lastFates = trails.map(({ steps }) => steps.at(-1)?.fate);
   const stoppedFates = lastFates.filter((_, i) => trails[i]?.isStopped === true);
   return [
@@ -56,7 +68,11 @@ function stageSymbols(scene: Scene): Presence {
     ['frozen', nodes.some(({ status }) => status === 'frozen')],
     ['request', requests.length > 0],
     ['dashedRequest', requests.some(({ fate }) => fate === 'planned' || fate === 'waiting')],
-    ['dots', [...nodes, ...requests].some(({ meter }) => meter?.kind === 'count')],
+    ['dots', requests.some(({ meter }) => meter?.kind === 'count')],
+    ['votes', nodes.some(({ meter }) => meter?.kind === 'count')],
+    ['absent', columns.some(({ isAbsent }) => isAbsent)],
+    ['lostWrite', requests.some(isLostWrite)],
+    ['darkCounter', counters.some(({ isAhead }) => isAhead)],
     ['uncommitted', nodes.some(hasUncommitted) || states.includes('uncommitted')],
     ['struck', states.includes('rolled-back') || holdings.some(({ removed = [] }) => removed.length > 0)],
     ['envelope', holdings.some(({ hint, isHintOnly }) => hint !== undefined || isHintOnly === true)],
@@ -74,7 +90,8 @@ function timelineSymbols({ bars, bands, copy, sequence }: Timeline): Presence {
   return [
     ['history', sequence === undefined],
     ['chart', sequence !== undefined],
-    ['waitingLine', sequence !== undefined && bars.some(({ mark }) => mark !== 'planned')],
+    ['waitingLine', sequence !== undefined && bars.some((bar) => waitsAfter(bar, sequence.from))],
+    ['lostWrite', bars.some(isLostWrite)],
     ['dashedRequest', bars.some(({ mark }) => mark === 'planned')],
     ['singleCopy', copy !== null && sequence === undefined],
     ['arrow', arrows.length > 0],
@@ -82,4 +99,13 @@ function timelineSymbols({ bars, bands, copy, sequence }: Timeline): Presence {
     ['zigzag', bands.some(({ kind }) => kind === 'partition')],
     ['lost', arrows.some(({ fate }) => fate === 'stopped' || fate === 'node-down')],
   ];
+}
+
+function isLostWrite({ anomaly }: Pick<Bar, 'anomaly'>): boolean {
+  return anomaly === sceneText('request.lost') || anomaly === sceneText('request.overwritten');
+}
+
+/** A request that is answered at once, or before the chart begins, has no bar to see. */
+function waitsAfter({ mark, from, until }: Bar, start: number): boolean {
+  return mark !== 'planned' && (until ?? Infinity) > Math.max(from, start);
 }

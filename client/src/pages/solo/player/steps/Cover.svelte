@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { nodesOf } from '#shared/scene/contents.ts';
   import { ROW_NODES_MAX } from '#shared/scene/row/plan.ts';
+  import { joinSentences } from '#shared/text/lists.ts';
   import Paragraphs from '../../../../features/explanation/Paragraphs.svelte';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import { isScormPackage } from '../../../../ui/site.ts';
@@ -50,7 +51,7 @@
   {/snippet}
   {#snippet closing()}
     <div class="facts v-stack gap-1 text-soft">
-      <Paragraphs paragraphs={[role.join(' ')]} knownTerms={['node']} />
+      <Paragraphs paragraphs={[joinSentences(...role)]} knownTerms={['node']} />
       {#if place !== null && place.buildsOn.length > 0}
         <p class="builds h-wrap">
           {t('buildsOn')}

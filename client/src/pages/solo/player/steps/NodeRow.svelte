@@ -12,6 +12,8 @@
     readonly value?: Omit<SceneValue, 'tag'> | undefined;
     readonly isClient?: boolean;
     readonly isSilent?: boolean;
+    /** The player's node, which alone has the blue ring. */
+    readonly isOwn?: boolean;
     /** Singles the node out, with this word. */
     readonly tag?: string | undefined;
   };
@@ -34,8 +36,8 @@
 </script>
 
 <div class="nodes" aria-hidden="true" style:--width={width}>
-  {#each nodes as { label, value, isClient, isSilent, tag }, i (i)}
-    <div class={['node', { tagged: tag, silent: isSilent }]}>
+  {#each nodes as { label, value, isClient, isSilent, isOwn, tag }, i (i)}
+    <div class={['node', { tagged: tag, own: isOwn, silent: isSilent }]}>
       {#if hasTags}<small>{tag}</small>{/if}
       <b class="centered" dir="auto">{label}</b>
       {#if value !== undefined}<ValueChip {value} />{:else if isClient}<User size="1.7em" />{:else}<Database
@@ -76,13 +78,18 @@
     background: var(--surface);
     color: var(--ink);
   }
-  .tagged b {
+  .tagged:not(.own, .silent) b {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  .own b {
     border-color: var(--accent);
     box-shadow: 0 0 0 0.13em var(--accent);
   }
   small {
     height: 1.1em;
-    color: var(--accent);
+    color: var(--ink);
     font-size: 0.9em;
     font-weight: 700;
     white-space: nowrap;
@@ -90,6 +97,9 @@
     display: flex;
     justify-content: center;
     width: 0;
+  }
+  .own small {
+    color: var(--accent);
   }
   .silent b {
     border: 0.1em dashed var(--fail);

@@ -21,6 +21,7 @@
       .map((id) => ({
         label: lookUp(student.lesson.activity?.labels ?? {}, id) ?? id,
         isClient: clients.includes(id),
+        isOwn: id === nodeView.id,
         isSilent: silent.includes(id),
         tag: id === nodeView.id ? t('you') : silent.includes(id) ? t('silent') : undefined,
       }));

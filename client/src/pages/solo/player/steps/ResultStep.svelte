@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
+  import { resultSceneOf } from '../../../../features/slides/display.ts';
   import Evidence from '../../../../features/slides/Evidence.svelte';
   import { t as slideText } from '../../../../features/slides/messages.ts';
   import { t as voteText } from '../../../student/question/messages.ts';
-  import { runLabel } from '../own-labels.ts';
+  import { pictureLabel, runLabel } from '../own-labels.ts';
   import { isRepeatedIn } from '../repeats.ts';
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
@@ -33,12 +34,10 @@
   const rightAnswer = $derived(
     question.kind === 'choice' ? (question.choices[content.rightChoice ?? -1] ?? null) : null,
   );
-  /** The picture is of one run, so it is left out where the answer rests on several. */
-  const scene = $derived(
-    excerpt === undefined && (beat !== null || new Set(evidence.map(({ run }) => run)).size > 1)
-      ? null
-      : content.scene,
-  );
+  const scene = $derived.by(() => {
+    if (excerpt !== undefined) return content.scene;
+    return beat === null ? resultSceneOf(content) : null;
+  });
   /** The strip has the right choice already, so the question takes the place of a headline that would repeat it. */
   const isQuestionHeadline = $derived(content.headline === rightAnswer && mine !== null);
   const headline = $derived.by(() => {
@@ -65,7 +64,7 @@
 {#snippet picture()}
   <ScenePicture
     {scene}
-    run={play.looksBack ? t('lookBack') : null}
+    run={pictureLabel(excerpt?.run, play.looksBack)}
     onmotion={(moves) => (hasPlayed ||= !moves)}
   />
 {/snippet}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import type { OtherPart } from '../course-place.ts';
+  import { pictureLabel } from '../own-labels.ts';
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
@@ -16,7 +17,7 @@
   const score = $derived(play.voter.lesson.activity?.score);
 </script>
 
-{#snippet picture()}<ScenePicture {scene} run={play.looksBack ? t('lookBack') : null} />{/snippet}
+{#snippet picture()}<ScenePicture {scene} run={pictureLabel(content.run, play.looksBack)} />{/snippet}
 
 <Step picture={scene === null ? undefined : picture}>
   {#snippet lead()}

@@ -12,7 +12,7 @@ export const whoMayWrite: LessonWords = {
   },
   decides: 'The read at n2 during the partition, which failed although n2 has a copy.',
   explains:
-    'n2 holds grey, but cannot know whether the other side has replaced it. In fact, group B has elected a leader and written orange. Blue was never confirmed, so n2 may not return that either. Only one side of a partition can have more than half of the nodes. A side without a majority returns errors rather than risk a wrong answer.',
+    'n2 holds grey, but cannot know whether the other side has replaced it. In fact, group B has elected a leader and written orange. Blue was never committed, so n2 may not return that either. Only one side of a partition can have more than half of the nodes. A side without a majority returns errors rather than risk a wrong answer.',
   hint: 'A class that has painted knows that the smaller side cannot write, and often expects it to keep reading. Ask how n2 could know that grey is still the latest value.',
   interview: 'What stops working in a majority-based cluster such as etcd during a network partition?',
   answer:

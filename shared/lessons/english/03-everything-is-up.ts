@@ -60,7 +60,7 @@ export const everythingIsUp: LessonWords = {
       caption: 'Now n1 and n2 read, in group A.',
       outcome: 'They can reach only two copies, so both reply with an error.',
       explanation:
-        'The partition has lasted for half a minute, so n1 and n2 do not even ask it. They reply at once that there is no quorum. That is a fast response, but the users did not get what they asked for.',
+        'The partition has lasted for half a minute, so n1 and n2 do not even ask group B. They reply at once that there is no quorum. That is a fast response, but the users did not get what they asked for.',
       say: 'Have n1 and n2 read out their replies.',
       cards: { n1: read, n2: read },
       faq: [

@@ -112,7 +112,7 @@ export const sixApDatabases: LessonWords = {
     resolution: {
       caption: 'CouchDB has a third rule: it keeps both values, but a plain read returns only one.',
       explanation:
-        'CouchDB picks the winner by comparing fingerprints, or hashes, of the two values. Every node gets the same result, but time plays no part, so it is as good as a coin toss. Here blue happens to win. The picture marks the read as stale, because a single copy would have returned the later orange. Orange stays stored, but a reader sees it only by asking for the conflicts. All three databases were equally available, and differ only in what happens afterwards.',
+        'CouchDB picks the value that has been edited more often. Here that is a tie, so it compares fingerprints, or hashes, of the two values. Every node gets the same result, but time plays no part. Here blue happens to win. The picture marks the read as stale, because a single copy would have returned the later orange. Orange stays stored, but a reader sees it only by asking for the conflicts. All three databases were equally available, and differ only in what happens afterwards.',
       cards: { n2: { button: 'Plain read, after healing' } },
     },
     compare: {

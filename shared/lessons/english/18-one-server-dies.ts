@@ -39,7 +39,7 @@ export const oneServerDies: LessonWords = {
       caption: 'The row “juice” belongs to n4.',
       outcome: 'Each write also goes into a log, which is copied to other nodes.',
       explanation:
-        'A log is a list of all the writes that a node has confirmed, or committed. The other nodes only store it, and do not serve the row. The picture now shows only juice. If n4 is silent for 40 seconds, n2 rebuilds n4’s rows from this log, and gives them to another node. n2 is called the master, because it assigns the rows.',
+        'A log is a list of all the writes that a node has confirmed, or committed. The other nodes only store it, and do not serve the row. The picture now shows only juice. If n4 is silent for 40 seconds, n2 gives n4’s rows to another node, and has them rebuilt from this log. n2 is called the master, because it assigns the rows.',
       say: 'The log is in a shared file system.',
       cards: { n4: { button: 'Set juice', prompt: 'Put ten bottles of juice in stock.' } },
     },
@@ -63,7 +63,7 @@ export const oneServerDies: LessonWords = {
       cards: { n3: { button: 'Set juice', prompt: 'A delivery has arrived: 20 bottles are in stock.' } },
     },
     failover: {
-      caption: 'After 40 seconds, the master reads juice from the log, and hands the row to n5.',
+      caption: 'After 40 seconds, the master hands juice to n5, with its value from the log.',
       explanation:
         'This takeover is called a failover. n4’s own copy is out of reach, but the log on the other nodes has every confirmed write. So n5 starts with the right value, 10.',
       say: 'ZooKeeper keeps track of which servers are alive. Until n4’s session there expires, nobody else may touch its rows.',

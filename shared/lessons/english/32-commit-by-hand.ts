@@ -86,7 +86,7 @@ export const commitByHand: LessonWords = {
         {
           question: 'Why not ask the other participant?',
           answer:
-            'Here that would help. But it fails when the coordinator crashes before telling anybody, or when the node that knows is down too.',
+            'Here that would help. But it fails when both voted yes and neither was told, or when the node that knows is down too.',
           forStudents: true,
         },
       ],

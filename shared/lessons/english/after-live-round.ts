@@ -84,7 +84,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
   },
   '35-merging-by-hand': {
     question:
-      'Can your apples survive? During the partition, one of you adds apples, and afterwards the other removes them. Find a way to have apples left after the heal.',
+      'Can your apples survive? During the partition, add apples, and later remove apples. Decide who does what, so that apples are left after the heal.',
     choices: [],
     headline: 'Add on one side, then remove on the other.',
     solution: 'Add on one side, then remove on the other.',

@@ -409,7 +409,7 @@ export type PhoneFigure =
   | { readonly kind: 'table'; readonly checks: readonly string[]; readonly runs: readonly ComparedRun[] };
 
 /** The part of a slide's view that applies to the picture of a single node. */
-export type PhoneView = Pick<View, 'kind' | 'keys'> &
+export type PhoneView = Pick<View, 'kind' | 'keys' | 'timestamps'> &
   Pick<NonNullable<View['messages']>, 'show' | 'hide'> & {
     /** The wall leaves out the messages of the step's first milliseconds. */
     readonly skippedMs?: number;
@@ -427,6 +427,8 @@ export type PhoneStep = {
   readonly figure: PhoneFigure | null;
   /** The phone shows its node, with the requests and messages since this virtual time. Null if the wall is about something else. */
   readonly nodeSince: number | null;
+  /** Only if the scene began this long before `nodeSince`. The wall skips that part, but a phone shows its request from then. */
+  readonly leadInMs?: number;
   /** Only with `nodeSince`, and if the slide has a view. */
   readonly view?: PhoneView;
   /** Only if the slide has one. In a scene, it arrives once the student's cluster has played that to its end. */

@@ -5,6 +5,7 @@ import type { Knowledge } from '#client/src/pages/student/lesson/knowledge/model
 import type { Simulation } from '#shared/engine/api.ts';
 import { nodesOf } from '#shared/scene/contents.ts';
 import type { Holding, SceneNode } from '#shared/scene/model.ts';
+import { isAdministration } from '#shared/sim/operation.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import { compileRun, MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
@@ -28,6 +29,7 @@ test.each([...LISTED, ...sweepEvery(7, UNLISTED, 3)].map((file) => [file.id, fil
       room.reload(student);
       return { student, events, phone: headlessPhone() };
     });
+    const earlierRequests = new Set<string>();
     let pictures = 0;
     for (;;) {
       await room.until(() => ['slide', 'end'].includes(room.teacher.notes.next.does));
@@ -39,6 +41,9 @@ test.each([...LISTED, ...sweepEvery(7, UNLISTED, 3)].map((file) => [file.id, fil
         const keys = view?.keys ?? student.activity.keys.map(({ key }) => key);
         if (nodeSince === null) continue;
         const { node, simulation } = room.phones[i];
+        const request = simulation.world.operations.findLast((operation) => operation.node === node);
+        const isNew =
+          request !== undefined && !isAdministration(request.kind) && !earlierRequests.has(request.id);
         const knowledge = phone.knowledge();
         // With a goal or decisions by hand, the wall's picture is not of this moment.
         const isSameMoment = content.kind === 'scene' && !plan.isByHand && !plan.slides[index].isFree;
@@ -49,10 +54,13 @@ test.each([...LISTED, ...sweepEvery(7, UNLISTED, 3)].map((file) => [file.id, fil
           ...(onWall === undefined ? [] : contradictions(knowledge, onWall, keys)),
           ...(plan.isByHand ? [] : falseSilences(knowledge, node, simulation, nodeSince)),
           ...wordingProblems(knowledge),
+          ...(isSameMoment && isNew && knowledge.request === null ? ['lacks its request'] : []),
         ];
         expect.soft(problems, `${node} at slide ${index}`).toEqual([]);
         pictures++;
       }
+      for (const request of room.phones[0]?.simulation?.world.operations ?? [])
+        earlierRequests.add(request.id);
       if (room.teacher.notes.next.does === 'end') break;
       await room.press('next');
     }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { describeKnowledge } from '#client/src/pages/student/lesson/knowledge/describe.ts';
 import { t } from '#client/src/pages/student/lesson/knowledge/messages.ts';
+import { wireColours } from '#client/src/pages/student/lesson/knowledge/wire-colours.ts';
 import { shownText } from '#shared/scene/contents.ts';
 import type { PhoneStep } from '#shared/teaching/slide.ts';
 import { headlessPhone } from './knowledge-support.ts';
@@ -8,6 +9,7 @@ import { ACTIVITY, stepOf } from './phone-support.ts';
 import { Cluster } from './student-support.ts';
 
 const key = 'colour';
+const QUORUMS = { n: 3, r: 3, w: 1, sloppy: false };
 const nodesUpTo = (count: number) => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 
 async function seatAt(node: string, system: string, nodes: number, knobs = {}) {
@@ -111,16 +113,113 @@ test('what another node said fades at the next slide, which says that nothing ha
 });
 
 test('a node does not claim that nothing arrived if the slide hides it, or the phone has missed it', async () => {
-  const seat = await seatAt('n2', 'last-write-wins', 3);
-  await seat.slide({ view: { kind: 'copies', hide: ['write', 'ok'] } });
-  seat.write('n1', 'orange');
+  const seat = await seatAt('n2', 'dynamo', 3, QUORUMS);
+  await seat.slide({ view: { kind: 'copies', hide: ['all'] } });
+  seat.read('n1');
   await seat.runUntil(4000);
-  expect(seat.knowledge()).toMatchObject({ peers: [{ told: null }, {}], line: { text: t('line.hidden') } });
+  expect(seat.knowledge().peers[0].told).toBeNull();
+  expect(seat.knowledge().line.text).toBe(t('line.noNewValue'));
   await seat.slide();
   seat.write('n1', 'blue');
   seat.cluster.frame(5000);
   await seat.reconnect();
   expect(seat.knowledge().line.text).toBe(t('line.missed'));
+});
+
+test('a slide cannot hide the message that changed the copy', async () => {
+  const seat = await seatAt('n2', 'last-write-wins', 3);
+  await seat.slide({ view: { kind: 'copies', hide: ['all'] } });
+  seat.write('n1', 'orange');
+  await seat.runUntil(4000);
+  expect(seat.knowledge().peers[0].told).toMatchObject({ isEarlier: false, values: [{ text: 'orange' }] });
+  expect(seat.knowledge().line.text).toBe(t('line.received', { message: 'write orange', nodes: 'n1' }));
+});
+
+describe('when two writes cross after a partition,', () => {
+  async function healedAt(node: string, view: PhoneStep['view']) {
+    const seat = await seatAt(node, 'last-write-wins', 2, { retryMs: 60_000 });
+    seat.isolate('n1');
+    seat.write('n2', 'orange');
+    await seat.runUntil(3500);
+    seat.write('n1', 'blue');
+    await seat.runUntil(4000);
+    await seat.slide({ view });
+    seat.cluster.command({ kind: 'heal', between: null });
+    await seat.runUntil(12_000);
+    return seat.knowledge();
+  }
+  const parts = { message: 'write orange', nodes: 'n2', value: 'blue' };
+
+  test('only the node with the later one says that it kept its value', async () => {
+    const view = { kind: 'copies', hide: ['all'] } as const;
+    expect((await healedAt('n1', view)).line.text).toBe(t('line.kept', parts));
+    expect((await healedAt('n2', view)).line.text).toBe(
+      t('line.received', { message: 'write blue', nodes: 'n1' }),
+    );
+  });
+
+  test('a slide about timestamps shows that of the copy, and gives it as the reason', async () => {
+    const { self, line } = await healedAt('n1', { kind: 'sequence', timestamps: true, hide: ['all'] });
+    expect(self.holdings[0].values[0].tag.text).toMatch(/\d:\d\d/);
+    expect(line.text).toBe(t('line.keptByTimestamp', parts));
+  });
+});
+
+test('each end of a line has the colour of the value that travels towards it', async () => {
+  const seat = await seatAt('n2', 'last-write-wins', 2);
+  seat.write('n1', 'blue');
+  seat.write('n2', 'orange');
+  await seat.runUntil(4000);
+  const [peer] = seat.knowledge().peers;
+  const { up, down } = wireColours(peer);
+  expect(up).not.toBe(down);
+  expect(wireColours({ ...peer, told: null })).toEqual({ up, down: up });
+  expect(wireColours({ ...peer, sent: null })).toEqual({ up: down, down });
+});
+
+test('a write that needs one copy says that the node’s own was enough', async () => {
+  const seat = await seatAt('n2', 'riak', 3, { n: 3 });
+  const operation = { kind: 'write', key, value: 'orange', options: { dw: 'one', w: 'one' } } as const;
+  seat.cluster.command({ kind: 'operate', node: 'n2', operation });
+  await seat.runUntil(4000);
+  expect(seat.knowledge()).toMatchObject({
+    request: { meter: { need: 1 } },
+    line: { text: t('line.ownCopyEnough') },
+  });
+});
+
+test('the line under a read is about that read, and not about a write that came in', async () => {
+  const seat = await seatAt('n2', 'dynamo', 3, QUORUMS);
+  await seat.slide({ view: { kind: 'quorum', hide: ['read', 'value', 'ok'] } });
+  seat.write('n1', 'orange');
+  await seat.runUntil(3500);
+  seat.read('n2');
+  await seat.runUntil(4000);
+  expect(seat.knowledge().line.text).toBe(t('line.received', { message: 'orange', nodes: 'n1 and n3' }));
+});
+
+test('a request keeps its answer if it was sent in the part of the scene that the wall skips', async () => {
+  const seat = await seatAt('n2', 'dynamo', 3, QUORUMS);
+  seat.read('n2');
+  await seat.runUntil(4000);
+  await seat.slide({ leadInMs: 1000 });
+  expect(seat.knowledge().request).toMatchObject({ isRead: true, outcomeKind: 'ok' });
+  await seat.slide();
+  expect(seat.knowledge().request).toBeNull();
+});
+
+test('what another node answered about one key is not shown on a slide about another', async () => {
+  const seat = await seatAt('n2', 'riak', 3, { n: 3 });
+  seat.write('n2', 'orange');
+  await seat.runUntil(3500);
+  seat.read('n2');
+  await seat.runUntil(4000);
+  const toldAbout = async (shown: string) => {
+    await seat.slide({ view: { kind: 'copies', keys: [shown] } });
+    return seat.knowledge().peers.flatMap(({ told }) => told?.values.map(shownText) ?? []);
+  };
+  expect(await toldAbout(key)).toContain('orange');
+  expect(await toldAbout('size')).toEqual([]);
 });
 
 test('above seven nodes, those that look alike are drawn as one', async () => {

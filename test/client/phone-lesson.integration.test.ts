@@ -496,6 +496,14 @@ test('only the first sentence of a long caption is the heading', async () => {
   expect(screen.getByText(second).tagName).toBe('P');
 });
 
+test('the whole caption stands above the picture of the node', async () => {
+  const phone = await openPhone();
+  const [first, second] = ['n4 writes orange on its side of the partition.', 'Then n2 writes blue.'];
+  await phone.activity({ caption: `${first} ${second}`, step: stepOf({ nodeSince: 0 }) });
+  expect(screen.getByRole('heading', { name: first })).toBeTruthy();
+  expect(screen.getByText(second).tagName).toBe('P');
+});
+
 test('a wrong voter reads the right answer once', async () => {
   const phone = await openPhone();
   const wrong = { ...result, mine: 'Red', isRight: false, answer: result.headline };

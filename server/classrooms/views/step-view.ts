@@ -41,7 +41,9 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
   const hasFigure = !hasNode && !(showsExercise && spec.kind === 'reveal');
   const figure = hasFigure ? figureOf(driver, roster, slide, index) : null;
   const holds = !hasNode && driver.rehearsal?.stills[index]?.holds === true;
-  const nodeSince = hasNode ? Math.max(slide.picture.since, plan.slides[index - 1]?.until ?? 0) : null;
+  const start = plan.slides[index - 1]?.until ?? 0;
+  const nodeSince = hasNode ? Math.max(slide.picture.since, start) : null;
+  const leadInMs = nodeSince !== null && spec.kind === 'scene' ? nodeSince - start : 0;
   const { view } = slide.picture;
   const answers = spec.kind === 'result' ? 'prediction' : spec.kind === 'apply-result' ? 'apply' : null;
   const explanation = phoneExplanation(driver, slide, answers);
@@ -54,6 +56,7 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
     term: spec.kind === 'term' || spec.kind === 'summary' ? termAt(plan, index) : null,
     figure,
     nodeSince,
+    ...(leadInMs > 0 && { leadInMs }),
     ...(nodeSince !== null && view !== null && { view: phoneView(view, nodeSince) }),
     showsExercise,
     isResultDelayed: figure !== null && slideKind(spec).keepsPhonesWaiting?.(spec) === true,
@@ -70,11 +73,12 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
   };
 }
 
-function phoneView({ kind, keys, messages = {} }: View, nodeSince: number): PhoneView {
+function phoneView({ kind, keys, timestamps, messages = {} }: View, nodeSince: number): PhoneView {
   const { show, hide, from = 0 } = messages;
   return {
     kind,
     ...(keys && { keys }),
+    ...(timestamps && { timestamps }),
     ...(show && { show }),
     ...(hide && { hide }),
     ...(from > nodeSince && { skippedMs: from - nodeSince }),

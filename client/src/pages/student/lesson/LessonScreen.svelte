@@ -137,8 +137,11 @@
         {#if step?.goal}<p class="text-s text-soft" dir="auto">{partnersText(step.goal)}</p>{/if}
       {/if}
     {:else if focus.kind === 'watch'}
-      <!-- The rest of the caption is on the wall, and the teacher is speaking. -->
-      {@render heading(activity.lesson.title, captionHeadline(activity.caption ?? t('watch')).text)}
+      {@const caption = captionHeadline(activity.caption ?? t('watch'))}
+      <div class="v-stack contained gap-1">
+        {@render heading(activity.lesson.title, caption.text)}
+        {#if caption.detail}<p class="text-s" dir="auto" lang={lessonLanguage()}>{caption.detail}</p>{/if}
+      </div>
     {:else if activity.section === 'lobby'}
       {@render heading(activity.lesson.title, t('joined'))}
       <p class="caption">{t('lobby')}</p>

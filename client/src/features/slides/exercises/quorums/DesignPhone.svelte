@@ -2,6 +2,7 @@
   import { COPIES, designAnswer, designOf, type Design } from '#shared/teaching/exercises/quorum-sets.ts';
   import { DEFAULT_VALUES, type Values } from '#shared/teaching/exercises/values.ts';
   import type { AnswerProps } from '../answer-props.ts';
+  import QuorumCopies from './QuorumCopies.svelte';
   import Toggles from './Toggles.svelte';
   import { displayName } from '#shared/text/catalogue.ts';
   import { formatList } from '#shared/text/lists.ts';
@@ -49,6 +50,7 @@
     onpress={(count) => change({ written, reads: Number(count) })}
   />
 {:else if outcome.design !== null}
+  <QuorumCopies written={outcome.design.written} {values} />
   <p>{t('designed', { copies: formatList(outcome.design.written) })}</p>
 {/if}
 {#if answer !== null && !isDraft}<p>

@@ -1,29 +1,24 @@
 <script lang="ts">
-  import { namedColour } from '../../../../diagrams/stage/parts/value-colours.ts';
-  import type { KnownPeer, Statement } from './model.ts';
+  import type { Statement } from './model.ts';
   import { statementText } from './values.ts';
+  import { colourOf, wireColours, type Wire } from './wire-colours.ts';
 
   /** The lines from a row of other nodes down to the student's own, and the messages that travel along them. */
-  const { peers }: { readonly peers: readonly Pick<KnownPeer, 'isSilent' | 'told' | 'sent'>[] } = $props();
+  const { peers }: { readonly peers: readonly Wire[] } = $props();
 
   /** The lines end this much closer together than they begin, so that their arrowheads stay apart. */
   const SPREAD_AT_END = 0.2;
+  const ENDS = ['up', 'down'] as const;
   const id = $props.id();
 
   const wires = $derived(
     peers.map(({ isSilent, told, sent }, i) => {
       const top = (100 * (i + 0.5)) / peers.length;
       const received = told?.isEarlier === false ? told : null;
-      const colour = isSilent ? 'var(--fail)' : colourOf([received, sent]);
-      return { top, bottom: 50 + (top - 50) * SPREAD_AT_END, isSilent, received, sent, colour };
+      const colours = wireColours({ isSilent, told, sent });
+      return { top, bottom: 50 + (top - 50) * SPREAD_AT_END, isSilent, received, sent, colours };
     }),
   );
-
-  function colourOf(messages: readonly (Statement | null)[]): string {
-    if (messages.every((message) => message === null)) return 'var(--cable)';
-    const [value] = messages.flatMap((message) => message?.values ?? []);
-    return namedColour(value?.text ?? '') ?? 'var(--accent)';
-  }
 </script>
 
 {#snippet travelling(message: Statement | null, from: number, to: number, direction: 'up' | 'down')}
@@ -41,27 +36,39 @@
 
 <div class="wires">
   <svg>
-    {#each wires as { top, bottom, isSilent, received, sent, colour }, i (i)}
-      <marker
-        id="{id}-{i}"
-        viewBox="0 0 4 4"
-        refX="3"
-        refY="2"
-        markerWidth="4"
-        markerHeight="4"
-        orient="auto-start-reverse"
-      >
-        <path d="M0 0L4 2L0 4Z" style:fill={colour} />
-      </marker>
+    {#each wires as { top, bottom, isSilent, received, sent, colours }, i (i)}
+      {@const middle = (top + bottom) / 2}
+      {@const look = { silent: isSilent, used: !isSilent && (received ?? sent) !== null }}
+      {#each ENDS as end (end)}
+        <marker
+          id="{id}-{i}-{end}"
+          viewBox="0 0 4 4"
+          refX="3"
+          refY="2"
+          markerWidth="4"
+          markerHeight="4"
+          orient="auto-start-reverse"
+        >
+          <path d="M0 0L4 2L0 4Z" style:fill={colours[end]} />
+        </marker>
+      {/each}
       <line
-        class={{ silent: isSilent, used: !isSilent && (received ?? sent) !== null }}
+        class={look}
         x1="{top}%"
         y1="6%"
+        x2="{middle}%"
+        y2="53%"
+        style:stroke={colours.up}
+        marker-start={sent === null || isSilent ? undefined : `url(#${id}-${i}-up)`}
+      />
+      <line
+        class={look}
+        x1="{middle}%"
+        y1="53%"
         x2="{bottom}%"
         y2="100%"
-        style:stroke={colour}
-        marker-start={sent === null || isSilent ? undefined : `url(#${id}-${i})`}
-        marker-end={received === null || isSilent ? undefined : `url(#${id}-${i})`}
+        style:stroke={colours.down}
+        marker-end={received === null || isSilent ? undefined : `url(#${id}-${i}-down)`}
       />
     {/each}
   </svg>

@@ -7,6 +7,9 @@ import { messageWord } from '../../node/panel/message-word.ts';
 import type { Statement, Subject } from './model.ts';
 import { drawnValues } from './values.ts';
 
+/** The messages that can change a copy although their label shows no value. */
+const CHANGING_WORDS = ['delete', 'writes', 'repair', 'handoff'];
+
 export function isAnswer(label: MessageLabel): boolean {
   // An abort is drawn as a refusal, but it is the coordinator's decision.
   return label.role === 'ack' || (label.role === 'refusal' && label.word !== 'abort') || isFinding(label);
@@ -26,7 +29,7 @@ export function shownExchanges(subject: Subject, request: OperationRecord | null
       [...peers].map((peer): Exchange => ({ direction, label, peer, at, isRequest: false })),
     );
   const candidates = [...upkeep, ...nodeView.log.exchanges]
-    .filter((exchange) => exchange.at >= since && isInView(subject, exchange.label))
+    .filter((exchange) => exchange.at >= since && isInView(subject, exchange))
     .map((exchange) => (isEcho(subject, exchange) ? { ...exchange, label: OK } : exchange));
   return candidates.filter((exchange) => {
     const { direction, label, at } = exchange;
@@ -34,11 +37,18 @@ export function shownExchanges(subject: Subject, request: OperationRecord | null
     if (request !== null && direction === 'received' && question !== undefined && isDuring(question, request))
       // The replies to its own request are what the node's answer rests on, so a slide cannot hide them.
       return !isOverwritten(exchange, candidates, request);
+    // Without the message that changed its copy, the node would seem to know what it cannot.
+    if (bringsChange(exchange)) return true;
     // As on the wall, an answer to upkeep or to an earlier step is left out. A vote makes sense by itself.
     const isOrphan = isAnswer(label) && label.word !== VOTE.word && (question?.at ?? -1) < since;
     if (isOrphan && label.values.length === 0) return false;
     return at >= since + skippedMs && !hide.includes('all') && !hide.includes(label.word);
   });
+}
+
+function bringsChange({ direction, label }: Exchange): boolean {
+  if (direction !== 'received' || isAnswer(label)) return false;
+  return label.values.length > 0 || (label.role === 'data' && CHANGING_WORDS.includes(label.word));
 }
 
 /** Many writes begin with a read, whose answers are outdated once the new value has been sent. */
@@ -62,7 +72,7 @@ export function earlierValues(subject: Subject): Exchange[] {
       exchange.direction === 'received' &&
       exchange.at < since + (view.skippedMs ?? 0) &&
       exchange.label.values.length > 0 &&
-      isInView(subject, exchange.label) &&
+      isInView(subject, exchange) &&
       !isEcho(subject, exchange),
   );
 }
@@ -77,8 +87,7 @@ export function mostTelling(exchanges: readonly Exchange[]): Exchange | undefine
 export function statementOf(subject: Subject, exchange: Exchange, isEarlier = false): Statement {
   const { nodeView, keys } = subject;
   const { label } = exchange;
-  // A reply rarely names its key.
-  const key = label.key ?? (isFinding(label) ? keyOfAnswer(subject, exchange) : null);
+  const key = keyOf(subject, exchange);
   const hasValues = label.values.length > 0 || isFinding(label);
   const word = isFinding(label) ? null : isEarlier ? wordOf(label) : label.word;
   const needsKey = hasValues && key !== null && keys.length > 1 && keys.includes(key);
@@ -91,9 +100,12 @@ export function statementOf(subject: Subject, exchange: Exchange, isEarlier = fa
   };
 }
 
-function keyOfAnswer(subject: Subject, answer: Exchange): string | null {
+/** The answer to a read rarely names its key, so it takes that of its question. */
+function keyOf(subject: Subject, exchange: Exchange): string | null {
+  const { label } = exchange;
+  if (label.key !== null || !isFinding(label)) return label.key;
   const [onlyKey = null, ...others] = subject.keys;
-  return questionOf(subject, answer)?.label.key ?? (others.length === 0 ? onlyKey : null);
+  return questionOf(subject, exchange)?.label.key ?? (others.length === 0 ? onlyKey : null);
 }
 
 /** The latest message that an answer can belong to. Labels carry no ID that would pair them. */
@@ -104,7 +116,9 @@ function questionOf({ nodeView }: Subject, answer: Exchange): Exchange | undefin
   );
 }
 
-function isInView({ keys, nodeView }: Subject, { key }: MessageLabel): boolean {
+function isInView(subject: Subject, exchange: Exchange): boolean {
+  const { keys, nodeView } = subject;
+  const key = keyOf(subject, exchange);
   if (key === null || keys.includes(key)) return true;
   return nodeView.workload.offers.some(
     (offer) => offer.kind === 'lock' && offer.keys.some((lock) => key.startsWith(lock)),

@@ -1,3 +1,5 @@
+import { equal } from '#shared/base/json.ts';
+import { isFinding } from '#shared/describe/messages/label.ts';
 import { outcomeOf } from '#shared/describe/outcome.ts';
 import { ownCopy, unconfirmedValue } from '#shared/describe/own-copy.ts';
 import { keyName } from '#shared/describe/story-names.ts';
@@ -11,6 +13,7 @@ import { isAnswer, isDuring, mostTelling, statementOf } from './exchanges.ts';
 import { t } from './messages.ts';
 import type { KnownPeer, KnownRequest, Line, Subject } from './model.ts';
 import { quorumFor } from './own-request.ts';
+import { shownTimestamp } from './own-state.ts';
 import { namesOf } from './peers.ts';
 import { statementText } from './values.ts';
 
@@ -75,7 +78,9 @@ function requestLine(subject: Subject, { record, request }: Drawn): Line | null 
   const differs = held.length > 0 && valuesText(held) !== valuesText(valuesOf(record.result));
   if (record.kind === 'read' && differs) return news(t('line.readDiffers'));
   const isAlone = record.returned === record.invoked && subject.nodeView.peers.length > 0;
-  return isAlone ? news(t('line.alone')) : null;
+  if (!isAlone) return null;
+  // The request's card counts the node itself among those that it waited for.
+  return news(t(meter?.kind === 'count' && meter.need === 1 ? 'line.ownCopyEnough' : 'line.alone'));
 }
 
 function unconfirmedLine({ nodeView, keys }: Subject): Line | null {
@@ -103,9 +108,7 @@ function silenceLine(subject: Subject, drawn: Drawn): Line | null {
 
 /** Tells the step's most telling message, with everybody who sent or got the same one, and the answer to it. */
 function messageLine(subject: Subject, { exchanges, record }: Drawn): Line | null {
-  const openings = exchanges.filter(({ label }) => !isAnswer(label));
-  const own = openings.filter((one) => one.direction === 'sent' && record !== null && isDuring(one, record));
-  const opening = mostTelling(own) ?? mostTelling(openings) ?? mostTelling(exchanges);
+  const opening = messageToTell(exchanges, record);
   if (opening === undefined) return null;
   const textOf = (exchange: Exchange): string => statementText(statementOf(subject, exchange));
   const peersWith = (among: readonly Exchange[], sample: Exchange): NodeId[] => {
@@ -127,6 +130,12 @@ function messageLine(subject: Subject, { exchanges, record }: Drawn): Line | nul
   const answering = reply === undefined ? [] : peersWith(replies, reply);
   const isAnsweredByAll = answering.length === peers.length;
   if (opening.direction === 'received') {
+    const kept = keptValue(subject, opening);
+    if (kept !== null)
+      return news(
+        t(kept.hasTimestamp ? 'line.keptByTimestamp' : 'line.kept', { ...parts, value: kept.text }),
+        peers,
+      );
     if (reply === undefined || !isAnsweredByAll) return news(t('line.received', parts), peers);
     return news(t('line.receivedAndAnswered', { ...parts, answer: textOf(reply) }), peers);
   }
@@ -135,11 +144,43 @@ function messageLine(subject: Subject, { exchanges, record }: Drawn): Line | nul
   return news(t(isAnsweredByAll ? 'line.sentAndHeardAll' : 'line.sentAndHeard', heard), answering);
 }
 
+/** Under the node's own request, only a message that belongs to it. */
+function messageToTell(exchanges: readonly Exchange[], record: SeenOperation | null): Exchange | undefined {
+  const openings = exchanges.filter(({ label }) => !isAnswer(label));
+  if (record === null) return mostTelling(openings) ?? mostTelling(exchanges);
+  const sent = openings.filter((one) => one.direction === 'sent' && isDuring(one, record));
+  const found = exchanges.filter(
+    (one) => one.direction === 'received' && isFinding(one.label) && isDuring(one, record),
+  );
+  return mostTelling(sent) ?? mostTelling(found);
+}
+
+/** The value that the node had before another node's write arrived, if it has not taken that write. */
+function keptValue(
+  subject: Subject,
+  { label, at, isRequest }: Exchange,
+): { readonly text: string; readonly hasTimestamp: boolean } | null {
+  const { view, log, history } = subject.nodeView;
+  const { key, word, values, isForwarded = false } = label;
+  // A client's write may still be on its way to the copies.
+  if (key === null || isRequest || isForwarded || (word !== 'write' && word !== 'repair')) return null;
+  const { values: held } = ownCopy(view, key);
+  const isTaken = values.flat().some((item) => held.flat().includes(item));
+  if (held.length === 0 || isTaken) return null;
+  // A merge can give a third value, which the node has not kept but made.
+  const wasKnown =
+    log.exchanges.some((one) => one.at < at && one.label.key === key && equal(one.label.values, held)) ||
+    history.some((one) => one.invoked < at && one.key === key && equal([one.value ?? null], held));
+  return wasKnown
+    ? { text: valuesText(held), hasTimestamp: shownTimestamp(subject, key) !== undefined }
+    : null;
+}
+
 function quietLine({ nodeView, since }: Subject, { record }: Drawn): Line {
   if (record !== null)
     return remark(outcomeSentence({ ...record, key: keyName(nodeView.labels, record.key) }));
   const { exchanges, completeSince } = nodeView.log;
   const hasHidden = exchanges.some(({ direction, at }) => direction === 'received' && at >= since);
-  if (hasHidden) return remark(t('line.hidden'));
-  return remark(t(completeSince > since ? 'line.missed' : 'line.quiet'));
+  if (completeSince > since) return remark(t('line.missed'));
+  return remark(t(hasHidden ? 'line.noNewValue' : 'line.quiet'));
 }

@@ -29,15 +29,18 @@ export const t = defineMessages({
   'line.readDiffers':
     'Your copy differs from the answer: the read asked other nodes, or the copy has changed since.',
   'line.alone': 'Your node answered without waiting for any other node.',
+  'line.ownCopyEnough': 'This request needed only one node, so your own copy was enough.',
   'line.silent': 'Your node has had no answer from {nodes}.',
   'line.silentFor':
     'Your node has not heard from {nodes} for {seconds, plural, one {# second} other {# seconds}}.',
   'line.received': 'Your node got “{message}” from {nodes}.',
   'line.receivedAndAnswered': 'Your node got “{message}” from {nodes}, and answered “{answer}”.',
+  'line.kept': 'Your node got “{message}” from {nodes}, but kept “{value}”.',
+  'line.keptByTimestamp': 'Your node got “{message}” from {nodes}, but kept “{value}”, whose timestamp wins.',
   'line.sent': 'Your node sent “{message}” to {nodes}.',
   'line.sentAndHeard': 'Your node sent “{message}” to {nodes}, and got “{answer}” from {answering}.',
   'line.sentAndHeardAll': 'Your node sent “{message}” to {nodes}, and got “{answer}” back.',
   'line.quiet': 'Nothing new has reached your node.',
-  'line.hidden': 'Your node got only messages that this slide leaves out.',
+  'line.noNewValue': 'No new value has arrived for your copy.',
   'line.missed': 'Your phone missed the start of this slide, so some messages may be missing.',
 });

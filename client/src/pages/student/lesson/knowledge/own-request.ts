@@ -40,7 +40,8 @@ export function latestRequest({ nodeView, activity, cards }: KnowledgeSource): L
   if (progress !== null) return null;
   const isOnItsWay = tap !== null && tap.slide === step?.slide && tap.state !== 'retrying';
   if (isOnItsWay && record?.id === tap.previous) return { label: tap.card.button, record: null };
-  if (record === undefined || !isInStep(record, step?.nodeSince ?? 0)) return null;
+  const stepStart = (step?.nodeSince ?? 0) - (step?.leadInMs ?? 0);
+  if (record === undefined || !isInStep(record, stepStart)) return null;
   const card = [lastCard, tap?.card].find(
     (known) => known && operationText(known.request) === operationText(record),
   );

@@ -119,12 +119,17 @@ function hintTag(owners: string): Note {
   return { text, tone: 'warning', badge: { icon: 'hint', text } };
 }
 
-function tagOf({ nodeView, view }: Subject, key: string): Note | null {
-  const { isLocked, timestamp } = lookUp(nodeView.view.data, key) ?? {};
+/** The timestamp of the node's copy, on a slide that is about timestamps. */
+export function shownTimestamp({ nodeView, view }: Subject, key: string): number | undefined {
+  const isShown = view.kind === 'clocks' || view.timestamps === true;
+  return isShown ? lookUp(nodeView.view.data, key)?.timestamp : undefined;
+}
+
+function tagOf(subject: Subject, key: string): Note | null {
+  const { isLocked } = lookUp(subject.nodeView.view.data, key) ?? {};
   if (isLocked === true) return { text: viewText('locks.locked'), tone: 'bad', icon: 'lock' };
-  return view.kind === 'clocks' && timestamp !== undefined
-    ? { text: timeOfDay(timestamp), tone: 'plain' }
-    : null;
+  const timestamp = shownTimestamp(subject, key);
+  return timestamp === undefined ? null : { text: timeOfDay(timestamp), tone: 'plain' };
 }
 
 function logOf({ nodeView: { workload, labels }, keys }: Subject, { log = [] }: ReplicaView): LogEntry[] {

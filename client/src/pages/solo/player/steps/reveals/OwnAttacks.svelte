@@ -7,7 +7,7 @@
   import Mark from '../../../../../features/slides/exercises/Mark.svelte';
   import { narrate } from '../../../../../ui/narration.ts';
   import { t } from '../../messages.ts';
-  import QuorumCopies from './QuorumCopies.svelte';
+  import QuorumCopies from '../../../../../features/slides/exercises/quorums/QuorumCopies.svelte';
 
   /** The player's attack on a bot's design, and a bot's attack on theirs. */
   type Props = { readonly outcome: AttackOutcome; readonly values: Values | undefined };
@@ -31,7 +31,7 @@
   {@const facts = factsOf(attack)}
   <section class="v-stack contained">
     <h3><Mark isGood={attack.isStale === (by === 'made')} text={t(`attack.${by}`, facts)} /></h3>
-    <QuorumCopies written={attack.written} read={attack.read} {values} />
+    <QuorumCopies written={attack.written} read={{ copies: attack.read, tag: t('wasRead') }} {values} />
     <p>{attack.isStale ? t('attack.stale', facts) : t('attack.fresh', facts)}</p>
   </section>
 {/snippet}

@@ -6,7 +6,7 @@
   import { narrate } from '../../../../../ui/narration.ts';
   import { t } from '../../messages.ts';
   import Outcome from '../Outcome.svelte';
-  import QuorumCopies from './QuorumCopies.svelte';
+  import QuorumCopies from '../../../../../features/slides/exercises/quorums/QuorumCopies.svelte';
 
   type Props = { readonly design: Design; readonly values: Values | undefined };
   const { design, values = DEFAULT_VALUES }: Props = $props();

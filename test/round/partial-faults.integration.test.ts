@@ -155,7 +155,7 @@ describe('a system that keeps both guarantees says why', () => {
     expect(guaranteeLines(verdicts[1]).map(({ title, evidence }) => `${title}. ${evidence}`)[0]).toBe(
       'Kept consistency. It answered like a single copy. No request depended on a write from across the cut.',
     );
-    expect(resultHeadline('compare', verdicts).detail).toContain('no guarantee');
+    expect(resultHeadline('compare', verdicts).detail).toContain('not a guarantee');
   });
 
   test('etcd, when its leader is in the third group', async () => {

@@ -37,7 +37,7 @@ export const KEPT_VERSIONS: Readonly<Record<string, string>> = {
   "c8c2a884": "9e3f2e42",
   "9c82bccc": "f0a5011d",
   "26b99dda": "de878b20",
-  "6874e115": "4e8247be"
+  "c067783f": "4e8247be"
 };
 
 /** By result version: the digest of a reworded question, and that of its first wording. */
@@ -140,7 +140,7 @@ export const KEPT_QUESTIONS: Readonly<Record<string, Readonly<Record<string, str
     "c63e278eabf3aabd": "14fb373ae0552231"
   },
   "4e8247be": {
-    "5eae78dbd9dfd5ff": "592997e098ac2db5",
+    "605dacb9fc8ff1fc": "592997e098ac2db5",
     "f17aa5898ec49222": "77b72eccc9aea7ee"
   },
   "574f1e82": {

@@ -58,9 +58,8 @@ export const nobodyHasBoth: LessonWords = {
       ),
     },
     decide: {
-      caption:
-        'You are n2, and a partition has cut you off from n1. A client asks for the colour. What should you do?',
-      given: 'n1 may have confirmed a write of blue, but you would not have heard of it.',
+      caption: 'A partition has cut n2 off from n1, and a client asks n2 for the colour. What should n2 do?',
+      given: 'n1 may have confirmed a write of blue, but n2 would not have heard of it.',
       explanation:
         'We are back to two nodes, and you decide for n2. The list shows everything that has ever reached you. The partition may last for ever. Try to keep both promises: give an answer, and make it the right one. This choice is not graded.',
       say: 'Everybody plays n2 now, in a fresh run, and may follow any rule they like.',

@@ -356,6 +356,7 @@ test.each([
 });
 
 test('the storyboard’s inspection finds text that is cut off or covered', async () => {
+  await page.setViewportSize({ width: 1280, height: 720 });
   await show(SINGLE['term']);
   await page.evaluate(() => {
     document.querySelector('h2').style.marginLeft = '-200px';

@@ -125,7 +125,7 @@ describe('homework begun with version 0.4.0', () => {
     for (const copy of [/^n3 red/, /^n5 red/]) await page.getByRole('button', { name: copy }).click();
     // Only the stored design, which writes to n2 and n4 and reads four copies, has this outcome.
     await homework.playUntil(() =>
-      homework.slide.getByText('Fresh: the read found green on n2.').isVisible(),
+      homework.slide.getByText('It found green on n2, and returned green.').isVisible(),
     );
     await (IS_FULL_SWEEP ? homework.finish() : page.getByRole('button', { name: 'My results' }).click());
     expect(readJson(await homework.saveResultFile())).toMatchObject({

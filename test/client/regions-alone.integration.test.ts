@@ -27,6 +27,7 @@ test('the guide leads one player through the tasks, repeats a missed last one, a
   const pressed: string[] = [];
   const afterFinishing = new Set();
   let planned = 0;
+  let isAdvancing = false;
   for (let turns = 0; pressed.filter((label) => label === 'Cut freely').length < 2; turns++) {
     expect(turns, `stuck after ${pressed.join(', ')}: ${driver.prompt}`).toBeLessThan(1500);
     for (const _ of [1, 2]) {
@@ -35,14 +36,16 @@ test('the guide leads one player through the tasks, repeats a missed last one, a
       flushSync();
     }
     const { step } = driver;
-    if (step === null) continue;
+    // On a busy machine, the server may need several turns to answer a press.
+    if (step === null || isAdvancing) continue;
     if (pressed.includes('Compare both systems') && (step.next === 'finished' || afterFinishing.size > 0))
       afterFinishing.add(step.next);
     const { phase, picture } = phone.latest.painting.painting;
     const action = step.further ?? step.next;
     if (typeof action === 'object') {
       pressed.push(action.label);
-      void driver.advance();
+      isAdvancing = true;
+      void driver.advance().then(() => (isAdvancing = false));
     } else if (action === 'player' && phase === 'predict' && planned !== picture.number) {
       planned = picture.number;
       phone.request('plan', { picture: planned, cuts: plans.shift() });

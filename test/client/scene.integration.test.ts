@@ -45,21 +45,33 @@ test('the picture follows its scene, and values stay text', async () => {
   expect([...container.querySelectorAll('b')].map((bold) => bold.textContent)).not.toContain('blue');
 });
 
-test('vector clocks are drawn as a table, and read out', () => {
-  const scene = run({
+const conflict = () =>
+  run({
     system: 'vector-clock',
     steps: [
       { at: 1000, do: 'cut', between: ['A', 'B'] },
       { at: 2000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
       { at: 2000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
     ],
-  }).at(3000);
-  const { container } = render(Stage, { scene });
+  });
+
+test('in live play, vector clocks are drawn as a table, and read out', () => {
+  const { container } = render(Stage, { scene: conflict().at(3000, { isLive: true }) });
   const cells = [...container.querySelectorAll('tbody tr:last-child > *')];
   expect(cells.map((cell) => cell.textContent.trim()).join(' ')).toBe('green 0 0 0 1 0 concurrent');
   expect(screen.getByRole('img').getAttribute('aria-label')).toContain(
     'blue has the vector clock n1:1, n2:0, n3:0, n4:0, n5:0, concurrent',
   );
+});
+
+test('on a slide, vector clocks stand on their versions, and are read out', () => {
+  const { container } = render(Stage, { scene: conflict().at(3000) });
+  const ahead = [...container.querySelectorAll('.counter.isAhead')];
+  expect(new Set(ahead.map(({ textContent }) => textContent.replace(/\s/, ' ')))).toEqual(
+    new Set(['n1: 1', 'n4: 1']),
+  );
+  expect(container.querySelector('tbody')).toBeNull();
+  expect(screen.getByRole('img').getAttribute('aria-label')).toContain('blue has the vector clock n1:1');
 });
 
 test('the replay shows the chosen view at the moment it stands at', async () => {

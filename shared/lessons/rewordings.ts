@@ -25,7 +25,7 @@ export const KEPT_VERSIONS: Readonly<Record<string, string>> = {
   "7c6e647c": "3ddf21e6",
   "8fddd18f": "1d665ec1",
   "573c7488": "60f5029d",
-  "b3d98c21": "42ce61c7",
+  "b0066567": "42ce61c7",
   "3cd4e2bb": "4bf8306b",
   "780d9c90": "3ac2abcf",
   "a2f55786": "5939bf8d",

@@ -108,7 +108,7 @@ export const oneServerDies: LessonWords = {
       caption: 'Apple arrives at once, but the page needs both rows.',
       outcome: 'So the page waits for the whole failover.',
       explanation:
-        'Time runs to the right, and each bar is one read, not to scale. A page is as slow as its slowest row, so a request that needs many nodes feels every failure. The more rows a page needs, the likelier it is that one of them is on the failed node.',
+        'Time runs to the right, and each bar is one read, not to scale. A page is as slow as its slowest row, so it stalls if any node that it needs fails. The more rows a page needs, the likelier it is that one of them is on the failed node.',
       cards: { n2: { button: 'Read apple' }, n3: { button: 'Read juice' } },
     },
     apply: {
@@ -128,6 +128,6 @@ export const oneServerDies: LessonWords = {
       'A web page needs both apple and juice. n4 has just crashed. How long does the page take to load?',
     choices: ['Under a second', 'About 40 seconds', 'About 20 seconds'],
     explains:
-      'A page is as slow as its slowest row, so requests that touch many servers feel every failure. With 100 servers and one of them down, about 40% of the pages that need 50 random rows stall.',
+      'A page is as slow as its slowest row, so it stalls if any node that it needs fails. With 100 servers and one of them down, about 40% of the pages that need 50 random rows stall.',
   },
 };

@@ -114,7 +114,7 @@ export const boxOffice: LessonWords = {
       label: 'Gala (partition)',
       caption: 'This time, a partition cut off n4 and n5.',
       explanation:
-        'Three nodes were on one side, and two on the other. A rule does not give a node any more information. It only settles in advance which risk the node will take when the others are silent.',
+        'Three nodes were on one side, and two on the other. A rule does not give a node any more information. It only settles in advance what the node will do when the others are silent.',
     },
     'seats-2': {
       caption: 'The doors open for the gala.',

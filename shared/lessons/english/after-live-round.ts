@@ -43,7 +43,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
       heal: {
         caption: 'The partition heals. A read can reach four copies again.',
         explanation:
-          'When a partition heals, messages cross between the groups again. Any four copies include one of the two that confirmed a write, so a read can no longer miss it.',
+          'When a partition heals, messages cross between the groups again. Any four copies include one of the two that confirmed a write, so reads now succeed, and find it.',
       },
       result: {
         caption: 'Each side has the two copies that a write needs. Neither has the four that a read needs.',

@@ -40,6 +40,8 @@ export type NodeState = {
   readonly isDown?: true;
   /** It is cut off from all others, also in its own group. */
   readonly isIsolated?: true;
+  /** How far its clock is ahead. Negative if it is behind, and missing if it is right. */
+  readonly clockOffsetMs?: number;
 };
 
 /** A message. Those of one `wave` were sent at about the same time. */
@@ -112,6 +114,31 @@ export type Half = {
   readonly outcome: 'kept' | 'partial' | 'lost' | 'stored' | 'unseen' | 'unknown';
 };
 
+/**
+ * Why some details of a request cannot be known. `attempts`: its client sent the store several requests for it, as a
+ * retry or as the parts of a transfer, so a count of answers may be that of another attempt. `overlap`: another
+ * transfer used one of its accounts at the same time. `origin`: a copy has its value from a writer that is not known.
+ */
+export type Doubt = 'attempts' | 'overlap' | 'origin';
+
+/** A write gave way to one that was not newer, because of their timestamps. Equal timestamps are a tie. */
+export type Outranking = {
+  /** The node whose request won, if that is known. */
+  readonly by: NodeId | null;
+  readonly timestamps: { readonly winner: number; readonly loser: number };
+  /** The skewed clock that gave the earlier write the later timestamp. A negative offset is behind. */
+  readonly clock?: { readonly node: NodeId; readonly offsetMs: number };
+};
+
+/** The confirmed checkouts of a stock. `opening` and `amount` are in the units that the key stores. */
+export type Sales = {
+  readonly opening: number;
+  /** Only the groups that sold something. */
+  readonly groups: readonly { readonly name: string; readonly count: number; readonly amount: number }[];
+  /** The group whose count the copies kept, where they dropped those of all the others. */
+  readonly keptGroup: string | null;
+};
+
 /** A fault that has ended, and how long ago. `nodes`: those that were down; empty for a cut. */
 export type PastFault = { readonly nodes: readonly NodeId[]; readonly agoMs: number };
 
@@ -144,6 +171,8 @@ export type StepEvent =
       readonly isBehindAnother?: true;
       /** The nodes to which its client handed it in turn, if there were several. */
       readonly attempts?: readonly NodeId[];
+      /** The nodes that were asked for it and have not answered, because a message was stopped. */
+      readonly unanswered?: readonly NodeId[];
     }
   /** A request that had to wait is answered. `isRetried`: it is confirmed although a first attempt was rolled back. */
   | {
@@ -153,6 +182,8 @@ export type StepEvent =
       readonly isRetried: boolean;
       readonly detour?: Detour;
       readonly attempts?: readonly NodeId[];
+      /** Only for an error: the nodes that were asked for it and never answered, because a message was stopped. */
+      readonly unanswered?: readonly NodeId[];
       /** What held it up longest, if it was served in the end. */
       readonly obstacle?: Reason;
       /** These nodes stored the write while it waited, and have another by now. */
@@ -193,6 +224,14 @@ export type StepEvent =
       readonly isNotResent?: true;
       /** It is a write that changed nothing, because it got no further than reading the key. */
       readonly hasOnlyRead?: true;
+      /** Only writes that were sent after its confirmation have taken its place. */
+      readonly isReplacedByNewer?: true;
+      /** How the followed write lost by its timestamp, or the write that a stale read missed. */
+      readonly outranked?: Outranking;
+      /** It changed a number and is lost with the later changes that built on it. It never met its rival itself. */
+      readonly isBuiltOn?: true;
+      /** Only for a confirmed checkout of a stock that was oversold, or of which a sale was lost. */
+      readonly sales?: Sales;
     };
 
 export type JourneyStep = {
@@ -232,6 +271,8 @@ export type Journey = {
   readonly arbiters?: readonly NodeId[];
   /** From when a write other than the two requests may show in the copies; null if there is none. */
   readonly otherWritesFrom: number | null;
+  /** If there is any, the journey has the plain form: it leaves out what would have to be inferred. */
+  readonly doubts?: readonly Doubt[];
   readonly versions: readonly Version[];
   readonly steps: readonly JourneyStep[];
 };

@@ -1,5 +1,6 @@
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { OPENING_BALANCE } from '../../workloads/programs.ts';
+import { rulesOf } from '../rules/system-rules.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { Observations } from './observations.ts';
 import { hasVersionLabels } from './version-labels.ts';
@@ -64,8 +65,7 @@ function traceBalances({ probe, writes, changes }: Account): BalanceHistory {
   const history = listBalances(changes, isLabelled);
   // A participant of a transaction may learn its outcome long after the client.
   const lagMs = probe.system.kinds.includes('transfer') ? Infinity : LAG_MS;
-  // An outbox keeps a balance for as long as a cut lasts.
-  const transitMs = probe.system.id === 'outbox' ? Infinity : TRANSIT_MS;
+  const transitMs = rulesOf(probe).queuesWrites ? Infinity : TRANSIT_MS;
   const byAmount = new Map<number, Balance[]>();
   const heldSince = (amount: number, since: number): Balance[] =>
     byAmount.get(amount)?.filter(({ lastAt }) => lastAt >= since) ?? [];

@@ -1,6 +1,7 @@
 import { failureOf } from '../../describe/failure.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { isReading } from '../rules/model.ts';
+import { rulesOf } from '../rules/system-rules.ts';
 import { balanceHistoryOf, unanimous, type Account, type Balance } from './balance-history.ts';
 import type { Change } from './copy-history.ts';
 import type { Half } from './model.ts';
@@ -55,8 +56,7 @@ function isNotBegun(
   transfer: OperationRecord,
   { route, hasOnlyRead, messages }: Progress,
 ): boolean {
-  // Two-phase commit cannot decide without an answer from every node that it asks.
-  if (probe.system.id === 'two-phase-commit')
+  if (rulesOf(probe).needsEveryVote)
     return messages.length > 0 && messages.every(({ isStopped, isResent }) => isStopped && !isResent);
   if (probe.system.kinds.includes('transfer')) return false;
   // A write to the client's own copy needs no message.

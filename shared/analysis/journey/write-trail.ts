@@ -1,6 +1,7 @@
 import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { rulesOf } from '../rules/system-rules.ts';
 import { balanceHistoryOf } from './balance-history.ts';
 import { hasWaited, isConfirmedWrite, showsWrite, storesItsValue } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
@@ -85,13 +86,13 @@ export function receiversOf({ messages }: Observations, { id }: OperationRecord)
   return [...new Set(arrived?.map(({ to }) => to))];
 }
 
-/** Whether MongoDB's primary had a write's value already, and left its copy as it was. */
+/** Whether the leader had a write's value already, and left its copy as it was. */
 export function isSkipped(observed: Observations, write: OperationRecord): boolean {
   const { changes, trace } = observed;
   const route = lookUp(trace.routes, write.id);
   const leader = route?.leader ?? route?.service.rule?.node ?? null;
   const isAnswered = write.kind === 'write' && write.class !== 'fail' && write.returned !== null;
-  if (leader === null || !isAnswered || observed.probe.system.id !== 'mongodb') return false;
+  if (leader === null || !isAnswered || !rulesOf(observed.probe).skipsEqualWrites) return false;
   const until = (write.returned ?? 0) + LOOK_DELAY_MS;
   const last = changes.findLast(({ at, node }) => node === leader && at <= until);
   if (last === undefined || !showsWrite(last.after.values, write)) return false;

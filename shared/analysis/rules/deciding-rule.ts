@@ -1,36 +1,8 @@
-import { lookUp } from '../../base/table.ts';
 import { failureOf } from '../../describe/failure.ts';
-import type { SystemId } from '../../describe/system-id.ts';
 import type { Reason } from '../review/model.ts';
-import { errorOf, localRule, type Attempt, type RuleFinder } from './forms.ts';
-import { dynamodb, etcd, hbase, mongodb, primaryReplica, redisCluster, zookeeper } from './leader-rules.ts';
+import { errorOf, type Attempt } from './forms.ts';
 import { isUnmet, type Rule } from './model.ts';
-import { cassandra, couchdb, dynamo, riak, textbookQuorum, voldemort } from './quorum-rules.ts';
-import { boxOffice, lease, outbox, singleCopy, twoPhaseCommit } from './textbook-rules.ts';
-
-/** A new system adds its rule here. */
-const RULE_FINDERS: Readonly<Record<SystemId, RuleFinder>> = {
-  'box-office': boxOffice,
-  cassandra,
-  couchdb,
-  dynamo,
-  dynamodb,
-  etcd,
-  hbase,
-  'last-write-wins': localRule,
-  lease,
-  mongodb,
-  outbox,
-  'primary-replica': primaryReplica,
-  quorum: textbookQuorum,
-  'redis-cluster': redisCluster,
-  riak,
-  'single-copy': singleCopy,
-  'two-phase-commit': twoPhaseCommit,
-  'vector-clock': localRule,
-  voldemort,
-  zookeeper,
-};
+import { rulesOf } from './system-rules.ts';
 
 /** The rule that decides a request now. Null for a student's program, whose rules nobody knows. */
 export function decidingRule(attempt: Attempt): Rule | null {
@@ -38,7 +10,7 @@ export function decidingRule(attempt: Attempt): Rule | null {
   if (!isServed && obstacle?.kind === 'down') return { kind: 'state', state: 'down', node: progress.client };
   if (failureOf(errorOf(attempt)).cause === 'conflict')
     return { kind: 'state', state: 'conflict', node: progress.client };
-  const rule = lookUp(RULE_FINDERS, probe.system.id)?.(attempt) ?? null;
+  const rule = rulesOf(probe).rule?.(attempt) ?? null;
   const key = secondKeyOf(attempt);
   return rule === null || key === undefined ? rule : { ...rule, key };
 }

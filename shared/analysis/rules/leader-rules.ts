@@ -1,5 +1,4 @@
 import { isRefusedUpFront } from '../../describe/failure.ts';
-import { replicationGroupOf, servesRegion } from '../journey/key-owner.ts';
 import {
   actingLeader,
   answerCount,
@@ -67,42 +66,6 @@ export const mongodb: RuleFinder = (attempt) => {
   return step === 'commit' && typeof w === 'number'
     ? logRule(attempt, { step, node: primary, needed: w }, withData(probe.nodes))
     : logRule(attempt, { step, node: primary, needed: Math.min(majority, dataVoters.length) }, dataVoters);
-};
-
-export const dynamodb: RuleFinder = (attempt) => {
-  const { options, probe, progress, isServed } = attempt;
-  const { client, fanOut, reached, stops } = progress;
-  const { members, leaders } = replicationGroupOf(probe, client);
-  const asked = fanOut?.sender === client ? fanOut.lastAsked : undefined;
-  if (attempt.request.kind === 'read' && options['consistentRead'] !== true) {
-    const answering = isServed ? [...(fanOut?.agreed ?? [])].at(-1) : asked;
-    return roleRule(attempt, 'own-copy', answering ?? client);
-  }
-  const leader = leaders.find((node) => node === client || (reached.has(node) && !stops.has(node)));
-  const needed = majorityOf(members.length);
-  if (leader !== undefined && !isWriting(attempt)) return roleRule(attempt, 'leaseholder', leader);
-  if (leader !== undefined) return logRule(attempt, { step: 'commit', node: leader, needed }, members);
-  const have = members.filter((node) => probe.reaches(client, node)).length;
-  const current = leaders.find((node) => probe.reaches(client, node));
-  // What the client reaches says nothing about a leader that has its quorum elsewhere.
-  const working = leaders.find((one) => members.filter((node) => probe.reaches(one, node)).length >= needed);
-  if (!isServed && have < needed && (current ?? working) === undefined)
-    return {
-      kind: 'count',
-      step: 'majority',
-      node: client,
-      needed,
-      of: members.length,
-      have,
-      measure: 'reachable',
-    };
-  const isMisrouted = !isServed && asked !== undefined && stops.has(asked) && !leaders.includes(asked);
-  if (isMisrouted) return { kind: 'state', state: 'misrouted', node: asked };
-  return roleRule(
-    attempt,
-    'leader',
-    leaders.find((node) => node === asked) ?? current ?? working ?? leaders[0],
-  );
 };
 
 export const primaryReplica: RuleFinder = (attempt) => {
@@ -179,33 +142,3 @@ function waitRule(attempt: Attempt): Rule | null {
   const count = answerCount(attempt, { step: 'backups', needed, of: replicas.length, countsItself: false });
   return { ...count, node, have: outcome.result.replicas ?? count.have };
 }
-
-/** The nodes on which the key's region is open. A server that is cut off may not know that it has lost it. */
-function regionServersOf({ probe }: Attempt): string[] {
-  return probe.nodes.filter((node) => probe.isRunning(node) && servesRegion(probe, probe.status(node)));
-}
-
-export const hbase: RuleFinder = (attempt) => {
-  const { obstacle, options, progress, isServed } = attempt;
-  const { client, server, fanOut, stops } = progress;
-  if (!isServed && obstacle?.kind === 'unreachable-server' && obstacle.server !== undefined)
-    return { kind: 'role', role: 'zookeeper', node: obstacle.server, stopped: 'request' };
-  if (isServed && !isWriting(attempt) && options['timeline'] === true)
-    return roleRule(attempt, 'own-copy', [...(fanOut?.agreed ?? [])][0] ?? client);
-  const logStop = [...stops.values()].find(({ traffic, isAboutKey }) => traffic === 'replicas' && isAboutKey);
-  if (!isServed && logStop !== undefined) return roleRule(attempt, 'log-writer', logStop.peer);
-  // A client's messages to its own node are not seen.
-  const isLocal = fanOut === null && regionServersOf(attempt).includes(client);
-  const isLocated = isServed || isLocal || (fanOut !== null && !fanOut.refused.has(server));
-  if (!isLocated)
-    return {
-      kind: 'state',
-      state: regionServersOf(attempt).length > 0 ? 'not-located' : 'unassigned',
-      node: client,
-    };
-  // The retry that follows a reassignment is not always recognised as this request's.
-  const servers = isServed && stops.size > 0 ? regionServersOf(attempt) : [];
-  const serving = servers.includes(server) ? server : (servers.find((node) => !stops.has(node)) ?? server);
-  const role = isWriting(attempt) && !stops.has(serving) ? 'logging-server' : 'region-server';
-  return roleRule(attempt, role, serving);
-};

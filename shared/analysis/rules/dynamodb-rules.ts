@@ -1,0 +1,67 @@
+import type { NodeId } from '../../sim/operation.ts';
+import type { ReplicaView } from '../../sim/protocol.ts';
+import { partitionOf } from '../../systems/dynamodb/placement.ts';
+import type { KeyProbe } from '../journey/key-probe.ts';
+import { isWriting, logRule, roleRule, type RuleFinder } from './forms.ts';
+import { majorityOf } from './model.ts';
+
+/** A node leads some partitions and follows in others, so its role says nothing. */
+export function leadsPartition(probe: KeyProbe, node: NodeId, view: ReplicaView): boolean {
+  const partition = `p${partitionOf(probe.key, Number(probe.knobs['partitions']))}`;
+  const groups = view.facts.find(([label]) => label === 'leads')?.[1].split(', ') ?? [];
+  return probe.isRunning(node) && groups.some((group) => group.split(' ')[0] === partition);
+}
+
+export function independentRegionsOf({
+  system,
+  nodes,
+  knobs,
+}: KeyProbe): readonly (readonly NodeId[])[] | undefined {
+  return knobs['mode'] === 'global-eventual' ? system.sites?.(nodes, knobs) : undefined;
+}
+
+/** The replicas that serve the key for a client, and those of them that act as leaders. */
+function replicationGroupOf(
+  probe: KeyProbe,
+  client: NodeId,
+): { readonly members: readonly NodeId[]; readonly leaders: readonly NodeId[] } {
+  const region = independentRegionsOf(probe)?.find((nodes) => nodes.includes(client));
+  const members = (probe.owners ?? []).filter((node) => region?.includes(node) ?? true);
+  return { members, leaders: members.filter((node) => leadsPartition(probe, node, probe.view(node))) };
+}
+
+export const dynamodb: RuleFinder = (attempt) => {
+  const { options, probe, progress, isServed } = attempt;
+  const { client, fanOut, reached, stops } = progress;
+  const { members, leaders } = replicationGroupOf(probe, client);
+  const asked = fanOut?.sender === client ? fanOut.lastAsked : undefined;
+  if (attempt.request.kind === 'read' && options['consistentRead'] !== true) {
+    const answering = isServed ? [...(fanOut?.agreed ?? [])].at(-1) : asked;
+    return roleRule(attempt, 'own-copy', answering ?? client);
+  }
+  const leader = leaders.find((node) => node === client || (reached.has(node) && !stops.has(node)));
+  const needed = majorityOf(members.length);
+  if (leader !== undefined && !isWriting(attempt)) return roleRule(attempt, 'leaseholder', leader);
+  if (leader !== undefined) return logRule(attempt, { step: 'commit', node: leader, needed }, members);
+  const have = members.filter((node) => probe.reaches(client, node)).length;
+  const current = leaders.find((node) => probe.reaches(client, node));
+  // What the client reaches says nothing about a leader that has its quorum elsewhere.
+  const working = leaders.find((one) => members.filter((node) => probe.reaches(one, node)).length >= needed);
+  if (!isServed && have < needed && (current ?? working) === undefined)
+    return {
+      kind: 'count',
+      step: 'majority',
+      node: client,
+      needed,
+      of: members.length,
+      have,
+      measure: 'reachable',
+    };
+  const isMisrouted = !isServed && asked !== undefined && stops.has(asked) && !leaders.includes(asked);
+  if (isMisrouted) return { kind: 'state', state: 'misrouted', node: asked };
+  return roleRule(
+    attempt,
+    'leader',
+    leaders.find((node) => node === asked) ?? current ?? working ?? leaders[0],
+  );
+};

@@ -1,0 +1,56 @@
+import { lookUp } from '../../base/table.ts';
+import type { SystemId } from '../../describe/system-id.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import type { ReplicaView } from '../../sim/protocol.ts';
+import type { KeyProbe } from '../journey/key-probe.ts';
+import { dynamodb, independentRegionsOf, leadsPartition } from './dynamodb-rules.ts';
+import { localRule, type RuleFinder } from './forms.ts';
+import { hbase, servesRegion } from './hbase-rules.ts';
+import { etcd, mongodb, primaryReplica, redisCluster, zookeeper } from './leader-rules.ts';
+import { cassandra, couchdb, dynamo, riak, textbookQuorum, voldemort } from './quorum-rules.ts';
+import { boxOffice, lease, outbox, singleCopy, twoPhaseCommit } from './textbook-rules.ts';
+
+/** All that an explanation knows about one system: its deciding rule, and where it differs from most others. */
+export type SystemRules = {
+  readonly rule: RuleFinder;
+  /** Whether a node leads the key, in a system where its role does not say so. */
+  readonly leadsKey?: (probe: KeyProbe, node: NodeId, view: ReplicaView) => boolean;
+  /** Whether a node is in charge of the key, in a system that moves keys between nodes. It may hold no value yet. */
+  readonly servesKey?: (probe: KeyProbe, view: Pick<ReplicaView, 'facts'>) => boolean;
+  /** The nodes of each region, if regions replicate the key independently of each other. */
+  readonly regionsOf?: (probe: KeyProbe) => readonly (readonly NodeId[])[] | undefined;
+  /** The leader leaves its copy as it is if that already has a write's value. */
+  readonly skipsEqualWrites?: true;
+  /** A node keeps each write for the others for as long as a partition lasts, so old values can arrive at any time. */
+  readonly queuesWrites?: true;
+  /** A transfer changes nothing until every node that it asks has answered. */
+  readonly needsEveryVote?: true;
+};
+
+const SYSTEM_RULES: Readonly<Record<SystemId, SystemRules>> = {
+  'box-office': { rule: boxOffice },
+  cassandra: { rule: cassandra },
+  couchdb: { rule: couchdb },
+  dynamo: { rule: dynamo },
+  dynamodb: { rule: dynamodb, leadsKey: leadsPartition, regionsOf: independentRegionsOf },
+  etcd: { rule: etcd },
+  hbase: { rule: hbase, servesKey: servesRegion },
+  'last-write-wins': { rule: localRule },
+  lease: { rule: lease },
+  mongodb: { rule: mongodb, skipsEqualWrites: true },
+  outbox: { rule: outbox, queuesWrites: true },
+  'primary-replica': { rule: primaryReplica },
+  quorum: { rule: textbookQuorum },
+  'redis-cluster': { rule: redisCluster },
+  riak: { rule: riak },
+  'single-copy': { rule: singleCopy },
+  'two-phase-commit': { rule: twoPhaseCommit, needsEveryVote: true },
+  'vector-clock': { rule: localRule },
+  voldemort: { rule: voldemort },
+  zookeeper: { rule: zookeeper },
+};
+
+/** Empty for a student's program, whose rules nobody knows. */
+export function rulesOf({ system }: KeyProbe): Partial<SystemRules> {
+  return lookUp(SYSTEM_RULES, system.id) ?? {};
+}

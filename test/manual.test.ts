@@ -60,6 +60,31 @@ test('the sidebar marks the page that it is on', () => {
   expect(unmarked.sort()).toEqual(['index.html', 'reference/claims.html', 'teaching/claims.html']);
 });
 
+describe('the open group of the sidebar', () => {
+  const openGroupOf = (address: string) => /<details open>.*?<\/details>/s.exec(files.get(address))[0];
+
+  test('on the front page, it has the nine pages that a teacher needs', () => {
+    const links = [...openGroupOf('index.html').matchAll(/href="teaching\/(.*?)\.html"/g)];
+    expect(links.map(([, page]) => page)).toEqual([
+      'first-class',
+      'live-class',
+      'three-regions',
+      'reads',
+      'shop',
+      'lessons',
+      'homework',
+      'results',
+      'troubleshooting',
+    ]);
+  });
+
+  test('on any other teaching page, it is Details, with its subheadings as labels', () => {
+    expect(openGroupOf('teaching/scorm.html')).toMatch(
+      /<summary>Details<\/summary>.*<p>Homework<\/p><ul><li><a href="scorm.html" aria-current="page">/,
+    );
+  });
+});
+
 test('the built manual loads nothing from other hosts', () => {
   expect(pages.filter(([, html]) => /<(script|img|link)[^>]*"(https?:)?\/\//.test(html))).toEqual([]);
 });
@@ -69,7 +94,7 @@ describe('the search', async () => {
 
   test.each([
     ['phones cannot connect', 'teaching/troubleshooting.html#phones-cannot-connect'],
-    ['export grades', 'teaching/results.html#grades-and-reports'],
+    ['export grades', 'teaching/results.html#export-grades'],
     ['MongoDB rollback', 'reference/systems/mongodb.html#rollback'],
     ['How do I restore my backups?', 'operating/backup.html#restore'],
     ['disrup', 'teaching/troubleshooting.html#a-disruptive-student'],

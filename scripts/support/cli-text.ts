@@ -15,7 +15,7 @@ This page is generated from each command's \`--help\` by \`npm run docs\`.
 | checkout, in PowerShell | \`npm.cmd run --silent COMMAND -- ARGUMENTS\`, because plain \`npm\` can drop the options after \`--\` |
 | Docker Compose | \`docker compose exec app node bin/quorum-call.mjs COMMAND ARGUMENTS\` |
 
-Results go to standard output and errors to standard error. See also the [settings](../operating/configuration.md), [backup and restore](../operating/backup.md) and the [file formats](formats.md).
+Results go to standard output and errors to standard error. Commands and their options [stay stable](stability.md) from release to release. See also the [settings](../operating/configuration.md), [backup and restore](../operating/backup.md) and the [file formats](formats.md).
 `;
 
 /** docs/reference/cli.md. Starts every command once. */

@@ -17,7 +17,7 @@ const INTRODUCTION = `# HTTP API
 
 <!-- Generated from server/http/routes by \`npm run docs\`. -->
 
-The HTTP API opens classrooms and returns results and recordings. A live class runs over [the socket protocol](wire.md).
+The HTTP API opens classrooms and returns results and recordings. A live class runs over [the socket protocol](wire.md). Both [stay stable](stability.md) from release to release.
 
 Requests and replies are JSON unless noted. Send bodies as \`application/json\` in UTF-8, up to 64 KiB, or 256 KiB on the two routes that take a lesson file. \`:code\` is a room code such as \`K7M-2QD\`; case and the hyphen do not matter.
 

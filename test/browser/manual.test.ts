@@ -29,7 +29,7 @@ test('a teacher searches by keyboard, and the index loads only then', async () =
   await page.getByRole('status').getByText('for “export grades”').waitFor();
   await expectAccessible(page);
   for (const key of ['Enter', 'ArrowDown', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
-  await page.waitForURL(onServer('teaching/results.html#grades-and-reports'));
+  await page.waitForURL(onServer('teaching/results.html#export-grades'));
   // The results would cover the section.
   await expect.poll(() => resultsOf(page).count()).toBe(0);
   expect(requests.filter((url) => url === onServer('search.js'))).toHaveLength(1);

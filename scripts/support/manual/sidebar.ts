@@ -1,9 +1,11 @@
 import path from 'node:path';
 import { escape, plainTextOf } from './html.ts';
-import { FRONT_PAGE, type Page } from './markdown.ts';
+import { FRONT_PAGE, type Page, type PageSection } from './markdown.ts';
 
 type Entry = { readonly address: string; readonly label: string };
-type Group = { readonly heading: string; readonly entries: readonly Entry[] };
+/** One list of the front page. It has a label if it stands under a subheading. */
+type List = { readonly label: string | null; readonly entries: readonly Entry[] };
+type Group = { readonly heading: string; readonly lists: List[] };
 
 /** The contents beside every page. They repeat the lists of the front page, and need no script. */
 export class Sidebar {
@@ -12,18 +14,20 @@ export class Sidebar {
 
   constructor(pages: readonly Page[]) {
     this.#pages = pages.toSorted((a, b) => a.title.localeCompare(b.title, 'en'));
-    const sections = pages.find(({ address }) => address === FRONT_PAGE)?.sections ?? [];
-    this.#groups = sections
-      .map(({ heading, html }) => ({ heading, entries: listedPagesOf(html) }))
-      .filter(({ entries }) => entries.length > 0);
+    this.#groups = groupsOf(pages.find(({ address }) => address === FRONT_PAGE)?.sections ?? []);
   }
 
   /** The list follows its `<details>` instead of lying inside, so that a wide window can show it while that is closed. */
   htmlFor(current: Page): string {
-    const groups = this.#groups.map(({ heading, entries }) => {
-      const isOpen = entries.some((entry) => leadsTo(entry, current));
-      const summary = `<summary>${escape(heading)}</summary>`;
-      return `<details${isOpen ? ' open' : ''}>${summary}${this.#listOf(entries, current)}</details>`;
+    // A page that no group lists, such as the front page, shows the first group, which is where a teacher begins.
+    const openGroup = this.#groups.find((group) => containsPage(group, current)) ?? this.#groups[0];
+    const groups = this.#groups.map((group) => {
+      const summary = `<summary>${escape(group.heading)}</summary>`;
+      const lists = group.lists.map(({ label, entries }) => {
+        const caption = label === null ? '' : `<p>${escape(label)}</p>`;
+        return caption + this.#listOf(entries, current);
+      });
+      return `<details${group === openGroup ? ' open' : ''}>${summary}${lists.join('')}</details>`;
     });
     return `<details class="contents-toggle"><summary>Contents</summary></details>
 <nav class="contents" aria-label="Contents">
@@ -50,6 +54,21 @@ ${groups.join('\n')}
       .filter(({ level }) => level === 2)
       .map(({ anchor, heading }) => ({ address: `${current.address}#${anchor}`, label: heading }));
   }
+}
+
+/** Each second-level heading begins a group, and a subheading adds a labelled list to it. */
+function groupsOf(sections: readonly PageSection[]): Group[] {
+  const groups: Group[] = [];
+  for (const { level, heading, html } of sections) {
+    if (level === 2) groups.push({ heading, lists: [] });
+    const entries = listedPagesOf(html);
+    if (entries.length > 0) groups.at(-1)?.lists.push({ label: level > 2 ? heading : null, entries });
+  }
+  return groups;
+}
+
+function containsPage({ lists }: Group, page: Page): boolean {
+  return lists.some(({ entries }) => entries.some((entry) => leadsTo(entry, page)));
 }
 
 /** The link that begins each list item. */

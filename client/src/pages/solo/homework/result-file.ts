@@ -40,7 +40,7 @@ const Program = v.object({
 });
 export type Program = v.InferOutput<typeof Program>;
 
-/** What a student hands in. docs/teaching/homework.md describes it. */
+/** What a student hands in. docs/reference/grade-files.md describes it. */
 export const ResultFile = v.object({
   format: v.literal(RESULT_FORMAT),
   version: v.literal(RESULT_VERSION),

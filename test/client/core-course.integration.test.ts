@@ -112,7 +112,7 @@ function hideTab(): void {
 
 beforeEach(() => {
   seedServerDraws();
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });
   // One frame for each step is enough to follow a class.
   vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);

@@ -9,9 +9,12 @@ import { seedServerDraws } from '../support/seeded-server.ts';
 
 const STEP_MS = 250;
 
+// As in solo.html. On any other page, a press that took long makes the next one stale.
+vi.hoisted(() => (document.documentElement.dataset['solo'] = ''));
+
 test('the guide leads one player through the tasks, repeats a missed last one, and stays finished while they cut freely', async () => {
   seedServerDraws();
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });
   vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);
   const tab = await SoloTab.open(singlePlayerClass('live-regions').opening);
@@ -34,9 +37,10 @@ test('the guide leads one player through the tasks, repeats a missed last one, a
       await tab.clock.pass(STEP_MS);
       await vi.advanceTimersByTimeAsync(STEP_MS);
       flushSync();
+      await vi.dynamicImportSettled();
     }
     const { step } = driver;
-    // On a busy machine, the server may need several turns to answer a press.
+    // The server may need several turns to answer a press.
     if (step === null || isAdvancing) continue;
     if (pressed.includes('Compare both systems') && (step.next === 'finished' || afterFinishing.size > 0))
       afterFinishing.add(step.next);

@@ -18,7 +18,7 @@ beforeEach(() => {
   localStorage.clear();
   sessionStorage.clear();
   seedServerDraws();
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });
   vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);
   onTestFinished(() => void vi.unstubAllGlobals().useRealTimers());

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { languageTagOf, translatedLanguages } from './support/messages/translation-files.ts';
+import { languageTagOf, translatedLanguages } from '#server/platform/translations/translation-files.ts';
 import {
   describeCompleteness,
   readLanguage,

@@ -17,6 +17,6 @@ export type BuiltInLanguage = {
 
 /**
  * The module `#translations`. A build generates it (`scripts/support/messages/plugin.ts`). Code that runs from source
- * gets `scripts/support/messages/from-disk.ts` instead.
+ * gets `server/platform/translations/from-disk.ts` instead.
  */
 export declare function builtInLanguages(): readonly BuiltInLanguage[];

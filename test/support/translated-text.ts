@@ -1,6 +1,10 @@
 import path from 'node:path';
-import { lessonTranslationPath } from '#scripts/support/messages/lesson-translations.ts';
-import { entriesOf, readTranslation, translationPath } from '#scripts/support/messages/translation-files.ts';
+import { lessonTranslationPath } from '#server/platform/translations/lesson-translations.ts';
+import {
+  entriesOf,
+  readTranslation,
+  translationPath,
+} from '#server/platform/translations/translation-files.ts';
 import { escapeRegExp, withoutNames } from './page-text.ts';
 
 const CLIENT = path.join(import.meta.dirname, '../../client/translations', '..');

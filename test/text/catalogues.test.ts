@@ -1,7 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findCatalogues, readCatalogue, WORKLOAD_NAMES } from '#scripts/support/messages/catalogue-files.ts';
+import {
+  findCatalogues,
+  readCatalogue,
+  WORKLOAD_NAMES,
+} from '#server/platform/translations/catalogue-files.ts';
 import { pseudoTranslate } from '#scripts/support/messages/pseudo-language.ts';
 import {
   entriesOf,
@@ -9,7 +13,7 @@ import {
   translatedLanguages,
   translatedMessages,
   translationPath,
-} from '#scripts/support/messages/translation-files.ts';
+} from '#server/platform/translations/translation-files.ts';
 import { argumentsOf, messageProblems } from '#scripts/support/translations/message-problems.ts';
 import { catalogueEntries } from '#scripts/support/translations/screen-entries.ts';
 import { REFUSAL_REASONS } from '#shared/wire/refusal-reasons.ts';

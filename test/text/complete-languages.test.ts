@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findCatalogues, folderOf } from '#scripts/support/messages/catalogue-files.ts';
-import { emptyTranslation } from '#scripts/support/messages/translation-files.ts';
+import { findCatalogues, folderOf } from '#server/platform/translations/catalogue-files.ts';
+import { emptyTranslation } from '#server/platform/translations/translation-files.ts';
 import { describeCompleteness, missingIn, readLanguage } from '#scripts/support/translations/language.ts';
 import { updateLessons, versionsOf } from '#scripts/support/translations/lesson-entries.ts';
 import { COMPLETE_LANGUAGES, ENGLISH_CATALOGUES } from '#scripts/support/translations/policy.ts';

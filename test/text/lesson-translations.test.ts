@@ -1,12 +1,12 @@
 import path from 'node:path';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { readLessonTranslations } from '#scripts/support/messages/lesson-translations.ts';
+import { readLessonTranslations } from '#server/platform/translations/lesson-translations.ts';
 import {
   entriesOf,
   readTranslation,
   translatedLanguages,
-} from '#scripts/support/messages/translation-files.ts';
+} from '#server/platform/translations/translation-files.ts';
 import { lessonEntries, versionsOf } from '#scripts/support/translations/lesson-entries.ts';
 import { COMPLETE_LANGUAGES } from '#scripts/support/translations/policy.ts';
 import { UNITS } from '#shared/lessons/courses.ts';

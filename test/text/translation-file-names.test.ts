@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { translatedLanguages, translationPath } from '#scripts/support/messages/translation-files.ts';
+import { translatedLanguages, translationPath } from '#server/platform/translations/translation-files.ts';
 
 function clientWith(...names: string[]): string {
   const client = mkdtempSync(path.join(tmpdir(), 'quorum-call-translations-'));

@@ -7,7 +7,7 @@ import {
   formatTranslation,
   readTranslation,
   translatedMessages,
-} from '#scripts/support/messages/translation-files.ts';
+} from '#server/platform/translations/translation-files.ts';
 import { catalogueEntries, updateScreens } from '#scripts/support/translations/screen-entries.ts';
 
 const GERMAN = `

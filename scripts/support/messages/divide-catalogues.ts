@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { isCatalogue } from './catalogue-files.ts';
+import { isCatalogue } from '#server/platform/translations/catalogue-files.ts';
 
 /** How the catalogues of a page are divided among the files of each language. */
 export type Division = {

@@ -15,9 +15,12 @@ import {
   readCatalogue,
   WORKLOAD_NAMES,
   type Messages,
-} from './catalogue-files.ts';
+} from '#server/platform/translations/catalogue-files.ts';
 import { divideCatalogues, type Division } from './divide-catalogues.ts';
-import { lessonTranslationPath, readLessonTranslations } from './lesson-translations.ts';
+import {
+  lessonTranslationPath,
+  readLessonTranslations,
+} from '#server/platform/translations/lesson-translations.ts';
 import { PSEUDO_LANGUAGE, pseudoTranslate } from './pseudo-language.ts';
 import {
   readTranslation,
@@ -25,7 +28,7 @@ import {
   translatedMessages,
   translationPath,
   type TranslationFile,
-} from './translation-files.ts';
+} from '#server/platform/translations/translation-files.ts';
 
 type FileCache<T> = Map<string, { readonly source: string; readonly value: T }>;
 /** Messages by key, and the file that they come from. */

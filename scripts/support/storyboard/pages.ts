@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { BuildEnvironmentOptions, Plugin } from 'vite';
 import { loaders } from '../loaders.ts';
 import { messages } from '../messages/plugin.ts';
-import { translatedLanguages, translationPath } from '../messages/translation-files.ts';
+import { translatedLanguages, translationPath } from '#server/platform/translations/translation-files.ts';
 
 type Stamp = { readonly sources: readonly string[]; readonly hash: string };
 

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
-import { lessonTranslationPath } from '../messages/lesson-translations.ts';
+import { lessonTranslationPath } from '#server/platform/translations/lesson-translations.ts';
 import {
   emptyTranslation,
   formatTranslation,
   readTranslation,
   translationPath,
   type TranslationFile,
-} from '../messages/translation-files.ts';
+} from '#server/platform/translations/translation-files.ts';
 import { writeIfChanged } from '../write-if-changed.ts';
 import { lessonEntries, updateLessons } from './lesson-entries.ts';
 import { AUDIENCES, updateScreens } from './screen-entries.ts';

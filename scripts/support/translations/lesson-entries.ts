@@ -7,7 +7,7 @@ import { slideId } from '#shared/teaching/slide-spec.ts';
 import { allSlides } from '#shared/teaching/slides/outline.ts';
 import { explain } from '#shared/simulate/explain.ts';
 import { linesOf, SCRIPT_PLACE, type Line } from '#shared/teaching/translation/lines.ts';
-import type { TranslationFile } from '../messages/translation-files.ts';
+import type { TranslationFile } from '#server/platform/translations/translation-files.ts';
 import { TRANSLATED_LESSONS } from './policy.ts';
 import { mergeEntries, type SourceEntry } from './source-entry.ts';
 

@@ -1,7 +1,12 @@
 import path from 'node:path';
-import { findCatalogues, folderOf, readCatalogue } from '../messages/catalogue-files.ts';
+import { findCatalogues, folderOf, readCatalogue } from '#server/platform/translations/catalogue-files.ts';
 import { divideCatalogues } from '../messages/divide-catalogues.ts';
-import { contextOf, entriesOf, isTranslated, type TranslationFile } from '../messages/translation-files.ts';
+import {
+  contextOf,
+  entriesOf,
+  isTranslated,
+  type TranslationFile,
+} from '#server/platform/translations/translation-files.ts';
 import { ENGLISH_CATALOGUES } from './policy.ts';
 import { mergeEntries, type SourceEntry } from './source-entry.ts';
 

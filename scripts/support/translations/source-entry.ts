@@ -1,5 +1,5 @@
 import type { GetTextTranslation } from 'gettext-parser';
-import { isTranslated, type TranslationFile } from '../messages/translation-files.ts';
+import { isTranslated, type TranslationFile } from '#server/platform/translations/translation-files.ts';
 
 /** An English text that a translation file has an entry for. */
 export type SourceEntry = {

@@ -9,7 +9,7 @@ import {
   quoteLine,
 } from '#shared/teaching/translation/line-problems.ts';
 import { explainSyntax } from '#shared/simulate/explain.ts';
-import { entriesOf, isTranslated } from '../messages/translation-files.ts';
+import { entriesOf, isTranslated } from '#server/platform/translations/translation-files.ts';
 import { missingIn, type Language, type Section } from './language.ts';
 import { versionsOf } from './lesson-entries.ts';
 import { messageProblems } from './message-problems.ts';

@@ -59,6 +59,11 @@ export function isConfirmedWrite(request: OperationRecord): boolean {
   );
 }
 
+/** Whether a write was sent after another had been confirmed. Of two writes that overlap, neither is newer. */
+export function isNewer(write: OperationRecord, other: OperationRecord): boolean {
+  return isConfirmedWrite(other) && write.invoked > (other.returned ?? Infinity);
+}
+
 /** Whether a write's `value` is what it stores, and not an amount or an item to remove. */
 export function storesItsValue({ kind }: OperationRecord): boolean {
   return STORING_KINDS.includes(kind);

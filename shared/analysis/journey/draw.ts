@@ -7,11 +7,18 @@ import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '..
 import { hubsIn, type Hubs } from '../hubs.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
 import { isConfirmedWrite, storesItsValue } from './choose.ts';
+import { copiesAt } from './copies.ts';
 import type { Change, Holding } from './copy-history.ts';
 import { regionsOf } from './key-owner.ts';
 import type { KeyProbe } from './key-probe.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version, WriteOrder } from './model.ts';
-import { observationsByKey, type Observations, type SentMessage } from './observations.ts';
+import {
+  clockOffsetAt,
+  networkAt,
+  observationsByKey,
+  type Observations,
+  type SentMessage,
+} from './observations.ts';
 import { SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
 import { isHinted, locate, LOOK_DELAY_MS, recognise } from './write-trail.ts';
 
@@ -51,7 +58,7 @@ export function layoutOf(simulation: Simulation): Layout {
 export function drawJourney(layout: Layout, all: Observations, planned: readonly PlannedStep[]): Journey {
   const showsRival = planned.some(({ event }) => event.kind === 'request' && event.of === 'rival');
   const observed = showsRival ? all : { ...all, rival: null };
-  const { own, rival, probe } = observed;
+  const { own, rival, probe, doubts } = observed;
   const { hubs, sample } = layout;
   const shown = new Set([...sample, ...(hubs?.nodes ?? []), ...involvedNodes(observed, planned)]);
   const versions = new VersionTable(observed, planned[0]?.shownAt ?? own.invoked);
@@ -74,6 +81,7 @@ export function drawJourney(layout: Layout, all: Observations, planned: readonly
     ...(regions !== undefined && { regions }),
     ...membershipOf(probe, hubs === null ? groups.flatMap(({ nodes }) => nodes) : []),
     otherWritesFrom: firstOtherWriteAt(observed, steps[0]?.at ?? own.invoked),
+    ...(doubts.length > 0 && { doubts }),
     versions: versions.all,
     steps,
   };
@@ -113,7 +121,10 @@ function involvedNodes(
   const owners = probe.owners !== null && probe.owners.length <= SAMPLE_SIZE ? probe.owners : [];
   const isolated = networks.flatMap((network) => network.isolated);
   const down = networks.flatMap((network) => network.down);
-  const unique = [...new Set([own.node, ...isolated, rival?.node, ...named, ...owners, ...special, ...down])];
+  const skewed = networks.flatMap(({ clocks }) => clocks.map(({ node }) => node));
+  const unique = [
+    ...new Set([own.node, ...isolated, rival?.node, ...named, ...owners, ...special, ...down, ...skewed]),
+  ];
   return unique.filter((node) => node !== undefined).slice(0, ALL_NODES_MAX);
 }
 
@@ -135,22 +146,15 @@ function drawStep(
   shown: ReadonlySet<NodeId>,
   versions: VersionTable,
 ): JourneyStep {
-  const { networks } = observed;
-  const {
-    links = [],
-    isCut = false,
-    isolated = [],
-    down = [],
-  } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
+  const { links, isCut, isolated, down } = networkAt(observed, shownAt);
+  const copies = copiesAt(observed, shownAt);
   const answering = shownAt === observed.own.returned ? answeringChange(observed) : undefined;
-  const [latest = [], atDestination] = observationsByKey(observed).map(({ changes }) => {
-    const past = changes.filter(
-      (one) => shown.has(one.node) && (one.at <= shownAt || one.before === null || one === answering),
-    );
-    return new Map(past.map((change) => [change.node, change]));
-  });
+  if (answering !== undefined) copies.set(answering.node, answering);
+  const atDestination = observed.destination && copiesAt(observed.destination, shownAt);
   const nodes: Table<NodeState> = {};
-  for (const [node, change] of latest) {
+  for (const [node, change] of copies) {
+    if (!shown.has(node)) continue;
+    const clockOffsetMs = clockOffsetAt(observed, node, shownAt);
     const { values, hint, leads } = change.after;
     const credited = atDestination?.get(node)?.after.values ?? null;
     nodes[node] = {
@@ -160,6 +164,7 @@ function drawStep(
       ...(hint !== null && { hint: versions.ofHint(change) }),
       ...(down.includes(node) ? { isDown: true } : leads && { leads }),
       ...(isolated.includes(node) && { isIsolated: true }),
+      ...(clockOffsetMs !== 0 && { clockOffsetMs }),
     };
   }
   // A request that is answered after the repair is shown then, when nothing stops its messages any more.

@@ -6,14 +6,17 @@ import { recordingOf, type RecordedRound } from '../control/script.ts';
 import { fatesOf } from '../fates/fates.ts';
 import type { Fate } from '../fates/model.ts';
 import { groupsByNode, isConfirmedWrite, rivalOf } from './choose.ts';
+import { doubtsOf } from './doubts.ts';
 import { drawJourney, layoutOf } from './draw.ts';
+import { fateByVersion } from './ending.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
 import { faultSpanAt, type KeyObservations, type Observations } from './observations.ts';
 import { keysOf, RoundObserver } from './observe-round.ts';
 import { planSteps } from './plan-steps.ts';
 import { judgeReads, type JudgedRead } from './read-verdicts.ts';
-import { hasOnlyRead } from './steps/request-steps.ts';
+import { salesOf } from './sales.ts';
+import { hasOnlyRead } from './sent-messages.ts';
 import { followHalf } from './transfer-halves.ts';
 import { writersOf } from './writers.ts';
 
@@ -40,6 +43,7 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
   const { simulation, since, copies, tracer, networks, log } = observer;
   const { world } = simulation;
   const fates = fatesOf(simulation);
+  const fateOf = ({ id }: OperationRecord): Fate | null => fates.get(id)?.fate ?? null;
   const { trace } = tracer;
   const operations = new Map(world.operations.map((one) => [one.id, one]));
   const layout = layoutOf(simulation);
@@ -62,7 +66,7 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
       const { key, to = key } = own;
       const { verdict, missed } = isWrite(own) ? NOT_A_READ : judgeOf(key)(own);
       const destination = to === key ? null : observe(to);
-      const judged = fates.get(id)?.fate ?? null;
+      const judged = fateOf(own);
       const isTransfer = own.kind === 'transfer' && destination !== null && judged !== 'not-applied';
       const messages = log.messages.get(id) ?? [];
       const progress = {
@@ -90,20 +94,23 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
               takeovers: trace.takeovers,
               missed,
             }));
-      const observations: Observations = {
+      const seen: Observations = {
         ...observe(key),
         destination,
         halves,
         own,
         rival,
         fate,
-        rivalFate: fates.get(rival?.id ?? '')?.fate ?? null,
+        fateOf,
+        doubts: [],
+        sales: salesOf(own, observe(key).writes, groupOf, fates),
         verdict,
         trace,
         networks,
         messages: log.messages,
         end: simulation.now,
       };
+      const observations = { ...seen, fate: fateByVersion(seen), doubts: doubtsOf(seen) };
       journeys[id] = drawJourney(layout, observations, planSteps(observations));
     }
     return journeys;

@@ -116,15 +116,15 @@ export type Half = {
 
 /**
  * Why some details of a request cannot be known. `attempts`: its client sent the store several requests for it, as a
- * retry or as the parts of a transfer, so a count of answers may be that of another attempt. `overlap`: another
- * transfer used one of its accounts at the same time. `origin`: a copy has its value from a writer that is not known.
+ * retry or as the parts of a transfer, so a count of answers may be that of another attempt. `overlap`: its client had
+ * another transfer under way on one of its accounts. `origin`: a copy has its value, and it is not certain who wrote that.
  */
 export type Doubt = 'attempts' | 'overlap' | 'origin';
 
-/** A write gave way to one that was not newer, because of their timestamps. Equal timestamps are a tie. */
+/** A write gave way to one that was not newer, through a skewed clock or a tie of equal timestamps. */
 export type Outranking = {
-  /** The node whose request won, if that is known. */
-  readonly by: NodeId | null;
+  /** The node whose request won. */
+  readonly by: NodeId;
   readonly timestamps: { readonly winner: number; readonly loser: number };
   /** The skewed clock that gave the earlier write the later timestamp. A negative offset is behind. */
   readonly clock?: { readonly node: NodeId; readonly offsetMs: number };

@@ -21,6 +21,12 @@ export function networkOf({ world, now }: Simulation): NetworkState {
     isCut: isPartitioned(world),
     isolated,
     down: world.nodes.filter((node) => !isRunning(world, node)),
+    clocks: world.nodes.flatMap((node) => {
+      const { clockOffset, drift } = world.node(node);
+      if (clockOffset === 0 && drift === undefined) return [];
+      const gain = (drift?.perMillion ?? 0) / 1_000_000;
+      return { node, offsetMs: clockOffset + gain * (now - (drift?.since ?? now)), gain };
+    }),
   };
 }
 

@@ -1,9 +1,10 @@
+import { failInvariant } from '../../base/assert.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import type { Fate } from '../fates/model.ts';
 import type { FaultSpan } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { KeyProbe } from './key-probe.ts';
-import type { Half, Hop, JourneyStep, ReadVerdict, Stall } from './model.ts';
+import type { Doubt, Half, Hop, JourneyStep, ReadVerdict, Sales, Stall } from './model.ts';
 import type { Trace } from './route.ts';
 
 /* What a replay has observed of one request, its key and the network. Times are virtual milliseconds. */
@@ -25,6 +26,8 @@ export type SentMessage = Omit<Hop, 'wave'> & {
 export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut'> & {
   readonly isolated: readonly NodeId[];
   readonly down: readonly NodeId[];
+  /** The clocks that are wrong at `at`. `gain`: the milliseconds by which one drifts in each millisecond. */
+  readonly clocks: readonly { readonly node: NodeId; readonly offsetMs: number; readonly gain: number }[];
 };
 
 /** What an account's copies prove about a transfer's debit or credit. */
@@ -47,7 +50,10 @@ export type Observations = {
   readonly writes: readonly OperationRecord[];
   /** Null for a read. */
   readonly fate: Fate | null;
-  readonly rivalFate: Fate | null;
+  /** What `fatesOf` says of any request. */
+  readonly fateOf: (request: OperationRecord) => Fate | null;
+  readonly doubts: readonly Doubt[];
+  readonly sales: Sales | null;
   /** What the checker says of a read. */
   readonly verdict: ReadVerdict;
   readonly probe: KeyProbe;
@@ -70,6 +76,24 @@ export type KeyObservations = Pick<Observations, 'probe' | 'writes' | 'changes' 
 export function observationsByKey(observed: Observations): Observations[] {
   const { destination } = observed;
   return destination === null ? [observed] : [observed, { ...observed, ...destination, destination: null }];
+}
+
+/** Whether the write meets others in a conflict, which the journey then follows until the copies have merged. */
+export function isContested({ fate, sales }: Observations): boolean {
+  return fate === 'lost' || fate === 'conflicting' || sales !== null;
+}
+
+export function networkAt({ networks }: Pick<Observations, 'networks'>, at: number): NetworkState {
+  return (
+    networks.findLast((one) => one.at <= at) ?? networks[0] ?? failInvariant('a replay notes its network')
+  );
+}
+
+/** How far a node's clock is ahead at a time. */
+export function clockOffsetAt(observed: Pick<Observations, 'networks'>, node: NodeId, at: number): number {
+  const network = networkAt(observed, at);
+  const { offsetMs = 0, gain = 0 } = network.clocks.find((clock) => clock.node === node) ?? {};
+  return Math.round(offsetMs + gain * (at - network.at));
 }
 
 export function isFaulty({ links, isCut, down }: NetworkState): boolean {

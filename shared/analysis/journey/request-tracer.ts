@@ -1,4 +1,5 @@
 import type { Table } from '../../base/table.ts';
+import { failureOf } from '../../describe/failure.ts';
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
 import { isCorrectRefusal } from '../../describe/outcome.ts';
 import type { Simulation } from '../../engine/api.ts';
@@ -192,10 +193,11 @@ export class RequestTracer {
   #sent(flight: InFlightMessage, at: number): void {
     const cause = this.#inputAt(flight.from, at)?.request ?? null;
     const isFromClient = flight.body.kind === 'request';
-    const resumed = cause === null || isFromClient ? this.#resumedBy(flight, cause) : null;
-    const pending = resumed ?? cause ?? this.#hintedBy(flight);
-    if (pending === null || !this.#pending.has(pending.request.id)) return;
     const label = this.#labelOf(flight);
+    const resumed = cause === null || isFromClient ? this.#resumedBy(flight, label, cause) : null;
+    const pending =
+      this.#votedOnBy(flight, label, cause) ?? resumed ?? cause ?? this.#hintedBy(flight, label);
+    if (pending === null || !this.#pending.has(pending.request.id)) return;
     pending.fanOut = fanOutAfter(pending.fanOut, flight, label, !isWrite(pending.request));
     if (label.isForwarded === true && flight.from === pending.client && !pending.coordinators.has(flight.to))
       pending.coordinators.set(flight.to, null);
@@ -216,10 +218,13 @@ export class RequestTracer {
    * The request of the sender's own client that a message is about. A timeout resumes a request, and so does the news of
    * another leader, which may release several at once.
    */
-  #resumedBy(flight: InFlightMessage, cause: Pending | null): Pending | null {
+  #resumedBy(
+    flight: InFlightMessage,
+    { role, word, key, values }: MessageLabel,
+    cause: Pending | null,
+  ): Pending | null {
     const waiting = this.#pendingAt.get(flight.from);
     if (waiting === undefined) return null;
-    const { role, word, key, values } = this.#labelOf(flight);
     if (role === 'background' || (key === null && flight.body.kind !== 'request')) return null;
     const matching = [...waiting].filter(({ request, lastSent, fanOut }) => {
       const hasKnownValue = request.kind === 'read' || request.kind === 'write';
@@ -235,9 +240,27 @@ export class RequestTracer {
     return matching.find((one) => one === cause) ?? matching.find(asksOneMore) ?? matching[0] ?? null;
   }
 
+  /** The transaction that a late vote is for. A participant that waited for a lock votes when another releases it. */
+  #votedOnBy(
+    { from, to }: InFlightMessage,
+    { word, key }: MessageLabel,
+    cause: Pending | null,
+  ): Pending | null {
+    if (key !== null || (word !== 'yes' && word !== 'no')) return null;
+    const awaitsVote = ({ fanOut }: Pending): boolean =>
+      fanOut?.word === 'prepare' &&
+      fanOut.sender === to &&
+      fanOut.received.has(from) &&
+      !fanOut.agreed.has(from) &&
+      !fanOut.refused.has(from);
+    if (cause !== null && awaitsVote(cause)) return null;
+    const voted = [...this.#pending.values()].find((one) => awaitsVote(one) && !one.preparedAt.has(from));
+    if (word === 'yes') voted?.preparedAt.add(from);
+    return voted ?? null;
+  }
+
   /** The write for which its coordinator turns to a stand-in, once a replica has timed out. */
-  #hintedBy(flight: InFlightMessage): Pending | null {
-    const { word, key, values } = this.#labelOf(flight);
+  #hintedBy(flight: InFlightMessage, { word, key, values }: MessageLabel): Pending | null {
     if (word !== 'hint') return null;
     const isCarried = ({ request, fanOut }: Pending): boolean =>
       fanOut?.sender === flight.from &&
@@ -382,11 +405,20 @@ function routeOf(pending: Pending, at: number): Route {
     service: { ...serviceOf(pending, at), ...(rule !== null && { rule }) },
     attempts: pending.request.kind === 'transfer' ? [] : [...pending.coordinators.keys()],
     answeredBy: [...(fanOut?.agreed ?? [])],
-    obstacle,
-    firstObstacle: first?.reason ?? obstacle,
+    obstacle: beforeCredit(pending, obstacle),
+    firstObstacle: beforeCredit(pending, first?.reason ?? obstacle),
     firstSeenAt: first?.at ?? at,
     lastObstacle: sightingOf(pending, at)?.reason ?? null,
   };
+}
+
+/** A transfer that failed before its debit never got to its second key. Such messages were another transfer's. */
+function beforeCredit({ outcome }: Pending, reason: Reason | null): Reason | null {
+  const hasFailedEarly =
+    outcome !== null && outcome.class !== 'ok' && failureOf(outcome.error).cause !== 'half-done';
+  if (!hasFailedEarly || reason?.rule?.key === undefined) return reason;
+  const { key: _, ...rule } = reason.rule;
+  return { ...reason, rule };
 }
 
 /** The obstacle at the last look, or else the rule that the request waited under. */

@@ -1,8 +1,10 @@
 import { failureOf } from '../../describe/failure.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
+import { OPENING_BALANCE } from '../../workloads/programs.ts';
 import { isReading } from '../rules/model.ts';
 import { rulesOf } from '../rules/system-rules.ts';
 import { balanceHistoryOf, unanimous, type Account, type Balance } from './balance-history.ts';
+import { heldAt } from './copies.ts';
 import type { Change } from './copy-history.ts';
 import type { Half } from './model.ts';
 import type { HalfTrail, SentMessage } from './observations.ts';
@@ -20,11 +22,11 @@ const NO_TRAIL = { storedAt: undefined, losses: [], replacedBy: undefined };
 /** Where several histories fit the copies, it claims only what holds in all of them. */
 export function followHalf(account: Account, transfer: OperationRecord, progress: Progress): HalfTrail {
   const { key } = account.probe;
-  const isDebited = key === transfer.key && failureOf(transfer.error ?? '').cause === 'half-done';
-  const isConfirmed = (transfer.class === 'ok' && transfer.returned !== null) || isDebited;
+  const isConfirmed = isConfirmedOn(key, transfer);
   if (!isConfirmed && isNotBegun(account, transfer, progress)) return { key, outcome: 'unseen', ...NO_TRAIL };
   const history = balanceHistoryOf(account);
-  if (history === null) return { key, outcome: isConfirmed ? 'stored' : 'unknown', ...NO_TRAIL };
+  const untraced = isConfirmed && addsUp(account) ? 'kept' : 'stored';
+  if (history === null) return { key, outcome: isConfirmed ? untraced : 'unknown', ...NO_TRAIL };
   const included = new Map<Balance, boolean | undefined>();
   for (const balance of history.balances) {
     const ways = balance.origins.map(({ write, parent }) => write === transfer || included.get(parent));
@@ -37,17 +39,38 @@ export function followHalf(account: Account, transfer: OperationRecord, progress
   const { changes } = account;
   const storedAt = history.balances.find((balance) => included.get(balance) === true)?.firstAt;
   const losses = changes.filter(({ before, after }) => isIn(before) === true && isIn(after) === false);
-  const latest = new Map(changes.map(({ node, after }) => [node, after]));
-  const atEnd = [...latest.values()].filter(({ values }) => values !== null).map(isIn);
+  const atEnd = heldAt(account, Infinity)
+    .filter(({ values }) => values !== null)
+    .map(isIn);
+  const lasting = outcomeOf(atEnd, losses) ?? untraced;
   const isUnseen = unanimous([...included.values()]) === false;
   return {
     key,
-    outcome:
-      isConfirmed || storedAt !== undefined ? outcomeOf(atEnd, losses) : isUnseen ? 'unseen' : 'unknown',
+    outcome: isConfirmed || storedAt !== undefined ? lasting : isUnseen ? 'unseen' : 'unknown',
     storedAt,
     losses,
     replacedBy: unanimous(history.balancesIn(losses.at(-1)?.after ?? null).map(({ author }) => author)),
   };
+}
+
+/** The error of a transfer that is half done confirms its debit. */
+function isConfirmedOn(key: string, transfer: OperationRecord): boolean {
+  const isDebited = key === transfer.key && failureOf(transfer.error ?? '').cause === 'half-done';
+  return isDebited || (transfer.class === 'ok' && transfer.returned !== null);
+}
+
+/** Whether every copy ends with the opening balance plus the confirmed transfers, which are then all kept. */
+function addsUp(account: Account): boolean {
+  const { key, knobs } = account.probe;
+  if (account.writes.some(({ kind }) => kind !== 'transfer')) return false;
+  const opening = Number(knobs['openingBalance'] ?? OPENING_BALANCE);
+  const expected = account.writes
+    .filter((transfer) => isConfirmedOn(key, transfer))
+    .reduce((sum, transfer) => sum + (transfer.key === key ? -1 : 1) * Number(transfer.value), opening);
+  const copies = heldAt(account, Infinity).flatMap(({ values }) => (values === null ? [] : [values]));
+  return (
+    copies.length > 0 && copies.every((values) => values.length <= 1 && (values[0] ?? opening) === expected)
+  );
 }
 
 /** Whether a transfer has certainly not got as far as writing to an account. */
@@ -68,9 +91,12 @@ function isNotBegun(
   return rule !== undefined && isReading(rule) && (isCredit || rule.key === undefined);
 }
 
-/** `atEnd`: for each copy, whether its last balance includes the half. */
-function outcomeOf(atEnd: readonly (boolean | undefined)[], losses: readonly Change[]): Half['outcome'] {
+/** `atEnd`: for each copy, whether its last balance includes the half. Undefined if that proves nothing. */
+function outcomeOf(
+  atEnd: readonly (boolean | undefined)[],
+  losses: readonly Change[],
+): Half['outcome'] | undefined {
   if (unanimous(atEnd) === false && losses.length > 0) return 'lost';
   if (unanimous(atEnd) === true) return 'kept';
-  return atEnd.includes(true) && atEnd.includes(false) ? 'partial' : 'stored';
+  return atEnd.includes(true) && atEnd.includes(false) ? 'partial' : undefined;
 }

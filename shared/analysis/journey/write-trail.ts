@@ -6,6 +6,7 @@ import { balanceHistoryOf } from './balance-history.ts';
 import { hasWaited, isConfirmedWrite, showsWrite, storesItsValue } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { Observations } from './observations.ts';
+import { hasVersionLabels } from './version-labels.ts';
 
 /* Finds one write among the changes of its key's copies. Times are virtual milliseconds. */
 
@@ -44,11 +45,32 @@ export function locate(observed: Observations, write: OperationRecord): (holding
     const made = updates.find(({ node }) => node === write.node) ?? updates.at(-1);
     return (holding) => (made !== undefined && isSameVersion(holding, made.after) ? [true] : []);
   }
+  const shared = sharedVersionOf(observed, write);
+  const isFromWrite = (holding: Holding, index: number): boolean =>
+    writersIn(holding)[index] === write ||
+    (shared !== undefined && holding.ids[index] === shared && holding.values?.[index] === write.value);
   // A set or a list has the items of many writes.
   return (holding) =>
     holding.values?.map((value, index) =>
-      Array.isArray(value) ? showsWrite([value], write) : writersIn(holding)[index] === write,
+      Array.isArray(value) ? showsWrite([value], write) : isFromWrite(holding, index),
     ) ?? [];
+}
+
+/**
+ * The version that a write made, if another write has the same value. CouchDB gives equal edits one revision, which then
+ * belongs to both. Its result names it, or else it appears on its own node without a message.
+ */
+function sharedVersionOf(observed: Observations, write: OperationRecord): string | undefined {
+  const { node, value, invoked, returned, result } = write;
+  const isRepeated = observed.writes.some((other) => other !== write && other.value === value);
+  if (!isRepeated || !isConfirmedWrite(write) || !hasVersionLabels(observed)) return undefined;
+  if (result?.version !== undefined) return result.version;
+  if (returned !== invoked) return undefined;
+  const made = observed.changes.find(
+    (one) => one.node === node && one.from === null && one.at >= invoked && one.at <= invoked + LOOK_DELAY_MS,
+  );
+  const { values, ids = [] } = made?.after ?? {};
+  return ids.find((id, index) => values?.[index] === value && made?.before?.ids.includes(id) === false);
 }
 
 export function isSameVersion(a: Holding, b: Holding): boolean {
@@ -76,6 +98,14 @@ export function removalsOf(observed: Observations): Change[] {
   if (half !== undefined) return [...half.losses];
   const holdsOwn = recognise(observed, own);
   return changes.filter(({ at, before, after }) => at >= own.invoked && holdsOwn(before) && !holdsOwn(after));
+}
+
+/** Whether the followed write is confirmed although a first attempt was rolled back. */
+export function isRetriedAfterRollback(observed: Observations): boolean {
+  const { own } = observed;
+  const isEarlier = ({ at, transfer }: Change): boolean =>
+    transfer === 'rollback' && at < (own.returned ?? 0);
+  return isConfirmedWrite(own) && observed.changes.some(isEarlier) && removalsOf(observed).some(isEarlier);
 }
 
 /** The nodes that a request's messages got to, at once or later. */

@@ -8,10 +8,8 @@ export type PlannedStep = {
   readonly at: number;
   readonly shownAt: number;
   readonly messages: readonly SentMessage[];
-  /** When what it tells began, if that was before `at`. */
-  readonly beginsAt?: number;
-  /** When the changes that it starts are over. */
-  readonly endsAt?: number;
+  /** The changes of copies that follow from it, in order. They may go on after its picture. */
+  readonly changes?: readonly Change[];
 };
 
 /** A write has spread as far as it can within this time of its answer. Virtual milliseconds. */

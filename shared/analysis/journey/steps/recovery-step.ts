@@ -1,18 +1,19 @@
 import { equal } from '../../../base/json.ts';
-import { isWrite, type OperationRecord } from '../../../sim/operation.ts';
+import type { OperationRecord } from '../../../sim/operation.ts';
 import { isConfirmedWrite, storesItsValue, WAIT_MS } from '../choose.ts';
+import { heldAt, nodesOf } from '../copies.ts';
 import type { Change } from '../copy-history.ts';
 import { hasMovingCopy } from '../key-owner.ts';
-import type { Stall, Transfer } from '../model.ts';
+import type { Transfer } from '../model.ts';
 import {
+  isContested,
   isFaulty,
   isWorse,
   networkChanges,
   observationsByKey,
-  type NetworkState,
   type Observations,
-  type SentMessage,
 } from '../observations.ts';
+import { handoffDelayAfter } from '../write-aftermath.ts';
 import { hintsFor, isSameVersion, recognise, removalsOf } from '../write-trail.ts';
 import { messagesOf, SPREAD_MS, type PlannedStep } from './planned-step.ts';
 
@@ -41,30 +42,12 @@ function isFresh(observed: Observations, { at, before, after, transfer }: Change
   return transfer === 'catch-up' && (hasOneCopy || observed.writes.some(isCause));
 }
 
-/** Whether copies only lose their values, although nobody has deleted them. */
-function isWipe({ writes }: Observations, changes: readonly Change[]): boolean {
-  const isEmptied = ({ after, transfer }: Change): boolean =>
-    transfer === 'catch-up' && after.values?.length === 0;
-  return changes.length > 0 && changes.every(isEmptied) && !writes.some(({ kind }) => kind === 'delete');
-}
-
-/** When the last of a write's hints was handed over, from `since` on. Undefined if one is left, or it had none. */
-function hintsDeliveredAt(observed: Observations, since: number): number | undefined {
-  const { own, changes } = observed;
-  const holders = isWrite(own) ? hintsFor(observed, own).map(({ node }) => node) : [];
-  const times = holders.map(
-    (holder) =>
-      changes.find(({ at, node, after }) => node === holder && at >= since && after.hint === null)?.at,
-  );
-  return times.length > 0 && times.every((at) => at !== undefined) ? Math.max(...times) : undefined;
-}
-
 /** Whether a change tells something about the request: it adds or removes its write, or settles a contest over it. */
 function relevanceFor(observed: Observations, repairedAt: number): (change: Change) => boolean {
   const { own, fate } = observed;
   if (fate === null || fate === 'not-applied') return () => false;
   if (fate === 'lost') return (change) => !isNewValue(observed, change, repairedAt);
-  if (fate === 'conflicting') return () => true;
+  if (isContested(observed)) return () => true;
   const holds = recognise(observed, own);
   const hasHints = hintsFor(observed, own).length > 0;
   // A version that no node had before the repair comes from a request that has only now got through.
@@ -81,49 +64,13 @@ function relevanceFor(observed: Observations, repairedAt: number): (change: Chan
 }
 
 /** Whether a copy got a value that none had at the repair, so that a later request wrote it. */
-function isNewValue(
-  { changes, writersIn }: Observations,
-  { after, transfer }: Change,
-  repairedAt: number,
-): boolean {
+function isNewValue(observed: Observations, { after, transfer }: Change, repairedAt: number): boolean {
+  const { changes, writersIn } = observed;
   if (transfer !== 'catch-up' || after.values?.length !== 1) return false;
   const [writer] = writersIn(after);
   if (writer !== undefined)
     return !changes.some((one) => one.at < repairedAt && writersIn(one.after).includes(writer));
-  const held = new Map(
-    changes.filter(({ at }) => at < repairedAt).map((one) => [one.node, one.after.values]),
-  );
-  return ![...held.values()].some((values) => equal(values, after.values));
-}
-
-/** Whether no copy has a plain write from some time on. */
-function isPastSpreading(observed: Observations, since: number): boolean {
-  const { own, changes } = observed;
-  const holds = recognise(observed, own);
-  const latest = new Map(changes.filter(({ at }) => at < since).map(({ node, after }) => [node, after]));
-  const isHeld =
-    [...latest.values()].some(holds) || changes.some(({ at, after }) => at >= since && holds(after));
-  return own.kind === 'write' && !isHeld;
-}
-
-function isContested({ fate }: Observations): boolean {
-  return fate === 'lost' || fate === 'conflicting';
-}
-
-/** A connection in which one of the request's messages still waits well after a repair. */
-function stalledAfter({ own, messages }: Observations, { at, isCut, down }: NetworkState): Stall | undefined {
-  const later = at + WAIT_MS;
-  if (isCut || (own.returned ?? Infinity) <= later) return undefined;
-  const waiting = (messages.get(own.id) ?? []).filter(
-    (one) =>
-      (one.at <= at || one.stall !== undefined) && (one.queuedUntil ?? 0) > later && !down.includes(one.to),
-  );
-  // It has waited for the one that went on just before its answer, or else for its latest attempt.
-  const isDecisive = ({ queuedUntil = 0 }: SentMessage): boolean =>
-    Math.abs((own.returned ?? -Infinity) - queuedUntil) <= WAIT_MS;
-  const found = waiting.find(isDecisive) ?? waiting.at(-1);
-  const others = new Set(waiting.map(({ from, to }) => `${from} ${to}`)).size - 1;
-  return found && { from: found.from, to: found.to, isOneWay: false, others };
+  return !heldAt(observed, repairedAt - 1).some(({ values }) => equal(values, after.values));
 }
 
 /**
@@ -163,17 +110,14 @@ export function recoveryStep(
   const transfer = TRANSFERS.find((kind) => decisive.some((one) => one.transfer === kind)) ?? null;
   const first = decisive.find((one) => one.transfer === transfer);
 
-  const handoffAt = transfer === 'handoff' ? undefined : hintsDeliveredAt(observed, from);
+  const hasHandoff = handoffDelayAfter(observed, from) !== undefined;
   const outlastsFault = (late[0]?.at ?? own.returned ?? Infinity) >= from;
-  const isAwaited = metFault && (outlastsFault || isContested(observed) || handoffAt !== undefined);
+  const isAwaited = metFault && (outlastsFault || isContested(observed) || hasHandoff);
   const isRoutine = !metFault && transfer === 'catch-up';
   if (first === undefined ? !isAwaited : isRoutine) return [];
 
   const at = metFault ? from : (first?.at ?? from) - 1;
   const burst = moved.filter((one) => Math.abs(one.at - (first?.at ?? Infinity)) <= 2 * SPREAD_MS);
-  const endsAt = burst.at(-1)?.at ?? at;
-  const isRestart = metFault && repair.after.down.length < repair.before.down.length;
-  const stalled = metFault ? stalledAfter(observed, repair.after) : undefined;
   // Where two writes meet, the last step shows what comes of it.
   const shown = isContested(observed) ? [] : burst.filter((one) => one.transfer === transfer);
   return [
@@ -182,17 +126,13 @@ export function recoveryStep(
         kind: 'recovery',
         isRepair: metFault,
         transfer,
-        updated: [...new Set(shown.map(({ node }) => node))],
+        updated: nodesOf(shown),
         afterMs: (first?.at ?? at) - at,
-        ...(stalled && { stalled }),
-        ...(isRestart && isWipe(observed, decisive) && { isWipe: true }),
-        ...(handoffAt !== undefined && handoffAt < nextAt && { handoffAfterMs: handoffAt - at }),
-        ...(handoffAt !== undefined && isPastSpreading(observed, from) && { isHandoffTooLate: true }),
       },
       at,
-      shownAt: isContested(observed) ? at : endsAt,
+      shownAt: isContested(observed) ? at : (burst.at(-1)?.at ?? at),
       messages: messagesOf(burst),
-      endsAt,
+      changes: burst,
     },
   ];
 }

@@ -1,0 +1,56 @@
+import { lookUp } from '../../base/table.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
+import { isNewer } from './choose.ts';
+import { heldAt } from './copies.ts';
+import type { Ending, Outranking } from './model.ts';
+import { clockOffsetAt, type Observations } from './observations.ts';
+import { arrivalsOf, LOOK_DELAY_MS, removalsOf } from './write-trail.ts';
+
+/** Undefined in a system without timestamps. Results have none before engine 10, so the copies are asked too. */
+export function timestampOf(observed: Observations, write: OperationRecord): number | undefined {
+  return write.result?.timestamp ?? arrivalsOf(observed, write)[0]?.after.timestamp;
+}
+
+/** How a tie or a skewed clock decided against the followed write, or against the write that a stale read missed. */
+export function outrankingOf(observed: Observations, kind: Ending['kind']): Outranking | undefined {
+  const loser = kind === 'stale' ? observed.rival : observed.own;
+  const winner = winnerOf(observed, kind);
+  if (loser === null || winner === undefined || winner === loser || isNewer(winner, loser)) return undefined;
+  const [won, lost] = [timestampOf(observed, winner), timestampOf(observed, loser)];
+  if (won === undefined || lost === undefined || won < lost) return undefined;
+  const clocks = [
+    ...clocksBehind(observed, winner, won).filter(({ offsetMs }) => offsetMs > 0),
+    ...clocksBehind(observed, loser, lost).filter(({ offsetMs }) => offsetMs < 0),
+  ];
+  const clock = winner.invoked < loser.invoked ? clocks[0] : undefined;
+  if (clock === undefined && won > lost) return undefined;
+  return { by: winner.node, timestamps: { winner: won, loser: lost }, ...(clock && { clock }) };
+}
+
+function winnerOf(observed: Observations, kind: Ending['kind']): OperationRecord | undefined {
+  const { own, rival, writersIn } = observed;
+  const copies = heldAt(observed, (own.returned ?? Infinity) + LOOK_DELAY_MS);
+  if (kind === 'stale') {
+    const source = copies.find(({ timestamp }) => timestamp === own.result?.timestamp);
+    return source && writersIn(source)[0];
+  }
+  if (kind !== 'lost' && kind !== 'replaced' && kind !== 'superseded') return undefined;
+  const [removal] = removalsOf(observed);
+  if (removal?.transfer === 'rollback') return undefined;
+  if (kind === 'lost') return rival ?? undefined;
+  const [latest] = copies.toSorted((a, b) => (b.timestamp ?? -Infinity) - (a.timestamp ?? -Infinity));
+  const successor = removal?.after ?? latest;
+  return successor && writersIn(successor)[0];
+}
+
+/** The skewed clocks that explain a write's timestamp. Either its client or its server has stamped it. */
+function clocksBehind(
+  observed: Observations,
+  { id, node, invoked }: OperationRecord,
+  timestamp: number,
+): NonNullable<Outranking['clock']>[] {
+  const { server = node, service } = lookUp(observed.trace.routes, id) ?? {};
+  return [node, server, service?.rule?.node ?? node]
+    .map((stamper) => ({ node: stamper, offsetMs: clockOffsetAt(observed, stamper, invoked) }))
+    .filter(({ offsetMs }) => Math.abs(timestamp - invoked - offsetMs) < Math.abs(timestamp - invoked));
+}

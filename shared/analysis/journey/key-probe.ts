@@ -120,6 +120,15 @@ export class KeyProbe {
     );
   }
 
+  /** The node whose client was granted the key's lock last, unless it has released it since. */
+  lockHolder(): NodeId | undefined {
+    const answered = this.#simulation.world.operations
+      .filter((one) => one.key === this.key && one.class === 'ok' && one.returned !== null)
+      .sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
+    const last = answered.findLast(({ kind }) => kind === 'lock' || kind === 'unlock');
+    return last?.kind === 'lock' ? last.node : undefined;
+  }
+
   /** A client may outlive its node's server. */
   hasClient(node: NodeId): boolean {
     return this.isRunning(node) || this.#simulation.world.node(node).hasClient === true;

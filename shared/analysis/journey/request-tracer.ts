@@ -16,7 +16,7 @@ import type { MarkName } from '../../sim/protocol.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
 import { longestOf, type Reason, type ReasonSpan } from '../review/model.ts';
 import { decidingRule, explainsError, withRule } from '../rules/deciding-rule.ts';
-import { isUnmet, type Rule } from '../rules/model.ts';
+import { isLockedOut, isUnmet, type Rule } from '../rules/model.ts';
 import { fanOutAfter, noteDelivery, type FanOut } from './fan-out.ts';
 import { KeyProbe } from './key-probe.ts';
 import { MessageOwners } from './message-owners.ts';
@@ -341,8 +341,7 @@ export class RequestTracer {
     const obstacle = obstacleOf(pending.probe, pending, this.#takeovers) ?? this.#sharedObstacle(pending);
     const rule = ruleOf(pending, obstacle, false);
     // A lock holds a request up on a healthy network too.
-    const isLocked = rule?.kind === 'state' && rule.state === 'in-doubt';
-    const seen = obstacle ?? (isLocked ? UNEXPLAINED : null);
+    const seen = obstacle ?? (isLockedOut(rule) ? UNEXPLAINED : null);
     const reason = seen && withRule(seen, rule);
     const { last } = pending;
     // A look in the request's first moments saw it before its answers had come in.

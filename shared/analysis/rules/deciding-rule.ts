@@ -1,24 +1,52 @@
 import { failureOf } from '../../describe/failure.ts';
+import { isWrite, type NodeId } from '../../sim/operation.ts';
 import type { Reason } from '../review/model.ts';
-import { errorOf, type Attempt } from './forms.ts';
+import { errorOf, stateRule, type Attempt } from './forms.ts';
 import { isUnmet, type Rule } from './model.ts';
 import { rulesOf } from './system-rules.ts';
 
-/** The rule that decides a request now. Null for a student's program, whose rules nobody knows. */
+const FAILED_CONDITION = /^ConditionalCheckFailed|E11000/;
+
+/** The rule that decides a request now. Null if none is known, as for a student's program. */
 export function decidingRule(attempt: Attempt): Rule | null {
-  const { probe, progress, obstacle, isServed } = attempt;
-  if (!isServed && obstacle?.kind === 'down') return { kind: 'state', state: 'down', node: progress.client };
-  if (failureOf(errorOf(attempt)).cause === 'conflict')
-    return { kind: 'state', state: 'conflict', node: progress.client };
+  const { request, probe, progress, obstacle, outcome, isServed } = attempt;
+  if (!isServed && obstacle?.kind === 'down') return stateRule('down', progress.client);
+  const cause = errorOf(attempt) === '' ? null : failureOf(errorOf(attempt)).cause;
+  const hasFailedCondition = FAILED_CONDITION.test(errorOf(attempt));
+  // After an unanswered attempt, a retry may fail on what that attempt itself has written.
+  const isNotApplied =
+    outcome?.class === 'ok'
+      ? outcome.result.applied === false
+      : hasFailedCondition && outcome?.class === 'fail';
+  if (isNotApplied) return stateRule('condition-failed', progress.client);
+  if (cause === 'conflict' && !hasFailedCondition) return stateRule('conflict', progress.client);
   const rule = rulesOf(probe).rule?.(attempt) ?? null;
+  if (rule === null) return null;
+  const holder = lockHolderOf(attempt, rule);
+  if (holder !== undefined) return stateRule('lock-held', holder);
+  // An error such as a value of the wrong type has nothing to do with the nodes that the request needs.
+  if (cause === 'refused' && obstacle === null && !isUnmet(rule)) return null;
   const key = secondKeyOf(attempt);
-  return rule === null || key === undefined ? rule : { ...rule, key };
+  const isBeforeWrite = rule.kind === 'count' && rule.step === 'read' && isWrite(request);
+  return { ...rule, ...(key !== undefined && { key }), ...(isBeforeWrite && { isBeforeWrite }) };
+}
+
+/** The other node whose lock a request waits for, or was refused. `rule` is what would decide the request otherwise. */
+function lockHolderOf(attempt: Attempt, rule: Rule): NodeId | undefined {
+  const { request, probe, progress, obstacle, outcome, isServed } = attempt;
+  if (request.kind !== 'lock' || outcome?.class === 'ok') return undefined;
+  // A leader that has enough replicas is not held up by the missing ones.
+  const isUnhindered = !isUnmet(rule) && (obstacle === null || obstacle.kind === 'too-few-replicas');
+  const isQueued = probe.system.kinds.includes('lock') && isUnhindered;
+  const holder = isServed || isQueued ? probe.lockHolder() : undefined;
+  return holder === progress.client ? undefined : holder;
 }
 
 /** Without transactions, a transfer changes one key and then the other. Undefined until it has got to the second. */
 function secondKeyOf({ request: { kind, to }, probe, progress, outcome }: Attempt): string | undefined {
   if (kind !== 'transfer' || probe.system.kinds.includes(kind)) return undefined;
-  return outcome?.class === 'ok' || progress.fanOut?.key === to ? to : undefined;
+  if (outcome === null) return progress.fanOut?.key === to ? to : undefined;
+  return outcome.class === 'ok' || failureOf(outcome.error).cause === 'half-done' ? to : undefined;
 }
 
 /** These guess from stopped messages and cut links which node or replicas the request needed. */
@@ -59,6 +87,7 @@ function obstacleUnder(rule: Rule): Reason | null {
     case 'misrouted':
       return { kind: 'other-replica', server: rule.node };
     case 'in-doubt':
+    case 'lock-held':
     case 'conflict':
     case 'invalid':
     case 'too-few-members':

@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
 import { partitionOf } from '../../systems/dynamodb/placement.ts';
 import type { KeyProbe } from '../journey/key-probe.ts';
-import { isWriting, logRule, roleRule, type RuleFinder } from './forms.ts';
+import { isWriting, logRule, roleRule, stateRule, type RuleFinder } from './forms.ts';
 import { majorityOf } from './model.ts';
 
 /** A node leads some partitions and follows in others, so its role says nothing. */
@@ -41,6 +41,14 @@ export const dynamodb: RuleFinder = (attempt) => {
   }
   const leader = leaders.find((node) => node === client || (reached.has(node) && !stops.has(node)));
   const needed = majorityOf(members.length);
+  if (probe.knobs['mode'] === 'global-strong') {
+    // The real service has no leader here. The simulated one stands in for a journal that the Regions share.
+    const node = leader ?? client;
+    const have = members.filter((member) => probe.reaches(node, member)).length;
+    const regions = { kind: 'count', step: 'regions', node, needed, of: members.length } as const;
+    if (isServed && isWriting(attempt)) return { ...regions, have: needed, measure: 'enough' };
+    if (!isServed || have >= needed) return { ...regions, have, measure: 'reachable' };
+  }
   if (leader !== undefined && !isWriting(attempt)) return roleRule(attempt, 'leaseholder', leader);
   if (leader !== undefined) return logRule(attempt, { step: 'commit', node: leader, needed }, members);
   const have = members.filter((node) => probe.reaches(client, node)).length;
@@ -58,7 +66,7 @@ export const dynamodb: RuleFinder = (attempt) => {
       measure: 'reachable',
     };
   const isMisrouted = !isServed && asked !== undefined && stops.has(asked) && !leaders.includes(asked);
-  if (isMisrouted) return { kind: 'state', state: 'misrouted', node: asked };
+  if (isMisrouted) return stateRule('misrouted', asked);
   return roleRule(
     attempt,
     'leader',

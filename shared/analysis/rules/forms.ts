@@ -9,7 +9,7 @@ import {
 import type { KeyProbe } from '../journey/key-probe.ts';
 import type { Progress } from '../journey/route.ts';
 import type { Reason } from '../review/model.ts';
-import { majorityOf, type CountRule, type RoleRule, type Rule } from './model.ts';
+import { majorityOf, type CountRule, type RoleRule, type Rule, type StateRule } from './model.ts';
 
 /* The forms of rule that several systems share. Each is filled in with what the request's messages did. */
 
@@ -27,7 +27,8 @@ export type Attempt = {
   readonly obstacle: Reason | null;
 };
 
-export type RuleFinder = (attempt: Attempt) => Rule;
+/** Null if no rule is known to decide the request. */
+export type RuleFinder = (attempt: Attempt) => Rule | null;
 
 /** A correct refusal, such as that of a seat which is taken, was decided by reading. */
 export function isWriting({ request, outcome, isServed }: Attempt): boolean {
@@ -37,6 +38,10 @@ export function isWriting({ request, outcome, isServed }: Attempt): boolean {
 /** Empty unless the request has failed. */
 export function errorOf({ outcome }: Attempt): string {
   return outcome === null || outcome.class === 'ok' ? '' : outcome.error;
+}
+
+export function stateRule(state: Exclude<StateRule, { needed: number }>['state'], node: NodeId): StateRule {
+  return { kind: 'state', state, node };
 }
 
 /** The request depends on one node. */
@@ -56,13 +61,13 @@ export function localRule(attempt: Attempt): RoleRule {
   return roleRule(attempt, isWriting(attempt) ? 'first-copy' : 'own-copy', attempt.progress.server);
 }
 
-type Threshold = Pick<CountRule, 'step' | 'node' | 'needed' | 'of'>;
+type Threshold = Pick<CountRule, 'step' | 'node' | 'needed' | 'of' | 'option' | 'hasStandIns'>;
 
 function metRule(threshold: Threshold): CountRule {
   return { kind: 'count', ...threshold, have: threshold.needed, measure: 'enough' };
 }
 
-export type Quorum = Pick<CountRule, 'step' | 'needed' | 'of'> & {
+export type Quorum = Pick<CountRule, 'step' | 'needed' | 'of' | 'option' | 'hasStandIns'> & {
   /** The counting node is one of those counted. */
   readonly countsItself: boolean;
   /** Only these nodes count. Without it, all that were asked do. */
@@ -70,8 +75,8 @@ export type Quorum = Pick<CountRule, 'step' | 'needed' | 'of'> & {
 };
 
 /** The answers that the request's latest fan-out has got. */
-export function answerCount({ progress }: Attempt, { countsItself, among, ...quorum }: Quorum): CountRule {
-  const { fanOut, server } = progress;
+export function answerCount(attempt: Attempt, { countsItself, among, ...quorum }: Quorum): CountRule {
+  const { fanOut, server } = attempt.progress;
   // A step that has sent nothing yet must not be credited with the answers to the read before it.
   const isCurrent = quorum.step === 'primaries' || (quorum.step === 'read') === (fanOut?.word === 'read');
   const { agreed = [], received = [], refused } = (isCurrent ? fanOut : null) ?? {};
@@ -81,7 +86,7 @@ export function answerCount({ progress }: Attempt, { countsItself, among, ...quo
     );
     return Math.min(quorum.of, counted.length + Number(countsItself));
   };
-  const [have, stored] = [countOf(agreed), countOf(received)];
+  const [have, stored] = [statedAnswersOf(attempt) ?? countOf(agreed), countOf(received)];
   const hasSilentCopies = quorum.step === 'write' && stored > have;
   return {
     kind: 'count',
@@ -93,31 +98,43 @@ export function answerCount({ progress }: Attempt, { countsItself, among, ...quo
   };
 }
 
+/** How many answers the request got, if its error says so. That is surer than a count of its messages. */
+export function statedAnswersOf(attempt: Attempt): number | undefined {
+  const [, answers] =
+    /(?:replies=|acks=|s required, but only |confirms-value unsatisfied: )(\d+)/.exec(errorOf(attempt)) ?? [];
+  return answers === undefined ? undefined : Number(answers);
+}
+
 /** A coordinator asks several nodes, and waits for some of them. */
 export function quorumRule(attempt: Attempt, quorum: Quorum): Rule {
   const { progress, outcome, isServed } = attempt;
   const { fanOut, client, server, stops } = progress;
-  const { step, needed, of } = quorum;
+  const { step, needed, of, option, hasStandIns } = quorum;
+  const demand = { step, needed, of, ...(option !== undefined && { option }) };
   const coordinator = fanOut?.isForwarded === true ? fanOut.lastAsked : (fanOut?.sender ?? server);
-  if (isServed) return metRule({ step, node: coordinator, needed, of });
+  if (isServed) return metRule({ ...demand, node: coordinator, ...(hasStandIns && { hasStandIns }) });
   if (isRefusedUpFront(errorOf(attempt)))
-    return { kind: 'state', state: 'too-few-up', node: coordinator, needed };
-  if (fanOut?.isForwarded === true) return roleRule(attempt, 'coordinator', coordinator);
+    return { kind: 'state', state: 'too-few-up', node: coordinator, ...demand };
+  const stated = statedAnswersOf(attempt);
+  if (stated === undefined && fanOut?.isForwarded === true)
+    return roleRule(attempt, 'coordinator', coordinator);
   const count = answerCount(attempt, quorum);
   if (count.have < needed) return count;
   if (count.node !== client && stops.has(count.node)) return roleRule(attempt, 'coordinator', count.node);
-  return outcome === null ? count : { kind: 'state', state: 'timed-out', node: count.node, needed };
+  return outcome === null ? count : { kind: 'state', state: 'timed-out', node: count.node, ...demand };
 }
 
-/** Dynamo's and Voldemort's refusals of a write whose read has been answered or given up. */
-const REFUSED_WRITE = /W=\d+, healthy|nodes up in preference/;
+/** These errors say at which step a write failed, which its messages do not always show. */
+const FAILED_WRITE = /W=\d+, |nodes up in preference|puts required/;
+const FAILED_READ = /R=\d+, |gets required|read_failure/;
 
 /** Whether the request is writing now. Many writes read the key first. */
 export function isAtWrite(attempt: Attempt): boolean {
   const { progress, outcome, isServed } = attempt;
   const mayHaveWritten = outcome?.class === 'info' && failureOf(outcome.error).cause !== 'half-done';
   const isPastRead = isServed || mayHaveWritten || progress.fanOut?.word !== 'read';
-  return isWriting(attempt) && (isPastRead || REFUSED_WRITE.test(errorOf(attempt)));
+  const error = errorOf(attempt);
+  return isWriting(attempt) && !FAILED_READ.test(error) && (isPastRead || FAILED_WRITE.test(error));
 }
 
 /** The replicas of the key that the request is at. A transfer goes from one key to another. */
@@ -179,9 +196,7 @@ export function leaderlessRule(attempt: Attempt): Rule {
   const isReachable =
     leader !== undefined && obstacle?.kind !== 'old-leader' && probe.reaches(server, leader);
   const isOutOfTouch = isReachable && !probe.isAttached(server) && probe.status(server).leader === null;
-  return isOutOfTouch
-    ? { kind: 'state', state: 'out-of-touch', node: server }
-    : roleRule(attempt, 'leader', leader);
+  return isOutOfTouch ? stateRule('out-of-touch', server) : roleRule(attempt, 'leader', leader);
 }
 
 /** The request must go to the leader, which needs a majority of the voters. */

@@ -1,7 +1,7 @@
 import type { ReplicaView } from '../../sim/protocol.ts';
 import { regionOf } from '../../systems/hbase/regions.ts';
 import type { KeyProbe } from '../journey/key-probe.ts';
-import { isWriting, roleRule, type Attempt, type RuleFinder } from './forms.ts';
+import { isWriting, roleRule, stateRule, type Attempt, type RuleFinder } from './forms.ts';
 
 /** Whether a node has the key's region open. */
 export function servesRegion({ key }: KeyProbe, { facts }: Pick<ReplicaView, 'facts'>): boolean {
@@ -27,11 +27,7 @@ export const hbase: RuleFinder = (attempt) => {
   const isLocal = fanOut === null && regionServersOf(attempt).includes(client);
   const isLocated = isServed || isLocal || (fanOut !== null && !fanOut.refused.has(server));
   if (!isLocated)
-    return {
-      kind: 'state',
-      state: regionServersOf(attempt).length > 0 ? 'not-located' : 'unassigned',
-      node: client,
-    };
+    return stateRule(regionServersOf(attempt).length > 0 ? 'not-located' : 'unassigned', client);
   // The retry that follows a reassignment is not always recognised as this request's.
   const servers = isServed && stops.size > 0 ? regionServersOf(attempt) : [];
   const serving = servers.includes(server) ? server : (servers.find((node) => !stops.has(node)) ?? server);

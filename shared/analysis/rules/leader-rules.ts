@@ -9,15 +9,18 @@ import {
   logRule,
   quorumRule,
   roleRule,
+  stateRule,
   type Attempt,
   type RuleFinder,
 } from './forms.ts';
-import { majorityOf, type Rule } from './model.ts';
+import { isUnmet, majorityOf, type Rule } from './model.ts';
 
 /* The rules of the systems in which one node takes a key's writes. */
 
 export const etcd: RuleFinder = (attempt) => {
   const { request, options, probe, progress } = attempt;
+  // A watch waits for a change, which no number of nodes can hasten.
+  if (request.kind === 'watch' || errorOf(attempt).includes('not supported for learner')) return null;
   if (request.kind !== 'read') return consensusRule(attempt);
   if (options['consistency'] === 'serializable') return roleRule(attempt, 'own-copy', progress.server);
   const leader = actingLeader(attempt);
@@ -28,14 +31,14 @@ export const etcd: RuleFinder = (attempt) => {
 export const zookeeper: RuleFinder = (attempt) => {
   const { request, options, progress, isServed } = attempt;
   const { server, leader, fanOut } = progress;
-  if (errorOf(attempt).includes('Not a read-only call'))
-    return { kind: 'state', state: 'read-only', node: server };
+  if (errorOf(attempt).includes('Not a read-only call')) return stateRule('read-only', server);
+  if (request.kind === 'watch') return null;
   // With a leader in reach, only a client without a connection sends nothing.
   const isReconnecting =
     !isServed &&
     attempt.obstacle?.kind === 'leader-not-found' &&
     attempt.probe.status(server).leader !== null;
-  if (isReconnecting) return { kind: 'state', state: 'reconnecting', node: progress.client };
+  if (isReconnecting) return stateRule('reconnecting', progress.client);
   if (isWriting(attempt) || fanOut?.word === 'write') return consensusRule(attempt);
   if (!isServed) return leaderlessRule(attempt);
   if (options['sync'] === true || request.kind === 'sync')
@@ -45,17 +48,15 @@ export const zookeeper: RuleFinder = (attempt) => {
 };
 
 export const mongodb: RuleFinder = (attempt) => {
-  const { options, probe, progress, isServed } = attempt;
-  const { readConcern, readPreference = 'primary' } = options;
+  const { options, probe, progress } = attempt;
+  const { readConcern } = options;
   const primary = actingLeader(attempt);
   const withData = (nodes: readonly string[]): string[] => nodes.filter((node) => probe.keepsCopies(node));
   if (errorOf(attempt) === 'Not enough data-bearing nodes')
     return { kind: 'state', state: 'too-few-members', node: progress.server, needed: Number(options['w']) };
-  if (!isWriting(attempt) && readConcern !== 'linearizable') {
-    const role = readConcern === 'majority' ? 'committed-copy' : 'own-copy';
-    const needsPrimary = !isServed && readPreference === 'primary';
-    return needsPrimary ? leaderlessRule(attempt) : roleRule(attempt, role, progress.server);
-  }
+  if (/^(afterClusterTime|cannot satisfy linearizable)/.test(errorOf(attempt)))
+    return stateRule('invalid', progress.client);
+  if (!isWriting(attempt) && readConcern !== 'linearizable') return mongodbReadRule(attempt);
   if (primary === null) return leaderlessRule(attempt);
   const voters = probe.votersAt(primary);
   const [majority, dataVoters] = [majorityOf(voters.length), withData(voters)];
@@ -63,10 +64,34 @@ export const mongodb: RuleFinder = (attempt) => {
   const { w = dataVoters.length < voters.length && dataVoters.length <= majority ? 1 : 'majority' } = options;
   const step = isWriting(attempt) ? 'commit' : 'confirm-leader';
   if (step === 'commit' && w === 1) return roleRule(attempt, 'first-copy', primary);
-  return step === 'commit' && typeof w === 'number'
-    ? logRule(attempt, { step, node: primary, needed: w }, withData(probe.nodes))
-    : logRule(attempt, { step, node: primary, needed: Math.min(majority, dataVoters.length) }, dataVoters);
+  const isNumber = step === 'commit' && typeof w === 'number';
+  const members = isNumber ? withData(probe.nodes) : dataVoters;
+  const threshold = {
+    step,
+    node: primary,
+    needed: isNumber ? w : Math.min(majority, dataVoters.length),
+  } as const;
+  const rule = logRule(attempt, threshold, members);
+  const isOutOfTime = !isUnmet(rule) && /replication timed out|exceeded time limit/.test(errorOf(attempt));
+  return isOutOfTime ? { kind: 'state', state: 'timed-out', ...threshold, of: members.length } : rule;
 };
+
+/** A read that one member answers. */
+function mongodbReadRule(attempt: Attempt): Rule {
+  const { options, probe, progress, isServed } = attempt;
+  const { readConcern, readPreference = 'primary', session } = options;
+  const { client, server, reached, stops } = progress;
+  const answering = roleRule(attempt, readConcern === 'majority' ? 'committed-copy' : 'own-copy', server);
+  if (isServed) return answering;
+  if (readPreference === 'primary') return leaderlessRule(attempt);
+  const isSecondary = (node: string): boolean => probe.keepsCopies(node) && !probe.leads(node);
+  const reachesSecondary = probe.nodes.some(
+    (node) => probe.reaches(client, node, 'clients') && isSecondary(node),
+  );
+  if (readPreference === 'secondary' && !reachesSecondary) return stateRule('no-secondary', client);
+  const isAtServer = (server === client || reached.has(server)) && !stops.has(server);
+  return session === 'causal' && isAtServer ? stateRule('catching-up', server) : answering;
+}
 
 export const primaryReplica: RuleFinder = (attempt) => {
   const { options, probe, progress, isServed } = attempt;
@@ -90,7 +115,7 @@ export const primaryReplica: RuleFinder = (attempt) => {
     return quorumRule(attempt, { step: 'backups', needed, of, countsItself: false });
   const isRefused = attempt.outcome?.class === 'fail';
   return isRefused
-    ? { kind: 'state', state: 'too-few-up', node: primary, needed }
+    ? { kind: 'state', state: 'too-few-up', node: primary, step: 'backups', needed, of }
     : roleRule(attempt, 'leader', primary);
 };
 
@@ -100,7 +125,7 @@ export const redisCluster: RuleFinder = (attempt) => {
   const refusing = obstacle?.server ?? client;
   if (!isServed && obstacle?.kind === 'uncovered-slots') {
     const state = probe.knobs['requireFullCoverage'] === false ? 'presumed-minority' : 'uncovered-slots';
-    return { kind: 'state', state, node: refusing };
+    return stateRule(state, refusing);
   }
   if (!isServed && obstacle?.kind === 'no-majority') {
     const rule = leaderlessRule(attempt);
@@ -111,7 +136,9 @@ export const redisCluster: RuleFinder = (attempt) => {
       kind: 'state',
       state: 'too-few-up',
       node: server,
+      step: 'backups',
       needed: Number(probe.knobs['minReplicasToWrite']),
+      option: 'minReplicasToWrite',
     };
   if (!isWriting(attempt) && options['readonly'] === true) return roleRule(attempt, 'own-copy', server);
   if (obstacle?.kind === 'old-leader') return roleRule(attempt, 'master', obstacle.server);

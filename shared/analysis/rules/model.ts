@@ -20,7 +20,11 @@ const COUNTED_STEPS = [
   'masters',
   'prepare',
   'hold',
+  'regions',
 ] as const;
+
+/** The option or setting that set `needed`, where the request's other options suggest another number. */
+const option = v.optional(v.string());
 
 const CountRule = v.strictObject({
   kind: v.literal('count'),
@@ -38,6 +42,11 @@ const CountRule = v.strictObject({
   measure: v.picklist(['answered', 'reachable', 'enough']),
   /** How many got a write, if some of them did not answer. */
   stored: v.optional(Count),
+  option,
+  /** Nodes that are not among the key's replicas were asked in their place, and count. */
+  hasStandIns: v.optional(v.literal(true)),
+  /** The step is a read that the request makes before it writes. */
+  isBeforeWrite: v.optional(v.literal(true)),
 });
 export type CountRule = v.InferOutput<typeof CountRule>;
 
@@ -57,6 +66,11 @@ const STATES = [
   'not-located',
   'unassigned',
   'replicas-differ',
+  'lock-held',
+  'stale-token',
+  'condition-failed',
+  'catching-up',
+  'no-secondary',
 ] as const;
 
 /** The node cannot get the `needed` answers: too many replicas count as down, too few exist, or time has run out. */
@@ -70,6 +84,10 @@ const StateRule = v.variant('state', [
     state: v.picklist(SHORTAGES),
     node: v.string(),
     needed: Count,
+    /** As in a count, where they are known. */
+    step: v.optional(v.picklist(COUNTED_STEPS)),
+    of: v.optional(Count),
+    option,
   }),
 ]);
 export type StateRule = v.InferOutput<typeof StateRule>;
@@ -114,6 +132,11 @@ export type Rule = v.InferOutput<typeof Rule>;
 export function isUnmet(rule: Rule): boolean {
   if (rule.kind === 'count') return rule.have < rule.needed;
   return rule.kind === 'state' || rule.node === undefined || rule.stopped !== undefined;
+}
+
+/** Whether the request is kept out by a lock that another client or transaction holds. */
+export function isLockedOut(rule: Rule | null): boolean {
+  return rule?.kind === 'state' && (rule.state === 'in-doubt' || rule.state === 'lock-held');
 }
 
 /** Whether the rule is that of a read. Many writes read the key first. */

@@ -10,6 +10,8 @@ import {
   replicaQuorum,
   replicasOf,
   roleRule,
+  statedAnswersOf,
+  stateRule,
   type Attempt,
   type Quorum,
   type RuleFinder,
@@ -18,21 +20,35 @@ import { majorityOf, type Rule } from './model.ts';
 
 /* The rules of the systems in which a coordinator or a client counts a key's replicas. */
 
-/** A coordinator that asks fewer nodes than the key has replicas takes one of the places itself. */
-function sloppy({ progress: { fanOut } }: Attempt, quorum: Quorum): Quorum {
-  const isStandIn = fanOut !== null && fanOut.asked.size < quorum.of;
-  return { ...quorum, countsItself: quorum.countsItself || isStandIn };
+/** Other nodes may take the place of replicas. A coordinator that asks fewer nodes than the key has takes one itself. */
+function sloppy(attempt: Attempt, quorum: Quorum): Quorum {
+  const { fanOut } = attempt.progress;
+  const countsItself = quorum.countsItself || (fanOut !== null && fanOut.asked.size < quorum.of);
+  return { ...quorum, countsItself, ...(reliesOnStandIns(attempt, quorum) && { hasStandIns: true }) };
 }
 
-function invalidRule({ progress }: Attempt): Rule {
-  return { kind: 'state', state: 'invalid', node: progress.client };
+function reliesOnStandIns(attempt: Attempt, { needed }: Quorum): boolean {
+  const { fanOut, server, usedStandIn } = attempt.progress;
+  const replicas = replicasOf(attempt);
+  const isAsking = fanOut !== null && !fanOut.isForwarded;
+  const coordinator = isAsking ? fanOut.sender : (fanOut?.lastAsked ?? server);
+  const others = replicas.filter((node) => node !== coordinator);
+  const skipsReplica =
+    usedStandIn || others.some((node) => (isAsking ? !fanOut.asked.has(node) : attempt.isServed));
+  const answers = attempt.isServed ? needed : statedAnswersOf(attempt);
+  if (answers === undefined) return skipsReplica;
+  const fromReplicas = replicas.filter(
+    (node) => node === coordinator || (isAsking && fanOut.agreed.has(node)),
+  );
+  const missesReplica = others.some((node) => !attempt.probe.reaches(coordinator, node));
+  return fromReplicas.length < answers && (skipsReplica || missesReplica);
 }
 
 /** A read that still waits although enough replicas have answered has got different answers. */
 function orDisagreement({ outcome }: Attempt, rule: Rule): Rule {
   const isWaitingOn =
     outcome === null && rule.kind === 'count' && rule.step === 'read' && rule.have >= rule.needed;
-  return isWaitingOn ? { kind: 'state', state: 'replicas-differ', node: rule.node } : rule;
+  return isWaitingOn ? stateRule('replicas-differ', rule.node) : rule;
 }
 
 export const dynamo: RuleFinder = (attempt) => {
@@ -41,50 +57,74 @@ export const dynamo: RuleFinder = (attempt) => {
   return quorumRule(attempt, knobs['sloppy'] === true ? sloppy(attempt, quorum) : quorum);
 };
 
+/** The largest of these applies. */
+const RIAK_WRITE_COUNTS = ['w', 'dw', 'nodeConfirms'];
+
 export const riak: RuleFinder = (attempt) => {
+  const { options, probe, progress, isServed } = attempt;
   const replicas = replicasOf(attempt);
-  const countOf = (option: string, byDefault: 'quorum' | 0): number => {
-    const level = attempt.options[option] ?? byDefault;
+  // Riak counts partitions, so a count of nodes is wrong where one node has two of the key's.
+  if (replicas.length < Number(probe.knobs['n'])) return null;
+  const countOf = (option: string): number => {
+    const level = options[option] ?? (['r', 'w', 'dw'].includes(option) ? 'quorum' : 0);
     if (typeof level === 'number') return level;
     return level === 'one' ? 1 : level === 'all' ? replicas.length : majorityOf(replicas.length);
   };
-  const write = Math.max(countOf('w', 'quorum'), countOf('dw', 'quorum'), countOf('nodeConfirms', 0));
-  const quorum = replicaQuorum(attempt, { read: Math.max(1, countOf('r', 'quorum')), write });
-  const primaries: Quorum = {
-    ...quorum,
-    step: 'primaries',
-    needed: countOf(quorum.step === 'write' ? 'pw' : 'pr', 0),
-    among: replicas,
-  };
+  const write = Math.max(...RIAK_WRITE_COUNTS.map(countOf));
+  const asked = replicaQuorum(attempt, { read: Math.max(1, countOf('r')), write });
+  const isWrite = asked.step === 'write';
+  const isOverruled = isWrite && RIAK_WRITE_COUNTS.some((name) => name in options && countOf(name) < write);
+  const option = RIAK_WRITE_COUNTS.find((name) => countOf(name) === write);
+  const quorum = { ...asked, ...(isOverruled && option !== undefined && { option }) };
+  const demand = { step: 'primaries', needed: countOf(isWrite ? 'pw' : 'pr'), of: asked.of } as const;
+  const primaries: Quorum = { ...asked, ...demand, among: replicas };
+  const error = errorOf(attempt);
   // A client that has timed out on one node reports that, although the next one rejects the request.
-  const asksTooMany = errorOf(attempt) !== '' && Math.max(quorum.needed, primaries.needed) > replicas.length;
-  if (asksTooMany || errorOf(attempt).startsWith('Specified w/dw/pw')) return invalidRule(attempt);
-  if (errorOf(attempt).includes('-value unsatisfied') && attempt.progress.fanOut?.isForwarded !== false)
-    return { kind: 'state', state: 'too-few-up', node: attempt.progress.server, needed: primaries.needed };
-  const needsPrimaries = attempt.isServed
+  const asksTooMany = error !== '' && Math.max(quorum.needed, primaries.needed) > replicas.length;
+  if (asksTooMany || /^(Specified w\/dw|Invalid operation on datatype)/.test(error))
+    return stateRule('invalid', progress.client);
+  if (/P[RW]-value unsatisfied/.test(error))
+    return { kind: 'state', state: 'too-few-up', node: progress.server, ...demand };
+  const needsPrimaries = isServed
     ? primaries.needed >= quorum.needed
     : answerCount(attempt, primaries).have < primaries.needed;
-  return quorumRule(attempt, needsPrimaries ? primaries : sloppy(attempt, quorum));
+  if (needsPrimaries) return quorumRule(attempt, primaries);
+  // Several stand-ins on one node count only once for this option.
+  const nodes = countOf('nodeConfirms');
+  const lacksNodes = isWrite && error.startsWith('node_confirms');
+  return quorumRule(
+    attempt,
+    lacksNodes ? { ...asked, needed: nodes, option: 'nodeConfirms' } : sloppy(attempt, quorum),
+  );
 };
 
 /** Applications do these with a compare-and-set. */
 const CONDITIONAL_KINDS: readonly OperationKind[] = ['cas', 'reserve', 'transfer', 'checkout', 'lock'];
+const COUNTER_KINDS: readonly OperationKind[] = ['increment', 'like'];
 
 export const cassandra: RuleFinder = (attempt) => {
   const { request, options, probe, progress } = attempt;
   const chosen = options['consistency'] ?? probe.knobs['consistency'];
   const level = CONSISTENCY_LEVELS.find((one) => one === chosen) ?? 'ONE';
-  if (/^(ANY ConsistencyLevel|You must use conditional)/.test(errorOf(attempt))) return invalidRule(attempt);
-  if (level === 'ANY' && isAtWrite(attempt)) return roleRule(attempt, 'any-node', progress.server);
+  if (/^(ANY ConsistencyLevel|You must use conditional)/.test(errorOf(attempt)))
+    return stateRule('invalid', progress.client);
   const { length } = replicasOf(attempt);
   const needed = blockFor(level, length);
   const quorum = replicaQuorum(attempt, { read: needed, write: needed });
   const isConditional = isAtWrite(attempt) && (CONDITIONAL_KINDS.includes(request.kind) || 'if' in options);
+  const isCounter = COUNTER_KINDS.includes(request.kind);
+  // ANY governs only a transaction's commit, and a hint cannot increment a counter.
+  const isHintEnough = level === 'ANY' && !isConditional && !isCounter;
+  if (isHintEnough && isAtWrite(attempt)) return roleRule(attempt, 'any-node', progress.server);
   const word = progress.fanOut?.word ?? '';
-  const lacksPaxosQuorum = /consistency (LOCAL_)?SERIAL/.test(errorOf(attempt));
+  const lacksPaxosQuorum = !isCounter && /consistency (LOCAL_)?SERIAL/.test(errorOf(attempt));
   const usesPaxos =
-    isConditional || isSerial(level) || lacksPaxosQuorum || word === 'prepare' || word === 'propose';
-  const isCommitting = !attempt.isServed && !lacksPaxosQuorum && word === 'write';
+    isConditional ||
+    (isSerial(level) && quorum.step === 'read') ||
+    lacksPaxosQuorum ||
+    word === 'prepare' ||
+    word === 'propose';
+  const isCommitting = !attempt.isServed && !lacksPaxosQuorum && word === 'write' && level !== 'ANY';
   // A transfer that is refused at another level has not got past its read.
   const isRefusedBeforePaxos = isRefusedUpFront(errorOf(attempt)) && !lacksPaxosQuorum;
   if (usesPaxos && !isCommitting && !isRefusedBeforePaxos)
@@ -132,6 +172,7 @@ function clientRule(
 
 export const couchdb: RuleFinder = (attempt) => {
   const { options, probe, outcome } = attempt;
+  if (errorOf(attempt).includes('bad_request')) return stateRule('invalid', attempt.progress.client);
   if (probe.knobs['mode'] === 'peers') return localRule(attempt);
   const { length } = replicasOf(attempt);
   const { r = majorityOf(length), w = majorityOf(length) } = options;

@@ -1,7 +1,17 @@
 import { lookUp } from '../../base/table.ts';
+import { failureOf } from '../../describe/failure.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { rolesOf } from '../../systems/textbook/lease/replica.ts';
-import { answerCount, isWriting, localRule, roleRule, type Attempt, type RuleFinder } from './forms.ts';
+import {
+  answerCount,
+  errorOf,
+  isWriting,
+  localRule,
+  roleRule,
+  stateRule,
+  type Attempt,
+  type RuleFinder,
+} from './forms.ts';
 import { majorityOf } from './model.ts';
 
 /* The rules of the textbook systems that have neither a leader nor a quorum of replicas. */
@@ -16,6 +26,7 @@ export const outbox: RuleFinder = (attempt) =>
 export const lease: RuleFinder = (attempt) => {
   const { service, resource } = rolesOf(attempt.probe.nodes);
   const { kind } = attempt.request;
+  if (/^token \d+ is stale/.test(errorOf(attempt))) return stateRule('stale-token', resource);
   return kind === 'lock' || kind === 'unlock'
     ? roleRule(attempt, 'lock-service', service)
     : roleRule(attempt, 'resource', resource);
@@ -25,7 +36,7 @@ export const boxOffice: RuleFinder = (attempt) => {
   const { request, options, probe, progress } = attempt;
   if (request.kind !== 'reserve') return localRule(attempt);
   const { rule = probe.knobs['prefers'] === 'availability' ? 'unopposed' : 'majority' } = options;
-  if (attempt.isServed && !isWriting(attempt)) return { kind: 'state', state: 'sold', node: progress.client };
+  if (attempt.isServed && !isWriting(attempt)) return stateRule('sold', progress.client);
   if (rule === 'unopposed') return roleRule(attempt, 'unopposed', progress.client);
   const of = probe.nodes.length;
   const needed = rule === 'unanimous' ? of : majorityOf(of);
@@ -39,13 +50,16 @@ export const twoPhaseCommit: RuleFinder = (attempt) => {
   const keys = request.kind === 'transfer' ? [request.key, request.to ?? request.key] : [request.key];
   const ownerOf = (key: string): NodeId => probe.of(key).owners?.[0] ?? client;
   const lockedKey = isServed ? undefined : keys.find((key) => isLockedByOther(attempt, key, ownerOf(key)));
-  if (lockedKey !== undefined) return { kind: 'state', state: 'in-doubt', node: ownerOf(lockedKey) };
+  if (lockedKey !== undefined) return stateRule('in-doubt', ownerOf(lockedKey));
+  // The lock may be free again by the time that the refusal arrives.
+  const [refusing] = fanOut?.refused ?? [];
+  if (refusing !== undefined && failureOf(errorOf(attempt)).cause === 'locked')
+    return stateRule('in-doubt', refusing);
   if (request.kind !== 'transfer') return roleRule(attempt, 'only-copy', ownerOf(request.key));
 
   if (server !== client && (!reached.has(server) || stops.get(server)?.from === client))
     return roleRule(attempt, 'coordinator', server);
-  if (isServed && !isWriting(attempt))
-    return { kind: 'state', state: 'voted-no', node: ownerOf(request.key) };
+  if (isServed && !isWriting(attempt)) return stateRule('voted-no', ownerOf(request.key));
   const participants = [...new Set(keys.map(ownerOf))];
   const { length: of } = participants;
   const votes = participants.filter((node) => node === server || fanOut?.agreed.has(node) === true);

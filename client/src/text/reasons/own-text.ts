@@ -2,7 +2,7 @@ import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { majorityOf } from '#shared/analysis/rules/model.ts';
 import type { MessagePart } from '#shared/text/message-types.ts';
 import { t } from './messages.ts';
-import { ruleSentences, wordingOf } from './rule-text.ts';
+import { ruleSentences, tallySentences, wordingOf } from './rule-text.ts';
 
 const SPACE: MessagePart = { text: ' ', isBold: false, isName: false };
 
@@ -23,8 +23,10 @@ export function whyParts(reasons: readonly Reason[]): MessagePart[] {
 function sentencesOf(reason: Reason): MessagePart[][] {
   const { kind, rule } = reason;
   const wording = isToldInFull(reason) ? 'kind' : wordingOf(reason);
+  if (rule === undefined || wording === 'kind') return kindSentences(reason);
   return [
-    ...(rule === undefined || wording === 'kind' ? [] : ruleSentences(rule, isServing(kind))),
+    ...ruleSentences(rule, isServing(kind)),
+    ...(isServing(kind) ? [] : tallySentences(rule)),
     ...(wording === 'rule' ? [] : kindSentences(reason)),
   ];
 }

@@ -1,5 +1,11 @@
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
-import { isUnmet, type CountRule, type RoleRule, type Rule } from '#shared/analysis/rules/model.ts';
+import {
+  isUnmet,
+  type CountRule,
+  type RoleRule,
+  type Rule,
+  type StateRule,
+} from '#shared/analysis/rules/model.ts';
 import type { MessagePart } from '#shared/text/message-types.ts';
 import { t } from './messages.ts';
 
@@ -20,25 +26,57 @@ export function isVague(kind: Reason['kind']): boolean {
 /** Which to put into words: a reason's `kind`, its `rule`, or `both`. */
 export function wordingOf({ kind, rule }: Reason): 'kind' | 'rule' | 'both' {
   if (rule === undefined) return 'kind';
-  if (isServing(kind)) return kind === 'stand-in' ? 'both' : 'rule';
-  // A leader that is replicating reaches enough replicas, however many are missing.
-  if (kind === 'too-few-replicas' && rule.kind === 'role' && rule.role === 'replicating') return 'rule';
+  if (isServing(kind)) return kind === 'stand-in' && rule.kind === 'role' ? 'both' : 'rule';
+  // A leader that reaches enough nodes is not held up by the missing ones, and may be waiting for anything.
+  if (rule.kind === 'role' && rule.role === 'replicating' && isVague(kind))
+    return kind === 'too-few-replicas' ? 'rule' : 'kind';
   if (isVague(kind)) return isUnmet(rule) || kind === 'unexplained' ? 'rule' : 'both';
   if (rule.kind === 'role') return kind === 'delayed' ? 'both' : 'kind';
   if (rule.kind === 'state') {
-    if (rule.state === kind) return 'kind';
-    if (rule.state === 'presumed-minority') return 'rule';
-    // With too few members, the request fails whatever the network has done to it.
-    return kind === 'leader-not-found' || rule.state === 'too-few-members' ? 'rule' : 'both';
+    if (kind === 'down') return 'kind';
+    // A state is the whole reason, unless the network has brought it about.
+    const isCaused = kind === 'delayed' || rule.state === 'out-of-touch' || rule.state === 'timed-out';
+    return isCaused && kind !== 'leader-not-found' ? 'both' : 'rule';
   }
-  if (kind !== 'no-majority') return 'both';
-  return rule.step === 'majority' ? 'kind' : 'rule';
+  return kind === 'no-majority' ? 'rule' : 'both';
 }
 
-/** What a rule demands, and what the request got. `isServed`: the request got its answer under this rule. */
+/** What a rule demands, without the counts that the request got. `isServed`: the request got its answer under it. */
 export function ruleSentences(rule: Rule, isServed: boolean): MessagePart[][] {
-  const { key } = rule;
+  // A count that was met reads the same for both keys of a transfer.
+  const key = isServed && rule.kind === 'count' ? undefined : rule.key;
   return [...(key === undefined ? [] : [t.parts('secondKey', { key })]), ...demandOf(rule, isServed)];
+}
+
+function demandOf(rule: Rule, isServed: boolean): MessagePart[][] {
+  if (rule.kind === 'role') return roleSentences(rule, isServed);
+  if (rule.kind === 'count')
+    return [
+      ...thresholdSentences(rule),
+      ...(rule.hasStandIns ? [t.parts(isUnmet(rule) ? 'standIns.tooFew' : 'standIns')] : []),
+      ...(isServed && isUnmet(rule) ? [t.parts('servedAnyway')] : []),
+    ];
+  if (!('needed' in rule)) return [t.parts(`state.${rule.state}`, rule)];
+  if (rule.state === 'too-few-members' || isImpossible(rule)) return [t.parts('state.too-few-members')];
+  return [...thresholdSentences(rule), t.parts(`state.${rule.state}`, rule)];
+}
+
+type Threshold = CountRule | Extract<StateRule, { needed: number }>;
+
+function isImpossible({ needed, of = needed }: Threshold): boolean {
+  return needed > of;
+}
+
+function thresholdSentences(rule: Threshold): MessagePart[][] {
+  const { step = 'any', node, needed, of = needed, option } = rule;
+  if (isImpossible(rule)) return [t.parts('state.too-few-members')];
+  const isBeforeWrite = rule.kind === 'count' && rule.isBeforeWrite === true;
+  // A master that refuses for lack of replicas would not have waited for them.
+  const isStandby = rule.kind === 'state' && rule.state === 'too-few-up' && step === 'backups';
+  return [
+    t.parts(`count.${isBeforeWrite ? 'readFirst' : isStandby ? 'standby' : step}`, { node, needed, of }),
+    ...(option === undefined ? [] : [t.parts('option', { option })]),
+  ];
 }
 
 /** What these nodes do for a request that gets to them would be untrue of one that does not. */
@@ -48,16 +86,10 @@ const NEEDED_ROLES: Partial<Record<RoleRule['role'], 'masterNeeded' | 'replicaNe
   'committed-copy': 'replicaNeeded',
 };
 
-function demandOf(rule: Rule, isServed: boolean): MessagePart[][] {
-  if (rule.kind === 'count') return [t.parts(`count.${rule.step}`, rule), tallyOf(rule)];
-  if (rule.kind === 'state') return [t.parts(`state.${rule.state}`, { needed: 0, ...rule })];
-  const { role, node, stopped } = rule;
+function roleSentences({ role, node, stopped }: RoleRule, isServed: boolean): MessagePart[][] {
   if (node === undefined) return [t.parts('role.vacant')];
   return [
-    t.parts(`role.${isServed ? role : (NEEDED_ROLES[role] ?? role)}`, {
-      node,
-      isSecondKey: rule.key !== undefined,
-    }),
+    t.parts(`role.${isServed ? role : (NEEDED_ROLES[role] ?? role)}`, { node }),
     ...(stopped === undefined ? [] : [t.parts(`stopped.${stopped}`, { node })]),
   ];
 }
@@ -67,24 +99,16 @@ export function isVote({ step }: CountRule): boolean {
   return step === 'prepare' || step === 'hold';
 }
 
-/** Whether more nodes than were needed may have voted yes. */
-export function hasSpareVotes({ measure, needed, of }: CountRule): boolean {
-  return measure === 'enough' && needed < of;
-}
-
 /** A write that changes nothing is committed without a single answer, because the replicas have its value already. */
 export function isCommitted({ step, measure }: CountRule): boolean {
-  return step === 'commit' && measure === 'enough';
+  return (step === 'commit' || step === 'regions') && measure === 'enough';
 }
 
-function tallyOf(rule: CountRule): MessagePart[] {
-  const { have, stored, measure } = rule;
-  if (isVote(rule)) return hasSpareVotes(rule) ? t.parts('tally.enoughYes') : t.parts('tally.yes', { have });
-  if (isCommitted(rule)) return t.parts('tally.committed');
-  if (measure === 'enough' || !isUnmet(rule)) return t.parts('tally.enough');
-  // A replica refuses if it has promised a rival.
-  if (rule.step === 'paxos') return t.parts('tally.agreed', { have });
-  return stored === undefined
-    ? t.parts(`tally.${measure}`, { have })
-    : t.parts('tally.stored', { have, stored });
+/** What a request got of a count that it missed, for a screen without the rule's badge. */
+export function tallySentences(rule: Rule): MessagePart[][] {
+  if (rule.kind !== 'count' || !isUnmet(rule)) return [];
+  const { have, stored, measure, step } = rule;
+  if (isVote(rule) || step === 'paxos') return [t.parts('tally.agreed', { have })];
+  if (stored !== undefined) return [t.parts('tally.stored', { have, stored })];
+  return [t.parts(measure === 'reachable' ? 'tally.reachable' : 'tally.answered', { have })];
 }

@@ -1,5 +1,5 @@
 import type { RoleRule, Rule, StateRule } from '#shared/analysis/rules/model.ts';
-import { hasSpareVotes, isCommitted, isVote } from '../rule-text.ts';
+import { isCommitted, isVote } from '../rule-text.ts';
 import { t } from './messages.ts';
 
 const STATE_BADGES = {
@@ -18,6 +18,11 @@ const STATE_BADGES = {
   'not-located': 'searching',
   unassigned: 'searching',
   'replicas-differ': 'replicas-differ',
+  'lock-held': 'lock-held',
+  'stale-token': 'refuses',
+  'condition-failed': 'refuses',
+  'catching-up': 'catching-up',
+  'no-secondary': 'searching',
   'too-few-up': 'shortage',
   'too-few-members': 'shortage',
   'timed-out': 'timed-out',
@@ -53,7 +58,7 @@ export function badgeText(rule: Rule): string {
       ? t('badge.vacant')
       : t(`badge.${ROLE_BADGES[rule.role]}`, { node: rule.node });
   const { needed, have, stored, measure } = rule;
-  if (isVote(rule) && !hasSpareVotes(rule)) return t('badge.yes', { needed, have });
+  if (isVote(rule) && (measure !== 'enough' || needed === rule.of)) return t('badge.yes', { needed, have });
   if (isCommitted(rule)) return t('badge.committed', { needed });
   if (measure === 'enough') return t('badge.enough', { needed });
   if (rule.step === 'paxos') return t('badge.yes', { needed, have });

@@ -6,79 +6,87 @@ import { t } from './messages.ts';
 
 export type ReasonText = { readonly term?: string; readonly detail: string };
 
-/** Why a request is held up, or how it gets through. `client`: the name of its node. */
+/** Why a request is held up, or how it gets through. Empty if that is not known. `client`: the name of its node. */
 export function reasonText(reason: Reason, client: string): ReasonText {
   const { kind, rule } = reason;
   const [byKind, wording] = [kindText(reason, client), wordingOf(reason)];
   if (rule === undefined || wording === 'kind') return byKind;
-  const sentences = ruleSentences(rule, isServing(kind)).map((parts) =>
-    parts.map(({ text }) => text).join(''),
+  const cause = countCause(reason) ?? (wording === 'both' && byKind.detail);
+  const term = ruleTerm(rule) ?? byKind.term;
+  return {
+    ...(term !== undefined && { term }),
+    detail: joinSentences(ruleText(rule, isServing(kind)), cause),
+  };
+}
+
+/** The rule alone. The badge shows what the request got. */
+function ruleText(rule: Rule, isServed: boolean): string {
+  return joinSentences(
+    ...ruleSentences(rule, isServed).map((parts) => parts.map(({ text }) => text).join('')),
   );
-  const detail = joinSentences(...sentences, wording === 'both' && byKind.detail);
-  const isOwner =
-    rule.kind === 'role' && ['only-copy', 'master', 'region-server', 'resource'].includes(rule.role);
-  const term = ruleTerm(rule) ?? (isOwner || !isVague(kind) ? byKind.term : undefined);
-  return { ...(term !== undefined && { term }), detail };
+}
+
+/** Why a request is held up under a count, where unreachable nodes are the cause. */
+function countCause({ kind, rule, replicas, votes }: Reason): string | undefined {
+  if (rule?.kind !== 'count' || !(isVague(kind) || kind === 'no-majority')) return undefined;
+  const { node, needed, have, measure, step } = rule;
+  if (!isUnmet(rule)) {
+    const isAsking = kind === 'too-few-replicas' && (step === 'read' || step === 'write');
+    return isAsking ? t('why.awaitsOthers', { node }) : undefined;
+  }
+  // The reason's own counts are of the first key's nodes, and leave out stand-ins.
+  const isComparable = rule.key === undefined && rule.hasStandIns === undefined && step !== 'prepare';
+  const reached = measure === 'reachable' ? have : isComparable ? (replicas ?? votes)?.here : undefined;
+  return reached !== undefined && reached < needed && needed <= rule.of
+    ? t('why.cannotReach', { node })
+    : undefined;
 }
 
 function ruleTerm(rule: Rule): string | undefined {
   if (rule.kind === 'role') return undefined;
-  if (rule.kind === 'state' && rule.state === 'presumed-minority') return t('term.no-majority');
-  if (rule.kind === 'state')
-    return rule.state === 'in-doubt' ? t('term.in-doubt') : 'needed' in rule ? t('term.replicas') : undefined;
+  if (rule.kind === 'state') {
+    if (rule.state === 'in-doubt') return t('term.in-doubt');
+    if (rule.state === 'stale-token') return t('term.fencing');
+    return 'needed' in rule ? t('term.quorum') : undefined;
+  }
   if (rule.step === 'prepare') return t('term.prepare');
+  if (rule.hasStandIns) return t('term.sloppy');
   if (!isUnmet(rule)) return undefined;
   const lacksMajority =
     rule.measure === 'reachable' && rule.step !== 'backups' && rule.needed === majorityOf(rule.of);
-  return t(lacksMajority ? 'term.no-majority' : 'term.replicas');
+  return t(lacksMajority ? 'term.no-majority' : 'term.quorum');
 }
 
-function kindText(reason: Reason, client: string): ReasonText {
-  const { kind, votes, replicas } = reason;
-  const [leader = '', server = ''] = [reason.leader, reason.server];
-  const node = reason.server ?? client;
+function kindText({ kind, votes, leader = '', server }: Reason, client: string): ReasonText {
+  const node = server ?? client;
   switch (kind) {
-    case 'no-majority': {
-      const counted = votes && t('why.no-majority', { ...votes, node, needed: majorityOf(votes.of) });
-      const unreached = reason.leader && t('why.leaderOutOfReach', { leader });
-      return { term: t(`term.${kind}`), detail: joinSentences(...[unreached ?? [], counted ?? []].flat()) };
-    }
-    case 'too-few-replicas':
+    case 'no-majority':
       return {
-        term: t(replicas?.here === 0 ? 'term.no-replica' : 'term.replicas'),
-        detail: replicas ? t('why.replicas', replicas) : t(`why.${kind}`),
+        term: t(`term.${kind}`),
+        detail: votes ? t(`why.${kind}`, { ...votes, node, needed: majorityOf(votes.of) }) : '',
       };
-    case 'no-route-to-leader':
-      return { detail: t('why.leaderOutOfReach', { leader }) };
-    case 'ignored-votes':
-      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { leader }) };
     case 'electing':
-      return leader === ''
-        ? { term: t(`term.${kind}`), detail: t(`why.${kind}`) }
-        : { detail: t('why.noSuccessor', { leader }) };
+      return {
+        term: t(`term.${kind}`),
+        detail: t(leader === '' ? `why.${kind}` : 'why.noSuccessor', { leader }),
+      };
+    case 'ignored-votes':
     case 'old-leader':
-      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { leader, server }) };
-    case 'uncovered-slots':
-      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { node }) };
+      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { leader, server: node }) };
     case 'no-route-to-owner':
-      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { server }) };
+      return { detail: server === undefined ? '' : t('why.unreachable-server', { server }) };
+    case 'no-route-to-leader':
     case 'unreachable-server':
     case 'other-replica':
-      return { detail: t(`why.${kind}`, { server }) };
+    case 'too-few-replicas':
     case 'leader-not-found':
-    case 'followed':
-      return { detail: t(`why.${kind}`, { leader }) };
-    case 'led':
-      return { detail: votes ? t('why.ledVoters', { ...votes, node }) : t('why.led', { node }) };
-    case 'down':
-    case 'alone':
-    case 'own-node':
-      return { detail: t(`why.${kind}`, { node }) };
     case 'interrupted':
     case 'delayed':
-    case 'stand-in':
-    case 'reached':
-      return { detail: t(`why.${kind}`) };
+    case 'down':
+    case 'led':
+    case 'followed':
+    case 'alone':
+      return { detail: t(`why.${kind}`, { node, leader, server: node }) };
     default:
       return { detail: '' };
   }

@@ -1,7 +1,7 @@
 import { SOURCE_LANGUAGE } from './catalogue.ts';
 
 /**
- * The first of a browser's languages that is on offer, or English. The region is ignored, but the script is not: a
+ * The first of a browser's languages that is on offer, or English. Another region will do, but another script will not: a
  * reader of Traditional Chinese does not get Simplified Chinese without asking for it.
  */
 export function matchLanguage(preferred: readonly string[], offered: readonly string[]): string {
@@ -10,19 +10,32 @@ export function matchLanguage(preferred: readonly string[], offered: readonly st
     // Browsers add a bare `zh` after `zh-TW` by themselves.
     if (seen.has(tag)) continue;
     seen.add(tag.replace(/-.*/, ''));
-    const match = offered.includes(tag) ? tag : offered.find((one) => writtenForm(one) === writtenForm(tag));
+    const match = offered.includes(tag) ? tag : closestTo(tag, offered);
     if (match !== undefined) return match;
   }
   return SOURCE_LANGUAGE;
 }
 
-/** `zh-SG` becomes `zh-Hans`. */
+/** `zh-SG` becomes `zh-Hans`, and a retired code becomes today's: `iw` becomes `he-Hebr`. */
 export function writtenForm(tag: string): string {
+  const locale = likelyLocale(tag);
+  if (locale === null) return tag;
+  // Norwegian is written as Bokmål unless it says otherwise, but `Intl` keeps the two tags apart.
+  return `${locale.language === 'nb' ? 'no' : locale.language}-${locale.script ?? ''}`;
+}
+
+/** Of several that a reader of `tag` can read, the one for their region: `zh-Hant` before `zh-HK` for `zh-TW`. */
+function closestTo(tag: string, offered: readonly string[]): string | undefined {
+  const wanted = writtenForm(tag);
+  const readable = offered.filter((one) => writtenForm(one) === wanted);
+  return readable.find((one) => likelyLocale(one)?.baseName === likelyLocale(tag)?.baseName) ?? readable[0];
+}
+
+function likelyLocale(tag: string): Intl.Locale | null {
   try {
-    const { language, script = '' } = new Intl.Locale(tag).maximize();
-    return `${language}-${script}`;
+    return new Intl.Locale(tag).maximize();
   } catch {
     // Some systems report tags such as `en_US@posix`.
-    return tag;
+    return null;
   }
 }

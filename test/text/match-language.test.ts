@@ -23,6 +23,19 @@ test.each([
   expect(matchLanguage(preferred.split(','), OFFERED)).toBe(expected);
 });
 
-test('a regional translation is preferred in its region', () => {
-  expect(matchLanguage(['pt-BR'], ['en', 'pt', 'pt-BR'])).toBe('pt-BR');
+test.each([
+  ['pt-BR', 'en,pt,pt-BR', 'pt-BR'],
+  ['nb-NO', 'en,no', 'no'],
+  ['no', 'en,nb', 'nb'],
+  ['nb-NO', 'no,nb', 'nb'],
+  ['nn-NO', 'en,nb', 'en'],
+  ['iw-IL', 'en,he', 'he'],
+  ['he', 'en,iw', 'iw'],
+  ['fil-PH', 'en,tl', 'tl'],
+  ['in', 'en,id', 'id'],
+  ['zh-TW', 'zh-Hans,zh-HK,zh-Hant', 'zh-Hant'],
+  ['zh-Hant', 'zh-CN,zh-TW', 'zh-TW'],
+  ['jp', 'en,jp', 'jp'],
+])('a browser that prefers %s and is offered %s gets %s', (preferred, offered, expected) => {
+  expect(matchLanguage([preferred], offered.split(','))).toBe(expected);
 });

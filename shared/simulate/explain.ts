@@ -63,8 +63,9 @@ export function findInheritedName(value: unknown, path: readonly unknown[] = [])
 
 function reason(issue: BaseIssue<unknown>): string {
   if (issue.kind === 'validation') {
+    if (issue.type === 'min_length') return requirement(issue);
     // A whole list that is wrong is not told by the word for it.
-    const isPlain = issue.type === 'min_length' || issue.received === 'Array' || issue.received === 'Object';
+    const isPlain = issue.received === 'Array' || issue.received === 'Object';
     return isPlain ? issue.message : `${requirement(issue)}, not ${shorten(issue.received)}`;
   }
   if (issue.type === 'strict_object' && issue.expected === 'never') return 'there is no such field';
@@ -85,6 +86,7 @@ function requirement({ type, message, requirement: bound }: BaseIssue<unknown>):
     safe_integer: `must be a whole number of at most ${Number.MAX_SAFE_INTEGER}`,
     min_value: `must be at least ${String(bound)}`,
     max_value: `must be at most ${String(bound)}`,
+    min_length: bound === 1 ? 'must not be empty' : `must have a length of at least ${String(bound)}`,
     max_length: `must have a length of at most ${String(bound)}`,
   };
   return words[type] ?? message;

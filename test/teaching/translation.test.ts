@@ -144,6 +144,10 @@ test.each([
   expect(() => validate({ translations: { [tag]: {} } })).toThrow(message);
 });
 
+test('an empty text is refused in plain words', () => {
+  expect(() => validate({ words: { ...FILE.words, title: '' } })).toThrow('words.title: must not be empty');
+});
+
 test('a typed tag is put in its standard form', () => {
   expect(['pt_BR', ' FR ', 'zh-hans', 'Deutsch'].map(canonicalTag)).toEqual(['pt-BR', 'fr', 'zh-Hans', null]);
 });

@@ -1,26 +1,8 @@
 import * as v from 'valibot';
-import { SOURCE_LANGUAGE } from './catalogue.ts';
+import { tagOfName } from './language-names.ts';
 import { LanguageTag } from './language-tag.ts';
 
-const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 const QUOTED_MAX = 40;
-
-/** A language, with its name in English and in itself. */
-export type NamedLanguage = { readonly tag: string; readonly name: string; readonly ownName: string };
-
-let named: readonly NamedLanguage[] | undefined;
-
-/** The languages that have a two-letter code. */
-export function namedLanguages(): readonly NamedLanguage[] {
-  const english = new Intl.DisplayNames(SOURCE_LANGUAGE, { type: 'language', fallback: 'none' });
-  named ??= LETTERS.flatMap((first) => LETTERS.map((second) => first + second)).flatMap((tag) => {
-    const name = english.of(tag);
-    if (name === undefined || canonicalTag(tag) !== tag) return [];
-    const ownName = new Intl.DisplayNames([tag, SOURCE_LANGUAGE], { type: 'language' }).of(tag) ?? name;
-    return [{ tag, name, ownName }];
-  });
-  return named;
-}
 
 /** `pt_BR`, ` FR ` and `zh-hans` become `pt-BR`, `fr` and `zh-Hans`. Null if the text is not a tag. */
 export function canonicalTag(text: string): string | null {
@@ -43,7 +25,8 @@ export function tagProblem(text: string): string | null {
 
 function causeOf(text: string): string {
   if (text.trim() === '') return 'it is empty';
-  if (tagOfName(text) !== null) return 'it is the name of a language';
+  const isOnlyWords = /^[\p{L}\p{M} ()]+$/u.test(text);
+  if (isOnlyWords && tagOfName(text) !== null) return 'it is the name of a language';
   const stray = /[^\dA-Za-z-]/u.exec(text)?.[0];
   if (stray !== undefined)
     return `it contains ${JSON.stringify(stray)}, and a tag has only the letters a to z, digits and hyphens`;
@@ -59,12 +42,4 @@ function suggestTag(text: string): string | null {
   return (
     tagOfName(parts.join(' ')) ?? canonicalTag(parts.join('-')) ?? tagOfName(first) ?? canonicalTag(first)
   );
-}
-
-function tagOfName(text: string): string | null {
-  const wanted = text.trim().normalize('NFC').toLowerCase();
-  const found = namedLanguages().find(({ name, ownName }) =>
-    [name.toLowerCase(), ownName.toLowerCase()].includes(wanted),
-  );
-  return found?.tag ?? null;
 }

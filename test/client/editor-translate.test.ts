@@ -59,13 +59,17 @@ test('every line of every built-in lesson is listed once, under a label that is 
   }
 });
 
-test('languages are added by name or tag, and a malformed tag is explained', async () => {
+test('languages are added by name or tag, and a country’s code is explained', async () => {
   open();
   await translate();
-  await enter(/^Add a language/, 'Deutsch');
-  expect(screen.getByRole('alert').textContent).toMatch(/the name of a language\. Write de\./);
-  for (const text of ['pt_BR', ' FR ', 'french', 'Arabic']) await enter(/^Add a language/, text);
-  expect(Object.keys(stored().translations)).toEqual(['pt-BR', 'fr', 'ar']);
+  await enter(/^Add a language/, 'jp');
+  expect(screen.getByRole('alert').textContent).toContain('Japan');
+  expect(stored().translations).toBeUndefined();
+  await press('Use Japanese (ja)');
+  expect(screen.queryByRole('alert')).toBeNull();
+  for (const text of ['pt_BR', ' FR ', 'Français', 'Norwegian', 'nb', 'Arabic'])
+    await enter(/^Add a language/, text);
+  expect(Object.keys(stored().translations)).toEqual(['ja', 'pt-BR', 'fr', 'no', 'ar']);
   const field = fieldBeside(TITLE);
   expect([field.getAttribute('lang'), field.getAttribute('dir')]).toEqual(['ar', 'rtl']);
 
@@ -73,6 +77,15 @@ test('languages are added by name or tag, and a malformed tag is explained', asy
   expect(screen.getByRole('alert').textContent).toContain('has a translation into French');
   await enter(/written in/, 'Dutch');
   expect(stored().language).toBe('nl');
+});
+
+test('a draft in languages that do not exist opens whole, and can be taught', async () => {
+  const languages = { language: 'cn', translations: { jp: { [TITLE]: 'リーダー' } } };
+  open(languages);
+  await translate();
+  expect(fieldBeside(TITLE).value).toBe('リーダー');
+  await screen.findByText('Ready to teach.');
+  expect(stored()).toMatchObject(languages);
 });
 
 test('a file with a malformed tag is not opened', () => {
@@ -145,4 +158,19 @@ test('a .po file is imported, or refused with its name', async () => {
   await choose('utf8');
   await screen.findByText('Imported 1 line from fr.po.');
   expect(fieldBeside('An error').value).toBe('Un échec');
+});
+
+test('an import says what it replaced and names another region, and Undo takes it back', async () => {
+  open({ translations: { 'pt-BR': {} } });
+  await translate();
+  await type(fieldBeside('An error'), 'Corrigido');
+  const files = [new File(['msgid ""\nmsgstr "Language: pt_PT"\nmsgid "An error"\nmsgstr "Erro"'], 'pt.po')];
+  await fireEvent.change(screen.getByLabelText('Import .po'), { target: { files } });
+  const { textContent } = await screen.findByText(/^Imported 1 line/);
+  expect(textContent).toContain('is in European Portuguese, but was imported as Brazilian Portuguese.');
+  expect(textContent).toContain('This replaced 1 existing translation.');
+  expect(fieldBeside('An error').value).toBe('Erro');
+  await press('Undo');
+  expect(fieldBeside('An error').value).toBe('Corrigido');
+  expect(screen.queryByText(/^Imported/)).toBeNull();
 });

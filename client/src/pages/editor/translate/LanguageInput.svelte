@@ -1,13 +1,15 @@
 <script lang="ts">
-  import { canonicalTag, namedLanguages, tagProblem } from '#shared/text/parse-language.ts';
+  import { commonLanguages } from '#shared/text/language-names.ts';
   import { PAGE_LANGUAGES } from '../../../features/lesson-picker/lesson-languages.ts';
   import Button from '../../../ui/Button.svelte';
   import Row from '../fields/Row.svelte';
   import TextInput from '../fields/TextInput.svelte';
   import { englishName } from '../languages.ts';
+  import { findLanguage, type Objection } from './find-language.ts';
+  import { hasName } from './language-codes.ts';
   import { t } from './messages.ts';
 
-  /** A language, typed as its English name or its tag. `onpick` returns why it is refused, or null. */
+  /** A language, typed as its name or its tag. `onpick` returns why it is refused, or null. */
   type Props = {
     readonly label: string;
     readonly action: string;
@@ -16,45 +18,60 @@
   };
   let { label, action, current, onpick }: Props = $props();
 
-  let typed = $state<string | null>(null);
-  let refusal = $state<string | null>(null);
-  const text = $derived(typed ?? (current === undefined ? '' : englishName(current)));
-  const known = $derived([
-    ...[...PAGE_LANGUAGES, current ?? []].flat().map((tag) => ({ tag, name: englishName(tag) })),
-    ...namedLanguages(),
-  ]);
+  const suggestions = [...new Set(commonLanguages().map(englishName))].sort();
 
-  function pick(): string | null {
-    const wanted = text.trim();
-    if (wanted === '') return t('noLanguage');
-    const tag =
-      known.find(({ name }) => name.toLowerCase() === wanted.toLowerCase())?.tag ?? canonicalTag(wanted);
-    return tag === null ? `${tagProblem(wanted) ?? ''}.` : onpick(tag);
+  let form = $state<HTMLFormElement>();
+  let typed = $state<string | null>(null);
+  let objection = $state.raw<Objection | null>(null);
+  const text = $derived(typed ?? (current === undefined ? '' : englishName(current)));
+
+  function pick(tag: string): void {
+    const refusal = onpick(tag);
+    objection = refusal === null ? null : { message: refusal, choices: [] };
+    if (refusal === null) typed = null;
   }
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    refusal = pick();
-    if (refusal === null) typed = null;
+    const found = findLanguage(text, [...PAGE_LANGUAGES, ...navigator.languages]);
+    if (typeof found === 'string') pick(found);
+    else objection = found;
+  }
+
+  function choose(tag: string): void {
+    // The pressed button is about to disappear.
+    form?.querySelector<HTMLElement>('[type=submit]')?.focus();
+    pick(tag);
   }
 </script>
 
-<form class="v-stack contained" onsubmit={submit}>
+<form bind:this={form} class="v-stack contained" onsubmit={submit}>
   <Row>
     <TextInput
       {label}
       width={10}
       value={text}
       placeholder={t('example')}
-      suggestions={[...new Set(known.map(({ name }) => name))].sort()}
+      {suggestions}
       onchange={(changed) => {
         typed = changed;
-        refusal = null;
+        objection = null;
       }}
     />
     <Button size="s" type="submit">{action}</Button>
   </Row>
-  {#if refusal !== null}<p class="text-s text-strong text-fail break-anywhere" role="alert">{refusal}</p>{/if}
+  {#if objection !== null}
+    <p class="text-s text-strong text-fail break-anywhere" role="alert">{objection.message}</p>
+    {#if objection.choices.length > 0}
+      <Row>
+        {#each objection.choices as tag (tag)}
+          <Button size="s" onclick={() => choose(tag)}>
+            {hasName(tag) ? t('useLanguage', { language: englishName(tag), tag }) : t('useTag', { tag })}
+          </Button>
+        {/each}
+      </Row>
+    {/if}
+  {/if}
 </form>
 
 <style>

@@ -3,19 +3,24 @@
   import Button from '../../../ui/Button.svelte';
   import { saveText } from '../../../ui/download.ts';
   import { bytesOf } from '../../../ui/read-file.ts';
+  import { englishName } from '../languages.ts';
   import { getSession } from '../session.svelte.ts';
   import { t } from './messages.ts';
-  import { exportPo, importPo, type ImportCounts } from './po-exchange.ts';
+  import { exportPo, importPo, type ImportOutcome } from './po-exchange.ts';
   import { PoError } from './po-format.ts';
 
   /** Exchanges one language with a translator's tools. The outcome of an import appears after the buttons' row. */
   let { language }: { readonly language: string } = $props();
 
+  /** `undoneAt`: the draft as it was before an import that changed it. */
+  type Outcome = { readonly isRefused: boolean; readonly text: string; readonly undoneAt?: string };
+
   const FILE_MIB_MAX = 4;
 
   const session = getSession();
   let chooser = $state<HTMLInputElement>();
-  let outcome = $state.raw<{ readonly isRefused: boolean; readonly text: string } | null>(null);
+  let outcome = $state.raw<Outcome | null>(null);
+  const isUndone = $derived(outcome?.undoneAt === session.draft.json);
 
   function save(): void {
     const { lesson } = session;
@@ -23,9 +28,14 @@
     saveText(name, 'text/x-gettext-translation', exportPo(lesson, language));
   }
 
-  function summary(file: string, { imported, fuzzy, outdated }: ImportCounts): string {
+  function summary(file: string, target: string, result: ImportOutcome): string {
+    const { imported, replaced, fuzzy, outdated, otherRegion } = result;
     return [
       t('imported', { count: imported, file }),
+      ...(replaced === 0 ? [] : [t('importedReplaced', { count: replaced })]),
+      ...(otherRegion === null
+        ? []
+        : [t('importedRegion', { found: englishName(otherRegion), wanted: englishName(target) })]),
       ...(fuzzy === 0 ? [] : [t('importedFuzzy', { count: fuzzy })]),
       ...(outdated === 0 ? [] : [t('importedOutdated', { count: outdated })]),
     ].join(' ');
@@ -42,7 +52,9 @@
     try {
       if (file.size > FILE_MIB_MAX * 2 ** 20) throw new PoError(t('po.tooLarge', { max: FILE_MIB_MAX }));
       const bytes = await bytesOf(file);
-      outcome = { isRefused: false, text: summary(file.name, importPo(session.lesson, target, bytes)) };
+      const before = session.draft.json;
+      const text = summary(file.name, target, importPo(session.lesson, target, bytes));
+      outcome = { isRefused: false, text, ...(session.draft.json === before ? {} : { undoneAt: before }) };
     } catch (error) {
       if (!(error instanceof PoError || error instanceof FileTextError)) throw error;
       const reason =
@@ -61,7 +73,7 @@
   aria-label={t('import')}
   onchange={({ currentTarget }) => void load(currentTarget)}
 />
-{#if outcome !== null}
+{#if outcome !== null && !isUndone}
   <p class={['callout text-s break-anywhere', outcome.isRefused ? 'tint-fail' : 'tint-ok']} role="alert">
     {outcome.text}
   </p>

@@ -9,6 +9,7 @@
   import Section from '../fields/Section.svelte';
   import { englishName, ownLanguage } from '../languages.ts';
   import { getSession } from '../session.svelte.ts';
+  import { isSameLanguage } from './language-codes.ts';
   import LanguageInput from './LanguageInput.svelte';
   import { t } from './messages.ts';
   import Translation from './Translation.svelte';
@@ -19,21 +20,26 @@
   const { lesson, languages, shownLanguage } = $derived(session);
   const own = $derived(ownLanguage(lesson));
   const isFull = $derived(languages.length >= LESSON_LIMITS.translations);
-  const offered = $derived(PAGE_LANGUAGES.filter((tag) => tag !== own && translationIn(tag) === undefined));
+  const offered = $derived(
+    PAGE_LANGUAGES.filter((tag) => !isSameLanguage(tag, own) && translationIn(tag) === undefined),
+  );
 
-  /** A file may spell a tag in another way, such as `zh-hans`. */
+  /** A file may spell a tag in another way, such as `zh-hans`, and may have both `no` and `nb`. */
   function translationIn(tag: string): string | undefined {
-    return languages.find((one) => canonicalTag(one) === tag);
+    return (
+      languages.find((one) => canonicalTag(one) === tag) ?? languages.find((one) => isSameLanguage(one, tag))
+    );
   }
 
   function setOwn(tag: string): string | null {
-    if (translationIn(tag) !== undefined) return t('isTranslation', { language: englishName(tag) });
+    const existing = translationIn(tag);
+    if (existing !== undefined) return t('isTranslation', { language: englishName(existing) });
     lesson.language = tag === SOURCE_LANGUAGE ? undefined : tag;
     return null;
   }
 
   function add(tag: string): string | null {
-    if (tag === canonicalTag(own)) return t('isOwn', { language: englishName(tag) });
+    if (isSameLanguage(tag, own)) return t('isOwn', { language: englishName(own) });
     const existing = translationIn(tag);
     if (existing === undefined && isFull) return t('tooManyLanguages', { max: LESSON_LIMITS.translations });
     if (existing === undefined) addTranslation(lesson, tag);

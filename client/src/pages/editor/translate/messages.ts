@@ -10,6 +10,16 @@ export const t = defineMessages({
   add: 'Add',
   addNamed: 'Add {language}',
   noLanguage: 'Enter a language, such as French, or its tag, such as fr.',
+  unknownLanguage:
+    'The editor knows no language called “{text}”. Check the spelling, or try its English name or its tag.',
+  countryCode: '“{text}” is the code of a country ({country}), not of a language.',
+  countryOrLanguage:
+    '“{text}” stands for both a country ({country}) and a language ({language}). Which language do you mean?',
+  countryOrRareLanguage:
+    '“{text}” stands for both a country ({country}) and a rare language. Which language do you mean?',
+  unnamedTag: 'This browser has no name for “{text}”. Check that it is the tag that you mean.',
+  useLanguage: 'Use {language} ({tag})',
+  useTag: 'Use {tag} anyway',
   isOwn: 'The lesson is written in {language}. Choose another language.',
   isTranslation: 'The lesson has a translation into {language}. Remove that first.',
   tooManyLanguages: 'A lesson can have at most {max} translations. Remove one first.',
@@ -39,12 +49,17 @@ export const t = defineMessages({
   export: 'Export .po',
   import: 'Import .po',
   imported: 'Imported {count, plural, one {# line} other {# lines}} from {file}.',
+  importedReplaced:
+    '{count, plural, one {This replaced # existing translation. Undo brings it back.} other {This replaced # existing translations. Undo brings them back.}}',
+  importedRegion: 'The file is in {found}, but was imported as {wanted}.',
   importedFuzzy:
     '{count, plural, one {# entry is marked fuzzy and was} other {# entries are marked fuzzy and were}} left out.',
   importedOutdated:
     '{count, plural, one {# entry is} other {# entries are}} for lines that the lesson no longer has. Review them below.',
   refused: 'Couldn’t import {file}: {reason}.',
   'po.unreadable': 'it {problem}',
+  'po.compiled': 'it is a compiled .mo file. Choose the .po file, which is usually in the same folder',
+  'po.lengthLimit': 'At most {max} characters.',
   'po.tooLarge': 'it is larger than {max} MiB',
   'po.legacy': 'it seems to be saved as {encoding} (see line {line}). Save it as UTF-8',
   'po.unknownEncoding': 'Windows-1252 or another legacy encoding',

@@ -11,7 +11,7 @@ export type PoEntry = {
 
 /** `previousId`: what a fuzzy entry's text was the translation of. */
 export type CommentedEntry = Omit<PoEntry, 'isFuzzy'> & {
-  readonly comment: string;
+  readonly comments: readonly string[];
   readonly previousId: string | undefined;
 };
 
@@ -41,8 +41,8 @@ export function formatPo(language: string, entries: readonly CommentedEntry[]): 
     'Content-Transfer-Encoding: 8bit',
   ];
   const header = ['msgid ""', 'msgstr ""', ...headers.map((line) => quote(`${line}\n`))];
-  const blocks = entries.map(({ context, id, text, comment, previousId }) => [
-    `#. ${comment}`,
+  const blocks = entries.map(({ context, id, text, comments, previousId }) => [
+    ...comments.map((comment) => `#. ${comment.replace(/\s+/g, ' ')}`),
     ...(previousId === undefined ? [] : ['#, fuzzy', `#| msgid ${quote(previousId)}`]),
     `msgctxt ${quote(context)}`,
     `msgid ${quote(id)}`,

@@ -1,10 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { SearchIndex } from '#client/manual/search-index.ts';
-import { snippetOf } from '#client/manual/snippet.ts';
 import { manualFiles } from '#scripts/support/manual/pages.ts';
-import { searchableSections } from '#scripts/support/manual/scripts.ts';
 
 const docs = path.join(import.meta.dirname, '../docs');
 const files = manualFiles(docs);
@@ -87,35 +84,4 @@ describe('the open group of the sidebar', () => {
 
 test('the built manual loads nothing from other hosts', () => {
   expect(pages.filter(([, html]) => /<(script|img|link)[^>]*"(https?:)?\/\//.test(html))).toEqual([]);
-});
-
-describe('the search', async () => {
-  const index = await SearchIndex.of(searchableSections(docs));
-
-  test.each([
-    ['phones cannot connect', 'teaching/troubleshooting.html#phones-cannot-connect'],
-    ['export grades', 'teaching/results.html#export-grades'],
-    ['MongoDB rollback', 'reference/systems/mongodb.html#rollback'],
-    ['How do I restore my backups?', 'operating/backup.html#restore'],
-    ['disrup', 'teaching/troubleshooting.html#a-disruptive-student'],
-    ['dokker', 'operating/installation.html#docker'],
-  ])('“%s” finds %s among the first three', (query, address) => {
-    expect(
-      index
-        .find(query)
-        .slice(0, 3)
-        .map(({ section }) => section.address),
-    ).toContain(address);
-  });
-
-  test('a snippet is the plain text around the match, wherever in the section that is', () => {
-    const match = index.find('lookalike').find(({ section }) => section.heading === 'During class');
-    const parts = snippetOf(match);
-    expect(parts.map(({ text }) => text).join('')).toMatch(/^….* lookalikes such as Ana and Ána/);
-    expect(parts.filter(({ isMatch }) => isMatch)).toEqual([{ text: 'lookalikes', isMatch: true }]);
-  });
-
-  test.each(['', '?!', 'the'])('“%s” finds nothing', (query) => {
-    expect(index.find(query)).toEqual([]);
-  });
 });

@@ -1,7 +1,8 @@
 // The search of the manual, with the text of all its sections. `page.ts` loads it.
 
 import { findSearchBox, scriptAddress } from './search-box.ts';
-import { SearchIndex, type Match, type Section } from './search-index.ts';
+import { SearchIndex, type Match } from './search-index.ts';
+import type { Section } from './section.ts';
 import { snippetOf } from './snippet.ts';
 
 /** Filled in by `scripts/support/manual/scripts.ts`. */
@@ -12,7 +13,7 @@ const manualAddress = scriptAddress();
 
 function showResults(index: SearchIndex): void {
   const query = input.value.trim();
-  const matches = index.find(query);
+  const matches = index.find(input.value);
   results.replaceChildren(...matches.map(resultOf));
   status.textContent = query === '' ? '' : summaryOf(query, matches.length);
 }

@@ -9,8 +9,12 @@ const LEAD = 40;
 
 /** An excerpt from the line of the section that has most of the matched terms. */
 export function snippetOf({ section, terms }: Match): SnippetPart[] {
-  const isMatch = (word: string): boolean => terms.has(termOf(word) ?? '');
-  const termCountOf = (line: string): number => new Set(wordsOf(line).filter(isMatch).map(termOf)).size;
+  const matchedTermsOf = (text: string): string[] =>
+    wordsOf(text)
+      .map(termOf)
+      .filter((term) => terms.has(term));
+  const isMatch = (piece: string): boolean => matchedTermsOf(piece).length > 0;
+  const termCountOf = (line: string): number => new Set(matchedTermsOf(line)).size;
   const line = section.text
     .split('\n')
     .map((text) => ({ text, termCount: termCountOf(text) }))
@@ -26,6 +30,6 @@ function excerptAround(line: string, position: number): string {
   const isNearStart = position < LENGTH / 2;
   const start = isNearStart ? 0 : line.lastIndexOf(' ', position - LEAD) + 1;
   const end = line.indexOf(' ', start + LENGTH);
-  const excerpt = end === -1 ? line.slice(start) : `${line.slice(start, end)} …`;
+  const excerpt = end === -1 ? line.slice(start) : `${line.slice(start, end)}\u00A0…`;
   return start === 0 ? excerpt : `… ${excerpt}`;
 }

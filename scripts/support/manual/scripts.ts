@@ -1,9 +1,7 @@
 import path from 'node:path';
 import { build } from 'rolldown';
-import type { Section } from '#client/manual/search-index.ts';
 import { BROWSERS } from '../build/browsers.ts';
-import { plainTextOf } from './html.ts';
-import { FRONT_PAGE, readPages } from './markdown.ts';
+import { searchableSections } from './searchable-sections.ts';
 
 /** The entries in `client/manual`, by the names of their bundles. */
 export const SCRIPTS: readonly string[] = ['page.js', 'search.js'];
@@ -20,18 +18,4 @@ export async function bundleScript(script: string, docs: string): Promise<string
     write: false,
   });
   return output[0].code;
-}
-
-/** The front page is left out, because it only names the others. */
-export function searchableSections(docs: string): Section[] {
-  return readPages(docs)
-    .filter(({ address }) => address !== FRONT_PAGE)
-    .flatMap(({ address, title, sections }) =>
-      sections.map(({ level, anchor, heading, html }) => ({
-        address: level === 1 ? address : `${address}#${anchor}`,
-        page: title,
-        heading: level === 1 ? '' : heading,
-        text: plainTextOf(html),
-      })),
-    );
 }

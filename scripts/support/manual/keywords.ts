@@ -1,0 +1,161 @@
+/**
+ * By page and anchor: what a section is about, in the words that readers search for. The empty anchor is the text under
+ * the title. A word that means the same everywhere, such as "pupil", belongs in `client/manual/synonyms.ts` instead.
+ */
+export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'teaching/first-class.html': {
+    '': 'getting started, quick start, teacher guide, how it works, tutorial, beginner, introduction, overview, basics, CAP theorem explained, definition, node, partition, consistency, availability, background',
+    'before-class':
+      'prepare, checklist, equipment, prerequisites, server, download or install an app, student account, test connection',
+    'set-up-the-projector-and-let-the-students-join':
+      'start a class, create a class, new class, invite, class code, QR code, give students the join link, wall, console, student account, sign in',
+    'run-the-live-class':
+      'steps, instructions, what to say, rules, painting, cut, heal, reveal, large button, next round, next step',
+    'cut-any-link': 'network partition, heal, reconnect groups, scissors, cable',
+    'give-a-lesson': 'start a lesson, teach, slides, vote, peer instruction',
+    'after-class': 'end class, close, save, continue, next week, reopen',
+  },
+  'teaching/troubleshooting.html': {
+    '': 'help, problem, error, not working, broken, bug, FAQ, support',
+    'phones-cannot-connect':
+      'students cannot join, cannot reach the server, Wi-Fi, network blocked, eduroam, firewall, VPN, hotspot, localhost, link not working, page not loading, unreachable, connection refused, timeout',
+    'remote-students-and-students-without-a-device':
+      'online, hybrid, distance, from home, Zoom, Microsoft Teams, Webex, no phone, not enough phones, dead battery, share a phone, pairs',
+    'a-student-arrives-late': 'latecomer, join midway, already started, show the code again, locked',
+    'the-qr-code-does-not-scan': 'not working, camera, wrong code, join manually',
+    'a-phones-page-is-blank-or-does-not-start': 'white screen, old phone, unsupported browser, not loading',
+    'a-phone-goes-to-sleep-or-loses-wi-fi':
+      'student disconnected, connection dropped, kicked out, rejoin, screen locked, closed tab or browser',
+    'a-student-loses-their-node-on-reload': 'incognito, lost seat',
+    'the-wi-fi-is-bad-or-slow': 'weak, poor, unreliable connection, bandwidth, delay',
+    'a-student-cannot-paint': 'tap, nothing happens, error',
+    'a-name-is-too-long-or-gets-a-number': 'same name, duplicate, change name, rename',
+    'the-lesson-is-stuck-on-a-students-turn': 'waiting, paused, skip, not advancing',
+    'the-projector-shows-your-notes': 'students see answers, hide notes',
+    'the-walls-text-is-too-small': 'projector, font size, bigger, enlarge, full screen, unreadable',
+    'the-clicker-does-nothing': 'not working, arrow keys',
+    'you-closed-the-consoles-tab':
+      'accident, browser, window, reload, get back, return, reopen, find my class',
+    'you-lost-the-private-link': 'recover, locked out, get back',
+    'students-saw-the-private-link': 'leaked, took control, hijacked',
+    'your-laptop-or-the-server-crashes': 'died, battery, restart, reboot, sleep, power, resume',
+    'a-disruptive-student':
+      'rude name, rude picture, remove, kick, ban, lock the class, stop students joining, moderate, misbehave, troll, spam, prank, filter',
+  },
+  'teaching/live-class.html': {
+    '': 'painting game, rules, main activity',
+    'the-three-rounds': 'quorum, majority, split brain, last write wins, vector clocks, definition, meaning',
+    'teaching-plan':
+      'learning objectives, outcomes, discussion questions, debrief, misconceptions, minutes, shorten, time is short, skip a round',
+    'class-size':
+      'how many students, number of students, maximum, minimum, limit, capacity, few, small class, large class, bots',
+  },
+  'teaching/lessons.html': {
+    '': 'list, topics, catalogue, level, audience, suitable, age, high school, undergraduate',
+    'core-course': 'lesson plan, order, teach first, schedule, how long, minutes, hour, exam revision',
+    'a-semester':
+      'syllabus, curriculum, all lessons, list, topics, advanced, eventual consistency, consensus, replication',
+    'prepare-a-lesson': 'preview, rehearse, practise, answer key',
+    'how-long-a-lesson-takes': 'time, minutes',
+  },
+  'teaching/homework.html': {
+    '': 'self-study, self-paced',
+    'play-alone': 'demo, try, test run, practise, without students, self-study, bots',
+    'set-homework': 'send link, deadline, hand in, at home',
+    'sharing-your-own-lesson': 'colleague, other teachers, send',
+    'collect-the-results':
+      'homework grades, homework answers, check, see who finished, completed, submissions, cheating',
+    'where-progress-is-kept': 'homework lost, saved, resume later',
+  },
+  'teaching/results.html': {
+    'export-grades':
+      'see marks, download results, gradebook, CSV, who answered, individual answers, per student',
+    'which-marks-count': 'grading, scoring, points, calculated, attendance, participation',
+    'let-students-save-their-class': 'send or give students their results, feedback, take away',
+    'download-a-report': 'statistics, summary, vote results',
+    'after-the-class-has-ended': 'podium, leaderboard, ranking, winner, competition',
+  },
+  'teaching/course-gradebook.html': {
+    '': 'import grades, upload, sync, integration, Google Classroom, roster, student ID',
+  },
+  'teaching/scorm.html': { '': 'integration, upload, Google Classroom' },
+  'teaching/presenting.html': {
+    'your-notes': 'speaker notes, teacher notes, talking points, script, what to say',
+    'the-projector-and-your-screen':
+      'wall, second screen, one screen, mirror, extend, no projector, dark mode, theme',
+    'two-consoles': 'co-teacher, teaching assistant, TA, second teacher, control from phone',
+    'votes-and-turns':
+      'timer, countdown, time limit, extra time, show right answer, change answer, close vote',
+    'leaving-the-script': 'go back, previous step, restart, switch lesson, skip, own question, add a poll',
+    'keyboard-shortcuts-and-clickers': 'keys, full screen, sound off, next slide',
+  },
+  'teaching/canvas-rules.html': {
+    'taking-control': 'hide picture, clear picture, skip animations',
+    groups: 'number of groups, assign students, divide, sides',
+    'large-classes': 'lecture hall, auditorium, hundreds of students, scale',
+  },
+  'teaching/free-play.html': {
+    '': 'sandbox, experiment, choose a database, change system',
+    'the-dashboard': 'pause, resume, undo, crash a node, speed',
+  },
+  'teaching/phones.html': {
+    '': 'student view, phone screen',
+    'after-class': 'students review, own results, share replay',
+  },
+  'teaching/player.html': {
+    '': 'recordings, watch again, past classes, old classes, previous class, last week',
+    watch: 'share replay, link',
+    'change-the-past': 'what if, alternative',
+  },
+  'teaching/slow-motion.html': { '': 'lost stroke, explain, step by step' },
+  'teaching/symbols.html': { '': 'legend, key, meaning, icons, colours, red, crown' },
+  'teaching/semester.html': {
+    '': 'continue next week, reuse a class, several sessions',
+    'absent-students': 'missed class, sick, catch up',
+    'another-device-or-another-address': 'new phone, switch phones, rejoin, joined twice',
+    'the-classs-page': 'recordings, rename class, delete class, settings',
+  },
+  'teaching/reusing-slides.html': {
+    'one-moving-slide': 'embed, iframe, website, PowerPoint, Keynote, Google Slides',
+  },
+  'teaching/writing-a-lesson.html': {
+    '': 'own lesson, new lesson, custom, editor, own questions',
+    'start-a-draft': 'copy, edit existing lesson, built-in, template, import, upload lesson file',
+    'edit-it': 'add question, change question, add slide, steps',
+    'translate-it':
+      'other language, add language, French, Italian, Portuguese, Dutch, Polish, Russian, Turkish, Arabic, Hebrew, Hindi, Japanese, Korean, right to left',
+    'use-it': 'export lesson, share with colleague',
+    'where-drafts-are-kept': 'lost lesson, save lesson',
+  },
+  'teaching/write-the-node.html': { '': 'coding challenge, programming exercise, lab, JavaScript, Python' },
+  'teaching/languages.html': {
+    '': 'change language, translation, Spanish, German, Chinese, English, international',
+  },
+  'teaching/accessibility.html': {
+    'helping-a-student': 'extra time, accommodation, ADHD, flashing, epilepsy, reduced motion',
+    '': 'disability, inclusive, special needs, ADA, WCAG, colour-blind, blind, screen reader, deaf, dyslexia, motor impairment',
+  },
+  'teaching/student-data.html': {
+    '': 'GDPR, DSGVO, FERPA, COPPA, data protection, personal data, consent, anonymous, names stored, collected, sent, third parties, tracking, telemetry, safe',
+    retention: 'how long kept, results expire, delete class, delete recordings, delete data',
+  },
+  'operating/installation.html': {
+    '': 'install, set up, setup instructions, download, npm error, start server, stop server, npm start, self-host, deploy',
+    requirements:
+      'supported browsers, devices, compatible, works offline, without internet, Node.js version, Mac, Linux, iPhone, Android, iPad, Chromebook, hardware',
+    'cost-and-licence': 'free, price, pay, fee, money, commercial, hosted version, cloud',
+  },
+  'operating/access.html': {
+    '': 'teacher password, set password, lost password, reset, sign in, account, security, protect, restrict, strangers, SSO',
+  },
+  'operating/configuration.html': {
+    '': 'settings, environment variables, change port, port in use',
+    limits: 'several classes at the same time, parallel sections',
+  },
+  'operating/sharing.html': { '': 'tunnel, ngrok, public link, mobile data, different network, eduroam' },
+  'operating/reverse-proxy.html': { '': 'HTTPS, SSL, TLS, certificate, domain' },
+  'operating/backup.html': { backup: 'move to another computer, migrate' },
+  'reference/wire.html': { '': 'WebSocket protocol, Socket.IO' },
+  'reference/systems.html': { '': 'simulated databases, supported databases, list' },
+  'operating/upgrade.html': { '': 'update, new version, latest' },
+};

@@ -6,26 +6,31 @@ import { isUnmet, type Rule } from './model.ts';
 import { rulesOf } from './system-rules.ts';
 
 const FAILED_CONDITION = /^ConditionalCheckFailed|E11000/;
+const NOT_HOLDER = /^(the lock is not held|You do not own the lock|mutex: lock has already been released)/;
+/** These errors have nothing to do with the nodes that the request needs. */
+const WRONG_TYPE =
+  /is not a whole number$|another kind of value$|^(ValidationException|WRONGTYPE|Plan executor)/;
 
 /** The rule that decides a request now. Null if none is known, as for a student's program. */
 export function decidingRule(attempt: Attempt): Rule | null {
   const { request, probe, progress, obstacle, outcome, isServed } = attempt;
   if (!isServed && obstacle?.kind === 'down') return stateRule('down', progress.client);
-  const cause = errorOf(attempt) === '' ? null : failureOf(errorOf(attempt)).cause;
-  const hasFailedCondition = FAILED_CONDITION.test(errorOf(attempt));
+  const error = errorOf(attempt);
+  const hasFailedCondition = FAILED_CONDITION.test(error);
   // After an unanswered attempt, a retry may fail on what that attempt itself has written.
   const isNotApplied =
     outcome?.class === 'ok'
       ? outcome.result.applied === false
       : hasFailedCondition && outcome?.class === 'fail';
   if (isNotApplied) return stateRule('condition-failed', progress.client);
-  if (cause === 'conflict' && !hasFailedCondition) return stateRule('conflict', progress.client);
+  if (failureOf(error).cause === 'conflict' && !hasFailedCondition)
+    return stateRule('conflict', progress.client);
+  if (NOT_HOLDER.test(error)) return stateRule('lock-not-held', progress.client);
+  if (WRONG_TYPE.test(error)) return null;
   const rule = rulesOf(probe).rule?.(attempt) ?? null;
   if (rule === null) return null;
   const holder = lockHolderOf(attempt, rule);
   if (holder !== undefined) return stateRule('lock-held', holder);
-  // An error such as a value of the wrong type has nothing to do with the nodes that the request needs.
-  if (cause === 'refused' && obstacle === null && !isUnmet(rule)) return null;
   const key = secondKeyOf(attempt);
   const isBeforeWrite = rule.kind === 'count' && rule.step === 'read' && isWrite(request);
   return { ...rule, ...(key !== undefined && { key }), ...(isBeforeWrite && { isBeforeWrite }) };

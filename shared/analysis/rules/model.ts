@@ -67,6 +67,7 @@ const STATES = [
   'unassigned',
   'replicas-differ',
   'lock-held',
+  'lock-not-held',
   'stale-token',
   'condition-failed',
   'catching-up',

@@ -95,6 +95,7 @@ export const t = defineMessages({
   'state.in-doubt':
     'Another transfer holds the lock on <name>{node}</name>, which is waiting for that transfer’s outcome.',
   'state.lock-held': '<name>{node}</name> holds the lock, and only one client can hold it at a time.',
+  'state.lock-not-held': '<name>{node}</name> does not hold the lock, so there is nothing to release.',
   'state.stale-token':
     'The writer’s lock has expired, and <name>{node}</name> has already seen a newer holder’s token.',
   'state.voted-no':

@@ -19,6 +19,7 @@ const STATE_BADGES = {
   unassigned: 'searching',
   'replicas-differ': 'replicas-differ',
   'lock-held': 'lock-held',
+  'lock-not-held': 'refuses',
   'stale-token': 'refuses',
   'condition-failed': 'refuses',
   'catching-up': 'catching-up',

@@ -9,7 +9,7 @@ const STYLES = {
 const formatters = new Map<string, Intl.ListFormat>();
 
 const HAN_WORD = /^\p{Script=Han}+$/u;
-const FULL_WIDTH_END = /[。！？：；][”）]?$/;
+export const FULL_WIDTH_END = /[。！？：；][”）]?$/;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** Keeps a right-to-left name from reordering the text around it, as `<bdi>` does in markup. */

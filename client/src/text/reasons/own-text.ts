@@ -1,5 +1,6 @@
 import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { majorityOf } from '#shared/analysis/rules/model.ts';
+import { FULL_WIDTH_END } from '#shared/text/lists.ts';
 import type { MessagePart } from '#shared/text/message-types.ts';
 import { t } from './messages.ts';
 import { ruleSentences, tallySentences, wordingOf } from './rule-text.ts';
@@ -14,10 +15,13 @@ export function whyParts(reasons: readonly Reason[]): MessagePart[] {
     ...(reason.cause === 'crashes' && reason.kind !== 'down' ? [t.parts('own.crashes')] : []),
     ...(reason.cause === 'slow-links' ? [t.parts('own.slowLinks')] : []),
   ]);
-  return [
-    { text: t('why'), isBold: true, isName: false },
-    ...sentences.flatMap((parts) => [SPACE, ...parts]),
-  ];
+  const why: MessagePart = { text: t('why'), isBold: true, isName: false };
+  return sentences.reduce((parts, sentence) => [...parts, ...gapAfter(parts), ...sentence], [why]);
+}
+
+/** Full-width punctuation includes its own space. */
+function gapAfter(parts: readonly MessagePart[]): MessagePart[] {
+  return FULL_WIDTH_END.test(parts.at(-1)?.text ?? '') ? [] : [SPACE];
 }
 
 function sentencesOf(reason: Reason): MessagePart[][] {

@@ -74,12 +74,16 @@ function countLinks(links: readonly Pick<Stall, 'from' | 'to'>[]): number {
 export function detourOf(
   messages: readonly SentMessage[],
   { node: client, returned }: OperationRecord,
-  { server, answeredBy, service: { rule } }: Route,
+  { server, service: { rule } }: Route,
 ): Detour | undefined {
-  const isQuorum = rule?.kind === 'count' && rule.step !== 'commit';
-  const servers = [client, server, rule?.node, ...(isQuorum ? answeredBy : [])];
+  const isGranted = ({ at, from, to }: SentMessage): boolean =>
+    messages.find((reply) => reply.from === to && reply.to === from && reply.at >= at)?.kind === 'answer';
+  // The node that decided has served it, and so has one that it or the client asked with success.
+  const hasServed = (question: SentMessage): boolean =>
+    [client, rule?.node].includes(question.to) ||
+    ((question.to === server || question.from === rule?.node) && isGranted(question));
   const questions = messages.filter(({ kind }) => kind === 'data');
-  const served = questions.filter(({ to }) => servers.includes(to));
+  const served = questions.filter(hasServed);
   const lastResent = served.filter(
     ({ isResent, queuedUntil = 0 }) =>
       isResent && returned !== null && queuedUntil <= returned && queuedUntil > returned - WAIT_MS,
@@ -87,7 +91,10 @@ export function detourOf(
   const resent = lastResent.find(({ to }) => to === client) ?? lastResent[0];
   if (resent !== undefined) return { silent: resent.to, next: resent.to };
   const first = questions.find(({ isStopped }) => isStopped);
-  if (first === undefined) return undefined;
+  // A node that has become the leader replicates the request, and no longer looks for somebody to take it.
+  const hasTakenOver =
+    rule !== undefined && rule.node === first?.from && (rule.kind !== 'count' || rule.step === 'commit');
+  if (first === undefined || hasTakenOver) return undefined;
   const next = served.find(
     ({ at, from, isStopped }) => from === first.from && !isStopped && at >= first.at + SHORTEST_TIMEOUT_MS,
   );

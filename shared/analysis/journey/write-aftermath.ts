@@ -27,11 +27,15 @@ export function overwritingOf(observed: Observations): { nodes: NodeId[]; isByOl
   const { own, writersIn } = observed;
   const arrivals = own.kind === 'write' ? arrivalsOf(observed, own) : [];
   if (arrivals.length === 0 || !arrivals.every((one) => isOverwrittenAfter(observed, one))) return undefined;
-  const isByOlder = arrivals
-    .flatMap((one) => removalAfter(observed, one) ?? [])
+  const removalsAfter = (some: readonly Change[]): Change[] =>
+    some.flatMap((one) => removalAfter(observed, one) ?? []);
+  // A write that is resent may come back after its first copies have lost it.
+  const firstRemovalAt = Math.min(...removalsAfter(arrivals).map(({ at }) => at));
+  const first = arrivals.filter(({ at }) => at < firstRemovalAt);
+  const isByOlder = removalsAfter(first)
     .flatMap(({ after }) => writersIn(after))
     .every((writer) => writer !== undefined && writer.invoked < own.invoked);
-  return { nodes: nodesOf(arrivals), isByOlder };
+  return { nodes: nodesOf(isByOlder ? first : arrivals), isByOlder };
 }
 
 /** The nodes that have stored a confirmed write, and have another by some time. */

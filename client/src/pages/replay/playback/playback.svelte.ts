@@ -93,6 +93,11 @@ export class Playback {
     return 'key' in place ? { step: `${chapter.id}/${place.key}` } : this.#position;
   }
 
+  /** Where the player was last sent. Unlike `position`, it stays the same when chapters or a recording arrive. */
+  get destination(): Position {
+    return this.#position;
+  }
+
   /** For an effect: loads the recording that is needed, and brings its replay to the position. */
   sync(showsCluster: boolean): void {
     this.#showsCluster = showsCluster;
@@ -116,8 +121,10 @@ export class Playback {
     this.isPlaying = !this.isPlaying;
   }
 
+  /** It stays where it is, even if it was waiting to go to a fault. */
   pause(): void {
     this.isPlaying = false;
+    this.#wantsOutage = false;
   }
 
   reload(): void {

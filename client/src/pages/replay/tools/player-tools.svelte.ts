@@ -152,14 +152,16 @@ export class PlayerTools {
     });
   }
 
-  /** The comparison has no timeline, but Inspect can seek behind it. */
+  /** The comparison has no timeline, but Inspect can seek behind it. Chapters that arrive late only rename the position. */
   #leaveChangesOnMove(): void {
-    let previous: Position | null = null;
+    let previous: Pick<Playback, 'position' | 'destination' | 'chapter'> | null = null;
     $effect(() => {
-      const { position } = this.#original;
+      const { position, destination, chapter } = this.#original;
       const left = previous;
-      previous = position;
-      if (left !== null && !equal(left, position)) untrack(() => this.discardChanges(left));
+      previous = { position, destination, chapter };
+      if (left === null || equal(left.position, position)) return;
+      const hasMoved = left.destination !== destination || left.chapter.recording !== chapter.recording;
+      if (hasMoved) untrack(() => this.discardChanges(left.position));
     });
   }
 

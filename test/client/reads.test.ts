@@ -136,6 +136,16 @@ test('the plot puts a stale read below the true price and an error below both, a
   ]);
 });
 
+test('a copy that only lags is no old price under the plot, and the headline says why it is no harm', () => {
+  const groups = [{ choice: 'own', group: 'A', fresh: 0, stale: 40, lagging: 40, errors: 0 }];
+  const harmless = { ...summary, blamed: { stale: 0, errors: 0 } };
+  const plot = { seconds: 10, cut: [10, 20], prices: [], dots: [], groups };
+  const line = render(ResultPlot, { plot, summary: harmless }).container.querySelector('li');
+  expect(line.textContent.trim()).toBe('A got 40 briefly outdated prices');
+  expect(line.classList).not.toContain('text-fail');
+  expect(resultHeadline(harmless).detail).toContain('1.5 seconds');
+});
+
 test.each([
   [null, 'Nodes down'],
   ['complete', 'Network cut'],

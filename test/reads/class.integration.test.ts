@@ -157,6 +157,25 @@ test.each(sweepCases([4, 30, 130], (size) => size < 130))(
   },
 );
 
+test('own copies that are read just after the cut only lag, for the plot as for the blame', async () => {
+  const auction = await openAuction(4);
+  const { room } = auction;
+  const inA = auction.on('A');
+  await room.pass(1000);
+  const priceAtCut = currentPrice(auction.world());
+  await auction.command(CUT);
+  await room.until(() => currentPrice(auction.world()) > priceAtCut);
+  await room.pass(100);
+  await auction.readAll(['own'], inA);
+  await room.pass(10_000);
+
+  const summary = await auction.reveal();
+  expect(summary).toMatchObject({ cut: { own: { stale: inA.length } }, blamed: { stale: 0, errors: 0 } });
+  expect(auction.round().content.plot.groups).toEqual([
+    { choice: 'own', group: 'A', fresh: 0, stale: inA.length, lagging: inA.length, errors: 0 },
+  ]);
+});
+
 test('requests are bounded and refused outside their step, and restarts lose and repeat nothing', async () => {
   const auction = await openAuction(4);
   const { room, send } = auction;

@@ -94,7 +94,14 @@ const Plot = v.strictObject({
   /** What each group was told during the partition. Missing up to release 0.9.0. */
   groups: v.optional(
     v.array(
-      v.strictObject({ choice: v.picklist(CHOICES), group: v.string(), fresh: Count, ...ReadsHarm.entries }),
+      v.strictObject({
+        choice: v.picklist(CHOICES),
+        group: v.string(),
+        fresh: Count,
+        ...ReadsHarm.entries,
+        /** Those of the stale answers that only lagged, which is no harm. Missing if none did, and up to release 0.10.0. */
+        lagging: v.optional(Count),
+      }),
     ),
   ),
 });

@@ -2,14 +2,14 @@ import type { Simulation } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { disjointGroups } from '../../analysis/sides.ts';
 import { isConfirmedBid } from './auction.ts';
-import { CHOICES, PLOT_COLUMNS, type Choice, type JudgedRead, type Plot, type Stage } from './model.ts';
-import { judgeOf } from './results.ts';
+import { CHOICES, PLOT_COLUMNS, type Choice, type Plot, type Stage } from './model.ts';
+import { judgeOf, outcomeOf, type Outcome } from './results.ts';
 
 /** The plot begins and ends this long before and after what it shows. Virtual milliseconds. */
 const MARGIN_MS = 1500;
 
 type PlottedRead = { readonly operation: OperationRecord; readonly stage: Stage; readonly choice: Choice };
-type GroupAnswer = { readonly choice: Choice; readonly group: string; readonly verdict: JudgedRead[2] };
+type GroupAnswer = { readonly choice: Choice; readonly group: string; readonly outcome: Outcome };
 
 /** Null if nobody has read. `cutAt`: the virtual time of the round's first fault. */
 export function plotOf(
@@ -40,9 +40,10 @@ export function plotOf(
   const dots = new Map<string, Plot['dots'][number]>();
   const answersInCut: GroupAnswer[] = [];
   for (const { operation, stage, choice } of reads) {
-    const { verdict, told } = judge(operation);
+    const judgement = judge(operation);
+    const { verdict, told } = judgement;
     const group = groupOf.get(operation.node) ?? '';
-    if (stage === 'cut' && group !== '') answersInCut.push({ choice, group, verdict });
+    if (stage === 'cut' && group !== '') answersInCut.push({ choice, group, outcome: outcomeOf(judgement) });
     // A copy that has no price yet has no place on the price axis.
     if (verdict !== 'error' && told === null) continue;
     // A fresh answer may include a bid that was confirmed while the read was under way.
@@ -65,10 +66,11 @@ function countByGroup(answers: readonly GroupAnswer[]): NonNullable<Plot['groups
   return CHOICES.flatMap((choice) =>
     groups.flatMap((group) => {
       const own = answers.filter((answer) => answer.choice === choice && answer.group === group);
-      const count = (verdict: GroupAnswer['verdict']) => own.filter((one) => one.verdict === verdict).length;
-      return own.length === 0
-        ? []
-        : { choice, group, fresh: count('fresh'), stale: count('stale'), errors: count('error') };
+      if (own.length === 0) return [];
+      const count = (outcome: Outcome) => own.filter((one) => one.outcome === outcome).length;
+      const lagging = count('lagging');
+      const counts = { fresh: count('fresh'), stale: count('stale') + lagging, errors: count('error') };
+      return { choice, group, ...counts, ...(lagging > 0 && { lagging }) };
     }),
   );
 }

@@ -15,7 +15,7 @@
   /** A dot's area shows how many reads coincide, up to this multiple of the usual diameter. */
   const SCALE_MAX = 1.8;
   /** The worst first. */
-  const ANSWER_KINDS = ['errors', 'stale', 'fresh'] as const;
+  const ANSWER_KINDS = ['errors', 'stale', 'lagging', 'fresh'] as const;
 
   /** Small dots lie on top of large ones. */
   const dots = $derived(plot.dots.toSorted((a, b) => b[4] - a[4] || b[1].localeCompare(a[1])));
@@ -96,9 +96,9 @@
       {/each}
     </div>
     <ul style:grid-column={index + 2}>
-      {#each plot.groups?.filter((one) => one.choice === choice) ?? [] as counts (counts.group)}
-        {@const { group } = counts}
-        <li class={['h-stack gap-1', { 'text-fail': counts.stale + counts.errors > counts.fresh }]}>
+      {#each plot.groups?.filter((one) => one.choice === choice) ?? [] as { group, fresh, stale, errors, lagging = 0 } (group)}
+        {@const counts = { errors, stale: stale - lagging, lagging, fresh }}
+        <li class={['h-stack gap-1', { 'text-fail': counts.stale + errors > lagging + fresh }]}>
           <GroupShape {group} letter={false} />
           {plotText('plot.got', { group, answers: answersText(counts) })}
         </li>

@@ -41,6 +41,8 @@ export const t = defineMessages({
   'result.noHarm': 'The partition did no harm that these reads show',
   'result.untested':
     'The test needs reads at a node that is cut off from the majority while the price rises.',
+  'result.lagging':
+    'A copy that lags by less than 1.5 seconds does not count as harmed. The test needs later reads at a node that is cut off.',
   'term.both': 'Availability or consistency',
   'term.stale': 'Stale reads',
   'term.errors': 'Unavailable',

@@ -48,7 +48,11 @@ export function resultHeadline(summary: Summary): HeadlineText {
   });
   if (control === null) return { text, detail: t('result.noControl'), tone: 'info' };
   if (blamed.stale + blamed.errors + (finding?.harmed.cuts ?? 0) === 0)
-    return { text: t('result.noHarm'), detail: t('result.untested'), tone: 'info' };
+    return {
+      text: t('result.noHarm'),
+      detail: t(cut.own.stale > 0 ? 'result.lagging' : 'result.untested'),
+      tone: 'info',
+    };
   const term = rightPredictionOf(summary) === null ? (blamed.stale > 0 ? 'stale' : 'errors') : 'both';
   const detail = joinSentences(t('result.control', control), harmText(finding));
   return { text, term: t(`term.${term}`), detail, tone: 'fail' };

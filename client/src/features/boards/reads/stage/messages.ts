@@ -31,6 +31,7 @@ export const t = defineMessages({
   'plot.got': '{group} got {answers}',
   'plot.fresh': '{count, plural, one {# current price} other {# current prices}}',
   'plot.stale': '{count, plural, one {# old price} other {# old prices}}',
+  'plot.lagging': '{count, plural, one {# briefly outdated price} other {# briefly outdated prices}}',
   'plot.errors': '{count, plural, one {# error} other {# errors}}',
   'plot.error': 'Error',
   'plot.wait': 'Usual wait: {wait}',

@@ -31,6 +31,8 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   slide: 'Controls the lesson; see the moves below.',
   'what-if':
     'Has walls and consoles cover the slide with a copy of their cluster after `steps`; null uncovers it. Nothing is recorded or stored, and the next slide ends it. `act` and `from` are as for `slide`.',
+  'lesson-language':
+    'Changes the [language](../teaching/languages.md) of a lesson that is still in its lobby, to one that `lesson-languages` offers. The act, its clusters and its seats stay. If the wall and console have that language, it also becomes theirs. Refused with the reason `stale-press` once the lesson has started, or if `act` is not the current one.',
   'decision-limit':
     'Sets the time for a decision by hand, for the rest of the class and for open decisions. Null removes the limit, for a lesson’s cards too.',
   canvas:
@@ -51,7 +53,8 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   'challenge-run':
     'Has walls and consoles play the run behind a point of the plot: one `step`, counted from 0, or all. A null `run` returns to the plot.',
   motion: 'Stops or restarts all animations on the wall, on every board.',
-  language: 'Sets the [language](../teaching/languages.md) of the wall and console. Each phone has its own.',
+  language:
+    'Sets the [language](../teaching/languages.md) of the wall and console. Each phone has its own, and a lesson keeps its own.',
   podium:
     'Shows or hides the podium on the wall’s ending screen. It is the only cue accepted after the class has ended.',
   wall: 'Chooses up to two clusters for the wall to show large. An empty list shows all of them.',
@@ -66,7 +69,8 @@ const SLIDE_MOVES: Readonly<Record<SlideCue['move'], string>> = {
   'step-back': 'The same for the previous step.',
   'play-again': 'Plays the motion of the slide again on every screen. Nothing runs again in the clusters.',
   'vote-again': 'Opens a second vote on the lesson’s current question.',
-  restart: 'Starts the lesson again in new clusters.',
+  restart:
+    'Starts the lesson again in new clusters. It keeps its language, unless the field `language` names another one that it has.',
   'free-play': 'Leaves the lesson for free play, in new clusters of the same system.',
 };
 

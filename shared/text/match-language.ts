@@ -10,10 +10,15 @@ export function matchLanguage(preferred: readonly string[], offered: readonly st
     // Browsers add a bare `zh` after `zh-TW` by themselves.
     if (seen.has(tag)) continue;
     seen.add(tag.replace(/-.*/, ''));
-    const match = offered.includes(tag) ? tag : closestTo(tag, offered);
+    const match = findLanguage(tag, offered);
     if (match !== undefined) return match;
   }
   return SOURCE_LANGUAGE;
+}
+
+/** The language on offer that serves a reader of `tag`, if any. */
+export function findLanguage(tag: string, offered: readonly string[]): string | undefined {
+  return offered.includes(tag) ? tag : closestTo(tag, offered);
 }
 
 /** `zh-SG` becomes `zh-Hans`, and a retired code becomes today's: `iw` becomes `he-Hebr`. */

@@ -22,7 +22,7 @@ import { REVISION_EVENT } from './presses.ts';
 import { PHRASES_EVENT, PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
 import { ROUND_EVENT, RoundCue } from './round.ts';
-import { SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
+import { LESSON_LANGUAGES_EVENT, LessonLanguageCue, SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
 import { SLOW_MOTION_CUES, SLOW_MOTION_EVENT } from './slow-motion.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
 import { MERGE_CUES, MERGE_EVENT } from './merge.ts';
@@ -74,6 +74,7 @@ export const Cue = v.variant('kind', [
   v.strictObject({ kind: v.literal('point'), point: Count }),
   SlideCue,
   WhatIfCue,
+  LessonLanguageCue,
   MarkAnswersCue,
   AcceptAddressCue,
   ...DECISION_CUES,
@@ -176,6 +177,7 @@ const CLASSROOM_EVENTS = {
     phrases: PHRASES_EVENT,
     lesson: LESSON_EVENT,
     slide: SLIDE_EVENT,
+    'lesson-languages': LESSON_LANGUAGES_EVENT,
     unmarked: UNMARKED_EVENT,
     'address-change': ADDRESS_CHANGE_EVENT,
     deciding: DECIDING_EVENT,

@@ -6,6 +6,7 @@ import {
   type PresenterNotes,
   type Slide,
 } from '../teaching/slide.ts';
+import { LanguageTag } from '../text/language-tag.ts';
 import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
 
 /** A teacher's button press in a lesson. `act` and `from` identify the slide, so a repeated press does nothing. */
@@ -27,6 +28,8 @@ export const SlideCue = v.strictObject({
   from: Count,
   /** With `next`, at a fork or in one of its branches: the option to play, from 0. */
   branch: v.optional(Count),
+  /** With `restart`: the language to restart in, if the lesson has it. */
+  language: v.optional(LanguageTag),
 });
 export type SlideCue = v.InferOutput<typeof SlideCue>;
 
@@ -38,6 +41,20 @@ export const WhatIfCue = v.strictObject({
   steps: v.nullable(v.pipe(v.array(ClusterCommand), v.maxLength(WHAT_IF_STEPS_MAX))),
 });
 export type WhatIfCue = v.InferOutput<typeof WhatIfCue>;
+
+/** Chooses the language of a lesson that is still in its lobby. */
+export const LessonLanguageCue = v.strictObject({
+  kind: v.literal('lesson-language'),
+  act: Count,
+  language: LanguageTag,
+});
+export type LessonLanguageCue = v.InferOutput<typeof LessonLanguageCue>;
+
+export const LESSON_LANGUAGES_EVENT = {
+  roles: ['instructor'],
+  schema: v.strictObject({ offered: v.array(LanguageTag), chosen: v.nullable(LanguageTag) }),
+  text: '`offered` has the languages of the current lesson, beginning with the one that it was written in, and is empty without a lesson. `chosen` is that of the latest cue `language` or `lesson-language`. The console asks for it when it starts or restarts a lesson; the server never applies it by itself.',
+} as const satisfies ServerEvent;
 
 export const SLIDE_EVENT = {
   roles: ['instructor', 'screen'],

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { homeworkLink } from '#client/src/features/lesson-picker/links.ts';
+import { homeworkLink, inLanguage, rehearsalLink } from '#client/src/features/lesson-picker/links.ts';
 import { exportSite } from '#server/cli/support/static-site.ts';
 import { bothSaidYes as english } from '#shared/lessons/english/05-both-said-yes.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { BrowserSession } from '../support/browser-session.ts';
 import { hostFolder, type FolderHost } from '../support/folder-host.ts';
-import { LESSON_WITH_FRENCH } from '../support/short-lesson.ts';
+import { LESSON_IN_THREE_LANGUAGES, LESSON_WITH_FRENCH } from '../support/short-lesson.ts';
 import { CHINESE_LABELS, HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
 
 /* An exported site on a host that redirects and drops queries. */
@@ -85,4 +85,22 @@ test('a lesson file starts in the reader’s language although no page has it, a
   await page.getByRole('heading', { name: 'Une écriture manquée', level: 2 }).waitFor();
   await page.getByLabel('Language').selectOption('en');
   await page.getByRole('heading', { name: LESSON_WITH_FRENCH.words.title, level: 2 }).waitFor();
+});
+
+test('a student, a link and a rehearsal can each have any language of a lesson file', async () => {
+  const lesson = LESSON_IN_THREE_LANGUAGES;
+  const page = await open(homeworkLink(lesson), 'en');
+  const titleIn = (tag: 'fr' | 'ja') =>
+    page.getByRole('heading', { name: lesson.translations[tag][lesson.words.title] }).first().waitFor();
+  const offered = page.getByLabel('Language').locator('option');
+  await expect.poll(() => offered.allTextContents()).toEqual(['English', 'Français', '日本語']);
+  await page.getByLabel('Language').selectOption('ja');
+  await titleIn('ja');
+  await page.goto(`${host.origin}/cap${inLanguage(homeworkLink(lesson), 'fr')}`);
+  await titleIn('fr');
+
+  await page.goto(`${host.origin}/cap${rehearsalLink(lesson)}`);
+  await page.getByRole('button', { name: 'Lesson language: English' }).click();
+  await page.getByRole('button', { name: '日本語', exact: true }).click();
+  await titleIn('ja');
 });

@@ -4,7 +4,7 @@ import { PHONE } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
-import { SHORT_LESSON } from '../support/short-lesson.ts';
+import { LESSON_IN_THREE_LANGUAGES, SHORT_LESSON } from '../support/short-lesson.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -98,6 +98,47 @@ test('the wall follows the teacher’s choice, phones do not, and a lesson witho
   const reply = line.raw('cue', { ref: newRef(), cue: { kind: 'ready-setup', setup: 'split-brain' } });
   expect(await reply).toMatchObject({ ok: true });
   await speak('de', 'de', 'es');
+});
+
+test('a lesson’s lobby changes the language of every screen, and the menus say when another one will apply', async () => {
+  const opened = await stage.open({ lesson: '05-both-said-yes', language: 'de' });
+  const { code, secret, joinUrl } = opened.room;
+  const wall = await opened.page(`/screen/${code}`, LAPTOP);
+  const teacher = await opened.page(`/console/${code}#${secret}`, LAPTOP);
+  const phone = await opened.page(joinUrl, PHONE);
+  await button(phone, 'Join').click();
+  const pages = [teacher, wall, phone];
+  const speak = (tag: string) =>
+    expect.poll(() => Promise.all(pages.map((page) => languageOf(page)()))).toEqual([tag, tag, tag]);
+  await speak('de');
+
+  await teacher.getByLabel('Sprache der Lektion').selectOption('Español');
+  await speak('es');
+  await button(phone, 'Menú').click();
+  await phone.getByText('Your choice applies whenever no lesson is running.').waitFor();
+
+  await button(teacher, 'Menú').click();
+  await teacher.getByLabel('Idioma del proyector y la consola').selectOption('English');
+  await speak('en');
+  await teacher.keyboard.press('Escape');
+  await button(teacher, 'Start the lesson').click();
+  await button(teacher, 'Back').waitFor();
+  await button(teacher, 'Menu').click();
+  await teacher.getByLabel('Language of the wall and console').selectOption('Deutsch');
+  await teacher.getByText('Diese Lektion läuft auf Englisch weiter.').waitFor();
+  await button(teacher, 'Restart lesson').click();
+  await button(teacher, 'Restart').click();
+  await speak('de');
+});
+
+test('a teacher who presents on one screen chooses a language that only the lesson’s file has', async () => {
+  const lesson = LESSON_IN_THREE_LANGUAGES;
+  const opened = await stage.open({ lesson });
+  const teacher = await opened.page(`/console/${opened.room.code}#${opened.room.secret}`, LAPTOP);
+  await button(teacher, 'Present on this screen').click();
+  await button(teacher, 'Full screen').waitFor();
+  await teacher.getByLabel('Lesson language').selectOption('日本語');
+  await teacher.getByText(lesson.translations.ja[lesson.words.title]).first().waitFor();
 });
 
 test('a phone keeps its own language until the lesson’s arrives, and downloads no other', async () => {

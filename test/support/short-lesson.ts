@@ -47,3 +47,13 @@ export const LESSON_WITH_FRENCH = {
     },
   },
 };
+
+/** The same with a second such language, and with one that was added in the editor but has no line yet. */
+export const LESSON_IN_THREE_LANGUAGES = {
+  ...LESSON_WITH_FRENCH,
+  translations: {
+    ...LESSON_WITH_FRENCH.translations,
+    ja: { [SHORT_LESSON.words.title]: '届かなかった書き込み', Nothing: '何もない' },
+    hi: {},
+  },
+};

@@ -11,6 +11,7 @@ test('each old event arrives just before the one that has replaced it', async ()
     'language',
     'classroom',
     'question',
+    'lesson-languages',
     'lesson',
     'slide',
   ]);
@@ -27,6 +28,7 @@ test('a console that follows slides is not sent the `lesson` event', async () =>
     'language',
     'classroom',
     'question',
+    'lesson-languages',
     'slide',
     'unmarked',
   ]);

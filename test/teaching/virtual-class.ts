@@ -30,6 +30,7 @@ const VIEWS = [
   'unmarked',
   'address-change',
   'language',
+  'lesson-languages',
   'merge',
   'merging',
   'fates',

@@ -38,6 +38,8 @@ export class ClassroomState {
   ending: ServerPayload<'ending'> | null = $state.raw(null);
   /** The teacher's choice for the wall and console: null without one, and undefined until the server has said. */
   language: string | null | undefined = $state();
+  /** The current lesson's languages, and the teacher's latest choice of one. Only consoles are told. */
+  lessonLanguages: ServerPayload<'lesson-languages'> = $state.raw({ offered: [], chosen: null });
   /** Null where there is only one server. */
   owner: Owner | null = $state.raw(null);
   /** Who has been given extra time, and who could be. Only consoles are told. */
@@ -135,6 +137,7 @@ export class ClassroomState {
         if (name !== this.owner?.name) this.owner = { name, killable, before: this.owner?.name ?? null };
       }),
       connection.on('language', ({ language }) => (this.language = language)),
+      connection.on('lesson-languages', (languages) => (this.lessonLanguages = languages)),
       connection.on('extra-time', ({ students }) => (this.extraTime = students)),
       connection.on('address-change', ({ change }) => (this.addressChange = change)),
       connection.on('unmarked', ({ questions }) => (this.unmarked = questions)),

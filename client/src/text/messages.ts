@@ -9,6 +9,7 @@ export const t = defineMessages({
   language: 'Language',
   languageNote:
     'The translations are by an AI model, and no native speaker has reviewed them. Lessons outside the core course remain in English.',
+  languageAfterChallenge: 'Coding challenges are in English. Your choice applies after the challenge.',
   languageFailed: 'Couldn’t load that language. Check your connection, then try again.',
   pages: 'Pages',
   lessons: 'Lessons',

@@ -1,5 +1,11 @@
 import { untrack } from 'svelte';
-import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '#shared/text/catalogue.ts';
+import {
+  ENGLISH,
+  setLanguageSource,
+  SOURCE_LANGUAGE,
+  withLanguage,
+  type ActiveLanguage,
+} from '#shared/text/catalogue.ts';
 import { retryLoad } from './retry-load.ts';
 import { TRANSLATED_LANGUAGES } from '../text/languages.ts';
 import { matchLanguage } from '#shared/text/match-language.ts';
@@ -49,6 +55,11 @@ class Language {
   /** What a chooser shows, also while a lesson keeps the page in its own language. */
   get chosen(): string {
     return this.#loaded.tag;
+  }
+
+  /** Words text in the chosen language, also while a lesson keeps the page in its own. */
+  inChosen<T>(work: () => T): T {
+    return withLanguage(this.#loaded, work);
   }
 
   /** The reader's languages, best first, whether or not pages are translated into them. */

@@ -81,7 +81,7 @@ export class Cues {
         screenSessions.setWallClusters(cue.clusters);
         return { ok: true };
       case 'language':
-        await stored.wall.set({ language: cue.language });
+        await stored.wall.set({ language: cue.language, lessonLanguage: cue.language });
         return { ok: true };
       case 'motion':
         await stored.wall.set({ skipsMotion: cue.skipped });

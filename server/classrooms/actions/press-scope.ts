@@ -70,6 +70,8 @@ function scopeOfCue(cue: Cue): PressScope {
     case 'accept-address':
     case 'mark-answers':
       return changing(cue.kind);
+    case 'lesson-language':
+      return { changes: 'language', reliesOn: ['language', STEP] };
     case 'extra-time':
       return changing(`extra-time ${cue.person}`);
     case 'skip-decisions':

@@ -8,7 +8,7 @@ import { decidingMessages, extraTimeMessage, turnMessages } from '../views/turn-
 import type { ActivityView, StudentViewer, Viewer } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
-const CUES = ['slide', 'what-if', 'point'] as const;
+const CUES = ['slide', 'what-if', 'point', 'lesson-language'] as const;
 type OwnCue = CueOf<(typeof CUES)[number]>;
 
 /** A lesson has an act to itself, so it starts with a clear screen and never gives way: a poll only covers it. */
@@ -18,6 +18,7 @@ export function lessonActivity(deps: ActivityDeps): ClassActivity<OwnCue> {
     cues: CUES,
     run(cue, ref) {
       if (cue.kind === 'point') return legacyLessons.goToPoint(cue.point);
+      if (cue.kind === 'lesson-language') return lessons.chooseLanguage(cue);
       return cue.kind === 'slide' ? lessons.press(cue, ref) : lessons.whatIf(cue);
     },
     resume() {
@@ -54,7 +55,11 @@ function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): Activ
     const notes = driver === null || slide() === null ? null : presenterNotes(driver, roster);
     const deciding = decidingMessages(stored, act.clusters);
     const extraTime = driver !== null || deciding.length > 0 ? [extraTimeMessage(roster)] : [];
-    return [...deciding, ...extraTime, message('slide', { slide: slide(), notes })];
+    const languages = message('lesson-languages', {
+      offered: driver?.languages ?? [],
+      chosen: stored.wall.current.lessonLanguage ?? null,
+    });
+    return [...deciding, ...extraTime, languages, message('slide', { slide: slide(), notes })];
   }
 
   const lesson = lessons.driver?.plan.lesson;

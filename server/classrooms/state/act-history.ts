@@ -101,6 +101,20 @@ export class ActHistory {
     });
   }
 
+  /** Puts a translation in the place of an act's lesson, and stores the teacher's choice. Does nothing after the lobby. */
+  translateLobby(
+    act: number,
+    lesson: Lesson,
+    choice: Pick<ClassroomState, 'language' | 'lessonLanguage'>,
+  ): Promise<void> {
+    const { label, position } = lessonState(lesson);
+    return this.#file.change((state) => {
+      const isInLobby = state.acts.length === act && state.lesson?.reached === 0;
+      if (!isInLobby) return state;
+      return { ...withCurrentAct(state, () => ({ lesson: label })), ...choice, lesson: position };
+    });
+  }
+
   changeCurrent(change: (act: Act) => Partial<Act>): Promise<void> {
     return this.#file.append((state) => withCurrentAct(state, change));
   }

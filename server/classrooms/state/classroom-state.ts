@@ -134,6 +134,8 @@ export type ClassroomState = {
   readonly usedOrigin?: string;
   /** Of the wall and console, if the instructor has chosen one. */
   readonly language?: string;
+  /** The instructor's latest choice of any language. Unlike `language`, it may be one that only a lesson file has. */
+  readonly lessonLanguage?: string;
   /** The instructor has turned the wall's animations off. */
   readonly skipsMotion?: boolean;
   /** Time for a decision by hand, if the instructor has changed it; null for no limit. */

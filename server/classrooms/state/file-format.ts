@@ -34,6 +34,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     lesson,
     ...(file.usedOrigin === undefined ? {} : { usedOrigin: file.usedOrigin }),
     ...(file.language === undefined ? {} : { language: file.language }),
+    ...(file.lessonLanguage === undefined ? {} : { lessonLanguage: file.lessonLanguage }),
     ...(file.skipsMotion && { skipsMotion: true }),
     ...(file.decisionSeconds === undefined ? {} : { decisionSeconds: file.decisionSeconds }),
     ...detailsOf(file),
@@ -72,6 +73,7 @@ function contentOf(state: ClassroomState): Version3 {
     ...(joinUrl === null ? {} : { joinUrl }),
     ...(state.usedOrigin === undefined ? {} : { usedOrigin: state.usedOrigin }),
     ...(state.language === undefined ? {} : { language: state.language }),
+    ...(state.lessonLanguage === undefined ? {} : { lessonLanguage: state.lessonLanguage }),
     ...(state.skipsMotion === true && { skipsMotion: true }),
     ...(state.decisionSeconds === undefined ? {} : { decisionSeconds: state.decisionSeconds }),
     acts: acts.map(

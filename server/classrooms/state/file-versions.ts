@@ -129,6 +129,7 @@ const Version3 = v.strictObject({
   keepDays: v.optional(Count),
   usedOrigin: v.optional(v.string()),
   language: v.optional(LanguageTag),
+  lessonLanguage: v.optional(LanguageTag),
   skipsMotion: v.optional(v.literal(true)),
   decisionSeconds: v.optional(DecisionSeconds),
   lesson: v.nullable(LessonPosition),

@@ -1,7 +1,10 @@
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
 
-type Settings = Pick<ClassroomState, 'namesShown' | 'joinUrl' | 'language' | 'skipsMotion' | 'usedOrigin'>;
+type Settings = Pick<
+  ClassroomState,
+  'namesShown' | 'joinUrl' | 'language' | 'lessonLanguage' | 'skipsMotion' | 'usedOrigin'
+>;
 
 /** What the instructor has chosen for the wall. */
 export class WallSettings {

@@ -2,7 +2,10 @@ import { unreachable } from '#shared/base/assert.ts';
 import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
 import { cardRef, isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
-import type { SlideCue, WhatIfCue } from '#shared/wire/slides.ts';
+import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
+import { findLanguage } from '#shared/text/match-language.ts';
+import { builtInLanguageFor } from '#shared/text/scope.ts';
+import type { LessonLanguageCue, SlideCue, WhatIfCue } from '#shared/wire/slides.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { newSecret } from '../../base/secrets.ts';
@@ -10,10 +13,16 @@ import type { Acts } from '../acts/acts.ts';
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import { LessonDriver, type DriverDeps } from './lesson-driver.ts';
+import { copyInLanguage } from './lesson-languages.ts';
 
 /** Presses that may wait for a stalled store. */
 const QUEUE_MAX = 20;
 const OK = { ok: true } as const;
+const LOBBY_OVER = refusal(
+  'refused',
+  'the lesson is no longer in its lobby: restart it with `language` instead',
+  'stale-press',
+);
 
 export interface LessonControlDeps extends Omit<DriverDeps, 'act'> {
   readonly history: ActHistory;
@@ -27,6 +36,8 @@ export class LessonControl {
   #driver: LessonDriver | null = null;
   #queue: Promise<unknown> = Promise.resolve();
   #queued = 0;
+  /** The act whose lobby an earlier driver found used. A new driver knows that only once it has read the recordings. */
+  #actWithUsedLobby: number | null = null;
 
   constructor(deps: LessonControlDeps) {
     this.#deps = deps;
@@ -65,8 +76,11 @@ export class LessonControl {
       if (driver?.act !== cue.act) return OK;
       const isCurrent = driver.position.shown === cue.from;
       switch (cue.move) {
-        case 'restart':
-          return this.give(driver.plan.lesson, ref);
+        case 'restart': {
+          const { lesson } = driver.plan;
+          const translated = cue.language === undefined ? null : await copyInLanguage(lesson, cue.language);
+          return this.give(translated ?? lesson, ref);
+        }
         case 'free-play': {
           const { form, commands } = clusterOfLesson(driver.plan.lesson);
           return this.#deps.acts.start({ forms: [form], overflow: 'grow', commands }, ref);
@@ -94,6 +108,26 @@ export class LessonControl {
         default:
           return unreachable(cue.move);
       }
+    });
+  }
+
+  /** Nothing has been asked in the lobby, so the lesson's words can change in the same act. Throws StoreError. */
+  chooseLanguage({ act, language }: LessonLanguageCue): Promise<RequestResult<object>> {
+    return this.#inTurn(async () => {
+      const { history } = this.#deps;
+      const driver = this.#driver;
+      if (driver?.act !== act || driver.position.reached > 0) return LOBBY_OVER;
+      const lesson = await copyInLanguage(driver.plan.lesson, language);
+      if (lesson === null)
+        return refusal('refused', `language: this lesson has only ${driver.languages.join(', ')}`);
+      const ofPages = builtInLanguageFor(language)?.tag ?? findLanguage(language, [SOURCE_LANGUAGE]);
+      const choice = { lessonLanguage: language, ...(ofPages !== undefined && { language: ofPages }) };
+      await history.translateLobby(act, lesson, choice);
+      // Another lesson may have been started meanwhile.
+      if (driver.isStopped || history.number !== act) return LOBBY_OVER;
+      if (driver.isLobbyTouched) this.#actWithUsedLobby = act;
+      if (lesson !== driver.plan.lesson) this.start();
+      return OK;
     });
   }
 
@@ -143,7 +177,8 @@ export class LessonControl {
   /** What happened in the lobby must not count: clusters that were used there are replaced by fresh ones. So are uneven teams. */
   async #leaveLobby(driver: LessonDriver): Promise<LessonDriver> {
     const isUneven = driver.position.reached === 0 && driver.plan.isByHand && this.#areTeamsUneven();
-    if (driver.isLobbyTouched || isUneven) await this.give(driver.plan.lesson, newSecret(16), !isUneven);
+    const isUsed = driver.isLobbyTouched || this.#actWithUsedLobby === driver.act;
+    if (isUsed || isUneven) await this.give(driver.plan.lesson, newSecret(16), !isUneven);
     return this.#driver ?? driver;
   }
 

@@ -42,6 +42,7 @@ import type { QuestionLog } from '../state/question-log.ts';
 import type { Roster } from '../state/roster.ts';
 import { Debriefs } from './debriefs.ts';
 import { Grader, momentsOf } from './grader.ts';
+import { languagesOfCopy } from './lesson-languages.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import { LessonRehearsal } from './lesson-rehearsal.ts';
 import { gradePrediction } from './prediction-grades.ts';
@@ -74,6 +75,8 @@ export interface DriverDeps {
 export class LessonDriver {
   readonly plan: LessonPlan;
   readonly act: number;
+  /** Those in which the lesson can be given. */
+  readonly languages: string[];
   readonly ballots: TeamBallots;
   readonly debriefs: Debriefs;
   readonly outcomes: SceneOutcomes;
@@ -86,6 +89,7 @@ export class LessonDriver {
   readonly #retries: Retries;
   readonly #rehearsal: LessonRehearsal;
   #position: LessonPosition;
+  #isStopped = false;
   #repeats = 0;
   #motionStep: number | null = null;
   #traced: { readonly simulation: Simulation; readonly trace: Trace } | null = null;
@@ -95,6 +99,7 @@ export class LessonDriver {
     this.#position = position;
     this.act = deps.act;
     this.plan = planOf(position.lesson);
+    this.languages = languagesOfCopy(position.lesson);
     this.ballots = new TeamBallots(this.plan, deps);
     this.#jobs = deps.newJobs();
     this.#retries = new Retries(deps.clock);
@@ -133,6 +138,11 @@ export class LessonDriver {
 
   get position(): LessonPosition {
     return this.#position;
+  }
+
+  /** Its act is over, or its class has closed. */
+  get isStopped(): boolean {
+    return this.#isStopped;
   }
 
   /** How often the teacher has asked to see a slide's motion again. It is not stored: screens only watch it change. */
@@ -324,6 +334,7 @@ export class LessonDriver {
   }
 
   stop(): void {
+    this.#isStopped = true;
     this.#jobs.cancel();
     this.#retries.stop();
     for (const player of this.players) player.stop();

@@ -13,6 +13,7 @@ import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
 import { builtInLanguageFor, loadLanguage } from '#shared/text/scope.ts';
 import { JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
+import { withTranslationsOf } from './lesson-languages.ts';
 
 /** Finds the built-in lessons, checks lesson files, and keeps the rehearsals of both for as long as they are in use. */
 export class LessonLibrary {
@@ -32,7 +33,8 @@ export class LessonLibrary {
    */
   async load(given: unknown, jobs: Jobs, language?: string): Promise<Lesson> {
     if (typeof given === 'string') return this.#translate(await this.#find(given), language);
-    const lesson = inOwnTranslation(validateLesson(given, this.#nodesMax), language);
+    const file = validateLesson(given, this.#nodesMax);
+    const lesson = withTranslationsOf(file, inOwnTranslation(file, language));
     if (lesson.language !== undefined) await loadLanguage(lesson.language);
     try {
       this.#rehearsals.set(lesson, await jobs.run('checkFile', lesson));

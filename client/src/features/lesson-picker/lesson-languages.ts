@@ -1,16 +1,15 @@
 import * as v from 'valibot';
-import { keysOf } from '#shared/base/table.ts';
 import { findLiveRound } from '#shared/lessons/courses.ts';
 import { languagesOfBuiltIn } from '#shared/lessons/languages.ts';
 import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { LanguageTag } from '#shared/text/language-tag.ts';
-import { matchLanguage } from '#shared/text/match-language.ts';
+import { findLanguage, matchLanguage } from '#shared/text/match-language.ts';
 import { language, OFFERED_LANGUAGES } from '../../ui/language.svelte.ts';
 import type { LessonSource } from './links.ts';
 
 const FileLanguages = v.object({
   language: v.optional(LanguageTag, SOURCE_LANGUAGE),
-  translations: v.optional(v.record(LanguageTag, v.unknown()), {}),
+  translations: v.optional(v.record(LanguageTag, v.record(v.string(), v.string())), {}),
 });
 
 export const PAGE_LANGUAGES: readonly string[] = OFFERED_LANGUAGES.map(({ tag }) => tag);
@@ -20,7 +19,12 @@ export function languagesOf(lesson: LessonSource): readonly string[] {
   if (typeof lesson === 'string')
     return findLiveRound(lesson) === null ? languagesOfBuiltIn(lesson) : PAGE_LANGUAGES;
   const { success, output } = v.safeParse(FileLanguages, lesson);
-  return success ? [...new Set([output.language, ...keysOf(output.translations)])] : [SOURCE_LANGUAGE];
+  if (!success) return [SOURCE_LANGUAGE];
+  // The editor also saves a language that has no translated line yet.
+  const translated = Object.entries(output.translations)
+    .filter(([, lines]) => Object.values(lines).some((line) => line.trim() !== ''))
+    .map(([tag]) => tag);
+  return [...new Set([output.language, ...translated])];
 }
 
 /**
@@ -35,11 +39,11 @@ export function startingLanguage(
   return matchLanguage([...language.preferred, language.chosen], [...candidates, ...others]);
 }
 
-/** In a class, the language that the teacher has chosen for it comes before those of their browser. */
-export function classLessonLanguage(lesson: LessonSource): string {
-  const { chosen } = language;
-  const hasChosen = chosen !== SOURCE_LANGUAGE && languagesOf(lesson).includes(chosen);
-  return hasChosen ? chosen : startingLanguage(lesson);
+/** In a class, the language `wanted` for its lessons comes first, then that of its console, and then the browser's. */
+export function classLessonLanguage(lesson: LessonSource, wanted: string | undefined): string {
+  const ofConsole = language.chosen === SOURCE_LANGUAGE ? undefined : language.chosen;
+  const [best] = [wanted, ofConsole].flatMap((tag) => (tag && findLanguage(tag, languagesOf(lesson))) ?? []);
+  return best ?? startingLanguage(lesson);
 }
 
 /** What a language is called in `inLanguage`, by default in itself. */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack, type Component } from 'svelte';
+  import { findLanguage } from '#shared/text/match-language.ts';
   import {
     languagesOf,
     PAGE_LANGUAGES,
@@ -22,6 +23,7 @@
   const lesson = untrack(() => ('lesson' in spec.opening ? spec.opening.lesson : null));
   /** It outranks the page's, which cannot be every language that a lesson file has. */
   let chosenLanguage = FIXED_LANGUAGE;
+  let hasFollowedLink = false;
   const solo = new SoloClass(
     untrack(() => spec),
     (source) => chosenLanguage ?? startingLanguage(source),
@@ -45,6 +47,14 @@
     solo.startOver();
   }
 
+  /** The stored class may come from a link to the same lesson in another language. */
+  function followLink(current: string): void {
+    if (lesson === null || FIXED_LANGUAGE === null || hasFollowedLink) return;
+    hasFollowedLink = true;
+    const linked = findLanguage(FIXED_LANGUAGE, languagesOf(lesson)) ?? current;
+    if (linked !== current) untrack(() => solo.startOver());
+  }
+
   /** A resumed class keeps the lesson that it began with, so only the class knows the version. */
   function withVersion(hooks: HomeworkHooks, version: string | null): HomeworkHooks {
     return version === null
@@ -66,6 +76,7 @@
           homework={homework && withVersion(homework, state.lessonVersion)}
           languages={lesson === null || FIXED_LANGUAGE !== null ? [] : languagesOf(lesson)}
           onlanguage={startIn}
+          oncover={followLink}
           isBuiltIn={typeof lesson === 'string'}
           onstartover={() => solo.startOver()}
         />

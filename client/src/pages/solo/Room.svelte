@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { PRODUCT_NAME } from '../../text/product.ts';
   import { pressClickerKey, watchFocusSource } from '../../features/slides/clicker-keys.ts';
   import StorageNotice from './homework/StorageNotice.svelte';
@@ -13,6 +14,7 @@
   import LanguageButton from './LanguageButton.svelte';
   import LessonStage from './LessonStage.svelte';
   import Phones from './Phones.svelte';
+  import RehearsalLanguage from './RehearsalLanguage.svelte';
   import RoomHeader from './RoomHeader.svelte';
   import Steps from './Steps.svelte';
   import Switcher from './Switcher.svelte';
@@ -71,6 +73,8 @@
 
   followLessonLanguage(() => lesson?.slide.lesson ?? null);
 
+  const lessonLanguage = $derived(lesson && (lesson.slide.lesson.language ?? SOURCE_LANGUAGE));
+
   const places = $derived(wide.current ? 2 : 1);
   $effect(() => {
     const count = places;
@@ -127,7 +131,8 @@
   <RoomHeader {title} onstartover={props.onstartover}>
     {#if opened !== null}
       <Button size="s" tone="primary" onclick={() => (opened = null)}>{backLabel}</Button>
-    {:else if lesson !== null}
+    {:else if lessonLanguage !== null}
+      <RehearsalLanguage current={lessonLanguage} languages={props.languages} onchoose={props.onlanguage} />
       <span class="wide"><Button size="s" tone="quiet" onclick={openConsole}>{t('allControls')}</Button></span
       >
     {:else}

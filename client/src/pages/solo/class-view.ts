@@ -14,6 +14,8 @@ export type ClassViewProps = {
   readonly languages: readonly string[];
   /** Starts the lesson again in one of them. */
   readonly onlanguage: (tag: string) => void;
+  /** Reports the language of a lesson that is still on its cover, where starting again loses nothing. */
+  readonly oncover: (tag: string) => void;
   readonly isBuiltIn: boolean;
   readonly onstartover: () => void;
 };

@@ -79,6 +79,8 @@ export const t = defineMessages({
   leave: 'Leave the class',
   switchStudent: 'Join as somebody else',
   'erase.open': 'Erase my marks and leave',
+  languageAfterLesson:
+    'During a lesson, your phone shows the language that your teacher chose for it. Your choice applies whenever no lesson is running.',
   keepAwake: 'This browser can’t keep the screen on. Set it to stay on, or touch it now and then.',
   myClass: 'My class',
 

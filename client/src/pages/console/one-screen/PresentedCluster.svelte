@@ -24,6 +24,7 @@
   import { ownPollOf, pollMovesOf } from '../poll/poll-moves.ts';
   import Decisions from '../presenter/Decisions.svelte';
   import ForkOptions from '../presenter/ForkOptions.svelte';
+  import LobbyLanguage from '../presenter/LobbyLanguage.svelte';
   import PlayAgainButton from '../presenter/PlayAgainButton.svelte';
   import StepButtons from '../presenter/StepButtons.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -135,6 +136,7 @@
       isCompact
     />{/if}
   {#if lesson !== null}
+    <LobbyLanguage {classroom} {...lesson} isCompact />
     <StepButtons {classroom} {...lesson} variant="compact" />
   {:else if mode !== null}
     <MoveButtons {clusterConsole} moves={options.slice(0, inBar)} />

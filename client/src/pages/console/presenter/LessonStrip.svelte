@@ -2,6 +2,7 @@
   import { t as slideText } from '../../../features/slides/messages.ts';
   import { t as questionText } from '../../../text/questions/messages.ts';
   import Button from '../../../ui/Button.svelte';
+  import LobbyLanguage from './LobbyLanguage.svelte';
   import PlayAgainButton from './PlayAgainButton.svelte';
   import StepButtons from './StepButtons.svelte';
   import type { LessonProps } from './props.ts';
@@ -30,6 +31,7 @@
   <p class="truncate" title={status}>
     <b>{sectionTitle(slide.section, notes.hasGoal)}:</b> <bdi>{status}</bdi>
   </p>
+  <LobbyLanguage {classroom} {slide} {notes} isCompact />
   <div>
     <StepButtons {classroom} {slide} {notes} variant="compact">
       <PlayAgainButton controls={classroom.lessonControls} size="s" />

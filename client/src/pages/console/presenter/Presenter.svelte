@@ -7,6 +7,7 @@
   import ConsoleFrame from '../shell/ConsoleFrame.svelte';
   import MenuButton from '../shell/MenuButton.svelte';
   import WallLinks from '../shell/WallLinks.svelte';
+  import LobbyLanguage from './LobbyLanguage.svelte';
   import Notes from './Notes.svelte';
   import Progress from './Progress.svelte';
   import StepButtons from './StepButtons.svelte';
@@ -73,6 +74,7 @@
       data-scrolls
     >
       {#if slide.section === 'lobby'}<LobbyHint {classroom} {joinUrl} />{/if}
+      <LobbyLanguage {classroom} {slide} {notes} />
       <Notes {classroom} {slide} {notes} />
     </section>
   </main>

@@ -75,6 +75,12 @@ export class LessonControls {
     return slide !== null && (slide.isReview || (slide.section !== 'lobby' && slide.section !== 'summary'));
   }
 
+  /** Whether the lesson has yet to start. After Back, the wall shows the lobby of one that has. */
+  get isInLobby(): boolean {
+    const { slide } = this.#classroom;
+    return slide?.section === 'lobby' && !slide.isReview;
+  }
+
   next(): void {
     if (this.#classroom.foreground === 'what-if') return this.endWhatIf();
     const action = this.nextAction;
@@ -183,7 +189,7 @@ export class LessonControls {
   }
 
   #move(move: SlideCue['move'], branch?: number): void {
-    const { slide, notes } = this.#classroom;
+    const { slide, notes, lessonLanguages } = this.#classroom;
     if (slide === null || notes === null) return;
     // Next never waits for the motion.
     if (!MOTION_MOVES.includes(move)) this.#doublePress.start(DOUBLE_PRESS_MS);
@@ -193,6 +199,7 @@ export class LessonControls {
       act: notes.act,
       from: slide.index,
       ...(branch === undefined ? {} : { branch }),
+      ...(move === 'restart' && lessonLanguages.chosen !== null && { language: lessonLanguages.chosen }),
     });
   }
 

@@ -71,6 +71,17 @@ export const t = defineMessages({
   unnamed: 'a student without a name',
   poll: 'Your poll',
 
+  'language.label': 'Lesson language',
+  'language.everywhere': 'The wall, the console and every phone show this language until the lesson ends.',
+  'language.textOnly':
+    'Every screen shows the lesson’s text in this language. Buttons and menus are in English.',
+  'language.only': 'This lesson is only available in {language}.',
+  'language.missing':
+    'This lesson is not available in {language}. The wall and console switch to it after the lesson.',
+  'language.onRestart':
+    'This lesson continues in {current}. Restart it to teach it in {language}. Otherwise, your choice applies after the lesson.',
+  'language.kept': 'This lesson has started in {language}. Another language applies after the lesson.',
+
   'fork.title': 'Options',
   'fork.playOption': 'Play option',
   'fork.playNumber': 'Play {number}',

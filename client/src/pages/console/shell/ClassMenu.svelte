@@ -4,8 +4,6 @@
   import { storyPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
-  import { language } from '../../../ui/language.svelte.ts';
-  import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import type { Overlay, View } from '../state/console-classroom.svelte.ts';
   import { serverPath } from '../../../ui/server-path.ts';
@@ -16,7 +14,7 @@
   import { t as presenterText } from '../presenter/messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { t } from '../messages.ts';
-  import Refused from './Refused.svelte';
+  import ClassLanguage from './ClassLanguage.svelte';
 
   /** What is needed only now and then, in lessons and in free play. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly isLinkSaved: boolean };
@@ -47,12 +45,6 @@
   function startChallenge(): void {
     classroom.overlay = null;
     void classroom.cues.challenge({ kind: 'challenge', setup: { challenge: 'available', cutOff: [] } });
-  }
-
-  /** It also becomes the teacher's own language, in which the class's story opens. */
-  async function chooseLanguage(tag: string): Promise<void> {
-    if (!(await classroom.cues.language(tag))) return;
-    await Promise.all([language.followClass(tag), language.choose(tag)]);
   }
 
   function show(view: View): void {
@@ -117,10 +109,7 @@
     {#if classroom.owner?.killable === true}{@render opens('kill', t('kill.open'))}{/if}
     {@render opens('end', presenterText('menu.end'))}
   </div>
-  {#if !isSolo}
-    <LanguageChooser label={t('language')} onchoose={chooseLanguage} />
-    <Refused commands={classroom.cues} control="language" />
-  {/if}
+  {#if !isSolo}<ClassLanguage {classroom} />{/if}
 </Dialog>
 
 <style>

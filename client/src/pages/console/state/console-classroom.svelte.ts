@@ -73,7 +73,8 @@ export class ConsoleClassroom extends ClassroomState {
     this.connection = new ConnectionState(connection);
     this.presses = new Presses(connection);
     this.cues = new Cues(connection, this.presses);
-    this.course = new CourseProgress(code, connection, secret, this.presses);
+    const wantedLanguage = () => this.lessonLanguages.chosen ?? this.slide?.lesson.language;
+    this.course = new CourseProgress(code, connection, secret, this.presses, wantedLanguage);
     this.lessonControls = new LessonControls(this, this.cues, connection);
     this.#view =
       VIEWS.find((view) => view === readStorage(`view:${code}`, 'tab')) ??

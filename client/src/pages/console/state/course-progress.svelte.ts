@@ -40,6 +40,7 @@ export class CourseProgress extends ControlStatuses {
   readonly #code: string;
   readonly #secret: () => string;
   readonly #presses: Presses;
+  readonly #wantedLanguage: () => string | undefined;
   #refreshes = 0;
 
   constructor(
@@ -47,11 +48,13 @@ export class CourseProgress extends ControlStatuses {
     connection: Pick<Connection, 'onStatus'>,
     secret: () => string,
     presses: Presses,
+    wantedLanguage: () => string | undefined,
   ) {
     super(connection, presses);
     this.#presses = presses;
     this.#code = code;
     this.#secret = secret;
+    this.#wantedLanguage = wantedLanguage;
   }
 
   /** `current`: the lesson or round on the wall, if any. After a failure nothing is suggested, and the teacher chooses. */
@@ -80,7 +83,8 @@ export class CourseProgress extends ControlStatuses {
     const round = roundBefore(lesson);
     const afterLiveRound = round !== null && this.given.includes(round.id);
     const { seen } = this.#presses.stamp();
-    await giveLesson(this.#code, this.#secret(), lesson, classLessonLanguage(lesson), afterLiveRound, seen);
+    const language = classLessonLanguage(lesson, this.#wantedLanguage());
+    await giveLesson(this.#code, this.#secret(), lesson, language, afterLiveRound, seen);
   }
 
   /** Resolves to whether it started. */

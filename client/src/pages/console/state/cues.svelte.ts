@@ -70,6 +70,11 @@ export class Cues extends ControlStatuses {
     return this.#send('language', { kind: 'language', language });
   }
 
+  /** Sets the language of the lesson in this act's lobby. */
+  lessonLanguage(act: number, language: string): Promise<boolean> {
+    return this.#send('language', { kind: 'lesson-language', act, language });
+  }
+
   /** Stops or restarts the wall's animations. */
   motion(skipped: boolean): Promise<boolean> {
     return this.#send('motion', { kind: 'motion', skipped });

@@ -96,7 +96,9 @@
       {#if progress.reporter !== null}<p class="soft">{t('howInPackage')}</p>{/if}
       {#if progress.reporter !== null && unfinished.length > 0}<p class="soft">{t('resuming')}</p>{/if}
     {/if}
-    {#if FIXED_LANGUAGE === null}<LanguageChooser />{/if}
+    {#if FIXED_LANGUAGE === null}<LanguageChooser
+        whenItApplies={() => (hasStarted ? t('languageKept') : null)}
+      />{/if}
   </div>
 </Page>
 

@@ -9,6 +9,8 @@ export const t = defineMessages({
   'finished.part': '{count} of {of, plural, one {# part} other {# parts}} finished',
   total: 'About {minutes} min in all',
   how: 'Work at your own pace. Your progress is saved in this browser. At the end, save a result file to hand in.',
+  languageKept:
+    'A lesson that you have begun keeps its language. Your choice applies to this page and to the lessons that you start later.',
   start: 'Start',
   resume: 'Continue',
   review: 'Review',

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { markFinished } from '../../../features/browser-data/finished-parts.ts';
   import { progressOf } from '../../../features/slides/content.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
@@ -49,6 +50,9 @@
   });
   $effect(() => {
     if (homework === null && builtInId !== undefined && play.next === 'end') markFinished(builtInId);
+  });
+  $effect(() => {
+    if (slide?.index === 0 && !slide.isReview) props.oncover(slide.lesson.language ?? SOURCE_LANGUAGE);
   });
   // A course site's frame may reach below the window, and take the main button with it.
   $effect(() => {

@@ -3,6 +3,7 @@
   import LeaveDialog from '../../../features/shared-browser/LeaveDialog.svelte';
   import SaveButton from '../../../features/story/saving/SaveButton.svelte';
   import { loadForSeat } from '../../../features/story/story-loader.svelte.ts';
+  import { t as common } from '../../../text/messages.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import StudentIdForm from '../join/StudentIdForm.svelte';
   import { t } from '../messages.ts';
@@ -46,6 +47,12 @@
     announce(t('renamed', { name: answer.name }));
   }
 
+  function whenLanguageApplies(): string | null {
+    if (student.ended) return null;
+    if (student.foreground === 'challenge') return common('languageAfterChallenge');
+    return student.lesson.activity === null ? null : t('languageAfterLesson');
+  }
+
   function showClass(): void {
     open = false;
     onclass();
@@ -76,7 +83,7 @@
       {#if !student.ended}<Button tone="danger" onclick={() => (exit = 'erase')}>{t('erase.open')}</Button
         >{/if}
     </div>
-    <LanguageChooser />
+    <LanguageChooser whenItApplies={whenLanguageApplies} />
   {/if}
   <ThemeSwitch />
   {#if !awake}<p class="text-s text-soft">{t('keepAwake')}</p>{/if}

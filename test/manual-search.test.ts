@@ -42,6 +42,11 @@ describe('a teacher’s question', () => {
     ['will it work with 3 students', 'teaching/live-class.html#class-size'],
     ['do i have to pay', 'operating/installation.html#cost-and-licence'],
     ['installat', 'operating/installation.html'],
+    ['npm start error', 'operating/installation.html#if-the-server-does-not-start'],
+    ['who answered what', 'teaching/results.html#download-a-report'],
+    ['delete a recording', 'teaching/semester.html#the-classs-page'],
+    ['add a quiz question', 'teaching/writing-a-lesson.html#edit-it'],
+    ['running out of time', 'teaching/first-class.html#if-you-run-late'],
     ['login', 'operating/access.html'],
   ])('“%s” finds %s among the first three', (query, address) => {
     expect(addressesFor(query).slice(0, 3)).toContain(address);

@@ -13,6 +13,7 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
       'steps, instructions, what to say, rules, painting, cut, heal, reveal, large button, next round, next step',
     'cut-any-link': 'network partition, heal, reconnect groups, scissors, cable',
     'give-a-lesson': 'start a lesson, teach, slides, vote, peer instruction',
+    'if-you-run-late': 'out of time, time is short, shorten, skip a round',
     'after-class': 'end class, close, save, continue, next week, reopen',
   },
   'teaching/troubleshooting.html': {
@@ -45,8 +46,7 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
   'teaching/live-class.html': {
     '': 'painting game, rules, main activity',
     'the-three-rounds': 'quorum, majority, split brain, last write wins, vector clocks, definition, meaning',
-    'teaching-plan':
-      'learning objectives, outcomes, discussion questions, debrief, misconceptions, minutes, shorten, time is short, skip a round',
+    'teaching-plan': 'learning objectives, outcomes, discussion questions, debrief, misconceptions, minutes',
     'class-size':
       'how many students, number of students, maximum, minimum, limit, capacity, few, small class, large class, bots',
   },
@@ -69,10 +69,10 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   'teaching/results.html': {
     'export-grades':
-      'see marks, download results, gradebook, CSV, who answered, individual answers, per student',
+      'see marks, download results, gradebook, CSV, individual answers, per student',
     'which-marks-count': 'grading, scoring, points, calculated, attendance, participation',
     'let-students-save-their-class': 'send or give students their results, feedback, take away',
-    'download-a-report': 'statistics, summary, vote results',
+    'download-a-report': 'statistics, summary, vote results, who answered what',
     'after-the-class-has-ended': 'podium, leaderboard, ranking, winner, competition',
   },
   'teaching/course-gradebook.html': {
@@ -113,7 +113,7 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     '': 'continue next week, reuse a class, several sessions',
     'absent-students': 'missed class, sick, catch up',
     'another-device-or-another-address': 'new phone, switch phones, rejoin, joined twice',
-    'the-classs-page': 'recordings, rename class, delete class, settings',
+    'the-classs-page': 'recordings, rename class, delete class, delete a recording, settings',
   },
   'teaching/reusing-slides.html': {
     'one-moving-slide': 'embed, iframe, website, PowerPoint, Keynote, Google Slides',
@@ -121,7 +121,7 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
   'teaching/writing-a-lesson.html': {
     '': 'own lesson, new lesson, custom, editor, own questions',
     'start-a-draft': 'copy, edit existing lesson, built-in, template, import, upload lesson file',
-    'edit-it': 'add question, change question, add slide, steps',
+    'edit-it': 'add a quiz question, change question, add slide, steps',
     'translate-it':
       'other language, add language, French, Italian, Portuguese, Dutch, Polish, Russian, Turkish, Arabic, Hebrew, Hindi, Japanese, Korean, right to left',
     'use-it': 'export lesson, share with colleague',
@@ -140,9 +140,10 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     retention: 'how long kept, results expire, delete class, delete recordings, delete data',
   },
   'operating/installation.html': {
-    '': 'install, set up, setup instructions, download, npm error, start server, stop server, npm start, self-host, deploy',
+    '': 'install, set up, setup instructions, download, start server, stop server, npm start, self-host, deploy',
     requirements:
       'supported browsers, devices, compatible, works offline, without internet, Node.js version, Mac, Linux, iPhone, Android, iPad, Chromebook, hardware',
+    'if-the-server-does-not-start': 'npm start error, fails, EADDRINUSE, busy port, old Node.js',
     'cost-and-licence': 'free, price, pay, fee, money, commercial, hosted version, cloud',
   },
   'operating/access.html': {

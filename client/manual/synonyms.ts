@@ -10,6 +10,7 @@ export const SYNONYMS: readonly (readonly [typed: string, meant: string])[] = [
   ['admin, sysadmin, IT department', 'administrator, operator'],
   ['team', 'group'],
   ['nickname, username', 'name'],
+  ['who answered, who voted', 'include names'],
   ['offensive, inappropriate, obscene, swear, profanity, abusive, silly', 'rude'],
   ['myself, solo, on my own, on their own, single player', 'alone'],
   ['fake, dummy', 'bot, test student'],

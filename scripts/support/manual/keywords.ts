@@ -68,11 +68,10 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     'where-progress-is-kept': 'homework lost, saved, resume later',
   },
   'teaching/results.html': {
-    'export-grades':
-      'see marks, download results, gradebook, CSV, individual answers, per student',
+    'export-grades': 'see marks, download results, gradebook, CSV, individual answers, per student',
     'which-marks-count': 'grading, scoring, points, calculated, attendance, participation',
     'let-students-save-their-class': 'send or give students their results, feedback, take away',
-    'download-a-report': 'statistics, summary, vote results, who answered what',
+    'download-a-report': 'statistics, summary, vote results, who answered what, include names',
     'after-the-class-has-ended': 'podium, leaderboard, ranking, winner, competition',
   },
   'teaching/course-gradebook.html': {

@@ -11,9 +11,11 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   'skip-wait':
     'In the phase `catch-up` of any board, runs simulated time up to ten times as fast until `reveal` is possible, for at most 30 simulated seconds. It is acknowledged at once, and has no effect if nothing is left to wait for. Refused while time is paused.',
   'slow-motion':
-    'After a reveal, plays one of the round’s requests on the wall, in at most seven steps and 40 seconds. `request` is an operation’s ID. With `key` it is that key’s most telling request, and with neither the round’s most typical harm. It is acknowledged once the replay is done, and changes no phase. Refused before the reveal, and for a request that the round does not have.',
+    'After a reveal, plays one of the round’s requests on the wall, in at most seven steps. That takes under 40 seconds, unless `slow-motion-pace` slows it down. `request` is an operation’s ID. With `key` it is that key’s most telling request, and with neither the round’s most typical harm. It is acknowledged once the replay is done, and changes no phase. Refused before the reveal, and for a request that the round does not have.',
   'slow-motion-step':
     'Goes to a step of the slow motion, counted from 0, and stops it from playing on by itself, unless `isPlaying` is true. With null, the wall returns to the result.',
+  'slow-motion-pace':
+    'Sets how many milliseconds each step of the slow motion lasts while it plays, instead of 5,500. A console sends it once, with the time that the steps take to read in the class’s language. Refused unless `request` is the one on the wall.',
   overflow:
     'Sets what happens to a student who finds no free node: they are refused (`refuse`), share a node (`share`) or get a new cluster (`grow`).',
   ask: 'Puts a poll or a goal on every screen. It replaces an earlier poll, but only covers a lesson’s question.',

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Journey } from '../analysis/journey/model.ts';
+import { STEPS_MAX, type Journey } from '../analysis/journey/model.ts';
 import type { Table } from '../base/table.ts';
 import { Name, type OperationRecord } from '../sim/operation.ts';
 import { RecordingId } from './act-result.ts';
@@ -8,6 +8,9 @@ import { Reply } from './refusals.ts';
 
 /** The ID of an operation, such as `n4-2`. */
 const OperationId = v.pipe(v.string(), v.maxLength(64));
+
+/** How long a playing slow motion stays on a step, in real milliseconds. It is `usual` until a console sets the pace. */
+export const STEP_MS = { usual: 5500, max: 60_000 } as const;
 
 export const SLOW_MOTION_CUES = [
   /** After a reveal: plays one request on the wall. Without `request` or `key`, it is the most typical one. */
@@ -23,14 +26,26 @@ export const SLOW_MOTION_CUES = [
     step: v.nullable(Count),
     isPlaying: v.optional(v.boolean()),
   }),
+  /** Sets how long each step of the shown `request` lasts. A console sends it, because only a page knows the steps' words. */
+  v.strictObject({
+    kind: v.literal('slow-motion-pace'),
+    request: OperationId,
+    stepMs: v.pipe(v.array(v.pipe(Count, v.maxValue(STEP_MS.max))), v.maxLength(STEPS_MAX)),
+  }),
 ] as const;
 export type SlowMotionCue = v.InferOutput<(typeof SLOW_MOTION_CUES)[number]>;
 
 /** When a round's requests were sent, in virtual milliseconds. */
 export type RoundSpan = { readonly from: number; readonly until: number };
 
-/** `isPlaying`: it goes on to its next step by itself. */
-export type ShownJourney = { readonly journey: Journey; readonly step: number; readonly isPlaying: boolean };
+export type ShownJourney = {
+  readonly journey: Journey;
+  readonly step: number;
+  /** It goes on to its next step by itself. */
+  readonly isPlaying: boolean;
+  /** How long each step lasts, once the cue `slow-motion-pace` has set that. Real milliseconds. */
+  readonly stepMs?: readonly number[];
+};
 
 export type SlowMotionView = {
   /** By cluster. */

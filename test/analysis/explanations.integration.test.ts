@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { ruleAt } from '#client/src/diagrams/journey/request-states.ts';
 import { looksOf } from '#client/src/diagrams/journey/versions.ts';
 import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
 import { whyParts } from '#client/src/text/reasons/own-text.ts';
+import { badgeText } from '#client/src/text/reasons/steps/badge-text.ts';
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { rankRequests } from '#shared/analysis/journey/choose.ts';
 import { followRequests } from '#shared/analysis/journey/follow.ts';
@@ -37,32 +39,52 @@ function followDrawn(system: string, seed: number, id: string) {
   return followRequests(round)[id];
 }
 
+/** A line for each step: its headline, its sentence, and its badge in brackets. */
+function wordsOf(journey): string {
+  const lines = stepTextsOf(journey).map(({ text, detail }, index) => {
+    const rule = ruleAt(journey, index);
+    return `${text} ${detail}${rule === undefined ? '' : ` [${badgeText(rule)}]`}`;
+  });
+  return lines.join('\n');
+}
+
 test.each([
-  ['riak-quorum', 12_000, /needs 2 of the key’s 3 replicas to store it\. Only 1 answered/],
-  ['redis-wait', 12_000, /needs 1 of 1 replica to confirm it\. None answered\. WAIT returns 0/],
-  ['cassandra-one-way', 12_000, /3 got it, but no answer came back/],
-  ['mongodb-w5', 12_000, /needs 5 of \d replicas to store it, itself included\. Only 4 were within reach/],
-  ['two-phase-lock', 14_000, /n\d has voted yes on another transaction, and is in doubt\. It holds the lock/],
-  ['stale-colour-again', 14_000, /out of date\. It came from n\d, where a write .* was missing\.$/],
-  ['mongodb-majority-read', 13_000, /has the newer write, but a majority read hides it/],
   [
-    'transfer-half-lost',
+    'riak-quorum',
     12_000,
-    /“alice” took effect, and every copy’s .*\. The credit to “bob” took effect, and is lost/,
+    /needs confirmation from 2 of the key’s 3 nodes\. n1 cannot reach that many\. .* n6, n5, and n1 in turn/,
   ],
+  [
+    'redis-wait',
+    12_000,
+    /from 1 node besides n2\..*\[1 needed, 0 [^]*its confirmation\. Too few nodes have answered, but/,
+  ],
+  ['cassandra-one-way', 12_000, /\[1 needed, 3 got it, 0 answered\]/],
+  ['mongodb-w5', 12_000, /needs 5 of \d nodes, itself included\..*\[5 needed, 4 within reach\]/],
+  [
+    'two-phase-lock',
+    14_000,
+    /Another transfer holds the lock on n\d, which is waiting for that transfer’s outcome/,
+  ],
+  [
+    'stale-colour-again',
+    14_000,
+    /outdated answer\. It came from n\d, which the newer write had not reached\./,
+  ],
+  ['mongodb-majority-read', 13_000, /has the newer write, but hides it until a majority is known to have it/],
+  ['transfer-half-lost', 12_000, /The debit from “alice” is kept\. The credit to “bob” is lost/],
   ['couchdb-remove', 12_000, /kept side by side/],
-  ['redis-restart', 12_000, /n2 is back\. A node has restarted without its data.*\n.*confirmed, and is lost/],
-  [
-    'cassandra-hint',
-    12_000,
-    /n2 keeps a hint.*\n.*Hints are delivered to n6 and n4\. That happens 3 s after/,
-  ],
-  ['riak-late-handoff', 90_000, /Replicas compare their data.*Its hints are handed over within 50 s/],
+  ['redis-restart', 12_000, /n2 is back\. A node has restarted without its data.*\n.*confirmed, but is lost/],
+  ['cassandra-hint', 12_000, /n2 keeps a hint.*\n.*Nodes deliver the writes that they kept for others/],
+  ['riak-late-handoff', 90_000, /n1 keeps a hint.*\n.*Nodes compare their copies/],
   ['riak-double-count', 80_000, /It gets 10\..*\n.*counts a change twice/],
-  ['zookeeper-killed-server', 12_000, /It gets an error\. n1 reaches only 1 of 3 nodes\. A majority is 2/],
+  [
+    'zookeeper-killed-server',
+    12_000,
+    /It gets an error\..* a leader needs 2 of 3 nodes\. n1 cannot reach that many/,
+  ],
 ])('the slow motion of %s says what decided', (name, at, expected) => {
-  const steps = stepTextsOf(follow(name, at));
-  expect(steps.map(({ text, detail }) => `${text} ${detail}`).join('\n')).toMatch(expected);
+  expect(wordsOf(follow(name, at))).toMatch(expected);
 });
 
 test('a phone is told the rule, and not that no message was stopped', () => {
@@ -70,7 +92,7 @@ test('a phone is told the rule, and not that no message was stopped', () => {
     event.kind === 'request' && event.of === 'own' ? event.reason : [],
   );
   const why = whyParts(reasons).map(({ text }) => text);
-  expect(why.join('')).toMatch(/^Why\? n\d has voted yes .* until it learns the outcome\.$/);
+  expect(why.join('')).toMatch(/^Why\? Another transfer holds the lock on n\d, [^.]*\.$/);
 });
 
 test('a failed transfer is more telling than a correct read of a balance', () => {
@@ -80,120 +102,134 @@ test('a failed transfer is more telling than a correct read of a balance', () =>
 });
 
 test.each([
-  ['dynamo', 91, 'n3-6', /It gets red\..* n3 is not a replica, but stands in for one/],
-  ['primary-replica', 90, 'n5-4', /It is refused\..*“insufficient funds: alice has 15”/],
-  ['riak', 91, 'n1-15', /“alice” took effect\. Whether it lasts could not be traced/],
-  ['vector-clock', 120, 'n3-6', /took effect\. The conflicting writes are kept side by side\. Later, newer/],
-  ['voldemort', 121, 'n5-3', /but only 2 succeeded”\n/],
-  ['etcd', 90, 'n5-7', /took effect\. Later, newer writes replace it/],
+  ['dynamo', 91, 'n3-6', /It gets red\..* Other nodes stand in/],
+  ['primary-replica', 90, 'n5-4', /The request is refused\. “insufficient funds: alice has 15”/],
   [
-    'quorum',
-    1031,
-    'n1-7',
-    /is kept\. The debit .* includes it .*\. The credit to “bob” .* includes it when the round ends\.$/,
+    'riak',
+    91,
+    'n1-15',
+    /was confirmed\. The debit from “carol” took effect\. The credit to “alice” took effect\.$/,
   ],
+  ['vector-clock', 120, 'n3-6', /took effect\. In the end, a newer write replaces it/],
+  ['voldemort', 121, 'n5-3', /but only 2 succeeded”/],
+  ['etcd', 90, 'n5-7', /took effect\. In the end, another write replaces it/],
+  ['quorum', 1031, 'n1-7', /is kept\. In the end, every copy has both its debit and its credit\.$/],
+  ['box-office', 2057, 'n5-3', /The debit from “carol” is lost\. The credit to “bob” took effect\.$/],
+  ['couchdb', 2027, 'n6-2', /no copy has its debit or its credit/],
+  ['dynamo', 1009, 'n1-2', /n1 believes that too few are up.*\nn1 never got a value/],
+  ['dynamo', 1010, 'n5-5', /went to n4, n1, and n3 in turn[^]*kept side by side/],
+  ['dynamodb', 1013, 'n6-10', /has to wait\. With strong consistency, the request needs 2 of 3 Regions/],
   [
-    'box-office',
-    2057,
-    'n5-3',
-    /“carol” took effect, and is lost\. The credit to “bob” took effect\. Whether it lasts could/,
+    'voldemort',
+    1049,
+    'n7-4',
+    /A cut ended 7 s ago[^]*has to wait\. The request starts with a read.*1 answered\]/,
   ],
-  ['couchdb', 2027, 'n6-2', /Neither its debit nor its credit is on any copy/],
-  ['dynamo', 1009, 'n1-2', /counts as down if it has not answered lately.*\nn1 never got a value/],
-  ['dynamo', 1010, 'n5-5', /tried n4, n1, and n3 in turn\. n4 needs 3[^]*More than one attempt was stored/],
-  [
-    'dynamodb',
-    1013,
-    'n6-10',
-    /has to wait\. It must read the key first\. It must go through the leader, n4\./,
-  ],
-  ['voldemort', 1049, 'n7-4', /A cut ended 7 s ago[^]*has to wait\. It must read .* Only 1 answered/],
-  ['quorum', 2030, 'n9-3', /has to wait\. It must read the key first/],
-  ['cassandra', 2015, 'n1-2', /Only 3 answered\. It counts itself/],
-  [
-    'hbase',
-    4025,
-    'n2-2',
-    /gets its confirmation\. It waited in vain for n1, and then turned to n3\. Only n3 serves/,
-  ],
-  ['dynamo', 4010, 'n1-2', /The key does not belong on n8, which only stood in/],
+  ['quorum', 2030, 'n9-3', /has to wait\. The request starts with a read/],
+  ['cassandra', 2015, 'n1-2', /No answer comes from n2\. \[4 needed, 3 answered\]/],
+  ['hbase', 4025, 'n2-2', /gets its confirmation\. n1 did not answer, so the request went to n3\./],
+  ['dynamo', 4010, 'n1-2', /It gets nothing\..* Other nodes stand in.*\n.*It came from n8/],
   ['mongodb', 1007, 'n5-4', /n8 and n9 have no vote/],
-  ['mongodb', 1006, 'n4-15', /n7 is an arbiter/],
+  ['mongodb', 1006, 'n4-15', /n7 votes, but stores no data/],
   ['mongodb', 2007, 'n1-3', /never confirmed\..* It is stored on 6 nodes all the same/],
-  ['outbox', 6054, 'n4-12', /The picture shows the copies before that[^]*until an older write arrived late/],
-  ['dynamo', 6010, 'n7-10', /At least that many answered\. Other nodes stand in[^]*kept side by side/],
-  ['riak', 6019, 'n4-9', /The cut ends\. The connection[^]*At the end: n6 needs 2 .* Only 1 answered/],
-  ['primary-replica', 6039, 'n3-2', /No copy ever applied .* the same value, but from another write/],
+  ['outbox', 6054, 'n4-12', /is lost\. An older write arrived late/],
+  ['dynamo', 6010, 'n7-10', /Other nodes stand in[^]*kept side by side/],
+  ['riak', 6019, 'n4-9', /The cut ends\. The connection[^]*was stored, although it was never confirmed/],
+  ['primary-replica', 6039, 'n3-2', /The write from n3 was never stored/],
   ['redis-cluster', 8022, 'n2-9', /gets its confirmation[^]*The write from n2 took effect\./],
-  ['single-copy', 7042, 'n2-2', /changed nothing\. It got no further than reading the key/],
+  ['single-copy', 7042, 'n2-2', /The answer from n1 does not get through[^]*changed nothing/],
   ['dynamo', 7010, 'n3-5', /n\d, n\d, and n\d keep hints/],
-  ['quorum', 9031, 'n2-13', /was confirmed\. No copy shows it: another write won over it/],
-  ['riak', 9019, 'n4-2', /does not allow these options[^]*was never confirmed/],
-  ['dynamo', 6009, 'n1-17', /Earlier writes had already left a conflict/],
-  ['box-office', 9057, 'n1-6', /out of date\..* That write is itself lost later/],
-  ['etcd', 10001, 'n7-6', /gets an error\.(?![^]*nothing sent it again)/],
+  ['quorum', 9031, 'n2-13', /was confirmed\. Another write took its place before any copy showed it/],
+  ['riak', 9019, 'n4-2', /never allows these options[^]*was never confirmed/],
+  ['dynamo', 6009, 'n1-17', /kept side by side.*This is about its second request/],
+  ['box-office', 9057, 'n1-6', /outdated answer\. It came from n1/],
   ['riak', 10019, 'n4-4', /The connection from n4 to n1 is still stalled/],
-  ['hbase', 10024, 'n4-4', /Neither its debit nor its credit is on any copy/],
+  ['hbase', 10024, 'n4-4', /no copy has its debit or its credit/],
   ['mongodb', 10006, 'n4-4', /It is stored on 7 nodes all the same/],
-  ['box-office', 10058, 'n1-1', /At least that many agreed/],
-  ['dynamodb', 11013, 'n4-7', /^(?![^]*Other writes have arrived)[^]*It is confirmed/],
-  ['box-office', 11057, 'n6-6', /and is lost\..* The seat was sold twice/],
-  ['mongodb', 12007, 'n9-7', /n2 writes red\. It is confirmed\..* nothing new to replicate/],
-  ['etcd', 13000, 'n3-2', /gets its confirmation\..* The leader, n3, needs 5 of 8/],
-  ['couchdb', 13028, 'n3-13', /^(?![^]*None answered)[^]*Only 2 answered/],
-  ['primary-replica', 13039, 'n3-1', /^(?![^]*from n1 to n3 is still stalled)[^]*It is confirmed/],
-  ['riak', 13018, 'n4-13', /still stalled.* The same goes for 2 more connections/],
+  ['box-office', 10058, 'n1-1', /needs a yes from 5 of 9 nodes\. \[5 needed, enough/],
+  ['dynamodb', 11013, 'n4-7', /The transfer is confirmed[^]*is kept/],
+  ['box-office', 11057, 'n6-6', /but is lost\. The seat was sold twice/],
+  ['mongodb', 12007, 'n9-7', /n2 writes red\. The write is confirmed\. (?!To confirm)/],
+  ['etcd', 13000, 'n3-2', /n3 is elected leader.*\n.*gets its confirmation\..*\[5 needed, enough/],
+  ['couchdb', 13028, 'n3-13', /^(?![^]*0 answered)[^]*\[3 needed, 2 answered\]/],
+  ['primary-replica', 13039, 'n3-1', /^(?![^]*from n1 to n3 is still stalled)[^]*The transfer is confirmed/],
+  ['riak', 13018, 'n4-13', /The connection from n4 to n7 is still stalled/],
   ['mongodb', 1, 'n2-18', /was confirmed\. The leader’s copy already had this value/],
   ['zookeeper', 14004, 'n6-4', /from n8 to n6 is still stalled[^]*A later attempt got through to n6/],
-  ['cassandra', 14015, 'n3-3', /gets an error\. Meanwhile, a read repair has copied it to n2 and n6/],
-  ['hbase', 14024, 'n4-4', /depends on ZooKeeper[^]*The network heals[^]*n2 takes over the key/],
-  ['hbase', 14025, 'n4-2', /It waited in vain for n7, and then turned to n2/],
+  ['cassandra', 14015, 'n3-3', /never confirmed\. It was stored on n1, n4, n2, and n6 all the same/],
+  ['hbase', 14024, 'n4-4', /still trying to look up[^]*The network heals[^]*n2 takes over the key/],
+  ['hbase', 14025, 'n4-2', /n7 did not answer, so the request went to n2/],
+  ['primary-replica', 14040, 'n4-7', /took effect\. In the end, another write replaces it/],
   [
-    'primary-replica',
-    14040,
-    'n4-7',
-    /It was stored on n1, n5, and n6, where another write has already replaced/,
+    'mongodb',
+    15006,
+    'n4-12',
+    /more confirmations than the key’s nodes can give.*\nThe write from n4 was never confirmed/,
   ],
-  ['mongodb', 15006, 'n4-12', /does not undo the write.*\nThe write from n4 was never confirmed/],
-  ['outbox', 15054, 'n7-2', /stored on 5 nodes, until an older write arrived late/],
-  ['riak', 15019, 'n4-6', /It asked for w one\. The larger of w and dw applies/],
-  ['couchdb', 15028, 'n2-8', /side by side\. Earlier writes had already left a conflict/],
-  ['outbox', 16054, 'n3-5', /The debit from “bob” took effect\. Whether it lasts could not be traced/],
-  ['mongodb', 18006, 'n2-7', /gets 60\..* n1 answers from its own copy/],
-  ['mongodb', 18007, 'n4-15', /took effect\. Another write has replaced it since/],
-  ['couchdb', 18027, 'n6-2', /The first write was in conflict with another before the second was sent/],
+  ['outbox', 15054, 'n7-2', /is lost\. An older write arrived late/],
+  ['riak', 15019, 'n4-6', /The request asks for w one\..* The option “dw” sets that number/],
+  ['couchdb', 15028, 'n2-8', /took effect\. In the end, a newer write replaces it/],
+  ['outbox', 16054, 'n3-5', /was confirmed\. The debit from “bob” took effect\./],
+  ['mongodb', 18006, 'n2-7', /gets 60\..*\[n1: its own copy decides\]/],
+  ['mongodb', 18007, 'n4-15', /took effect\. In the end, another write replaces it/],
+  ['couchdb', 18027, 'n6-2', /The conflict had begun before the second write was sent/],
   ['voldemort', 19048, 'n5-10', /^(?![^]*had already left a conflict)[^]*kept side by side/],
-  ['dynamodb', 17012, 'n2-1', /gets an error\..* waits only briefly for each attempt/],
-  ['two-phase-commit', 17045, 'n2-2', /n5 says no\. When it was asked, another transaction held the lock/],
+  ['dynamodb', 17012, 'n2-1', /messages are slow.*\nAfter 3 s, n2 gets an error/],
+  ['two-phase-commit', 17045, 'n2-2', /gets an error\. Another transfer holds the lock on n5/],
   ['quorum', 17030, 'n1-2', /^(?![^]*turned to n2)[^]*gets its confirmation/],
-  ['quorum', 19030, 'n1-4', /^(?![^]*A cut ended)[^]*Its messages are slow/],
-  ['cassandra', 19015, 'n1-5', /handed over within 1 s\. The replicas keep other writes instead/],
+  ['quorum', 19030, 'n1-4', /^(?![^]*A cut ended)[^]*messages are slow/],
+  ['cassandra', 19015, 'n1-5', /n1 keeps a hint[^]*never confirmed\. n1 cannot tell/],
   ['mongodb', 22007, 'n2-5', /was confirmed\. The leader’s copy already had this value/],
-  [
-    'redis-cluster',
-    22022,
-    'n1-8',
-    /n1 has just started or been out of touch with most masters, [^.]*\. “CLUSTERDOWN/,
-  ],
+  ['redis-cluster', 22022, 'n1-8', /n1 refuses requests for a while after starting [^.]*\. “CLUSTERDOWN/],
   ['redis-cluster', 20022, 'n3-1', /n8 is back\. \nn6 takes over the key/],
-  ['dynamodb', 22012, 'n1-2', /^(?![^]*Only 5 of the key)[^]*waits only briefly for each attempt/],
-  ['hbase', 20025, 'n1-17', /has to wait\. Only n1 serves the key’s region/],
-  ['two-phase-commit', 20045, 'n3-21', /Neither its debit nor its credit is on any copy/],
-  ['two-phase-commit', 20046, 'n6-1', /gets an error\. Some of its messages are stopped/],
-  ['cassandra', 21015, 'n5-2', /delivered to n4\. What is stored there comes from other writes/],
-  ['dynamo', 23010, 'n3-4', /n3 is not a replica, but stands in for one: its answer counts although/],
-  ['zookeeper', 23003, 'n2-6', /only serves reads .* A sync is not a read/],
-  ['primary-replica', 24040, 'n2-2', /^(?![^]*a message that was stopped)[^]*Its messages are slow/],
+  ['dynamodb', 22012, 'n1-2', /^(?![^]*out of reach)[^]*still on a slow link/],
+  ['hbase', 20025, 'n1-17', /has to wait\. Only n1 is in charge of the key/],
+  ['two-phase-commit', 20045, 'n3-21', /no copy has its debit or its credit/],
+  ['two-phase-commit', 20046, 'n6-1', /gets an error\. No answer comes from n2/],
+  [
+    'cassandra',
+    21015,
+    'n5-2',
+    /Nodes deliver the writes that they kept.*\n.*never confirmed\. n5 cannot tell/,
+  ],
+  ['dynamo', 23010, 'n3-4', /It gets nothing\..* Other nodes stand in/],
+  ['zookeeper', 23003, 'n2-6', /asks for sync true\..* serves only reads/],
+  ['primary-replica', 24040, 'n2-2', /^(?![^]*did not get through)[^]*messages are slow/],
   ['hbase', 24024, 'n4-10', /n5 takes over the key/],
-  ['mongodb', 25007, 'n3-5', /^(?![^]*The leader, n1, is out of reach)[^]*n3 reaches only 1 of 7/],
-  ['cassandra', 25015, 'n6-2', /Only 1 agreed in time\. A replica refuses once it has promised/],
-  ['cassandra', 25016, 'n2-2', /^(?![^]*Only 1 answered)[^]*This holds the request up/],
-  ['riak', 25018, 'n7-5', /gets its confirmation\..* n2 needs 2 of the key’s 3 replicas/],
-  ['dynamodb', 26013, 'n1-2', /^(?![^]*there was a new leader)[^]*n3 answers from its own copy/],
-  ['redis-cluster', 26022, 'n6-5', /That other key’s master, n1, serves it alone/],
+  ['mongodb', 25007, 'n3-5', /^(?![^]*The leader, n1, is out of reach)[^]*\[4 needed, 1 within reach\]/],
+  ['cassandra', 25015, 'n6-2', /uses Paxos, a vote in which 2 of the key’s 3 nodes must agree/],
+  ['cassandra', 25016, 'n2-2', /^(?![^]*1 answered)[^]*n4 is down\..* needs confirmation from 4 of/],
+  ['riak', 25018, 'n7-5', /gets its confirmation\..*\[2 needed, enough/],
+  ['dynamodb', 26013, 'n1-2', /^(?![^]*was a new leader)[^]*went to n3\. \[n3: its own copy decides\]/],
+  ['redis-cluster', 26022, 'n6-5', /The transfer is confirmed\..*\[n1: master\]/],
 ])('in the round of %s with seed %i, %s is explained', (system, seed, id, expected) => {
-  const steps = stepTextsOf(followDrawn(system, seed, id));
-  expect(steps.map((step) => `${step.text} ${step.detail}`).join('\n')).toMatch(expected);
+  expect(wordsOf(followDrawn(system, seed, id))).toMatch(expected);
+});
+
+test.each([
+  ['box-office', 9057, 'n1-6', { isRivalLost: true }],
+  ['cassandra', 14015, 'n3-3', { repairedOn: ['n2', 'n6'] }],
+  ['cassandra', 19015, 'n1-5', { isHandoffTooLate: true }],
+  ['primary-replica', 14040, 'n4-7', { replacedOn: ['n1', 'n5', 'n6'] }],
+  ['riak', 13018, 'n4-13', { stalled: expect.objectContaining({ others: 2 }) }],
+  ['single-copy', 7042, 'n2-2', { kind: 'ending', hasOnlyRead: true }],
+  ['mongodb', 12007, 'n9-7', { of: 'rival', isSkipped: true }],
+])(
+  'in the round of %s with seed %i, %s tells programs more than the wall says',
+  (system, seed, id, fields) => {
+    const events = followDrawn(system, seed, id).steps.map(({ event }) => event);
+    expect(events).toContainEqual(expect.objectContaining(fields));
+  },
+);
+
+test('a request that was sent again after the repair is not marked as never resent', () => {
+  const { steps } = followDrawn('etcd', 10001, 'n7-6');
+  expect(steps.filter(({ event }) => event.kind === 'answer')).toHaveLength(1);
+  expect(steps.filter(({ event }) => event.isNotResent)).toEqual([]);
+});
+
+test('a transfer that is several requests shows no count of answers', () => {
+  expect(wordsOf(followDrawn('voldemort', 157, 'n4-2'))).toMatch(/^(?![^]*answered\])[^]*only 2 succeeded/);
 });
 
 test.each([

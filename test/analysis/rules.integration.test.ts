@@ -213,8 +213,11 @@ function endingClaims(journey, { world, moments }, seen: Set<string>) {
   );
   const updates = world.operations.filter(({ kind, key }) => kind !== 'read' && key === own.key);
   const isRepeated = writes.some((one) => one.id !== own.id && one.value === own.value);
-  const [, have, of] = /(No|\d+) cop(?:y|ies) out of (\d+)/.exec(detail) ?? [];
-  const holders = detail.includes('No copy has it') || have === 'No' ? 0 : Number(have);
+  const isInAll = detail.includes('Every copy has it');
+  const [, have, of] = isInAll
+    ? ['', drawn.length, drawn.length]
+    : (/(\d+) of (\d+) copies/.exec(detail) ?? []);
+  const holders = detail.includes('No copy has it') ? 0 : Number(have);
   const isPlainRead = own.kind === 'read' && isConfirmed(own) && (own.result.values?.length ?? 1) <= 1;
   const isStale = isPlainRead && writes.length > 0 && isProvablyStale(own, writes);
 
@@ -234,7 +237,8 @@ function endingClaims(journey, { world, moments }, seen: Set<string>) {
       event.ending.kind !== 'lost' ||
       [own.key, own.to].every((key) => detail.includes(key)),
     'a confirmed write is not called unconfirmed': !isConfirmed(own) || !text.includes('never confirmed'),
-    'a write that is kept is on some copy': !text.includes('is kept') || holders !== 0,
+    'a write that is kept is on some copy':
+      !text.includes('is kept') || own.kind !== 'write' || showing.length > 0,
     'a write is discarded only where it was':
       event.ending.cause !== 'discarded' ||
       event.ending.sources.every((node) =>
@@ -242,7 +246,7 @@ function endingClaims(journey, { world, moments }, seen: Set<string>) {
           copies[node][own.key]?.values.includes(journey.requests.rival.value),
         ),
       ),
-    'a stale read is called one': !isStale || (event.ending.kind === 'stale' && !text.includes('not stale')),
+    'a stale read is called one': !isStale || (event.ending.kind === 'stale' && !text.includes('up-to-date')),
     'a stale read missed a write':
       event.ending.kind !== 'stale' || updates.some((one) => isConfirmed(one) && one.returned < own.invoked),
     'a read ends on its answer': !isPlainRead || at === own.returned,

@@ -47,13 +47,13 @@ function expectedFaults({ header: { groups }, entries, healAt }, at: number): [s
   return phrases.map(([kind, phrase]) => [kind, new RegExp(phrase)]);
 }
 
-function networkClaims({ step, words, journey, round, raw, seen }) {
+function networkClaims({ step, words, wordsSoFar, journey, round, raw, seen }) {
   const expected = expectedFaults(round, step.at);
   for (const [kind] of expected) seen.add(kind);
   const storing = /is stored on ([^.]*)\./.exec(words)?.[1].match(/n\d+/g) ?? [];
   const near = between(raw.moments, step.at - LAG_MS - SAMPLE_MS, step.at + SAMPLE_MS);
   return {
-    'every fault is named': expected.every(([, phrase]) => phrase.test(words)),
+    'every fault is named': expected.every(([, phrase]) => phrase.test(wordsSoFar)),
     'the nodes that store the key have a value': storing.every((node) =>
       near.some((moment) => valuesOn(moment, node, journey.requests.own.key).length > 0),
     ),
@@ -102,7 +102,7 @@ function hintClaims({ step: { event, at }, journey, raw, seen }) {
 }
 
 function recoveryClaims({ step, words, journey, round, raw, seen }) {
-  const { updated, transfer, isRepair } = step.event;
+  const { updated, transfer, isRepair, afterMs } = step.event;
   if (updated.length === 0) return {};
   const { key, to = key, invoked } = journey.requests.own;
   const since = isRepair ? round.healAt : invoked;
@@ -112,14 +112,14 @@ function recoveryClaims({ step, words, journey, round, raw, seen }) {
     moments.filter((moment, i) => i > 0 && contentOf(moment, node) !== contentOf(moments[i - 1], node));
   const drawn = Object.values(step.nodes).filter(({ copy }) => copy !== undefined);
   const differ = new Set(drawn.map(({ copy }) => String(journey.versions[copy].values))).size > 1;
-  const seconds = Number(/happens (\d+) s after/.exec(words)?.[1] ?? 0);
+  const seconds = afterMs < SPREAD_MS ? 0 : Math.round(afterMs / 1000);
   const isWhenTold = ({ at }) => Math.abs(at - since - 1000 * seconds) <= SPREAD_MS + LAG_MS;
   if (transfer === 'catch-up') seen.add(seconds > 0 ? 'late catch-up' : 'catch-up');
   if (differ) seen.add('copies still differ');
   return {
     'the copies that it names have changed': updated.every((node) => changesOn(node).length > 0),
     'copies that differ are said to': !differ || words.includes('still differ'),
-    'it says how late that is': !isRepair || updated.flatMap(changesOn).some(isWhenTold),
+    'the copies changed as late as `afterMs` says': !isRepair || updated.flatMap(changesOn).some(isWhenTold),
   };
 }
 
@@ -177,10 +177,10 @@ const CLAIMS_BY_KIND = {
 
 /** `seen` collects the kinds of thing that were checked. */
 export function stepClaims(journey, round, raw, seen: Set<string>): Record<string, boolean>[] {
-  const texts = stepTextsOf(journey);
+  const texts = stepTextsOf(journey).map(({ text, detail }) => `${text} ${detail}`);
   return journey.steps.map((step, index) => {
-    const words = `${texts[index].text} ${texts[index].detail}`;
-    const context = { step, words, journey, round, raw, seen };
+    const wordsSoFar = texts.slice(0, index + 1).join(' ');
+    const context = { step, words: texts[index], wordsSoFar, journey, round, raw, seen };
     return { ...CLAIMS_BY_KIND[step.event.kind]?.(context), ...identityClaims(context) };
   });
 }

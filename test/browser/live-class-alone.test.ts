@@ -9,7 +9,7 @@ import { Visitor } from './playing-alone.ts';
 
 const stage = new SteppedStage();
 
-const LOST = /^The write from n\d+ \(you\) was confirmed, and is lost/;
+const LOST = /^The stroke from n\d+ \(you\) was confirmed, but is lost/;
 
 async function open(address: string, options: BrowserContextOptions): Promise<Page> {
   stage.keepTapGuard();

@@ -145,13 +145,13 @@ async function watchInSlowMotion(live: LiveClass, reached: Checkpoint): Promise<
   await stage.clock.pass(6000);
   for (const screen of [wall, live.console]) await live.heading(screen, 'paints the cell');
   await wall.locator('[data-stopped]').first().waitFor();
-  for (const heading of ['paints the same cell', 'The network heals', 'was confirmed, and is lost']) {
+  for (const heading of ['paints the same cell', 'The network heals', 'was confirmed, but is lost']) {
     await stage.clock.request(() => live.press('Next step'));
     await live.heading(wall, heading);
   }
   await live.tap(live.button(phone, 'Slow motion'));
   for (let step = 1; step < 5; step++) await live.button(phone, 'Next').tap();
-  await live.heading(phone, 'was confirmed, and is lost');
+  await live.heading(phone, 'was confirmed, but is lost');
   await reached('slow motion');
   await live.button(phone, 'Done').tap();
   await stage.clock.request(() => live.console.keyboard.press('PageUp'));

@@ -53,9 +53,9 @@ test('a write that takes effect after its timeout says so, and appears only then
   const { owner, nodesBut, cutOff, write, healAndFollow } = await open('etcd', 5);
   await cutOff(owner);
   const { text, holders } = await healAndFollow(await write(nodesBut(owner, 'n1')[0], 'gold', 15_000));
-  expect(text).toContain(`It is sent to the leader, ${owner}, which is out of reach.`);
+  expect(text).toContain(`The leader, ${owner}, is out of reach, and no other has been elected yet.`);
   expect(text).toMatch(
-    /gets an error[^]*The network heals[^]*takes effect after all.*\d+ s after the error\.$/,
+    /gets an error[^]*The network heals[^]*takes effect after all.*is stored \d+ s later\.$/,
   );
   expect([holders.slice(0, -1).flat(), holders.at(-1).length]).toEqual([[], 5]);
 });
@@ -66,8 +66,7 @@ test('a failed write is not credited with an equal value that another student wr
   const failed = await write(nodesBut(owner, 'n1')[0], 'gold', 2000);
   await write(owner, 'gold', 30_000);
   const { text, holders } = await healAndFollow(failed);
-  expect(text).toMatch(/gets an error[^]*Other writes have arrived meanwhile/);
-  expect(text).toContain('Some copies have the same value, but from another write.');
+  expect(text).toMatch(/gets an error[^]*was never stored/);
   expect(holders.flat()).toEqual([]);
 });
 
@@ -76,7 +75,7 @@ test('a request that waits behind its client’s attempt to connect names the se
   await cutOff('n1');
   await write('n6', 'blue', 2000);
   const { text } = await healAndFollow(await write('n6', 'gold', 60_000));
-  expect(text).toContain('It has to wait. It must first ask ZooKeeper, on n1, where the key’s region is.');
+  expect(text).toContain('It has to wait. The client must first ask ZooKeeper, on n1,');
 });
 
 test('a client that asks all replicas is not blamed for choosing the wrong one', async () => {
@@ -84,7 +83,7 @@ test('a client that asks all replicas is not blamed for choosing the wrong one',
   const { owners } = new KeyProbe(simulation, KEY);
   await cutOff(owners[0], owners[2]);
   const { text } = await healAndFollow(await write(nodesBut(...owners)[0], 'gold', 15_000));
-  expect(text).toContain('needs answers from 2 of the key’s 3 replicas. Only 1 answered.');
+  expect(text).toMatch(/starts with a read, which needs 2 of the key’s 3 nodes\. n\d cannot reach that many/);
 });
 
 test('a journey that begins with an election shows the old leader first', async () => {
@@ -101,7 +100,7 @@ test('a write that is rolled back and retried crosses no cut, and comes back', a
   const retried = await write(owner, 'gold', 25_000);
   await write(nodesBut(owner)[0], 'blue', 2000);
   const { text, steps, holders } = await healAndFollow(retried);
-  expect(text).toContain('its client has retried it');
+  expect(text).toContain('The first attempt was undone, and the request was sent again.');
   expect(steps[1].hops.filter(({ isStopped }) => !isStopped)).toEqual([]);
   expect(holders.at(-1)).toHaveLength(5);
 });

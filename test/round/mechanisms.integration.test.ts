@@ -12,22 +12,22 @@ const REQUEST_EVERY_MS = 500;
 
 type Fault = 'usual' | 'suggested';
 
-/** The terms that the typical journey has to name, and words that only this system's journey has. */
+/** The terms that the typical journey has to name, and words of its explanation. */
 const CASES: [system: string, fault: Fault, terms: string[], words: string][] = [
-  ['etcd', 'suggested', ['Election'], 'new term'],
-  ['zookeeper', 'suggested', ['Election'], 'new epoch'],
-  ['mongodb', 'suggested', ['Election'], 'new primary'],
-  ['dynamodb', 'suggested', ['Election'], 'lease has run out'],
-  ['redis-cluster', 'suggested', ['Failover'], 'promote this replica'],
-  ['hbase', 'suggested', ['Failover'], 'reassigned the region'],
-  ['riak', 'suggested', ['Sloppy quorum', 'Hinted handoff'], 'Fallback vnodes'],
-  ['dynamo', 'usual', ['Sloppy quorum', 'Siblings'], 'next nodes on the ring'],
-  ['cassandra', 'usual', ['Hinted handoff', 'Stale read'], 'coordinator keeps the write'],
-  ['voldemort', 'usual', ['Hinted handoff'], 'slop'],
-  ['couchdb', 'usual', ['Conflicting revisions'], 'the same winner'],
-  ['etcd', 'usual', ['No quorum'], 'Raft'],
-  ['zookeeper', 'usual', ['No quorum'], 'Zab'],
-  ['mongodb', 'usual', ['No quorum'], 'oplog'],
+  ['etcd', 'suggested', ['Election'], 'stopped hearing'],
+  ['zookeeper', 'suggested', ['Election'], 'stopped hearing'],
+  ['mongodb', 'suggested', ['Election'], 'stopped hearing'],
+  ['dynamodb', 'suggested', ['Election'], 'stopped hearing'],
+  ['redis-cluster', 'suggested', ['Failover'], 'the key’s master'],
+  ['hbase', 'suggested', ['Failover'], 'in charge of the key'],
+  ['riak', 'suggested', ['Sloppy quorum', 'Hinted handoff'], 'kept for a node'],
+  ['dynamo', 'usual', ['Sloppy quorum', 'Siblings'], 'stand in'],
+  ['cassandra', 'usual', ['Hinted handoff', 'Stale read'], 'had not reached'],
+  ['voldemort', 'usual', ['Hinted handoff'], 'kept for a node'],
+  ['couchdb', 'usual', ['Siblings'], 'has to merge'],
+  ['etcd', 'usual', ['No quorum'], 'a leader needs'],
+  ['zookeeper', 'usual', ['No quorum'], 'a leader needs'],
+  ['mongodb', 'usual', ['No quorum'], 'a leader needs'],
 ];
 
 /** Plays a round of free play in which the students read and write all the time, and returns its typical journey. */

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { looksOf } from '#client/src/diagrams/journey/versions.ts';
 import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
 import { JobQueue } from '#server/jobs/queue.ts';
 import { cellKey } from '#shared/boards/canvas/picture.ts';
@@ -49,12 +50,12 @@ test('the wall plays the lost stroke by itself, in less than 40 seconds', async 
   expect(sentencesOf(journey)).toEqual([
     expect.stringMatching(/^The network is cut between A and B\./),
     expect.stringMatching(
-      /^n1 paints the cell\. It is confirmed\. n1 confirms a write as soon as its own copy has it/,
+      /^n1 paints the cell\. The stroke is confirmed\. n1 confirms a stroke as soon as its own copy has it/,
     ),
-    expect.stringMatching(/^n4 paints the same cell\. It is confirmed\./),
+    'n4 paints the same cell. The stroke is confirmed. The first stroke has not arrived here, so the cell looks free.',
     expect.stringMatching(/^The network heals\./),
     expect.stringMatching(
-      /n1 was confirmed, and is lost\. Last write wins\..*n4 has the later timestamp: [\d:.]+ against [\d:.]+/,
+      /n1 was confirmed, but is lost\. Last write wins\..*n4 has the later timestamp: [\d:.]+ against [\d:.]+/,
     ),
   ]);
   const authorsIn = ({ nodes }) =>
@@ -104,6 +105,24 @@ test('the teacher pauses on the step in view, and plays on from there', async ()
   expect(onWall(faulty).shown).toMatchObject({ step: 4, isPlaying: false });
 });
 
+test('the wall stays on each step for as long as a console has asked', async () => {
+  const faulty = await revealed();
+  const { room } = faulty;
+  const pace = (request: string) => room.cue({ kind: 'slow-motion-pace', request, stepMs: [9000, 12_000] });
+  expect(await pace('n1-1')).toMatchObject({ ok: false, reason: 'other-step' });
+  await room.cue({ kind: 'slow-motion', request: 'n1-1' });
+  expect(await pace('n4-1')).toMatchObject({ ok: false, reason: 'other-step' });
+  expect(await pace('n1-1')).toEqual({ ok: true });
+  const steps = [];
+  for (const ms of [8000, 2000, 10_000, 2000, 6000]) {
+    await room.pass(ms);
+    steps.push(onWall(faulty).shown.step);
+  }
+  expect(steps).toEqual([0, 1, 1, 2, 3]);
+  await room.cue({ kind: 'slow-motion', request: 'n4-1' });
+  expect(onWall(faulty).shown).not.toHaveProperty('stepMs');
+});
+
 test('the teacher chooses a cell or a request, and a program moves on without closing it', async () => {
   const faulty = await revealed();
   const show = (choice) => faulty.room.cue({ kind: 'slow-motion', ...choice });
@@ -135,7 +154,7 @@ test('a student gets their own requests, the same after a crash of the server, a
   const reply = await ask(faulty, 'n1');
   expect(reply.requests.map(({ id }) => id)).toEqual(['n1-1', 'n1-2']);
   expect(sentencesOf(reply.journey, 'n1').at(-1)).toMatch(
-    /^The write from n1 \(you\) was confirmed, and is lost/,
+    /^The stroke from n1 \(you\) was confirmed, but is lost/,
   );
   expect(await ask(faulty, 'n1', { request: 'n4-1' })).toMatchObject({ reason: 'unknown-request' });
   expect(await ask(faulty, 'n3')).toMatchObject({ reason: 'unknown-request' });
@@ -254,7 +273,7 @@ test('the reads round and the shop have slow motions too', async () => {
   });
   await reads.room.pass(1000);
   await reads.reveal();
-  expect(sentencesOf((await ask(reads, 'n7')).journey).at(-1)).toMatch(/out of date\. Stale read\./);
+  expect(sentencesOf((await ask(reads, 'n7')).journey).at(-1)).toMatch(/outdated price\. Stale read\./);
 
   const shop = await FaultyClass.open({ ...setupForm(SHOP_SETUP, 1), nodes: 7 }, 2);
   await shop.move('design');
@@ -273,6 +292,42 @@ test('the reads round and the shop have slow motions too', async () => {
   await shop.reveal();
   await shop.room.cue({ kind: 'slow-motion' });
   expect(sentencesOf(onWall(shop).shown.journey).join(' ')).toMatch(
-    /n7 reserves a lamp\..*No quorum\..*n7 reaches only 3 of 7 nodes/,
+    /n7 reserves a lamp\..*No quorum\..*needs 4 of 7 nodes\. n7 cannot reach that many/,
   );
+});
+
+test.each([
+  [
+    { feature: 'stock', product: 'lamp' },
+    /^The stock is oversold\. The shelf held 1\. A sold 1\. B sold 1\. .* The heal keeps only B’s count\.$/,
+    ['1 in stock', '0 in stock'],
+  ],
+  [
+    { feature: 'card' },
+    /^The gift card is overdrawn\. It held 3 coins\. A spent 2\. B spent 2\. .* keeps only B’s count\.$/,
+    ['3 coins', '1 coin'],
+  ],
+])('the shop’s slow motion of %j ends with what each side took', async (order, ending, [full, left]) => {
+  const shop = await FaultyClass.open({ ...setupForm(SHOP_SETUP, 1), nodes: 6 }, 2);
+  await shop.move('design');
+  await shop.send(shop.room.at('n1'), 'round-request', { kind: 'design', design: byFeature(() => 'ap') });
+  await shop.move('warm-up');
+  await shop.give(cutBetween('A', 'B'));
+  for (const node of ['n1', 'n4']) {
+    await shop.room.pass(1000);
+    const errand = { kind: 'errand', trip: shop.round.content.trip.number, order, attempt: 1 };
+    await shop.send(shop.room.at(node), 'round-request', errand);
+  }
+  await shop.room.pass(1000);
+  await shop.reveal();
+  for (const node of ['n1', 'n4']) {
+    const { journey } = await ask(shop, node);
+    expect(sentencesOf(journey).at(-1)).toMatch(ending);
+    const looks = looksOf(journey);
+    const cardsIn = ({ nodes }) => ['n2', 'n5'].map((one) => looks[nodes[one].copy][0].text);
+    expect([journey.steps[1], journey.steps.at(-1)].map(cardsIn)).toEqual([
+      [left, full],
+      [left, left],
+    ]);
+  }
 });

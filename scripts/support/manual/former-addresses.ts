@@ -25,6 +25,10 @@ const FORMER_ANCHORS: Readonly<Record<string, Readonly<Record<string, readonly s
     'a-round': ['reading-the-picture', 'how-a-request-ends', 'what-became-of-a-write'],
     'the-dashboard': ['killing-the-real-server'],
   },
+  'teaching/slow-motion.html': {
+    'reading-the-picture': ['the-rule-that-decided'],
+    limits: ['faults-repairs-and-the-result'],
+  },
   'teaching/reusing-slides.html': { 'printing-handouts-and-pdf': ['printing'] },
   'teaching/player.html': { 'replaying-a-class': ['watching-a-class-again'] },
   'teaching/presenting.html': {

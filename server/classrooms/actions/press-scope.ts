@@ -67,6 +67,7 @@ function scopeOfCue(cue: Cue): PressScope {
     case 'motion':
     case 'podium':
     case 'decision-limit':
+    case 'slow-motion-pace':
     case 'accept-address':
     case 'mark-answers':
       return changing(cue.kind);

@@ -6,7 +6,7 @@ import type { ActivityDeps, ClassActivity } from './activity.ts';
 /** A revealed request in slow motion. It lies over the result, and gives way to whatever else begins. */
 export function slowMotionActivity({ stored, slowMotions }: ActivityDeps): ClassActivity<SlowMotionCue> {
   return {
-    cues: ['slow-motion', 'slow-motion-step'],
+    cues: ['slow-motion', 'slow-motion-step', 'slow-motion-pace'],
     run: (cue) => slowMotions.run(cue),
     giveWay: () => Promise.resolve(slowMotions.stop()),
     tick: (_, now) => slowMotions.tick(now),

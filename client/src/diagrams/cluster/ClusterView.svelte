@@ -26,6 +26,7 @@
   import { arrangeCluster } from './layout.ts';
   import ActingName from './motion/ActingName.svelte';
   import AfterBacklog from './motion/AfterBacklog.svelte';
+  import { reportBacklog } from './motion/backlog-watch.svelte.ts';
   import Flashes from './motion/Flashes.svelte';
   import MessageKey from './motion/MessageKey.svelte';
   import Messages from './motion/Messages.svelte';
@@ -141,6 +142,7 @@
         ),
   );
   const arrivalsIn = (group: number) => () => sampler?.backlogArrivals(group) ?? [];
+  reportBacklog(() => Math.max(0, ...groups.flatMap((_, group) => arrivalsIn(group)())));
   const drawnKinds = new SvelteSet<HopKind>();
 
   const activity = $derived(events === null ? null : new NodeFlashes(world));

@@ -20,7 +20,7 @@
   import RequestPills from './RequestPills.svelte';
   import RuleBadge from './RuleBadge.svelte';
   import { boardValueText } from './board-text.ts';
-  import { looksOf, valueCounts, versionsHeld } from './versions.ts';
+  import { looksOf, valuesHeld, versionsHeld } from './versions.ts';
 
   /** One step of a journey, on the wall's cards and seats. Each node has the colour of its copy. It fills its box. */
   type Props = {
@@ -81,7 +81,7 @@
 
   /** What some nodes hold under the key that a transfer goes to. */
   function destinationText(step: JourneyStep, nodes: readonly NodeId[]): string | null {
-    const values = valueCounts(journey, step, nodes, 'destinationCopy').map(({ value }) => value);
+    const values = valuesHeld(journey, step, nodes, 'destinationCopy');
     const key = journey.requests.own.to;
     return key === undefined || values.length === 0
       ? null

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Lock from '@lucide/svelte/icons/lock';
-  import { isUnmet, type Rule } from '#shared/analysis/rules/model.ts';
+  import { isLockedOut, isUnmet, type Rule } from '#shared/analysis/rules/model.ts';
   import { badgeText } from '../../text/reasons/steps/badge-text.ts';
   import MeterView from '../stage/parts/MeterView.svelte';
 
@@ -14,7 +14,7 @@
     <div class="gauge" aria-hidden="true">
       <MeterView meter={{ kind: 'count', have, need, of, text: '', tone: isUnmet(rule) ? 'bad' : 'good' }} />
     </div>
-  {:else if rule.kind === 'state' && rule.state === 'in-doubt'}
+  {:else if isLockedOut(rule)}
     <Lock size="1em" aria-hidden="true" />
   {/if}
   <b>{badgeText(rule)}</b>

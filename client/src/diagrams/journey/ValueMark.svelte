@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { widthOf } from '#shared/text/width.ts';
   import { groupStyle, shapePath } from '../../ui/groups.ts';
   import type { ValueLook } from './versions.ts';
 
@@ -8,7 +9,10 @@
   const shape = $derived(look.group === null ? 'circle' : groupStyle(look.group).shape);
 </script>
 
-<span class={{ isStacked }}>
+<span
+  class={{ isStacked: isStacked && !look.isAmount, isLarge: isStacked && look.isAmount }}
+  style:--characters={widthOf(look.text)}
+>
   <svg viewBox="-6 -6 12 12" aria-hidden="true"
     ><path d={shapePath(shape, 4.8)} style:fill={look.colour} /></svg
   >
@@ -44,6 +48,15 @@
   .phrase {
     font-size: 0.8em;
     line-height: 1.1;
+  }
+  .isLarge {
+    flex-wrap: nowrap;
+    font-size: min(30cqh, 150cqw / (var(--characters) + 2));
+    letter-spacing: -0.025em;
+  }
+  /* The dot only says which nodes have this amount. */
+  .isLarge svg {
+    width: 0.4em;
   }
   .isStacked {
     flex-direction: column;

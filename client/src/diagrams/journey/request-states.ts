@@ -21,7 +21,9 @@ export function requestStatesAt({ requests, steps }: Journey, index: number): Re
   return events.flatMap((sent): RequestState[] => {
     const request = sent.kind === 'request' ? requests[sent.of] : null;
     if (sent.kind !== 'request' || request === null) return [];
-    const ending = sent.of === 'own' && last?.kind === 'ending' ? last.ending.kind : null;
+    // A sale stands although the stock's count has lost it.
+    const isJudged = sent.of === 'own' && last?.kind === 'ending' && last.sales === undefined;
+    const ending = isJudged ? last.ending.kind : null;
     if (ending === 'lost' || ending === 'stale') return [{ node: request.node, state: ending }];
     const isAnswered = sent.isAnswered || (request.returned ?? Infinity) <= at;
     return [{ node: request.node, state: isAnswered ? answerOf(request) : 'waiting' }];
@@ -29,7 +31,7 @@ export function requestStatesAt({ requests, steps }: Journey, index: number): Re
 }
 
 /** The rule that a step shows. A read ends on the moment of its answer, and so keeps its rule. */
-export function ruleAt({ steps }: Journey, index: number): Rule | undefined {
+export function ruleAt({ steps, doubts }: Journey, index: number): Rule | undefined {
   const event = steps[index]?.event;
   const isEndOfRead =
     event?.kind === 'ending' &&
@@ -45,5 +47,8 @@ export function ruleAt({ steps }: Journey, index: number): Rule | undefined {
     shown?.kind === 'answer' &&
     steps.slice(0, index).some((step) => step.event.kind === 'recovery' && step.event.isRepair);
   const isPremature = shown?.kind === 'request' && shown.isUndisturbed === true;
-  return isOutdated || isPremature ? undefined : rule;
+  // After several attempts, the answers that were counted may belong to any of them.
+  const isUnsure =
+    rule?.kind === 'count' && rule.measure === 'answered' && doubts?.includes('attempts') === true;
+  return isOutdated || isPremature || isUnsure ? undefined : rule;
 }

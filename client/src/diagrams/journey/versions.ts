@@ -1,12 +1,12 @@
 import { storesItsValue } from '#shared/analysis/journey/choose.ts';
-import type { Journey, JourneyStep, WriteOrder } from '#shared/analysis/journey/model.ts';
+import type { Journey, JourneyStep, Version, WriteOrder } from '#shared/analysis/journey/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesText, valueText } from '#shared/describe/values.ts';
-import type { NodeId, StoredValue } from '#shared/sim/operation.ts';
+import type { NodeId, OperationRecord, StoredValue } from '#shared/sim/operation.ts';
 import { groupStyle } from '../../ui/groups.ts';
 import { coloursOf } from '../stage/parts/value-colours.ts';
 import { t } from './messages.ts';
-import { boardValueText } from './board-text.ts';
+import { boardValueText, isOnBoard } from './board-text.ts';
 
 /** One value as it is drawn. `group`: on the canvas, the group whose shape it has. `note`: who wrote it. */
 export type ValueLook = {
@@ -16,6 +16,8 @@ export type ValueLook = {
   readonly group: string | null;
   /** Neither of the journey's requests wrote it. */
   readonly isOther?: true;
+  /** A price, a stock or a balance in a built-in round. Its number is the picture, whoever wrote it. */
+  readonly isAmount?: true;
 };
 
 /** The rest of the class goes on writing, and its values must not be taken for those of the journey's requests. */
@@ -32,6 +34,7 @@ export type HeldVersion = {
 export function looksOf({ versions, requests, steps, otherWritesFrom }: Journey): ValueLook[][] {
   const isStroke = parseKey(requests.own.key) !== null;
   const textOf = (value: StoredValue): string => boardValueText(requests.own, value) ?? valueText(value);
+  if (isOnBoard(requests.own) && !isStroke) return amountLooksOf(versions, requests.own);
   const colours = coloursOf(versions.flatMap(({ values }) => values.map(textOf)));
   const firstSteps = versions.map((_, version) =>
     steps.findIndex(({ nodes }) => Object.values(nodes).some((node) => node?.copy === version)),
@@ -60,10 +63,21 @@ export function looksOf({ versions, requests, steps, otherWritesFrom }: Journey)
       const age = `${order}Write` as const;
       const other = { colour: OTHER_WRITES[age], group: null, isOther: true } as const;
       // Students choose among a few values, so another's would often look like the followed one.
-      if (requests.own.kind === 'write' || followedValues.includes(value))
-        return { ...other, text: t(age), note: '' };
+      const isLookalike = followedValues.includes(value) && requests.own.kind !== 'checkout';
+      if (requests.own.kind === 'write' || isLookalike) return { ...other, text: t(age), note: '' };
       return { ...other, text, note: t(age), colour: colours.get(text) ?? '' };
     }),
+  );
+}
+
+/** A key that nobody has written has its opening amount, if there is one. */
+function amountLooksOf(versions: readonly Version[], request: OperationRecord): ValueLook[][] {
+  const texts = versions.map(({ values }) =>
+    (values.length === 0 ? [null] : values).flatMap((value) => boardValueText(request, value) ?? []),
+  );
+  const colours = coloursOf(texts.flat());
+  return texts.map((own) =>
+    own.map((text) => ({ text, note: '', colour: colours.get(text) ?? '', group: null, isAmount: true })),
   );
 }
 
@@ -88,22 +102,18 @@ export function versionsHeld(
 }
 
 /** The values in some nodes' copies of the request's key, or of a transfer's destination. The commonest come first. */
-export function valueCounts(
+export function valuesHeld(
   { versions, requests }: Journey,
   step: JourneyStep,
   nodes: readonly NodeId[],
   place: 'copy' | 'destinationCopy',
-): { readonly value: string; readonly count: number; readonly isEmpty: boolean }[] {
-  const counts = new Map<string, { count: number; isEmpty: boolean }>();
+): string[] {
+  const counts = new Map<string, number>();
   for (const node of nodes) {
     const values = versions[step.nodes[node]?.[place] ?? -1]?.values;
     if (values === undefined) continue;
-    const onBoard = boardValueText(requests.own, values[0] ?? null);
-    const value = onBoard ?? valuesText(values);
-    counts.set(value, {
-      count: (counts.get(value)?.count ?? 0) + 1,
-      isEmpty: onBoard === null && values.length === 0,
-    });
+    const value = boardValueText(requests.own, values[0] ?? null) ?? valuesText(values);
+    counts.set(value, (counts.get(value) ?? 0) + 1);
   }
-  return [...counts].map(([value, counted]) => ({ value, ...counted })).sort((a, b) => b.count - a.count);
+  return [...counts].sort(([, a], [, b]) => b - a).map(([value]) => value);
 }

@@ -20,6 +20,9 @@
   };
   let { journey, reader, index = $bindable(0), ondone }: Props = $props();
 
+  /** More prices or stocks fit side by side only in small type. */
+  const LARGE_AMOUNTS_MAX = 2;
+
   const texts = $derived(stepTextsOf(journey, reader));
   const text = $derived(texts[index]);
   const isLast = $derived(index === texts.length - 1);
@@ -36,24 +39,29 @@
 <div class="steps">
   <div class="picture"><JourneyPicture {journey} {index} isCompact /></div>
   <div class="key text-xs">
-    <p class="h-stack">
+    <p class={['h-stack', { isLarge: values.length <= LARGE_AMOUNTS_MAX && values[0]?.isAmount }]}>
       {#each values as look (look.text + look.note)}<ValueMark {look} />{/each}
     </p>
     <RequestPills requests={requestStatesAt(journey, index)} />
   </div>
+  <p class="position text-s text-soft">
+    {t('stepOf', { number: index + 1, of: texts.length })} · {keyTextOf(journey)}
+  </p>
   <div class="text">
     {#if text !== undefined}
-      <p class="text-s text-soft">
-        {t('stepOf', { number: index + 1, of: texts.length })} · {keyTextOf(journey)}
-      </p>
-      <h3>{text.text}</h3>
-      <p>
-        {#if text.term !== undefined}<b class={text.tone === 'fail' ? 'text-fail' : 'text-accent'}
-            >{text.term}</b
-          >{/if}
-        {text.detail}
-      </p>
+      <div>
+        <h3>{text.text}</h3>
+        <p>
+          {#if text.term !== undefined}<b class={text.tone === 'fail' ? 'text-fail' : 'text-accent'}
+              >{text.term}</b
+            >{/if}
+          {text.detail}
+        </p>
+      </div>
     {/if}
+    {#each texts as { text: headline, term = '', detail }, i (i)}
+      <div class="spacer" data-headline={headline} data-detail="{term}{term && '. '}{detail}"></div>
+    {/each}
   </div>
   <SpokenText
     sentences={[t('stepOf', { number: index + 1, of: texts.length }), text?.text, text?.term, text?.detail]}
@@ -66,28 +74,54 @@
 </div>
 
 <style>
+  /* The picture takes the room that the text leaves, under a dialog's title and above its list of requests. */
   .steps {
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
+    grid-template: minmax(150px, 1fr) / minmax(0, 1fr);
     gap: var(--space-2);
+    min-height: min(100dvh - 12.5rem, 36rem);
   }
   .picture {
-    height: clamp(140px, 100vh - 390px, 300px);
     font-size: 14px;
   }
   .key {
     display: grid;
-    grid-template: 1.4em minmax(1.8em, auto) / minmax(0, 1fr);
+    grid-template: 2em minmax(1.8em, auto) / minmax(0, 1fr);
     gap: 0.2em;
   }
   .key p {
     justify-content: center;
   }
-  /* The buttons stay under the finger from step to step. */
-  .text {
-    min-height: 9.5em;
+  .key .isLarge {
+    flex-wrap: nowrap;
+    justify-content: space-around;
+    font-size: min(1.6em, 5vw);
   }
-  h3 {
+  .position {
+    margin-bottom: calc(-1 * var(--space-2));
+  }
+  .text {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    overflow-wrap: anywhere;
+  }
+  .text > div {
+    grid-area: 1 / 1;
+  }
+  /* Every step is as high as the longest, so the buttons stay under the finger. */
+  .spacer {
+    visibility: hidden;
+  }
+  .spacer::after {
+    content: attr(data-detail);
+  }
+  .spacer::before {
+    display: block;
+    font-weight: 700;
+    content: attr(data-headline);
+  }
+  h3,
+  .spacer::before {
     font-size: var(--text-m);
     line-height: 1.25;
   }
@@ -98,20 +132,18 @@
     content: '。';
   }
   .buttons {
-    position: sticky;
-    background: var(--surface);
-    bottom: 0;
     display: grid;
     grid-template-columns: 1fr 2fr;
     gap: var(--space-2);
   }
   @media (min-aspect-ratio: 5/4) {
     .steps {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+      grid-template: auto auto 1fr auto / minmax(0, 1fr) minmax(0, 1fr);
       column-gap: var(--space-4);
+      min-height: 0;
     }
     .picture {
-      grid-row: span 3;
+      grid-row: span 4;
       height: clamp(160px, 62vh, 340px);
     }
   }

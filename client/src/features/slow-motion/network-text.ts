@@ -1,9 +1,12 @@
 import type { JourneyStep, PastFault, Stall } from '#shared/analysis/journey/model.ts';
 import type { GroupLink, LinkState } from '#shared/analysis/network/links.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { formatList, joinSentences } from '#shared/text/lists.ts';
+import { formatList } from '#shared/text/lists.ts';
+import { duration } from '../../text/format.ts';
 import { t } from './messages.ts';
 import { NAMES_MAX, nodesText, secondsOf, type Context } from './step-context.ts';
+
+const MINUTE_MS = 60_000;
 
 export function downNodesIn({ nodes }: JourneyStep): NodeId[] {
   return Object.keys(nodes).filter((node) => nodes[node]?.isDown);
@@ -42,7 +45,26 @@ export function faultSentences(step: JourneyStep): string[] {
     ...nodeSentences('down', downNodesIn(step)),
     ...linkSentences('slow', slow),
     ...linkSentences('lossy', having('lossy')),
+    ...Object.entries(nodes).flatMap(([node, state]) =>
+      state?.clockOffsetMs === undefined ? [] : t('network.clock', clockValuesOf(node, state.clockOffsetMs)),
+    ),
   ];
+}
+
+/** Those of a step's faults that were not in force in the step before. */
+export function newFaultSentences({ step, earlier }: Context): string[] {
+  const known = earlier.slice(-1).flatMap(faultSentences);
+  return faultSentences(step).filter((sentence) => !known.includes(sentence));
+}
+
+/** The arguments of a message about a skewed clock. */
+export function clockValuesOf(
+  node: NodeId,
+  offsetMs: number,
+): { node: NodeId; time: string; isAhead: boolean } {
+  const ms = Math.abs(offsetMs);
+  const time = ms % MINUTE_MS === 0 ? t('minutes', { count: ms / MINUTE_MS }) : duration(ms);
+  return { node, time, isAhead: offsetMs > 0 };
 }
 
 export function pastFaultText({ nodes, agoMs }: PastFault, context: Context): string {
@@ -52,11 +74,10 @@ export function pastFaultText({ nodes, agoMs }: PastFault, context: Context): st
     : t('past.down', { seconds, nodes: nodesText(nodes, context) });
 }
 
-export function stallText({ from, to, isOneWay, others = 0 }: Stall): string {
-  return joinSentences(
-    t(isOneWay ? 'stalled.oneWay' : 'stalled', { from, to }),
-    others > 0 && t('stalled.others', { count: others }),
-  );
+/** Empty if an earlier step has already explained why a request waits on a link that is up. */
+export function stallText({ from, to, isOneWay }: Stall, { earlier }: Context): string {
+  const isExplained = earlier.some(({ event }) => 'stalled' in event && event.stalled?.isOneWay === isOneWay);
+  return isExplained ? '' : t(isOneWay ? 'stalled.oneWay' : 'stalled', { from, to });
 }
 
 function namesOf(links: readonly GroupLink[]): string {

@@ -1,34 +1,101 @@
-import type { Role, StepEvent } from '#shared/analysis/journey/model.ts';
+import { isConfirmedWrite } from '#shared/analysis/journey/choose.ts';
+import type { StepEvent } from '#shared/analysis/journey/model.ts';
 import { isServing } from '#shared/analysis/review/model.ts';
-import { isReading } from '#shared/analysis/rules/model.ts';
+import { isUnmet } from '#shared/analysis/rules/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
+import { isCorrectRefusal } from '#shared/describe/outcome.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
-import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
-import { answerOf } from '../../diagrams/journey/request-states.ts';
-import { boardRequestText, boardValueText, isInAuction } from '../../diagrams/journey/board-text.ts';
-import { keyName } from '../../text/canvas-names.ts';
-import { formatList, joinSentences } from '#shared/text/lists.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { displayName } from '#shared/text/catalogue.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
+import { boardRequestText, boardValueText, isOnBoard, topicOf } from '../../diagrams/journey/board-text.ts';
+import { answerOf } from '../../diagrams/journey/request-states.ts';
+import { keyName } from '../../text/canvas-names.ts';
 import { operationText, optionText } from '../../text/operations.ts';
+import { explanationAt } from './explanation.ts';
 import { t } from './messages.ts';
 import { stallText } from './network-text.ts';
-import {
-  countNotes,
-  explanationOf,
-  failureText,
-  ownStandInText,
-  refusalsText,
-  untoldText,
-} from './request-reasons.ts';
 import { nodesText, secondsOf, type Context, type StepText } from './step-context.ts';
-import { systemTextOf } from './system-text.ts';
+
+type RequestEvent = Extract<StepEvent, { kind: 'request' }>;
+type AnswerEvent = Extract<StepEvent, { kind: 'answer' }>;
 
 /** After this long, the system may have reacted to the fault, so the two requests are not alike. */
 const LONG_GAP_MS = 10_000;
 
-function verbOf({ kind, key }: OperationRecord): 'paint' | 'write' | 'read' | 'other' {
-  if (kind === 'reserve' && parseKey(key) !== null) return 'paint';
-  return kind === 'write' || kind === 'read' ? kind : 'other';
+export function requestText(event: RequestEvent, context: Context): StepText {
+  const { journey, earlier } = context;
+  const { own, rival } = journey.requests;
+  const request = journey.requests[event.of] ?? own;
+  const isSecond = earlier.some((step) => step.event.kind === 'request');
+  const answer = event.isAnswered ? answerOf(request) : 'waiting';
+  const hasFailed = answer === 'waiting' || answer === 'error';
+  const topic = topicOf(request);
+  const { term, detail } = explanationAt(context);
+  const gapMs = request.invoked - own.invoked;
+  const { stalled } = event;
+  return {
+    label: t('label.sends', { node: request.node, topic }),
+    text: joinSentences(sendingText(request, isSecond, context), toldText(request, answer)),
+    tone: hasFailed ? 'fail' : 'info',
+    ...(term !== undefined && { term }),
+    detail: joinSentences(
+      optionsText(request),
+      detail || (answer === 'waiting' && request.kind === 'watch' && t('watches')),
+      answer === 'refused' && topic === 'stroke' && t('firstKeeps'),
+      isSecond && rival !== null && isReservedTwice(own, rival) && t('looksFree', { topic }),
+      silentNodesText(event, context),
+      answer === 'waiting' && event.isUnderWay && event.reason.kind !== 'delayed' && t('underWay'),
+      stalled !== undefined && stallText(stalled, context),
+      gapMs >= LONG_GAP_MS && t('later', { seconds: secondsOf(gapMs) }),
+      event.isAnswered && errorText(request),
+    ),
+  };
+}
+
+export function answerText(event: AnswerEvent, context: Context): StepText {
+  const request = context.journey.requests.own;
+  const found = answerOf(request);
+  const answer = found === 'waiting' ? 'error' : found;
+  const node = context.nameOf(request.node);
+  const seconds = secondsOf((request.returned ?? request.invoked) - request.invoked);
+  const { detour, reason } = event;
+  const isServedAnyway = isServing(reason.kind) && reason.rule?.kind === 'count' && isUnmet(reason.rule);
+  const detourText =
+    detour &&
+    detour.next !== request.node &&
+    t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour);
+  return {
+    label: t('label.answer'),
+    text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
+    tone: 'info',
+    detail: joinSentences(
+      explanationAt(context).detail || (isServedAnyway && t('servedAnyway')),
+      event.isRetried ? t('retried') : event.missedNewLeader ? t('missedNewLeader') : detourText,
+      silentNodesText(event, context),
+      isRefusedOnBoard(request) ? toldText(request, answer) : errorText(request),
+    ),
+  };
+}
+
+function sendingText(request: OperationRecord, isSecond: boolean, { nameOf }: Context): string {
+  const { kind, key, value } = request;
+  const node = nameOf(request.node);
+  const onBoard = boardRequestText(request, node);
+  if (onBoard !== null) return onBoard;
+  if (topicOf(request) === 'stroke') return t('sends.paint', { node, isSame: isSecond });
+  if (kind === 'write') return t('sends.write', { node, value: valueText(value) });
+  if (kind === 'read') return t('sends.read', { node, key: displayName(keyName(key)) });
+  return t('sends.other', { node, request: operationText(request) });
+}
+
+function toldText(request: OperationRecord, answer: ReturnType<typeof answerOf>): string {
+  const hasOwnWords = answer !== 'refused' || isRefusedOnBoard(request);
+  return t(`told.${answer}`, { topic: hasOwnWords ? topicOf(request) : 'request', value: valueIn(request) });
+}
+
+function isRefusedOnBoard(request: OperationRecord): boolean {
+  return isOnBoard(request) && isCorrectRefusal(request);
 }
 
 function valueIn(request: OperationRecord): string {
@@ -40,122 +107,29 @@ function valueIn(request: OperationRecord): string {
   return valuesText(parseKey(key) === null ? values : values.map((value) => value && authorOf(value).group));
 }
 
+function optionsText(request: OperationRecord): string {
+  const options = Object.entries(request.options ?? {}).map(([name, one]) => `${name} ${optionText(one)}`);
+  return options.length === 0 || isOnBoard(request) ? '' : t('options', { options: formatList(options) });
+}
+
+/** A node that knew of the first reservation would have refused the second. */
+function isReservedTwice(one: OperationRecord, other: OperationRecord): boolean {
+  const areConfirmed = [one, other].every((write) => write.kind === 'reserve' && isConfirmedWrite(write));
+  return areConfirmed && one.key === other.key && one.value !== other.value;
+}
+
+/** The nodes that the request tried in turn, or else those whose answers a count lacks. One step names the latter. */
+function silentNodesText(event: RequestEvent | AnswerEvent, context: Context): string {
+  const { attempts, unanswered, reason } = event;
+  if (attempts !== undefined) return t('attempts', { nodes: nodesText(attempts, context) });
+  const isCount = reason.rule?.kind === 'count' && reason.rule.measure === 'answered';
+  const areNamed = context.earlier.some((step) => 'unanswered' in step.event);
+  if (unanswered === undefined || !isCount || areNamed) return '';
+  return t('unanswered', { nodes: nodesText(unanswered, context) });
+}
+
 /** The database's own words for an error or a refusal. */
-function errorText({ error }: OperationRecord, answer: ReturnType<typeof answerOf>): string {
-  const hasFailed = answer === 'error' || (answer === 'refused' && error !== null);
-  return hasFailed ? t('error', { error: error ?? '' }) : '';
-}
-
-function attemptsText(attempts: readonly NodeId[] | undefined, context: Context): string {
-  return attempts === undefined ? '' : t('attempts', { nodes: nodesText(attempts, context) });
-}
-
-export function requestText(
-  {
-    of,
-    isAnswered,
-    reason,
-    stalled,
-    isUnderWay,
-    isBehindAnother,
-    hasOnlyRead,
-    isSkipped,
-    isUndisturbed,
-    attempts,
-  }: Extract<StepEvent, { kind: 'request' }>,
-  context: Context,
-): StepText {
-  const { journey, step, nameOf } = context;
-  const request = journey.requests[of] ?? journey.requests.own;
-  const [verb, node] = [verbOf(request), nameOf(request.node)];
-  const isSecond = (role: Role): boolean =>
-    journey.steps.some(({ event, at }) => event.kind === 'request' && event.of !== role && at < step.at);
-  const sends =
-    boardRequestText(request, node) ??
-    t(`sends.${verb}`, {
-      node,
-      isSame: isSecond(of),
-      value: valueText(request.value),
-      key: displayName(keyName(request.key)),
-      request: operationText(request),
-    });
-  const answer = isAnswered ? answerOf(request) : 'waiting';
-  const { term, detail } = explanationOf(request, isUndisturbed ? { kind: 'unexplained' } : reason, context);
-  const { own } = journey.requests;
-  const gapMs = request.invoked - own.invoked;
-  const options = Object.entries(request.options ?? {}).map(
-    ([name, chosen]) => `${name} ${optionText(chosen)}`,
-  );
-  const hasStopped = answer === 'confirmed' && step.hops.some(({ isStopped }) => isStopped);
-  return {
-    label: t(`label.${verb}`, { node: request.node }),
-    text: joinSentences(sends, t(`told.${answer}`, { value: valueIn(request) })),
-    tone: answer === 'waiting' || answer === 'error' ? 'fail' : 'info',
-    ...(term !== undefined && { term }),
-    detail: joinSentences(
-      gapMs >= LONG_GAP_MS && t('later', { seconds: Math.round(gapMs / 1000), node: nameOf(own.node) }),
-      options.length > 0 && !isInAuction(request) && t('options', { options: formatList(options) }),
-      systemTextOf(journey.system).optionsNote?.(request),
-      isAnswered && attemptsText(attempts, context),
-      hasOnlyRead && !(reason.rule !== undefined && isReading(reason.rule)) && t('readsFirst'),
-      isSkipped && answer === 'confirmed'
-        ? t('skipped')
-        : joinSentences(detail, countNotes(reason, request, context)),
-      answer === 'answered' && ownStandInText(reason, context),
-      refusalsText(reason, context),
-      isAnswered && failureText(request, reason, context),
-      isBehindAnother && systemTextOf(journey.system).queue,
-      hasStopped && t('stopped'),
-      isUnderWay && reason.kind !== 'delayed' && t('underWay'),
-      stalled !== undefined && stallText(stalled),
-      !isAnswered && attemptsText(attempts, context),
-      errorText(request, answer),
-    ),
-  };
-}
-
-function isFirstWithStops({ journey, step }: Context): boolean {
-  return journey.steps.find(({ hops }) => hops.some(({ isStopped }) => isStopped)) === step;
-}
-
-export function answerText(
-  request: OperationRecord,
-  {
-    reason,
-    missedNewLeader,
-    isRetried,
-    detour,
-    attempts,
-    obstacle,
-    replacedOn,
-    repairedOn,
-    isNotResent,
-  }: Extract<StepEvent, { kind: 'answer' }>,
-  context: Context,
-): StepText {
-  const found = answerOf(request);
-  const answer = found === 'waiting' ? 'error' : found;
-  const node = context.nameOf(request.node);
-  const seconds = secondsOf((request.returned ?? request.invoked) - request.invoked);
-  const longest = untoldText(obstacle, context);
-  const detourText = detour && t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour);
-  const delay = longest === '' ? detourText : t('longest', { reason: longest });
-  return {
-    label: t('label.answer'),
-    text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
-    tone: 'info',
-    detail: joinSentences(
-      isRetried ? t('retried') : missedNewLeader && t('missedNewLeader'),
-      delay,
-      attemptsText(attempts, context),
-      untoldText(reason, context),
-      isServing(reason.kind) && countNotes(reason, request, context),
-      repairedOn && t('repairedOn', { nodes: nodesText(repairedOn, context) }),
-      replacedOn && t('replacedOn', { nodes: nodesText(replacedOn, context) }),
-      answer === 'error' && isFirstWithStops(context) && t('stopped'),
-      failureText(request, reason, context),
-      isNotResent && t('notResent'),
-      errorText(request, answer),
-    ),
-  };
+function errorText(request: OperationRecord): string {
+  const { error } = request;
+  return error === null || request.class === 'ok' || isRefusedOnBoard(request) ? '' : t('error', { error });
 }

@@ -1,7 +1,8 @@
 import type { Journey, JourneyStep } from '#shared/analysis/journey/model.ts';
-import type { NodeId } from '#shared/sim/operation.ts';
-import { valueCounts } from '../../diagrams/journey/versions.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import { formatList } from '#shared/text/lists.ts';
+import { topicOf } from '../../diagrams/journey/board-text.ts';
+import { valuesHeld } from '../../diagrams/journey/versions.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
 
@@ -9,7 +10,8 @@ import { t } from './messages.ts';
 export type Context = {
   readonly journey: Journey;
   readonly step: JourneyStep;
-  readonly before: JourneyStep | undefined;
+  /** The steps before it, in order. */
+  readonly earlier: readonly JourneyStep[];
   readonly nameOf: (node: NodeId) => string;
 };
 
@@ -24,10 +26,15 @@ export function nodesText(nodes: readonly NodeId[], { nameOf }: Context): string
   return nodes.length > NAMES_MAX ? t('nodes', { count: nodes.length }) : formatList(nodes.map(nameOf));
 }
 
+/** A write as the subject of a sentence, such as "The stroke from n3". */
+export function subjectOf(write: OperationRecord, { nameOf }: Context): string {
+  return t('subject', { topic: topicOf(write), node: nameOf(write.node) });
+}
+
 /** Whether the step's picture has copies with different values, under any key of the request. */
 export function copiesDiffer({ journey, step }: Context): boolean {
   return (['copy', 'destinationCopy'] as const).some(
-    (place) => valueCounts(journey, step, Object.keys(step.nodes), place).length > 1,
+    (place) => valuesHeld(journey, step, Object.keys(step.nodes), place).length > 1,
   );
 }
 

@@ -1,11 +1,12 @@
 import type { Journey } from '#shared/analysis/journey/model.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
-import type {
-  JourneyRequest,
-  ShownJourney,
-  SlowMotionCue,
-  SlowMotionView,
+import {
+  STEP_MS,
+  type JourneyRequest,
+  type ShownJourney,
+  type SlowMotionCue,
+  type SlowMotionView,
 } from '#shared/wire/slow-motion.ts';
 import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
 import { Cancelled, isJobError, QueueFull } from '../../../jobs/errors.ts';
@@ -17,8 +18,6 @@ import type { Rounds } from '../round/rounds.ts';
 import { RevealedCluster } from './revealed-cluster.ts';
 import { roundIdOf, RoundTrace } from './round-trace.ts';
 
-/** Seven steps take less than 40 seconds. Real milliseconds. */
-const STEP_MS = 5500;
 /** The reveal reaches the phones before a replay competes with it. Real milliseconds. */
 const PREPARE_AFTER_MS = 1000;
 const TRACE_AFTER_MAX_MS = 4000;
@@ -67,13 +66,19 @@ export class SlowMotions {
     return {
       spans: Object.fromEntries(reveal.clusters.map(({ cluster, span }) => [cluster.id, span])),
       isSuggested: !reveal.wasWatched && hasHarm(reveal),
-      shown: showing && { journey: showing.journey, step: showing.step, isPlaying: showing.isPlaying },
+      shown: showing && {
+        journey: showing.journey,
+        step: showing.step,
+        isPlaying: showing.isPlaying,
+        ...(showing.stepMs && { stepMs: showing.stepMs }),
+      },
     };
   }
 
   /** Throws StoreError. */
   async run(cue: SlowMotionCue): Promise<RequestResult<object>> {
     if (cue.kind === 'slow-motion-step') return this.#goTo(cue.step, cue.isPlaying === true);
+    if (cue.kind === 'slow-motion-pace') return this.#setPace(cue.request, cue.stepMs);
     const reveal = this.#currentReveal();
     if (reveal === null) return NOT_REVEALED;
     const [number, phase] = [++this.#cues, this.#phase];
@@ -105,7 +110,8 @@ export class SlowMotions {
     if (reveal !== null && !reveal.isPrepared && now >= reveal.at + this.#preparationDelay)
       this.#prepare(reveal);
     const showing = this.#currentShowing();
-    if (showing?.isPlaying !== true || now - showing.stepAt < STEP_MS) return;
+    if (showing?.isPlaying !== true) return;
+    if (now - showing.stepAt < (showing.stepMs?.[showing.step] ?? STEP_MS.usual)) return;
     const step = showing.step + 1;
     this.#showing = { ...showing, step, stepAt: now, isPlaying: step < showing.journey.steps.length - 1 };
     this.#deps.onChange();
@@ -141,6 +147,13 @@ export class SlowMotions {
       const isPlaying = plays && step < showing.journey.steps.length - 1;
       this.#showing = { ...showing, step, isPlaying, stepAt: this.#deps.clock.now() };
     }
+    return { ok: true };
+  }
+
+  #setPace(request: string, stepMs: readonly number[]): RequestResult<object> {
+    const showing = this.#currentShowing();
+    if (showing?.journey.requests.own.id !== request) return NOT_SHOWN;
+    this.#showing = { ...showing, stepMs };
     return { ok: true };
   }
 

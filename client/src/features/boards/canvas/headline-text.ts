@@ -123,7 +123,6 @@ function blockedText(fact: Fact<'blocked'>): HeadlineText {
 
 function catchUpText({ state, differing, waiting }: Fact<'healed'>): string {
   if (state === 'done') return t('catchUp.agree');
-  return differing > 0
-    ? t('catchUp.differing', { cells: differing })
-    : t('catchUp.waiting', { strokes: waiting });
+  if (differing > 0) return t('catchUp.differing', { cells: differing });
+  return waiting > 0 ? t('catchUp.waiting', { strokes: waiting }) : t('catchUp.crossing');
 }

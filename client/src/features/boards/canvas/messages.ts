@@ -57,6 +57,7 @@ export const t = defineMessages({
   'healed.running': 'The network is back. Nodes are catching up.',
   'healed.overdue': 'Some nodes have not caught up.',
   'catchUp.agree': 'The copies agree.',
+  'catchUp.crossing': 'The messages that waited at the cut are crossing now.',
   'catchUp.differing': 'The copies of {cells, plural, one {# cell} other {# cells}} still differ.',
   'catchUp.waiting': '{strokes, plural, one {# stroke has} other {# strokes have}} no answer yet.',
 

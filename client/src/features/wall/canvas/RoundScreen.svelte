@@ -3,6 +3,7 @@
   import { positionOf } from '#shared/boards/canvas/picture.ts';
   import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
   import { isRevealed } from '#shared/round/phases.ts';
+  import { watchBacklog } from '../../../diagrams/cluster/motion/backlog-watch.svelte.ts';
   import { findingMapOf } from '../../../diagrams/map/map-view.ts';
   import { headlineText } from '../../boards/canvas/headline-text.ts';
   import type { HeadlineText } from '../../round/headline.ts';
@@ -41,6 +42,11 @@
     const hasClocks = canvasSetupOf(simulation.header)?.system === 'vector-clock';
     return hasClocks ? concurrentStrokes(simulation.world, canvas.picture) : null;
   });
+  const backlog = watchBacklog(() => fact.kind === 'healed' && fact.state === 'done');
+  /** The copies may agree before their pictures do. */
+  const drawnFact = $derived(
+    fact.kind === 'healed' && backlog.isDrawn ? { ...fact, state: 'running' as const } : fact,
+  );
   const headline = $derived.by((): HeadlineText => {
     // A wall that is still replaying the partition would state a verdict that no longer holds.
     if (wall.live.catchingUp && isRevealed(canvas.phase))
@@ -49,7 +55,7 @@
       const { row, column } = positionOf(rivals[0].cell, canvas.picture.size);
       return { ...headlineText(fact), detail: t('clocks.concurrent', { row: row + 1, column: column + 1 }) };
     }
-    if (counted === null) return taskHeadline ?? headlineText(fact);
+    if (counted === null) return taskHeadline ?? headlineText(drawnFact);
     if (counted === 0) return { text: t('suspense'), tone: 'info', detail: '' };
     const { text, tone } = headlineText(
       fact.kind === 'disputed'

@@ -8,6 +8,7 @@ import { ConnectionState } from '../../../live/connection.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
 import { isSolo } from '../../../ui/site.ts';
+import { paceSlowMotions } from '../slow-motion/pace.ts';
 import { CourseProgress, type CoursePart } from './course-progress.svelte.ts';
 import { Cues } from './cues.svelte.ts';
 import { Drawer } from './drawer.svelte.ts';
@@ -76,6 +77,7 @@ export class ConsoleClassroom extends ClassroomState {
     const wantedLanguage = () => this.lessonLanguages.chosen ?? this.slide?.lesson.language;
     this.course = new CourseProgress(code, connection, secret, this.presses, wantedLanguage);
     this.lessonControls = new LessonControls(this, this.cues, connection);
+    paceSlowMotions(connection);
     this.#view =
       VIEWS.find((view) => view === readStorage(`view:${code}`, 'tab')) ??
       (isSolo ? 'controls' : 'presenter');

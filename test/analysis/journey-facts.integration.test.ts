@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { followRequests } from '#shared/analysis/journey/follow.ts';
 import { REMARKS } from '#shared/analysis/journey/remarks.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
+import { all, ScriptedTrip } from '../shop/scripted-trip.ts';
 import { playScenario } from '../support/fault-scenario.ts';
 import { record, textOf } from '../support/recordings.ts';
 import { drawRound } from '../support/varied-round.ts';
@@ -181,6 +182,29 @@ describe('an oversold stock', () => {
       ],
       keptGroup: 'B',
     });
+  });
+
+  test('names the group whose count the heal kept, although the other has sold since', () => {
+    const late = { at: 20_000, do: 'checkout', node: 'n1', key: 'stock', value: 1 };
+    const { sales } = eventOf(
+      followScript('stock-oversold', 'n1-1', (steps) => [...steps, late]),
+      'ending',
+    );
+    expect(sales.keptGroup).toBe('B');
+  });
+
+  test('names the group whose count is kept in a large class, where both sides pass the same counts', () => {
+    const trip = new ScriptedTrip(all('ap'), 40, 5);
+    trip.apply({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+    const { A, B } = trip.header.groups;
+    for (const node of [A.at(-1), B.at(-1), B.at(-2), A.at(-2)]) {
+      trip.pass(1000);
+      trip.send(node, { feature: 'stock', product: 'lamp' });
+    }
+    trip.pass(1000);
+    trip.apply({ kind: 'heal', between: null });
+    const journey = followIn({ ...trip, until: trip.simulation.now + 10_000 }, `${B.at(-1)}-1`);
+    expect(eventOf(journey, 'ending').sales.keptGroup).toBe('A');
   });
 
   test('is not reported where only one side has sold', () => {

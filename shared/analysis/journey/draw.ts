@@ -203,6 +203,8 @@ function isLocatable(write: OperationRecord): boolean {
 class VersionTable {
   readonly all: Version[] = [];
   readonly #indexes = new Map<string, number>();
+  /** The nodes of a hub share one holding, so most copies of a large class are found here. */
+  readonly #copiesOf = memoizeEach((_: Holding) => new Map<string, number>());
   readonly #absences = new Map<string, number>();
   readonly #recognise = memoizeEach((write: OperationRecord) => recognise(this.#observed, write));
   readonly #locate = memoizeEach((write: OperationRecord) => locate(this.#observed, write));
@@ -220,7 +222,15 @@ class VersionTable {
 
   ofCopy(change: Change): number {
     const held = this.#followed.filter((write) => this.isFrom(write, change));
-    const { after } = change;
+    const isNewer = this.#isNewerThanStart(change);
+    const [known, id] = [this.#copiesOf(change.after), `${isNewer} ${held.map((write) => write.id).join()}`];
+    const index = known.get(id) ?? this.#ofHolding(change.after, held, isNewer);
+    known.set(id, index);
+    return index;
+  }
+
+  /** `held`: the followed writes that it has. */
+  #ofHolding(after: Holding, held: readonly OperationRecord[], isNewer: boolean): number {
     const values = after.values ?? [];
     // A single value may be the result of a write, such as a stock after a sale.
     const followed = values.map((_, index) =>
@@ -228,7 +238,7 @@ class VersionTable {
     );
     const writers = this.#observed.writersIn(after);
     const origins = followed.map((write, index) => write ?? writers[index]);
-    return this.#indexOf(values, origins, after.timestamp, this.#isNewerThanStart(change));
+    return this.#indexOf(values, origins, after.timestamp, isNewer);
   }
 
   /** Whether a copy's values have been written since the start, although an earlier version may be equal. */

@@ -103,7 +103,7 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
         fate,
         fateOf,
         doubts: [],
-        sales: salesOf(own, observe(key).writes, groupOf, fates),
+        sales: salesOf(own, observe(key).writes, { groupOf, fates, networks }),
         verdict,
         trace,
         networks,

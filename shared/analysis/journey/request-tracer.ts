@@ -1,5 +1,4 @@
 import type { Table } from '../../base/table.ts';
-import { failureOf } from '../../describe/failure.ts';
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
 import { isCorrectRefusal } from '../../describe/outcome.ts';
 import type { Simulation } from '../../engine/api.ts';
@@ -404,20 +403,11 @@ function routeOf(pending: Pending, at: number): Route {
     service: { ...serviceOf(pending, at), ...(rule !== null && { rule }) },
     attempts: pending.request.kind === 'transfer' ? [] : [...pending.coordinators.keys()],
     answeredBy: [...(fanOut?.agreed ?? [])],
-    obstacle: beforeCredit(pending, obstacle),
-    firstObstacle: beforeCredit(pending, first?.reason ?? obstacle),
+    obstacle,
+    firstObstacle: first?.reason ?? obstacle,
     firstSeenAt: first?.at ?? at,
     lastObstacle: sightingOf(pending, at)?.reason ?? null,
   };
-}
-
-/** A transfer that failed before its debit never got to its second key. Such messages were another transfer's. */
-function beforeCredit({ outcome }: Pending, reason: Reason | null): Reason | null {
-  const hasFailedEarly =
-    outcome !== null && outcome.class !== 'ok' && failureOf(outcome.error).cause !== 'half-done';
-  if (!hasFailedEarly || reason?.rule?.key === undefined) return reason;
-  const { key: _, ...rule } = reason.rule;
-  return { ...reason, rule };
 }
 
 /** The obstacle at the last look, or else the rule that the request waited under. */

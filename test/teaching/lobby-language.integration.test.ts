@@ -131,6 +131,26 @@ test('a restart keeps the language, unless it names another one that the lesson 
   expect(await restartIn('en')).toEqual(['en']);
 });
 
+test('a copy of a built-in lesson has its translations, unless a line has been reworded', async () => {
+  const builtIn = BUILT_IN.find(({ id }) => id === CORE);
+  const room = await VirtualClass.open(
+    { ...builtIn, words: { ...builtIn.words, hint: 'An older hint.' } },
+    1,
+  );
+  await room.pass(500);
+  expect(offeredIn(room)).toEqual(['en']);
+  expect(await room.cue(choice('de'))).toMatchObject({ ok: false });
+  await room.cue({ ...slideCue('restart'), language: 'de' });
+  expect(await shownIn(room)).toEqual(['en']);
+
+  await room.give(builtIn);
+  await room.restart('kill');
+  await room.pass(500);
+  expect(offeredIn(room)).toContain('de');
+  expect(await room.cue(choice('de', 3))).toEqual(OK);
+  expect(await shownIn(room)).toEqual(['de']);
+});
+
 test('a file is offered only its own languages, whatever its ID and its tags', async () => {
   const builtIn = BUILT_IN.find(({ id }) => id === CORE);
   const room = await VirtualClass.open({ ...builtIn, words: { ...builtIn.words, title: 'Mine' } });

@@ -56,7 +56,7 @@ function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): Activ
     const deciding = decidingMessages(stored, act.clusters);
     const extraTime = driver !== null || deciding.length > 0 ? [extraTimeMessage(roster)] : [];
     const languages = message('lesson-languages', {
-      offered: driver?.languages ?? [],
+      offered: driver?.languages.offered ?? [],
       chosen: stored.wall.current.lessonLanguage ?? null,
     });
     return [...deciding, ...extraTime, languages, message('slide', { slide: slide(), notes })];

@@ -13,7 +13,6 @@ import type { Acts } from '../acts/acts.ts';
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import { LessonDriver, type DriverDeps } from './lesson-driver.ts';
-import { copyInLanguage } from './lesson-languages.ts';
 
 /** Presses that may wait for a stalled store. */
 const QUEUE_MAX = 20;
@@ -77,9 +76,9 @@ export class LessonControl {
       const isCurrent = driver.position.shown === cue.from;
       switch (cue.move) {
         case 'restart': {
-          const { lesson } = driver.plan;
-          const translated = cue.language === undefined ? null : await copyInLanguage(lesson, cue.language);
-          return this.give(translated ?? lesson, ref);
+          const translated =
+            cue.language === undefined ? null : await driver.languages.lessonIn(cue.language);
+          return this.give(translated ?? driver.plan.lesson, ref);
         }
         case 'free-play': {
           const { form, commands } = clusterOfLesson(driver.plan.lesson);
@@ -117,11 +116,14 @@ export class LessonControl {
       const { history } = this.#deps;
       const driver = this.#driver;
       if (driver?.act !== act || driver.position.reached > 0) return LOBBY_OVER;
-      const lesson = await copyInLanguage(driver.plan.lesson, language);
+      const lesson = await driver.languages.lessonIn(language);
       if (lesson === null)
-        return refusal('refused', `language: this lesson has only ${driver.languages.join(', ')}`);
-      const ofPages = builtInLanguageFor(language)?.tag ?? findLanguage(language, [SOURCE_LANGUAGE]);
-      const choice = { lessonLanguage: language, ...(ofPages !== undefined && { language: ofPages }) };
+        return refusal('refused', `language: this lesson has only ${driver.languages.offered.join(', ')}`);
+      const pageLanguage = builtInLanguageFor(language)?.tag ?? findLanguage(language, [SOURCE_LANGUAGE]);
+      const choice = {
+        lessonLanguage: language,
+        ...(pageLanguage !== undefined && { language: pageLanguage }),
+      };
       await history.translateLobby(act, lesson, choice);
       // Another lesson may have been started meanwhile.
       if (driver.isStopped || history.number !== act) return LOBBY_OVER;

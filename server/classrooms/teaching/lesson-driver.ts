@@ -42,7 +42,7 @@ import type { QuestionLog } from '../state/question-log.ts';
 import type { Roster } from '../state/roster.ts';
 import { Debriefs } from './debriefs.ts';
 import { Grader, momentsOf } from './grader.ts';
-import { languagesOfCopy } from './lesson-languages.ts';
+import { LessonLanguages } from './lesson-languages.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import { LessonRehearsal } from './lesson-rehearsal.ts';
 import { gradePrediction } from './prediction-grades.ts';
@@ -64,7 +64,7 @@ export interface DriverDeps {
   readonly log: Log;
   /** The students of this cluster have something new to see. */
   readonly onChange: (cluster: Cluster) => void;
-  /** The rehearsal or a debrief is ready, so views must be published again. */
+  /** The rehearsal, a debrief or the list of languages is ready, so views must be published again. */
   readonly onResult: () => void;
 }
 
@@ -75,8 +75,7 @@ export interface DriverDeps {
 export class LessonDriver {
   readonly plan: LessonPlan;
   readonly act: number;
-  /** Those in which the lesson can be given. */
-  readonly languages: string[];
+  readonly languages: LessonLanguages;
   readonly ballots: TeamBallots;
   readonly debriefs: Debriefs;
   readonly outcomes: SceneOutcomes;
@@ -99,7 +98,7 @@ export class LessonDriver {
     this.#position = position;
     this.act = deps.act;
     this.plan = planOf(position.lesson);
-    this.languages = languagesOfCopy(position.lesson);
+    this.languages = new LessonLanguages(position.lesson, deps.library, deps.onResult);
     this.ballots = new TeamBallots(this.plan, deps);
     this.#jobs = deps.newJobs();
     this.#retries = new Retries(deps.clock);

@@ -5,56 +5,62 @@ import { sourceOf, translateLesson } from '#shared/teaching/translation/translat
 import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { findLanguage } from '#shared/text/match-language.ts';
 import { loadLanguage } from '#shared/text/scope.ts';
-import { languagesOfBuiltIn } from '#shared/lessons/languages.ts';
-import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { inBuiltInTranslation } from '#shared/lessons/translated.ts';
+import { withTranslationsOf, type LessonLibrary } from './lesson-library.ts';
 
-/** The languages that a class's copy of a lesson can take, beginning with the one that it was written in. */
-export function languagesOfCopy(lesson: Lesson): string[] {
-  const source = sourceOf(lesson);
-  const translated = isBuiltIn(source) ? languagesOfBuiltIn(source.id) : ownTranslationsOf(source);
-  // Release 0.10.0 stored a translated file without its other translations.
-  return [...new Set([languageOf(source), ...translated, languageOf(lesson)])];
-}
+/** The languages that a class's copy of a lesson can take. */
+export class LessonLanguages {
+  readonly #lesson: Lesson;
+  readonly #source: Lesson;
+  readonly #builtInLookup: Promise<void>;
+  #translated: string[];
 
-/** A class's copy of a lesson in another of its languages, which is then loaded. Null if it has none for `wanted`. */
-export async function copyInLanguage(lesson: Lesson, wanted: string): Promise<Lesson | null> {
-  const tag = findLanguage(wanted, languagesOfCopy(lesson));
-  const source = sourceOf(lesson);
-  if (tag === undefined) return null;
-  if (tag === languageOf(lesson)) return lesson;
-  await loadLanguage(tag);
-  if (tag === languageOf(source)) return source;
-  const lines = lookUp(source.translations ?? {}, tag);
-  if (lines === undefined) return inBuiltInTranslation(source, tag);
-  return withTranslationsOf(source, translateLesson(source, tag, lines));
-}
+  /** `onChange`: built-in translations have been found. */
+  constructor(lesson: Lesson, library: LessonLibrary, onChange: () => void) {
+    this.#lesson = lesson;
+    this.#source = sourceOf(lesson);
+    this.#translated = ownTranslationsOf(this.#source);
+    this.#builtInLookup = library.builtInLanguagesOf(this.#source).then(
+      (tags) => {
+        if (tags.length === 0) return;
+        this.#translated = tags;
+        onChange();
+      },
+      // A browser may fail to download the built-in lesson. The copy then keeps its language.
+      () => undefined,
+    );
+  }
 
-/** A class keeps all translations of a file, so that its teacher can still choose another. */
-export function withTranslationsOf({ translations }: Lesson, translated: Lesson): Lesson {
-  return translations === undefined ? translated : { ...translated, translations };
+  /** Begins with the language that the lesson was written in. */
+  get offered(): string[] {
+    // Release 0.10.0 stored a translated file without its other translations.
+    return [...new Set([languageOf(this.#source), ...this.#translated, languageOf(this.#lesson)])];
+  }
+
+  /** The lesson in one of its languages, which is then loaded. Null if it has none for `wanted`. */
+  async lessonIn(wanted: string): Promise<Lesson | null> {
+    await this.#builtInLookup;
+    const source = this.#source;
+    const tag = findLanguage(wanted, this.offered);
+    if (tag === undefined) return null;
+    if (tag === languageOf(this.#lesson)) return this.#lesson;
+    await loadLanguage(tag);
+    if (tag === languageOf(source)) return source;
+    const lines = lookUp(source.translations ?? {}, tag);
+    if (lines === undefined) return inBuiltInTranslation(source, tag);
+    return withTranslationsOf(source, translateLesson(source, tag, lines));
+  }
 }
 
 function languageOf({ language = SOURCE_LANGUAGE }: Lesson): string {
   return language;
 }
 
-/**
- * A class does not store where its lesson came from. A teacher's copy that passes for a built-in lesson is safe to
- * translate like one, because a line that they have edited stays as it is.
- */
-function isBuiltIn(source: Lesson): boolean {
-  const { id, words, translations } = source;
-  const isListed = LESSON_SUMMARIES.some((summary) => summary.id === id && summary.title === words.title);
-  return isListed && translations === undefined && languageOf(source) === SOURCE_LANGUAGE;
-}
-
 /** The editor also saves a language that has no translated line yet. */
 function ownTranslationsOf(source: Lesson): string[] {
   const { translations = {} } = source;
-  const lines = linesOf(source);
   return keysOf(translations).filter((tag) => {
     const translationOf = translatorOf(translations[tag] ?? {});
-    return lines.some(({ text }) => translationOf(text) !== undefined);
+    return linesOf(source).some(({ text }) => translationOf(text) !== undefined);
   });
 }

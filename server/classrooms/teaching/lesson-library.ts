@@ -1,5 +1,6 @@
 import { currentEngine } from '#shared/engine/engines.ts';
 import { afterLiveRound, lessonWithReplacedPrediction } from '#shared/lessons/after-live-round.ts';
+import { languagesOfBuiltIn } from '#shared/lessons/languages.ts';
 import { loadLessonFile } from '#shared/lessons/load.ts';
 import { inBuiltInTranslation } from '#shared/lessons/translated.ts';
 import { parseLesson, validateLesson } from '#shared/teaching/checks/check-lesson.ts';
@@ -9,11 +10,16 @@ import { limitError } from '#shared/teaching/checks/limit-error.ts';
 import { predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
 import type { Question } from '#shared/teaching/questions/question.ts';
 import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
+import { linesOf } from '#shared/teaching/translation/lines.ts';
 import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
 import { builtInLanguageFor, loadLanguage } from '#shared/text/scope.ts';
 import { JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
-import { withTranslationsOf } from './lesson-languages.ts';
+
+/** A class keeps all translations of a file, so that its teacher can still choose another. */
+export function withTranslationsOf({ translations }: Lesson, translated: Lesson): Lesson {
+  return translations === undefined ? translated : { ...translated, translations };
+}
 
 /** Finds the built-in lessons, checks lesson files, and keeps the rehearsals of both for as long as they are in use. */
 export class LessonLibrary {
@@ -50,6 +56,24 @@ export class LessonLibrary {
     const lesson = this.#afterLiveRound.get(id) ?? parseLesson(afterLiveRound(full));
     this.#afterLiveRound.set(id, lesson);
     return this.#translate(lesson, language);
+  }
+
+  /**
+   * The languages of the built-in lesson that an untranslated lesson is a copy of, or none. They would translate only
+   * part of a copy that a teacher has edited, or that was stored before the lesson was reworded.
+   */
+  async builtInLanguagesOf(source: Lesson): Promise<string[]> {
+    const languages = languagesOfBuiltIn(source.id);
+    const hasOwnLanguages = source.language !== undefined || source.translations !== undefined;
+    if (hasOwnLanguages || languages.length === 1) return [];
+    const lines = linesOf(source);
+    const hasEveryLine = (builtIn: Lesson): boolean => {
+      const known = new Set(linesOf(builtIn).map(({ text }) => text));
+      return lines.every(({ text }) => known.has(text));
+    };
+    const isCopy =
+      hasEveryLine(await this.#find(source.id)) || hasEveryLine(await this.afterLiveRound(source.id));
+    return isCopy ? languages : [];
   }
 
   /** The prediction that a lesson's goal has replaced, if programs can still answer it. */

@@ -89,6 +89,8 @@ test.each([
   ['jp', 'ja', null],
   ['ja_JP', 'jp', null],
   ['', 'fr', null],
+  ['Chinese', 'zh-Hant', null],
+  ['Serbian', 'sr-Latn', null],
   ['fr_CA', 'fr', 'fr-CA'],
   ['pt_PT', 'pt-BR', 'pt-PT'],
 ])('a file in %j is imported as %s, with the other region %s', (header, language, otherRegion) => {

@@ -49,7 +49,7 @@ export function exportPo(lesson: Lesson, language: string): string {
 /** Lines that the file leaves empty keep their translation. Throws PoError and FileTextError, and then changes nothing. */
 export function importPo(lesson: Lesson, language: string, bytes: Uint8Array): ImportOutcome {
   const all = parsePo(decodePo(bytes));
-  const found = languageOfHeader(all.find(({ id }) => id === '')?.text ?? '');
+  const found = languageOfHeader(all.find(({ id }) => id === '')?.text ?? '', language);
   checkLanguage(found, language);
   const own = new Set(linesOf(lesson).map(({ text }) => text));
   const entries = entriesOfLesson(all, lesson.id, own).filter(({ text }) => text !== '');
@@ -73,9 +73,13 @@ export function importPo(lesson: Lesson, language: string, bytes: Uint8Array): I
   };
 }
 
-function languageOfHeader(header: string): string | null {
+/** Null if the header says nothing against `wanted`: a bare name such as "Chinese" fits every script and region. */
+function languageOfHeader(header: string, wanted: string): string | null {
   const text = /^Language:(.*)/im.exec(header)?.[1] ?? '';
-  return tagOfLocale(text) ?? tagOfName(text);
+  const tag = tagOfLocale(text);
+  if (tag !== null) return tag;
+  const named = tagOfName(text);
+  return named === wanted.replace(/-.*/, '') ? null : named;
 }
 
 /** Regions may differ. A file that names no language is taken at the teacher's word. */

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { englishName } from '#client/src/pages/editor/languages.ts';
-import { findLanguage } from '#client/src/pages/editor/translate/find-language.ts';
+import { findTypedLanguage } from '#client/src/pages/editor/translate/find-language.ts';
 import { isSameLanguage } from '#client/src/pages/editor/translate/language-codes.ts';
 import { commonLanguages } from '#shared/text/language-names.ts';
 
-const find = (text: string) => findLanguage(text, ['de', 'en_US@posix']);
+const find = (text: string) => findTypedLanguage(text, ['de', 'en_US@posix']);
 
-test('every name that the form suggests is accepted', () => {
+test('every name that the form suggests is accepted', async () => {
   const tags = commonLanguages();
   expect(tags.length).toBeGreaterThan(100);
-  expect(tags.map((tag) => find(englishName(tag)))).toEqual(tags);
+  expect(await Promise.all(tags.map((tag) => find(englishName(tag))))).toEqual(tags);
 });
 
 test.each([
@@ -35,8 +35,16 @@ test.each([
   ['iw', 'he'],
   ['se-NO', 'se-NO'],
   ...['ar', 'ca', 'no', 'sv', 'ta', 'uk'].map((tag) => [tag, tag]),
-])('%s is %s', (text, tag) => {
-  expect(find(text)).toBe(tag);
+])('%s is %s', async (text, tag) => {
+  expect(await find(text)).toBe(tag);
+});
+
+test('the page responds again and again while an unknown name is looked up', async () => {
+  let isDone = false;
+  let turns = 0;
+  void find('Xyzzy').then(() => (isDone = true));
+  for (; !isDone; turns++) await new Promise((resolve) => setTimeout(resolve));
+  expect(turns).toBeGreaterThan(10);
 });
 
 test.each([
@@ -58,8 +66,8 @@ test.each([
   ['und', []],
   ['?', []],
   [' ', []],
-])('the form objects to %j, and offers %j', (text, choices) => {
-  expect(find(text)).toEqual({ message: expect.stringContaining(text.trim()), choices });
+])('the form objects to %j, and offers %j', async (text, choices) => {
+  expect(await find(text)).toEqual({ message: expect.stringContaining(text.trim()), choices });
 });
 
 test.each([

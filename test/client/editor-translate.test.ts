@@ -79,6 +79,15 @@ test('languages are added by name or tag, and a country’s code is explained', 
   expect(stored().language).toBe('nl');
 });
 
+test('a slow look-up is dropped if the teacher has typed another name meanwhile', async () => {
+  open();
+  await translate();
+  await enter(/^Add a language/, 'Acehnese');
+  await enter(/^Add a language/, 'Hawaiian');
+  await expect.poll(() => stored().translations?.haw, { timeout: 30_000 }).toBeDefined();
+  expect(Object.keys(stored().translations)).toEqual(['haw']);
+});
+
 test('a draft in languages that do not exist opens whole, and can be taught', async () => {
   const languages = { language: 'cn', translations: { jp: { [TITLE]: 'リーダー' } } };
   open(languages);

@@ -5,7 +5,7 @@
   import Row from '../fields/Row.svelte';
   import TextInput from '../fields/TextInput.svelte';
   import { englishName } from '../languages.ts';
-  import { findLanguage, type Objection } from './find-language.ts';
+  import { findTypedLanguage, type Objection } from './find-language.ts';
   import { hasName } from './language-codes.ts';
   import { t } from './messages.ts';
 
@@ -31,9 +31,12 @@
     if (refusal === null) typed = null;
   }
 
-  function submit(event: SubmitEvent): void {
+  async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    const found = findLanguage(text, [...PAGE_LANGUAGES, ...navigator.languages]);
+    const submitted = text;
+    const found = await findTypedLanguage(submitted, [...PAGE_LANGUAGES, ...navigator.languages]);
+    // The teacher may have typed on, submitted twice or left the form meanwhile.
+    if (form?.isConnected !== true || text !== submitted) return;
     if (typeof found === 'string') pick(found);
     else objection = found;
   }
@@ -45,7 +48,7 @@
   }
 </script>
 
-<form bind:this={form} class="v-stack contained" onsubmit={submit}>
+<form bind:this={form} class="v-stack contained" onsubmit={(event) => void submit(event)}>
   <Row>
     <TextInput
       {label}

@@ -26,10 +26,14 @@ const QUOTED_MAX = 40;
 /** The world and Latin America, as in `ar-001` and `es-419`. */
 const WIDER_REGIONS = ['001', '419'];
 
-let rareLanguages: readonly string[] | undefined;
+/** By the first letter of their three-letter code. */
+const rareLanguages = new Map<string, readonly string[]>();
 
 /** The tag of the language that a teacher typed, as a tag or by its name in English, itself or `readersLanguages`. */
-export function findLanguage(typed: string, readersLanguages: readonly string[]): string | Objection {
+export async function findTypedLanguage(
+  typed: string,
+  readersLanguages: readonly string[],
+): Promise<string | Objection> {
   const text = typed.trim();
   if (text === '') return { message: t('noLanguage'), choices: [] };
   const tag = tagOfLocale(text);
@@ -40,7 +44,9 @@ export function findLanguage(typed: string, readersLanguages: readonly string[])
   const country = countryOfCode(text);
   if (country !== undefined)
     return { message: t('countryCode', { text, country: country.name }), choices: [country.language] };
-  return tagOfName(text, variantsFor(text, readers), readers) ?? rareLanguage(text, readers) ?? unknown(text);
+  await letPageRespond();
+  const variant = tagOfName(text, variantsFor(text, readers), readers);
+  return variant ?? (await rareLanguage(text, readers)) ?? unknown(text);
 }
 
 /** Why an existing language's tag may not be what was meant. */
@@ -88,10 +94,20 @@ function variantsFor(text: string, readers: readonly string[]): string[] {
   return [...withScript, ...withRegion, ...national];
 }
 
-/** Trying every three-letter code takes a moment, so it comes last. */
-function rareLanguage(text: string, readers: readonly string[]): string | null {
-  rareLanguages ??= namedLanguages(codesOfLength(3));
-  return tagOfName(text, rareLanguages, readers);
+/** Trying every three-letter code takes about a second, so it comes last, and is done in slices. */
+async function rareLanguage(text: string, readers: readonly string[]): Promise<string | null> {
+  for (const initial of codesOfLength(1)) {
+    await letPageRespond();
+    const tags = rareLanguages.get(initial) ?? namedLanguages(codesOfLength(2).map((rest) => initial + rest));
+    rareLanguages.set(initial, tags);
+    const found = tagOfName(text, tags, readers);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+function letPageRespond(): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve));
 }
 
 /** Suggests the language of a country that the text names, or those that its words name. */

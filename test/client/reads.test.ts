@@ -2,7 +2,7 @@ import { fireEvent, render, screen } from '@testing-library/svelte';
 import { expect, test, vi } from 'vitest';
 import ResultPlot from '#client/src/features/boards/reads/ResultPlot.svelte';
 import ResultTable from '#client/src/features/boards/reads/ResultTable.svelte';
-import { resultHeadline } from '#client/src/features/boards/reads/texts.ts';
+import { ownHeadline, resultHeadline } from '#client/src/features/boards/reads/texts.ts';
 import { readsPages } from '#client/src/features/story/boards/reads/pages.ts';
 import PredictScreen from '#client/src/pages/student/reads/PredictScreen.svelte';
 import ReadButton from '#client/src/pages/student/reads/ReadButton.svelte';
@@ -144,6 +144,21 @@ test('a copy that only lags is no old price under the plot, and the headline say
   expect(line.textContent.trim()).toBe('A got 40 briefly outdated prices');
   expect(line.classList).not.toContain('text-fail');
   expect(resultHeadline(harmless).detail).toContain('1.5 seconds');
+  const spoken = screen.getAllByRole('paragraph').map(({ textContent }) => textContent);
+  expect(spoken).toEqual(['Network cut, Own copy: A got 40 briefly outdated prices']);
+});
+
+test('a student whose copy only lagged is told so, on the phone and in the story', () => {
+  const reads: JudgedRead[] = [READS[0], ['cut', 'own', 'stale', 25, 30, 0, false]];
+  const own = { reads, lagging: [1], prediction: null };
+  render(ResultScreen, { result: { ...own, summary }, inside: undefined });
+  const heading = 'During the partition, your answers were at most briefly outdated';
+  expect(screen.getByRole('heading').textContent).toBe(heading);
+  expect(rows()).toContain('Own copy · briefly outdated | €25 | €30 | 0 ms');
+  const { outcome } = readsPages.steps({ content: summary } as never, { content: own } as never, []);
+  expect(outcome.at(-1).text).toBe(heading);
+  // A lagging answer before the cut does not excuse a stale one during it.
+  expect(ownHeadline({ reads: READS.slice(0, 3), lagging: [1], prediction: null }).tone).toBe('fail');
 });
 
 test.each([

@@ -174,6 +174,7 @@ test('own copies that are read just after the cut only lag, for the plot as for 
   expect(auction.round().content.plot.groups).toEqual([
     { choice: 'own', group: 'A', fresh: 0, stale: inA.length, lagging: inA.length, errors: 0 },
   ]);
+  expect(inA.map((student) => ownOf(student).result.lagging)).toEqual(inA.map(() => [0]));
 });
 
 test('requests are bounded and refused outside their step, and restarts lose and repeat nothing', async () => {

@@ -115,6 +115,8 @@ const Result = v.strictObject({
   plot: v.optional(v.nullable(Plot)),
   /** By person. */
   reads: v.record(v.string(), v.array(JudgedRead)),
+  /** By person: the indexes of their stale reads that only lagged. Missing if none did, and up to release 0.10.0. */
+  lagging: v.optional(v.record(v.string(), v.array(Count))),
   /** Release 0.9.0 did not store it. */
   senderNodes: v.optional(SenderNodes),
   predictions: Predictions,
@@ -133,6 +135,8 @@ const State = v.strictObject({
 
 export type OwnResult = {
   readonly reads: readonly JudgedRead[];
+  /** The indexes of the stale reads that only lagged, which is no harm. */
+  readonly lagging?: readonly number[];
   readonly prediction: Prediction | null;
   readonly reasons?: readonly Reason[];
 };

@@ -1,10 +1,13 @@
 <script lang="ts">
-  import type { JudgedRead, Summary } from '#shared/boards/reads/model.ts';
+  import type { OwnResult, Summary } from '#shared/boards/reads/model.ts';
   import { t } from './messages.ts';
   import { priceText, stageText, verdictText, waitText } from './texts.ts';
 
   /** What one student was told, beside what was true. */
-  const { reads, summary }: { readonly reads: readonly JudgedRead[]; readonly summary: Summary } = $props();
+  type Props = { readonly result: OwnResult; readonly summary: Summary };
+  const { result, summary }: Props = $props();
+
+  const { reads, lagging = [] } = $derived(result);
 
   const TINTS = { fresh: '', stale: 'tint-info', error: 'tint-fail' };
   const stages = $derived(
@@ -21,12 +24,12 @@
             >{t(`column.${column}`)}</th
           >{/each}
       </tr>
-      {#each reads.filter(([stage]) => stage === shown) as read, index (index)}
+      {#each [...reads.entries()].filter(([, [stage]]) => stage === shown) as [index, read] (index)}
         {@const [, choice, verdict, told, truth, waitMs] = read}
         <tr class={TINTS[verdict]}>
           <td
             >{t(`choice.${choice}`)} ·
-            <b>{verdictText(read)}</b></td
+            <b>{verdictText(read, lagging.includes(index))}</b></td
           >
           <td>{verdict === 'error' && told === null ? '–' : priceText(told)}</td>
           <td>{priceText(truth)}</td>

@@ -7,7 +7,7 @@
   import { t as plotText } from './stage/messages.ts';
   import { priceText, stageText, waitText } from './texts.ts';
 
-  /** For each choice: the true price over time, and what each read was told. Screen readers get the table. */
+  /** For each choice: the true price over time, and what each read was told. Screen readers get the table and the counts. */
   const { plot, summary }: { readonly plot: Plot; readonly summary: Summary } = $props();
 
   /** Distances from the top, in percent. Errors have a row of their own below the prices. */
@@ -38,13 +38,17 @@
       .join(''),
   );
 
-  function answersText(counts: Readonly<Record<(typeof ANSWER_KINDS)[number], number>>): string {
-    const kinds = ANSWER_KINDS.filter((kind) => counts[kind] > 0);
-    return formatList(
-      kinds.map((kind) => plotText(`plot.${kind}`, { count: counts[kind] })),
-      'commas',
-    );
-  }
+  /** What each group was told during the partition. */
+  const groupLines = $derived(
+    (plot.groups ?? []).map(({ choice, group, fresh, stale, errors, lagging = 0 }) => {
+      const counts = { errors, stale: stale - lagging, lagging, fresh };
+      const answers = ANSWER_KINDS.filter((kind) => counts[kind] > 0).map((kind) =>
+        plotText(`plot.${kind}`, { count: counts[kind] }),
+      );
+      const text = plotText('plot.got', { group, answers: formatList(answers, 'commas') });
+      return { choice, group, text, isHarmed: counts.stale + errors > lagging + fresh };
+    }),
+  );
 
   function xOf(column: number): number {
     return (100 * column) / PLOT_COLUMNS;
@@ -56,7 +60,12 @@
   }
 </script>
 
-<div class="unseen"><ResultTable {summary} /></div>
+<div class="unseen">
+  <ResultTable {summary} />
+  {#each groupLines as { choice, text }, index (index)}
+    <p>{stageText('cut', summary)}, {t(`choice.${choice}`)}: {text}</p>
+  {/each}
+</div>
 <div class="plots tabular" aria-hidden="true">
   <div class="axis text-soft">
     {#each prices.length === 0 ? [] : new Set([highest, lowest]) as price (price)}
@@ -96,11 +105,10 @@
       {/each}
     </div>
     <ul style:grid-column={index + 2}>
-      {#each plot.groups?.filter((one) => one.choice === choice) ?? [] as { group, fresh, stale, errors, lagging = 0 } (group)}
-        {@const counts = { errors, stale: stale - lagging, lagging, fresh }}
-        <li class={['h-stack gap-1', { 'text-fail': counts.stale + errors > lagging + fresh }]}>
+      {#each groupLines.filter((one) => one.choice === choice) as { group, text, isHarmed } (group)}
+        <li class={['h-stack gap-1', { 'text-fail': isHarmed }]}>
           <GroupShape {group} letter={false} />
-          {plotText('plot.got', { group, answers: answersText(counts) })}
+          {text}
         </li>
       {/each}
     </ul>

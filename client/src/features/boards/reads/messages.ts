@@ -27,6 +27,7 @@ export const t = defineMessages({
   'column.wait': 'Wait',
   'verdict.fresh': 'fresh',
   'verdict.stale': 'stale',
+  'verdict.lagging': 'briefly outdated',
   'verdict.cutOff': 'stale, cut off',
   'verdict.error': 'error',
   'verdict.waited': 'waited until the heal',
@@ -48,6 +49,7 @@ export const t = defineMessages({
   'term.errors': 'Unavailable',
   'own.noReads': 'You sent no read during the partition',
   'own.fresh': 'During the partition, all your answers were fresh',
+  'own.lagging': 'During the partition, your answers were at most briefly outdated',
   'own.harm':
     'During the partition, you got {stale, plural, one {# stale answer} other {# stale answers}} and {errors, plural, one {# error} other {# errors}}',
   'own.unanswered':

@@ -26,9 +26,10 @@ export function stageText(stage: Stage, { finding }: Summary): string {
   return t(stage === 'cut' && isCrashesAlone ? 'stage.crashes' : `stage.${stage}`);
 }
 
-export function verdictText(read: JudgedRead): string {
+export function verdictText(read: JudgedRead, isLagging: boolean): string {
   const [, , verdict, , , , isBlamed] = read;
   if (hasWaitedForHeal(read)) return t('verdict.waited');
+  if (isLagging) return t('verdict.lagging');
   return t(`verdict.${verdict === 'stale' && isBlamed ? 'cutOff' : verdict}`);
 }
 
@@ -59,18 +60,20 @@ export function resultHeadline(summary: Summary): HeadlineText {
 }
 
 /** What the partition meant for one student. */
-export function ownHeadline({ reads, reasons = [] }: OwnResult): {
+export function ownHeadline({ reads, lagging = [], reasons = [] }: OwnResult): {
   text: string;
   tone: 'ok' | 'fail' | 'plain';
 } {
   const verdicts = reads.filter(([stage]) => stage === 'cut').map(([, , verdict]) => verdict);
   const stale = verdicts.filter((verdict) => verdict === 'stale').length;
   const errors = verdicts.filter((verdict) => verdict === 'error').length;
-  if (stale + errors === 0 && reasons.some(({ cause }) => cause === 'crashes'))
+  const lagged = lagging.filter((index) => reads[index]?.[0] === 'cut').length;
+  const isUnharmed = errors === 0 && stale === lagged;
+  if (isUnharmed && reasons.some(({ cause }) => cause === 'crashes'))
     return { text: t('own.crashes'), tone: 'fail' };
   if (verdicts.length === 0) return { text: t('own.noReads'), tone: 'plain' };
-  return stale + errors === 0
-    ? { text: t('own.fresh'), tone: 'ok' }
+  return isUnharmed
+    ? { text: t(lagged > 0 ? 'own.lagging' : 'own.fresh'), tone: 'ok' }
     : {
         text: t(reads.some(hasWaitedForHeal) ? 'own.unanswered' : 'own.harm', { stale, errors }),
         tone: 'fail',

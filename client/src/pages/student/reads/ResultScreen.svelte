@@ -36,7 +36,7 @@
   speaksStatus
 >
   <UndeliveredNotice requests={undelivered.map(nameOf)} />
-  {#if result.reads.length > 0}<OwnReads reads={result.reads} summary={result.summary} />{/if}
+  {#if result.reads.length > 0}<OwnReads {result} summary={result.summary} />{/if}
   {#if !hasNoneArrived}<div class="text-s"><Why reasons={result.reasons} /></div>{/if}
   <p class="text-s"><b>{t('wholeClass')}</b><br />{resultHeadline(result.summary).text}</p>
   {#if right !== null && result.prediction !== null}

@@ -273,9 +273,11 @@ function resultOf({ number, state }: ReadsRound): Result | undefined {
 
 function ownResultOf(result: Result | undefined, person: string): OwnResult {
   const reasons = result?.reasons?.[person];
+  const lagging = result?.lagging?.[person];
   return {
     reads: result?.reads[person] ?? [],
     prediction: result?.predictions[person] ?? null,
+    ...(lagging && { lagging }),
     ...(reasons && { reasons }),
   };
 }

@@ -35,6 +35,7 @@ export async function judgeReads(
   const heldUp = new Set<OperationRecord>();
   const all: JudgedRead[] = [];
   const reads: Result['reads'] = {};
+  const lagging: Result['lagging'] = {};
   const reasons: Result['reasons'] = {};
   const control: Outcome[] = [];
   const findings: Finding[] = [];
@@ -75,7 +76,11 @@ export async function judgeReads(
       ];
       all.push(judged);
       requests.push({ operation, sender: read.reader, harm: kind && { kind, cause } });
-      if (read.reader !== read.node) (reads[read.reader] ??= []).push(judged);
+      if (read.reader !== read.node) {
+        const own = (reads[read.reader] ??= []);
+        if (outcomeOf(judgement) === 'lagging') (lagging[read.reader] ??= []).push(own.length);
+        own.push(judged);
+      }
       const faultless = controls['no-faults'] ?? controls['no-cuts'] ?? {};
       if (stage === 'cut') control.push(lookUp(faultless, operation.id) ?? outcomeOf(judgement));
     }
@@ -94,6 +99,7 @@ export async function judgeReads(
     round,
     summary: { ...summary, ...(finding && { finding }) },
     reads,
+    ...(Object.keys(lagging).length > 0 && { lagging }),
     senderNodes,
     predictions,
     reasons,

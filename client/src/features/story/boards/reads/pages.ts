@@ -11,7 +11,8 @@ import ResultFigure from './ResultFigure.svelte';
 
 const chapterSteps: BoardPages<'reads'>['steps'] = ({ content: summary }, own, questions) => {
   const { text, tone, term, detail } = resultHeadline(summary);
-  const { reads = [], prediction = null, reasons = [] } = own?.content ?? {};
+  const result = own?.content ?? { reads: [], prediction: null };
+  const { reads, prediction, reasons = [] } = result;
   const steps: StoryStep[] = [
     {
       key: 'result',
@@ -41,8 +42,8 @@ const chapterSteps: BoardPages<'reads'>['steps'] = ({ content: summary }, own, q
     });
   }
   if (reads.length > 0) {
-    const headline = ownHeadline({ reads, prediction, reasons });
-    const figure = boardFigure(OwnReads, { reads, summary });
+    const headline = ownHeadline(result);
+    const figure = boardFigure(OwnReads, { result, summary });
     steps.push({
       key: 'own',
       entrance: 'step',

@@ -163,7 +163,7 @@ function comparisonRows({ checks, runs }: ReturnType<typeof compareContent>): st
 
 function rowText(row: string, cells: readonly { readonly label: string; readonly text: string }[]): string {
   const [first = '', ...others] = cells.map(({ label, text }) =>
-    /[?？]$/.test(label) ? `${label} ${text}` : t('cell', { label, text }),
+    /\p{Sentence_Terminal}$/u.test(label) ? `${label} ${text}` : t('cell', { label, text }),
   );
   return t('row', { row, cells: others.reduce((earlier, next) => t('cells', { earlier, next }), first) });
 }

@@ -18,12 +18,12 @@ import type { LessonPlan } from './planning/plan.ts';
 import { allGrades, answerText } from './questions/question-results.ts';
 import { MAIN_RUN } from './planning/scripts.ts';
 import type { ComparedRun, EvidenceLine, LessonLabel, Term } from './slide.ts';
-import { textScopeOf } from './translation/lesson-scope.ts';
+import { pageScopeOf } from './translation/page-scope.ts';
 
 export function labelOf(lesson: Lesson): LessonLabel {
   const { id, minutes, words, source } = lesson;
   const translated = source === undefined ? {} : { sourceTitle: source.words.title };
-  return { id, title: words.title, minutes, ...textScopeOf(lesson), ...translated };
+  return { id, title: words.title, minutes, ...pageScopeOf(lesson), ...translated };
 }
 
 /** A node's or key's name in the story, or its own. */

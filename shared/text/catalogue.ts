@@ -13,13 +13,20 @@ export type CompiledMessages = Readonly<Record<string, Message | undefined>>;
  * keys would be a quarter of the download.
  */
 export type Translation = Readonly<Record<string, readonly (Message | undefined)[] | undefined>>;
+/** The language of one lesson, whichever that of the page or the server is. Default: English. */
+export type TextScope = {
+  readonly language?: string | undefined;
+  readonly names?: Readonly<Table<string>> | undefined;
+  /** By language: digests of the lesson's lines in it, unless it is that of the product's own messages. */
+  readonly lineDigests?: Readonly<Table<string>> | undefined;
+};
 export type ActiveLanguage = {
   readonly tag: string;
   readonly translation: Translation;
   /** What a translated lesson calls the keys, values and groups of its script. Outside a lesson, those of free play. */
   readonly names?: Readonly<Table<string>> | undefined;
-  /** The language of the lesson's own text. The product may have no messages in it. */
-  readonly lessonTag?: string | undefined;
+  /** The lesson that the page shows. The product may have no messages in its language. */
+  readonly lesson?: TextScope;
 };
 
 export const ENGLISH: ActiveLanguage = { tag: SOURCE_LANGUAGE, translation: {} };
@@ -58,12 +65,6 @@ export function displayName(name: string): string {
 
 export function currentLanguage(): string {
   return activeLanguage().tag;
-}
-
-/** The `lang` of an element with a lesson's own text. Undefined if that is the page's. */
-export function lessonLanguage(): string | undefined {
-  const { tag, lessonTag } = activeLanguage();
-  return lessonTag === tag ? undefined : lessonTag;
 }
 
 /** What the build turns `defineMessages` into: see `scripts/support/messages/plugin.ts`. */

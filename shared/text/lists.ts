@@ -12,9 +12,13 @@ const HAN_WORD = /^\p{Script=Han}+$/u;
 export const FULL_WIDTH_END = /[。！？：；][”）]?$/;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
+export function hasRightToLeft(text: string): boolean {
+  return RIGHT_TO_LEFT.test(text);
+}
+
 /** Keeps a right-to-left name from reordering the text around it, as `<bdi>` does in markup. */
 export function isolate(name: string): string {
-  return RIGHT_TO_LEFT.test(name) ? `\u2068${name}\u2069` : name;
+  return hasRightToLeft(name) ? `\u2068${name}\u2069` : name;
 }
 
 export function hasIsolates(text: string): boolean {

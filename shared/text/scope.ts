@@ -1,14 +1,9 @@
 import { builtInLanguages } from '#translations';
-import type { Table } from '../base/table.ts';
-import { activeLanguage, ENGLISH, withLanguage, type ActiveLanguage } from './catalogue.ts';
+import { activeLanguage, ENGLISH, withLanguage, type ActiveLanguage, type TextScope } from './catalogue.ts';
 import { matchLanguage } from './match-language.ts';
 import type { BuiltInLanguage } from './translations.d.ts';
 
-/** The language of one lesson, whichever that of the page or the server is. Default: English. */
-export type TextScope = {
-  readonly language?: string | undefined;
-  readonly names?: Readonly<Table<string>> | undefined;
-};
+export type { TextScope };
 
 const loaded = new Map<string, ActiveLanguage>();
 

@@ -10,6 +10,8 @@ const LearnedLesson = v.object({
   title: v.string(),
   /** Of its texts. Missing for English. */
   language: v.optional(v.string()),
+  /** By language: digests of the lesson's lines, from which a page tells the language of each. */
+  lineDigests: v.optional(v.record(v.string(), v.string())),
   /** The prediction's question, and its answer. The question is missing up to release 0.6.0. */
   question: v.optional(v.string()),
   answer: v.string(),

@@ -18,6 +18,8 @@ export const PastQuestion = v.object({
   /** The language of its lesson, unless that is English, and what a translation calls keys and values. */
   language: v.optional(v.string()),
   names: v.optional(v.record(v.string(), v.string())),
+  /** By language: digests of the lesson's lines, from which a page tells the language of each. */
+  lineDigests: v.optional(v.record(v.string(), v.string())),
   /** Only in a translation: the text under which its marks are kept. */
   sourceText: v.optional(v.string()),
   /** Its lesson was repeated, and only the last result counts towards a score. */

@@ -104,7 +104,7 @@ test('choices stay visible while neighbours talk, and in the second vote', async
 test('a question and its choices take the direction of their own text', async () => {
   const phone = await openPhone();
   await phone.question({ text: 'האם n1 יכול לכתוב?', choices: ['כן, רק n1 כותב.', 'לא!'] });
-  for (const words of [/^האם/, /^כן/]) expect(screen.getByText(words).getAttribute('dir')).toBe('auto');
+  for (const words of [/^האם/, /^כן/]) expect(screen.getByText(words).getAttribute('dir')).toBe('rtl');
 });
 
 describe('a number', () => {

@@ -48,7 +48,14 @@ test('what is asked is the headline, above its premise and the given fact', () =
     detail: 'A partition begins. Then n1 writes blue.',
     stress: 'Given: n1 leads.',
   });
-  expect(ask('Get a stale read. The network is partitioned.').text).toBe('Get a stale read.');
+});
+
+test('without a question mark the last sentence asks, but a goal begins with its task', () => {
+  expect(ask('The network is partitioned. Name the stale value.').text).toBe('Name the stale value.');
+  const question = questionOf({ text: 'Get a stale read. The network is partitioned.', kind: 'goal' });
+  expect(questionHeadline({ kind: 'question', question, given: null, scene: null, goal: null }).text).toBe(
+    'Get a stale read.',
+  );
 });
 
 test.each([

@@ -195,7 +195,7 @@ test('a teacher’s poll covers the slide, in the direction of its own text', ()
   const poll = pollOf({ text: 'האם n1 יכול לכתוב?', choices: ['כן', 'לא!'] });
   expect(show(sceneContent(), poll)).not.toContain('A partition');
   for (const text of [poll.text, ...poll.choices])
-    expect(screen.getByText(text).getAttribute('dir')).toBe('auto');
+    expect(screen.getByText(text).getAttribute('dir')).toBe('rtl');
   show(sceneContent(), { ...poll, is: 'revealed', counts: [[2, 1]] });
   expect(items()).toEqual(['1 כן Votes: 2', '2 לא! Votes: 1']);
 });

@@ -41,11 +41,11 @@ export function paceText(perMille: number): string {
 
 /** A system’s own words about a side, as the sentence that people read: `can serve 3 of 8` has no capital. */
 export function sentence(text: string): string {
-  return capitalize(/[.!?。！？]$/.test(text) ? text : withFullStop(text));
+  return capitalize(/\p{Sentence_Terminal}$/u.test(text) ? text : withFullStop(text));
 }
 
 export function withFullStop(text: string): string {
-  return text + (/\p{Script=Han}$/u.test(text) ? '。' : '.');
+  return text + (/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]$/u.test(text) ? '。' : '.');
 }
 
 /** A Spanish sentence may open with `¿` or `¡`. */

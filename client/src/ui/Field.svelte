@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HTMLInputAttributes } from 'svelte/elements';
+  import LessonText from './LessonText.svelte';
 
   /** A labelled text input with its hint and its error; the error says what to do next. */
   type Props = Omit<HTMLInputAttributes, 'class' | 'style' | 'id' | 'value'> & {
@@ -33,7 +34,7 @@
 </script>
 
 <div class="v-stack contained gap-1">
-  <label for={id}>{label}</label>
+  <label for={id}><LessonText text={label} inline /></label>
   <div class="row">
     <input
       {id}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from './LessonText.svelte';
   import { plainText, SETTLE_MS } from './narration.ts';
 
   /** Announces sentences as one text whenever they change. It also works in a dialog, which silences the page's regions. */
@@ -17,5 +18,5 @@
 </script>
 
 <div class="unseen" aria-live="polite" data-testid="live-narration">
-  {#key spoken}<p>{spoken}</p>{/key}
+  {#key spoken}<p><LessonText text={spoken} /></p>{/key}
 </div>

@@ -1,5 +1,8 @@
 <script lang="ts">
+  import type { TextScope } from '#shared/text/scope.ts';
   import { t } from '../text/votes/messages.ts';
+  import { directionOf } from './lesson-text.ts';
+  import LessonText from './LessonText.svelte';
 
   /**
    * A vote's choices as white rows and, once there are counts, its result as one card with a bar for each. It is sized
@@ -26,8 +29,8 @@
     readonly columns?: number;
     /** Names the list. A strip also shows it. */
     readonly label?: string;
-    /** The language of the choices, if it differs from the page's. */
-    readonly lang?: string | undefined;
+    /** Of the choices' lesson, if the page is not kept in that lesson's language. */
+    readonly scope?: TextScope | undefined;
   };
   const {
     choices,
@@ -41,7 +44,7 @@
     layout = 'rows',
     columns = 1,
     label,
-    lang,
+    scope,
   }: Props = $props();
 
   function percentage(round: readonly number[], index: number): number {
@@ -64,6 +67,7 @@
 <ol
   class={[layout, counts.length > 0 ? 'counted' : 'open', { decided: right.length > 0 }]}
   aria-label={label}
+  dir={directionOf(choices, scope)}
   style:--columns={columns}
   style:--count-length={countLength}
 >
@@ -71,15 +75,16 @@
     {@const isRight = right.includes(index)}
     <li class={{ right: isRight, mine: index === own, highlighted: highlighted.includes(index) }}>
       {#if isRight}
-        <b class="number centered" aria-hidden="true">✓</b> <span class="unseen">{t('rightAnswer')}</span>
+        <b class="number centered" aria-hidden="true">✓</b>
+        <span class="unseen" dir="ltr">{t('rightAnswer')}</span>
       {:else if isNumbered}
         <b class="number centered">{index + 1}</b>
       {/if}
       <span class="body">
         <span class="choice">
-          <bdi {lang} dir="auto">{choice}</bdi>
-          {#if notes[index]}<small>{notes[index]}</small>{/if}
-          {#if index === own}<small class="text-accent">{t('ownAnswer')}</small>{/if}
+          <span><LessonText text={choice} {scope} inline /></span>
+          {#if notes[index]}<small><LessonText text={notes[index]} inline /></small>{/if}
+          {#if index === own}<small class="text-accent"><bdi dir="ltr">{t('ownAnswer')}</bdi></small>{/if}
         </span>
         {#if counts.length > 0}
           <span class="bars">
@@ -97,8 +102,8 @@
         {/if}
       </span>
       {#if counts.length > 0}
-        {#if totals === undefined}<span class="unseen">{t('votes')}</span>{/if}
-        <strong class="tabular">{countTexts[index]}</strong>
+        {#if totals === undefined}<span class="unseen" dir="ltr">{t('votes')}</span>{/if}
+        <strong class="tabular"><bdi dir="ltr">{countTexts[index]}</bdi></strong>
       {/if}
     </li>
   {/each}

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import Icon from './Icon.svelte';
   import { arrowLeft } from './icons.ts';
+  import LessonText from './LessonText.svelte';
   import { isScormPackage } from './site.ts';
 
   /** The compact header of a page that fills the window, such as the player. It holds the page's `h1`. */
@@ -21,7 +22,7 @@
     <a class="text-strong" href={back.href}><Icon path={arrowLeft} size={20} /><span>{back.label}</span></a>
   {/if}
   <div class="name">
-    <h1 class="truncate" dir="auto">{title}</h1>
+    <h1 class="truncate"><LessonText text={title} /></h1>
     {#if detail !== undefined}<p class="truncate text-soft">{detail}</p>{/if}
   </div>
   {#if children}<div class="buttons h-stack">{@render children()}</div>{/if}

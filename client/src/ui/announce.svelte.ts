@@ -1,5 +1,14 @@
+import { untrack } from 'svelte';
+import type { TextScope } from '#shared/text/scope.ts';
+import { mixedLesson } from './lesson-text.ts';
+
 /** A text for the live region. The number lets the same text be announced again. */
-type Announcement = { readonly number: number; readonly text: string };
+type Announcement = {
+  readonly number: number;
+  readonly text: string;
+  /** Of a lesson with several languages on the page. The text may outlast that lesson. */
+  readonly scope?: TextScope | undefined;
+};
 
 /** A screen reader does not speak a text that is removed at once. Real milliseconds. */
 const NARRATION_KEPT_MS = 2000;
@@ -18,7 +27,7 @@ class Announcements {
     if (how === 'narration') this.#narratedAt = performance.now();
     else this.polite = this.assertive = removed;
     if (performance.now() - this.#narratedAt > NARRATION_KEPT_MS) this.narration = removed;
-    this[how] = { number: ++this.#count, text };
+    this[how] = { number: ++this.#count, text, scope: untrack(mixedLesson) };
   }
 }
 

@@ -49,7 +49,7 @@ class Language {
     // Until the translation arrives, the page stays as it was instead of passing through English.
     const language =
       [ENGLISH, this.#loaded, this.#loadedForKept].find((one) => one.tag === tag) ?? this.#loaded;
-    return { ...language, names: kept.names, lessonTag: kept.language };
+    return { ...language, names: kept.names, lesson: kept };
   });
 
   /** What a chooser shows, also while a lesson keeps the page in its own language. */
@@ -106,7 +106,7 @@ class Language {
 
   /** For an effect: the whole page is in a lesson's language, or else in English, until its cleanup. */
   keep(scope: TextScope = {}): () => void {
-    const entry = { language: scope.language, names: scope.names };
+    const entry = { language: scope.language, names: scope.names, lineDigests: scope.lineDigests };
     this.#keepers.add(entry);
     untrack(() => this.#keepLatest());
     return () => {
@@ -181,7 +181,8 @@ function offeredTags(): string[] {
   return OFFERED_LANGUAGES.map(({ tag }) => tag);
 }
 
-function offeredTag(scope: TextScope | undefined): string {
+/** The language of the product's own text in a lesson. */
+export function offeredTag(scope: TextScope | undefined): string {
   return matchLanguage([scope?.language ?? SOURCE_LANGUAGE], offeredTags());
 }
 
@@ -200,7 +201,9 @@ export const language = new Language();
 export function followLessonLanguage(scope: () => TextScope | null): void {
   const current = $derived(scope());
   // Every slide brings a new copy of its lesson's label.
-  const identity = $derived(current && JSON.stringify([current.language, current.names]));
+  const identity = $derived(
+    current && JSON.stringify([current.language, current.names, current.lineDigests]),
+  );
   // This runs before the lesson's screen loads, so that the screen waits for its translation.
   $effect.pre(() => (identity === null ? undefined : language.keep(untrack(() => current ?? {}))));
 }

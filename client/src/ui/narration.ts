@@ -88,7 +88,9 @@ export function plainText(sentences: Sentences): string {
   return sentences
     .map((sentence) => sentence?.trim() ?? '')
     .filter((sentence) => sentence !== '')
-    .map((sentence) => (/[.!?:…。！？：][”’"]?$/.test(sentence) ? sentence : withFullStop(sentence)))
+    .map((sentence) =>
+      /[\p{Sentence_Terminal}:;…：][\p{Pe}\p{Pf}"]?$/u.test(sentence) ? sentence : withFullStop(sentence),
+    )
     .join(' ');
 }
 

@@ -7,7 +7,7 @@ import { planOf, rolesOf } from '#shared/teaching/planning/plan.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { outlastsAct, showQuestion } from '#shared/teaching/questions/question-events.ts';
 import { sourceQuestionOf } from '#shared/teaching/questions/source-question.ts';
-import { textScopeOf } from '#shared/teaching/translation/lesson-scope.ts';
+import { pageScopeOf } from '#shared/teaching/translation/page-scope.ts';
 import type { TextScope } from '#shared/text/scope.ts';
 import type { ActResult } from '#shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
@@ -62,7 +62,7 @@ export class ActHistory {
   /** The language of an act's lesson, and its names for keys and values. Empty outside a lesson. */
   textScopeOf(act: number | undefined): TextScope {
     const position = this.positionOf(act ?? 0);
-    if (position !== null) return textScopeOf(position.lesson);
+    if (position !== null) return pageScopeOf(position.lesson);
     const { language } = this.lessonOf(act) ?? {};
     return language === undefined ? {} : { language };
   }

@@ -17,7 +17,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: "Lists a class's questions. A question is left out while its vote is open.",
       response: [
-        'Returns `{questions}` in the form of `shared/wire/past-question.ts`. A question of a translated lesson is in that language, and has `language`, `names` (what the translation calls keys and values) and, if it can be marked, the untranslated `sourceText`. The guide’s questions in free play have [`phrases`](wire.md#phrases-student-instructor-screen).',
+        'Returns `{questions}` in the form of `shared/wire/past-question.ts`. A question of a translated lesson is in that language, and has `language`, `names` (what the translation calls keys and values), possibly `lineDigests` (from which pages tell the language of each line) and, if it can be marked, the untranslated `sourceText`. The guide’s questions in free play have [`phrases`](wire.md#phrases-student-instructor-screen).',
         '',
         '| Caller | Gets |',
         '|---|---|',

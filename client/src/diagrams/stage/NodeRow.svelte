@@ -3,6 +3,7 @@
   import User from '@lucide/svelte/icons/user';
   import type { SceneValue } from '#shared/scene/model.ts';
   import { widthOf } from '#shared/text/width.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import ValueChip from './parts/ValueChip.svelte';
 
   /** A small, still picture of nodes. The text beside it says the same, so screen readers skip it. */
@@ -39,7 +40,7 @@
   {#each nodes as { label, value, isClient, isSilent, isOwn, tag }, i (i)}
     <div class={['node', { tagged: tag, own: isOwn, silent: isSilent }]}>
       {#if hasTags}<small>{tag}</small>{/if}
-      <b class="centered" dir="auto">{label}</b>
+      <b class="centered"><LessonText text={label} inline /></b>
       {#if value !== undefined}<ValueChip {value} />{:else if isClient}<User size="1.7em" />{:else}<Database
           size="1.7em"
         />{/if}

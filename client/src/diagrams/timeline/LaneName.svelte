@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Timeline } from '#shared/scene/timeline/model.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import NoteLine from '../stage/parts/NoteLine.svelte';
 
   /** Whose lane it is, as the cluster's picture draws a node: a disc, or a pill for a longer name. */
   const { label, note }: Pick<Timeline['lanes'][number], 'label' | 'note'> = $props();
 </script>
 
-<b>{label}</b>{#if note !== null}<NoteLine {note} />{/if}
+<b><LessonText text={label} inline /></b>{#if note !== null}<NoteLine {note} />{/if}
 
 <style>
   b {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Bar } from '#shared/scene/timeline/model.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import SceneIcon from '../stage/parts/SceneIcon.svelte';
   import ValueChip from '../stage/parts/ValueChip.svelte';
   import { t } from './messages.ts';
@@ -16,7 +17,10 @@
 {#each got as value, i (i)}<ValueChip {value} />{/each}
 {#if text !== ''}
   <span class={['outcome', mark]}
-    >{#if got.length === 0 && mark !== 'planned'}<SceneIcon name={ICONS[mark]} />{/if}{text}</span
+    >{#if got.length === 0 && mark !== 'planned'}<SceneIcon name={ICONS[mark]} />{/if}<LessonText
+      {text}
+      inline
+    /></span
   >
 {/if}
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Bar } from '#shared/scene/timeline/model.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import ValueChip from '../stage/parts/ValueChip.svelte';
   import { aroundValue } from './labels.ts';
 
@@ -9,10 +10,11 @@
   const around = $derived(aroundValue(bar));
 </script>
 
-<span dir="auto"
-  >{#if around === null || bar.wrote === undefined}{bar.label}{:else}{around[0]}<ValueChip
-      value={bar.wrote}
-    />{around[1]}{/if}</span
+<span
+  >{#if around === null || bar.wrote === undefined}<LessonText text={bar.label} inline />{:else}<LessonText
+      text={around[0]}
+      inline
+    /><ValueChip value={bar.wrote} /><LessonText text={around[1]} inline />{/if}</span
 >
 
 <style>

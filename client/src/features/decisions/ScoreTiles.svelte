@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RoundScore, ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import { t } from './messages.ts';
   import { pointsText } from './team-text.ts';
 
@@ -13,7 +14,7 @@
   <dl>
     {#each COUNTS as count (count)}
       <div class={score[count] > 0 ? count : undefined}>
-        <dt class="text-strong" dir="auto">{labels[count]}</dt>
+        <dt class="text-strong"><LessonText text={labels[count]} /></dt>
         <dd class="tabular">{score[count]}</dd>
       </div>
     {/each}

@@ -1,15 +1,24 @@
 <script lang="ts">
   import type { SlideExplanation } from '#shared/teaching/explanation.ts';
+  import type { TextScope } from '#shared/text/scope.ts';
+  import LessonText from '../../ui/LessonText.svelte';
 
   /** A slide's explanation as plain text, which needs no script. It is as large as the text around it. */
   type Props = Pick<SlideExplanation, 'paragraphs'> &
-    Partial<Pick<SlideExplanation, 'questions'>> & { readonly lang: string | undefined };
-  const { paragraphs, questions = [], lang }: Props = $props();
+    Partial<Pick<SlideExplanation, 'questions'>> & { readonly textScope?: TextScope | undefined };
+  const { paragraphs, questions = [], textScope: scope }: Props = $props();
 </script>
 
-<div class="explanation" {lang}>
-  {#each paragraphs as paragraph, i (i)}<p dir="auto">{paragraph}</p>{/each}
-  {#each questions as { question, answer }, i (i)}<p dir="auto"><b>{question}</b> {answer}</p>{/each}
+<div class="explanation">
+  {#each paragraphs as paragraph, i (i)}<p><LessonText text={paragraph} {scope} /></p>{/each}
+  {#each questions as { question, answer }, i (i)}
+    <p>
+      <LessonText text={answer} {scope}
+        ><b><LessonText text={question} {scope} inline /></b>
+        <LessonText text={answer} {scope} inline /></LessonText
+      >
+    </p>
+  {/each}
 </div>
 
 <style>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { splitAtTerms, termName, type TermId } from '#shared/teaching/terms/terms.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Dialog from '../../ui/Dialog.svelte';
+  import { markLessonText } from '../../ui/lesson-text.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import { narrate } from '../../ui/narration.ts';
   import { definitionOf } from './definitions.ts';
 
@@ -27,16 +28,23 @@
 <!-- A real button is a box: it could not wrap, and the comma after it could start a line. -->
 <div class="paragraphs" {@attach isNarrated && narrate}>
   {#each splitAtTerms(paragraphs) as parts, i (i)}
-    <p dir="auto" lang={lessonLanguage()}>
-      {#each parts as { text, term }, j (j)}{#if term === null}{text}{:else}<span
-            role="button"
-            tabindex="0"
-            class={{ known: knownTerms.includes(term) }}
-            aria-haspopup="dialog"
-            data-term={term}
-            onclick={() => (opened = term)}
-            onkeydown={(event) => openByKey(event, term)}>{text}</span
-          >{/if}{/each}
+    {@const paragraph = paragraphs[i] ?? ''}
+    {@const isMixed = (markLessonText(paragraph)?.runs.length ?? 1) > 1}
+    <p>
+      <LessonText text={paragraph}>
+        {#each parts as { text, term }, j (j)}{#if term === null && isMixed}<LessonText
+              {text}
+              inline
+            />{:else if term === null}{text}{:else}<span
+              role="button"
+              tabindex="0"
+              class={{ known: knownTerms.includes(term) }}
+              aria-haspopup="dialog"
+              data-term={term}
+              onclick={() => (opened = term)}
+              onkeydown={(event) => openByKey(event, term)}>{text}</span
+            >{/if}{/each}
+      </LessonText>
     </p>
   {/each}
 </div>

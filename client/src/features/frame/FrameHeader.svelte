@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import LessonText from '../../ui/LessonText.svelte';
   import { isSolo } from '../../ui/site.ts';
   import Fitted from './Fitted.svelte';
   import type { FrameHeadlineText, HeaderSize } from './frame-headline.ts';
@@ -62,7 +63,9 @@
   {/if}
   <Fitted>
     <p class="where">
-      {#each places as place, index (index)}{index > 0 ? ' · ' : ''}<bdi>{place}</bdi>{/each}
+      {#each places as place, index (index)}{index > 0 ? ' · ' : ''}<bdi
+          ><LessonText text={place} inline /></bdi
+        >{/each}
     </p>
   </Fitted>
   <div
@@ -154,5 +157,9 @@
     .isSlide :is(.join, .corner) {
       grid-row-end: 2;
     }
+  }
+  /* A right-to-left headline begins at the corner, and must not run into the class code. */
+  .lines:not(:last-child) :global(.text[dir='rtl']) {
+    padding-inline-start: 0.6em;
   }
 </style>

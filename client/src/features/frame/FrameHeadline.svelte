@@ -1,5 +1,6 @@
 <script lang="ts">
   import { widthOf } from '#shared/text/width.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import Fitted from './Fitted.svelte';
   import { ONE_LINE_CHARACTERS, type FrameHeadlineText } from './frame-headline.ts';
 
@@ -14,21 +15,24 @@
   };
   const { headline, level, isNarrow, isSlide }: Props = $props();
 
-  const { text, tone = 'info', term = '', detail = '', stress = '', lang } = $derived(headline);
+  const { text, tone = 'info', term = '', detail = '', stress = '', textScope: scope } = $derived(headline);
   const hasSentence = $derived(term !== '' || detail !== '' || stress !== '');
   const isLong = $derived(widthOf(text) > ONE_LINE_CHARACTERS);
 </script>
 
-<div class={['headline', { isSlide, isLong }]} {lang} data-caption={isSlide ? '' : undefined}>
-  <Fitted><svelte:element this={`h${level}`} class="text" dir="auto">{text}</svelte:element></Fitted>
+<div class={['headline', { isSlide, isLong }]} data-caption={isSlide ? '' : undefined}>
+  <Fitted><LessonText {text} {scope} heading={{ level, class: 'text' }} /></Fitted>
 </div>
 {#if hasSentence || isSlide}
-  <div class={['sentence', { isNarrow, isSlide }]} {lang} data-caption={isSlide ? '' : undefined}>
+  <div class={['sentence', { isNarrow, isSlide }]} data-caption={isSlide ? '' : undefined}>
     <Fitted maxHeight="calc(var(--sentence-height, 2.05em) / var(--fit, 1))">
-      <p dir="auto">
-        {#if term !== ''}<b class={tone}>{term}</b>{/if}
-        {detail}
-        {#if stress !== ''}<strong>{stress}</strong>{/if}
+      <p>
+        <!-- The sentence stays on its headline's side, whatever its parts' languages. -->
+        <LessonText {text} {scope}>
+          {#if term !== ''}<b class={tone}><LessonText text={term} {scope} inline /></b>{/if}
+          <LessonText text={detail} {scope} inline />
+          {#if stress !== ''}<strong><LessonText text={stress} {scope} inline /></strong>{/if}
+        </LessonText>
       </p>
     </Fitted>
   </div>
@@ -50,24 +54,26 @@
   .sentence.isSlide {
     min-height: 1.8em;
   }
-  .isSlide .text {
-    line-height: 1.15;
-    white-space: nowrap;
-  }
-  .isSlide.isLong .text {
-    font-size: var(--type-xl);
-    white-space: normal;
-  }
-  .isNarrow {
-    grid-column-end: 2;
-  }
-  .text {
+  .headline :global(.text) {
     align-self: center;
     font-size: var(--type-3xl);
     font-variant-numeric: tabular-nums;
     font-weight: 750;
     letter-spacing: -0.025em;
     line-height: 1.2;
+  }
+  .isSlide :global(.text) {
+    /* A right-to-left line would overflow to the left, where it cannot be measured. */
+    min-width: min-content;
+    line-height: 1.15;
+    white-space: nowrap;
+  }
+  .isSlide.isLong :global(.text) {
+    font-size: var(--type-xl);
+    white-space: normal;
+  }
+  .isNarrow {
+    grid-column-end: 2;
   }
   p {
     align-self: center;
@@ -106,7 +112,7 @@
     .headline.isSlide {
       grid-column-end: -1;
     }
-    .isSlide .text {
+    .isSlide :global(.text) {
       font-size: var(--type-xl);
       white-space: normal;
     }

@@ -1,3 +1,5 @@
+import type { TextScope } from '#shared/text/scope.ts';
+
 /** A plain sentence, then the standard term if there is one, then the reason. */
 export type FrameHeadlineText = {
   readonly text: string;
@@ -8,8 +10,8 @@ export type FrameHeadlineText = {
   readonly detail?: string;
   /** Ends the sentence, in colour: what came of a scene, or the fact that decides a question. */
   readonly stress?: string;
-  /** Set if it is not in the page's language. */
-  readonly lang?: string | undefined;
+  /** Its lesson's, if the page is not kept in that lesson's language. */
+  readonly textScope?: TextScope | undefined;
 };
 
 /** How many lines the header has for the headline and its sentence together: three, four or five. */

@@ -3,6 +3,7 @@
   import { shorten } from '#shared/scene/values.ts';
   import type { StoredValue } from '#shared/sim/operation.ts';
   import { areSets, candidatesOf } from '#shared/teaching/merge/request.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import { fillOf } from './fill.ts';
   import { t } from './messages.ts';
 
@@ -20,13 +21,8 @@
       <h2>{t('version', { number: i + 1 })}</h2>
       <ul>
         {#each candidatesOf([version]) as item (item)}
-          <li
-            class="centered"
-            style={fillOf(item)}
-            style:grid-row={Math.max(0, rows.indexOf(item)) + 1}
-            dir="auto"
-          >
-            {shorten(valueText(item), texts)}
+          <li class="centered" style={fillOf(item)} style:grid-row={Math.max(0, rows.indexOf(item)) + 1}>
+            <LessonText text={shorten(valueText(item), texts)} inline />
           </li>
         {:else}
           <li class="centered">{valueText(version)}</li>

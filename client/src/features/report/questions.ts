@@ -6,6 +6,7 @@ import { escape } from '../../text/escape.ts';
 import { heading, table } from './tables.ts';
 import { t } from './messages.ts';
 import { inEnglish } from '#shared/text/catalogue.ts';
+import { lessonHtml } from './lesson-html.ts';
 
 type Votes = NonNullable<PastQuestion['votes']>[number];
 
@@ -56,7 +57,7 @@ export function questionSection(questions: readonly PastQuestion[], level = 2): 
     const { lessonTitle } = question;
     const isFirst = i === 0 || lessonTitle !== questions[i - 1]?.lessonTitle;
     const title = lessonTitle === null ? t('title') : t('titleWithLesson', { lesson: lessonTitle });
-    return `${isFirst ? heading(level, title) : ''}${questionPart(question, level + 1)}`;
+    return `${isFirst ? heading(level, lessonHtml(title, question)) : ''}${questionPart(question, level + 1)}`;
   });
   return parts.join('\n');
 }
@@ -64,10 +65,11 @@ export function questionSection(questions: readonly PastQuestion[], level = 2): 
 function questionPart(question: PastQuestion, level: number): string {
   const withNames = hasNames(question);
   const { number, text, choices, right, by, why } = question;
+  const quoted = (line: string): string => lessonHtml(line, question).html;
   const votes = question.votes ?? [];
   const titles = [t('columns.alone'), t('columns.talked')].slice(0, votes.length);
   const rows = choices.map((choice, place) => [
-    `${(right[place] ?? 0) > 0 ? '● ' : ''}${choice}`,
+    { html: `${(right[place] ?? 0) > 0 ? '● ' : ''}${quoted(choice)}` },
     ...votes.map(({ counts }) => String(counts[place] ?? 0)),
     ...(withNames ? votes.map(({ names }) => (names?.[place] ?? []).join(', ')) : []),
   ]);
@@ -79,11 +81,11 @@ function questionPart(question: PastQuestion, level: number): string {
   const names = withNames ? [t('columns.namesAlone'), t('columns.namesTalked')].slice(0, votes.length) : [];
   const happened = happenedIn(question) ?? (question.gradable ? questionText('undecided') : t('opinion'));
   return `<section>
-${heading(level, `${number}. ${text}`)}
+${heading(level, { html: `${number}. ${quoted(text)}` })}
 ${choices.length === 0 ? '' : table([[t('columns.answer'), ...titles, ...names], ...rows, shares])}
-<p><b>${escape(questionText('happened'))}:</b> ${escape(happened)}</p>
+<p><b>${escape(questionText('happened'))}:</b> ${quoted(happened)}</p>
 ${by === null ? '' : `<p>${escape(decidingRequestText(by))}</p>`}
-${why === null ? '' : `<p><b>${escape(questionText('why'))}:</b> ${escape(why)}</p>`}
+${why === null ? '' : `<p><b>${escape(questionText('why'))}:</b> ${quoted(why)}</p>`}
 </section>`;
 }
 

@@ -6,6 +6,7 @@ import { t as analysisText } from '../analysis/messages.ts';
 import { capConclusion } from '../story/conclusion/trade-off-text.ts';
 import type { EnclosedPlayer, ReportContent, ReportedRun, ReportedStory } from './content.ts';
 import { escape } from '../../text/escape.ts';
+import { lessonHtml } from './lesson-html.ts';
 import { questionSection } from './questions.ts';
 import { runSection } from './run-section.ts';
 import { heading, table } from './tables.ts';
@@ -41,7 +42,7 @@ ${player === null ? '' : `<style id="desk" media="not all">${player.style.replac
 </head>
 <body>
 <article id="report">
-<h1>${escape(title)}</h1>
+<h1>${lessonHtml(title, only && questions[0]).html}</h1>
 ${isPartial ? `<p><b>${t('partial')}</b></p>` : ''}
 ${parts.join('\n')}
 <footer>${analysisText('reportFooter')}</footer>
@@ -67,11 +68,14 @@ function singleRunTitle(run: ReportedRun): string {
 
 /** Each chapter's result, as on the closing screens. */
 function overview({ story, sections }: ReportedStory): string {
-  const rows = sections.map(({ title, outcome }) => [
-    title,
-    outcome
-      .map(({ text }) => (typeof text === 'string' ? text : text.map((part) => part.text).join('')))
-      .join(' '),
+  const rows = sections.map(({ title, outcome, textScope }) => [
+    lessonHtml(title, textScope),
+    lessonHtml(
+      outcome
+        .map(({ text }) => (typeof text === 'string' ? text : text.map((part) => part.text).join('')))
+        .join(' '),
+      textScope,
+    ),
   ]);
   const shown = capEvidenceOf(
     story.chapters.flatMap((one) => (one.kind === 'free-play' ? (one.tradeOff ?? []) : [])),
@@ -91,7 +95,7 @@ function actSection(act: number, content: ReportContent): string {
   const details = runs
     .filter((run) => actOf(run) === act)
     .flatMap((run, i) => [
-      heading(2, t('details', { subject: subjectOf(run) })),
+      heading(2, lessonHtml(t('details', { subject: subjectOf(run) }), questions[0])),
       introduction(run, content),
       runSection(run, i === 0 ? questions : [], 3),
     ]);

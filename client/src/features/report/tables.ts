@@ -23,6 +23,7 @@ import {
   timeText,
   timesText,
 } from '../analysis/analysis-text.ts';
+import type { Markup } from './lesson-html.ts';
 
 /** The verdict of each model that the run has tested. */
 export function verdictTable({ judgement }: AnalysisResult, name: CanvasNamer): string {
@@ -108,14 +109,18 @@ function cellsOf(tally: Tally, gap: CoverageGap | null): string[] {
 }
 
 /** A table of texts, whose first row is the head. It scrolls by itself, so that a phone's page keeps its width. */
-export function table([head = [], ...rows]: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[], tag: string) =>
-    `<tr>${cells.map((text) => `<${tag}>${escape(text)}</${tag}>`).join('')}</tr>`;
+export function table([head = [], ...rows]: readonly (readonly (string | Markup)[])[]): string {
+  const line = (cells: readonly (string | Markup)[], tag: string) =>
+    `<tr>${cells.map((text) => `<${tag}>${htmlOf(text)}</${tag}>`).join('')}</tr>`;
   return `<div class="wide"><table><thead>${line(head, 'th')}</thead><tbody>${rows.map((row) => line(row, 'td')).join('\n')}</tbody></table></div>`;
 }
 
-export function heading(level: number, text: string): string {
-  return `<h${level}>${escape(text)}</h${level}>`;
+export function heading(level: number, text: string | Markup): string {
+  return `<h${level}>${htmlOf(text)}</h${level}>`;
+}
+
+function htmlOf(text: string | Markup): string {
+  return typeof text === 'string' ? escape(text) : text.html;
 }
 
 /** A list of markup. */

@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import LessonText from '../../ui/LessonText.svelte';
 
   const { title, children }: { readonly title: string; readonly children: Snippet } = $props();
 </script>
 
 <div class="box">
-  <h3 class="text-faint text-strong" dir="auto">{title}</h3>
+  <h3 class="text-faint text-strong"><LessonText text={title} /></h3>
   {@render children()}
 </div>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
   import GoalBar from './GoalBar.svelte';
@@ -25,10 +25,9 @@
 </script>
 
 <div class="answers">
-  {#if showsQuestion}<p class="asked text-soft" dir="auto" lang={lessonLanguage()}>{question.text}</p>{/if}
+  {#if showsQuestion}<p class="asked text-soft"><LessonText text={question.text} /></p>{/if}
   {#if question.kind !== 'goal'}
     <VoteChart
-      lang={lessonLanguage()}
       choices={question.choices}
       isNumbered={question.kind === 'choice'}
       counts={votes.map(({ counts }) => counts)}

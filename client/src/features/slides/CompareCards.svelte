@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComparedRun } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import { cellsOf } from './comparison.ts';
   import Picture from './Picture.svelte';
   import Verdict from './Verdict.svelte';
@@ -14,11 +14,11 @@
   {#each runs as run, index (index)}
     <div class="run" style:--column={index + 1}>
       <div class="paper"></div>
-      <h3 dir="auto" lang={lessonLanguage()}>{run.label}</h3>
+      <h3><LessonText text={run.label} /></h3>
       <div class="picture"><Picture scene={run.scene} /></div>
       {#each cellsOf(run) as cell, row (row)}
         <p style:grid-row={row + 3}>
-          <span class="text-soft" dir="auto" lang={lessonLanguage()}>{columns[row]}</span>
+          <span class="text-soft"><LessonText text={columns[row] ?? ''} inline /></span>
           <Verdict {cell} />
         </p>
       {/each}

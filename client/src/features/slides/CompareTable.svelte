@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { ComparedRun } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { legendOf, rowsOf } from './comparison.ts';
   import Verdict from './Verdict.svelte';
   import { t } from '../../text/figures/messages.ts';
+  import LessonText from '../../ui/LessonText.svelte';
 
   type Props = { readonly columns: readonly string[]; readonly runs: readonly ComparedRun[] };
   const { columns, runs }: Props = $props();
@@ -25,7 +25,7 @@
       <tr>
         <th class="text-soft text-strong" scope="col"><span class="unseen">{t('runs')}</span></th>
         {#each columns as column, index (index)}<th class="text-soft text-strong" scope="col"
-            ><span dir="auto" lang={lessonLanguage()}>{column}</span>
+            ><span><LessonText text={column} inline /></span>
             {#if isMarksOnly}{#each legendOf(rows, index) as cell (cell.mark)}<Verdict {cell} />{/each}{/if}
           </th>{/each}
       </tr>
@@ -35,7 +35,7 @@
         <tr>
           <th scope="row">
             <ul>
-              {#each labels as label, place (place)}<li dir="auto" lang={lessonLanguage()}>{label}</li>{/each}
+              {#each labels as label, place (place)}<li><LessonText text={label} inline /></li>{/each}
             </ul>
           </th>
           {#each cells as cell, place (place)}<td

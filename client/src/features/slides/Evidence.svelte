@@ -3,6 +3,7 @@
   import { outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
   import { storedOutcomeKind } from '#shared/teaching/questions/deciding-request.ts';
   import type { EvidenceLine } from '#shared/teaching/slide.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { t } from './messages.ts';
 
@@ -18,18 +19,23 @@
     <!-- During an upgrade, the class can belong to an older server, which sends no `outcomeKind`. -->
     {@const kind = outcomeKind ?? storedOutcomeKind({ class: outcome })}
     {@const mark = OUTCOME_MARKS[kind]}
-    {#if run !== null && run !== shown[index - 1]?.run}<li class="run"><bdi>{run}</bdi></li>{/if}
+    {#if run !== null && run !== shown[index - 1]?.run}<li class="run">
+        <LessonText text={run} inline />
+      </li>{/if}
     <li>
       <OutcomeMark outcome={mark} size="1.1em" />
       <p>
-        <b><bdi>{who}</bdi>:</b>
-        <bdi>{action}</bdi> →
+        <b><LessonText text={who} inline />:</b>
+        <bdi><LessonText text={action} inline /></bdi> →
         <b class={mark}
-          >{kind === 'ok' && got !== null
-            ? got === ''
-              ? t('returnedNothing')
-              : t('returned', { value: got })
-            : outcomePhrase(kind)}</b
+          ><LessonText
+            text={kind === 'ok' && got !== null
+              ? got === ''
+                ? t('returnedNothing')
+                : t('returned', { value: got })
+              : outcomePhrase(kind)}
+            inline
+          /></b
         >
         {#if waited !== undefined}<b class="info text-info"
             >{t('after', { seconds: Math.round(waited / 1000) })}</b

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { GoalProgress } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import Fitted from '../frame/Fitted.svelte';
   import { t } from './messages.ts';
 
@@ -18,7 +18,7 @@
 <div class={['goal', { reached: goal.reached > 0 }]}>
   <b>{t('goal')}</b>
   <Fitted maxHeight="calc(3 * var(--unit))"
-    >{#if showsText}<p dir="auto" lang={lessonLanguage()}>{goal.text}</p>{/if}</Fitted
+    >{#if showsText}<p><LessonText text={goal.text} /></p>{/if}</Fitted
   >
   <strong class="tabular" role="status"
     >{isClosed && goal.reached === 0

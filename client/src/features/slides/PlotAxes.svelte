@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import type { Snippet } from 'svelte';
+  import LessonText from '../../ui/LessonText.svelte';
 
   /** Names the axes to the left of a plot and below it. */
   type Props = { readonly xLabel: string; readonly yLabel: string; readonly children: Snippet };
@@ -8,9 +8,9 @@
 </script>
 
 <div class="chart">
-  <p class="y" dir="auto" lang={lessonLanguage()}>{yLabel} →</p>
+  <p class="y"><LessonText text={yLabel} inline /> →</p>
   {@render children()}
-  <p class="x" dir="auto" lang={lessonLanguage()}>{xLabel} →</p>
+  <p class="x"><LessonText text={xLabel} inline /> →</p>
 </div>
 
 <style>

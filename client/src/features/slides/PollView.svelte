@@ -2,6 +2,7 @@
   import { widthOf } from '#shared/text/width.ts';
   import { type QuestionView, decidingRequestText, numberText, rightIndexes } from '../../text/questions.ts';
   import { t as questionText } from '../../text/questions/messages.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import VoteChart from '../../ui/VoteChart.svelte';
   import Fitted from '../frame/Fitted.svelte';
   import Frame from '../frame/Frame.svelte';
@@ -63,7 +64,7 @@
         {:else if clusters > 1}
           <p>{t('goalReachedIn', { count: clusters })}</p>
         {/if}
-        {#if poll.by !== null}<p>{decidingRequestText(poll.by)}</p>{/if}
+        {#if poll.by !== null}<p><LessonText text={decidingRequestText(poll.by)} /></p>{/if}
         {#if poll.why !== null}<p lang="en">{poll.why}</p>{/if}
       </div>
     </Fitted>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ExerciseView, ForkView } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { widthOf } from '#shared/text/width.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
   import Fitted from '../frame/Fitted.svelte';
@@ -48,23 +48,19 @@
 <Fitted maxHeight={!isPictured ? 'none' : 'calc(9.5 * var(--text-room, 1) * var(--unit))'}>
   {#if question.kind === 'choice' && exercise?.hasDetails !== true}
     <div class={['choices', { isPictured }]} style:--rows={Math.ceil(question.choices.length / columns)}>
-      <VoteChart
-        lang={lessonLanguage()}
-        choices={question.choices}
-        {counts}
-        {highlighted}
-        {columns}
-        isNumbered
-      />
+      <VoteChart choices={question.choices} {counts} {highlighted} {columns} isNumbered />
     </div>
   {:else if question.range !== null}
     <!-- The ranges in which answers are counted would hint at the answer. -->
     <p class="number">
-      {t(question.range.unit === '' ? 'numberRange' : 'numberRangeWithUnit', {
-        min: question.range.min,
-        max: question.range.max,
-        unit: question.range.unit,
-      })}
+      <LessonText
+        text={t(question.range.unit === '' ? 'numberRange' : 'numberRangeWithUnit', {
+          min: question.range.min,
+          max: question.range.max,
+          unit: question.range.unit,
+        })}
+        inline
+      />
     </p>
   {:else if goal !== null}
     <div class="goal"><GoalBar {goal} showsText={false} /></div>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import Card from './Card.svelte';
   import ClassAnswers from './ClassAnswers.svelte';
   import type { ContentOf } from './content.ts';
@@ -25,9 +25,7 @@
         <div class={['reasons', { quoted: evidence.length > 0 }]}>
           {#if evidence.length > 0}<Card title={t('evidence')}><Evidence lines={evidence} /></Card>{/if}
           {#if content.explanation !== ''}
-            <Card title={t('why')}
-              ><p class="why" dir="auto" lang={lessonLanguage()}>{content.explanation}</p></Card
-            >
+            <Card title={t('why')}><p class="why"><LessonText text={content.explanation} /></p></Card>
           {/if}
         </div>
       </Fitted>

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
   import Fitted from '../frame/Fitted.svelte';
@@ -20,7 +19,6 @@
     <Fitted maxHeight="calc(4.6 * var(--text-room, 1) * var(--unit))">
       <div data-caption>
         <VoteChart
-          lang={lessonLanguage()}
           layout="strip"
           label={t('classVotes')}
           choices={content.question.choices}

@@ -6,6 +6,7 @@
   import GoalBar from './GoalBar.svelte';
   import Notice from './Notice.svelte';
   import { formatList } from '#shared/text/lists.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import { t } from './messages.ts';
 
   /** Under a scene: the goal, whom the class is waiting for, and how the other clusters are doing. */
@@ -36,7 +37,7 @@
 <div class="status">
   <Fitted>
     <div class="line">
-      {#if waiting !== null}<p class="waiting" role="status">{waiting}</p>{/if}
+      {#if waiting !== null}<p class="waiting" role="status"><LessonText text={waiting} inline /></p>{/if}
       {#if content.disturbance !== null}<Notice text={t(`disturbance.${content.disturbance}`)} />{/if}
       <p class="tally tabular">{tally}</p>
     </div>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { unreachable } from '#shared/base/assert.ts';
   import type { Slide } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { provideMotionStep } from '../../diagrams/stage/motion/stepper.svelte.ts';
   import type { QuestionView } from '../../text/questions.ts';
   import CompareSlide from './CompareSlide.svelte';
@@ -88,7 +87,7 @@
   <Frame
     {where}
     {progress}
-    headline={{ ...slideHeadline(display, showsOutcome), lang: lessonLanguage() }}
+    headline={slideHeadline(display, showsOutcome)}
     size={display.kind === 'scene'
       ? sceneHeaderSizeOf(display.content)
       : headerSizeOf(slideHeadline(display, true))}

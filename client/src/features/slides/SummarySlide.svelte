@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import VoteChart from '../../ui/VoteChart.svelte';
   import Card from './Card.svelte';
   import type { ContentOf } from './content.ts';
@@ -19,11 +19,13 @@
 <div class="summary">
   <Fitted>
     {#if takeaway === null && content.explanation !== ''}
-      <Card title={t('why')}><p dir="auto" lang={lessonLanguage()}>{content.explanation}</p></Card>
+      <Card title={t('why')}><p><LessonText text={content.explanation} /></p></Card>
     {:else if takeaway !== null && term !== null}
-      <p class="term" dir="auto" lang={lessonLanguage()}>
-        <dfn class="text-accent">{term.name}</dfn>
-        {term.definition}
+      <p class="term">
+        <LessonText text={term.definition}
+          ><dfn class="text-accent"><LessonText text={term.name} inline /></dfn>
+          <LessonText text={term.definition} inline /></LessonText
+        >
       </p>
     {/if}
   </Fitted>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import Card from './Card.svelte';
   import Fitted from '../frame/Fitted.svelte';
   import { t } from './messages.ts';
@@ -10,8 +10,8 @@
 
 <Fitted>
   <div class="slide" data-caption>
-    <p class="definition" dir="auto" lang={lessonLanguage()}>{definition}</p>
-    <Card title={t('why')}><p class="why" dir="auto" lang={lessonLanguage()}>{why}</p></Card>
+    <p class="definition"><LessonText text={definition} /></p>
+    <Card title={t('why')}><p class="why"><LessonText text={why} /></p></Card>
   </div>
 </Fitted>
 

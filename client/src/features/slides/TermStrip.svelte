@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Term } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import Fitted from '../frame/Fitted.svelte';
 
   /** A new term with its definition, under the picture that it names. */
@@ -9,7 +9,12 @@
 
 <div class="term" data-caption data-term>
   <Fitted maxHeight="calc(2.35 * var(--text-room, 1) * var(--text-room, 1) * var(--unit))">
-    <p dir="auto" lang={lessonLanguage()}><dfn>{term.name}</dfn> {term.definition}</p>
+    <p>
+      <LessonText text={term.definition}
+        ><dfn><LessonText text={term.name} inline /></dfn>
+        <LessonText text={term.definition} inline /></LessonText
+      >
+    </p>
   </Fitted>
 </div>
 

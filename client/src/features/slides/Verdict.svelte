@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../ui/LessonText.svelte';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import type { Cell } from './comparison.ts';
 
@@ -7,7 +8,7 @@
 
 <span class={['verdict', cell.mark]}>
   {#if cell.mark !== null}<OutcomeMark outcome={cell.mark} size="1.1em" />{/if}
-  <span dir="auto">{cell.text}</span>
+  <span><LessonText text={cell.text} inline /></span>
 </span>
 
 <style>

@@ -1,18 +1,25 @@
 import { widthOf } from '#shared/text/width.ts';
 import type { FrameHeadlineText } from '../frame/frame-headline.ts';
-import { sentencesOf } from './sentences.ts';
+import { sentencesOf, splitQuestion, type QuestionOptions } from './sentences.ts';
 
 /** About this many characters fit the headline's one line at its full size. */
-export const LINE_CHARACTERS = 42;
+const LINE_CHARACTERS = 42;
 
 /** This much of an explanation fits the two lines under a headline. */
 const REASON_CHARACTERS_MAX = 170;
 
 /** A caption's first sentence is its headline. */
-export function captionHeadline(caption: string): FrameHeadlineText {
+export function captionHeadline(caption: string, language?: string): FrameHeadlineText {
   if (widthOf(caption) <= LINE_CHARACTERS) return { text: caption };
-  const [first = '', ...others] = sentencesOf(caption);
+  const [first = '', ...others] = sentencesOf(caption, language);
   return { text: first.trim(), detail: others.join('') };
+}
+
+/** What is asked is the headline, and its premise the sentence. */
+export function askedHeadline(question: string, options?: QuestionOptions): FrameHeadlineText {
+  if (widthOf(question) <= LINE_CHARACTERS) return { text: question };
+  const { before, asked, after } = splitQuestion(question, options);
+  return { text: asked.trim(), detail: (before + after).trim() };
 }
 
 /** Stands in for a result's caption: the first sentences of its explanation, as many as fit, and at least one. */

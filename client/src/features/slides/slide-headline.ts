@@ -1,15 +1,13 @@
 import { describeDamage } from '#shared/analysis/damage.ts';
-import { widthOf } from '#shared/text/width.ts';
 import { joinSentences } from '#shared/text/lists.ts';
 import { moveText, wordDecision } from '../../text/decisions.ts';
 import { shownTeamTitle } from '../decisions/team-text.ts';
 import { t as roundText } from './by-hand/messages.ts';
-import { answerHeadline, captionHeadline, LINE_CHARACTERS, reasonFrom } from './caption-headline.ts';
+import { answerHeadline, askedHeadline, captionHeadline, reasonFrom } from './caption-headline.ts';
 import type { ContentOf } from './content.ts';
 import { resultSceneOf, type Display } from './display.ts';
 import type { FrameHeadlineText } from '../frame/frame-headline.ts';
 import { t } from './messages.ts';
-import { sentencesOf } from './sentences.ts';
 
 /** The headline and the sentence of a slide. `showsOutcome`: false while that would give the picture's end away. */
 export function slideHeadline(
@@ -65,21 +63,10 @@ export function slideHeadline(
   }
 }
 
-/** What is asked is the headline, and its premise the sentence. */
 export function questionHeadline({ question, given }: ContentOf<'question'>): FrameHeadlineText {
   // During an upgrade, the class can belong to an older server, which sends no `given`.
   const stress = given == null ? '' : `${t('given')} ${given}`;
-  const sentences = sentencesOf(question.text);
-  const isAsking = (sentence: string): boolean => /[?？]\s*$/u.test(sentence);
-  const [first, last] = [sentences.findIndex(isAsking), sentences.findLastIndex(isAsking)];
-  if (first === -1 || widthOf(question.text) <= LINE_CHARACTERS)
-    return { ...captionHeadline(question.text), stress };
-  const text = sentences
-    .slice(first, last + 1)
-    .join('')
-    .trim();
-  const detail = [...sentences.slice(0, first), ...sentences.slice(last + 1)].join('').trim();
-  return { text, detail, stress };
+  return { ...askedHeadline(question.text, { isGoal: question.kind === 'goal' }), stress };
 }
 
 /** `quotesExplanation`: the explanation stands in for a missing caption. */

@@ -1,8 +1,10 @@
 <script lang="ts">
-  import { activeLanguage, withLanguage } from '#shared/text/catalogue.ts';
+  import { activeLanguage, currentLanguage, withLanguage } from '#shared/text/catalogue.ts';
   import { decidingRequestText, happenedIn } from '../../text/questions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { check, x } from '../../ui/icons.ts';
+  import { offeredTag } from '../../ui/language.svelte.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import VotesFigure from './figures/VotesFigure.svelte';
   import { t } from './messages.ts';
   import { ownAnswers } from './questions.ts';
@@ -16,15 +18,20 @@
   }: { readonly questions: readonly Question[]; readonly isBrief?: boolean } = $props();
 </script>
 
-{#snippet reasons({ by, why, lang, names }: Question)}
-  {#if by !== null}<p>{withLanguage({ ...activeLanguage(), names }, () => decidingRequestText(by))}</p>{/if}
-  {#if why !== null}<p dir="auto" {lang}>{why}</p>{/if}
+{#snippet reasons({ by, why, textScope, names }: Question)}
+  {#if by !== null}<p>
+      <LessonText
+        text={withLanguage({ ...activeLanguage(), names }, () => decidingRequestText(by))}
+        scope={textScope?.lineDigests && offeredTag(textScope) === currentLanguage() ? textScope : undefined}
+      />
+    </p>{/if}
+  {#if why !== null}<p><LessonText text={why} scope={textScope} /></p>{/if}
 {/snippet}
 
 {#if questions.length > 0}
   <ol>
     {#each questions as question (question.number)}
-      {@const { isRight, votes, lang } = question}
+      {@const { isRight, votes, textScope } = question}
       {@const mark = isRight === null ? null : isRight ? 'right' : 'wrong'}
       {@const answers = ownAnswers(question)}
       {@const happened = happenedIn(question)}
@@ -33,14 +40,14 @@
         {#if mark !== null}
           <p class="mark"><Icon path={isRight ? check : x} size={18} />{t(`mark.${mark}`)}</p>
         {/if}
-        <p class="text" dir="auto" {lang}>{question.text}</p>
+        <p class="text"><LessonText text={question.text} scope={textScope} /></p>
         {#if hasChart}
           <VotesFigure {question} showsAnswer />
         {:else if answers.length > 0}
           <p>
             <Quotation
               text={answers.join(' → ')}
-              {lang}
+              {textScope}
               sentence={(answer) => t.parts('question.yours', { answer })}
             />
           </p>
@@ -51,7 +58,7 @@
           <p>
             <Quotation
               text={happened}
-              lang={question.kind === 'goal' ? undefined : lang}
+              textScope={question.kind === 'goal' ? undefined : textScope}
               sentence={(answer) => t.parts('question.answer', { answer })}
             />
           </p>

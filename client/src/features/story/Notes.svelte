@@ -1,5 +1,6 @@
 <script lang="ts">
   import MarkIcon from '../../diagrams/canvas/MarkIcon.svelte';
+  import LessonText from '../../ui/LessonText.svelte';
   import Sentence from '../../ui/Sentence.svelte';
   import type { Note } from './step.ts';
 
@@ -17,10 +18,18 @@
 
 {#each groups as { kind, members }, i (i)}
   <div class={['notes', kind]}>
-    {#each members as { text, mark, lang }, j (j)}
-      <p dir="auto" {lang}>
+    {#each members as { text, mark, textScope }, j (j)}
+      <p>
         {#if mark !== undefined}<MarkIcon kind={mark} />{/if}
-        {#if typeof text === 'string'}{text}{:else}<Sentence parts={text} />{/if}
+        {#if typeof text === 'string'}
+          <LessonText {text} scope={textScope} inline={mark !== undefined} />
+        {:else if textScope === undefined}
+          <Sentence parts={text} />
+        {:else}
+          <LessonText text={text.map((part) => part.text).join('')} scope={textScope}
+            ><Sentence parts={text} /></LessonText
+          >
+        {/if}
       </p>
     {/each}
   </div>

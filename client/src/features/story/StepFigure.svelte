@@ -16,7 +16,7 @@
 {:else if figure.kind === 'board'}
   <figure.Picture {...figure.props} {...{ isWide }} />
 {:else if figure.kind === 'moment'}
-  <MomentFigure moment={figure.moment} lang={figure.lang} {isStill} />
+  <MomentFigure moment={figure.moment} textScope={figure.textScope} {isStill} />
 {:else if figure.kind === 'comparison'}
   <ComparisonFigure chapter={figure.chapter} own={figure.own} {isWide} />
 {:else if figure.kind === 'cut'}

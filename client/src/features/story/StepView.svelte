@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../ui/LessonText.svelte';
   import { hasText, type StoryStep } from './step.ts';
   import StepFigure from './StepFigure.svelte';
   import StepText from './StepText.svelte';
@@ -10,10 +11,10 @@
 </script>
 
 <div class={['step', figure?.kind]}>
-  {#if step.label !== undefined}<p class="label">{step.label}</p>{/if}
-  <h3 class={['heading', step.tone]} dir={step.isQuoted ? 'auto' : undefined} lang={step.lang}>
-    {step.heading}
-  </h3>
+  {#if step.label !== undefined}<p class="label">
+      <LessonText text={step.label} scope={step.textScope} />
+    </p>{/if}
+  <h3 class={['heading', step.tone]}><LessonText text={step.heading} scope={step.textScope} /></h3>
   {#if figure !== undefined}
     <div class="figure"><StepFigure {figure} isStill isWide={false} /></div>
   {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../ui/LessonText.svelte';
   import AnswerList from './AnswerList.svelte';
   import { t } from './messages.ts';
   import Notes from './Notes.svelte';
@@ -23,14 +24,16 @@
   <p>{t('empty')}</p>
 {:else}
   <ol class={{ onWall: target === null }} aria-label={t('chapters')}>
-    {#each sections as { id, title, lang, outcome, questions, chapter } (id)}
+    {#each sections as { id, title, textScope, outcome, questions, chapter } (id)}
       {@const load = journeyLoaderOf(loaded, chapter)}
       <li>
-        <h3 dir="auto" {lang}>
-          {#if target === null}{title}{:else}<a
-              href={storyPath(loaded.story.id, id)}
-              target={target === '_blank' ? target : undefined}>{title}</a
-            >{/if}
+        <h3>
+          <LessonText text={title} scope={textScope}>
+            {#if target === null}{title}{:else}<a
+                href={storyPath(loaded.story.id, id)}
+                target={target === '_blank' ? target : undefined}>{title}</a
+              >{/if}
+          </LessonText>
         </h3>
         <Notes notes={outcome} />
         {#if load !== null}<SlowMotionButton {load} />{/if}

@@ -1,9 +1,15 @@
 import type { LessonChapter, LessonStill, OwnPart } from '#shared/story/model.ts';
 import type { SlideExplanation } from '#shared/teaching/explanation.ts';
-import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { t } from './messages.ts';
 import { momentSteps } from './run-steps.ts';
-import type { Lang, Note, Question, Section, StoryStep } from './step.ts';
+import {
+  quotedScopeOf,
+  type QuotedScope,
+  type Note,
+  type Question,
+  type Section,
+  type StoryStep,
+} from './step.ts';
 
 /** A lesson in the order in which the class saw it: its runs, each question with its premise, and the takeaway. */
 export function lessonSteps(
@@ -11,7 +17,8 @@ export function lessonSteps(
   own: OwnPart | null,
   questions: readonly Question[],
 ): Pick<Section, 'steps' | 'outcome'> {
-  const { learned, moments, stills = [], explanations = [], language: lang = SOURCE_LANGUAGE } = chapter;
+  const { learned, moments, stills = [], explanations = [] } = chapter;
+  const textScope = quotedScopeOf(chapter);
   const prediction = questions.find(({ number }) => number === chapter.prediction);
   const isPlaced = ({ number }: Question): boolean => stills.some(({ question }) => question === number);
   const { resultStill, summaryStill } = chapter;
@@ -21,7 +28,7 @@ export function lessonSteps(
   const stillsAfter = (matches: (after: number | null) => boolean): StoryStep[] =>
     stills
       .filter((still) => !isShownElsewhere(still) && matches(still.after))
-      .flatMap((still) => stillSteps(still, questions, prediction, lang));
+      .flatMap((still) => stillSteps(still, questions, prediction, textScope));
   const others = questions.filter((question) => question !== prediction && !isPlaced(question));
   const reason = resultStill?.caption ?? '';
   const result: StoryStep = {
@@ -29,10 +36,10 @@ export function lessonSteps(
     entrance: 'result',
     ...(learned === null
       ? { heading: t('lesson.unfinished') }
-      : { heading: learned.answer, isQuoted: true, lang }),
-    ...pictureOf(resultStill, lang),
-    ...explained(resultStill?.explanation, lang),
-    notes: reason === '' ? [] : [quoted('plain', reason, lang)],
+      : { heading: learned.answer, isQuoted: true, textScope }),
+    ...pictureOf(resultStill, textScope),
+    ...explained(resultStill?.explanation, textScope),
+    notes: reason === '' ? [] : [quoted('plain', reason, textScope)],
     // The prediction's own step has shown its votes.
     questions: prediction === undefined ? others : [{ ...prediction, votes: null }],
     at: moments.at(-1)?.at,
@@ -47,17 +54,17 @@ export function lessonSteps(
   return {
     steps: [
       ...(prediction === undefined || isPlaced(prediction) ? [] : votesSteps(prediction, 'question')),
-      ...momentSteps(moments, own, lang).flatMap((step, i) => [
+      ...momentSteps(moments, own, textScope).flatMap((step, i) => [
         ...stillsAfter((after) => after === i),
-        { ...step, ...explained(explanations[i], lang) },
+        { ...step, ...explained(explanations[i], textScope) },
       ]),
       ...stillsAfter((after) => after !== null && after >= moments.length),
       result,
       ...stillsAfter((after) => after === null),
       ...(prediction === undefined || others.length === 0 ? [] : [more]),
-      ...(learned === null ? [] : takeawaySteps(learned, summaryStill, lang)),
+      ...(learned === null ? [] : takeawaySteps(learned, summaryStill, textScope)),
     ],
-    outcome: learned === null ? [] : [quoted('takeaway', takeawayOf(learned), lang)],
+    outcome: learned === null ? [] : [quoted('takeaway', takeawayOf(learned), textScope)],
   };
 }
 
@@ -68,21 +75,25 @@ function takeawayOf({ takeaway, question = '', answer }: Learned): string {
   return takeaway ?? `${question} ${answer}`.trim();
 }
 
-function takeawaySteps(learned: Learned, still: LessonStill | undefined, lang: Lang): StoryStep[] {
+function takeawaySteps(
+  learned: Learned,
+  still: LessonStill | undefined,
+  textScope: QuotedScope,
+): StoryStep[] {
   const { takeaway, term, definition } = learned;
   if (takeaway === null && term === null && still?.explanation === undefined) return [];
   const terms =
     term === null ? [] : [definition === null ? term : t.parts('lesson.term', { term, definition })];
-  const notes = terms.map((text) => quoted('takeaway', text, lang));
+  const notes = terms.map((text) => quoted('takeaway', text, textScope));
   return [
     {
       key: 'takeaway',
       entrance: 'step',
       heading: takeawayOf(learned),
       isQuoted: true,
-      lang,
-      ...pictureOf(still, lang),
-      ...explained(still?.explanation, lang),
+      textScope,
+      ...pictureOf(still, textScope),
+      ...explained(still?.explanation, textScope),
       notes,
     },
   ];
@@ -90,18 +101,21 @@ function takeawaySteps(learned: Learned, still: LessonStill | undefined, lang: L
 
 function explained(
   explanation: SlideExplanation | null | undefined,
-  lang: Lang,
+  textScope: QuotedScope,
 ): Pick<StoryStep, 'explanation'> {
-  return explanation ? { explanation: { ...explanation, lang } } : {};
+  return explanation ? { explanation: { ...explanation, textScope } } : {};
 }
 
-function pictureOf(still: LessonStill | undefined, lang: Lang): Pick<StoryStep, 'label' | 'figure'> {
+function pictureOf(
+  still: LessonStill | undefined,
+  textScope: QuotedScope,
+): Pick<StoryStep, 'label' | 'figure'> {
   if (still === undefined) return {};
   const { run, caption, outcome, scene } = still;
   return {
     ...(run !== null && { label: run }),
     ...(scene !== null && {
-      figure: { kind: 'moment', moment: { kind: 'scene', at: 0, scene, caption, outcome }, lang },
+      figure: { kind: 'moment', moment: { kind: 'scene', at: 0, scene, caption, outcome }, textScope },
     }),
   };
 }
@@ -110,7 +124,7 @@ function stillSteps(
   still: LessonStill,
   questions: readonly Question[],
   prediction: Question | undefined,
-  lang: Lang,
+  textScope: QuotedScope,
 ): StoryStep[] {
   const { slide, caption, lines, outcome, scene } = still;
   const step: StoryStep = {
@@ -118,12 +132,12 @@ function stillSteps(
     entrance: 'step',
     heading: caption,
     isQuoted: true,
-    lang,
-    ...pictureOf(still, lang),
-    ...explained(still.explanation, lang),
+    textScope,
+    ...pictureOf(still, textScope),
+    ...explained(still.explanation, textScope),
     notes: [
-      ...lines.map((line) => quoted('plain', line, lang)),
-      ...(outcome === null ? [] : [quoted('takeaway', outcome, lang)]),
+      ...lines.map((line) => quoted('plain', line, textScope)),
+      ...(outcome === null ? [] : [quoted('takeaway', outcome, textScope)]),
     ],
   };
   if (still.question === null) return [step];
@@ -139,7 +153,7 @@ function stillSteps(
     heading: t('lesson.answers'),
     notes: [],
     questions: [question],
-    ...(!hasPremise && explained(still.explanation, lang)),
+    ...(!hasPremise && explained(still.explanation, textScope)),
   };
   return [...premise, answer];
 }
@@ -154,13 +168,13 @@ function votesSteps(question: Question, entrance: StoryStep['entrance']): StoryS
       entrance,
       heading: question.text,
       isQuoted: true,
-      lang: question.lang,
+      textScope: question.textScope,
       figure,
       notes: [],
     },
   ];
 }
 
-function quoted(kind: Note['kind'], text: Note['text'], lang: Lang): Note {
-  return { kind, text, lang };
+function quoted(kind: Note['kind'], text: Note['text'], textScope: QuotedScope): Note {
+  return { kind, text, textScope };
 }

@@ -1,11 +1,10 @@
 import { wordQuestion } from '#shared/teaching/guidance/wording.ts';
 import type { Chapter, OwnStory } from '#shared/story/model.ts';
-import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { ownAnswerText } from '../../text/questions.ts';
 import { predictionTexts } from '../boards/canvas/prediction/texts.ts';
 import { voteTexts } from '../boards/canvas/vote-texts.ts';
-import type { Lang, Question } from './step.ts';
+import { quotedScopeOf, type QuotedScope, type Question } from './step.ts';
 
 /**
  * A chapter's questions, with the reader's own answers and marks. Those whose votes the class never saw go to the
@@ -39,13 +38,22 @@ export function mayHaveEarlierAnswer({ number, mine }: PastQuestion, own: OwnSto
 export function worded(question: PastQuestion, isOwn: boolean): Question {
   if (question.about !== undefined) return { ...question, ...voteTexts(question.about), rule: [], isOwn };
   const { rule, question: text, choices, reason } = predictionTexts(wordQuestion(question));
-  return { ...question, text, choices: [...choices], why: reason, rule, isOwn, lang: langOf(question) };
+  return {
+    ...question,
+    text,
+    choices: [...choices],
+    why: reason,
+    rule,
+    isOwn,
+    textScope: textScopeOf(question),
+  };
 }
 
 /** Undefined for a question that the page words itself, and for a teacher's own poll, which may be in any language. */
-function langOf({ prediction, phrases, language, lessonTitle, gradable }: PastQuestion): Lang {
+function textScopeOf(question: PastQuestion): QuotedScope {
+  const { prediction, phrases, language, lessonTitle, gradable } = question;
   if (prediction !== undefined || phrases !== undefined) return undefined;
-  return language ?? (lessonTitle !== null || gradable ? SOURCE_LANGUAGE : undefined);
+  return language !== undefined || lessonTitle !== null || gradable ? quotedScopeOf(question) : undefined;
 }
 
 /** A student's answers as text: one, or two if the discussion changed their mind. */

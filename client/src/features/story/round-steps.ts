@@ -161,14 +161,14 @@ function takeawayNotes({ verdict, finding }: StoryRound): Note[] {
 
 /** The prediction with its votes and its answer. A student whose answer was marked has just read the reason. */
 function answerStep(question: Question): StoryStep {
-  const { text, rule, lang, isRight, why } = question;
+  const { text, rule, textScope, isRight, why } = question;
   return {
     key: 'answer',
     entrance: 'answer',
     label: t(isRight === null ? 'prediction.unmarked' : isRight ? 'prediction.right' : 'prediction.wrong'),
     heading: text,
     isQuoted: rule.length === 0,
-    lang,
+    textScope,
     figure: { kind: 'votes', question, showsAnswer: true },
     notes: why === null || isRight !== null ? [] : [plain(why)],
   };

@@ -5,7 +5,7 @@ import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
 import { t } from './messages.ts';
-import { plain, type Lang, type Note, type Question, type Section, type StoryStep } from './step.ts';
+import { plain, type QuotedScope, type Note, type Question, type Section, type StoryStep } from './step.ts';
 import { guaranteeLines, truthText, verdictHeadline } from '../boards/plain/verdict-text.ts';
 
 type Steps = Pick<Section, 'steps' | 'outcome'>;
@@ -43,21 +43,26 @@ export function freePlaySteps(
   return { steps: [...momentSteps(moments, own), ...(isEmpty ? [] : [result])], outcome };
 }
 
-/** `lang`: of a lesson's scenes. */
-export function momentSteps(moments: readonly Moment[], own: OwnPart | null, lang?: Lang): StoryStep[] {
+/** `textScope`: of a lesson's scenes. */
+export function momentSteps(
+  moments: readonly Moment[],
+  own: OwnPart | null,
+  textScope?: QuotedScope,
+): StoryStep[] {
   return moments.map((moment, i): StoryStep => {
     const seat: Note[] =
       i === 0 && own !== null ? [{ kind: 'own', text: t.parts('seat', { node: own.node }) }] : [];
     const common = {
       key: `moment-${i + 1}`,
       entrance: 'step',
-      figure: { kind: 'moment', moment, lang },
+      figure: { kind: 'moment', moment, textScope },
       at: moment.at,
     } as const;
     if (moment.kind === 'fact')
       return { ...common, heading: phaseTitle(moment.phase), notes: [plain(factText(moment.fact)), ...seat] };
-    const outcome: Note[] = moment.outcome === null ? [] : [{ kind: 'takeaway', text: moment.outcome, lang }];
-    return { ...common, heading: moment.caption, isQuoted: true, lang, notes: [...outcome, ...seat] };
+    const outcome: Note[] =
+      moment.outcome === null ? [] : [{ kind: 'takeaway', text: moment.outcome, textScope }];
+    return { ...common, heading: moment.caption, isQuoted: true, textScope, notes: [...outcome, ...seat] };
   });
 }
 

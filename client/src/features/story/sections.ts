@@ -1,7 +1,6 @@
 import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
 import { taskNumber } from '#shared/boards/canvas/regions/setups.ts';
 import type { Chapter, ComparisonChapter, LessonChapter, OwnPart } from '#shared/story/model.ts';
-import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { shortTitle } from '../../text/format.ts';
 import { conclusionOf, isOfRegions } from '../boards/canvas/comparison/comparison-text.ts';
 import { t as comparisonText } from '../boards/canvas/comparison/messages.ts';
@@ -12,7 +11,7 @@ import { t } from './messages.ts';
 import { questionsOf, scoreOf } from './questions.ts';
 import { roundSteps } from './round-steps.ts';
 import { freePlaySteps } from './run-steps.ts';
-import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
+import { quotedScopeOf, plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
 import type { LoadedStory } from './story-loader.svelte.ts';
 
 /** A story as one reader sees it. Of several clusters, a student gets their own. */
@@ -41,7 +40,7 @@ export function sectionsOf(loaded: LoadedStory): Section[] {
         : []),
     ];
     const title = chapterTitle(chapter);
-    const lang = chapter.kind === 'lesson' ? (chapter.language ?? SOURCE_LANGUAGE) : undefined;
+    const textScope = chapter.kind === 'lesson' ? quotedScopeOf(chapter) : undefined;
     const [first = { key: 'notice', entrance: 'step', heading: title, notes: [], questions }, ...rest] =
       steps;
     return {
@@ -50,7 +49,7 @@ export function sectionsOf(loaded: LoadedStory): Section[] {
       title,
       own: part,
       questions,
-      lang,
+      textScope,
       outcome: [...notices, ...outcome],
       steps: [{ ...first, notes: [...notices, ...first.notes] }, ...rest],
     };

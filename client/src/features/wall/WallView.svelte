@@ -10,6 +10,7 @@
   import { connectionRefusalText, goneText } from '../../text/refusals/refusal-text.ts';
   import Button from '../../ui/Button.svelte';
   import { announceShown } from '../../ui/frame.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
@@ -108,7 +109,10 @@
       {#key owner}<NewOwner {...owner} />{/key}
     {/if}
     {#if goal !== null}
-      <p class="goal" role="status"><b class="text-accent">{questionText('goal')}:</b> <bdi>{goal}</bdi></p>
+      <p class="goal" role="status">
+        <b class="text-accent">{questionText('goal')}:</b>
+        <span><LessonText text={goal} inline /></span>
+      </p>
     {/if}
     {#if live.simulation !== null && status.kind !== 'online'}
       <p class="strip centered" role="status">{t('offline')}</p>

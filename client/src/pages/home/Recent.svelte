@@ -6,6 +6,7 @@
   import { forgetClassroom, recentClassrooms } from '../../features/lesson-picker/recent.ts';
   import Icon from '../../ui/Icon.svelte';
   import { x } from '../../ui/icons.ts';
+  import LessonText from '../../ui/LessonText.svelte';
 
   /** The classes that were opened here: the way back to a console. */
   let list = $state.raw(recentClassrooms());
@@ -36,8 +37,11 @@
       {#each list as { id, code, title, openedAt } (code)}
         <li>
           <a href={pathOf({ name: 'console', code })}>
-            <b class="break-anywhere" dir="auto"
-              >{#await nameOf(id)}{title}{:then name}{name ?? title}{/await}</b
+            <b class="break-anywhere"
+              >{#await nameOf(id)}<LessonText text={title} inline />{:then name}<LessonText
+                  text={name ?? title}
+                  inline
+                />{/await}</b
             >
             <span class="text-s text-soft">
               <span translate="no" class="mono">{code}</span> · {t('opened', {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import SlideView from '../../features/slides/SlideView.svelte';
+  import LessonText from '../../ui/LessonText.svelte';
   import Notes from '../console/presenter/Notes.svelte';
   import type { LessonProps } from '../console/presenter/props.ts';
   import { t } from './messages.ts';
@@ -21,7 +22,7 @@
   <section class="wall" aria-label={t('wall')} data-slide={slide.index} data-kind={slide.content.kind}>
     {#if slide.content.kind === 'lobby'}
       <div class="cover v-stack gap-3">
-        <h2 dir="auto">{slide.lesson.title}</h2>
+        <h2><LessonText text={slide.lesson.title} /></h2>
         <p>{t('about', { minutes: slide.lesson.minutes })}</p>
       </div>
     {:else}

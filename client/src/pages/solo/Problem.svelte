@@ -3,6 +3,7 @@
   import { t as common } from '../../text/messages.ts';
   import { PRODUCT_NAME } from '../../text/product.ts';
   import Button from '../../ui/Button.svelte';
+  import LessonText from '../../ui/LessonText.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
 
@@ -14,7 +15,7 @@
 <Page title="{title} · {PRODUCT_NAME}">
   <div class="card v-stack gap-4 break-anywhere" role="alert">
     <h1 class="text-xl">{title}</h1>
-    <p dir="auto">{text}</p>
+    <p><LessonText {text} /></p>
     {@render children?.()}
     <Button href={pathOf({ name: 'home' })} wide>{common('toStart')}</Button>
   </div>

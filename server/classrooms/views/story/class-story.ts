@@ -85,6 +85,7 @@ function lessonChapter(
         : {
             title,
             ...(textScope.language !== undefined && { language: textScope.language }),
+            ...(textScope.lineDigests !== undefined && { lineDigests: textScope.lineDigests }),
             question: prediction.question.text,
             answer: inScope(textScope, () => headlineOf({ words: lesson }, prediction)),
             term,

@@ -2,6 +2,7 @@
   import { shownText } from '#shared/scene/contents.ts';
   import type { SceneNode } from '#shared/scene/model.ts';
   import { widthOf } from '#shared/text/width.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { colouredHolding, textsOf, versionsOf, type Swatches } from '../marks/crowd-values.ts';
   import { outcomeStyleOf } from '../marks/styles.ts';
   import SceneIcon from '../parts/SceneIcon.svelte';
@@ -42,7 +43,7 @@
     <div class={['values', { large: isLarge }]} data-side>
       {#each keys as { holding: { key, label }, versions } (key)}
         <p data-key={key}>
-          {#if label !== null}<bdi class="label text-soft">{label}</bdi>{/if}
+          {#if label !== null}<bdi class="label text-soft"><LessonText text={label} inline /></bdi>{/if}
           {#each versions.slice(0, VERSIONS_MAX) as { values, node, count }, i (i)}
             {@const colour = swatchOf(key, node)}
             <span class="version">
@@ -64,7 +65,8 @@
         {@const { icon, tone } = outcomeStyleOf(request)}
         <li>
           <span class="truncate"
-            ><bdi class="text-soft">{request.sender}:</bdi> <bdi>{request.label}</bdi></span
+            ><bdi class="text-soft"><LessonText text={request.sender} inline />:</bdi>
+            <span><LessonText text={request.label} inline /></span></span
           >
           <b style:color={TONE_COLOURS[tone]}>
             <SceneIcon name={icon} />{request.outcome}

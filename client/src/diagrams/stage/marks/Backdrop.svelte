@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SceneLink } from '#shared/scene/model.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import {
     boxStyle,
     heading,
@@ -66,7 +67,7 @@
       {layout}
       align={layout.isUpright || isAlignedRight(layout.division, i) ? 'end' : 'start'}
     >
-      <b class="title truncate"><bdi>{title}</bdi></b>
+      <b class="title truncate"><LessonText text={title} inline /></b>
     </Placed>
   {/if}
   {#if link !== null}<Placed key="link {i}" {layout}>{@render linkLabel(link, link.label)}</Placed>{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SceneRequest } from '#shared/scene/model.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from '../messages.ts';
   import MeterView from '../parts/MeterView.svelte';
   import NoteLine from '../parts/NoteLine.svelte';
@@ -43,8 +44,8 @@
     >
       <b>
         {#if request.order !== null}<span class="order">{t('ordinal', { order: request.order })}</span>{/if}
-        {#if isNamed}<bdi class="order">{request.sender}:</bdi>{/if}
-        <bdi>{request.label}</bdi>
+        {#if isNamed}<bdi class="order"><LessonText text={request.sender} inline />:</bdi>{/if}
+        <span><LessonText text={request.label} inline /></span>
       </b>
       <div class="details" style:visibility={hiddenUnless(isAnswered || (state !== null && showsVerdicts))}>
         {#each request.notes as note, j (j)}<NoteLine {note} />{/each}

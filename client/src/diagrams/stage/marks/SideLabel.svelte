@@ -1,6 +1,7 @@
 <script lang="ts">
   import { shownText } from '#shared/scene/contents.ts';
   import type { SceneNode } from '#shared/scene/model.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from '../messages.ts';
   import NoteLine from '../parts/NoteLine.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
@@ -37,7 +38,7 @@
 <div class="side" data-side>
   {#each keys as { holding: { key, label }, versions } (key)}
     <span class="key" data-key={key}>
-      {label}
+      <LessonText text={label ?? ''} inline />
       {#each versions.slice(0, VERSIONS_MAX) as { values, node, count }, i (i)}
         <span class="version">
           {#if colouredHolding(node)?.key === key && textsOf(node).length > 0}<i

@@ -2,6 +2,7 @@
   import { hasUncommitted, shownText } from '#shared/scene/contents.ts';
   import type { SceneNode } from '#shared/scene/model.ts';
   import { widthOf } from '#shared/text/width.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import MeterView from './MeterView.svelte';
   import NoteLine from './NoteLine.svelte';
   import SceneIcon from './SceneIcon.svelte';
@@ -48,7 +49,9 @@
 
 <div class={['copy', node.status, { large: isLarge }]}>
   {#each holdings as { key, label, store, values, pending, removed, hint, isChanged, was }, at (key)}
-    {#if store !== undefined && store !== holdings[at - 1]?.store}<div class="store">{store}</div>{/if}
+    {#if store !== undefined && store !== holdings[at - 1]?.store}<div class="store">
+        <LessonText text={store} inline />
+      </div>{/if}
     <div
       class="row"
       class:changed={isChanged}
@@ -56,7 +59,7 @@
       class:ledger={holdings.length > 1 && label !== null && store === undefined}
     >
       {#if label !== null && values[0]?.thing !== 'cart' && values[0]?.thing !== 'chat'}<span class="key"
-          >{label}</span
+          ><LessonText text={label} inline /></span
         >{/if}
       {#each values as value, i (i)}
         <div
@@ -70,10 +73,10 @@
         </div>
       {/each}
       {#if pending !== undefined}<ValueChip value={pending} />{/if}
-      {#each removed ?? [] as item (item)}<s class="key">{item}</s>{/each}
+      {#each removed ?? [] as item (item)}<s class="key"><LessonText text={item} inline /></s>{/each}
     </div>
     {#if showsOldValues && was !== null && pending === undefined}<span class="key"
-        >{t('was', { value: was })}</span
+        ><LessonText text={t('was', { value: was })} inline /></span
       >{/if}
     {#if hint?.tag}<div class="row hint iconless">
         <ValueChip value={hint} /><NoteLine note={hint.tag} />
@@ -89,7 +92,7 @@
             >{#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{index === undefined
                 ? t('log')
                 : `#${index}`}{/if}
-            {label}</span
+            <LessonText text={label ?? ''} inline /></span
           >
           <ValueChip value={{ text, label: valueLabel, state, items: null, isEmpty: false }} />
         </div>

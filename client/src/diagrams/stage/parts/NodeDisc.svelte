@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { SceneNode } from '#shared/scene/model.ts';
   import { widthOf } from '#shared/text/width.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import SceneIcon from './SceneIcon.svelte';
 
   /** A node in the wall's symbols: a disc with its name, a crown if it leads, and a cross if it is down. */
@@ -35,7 +36,7 @@
   data-node={id}
 >
   {#if node?.isClient}<span class="person"><SceneIcon name="client" /></span>{/if}
-  <bdi translate="no">{label}</bdi>
+  <bdi translate="no"><LessonText text={label} inline /></bdi>
   {#if node?.isLeader}
     <svg class="crown" viewBox="-1.25 -1 2.5 1.85"
       ><path d="M-1 0.7L-1.1 -0.55L-0.45 0L0 -0.85L0.45 0L1.1 -0.55L1 0.7Z" /></svg

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Note } from '#shared/scene/model.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import SceneIcon from './SceneIcon.svelte';
   import { TONE_COLOURS } from './tones.ts';
 
@@ -24,7 +25,7 @@
       style:--from="{Math.min(0, turn)}turn"
       style:--arc="{Math.abs(turn)}turn"
       style:--hand="{turn}turn"
-    ></span>{:else if icon !== undefined}<SceneIcon name={icon} />{/if}{text}
+    ></span>{:else if icon !== undefined}<SceneIcon name={icon} />{/if}<LessonText {text} inline />
 </div>
 
 <style>

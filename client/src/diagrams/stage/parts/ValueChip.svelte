@@ -5,6 +5,7 @@
   import { getOwnerColours } from './owner-colours.ts';
   import SceneIcon from './SceneIcon.svelte';
   import { inkOn } from '../../../ui/ink.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { namedColour } from './value-colours.ts';
 
   const { value }: { readonly value: Omit<SceneValue, 'tag'> } = $props();
@@ -38,8 +39,8 @@
     {@const shown = items === null ? shownText(value) : (value.itemLabels?.[i] ?? item)}
     <span class="item" class:back={isBack} class:short={widthOf(shown) <= SHORT_MAX}>
       {#if sender}<span class="sender">{initial(sender)}</span>{/if}<span class="text"
-        >{#if isBack}<SceneIcon name="back" />{/if}{shown}{state === 'uncommitted' &&
-        i === (items?.length ?? 1) - 1
+        >{#if isBack}<SceneIcon name="back" />{/if}<LessonText text={shown} inline />{state ===
+          'uncommitted' && i === (items?.length ?? 1) - 1
           ? '?'
           : ''}</span
       >

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { VersionTable } from '#shared/scene/model.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import NoteLine from './NoteLine.svelte';
   import ValueChip from './ValueChip.svelte';
   import { t } from './messages.ts';
@@ -14,7 +15,7 @@
   <thead class="text-soft">
     <tr>
       <td></td>
-      {#each table.writers as { id, label } (id)}<th>{label}</th>{/each}
+      {#each table.writers as { id, label } (id)}<th><LessonText text={label} inline /></th>{/each}
       <td></td>
     </tr>
   </thead>

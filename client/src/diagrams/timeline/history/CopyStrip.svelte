@@ -2,6 +2,7 @@
   import { shownText } from '#shared/scene/contents.ts';
   import { widthOf } from '#shared/text/width.ts';
   import { inkOn } from '../../../ui/ink.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import SceneIcon from '../../stage/parts/SceneIcon.svelte';
   import type { Stretch } from './single-copy.ts';
 
@@ -31,7 +32,7 @@
       style:padding-right={textEnd < until ? `calc(${100 * (until - textEnd)}% + 0.75em)` : null}
       style:--letters={lettersNeededBy(shownText(value))}
       style:background={colour}
-      style:color={colour && inkOn(colour)}><span dir="auto">{shownText(value)}</span></b
+      style:color={colour && inkOn(colour)}><span><LessonText text={shownText(value)} inline /></span></b
     >
   {/each}
   {#each crosses as at, i (i)}<i style:left="{100 * at}%"><SceneIcon name="refused" /></i>{/each}

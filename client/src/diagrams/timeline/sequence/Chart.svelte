@@ -1,6 +1,7 @@
 <script lang="ts">
   import { isNetworkBand, type SequenceChart, type Timeline } from '#shared/scene/timeline/model.ts';
   import { duration } from '#shared/scene/units/units.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import NoteLine from '../../stage/parts/NoteLine.svelte';
   import { namedColour } from '../../stage/parts/value-colours.ts';
   import BreakMark from './BreakMark.svelte';
@@ -111,7 +112,9 @@
         class={['bar', outcome.style === HIDDEN ? 'open' : bar.mark]}
         style={shape(layout?.strips.get(`request ${bar.id}`))}
       ></div>
-      <div class="text request asked" {...text(`request ${bar.id}`)}>{bar.label}</div>
+      <div class="text request asked" {...text(`request ${bar.id}`)}>
+        <LessonText text={bar.label} inline />
+      </div>
       <div class="text request" {...outcome}><Outcome {bar} /><Remarks {bar} /></div>
     {/each}
     <svg viewBox="0 0 1 1">

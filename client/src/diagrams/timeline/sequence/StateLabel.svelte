@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { NodeState } from '#shared/scene/timeline/model.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import NoteLine from '../../stage/parts/NoteLine.svelte';
   import SceneIcon from '../../stage/parts/SceneIcon.svelte';
   import ValueChip from '../../stage/parts/ValueChip.svelte';
@@ -11,7 +12,7 @@
 
 {#each state.holdings as { label, values }, i (i)}
   <span class="holding">
-    {label}
+    <LessonText text={label ?? ''} inline />
     {#each values as value, j (j)}
       <ValueChip {value} />{#if value.tag !== null}<NoteLine note={value.tag} />{/if}
     {/each}

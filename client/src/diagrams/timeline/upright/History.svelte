@@ -1,5 +1,6 @@
 <script lang="ts">
   import { isNetworkBand, type Timeline } from '#shared/scene/timeline/model.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import NoteLine from '../../stage/parts/NoteLine.svelte';
   import FaultLabel from '../FaultLabel.svelte';
   import FaultLine from '../FaultLine.svelte';
@@ -42,7 +43,7 @@
   {#each lanes as { lane, ticks } (lane.id)}
     <HistoryLine indent={0}>
       {#snippet label()}
-        <b>{lane.label}</b>
+        <b><LessonText text={lane.label} inline /></b>
         {#if lane.note !== null}<NoteLine note={lane.note} />{/if}
       {/snippet}
       {#if ticks.length > 0}
@@ -68,7 +69,7 @@
             <HistoryLine indent={from} {drops}>
               {#snippet label()}
                 {@render time(at)}
-                <b>{laneName(timeline, bar.lane)}:</b>
+                <b><LessonText text={laneName(timeline, bar.lane)} inline />:</b>
                 <RequestLabel {bar} />
                 {#if bar.got.length > 0}→{/if}
                 <Outcome {bar} />

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../../frame/Fitted.svelte';
   import Picture from '../Picture.svelte';
@@ -26,7 +27,7 @@
         {#if content.hidesScore !== true}
           {#each counts as count (count)}
             <p class={['count text-strong', { bad: count === 'damage' && report.score.damage > 0 }]}>
-              <bdi>{labels[count]}:</bdi>
+              <span><LessonText text={labels[count]} inline />:</span>
               <b class="tabular">{report.score[count]}</b>
               {#if total !== null}<small>{t('inClass', { count: total[count] })}</small>{/if}
             </p>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import DecisionFacts from '../../decisions/DecisionFacts.svelte';
   import { wordDecision } from '../../../text/decisions.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../../frame/Fitted.svelte';
   import Picture from '../Picture.svelte';
@@ -25,7 +26,7 @@
         <div class="phone">
           <Fitted>
             <div class="screen">
-              <p class="title">{text.title}</p>
+              <p class="title"><LessonText text={text.title} inline /></p>
               <div class="facts"><DecisionFacts facts={text.facts} /></div>
               <ul>
                 {#each moment.move.options as option (option)}

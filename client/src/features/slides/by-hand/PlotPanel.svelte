@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { RoundScore, ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
   import type { PlotPanel } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { teamName } from '../../../text/teams/team-names.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import Marker from './Marker.svelte';
   import { spotsOf } from './spots.ts';
   import { t } from './messages.ts';
@@ -37,7 +37,7 @@
 </script>
 
 <div class="panel">
-  <h3 dir="auto" lang={lessonLanguage()}>{panel.label}</h3>
+  <h3><LessonText text={panel.label} /></h3>
   <div class="area" role="img" aria-label={description}>
     {#each ticks(damageMax) as tick (tick)}
       <div class="rule" style:bottom={y(tick)}><span class="tabular text-soft text-strong">{tick}</span></div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { ContentOf } from '../content.ts';
   import PlotAxes from '../PlotAxes.svelte';
   import Marker from './Marker.svelte';
@@ -25,7 +26,7 @@
       <Marker />{t('yourTeams', { count: Math.max(...panels.map(({ clusters }) => clusters.length)) })}
     </li>
     {#each panels[0]?.bots ?? [] as { label }, i (i)}
-      <li><Marker bot={i} /><bdi>{label}</bdi></li>
+      <li><Marker bot={i} /><span><LessonText text={label} inline /></span></li>
     {/each}
   </ul>
 </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t as teamText } from '../../decisions/messages.ts';
   import { pointsText } from '../../decisions/team-text.ts';
   import type { Standing } from './standings.ts';
@@ -24,13 +25,13 @@
   <thead>
     <tr>
       <th scope="col">{teamText('points')}</th>
-      {#each columns as label, i (i)}<th scope="col" dir="auto">{label}</th>{/each}
+      {#each columns as label, i (i)}<th scope="col"><LessonText text={label} /></th>{/each}
     </tr>
   </thead>
   <tbody>
     {#each rows.slice(0, ROWS_MAX) as row, i (i)}
       <tr>
-        <th scope="row" dir="auto">{row.name}</th>
+        <th scope="row"><LessonText text={row.name} /></th>
         {#each cellsOf(row) as points, j (j)}
           {@const isBest = points === best[j] && rows.some((other) => cellsOf(other)[j] !== points)}
           <td class={['tabular', { best: isBest, loss: (points ?? 0) < 0 }]}>

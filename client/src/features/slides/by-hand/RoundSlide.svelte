@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { teamInitial, teamName } from '../../../text/teams/team-names.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../../frame/Fitted.svelte';
   import { t } from './messages.ts';
@@ -29,7 +29,7 @@
             >
           {/if}
           {#if choice !== undefined && clusters.length <= DETAILED_MAX}
-            <p class="choice" dir="auto" lang={lessonLanguage()}>{choice}</p>
+            <p class="choice"><LessonText text={choice} /></p>
           {:else if clusters.length <= NODES_SHOWN_MAX}
             <div class="nodes">
               {#each nodes as node (node)}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { check, x } from '../../../ui/icons.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
 
   /** A result with its tick or cross, so that colour is not the only sign. */
   const { isGood, text }: { readonly isGood: boolean; readonly text: string } = $props();
@@ -7,7 +8,7 @@
 
 <span class={{ good: isGood }}>
   <svg viewBox="0 0 24 24" aria-hidden="true"><path d={isGood ? check : x} /></svg>
-  <bdi>{text}</bdi>
+  <bdi><LessonText {text} inline /></bdi>
 </span>
 
 <style>

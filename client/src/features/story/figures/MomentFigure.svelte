@@ -2,18 +2,19 @@
   import type { Moment } from '#shared/story/model.ts';
   import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
   import Stage from '../../../diagrams/stage/Stage.svelte';
+  import { offeredTag } from '../../../ui/language.svelte.ts';
   import Picture from '../../slides/Picture.svelte';
-  import type { Lang } from '../step.ts';
+  import type { QuotedScope } from '../step.ts';
 
   /** A cluster at one moment, as the wall drew it. Its text scales with its box, so a saved copy fits any screen. */
-  type Props = { readonly moment: Moment; readonly lang: Lang; readonly isStill: boolean };
-  const { moment, lang, isStill }: Props = $props();
+  type Props = { readonly moment: Moment; readonly textScope: QuotedScope; readonly isStill: boolean };
+  const { moment, textScope, isStill }: Props = $props();
 
   provideMotionStep(() => (isStill ? LAST_FRAME : undefined));
 </script>
 
 <div class="frame">
-  <div class="box" {lang}>
+  <div class="box" lang={textScope && offeredTag(textScope)}>
     {#if moment.kind === 'scene'}<Picture scene={moment.scene} />{:else}<Stage scene={moment.scene} />{/if}
   </div>
 </div>

@@ -9,7 +9,7 @@
   /** How the class voted, and the reader among them. */
   const { question, showsAnswer }: { readonly question: Question; readonly showsAnswer: boolean } = $props();
 
-  const { choices, lang } = $derived(question);
+  const { choices, textScope } = $derived(question);
   const counts = $derived(question.votes?.at(-1)?.counts ?? []);
   const own = $derived(question.kind === 'choice' ? (question.mine?.at(-1) ?? null) : null);
   /** The only voter needs no count. */
@@ -23,7 +23,7 @@
     counts={hasCounts ? [counts] : []}
     right={showsAnswer ? rightIndexes(question.right) : []}
     {own}
-    {lang}
+    scope={textScope}
   />
   {#if question.isOwn && answers.length === 0}
     <p>{t('question.missed')}</p>
@@ -31,7 +31,7 @@
     <p>
       <Quotation
         text={answers.join(' → ')}
-        {lang}
+        {textScope}
         sentence={(answer) => t.parts('question.yours', { answer })}
       />
     </p>
@@ -39,7 +39,7 @@
     <p>
       <Quotation
         text={answers[0] ?? ''}
-        {lang}
+        {textScope}
         sentence={(answer) => t.parts('question.changed', { answer })}
       />
     </p>

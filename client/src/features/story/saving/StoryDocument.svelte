@@ -1,5 +1,6 @@
 <script lang="ts">
   import { currentLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { Section } from '../step.ts';
   import StepView from '../StepView.svelte';
 
@@ -8,12 +9,12 @@
 </script>
 
 <div class="story">
-  {#each sections as { id, title, lang, steps } (id)}
+  {#each sections as { id, title, textScope, steps } (id)}
     <section data-chapter={id} lang={currentLanguage()}>
       {#each steps as step, index (step.key)}
         <div class="sheet">
           <!-- Inside the first sheet, so that no page ends with a title. -->
-          {#if index === 0}<h2 dir="auto" {lang}>{title}</h2>{/if}
+          {#if index === 0}<h2><LessonText text={title} scope={textScope} /></h2>{/if}
           <StepView {step} />
         </div>
       {/each}

@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import type { Ending } from '#shared/wire/ending.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
   import VoteChart from '../../../ui/VoteChart.svelte';
@@ -35,15 +37,16 @@
     <div class="lessons">
       <Fitted>
         <ol class={{ columns: lessons.length > ONE_COLUMN_MAX }}>
-          {#each lessons as { title, question, answer, takeaway, term, language }, index (index)}
-            <li lang={language}>
+          {#each lessons as { title, question, answer, takeaway, term, language, lineDigests }, index (index)}
+            {@const scope = { language: language ?? SOURCE_LANGUAGE, lineDigests }}
+            <li>
               <p class="topic">
-                <bdi>{title}</bdi>
-                {#if term !== null}<b class="text-accent" dir="auto">{term}</b>{/if}
+                <LessonText text={title} {scope} inline />
+                {#if term !== null}<b class="text-accent"><LessonText text={term} {scope} inline /></b>{/if}
               </p>
               {#if lessons.length <= TAKEAWAYS_MAX && (takeaway ?? question) !== undefined}
-                {#if !takeaway}<p class="topic" dir="auto">{question}</p>{/if}
-                <p class="takeaway" dir="auto">{takeaway ?? answer}</p>
+                {#if !takeaway}<p class="topic"><LessonText text={question ?? ''} {scope} /></p>{/if}
+                <p class="takeaway"><LessonText text={takeaway ?? answer} {scope} /></p>
               {/if}
             </li>
           {/each}

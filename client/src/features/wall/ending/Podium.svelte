@@ -11,7 +11,7 @@
   {#each places as { right, names }, index (index)}
     <li class="place-{index + 1}">
       <div class="names">
-        {#each names.slice(0, NAMES_MAX) as name, place (place)}<p translate="no" dir="auto">{name}</p>{/each}
+        {#each names.slice(0, NAMES_MAX) as name, place (place)}<p translate="no"><bdi>{name}</bdi></p>{/each}
         {#if names.length > NAMES_MAX}<p class="more">
             {t('more', { count: names.length - NAMES_MAX })}
           </p>{/if}

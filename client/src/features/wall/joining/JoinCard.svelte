@@ -30,8 +30,8 @@
     {#if chips.length > 0}
       <Fitted>
         <ul>
-          {#each chips as name, index (index)}<li class="tint-accent text-strong" translate="no" dir="auto">
-              {name}
+          {#each chips as name, index (index)}<li class="tint-accent text-strong" translate="no">
+              <bdi>{name}</bdi>
             </li>{/each}
           {#if chips.length < names.length}<li class="tint-accent text-strong">
               {t('more', { count: names.length - chips.length })}

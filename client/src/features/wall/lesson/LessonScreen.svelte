@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../../ui/LessonText.svelte';
   import WhatIfSlide from './WhatIfSlide.svelte';
   import PlainScreen from '../plain/PlainScreen.svelte';
   import type { WallModeProps } from '../modes/mode.ts';
@@ -15,7 +16,7 @@
 
 {#if view === 'what-if' && slide?.whatIf !== undefined}
   <main>
-    <h1 class="unseen">{slide.lesson.title}</h1>
+    <h1 class="unseen"><LessonText text={slide.lesson.title} inline /></h1>
     <WhatIfSlide
       live={wall.live}
       steps={slide.whatIf}
@@ -27,7 +28,7 @@
 {:else if (view === 'slide' || view === 'poll') && slide !== null}
   <!-- The storyboard script waits for these attributes. -->
   <main data-slide={slide.index} data-playing={'isPlaying' in slide.content && slide.content.isPlaying}>
-    <h1 class="unseen">{slide.lesson.title}</h1>
+    <h1 class="unseen"><LessonText text={slide.lesson.title} inline /></h1>
     <WallSlide {classroom} {slide} {join} poll={view === 'poll' ? classroom.poll : null} />
   </main>
 {:else}

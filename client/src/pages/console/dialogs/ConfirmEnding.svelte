@@ -2,6 +2,7 @@
   import { onDestroy } from 'svelte';
   import type { UnmarkedQuestion } from '#shared/wire/marking.ts';
   import Button from '../../../ui/Button.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import Refused from '../shell/Refused.svelte';
   import type { Cues } from '../state/cues.svelte.ts';
   import { t } from '../messages.ts';
@@ -37,7 +38,7 @@
   <div class="offer v-stack break-anywhere">
     <p>{t('marking.unmarked')}</p>
     <ul>
-      {#each unmarked as { number, text } (number)}<li dir="auto">{text}</li>{/each}
+      {#each unmarked as { number, text } (number)}<li><LessonText {text} inline /></li>{/each}
     </ul>
     <label class="h-stack text-strong"
       ><input type="checkbox" bind:checked={shouldMark} /> {t('marking.mark')}</label

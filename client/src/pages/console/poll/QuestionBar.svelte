@@ -10,6 +10,7 @@
     numberText,
     rightIndexes,
   } from '../../../text/questions.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
   import { pollMovesOf } from './poll-moves.ts';
 
@@ -25,13 +26,13 @@
 
 <section class="question callout v-stack contained text-s" aria-label={t('text')}>
   <div class="v-stack contained gap-1">
-    <p class="text" dir="auto">{isGoal ? `${t('goal')}: ` : ''}{question.text}</p>
+    <p class="text"><LessonText text={isGoal ? `${t('goal')}: ${question.text}` : question.text} /></p>
     {#if isGoal}
       <p class={{ right: reached > 0 }} role="status">
         {reached > 0
           ? t('reached', { clusters: reached, of: classroom.summary?.clusters.length ?? 1 })
           : t('notYet')}
-        {question.by === null ? '' : decidingRequestText(question.by)}
+        <LessonText text={question.by === null ? '' : decidingRequestText(question.by)} inline />
       </p>
     {/if}
     {#if found !== null}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import ConfirmEnding from '../dialogs/ConfirmEnding.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
   import { t } from './messages.ts';
 
@@ -28,7 +29,9 @@
   title={labels.title}
   bind:open={() => controls.discarding !== null, () => controls.answerDiscard(false)}
 >
-  {#if controls.isInProgress}<p>{t('discard.text', { title: classroom.slide?.lesson.title ?? '' })}</p>{/if}
+  {#if controls.isInProgress}<p>
+      <LessonText text={t('discard.text', { title: classroom.slide?.lesson.title ?? '' })} inline />
+    </p>{/if}
   <ConfirmEnding
     cues={classroom.cues}
     unmarked={controls.unmarkedBefore(kind)}

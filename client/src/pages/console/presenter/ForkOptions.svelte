@@ -2,6 +2,7 @@
   import type { ForkView } from '#shared/teaching/slide.ts';
   import { t as slideText } from '../../../features/slides/messages.ts';
   import Button from '../../../ui/Button.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { LessonControls } from './lesson-controls.svelte.ts';
   import { t } from './messages.ts';
 
@@ -30,7 +31,7 @@
     </Button>
     {#if !isCompact}
       <p>
-        <bdi>{text}</bdi>
+        <bdi><LessonText {text} inline /></bdi>
         <small class="text-s text-soft"
           >{slideText('votes', { count: votes })}{isPlayed ? ` · ${t('fork.played')}` : ''}</small
         >

@@ -8,6 +8,7 @@
   import type { LessonProps } from './props.ts';
   import { waitingLines } from './waiting.ts';
   import { formatList } from '#shared/text/lists.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
   import { sectionTitle } from './section-title.ts';
 
@@ -29,7 +30,8 @@
 <section aria-label={t('lesson')}>
   <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t('presenter')}</Button>
   <p class="truncate" title={status}>
-    <b>{sectionTitle(slide.section, notes.hasGoal)}:</b> <bdi>{status}</bdi>
+    <b>{sectionTitle(slide.section, notes.hasGoal)}:</b>
+    <span><LessonText text={status} inline /></span>
   </p>
   <LobbyLanguage {classroom} {slide} {notes} isCompact />
   <div>

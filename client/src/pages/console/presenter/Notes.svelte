@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import QuestionBar from '../poll/QuestionBar.svelte';
   import Decisions from './Decisions.svelte';
   import ForkOptions from './ForkOptions.svelte';
@@ -33,7 +33,7 @@
     {#key slide.index}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="reading" role="group" aria-label={t('explanation')} tabindex="0" data-scrolls>
-        <ExplanationText {paragraphs} lang={lessonLanguage()} />
+        <ExplanationText {paragraphs} />
       </div>
     {/key}
   </section>
@@ -41,7 +41,7 @@
 {#if say !== null}
   <section>
     <h2>{t('say')}</h2>
-    <p class="lead" dir="auto" lang={lessonLanguage()}>{say}</p>
+    <p class="lead"><LessonText text={say} /></p>
   </section>
 {/if}
 {#if slide.fork !== undefined && poll === null}
@@ -66,7 +66,9 @@
   {#if waiting.length > 0}
     <section class="waiting callout">
       <h2>{t('waitingFor')}</h2>
-      {#each waiting as { card, names } (card)}<p><b>{card}:</b> <bdi translate="no">{names}</bdi></p>{/each}
+      {#each waiting as { card, names } (card)}<p>
+          <b><LessonText text={card} inline />:</b> <bdi translate="no">{names}</bdi>
+        </p>{/each}
     </section>
   {/if}
   <!-- The projector may still mirror this screen in the lobby, and the answers would give the lesson away. -->
@@ -81,7 +83,11 @@
     <section>
       <h2>{t('faq')}</h2>
       {#each notes.faq as { question, answer }, index (index)}
-        <p dir="auto" lang={lessonLanguage()}><b>{question}</b> {answer}</p>
+        <p>
+          <LessonText text={answer}
+            ><b><LessonText text={question} inline /></b> <LessonText text={answer} inline /></LessonText
+          >
+        </p>
       {/each}
     </section>
   {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PresenterNotes } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import VoteChart from '../../../ui/VoteChart.svelte';
   import { t } from './messages.ts';
 
@@ -10,7 +10,7 @@
   let isShown = $state(false);
 </script>
 
-<p dir="auto" lang={lessonLanguage()}>{question.text}</p>
+<p><LessonText text={question.text} /></p>
 <button
   class="text-accent text-strong"
   type="button"
@@ -22,7 +22,6 @@
 {#if isShown}
   <div class="text-s">
     <VoteChart
-      lang={lessonLanguage()}
       choices={question.choices}
       counts={question.counts}
       highlighted={question.choices.flatMap((choice, index) => (choice === question.expected ? index : []))}
@@ -32,7 +31,7 @@
   {#if question.expected === null}
     <p>{t('noExpected')}</p>
   {:else}
-    <p><strong>{t('expected')}:</strong> <bdi>{question.expected}</bdi></p>
+    <p><strong>{t('expected')}:</strong> <span><LessonText text={question.expected} inline /></span></p>
   {/if}
 {/if}
 

@@ -3,6 +3,7 @@
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import type { Snippet } from 'svelte';
   import Button from '../../../ui/Button.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { NEXT_LESSON, startLabel } from '../state/course-progress.svelte.ts';
   import { nextLabel } from './next-label.ts';
   import type { LessonProps } from './props.ts';
@@ -87,7 +88,7 @@
       onclick={next}
     >
       {#snippet icon()}<ArrowRight size={18} aria-hidden="true" />{/snippet}
-      {label}
+      <LessonText text={label} inline />
     </Button>
   </span>
 </div>

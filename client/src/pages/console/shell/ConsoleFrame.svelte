@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from '../presenter/messages.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import { useClassName } from './class-name.svelte.ts';
@@ -22,7 +23,7 @@
 <div class="frame">
   <header class="h-stack">
     <div class="title">
-      <h1 class="truncate" dir="auto">{title}</h1>
+      <h1 class="truncate"><LessonText text={title} /></h1>
       <p class="text-s text-faint">
         {#if className() !== null}<bdi class="text-strong" translate="no">{className()}</bdi> ·{/if}
         <span lang="en">{setupNames.map((name) => `${name} · `).join('')}</span><Sentence text={facts} />

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { droppedDetails } from '#shared/teaching/translation/line-problems.ts';
   import { formatList } from '#shared/text/lists.ts';
+  import { writingOf } from '#shared/text/writing.ts';
   import Button from '../../../ui/Button.svelte';
   import Row from '../fields/Row.svelte';
   import { t } from './messages.ts';
   import type { OutdatedLine } from './outdated-lines.ts';
   import SideBySide from './SideBySide.svelte';
-  import { writingOf } from './writing.ts';
 
   /** One line, which is in the language `from`, and the field for its translation. */
   type Props = {

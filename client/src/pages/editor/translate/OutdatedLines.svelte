@@ -1,11 +1,11 @@
 <script lang="ts">
+  import { writingOf } from '#shared/text/writing.ts';
   import Button from '../../../ui/Button.svelte';
   import Row from '../fields/Row.svelte';
   import Section from '../fields/Section.svelte';
   import { t } from './messages.ts';
   import type { OutdatedLine } from './outdated-lines.ts';
   import SideBySide from './SideBySide.svelte';
-  import { writingOf } from './writing.ts';
 
   /** The translations of lines that were removed, or rewritten beyond recognition. */
   type Props = {

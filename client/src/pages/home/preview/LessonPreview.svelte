@@ -17,6 +17,7 @@
   import { isStaticSite } from '../../../ui/site.ts';
   import Picture from '../../../features/slides/Picture.svelte';
   import Button from '../../../ui/Button.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import Page from '../../../ui/Page.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { t as goalText } from './goals/messages.ts';
@@ -56,7 +57,7 @@
   {:else}
     {@const { guide, minutes, systemTitle } = lesson}
     {@const file = played.file ?? lesson.file}
-    {@const lang = file.language ?? SOURCE_LANGUAGE}
+    {@const scope = { language: file.language ?? SOURCE_LANGUAGE }}
     {@const note = translationNote(id)}
     {@const { words, number, script } = file}
     {@const given = words.slides?.['question']?.given}
@@ -65,7 +66,7 @@
         {#if place !== null}<p class="eyebrow">
             {t('position', { ...place, unit: unitTitle(place.unit) })}
           </p>{/if}
-        <h1 {lang}>{lesson.title}</h1>
+        <h1><LessonText text={lesson.title} {scope} /></h1>
         <p class="soft">{t('needs', { minutes, system: systemTitle, nodes: Number(script.nodes) })}</p>
         {#if note !== null}<p class="text-s text-soft">
             {note}{#if languagesOf(id).length > 1}{` · ${pickerText('modelWritten')}`}{/if}
@@ -99,16 +100,18 @@
           {/each}
         {/if}
         <h2>{t('question')}</h2>
-        <p class="question" {lang}>{words.question}</p>
-        {#if given !== undefined}<p {lang}>{given}</p>{/if}
+        <p class="question"><LessonText text={words.question} {scope} /></p>
+        {#if given !== undefined}<p><LessonText text={given} {scope} /></p>{/if}
         {#if setup !== null}<div class="picture"><Picture scene={setup} /></div>{/if}
         {#if number !== undefined}
           {@const { min, max } = number}
           {@const { unit = '' } = words}
           <p>{unit === '' ? t('number', { min, max }) : t('numberWithUnit', { min, max, unit })}</p>
         {:else if words.choices.length > 0}
-          <ol class="choices" {lang}>
-            {#each words.choices as choice (choice)}<li>{choice}</li>{/each}
+          <ol class="choices">
+            {#each words.choices as choice (choice)}<li>
+                <LessonText text={choice} {scope} inline />
+              </li>{/each}
           </ol>
         {/if}
         <h2>{t('steps')}</h2>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { paragraphsOf } from '#shared/teaching/explanation.ts';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import type { CatalogueEntry } from '../../../features/lesson-picker/catalogue.ts';
   import type { PlayedSlide } from '../../../features/lesson-picker/dry-run.ts';
@@ -38,7 +39,10 @@
         {#if option !== null}<p class="text-s text-soft">{t('branch', { option })}</p>{/if}
         <p><b>{caption ?? t.lookUp(`slide.${kind}`)}</b> {outcome}</p>
         {#if explanation !== undefined}
-          <ExplanationText paragraphs={paragraphsOf(explanation)} lang={file.language} />
+          <ExplanationText
+            paragraphs={paragraphsOf(explanation)}
+            textScope={{ language: file.language ?? SOURCE_LANGUAGE }}
+          />
         {/if}
         {#if say !== undefined}<p class="text-s text-soft">{t('say', { text: say })}</p>{/if}
         {#each faq as entry (entry.question)}<p class="text-s text-soft">

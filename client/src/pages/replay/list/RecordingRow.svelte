@@ -7,6 +7,7 @@
   import { t as refusalText } from '../../../text/refusals/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import { saveBlob } from '../../../ui/download.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
   import { sizeText, systemTitle } from './class-text.ts';
   import { t } from './messages.ts';
@@ -43,7 +44,7 @@
 
 <div class="row h-stack h-wrap" role="group" aria-label={title}>
   <div class="about break-anywhere">
-    <p class="text-strong"><bdi>{title}</bdi></p>
+    <p class="text-strong"><LessonText text={title} inline /></p>
     <p class="text-s text-soft">{details} · <span class="mono text-xs" translate="no">{id}</span></p>
     {#if damaged !== null}<p class="text-s text-fail">{refusalText('cannotResume')}: {damaged}</p>{/if}
   </div>

@@ -4,6 +4,7 @@
   import type { StoryLoader } from '../../../features/story/story-loader.svelte.ts';
   import { storyPath } from '../../../features/story/story-path.ts';
   import StoryStatus from '../../../features/story/StoryStatus.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { labelOf, outcomeOf, predictionText } from './chapter-text.ts';
   import ChapterPicture from './ChapterPicture.svelte';
   import { t } from './messages.ts';
@@ -22,14 +23,17 @@
 {:else}
   <ol>
     {#each sectionsOf(loaded) as section (section.id)}
-      {@const { id, chapter, title, lang } = section}
+      {@const { id, chapter, title, textScope } = section}
       {#if chapter !== null}
         {@const predicted = predictionText(chapter)}
         <li class="card">
           <Thumbnail><ChapterPicture {chapter} /></Thumbnail>
           <div class="v-stack contained gap-1 break-anywhere text-s">
             <p class="text-accent text-strong">{labelOf(chapter)}</p>
-            <h2 dir="auto" {lang}><a href={storyPath(loaded.story.id, id)}>{title}</a></h2>
+            <h2>
+              <a href={storyPath(loaded.story.id, id)}><LessonText text={title} scope={textScope} inline /></a
+              >
+            </h2>
             <Notes notes={outcomeOf(section)} />
             {#if predicted !== null}<p class="text-soft">{predicted}</p>{/if}
           </div>

@@ -15,7 +15,7 @@ import type { Span } from './active-time.ts';
 /** A part of the timeline: a chapter of a story, or a recording that has none. */
 export type PlayerChapter = Pick<
   Section,
-  'id' | 'title' | 'lang' | 'steps' | 'own' | 'chapter' | 'questions'
+  'id' | 'title' | 'textScope' | 'steps' | 'own' | 'chapter' | 'questions'
 > & {
   /** For the timeline. */
   readonly shortTitle: string;

@@ -22,7 +22,8 @@
       return {
         ...captionHeadline(scene.caption),
         stress,
-        lang: scene.textScope?.language ?? SOURCE_LANGUAGE,
+        // The page's scope knows more about the lines of a translated lesson than its stored captions do.
+        textScope: scene.textScope === undefined ? { language: SOURCE_LANGUAGE } : undefined,
       };
     }
     const line = at <= run.surveyed * run.end ? lineAt(run.lines, at) : null;

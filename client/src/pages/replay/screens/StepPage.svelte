@@ -3,6 +3,7 @@
   import { hasText, type StoryStep } from '../../../features/story/step.ts';
   import StepFigure from '../../../features/story/StepFigure.svelte';
   import StepText from '../../../features/story/StepText.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { PlayerChapter } from '../playback/chapters.ts';
 
   /** A step in a window that is too small for the wall. It scrolls instead of shrinking. */
@@ -16,7 +17,7 @@
   };
   const { chapter, step, isStill, children }: Props = $props();
 
-  const { label, heading, tone, term, lang, figure } = $derived(step);
+  const { label, heading, tone, term, textScope, figure } = $derived(step);
 
   // In a low window, the whole page scrolls.
   $effect(() => scrollTo(0, 0));
@@ -27,11 +28,13 @@
 <div class={['page', figure?.kind]} tabindex="0" data-reflows>
   <hgroup>
     <p class="text-accent text-s text-strong">
-      <bdi>{chapter.title}</bdi>
-      {#if label !== undefined}· <bdi>{label}</bdi>{/if}
+      <LessonText text={chapter.title} scope={chapter.textScope} inline />
+      {#if label !== undefined}· <span><LessonText text={label} inline /></span>{/if}
     </p>
-    <h2 dir="auto" {lang}>{heading}</h2>
-    {#if term}<p class={['text-strong', tone === 'fail' ? 'text-fail' : 'text-accent']} {lang}>{term}</p>{/if}
+    <h2><LessonText text={heading} scope={textScope} /></h2>
+    {#if term}<p class={['text-strong', tone === 'fail' ? 'text-fail' : 'text-accent']}>
+        <LessonText text={term} scope={textScope} />
+      </p>{/if}
   </hgroup>
   {#if figure !== undefined}<div><StepFigure {figure} {isStill} isWide={false} /></div>{/if}
   {#if hasText(step) || children !== undefined}

@@ -11,7 +11,8 @@ export function splitStep(step: StoryStep): {
 } {
   const { heading, tone = 'info', term, notes, figure } = step;
   const [note, ...others] = notes;
-  const text = typeof note?.text === 'string' && note.lang === step.lang ? note.text : '';
+  const text =
+    typeof note?.text === 'string' && note.textScope?.language === step.textScope?.language ? note.text : '';
   const isItsSentence = figure !== undefined && (others.length === 0 || term !== undefined);
   const detail = isItsSentence && text.length <= SENTENCE_MAX ? text : '';
   return {
@@ -20,7 +21,7 @@ export function splitStep(step: StoryStep): {
       tone: tone === 'plain' ? 'info' : tone,
       term: term ?? '',
       detail,
-      lang: step.lang,
+      textScope: step.textScope,
     },
     rest: detail === '' ? step : { ...step, notes: others },
   };

@@ -1,5 +1,7 @@
 <script lang="ts">
   import { t } from '../../../features/story/messages.ts';
+  import { markLessonText } from '../../../ui/lesson-text.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { Playback } from '../playback/playback.svelte.ts';
 
   /** The chapters in a row, or in the browser's own list where there is no room. */
@@ -32,19 +34,20 @@
     value={chapter.id}
     onchange={({ currentTarget }) => playback.openChapter(currentTarget.value)}
   >
-    {#each chapters as { id, lang }, i (id)}<option value={id} {lang}>{labels[i]}</option>{/each}
+    {#each chapters as { id, textScope }, i (id)}
+      {@const marked = markLessonText(labels[i] ?? '', textScope)}
+      <option value={id} lang={marked?.lang} dir={marked?.dir}>{labels[i]}</option>{/each}
   </select>
 {:else}
   <nav aria-label={t('chapters')} bind:this={row}>
-    {#each chapters as { id, title, lang }, i (id)}
+    {#each chapters as { id, title, textScope }, i (id)}
       <button
         type="button"
         class="truncate"
         {title}
-        {lang}
-        dir="auto"
         aria-current={id === chapter.id ? 'step' : undefined}
-        onclick={() => playback.openChapter(id)}>{labels[i]}</button
+        onclick={() => playback.openChapter(id)}
+        ><LessonText text={labels[i] ?? ''} scope={textScope} /></button
       >
     {/each}
   </nav>

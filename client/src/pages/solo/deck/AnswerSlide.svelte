@@ -5,20 +5,24 @@
   import Picture from '../../../features/slides/Picture.svelte';
   import TermStrip from '../../../features/slides/TermStrip.svelte';
   import { t } from '../../../features/slides/messages.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
 
   const { content }: { readonly content: AnswerContent } = $props();
 </script>
 
 <div>
   {#if content.scene === null}
-    <Fitted><Card title={t('why')}><p class="why" dir="auto">{content.explanation}</p></Card></Fitted>
+    <Fitted><Card title={t('why')}><p class="why"><LessonText text={content.explanation} /></p></Card></Fitted
+    >
   {:else}
     <Picture scene={content.scene} />
   {/if}
   {#if content.term !== null}<TermStrip term={content.term} />{/if}
   {#if content.answer !== null}
     <Fitted maxHeight="calc(3.2 * var(--unit))">
-      <p class="answer"><b>{t('rightAnswer')}: <bdi>{content.answer}</bdi></b></p>
+      <p class="answer">
+        <b>{t('rightAnswer')}: <span><LessonText text={content.answer} inline /></span></b>
+      </p>
     </Fitted>
   {/if}
 </div>

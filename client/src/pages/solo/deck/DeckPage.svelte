@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { textScopeOf } from '#shared/teaching/translation/lesson-scope.ts';
+  import { pageScopeOf } from '#shared/teaching/translation/page-scope.ts';
   import { CATALOGUE } from '../../../features/lesson-picker/catalogue.ts';
   import { startingLanguage } from '../../../features/lesson-picker/lesson-languages.ts';
   import { deckLink, inLanguage, type LessonSource } from '../../../features/lesson-picker/links.ts';
@@ -23,7 +23,7 @@
   const deck = $derived(played.result?.played?.deck ?? null);
   const slide = $derived(deck?.slides.find(({ id }) => id === slideId));
 
-  followLessonLanguage(() => played.file && textScopeOf(played.file));
+  followLessonLanguage(() => played.file && pageScopeOf(played.file));
 </script>
 
 {#if typeof lesson === 'string' && !CATALOGUE.some(({ id }) => id === lesson)}

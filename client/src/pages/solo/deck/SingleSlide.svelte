@@ -3,9 +3,9 @@
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import type { Attachment } from 'svelte/attachments';
   import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import DeckSlideView from './DeckSlideView.svelte';
   import { t as explainText } from '../../student/explain/messages.ts';
   import { t } from './messages.ts';
@@ -39,7 +39,7 @@
 <svelte:head><title>{title}</title></svelte:head>
 
 <main {@attach playWhenVisible}>
-  <h1 class="unseen">{title}</h1>
+  <h1 class="unseen"><LessonText text={title} inline /></h1>
   {#key plays}<DeckSlideView {slide} {title} />{/key}
   <button
     class="centered text-soft"
@@ -62,7 +62,7 @@
       <Info size={18} aria-hidden="true" />
     </button>
     <Dialog title={explainText('explanation')} bind:open={isExplaining} wide>
-      <ExplanationText {...slide.explanation} lang={lessonLanguage()} />
+      <ExplanationText {...slide.explanation} />
     </Dialog>
   {/if}
 </main>

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Deck } from '#shared/teaching/rehearsal/deck.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
   import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import { languagesOf } from '../../../features/lesson-picker/lesson-languages.ts';
@@ -13,6 +12,7 @@
   } from '../../../features/lesson-picker/links.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import Page from '../../../ui/Page.svelte';
   import Segmented from '../../../ui/Segmented.svelte';
   import { FIXED_LANGUAGE } from '../fixed-language.ts';
@@ -44,7 +44,7 @@
 
 <Page title={t('title', { title: deck.title })} wide>
   <div class="tools">
-    <h1 dir="auto">{deck.title}</h1>
+    <h1><LessonText text={deck.title} /></h1>
     <LinkLanguage
       languages={languagesOf(lesson)}
       language={FIXED_LANGUAGE}
@@ -61,8 +61,8 @@
   <div class={layout}>
     {#if isNotes}
       <div>
-        <h2 dir="auto" lang={lessonLanguage()}>{deck.title}</h2>
-        {#if deck.purpose !== null}<ExplanationText {...deck.purpose} lang={lessonLanguage()} />{/if}
+        <h2><LessonText text={deck.title} /></h2>
+        {#if deck.purpose !== null}<ExplanationText {...deck.purpose} />{/if}
       </div>
     {/if}
     {#each slides as slide, i (slide)}
@@ -78,7 +78,7 @@
           <DeckSlideView {slide} title={deck.title} page="{i + 1} / {slides.length}" />
         </div>
         {#if isExplained && slide.explanation !== null}
-          <ExplanationText {...slide.explanation} lang={lessonLanguage()} />
+          <ExplanationText {...slide.explanation} />
         {/if}
       </section>
     {/each}

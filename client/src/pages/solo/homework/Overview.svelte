@@ -2,6 +2,7 @@
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import Button from '../../../ui/Button.svelte';
   import LanguageChooser from '../../../ui/LanguageChooser.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import Page from '../../../ui/Page.svelte';
   import { FIXED_LANGUAGE } from '../fixed-language.ts';
   import DeleteProgress from './DeleteProgress.svelte';
@@ -36,7 +37,7 @@
   <div class="overview v-stack contained gap-3 break-anywhere">
     <div>
       <p class="eyebrow">{t('homework')}</p>
-      <h1 dir="auto">{assignment.title}</h1>
+      <h1><LessonText text={assignment.title} /></h1>
       <p class="totals soft">
         <span
           >{t(`finished.${unitOf(assignment)}`, {
@@ -50,7 +51,7 @@
     {#each sectionsOf(assignment) as section, index (index)}
       {#if section.title !== null}
         <div class="totals class">
-          <h2 class="text-m">{section.title}</h2>
+          <h2 class="text-m"><LessonText text={section.title} inline /></h2>
           <span class="soft">{t('minutes', { minutes: minutesOf(section.lessons) })}</span>
         </div>
       {/if}
@@ -60,8 +61,8 @@
           {@const action = result === undefined ? t('start') : result.isFinished ? t('review') : t('resume')}
           <li class="card v-stack gap-3">
             <div>
-              <svelte:element this={section.title === null ? 'h2' : 'h3'} class="title" dir="auto"
-                >{lesson.title}</svelte:element
+              <svelte:element this={section.title === null ? 'h2' : 'h3'} class="title"
+                ><LessonText text={lesson.title} /></svelte:element
               >
               <p class={result?.isFinished ? 'done' : 'soft'}>
                 {#if result === undefined}{notStartedText(lesson)}

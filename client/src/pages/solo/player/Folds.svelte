@@ -4,6 +4,7 @@
   import { formatList } from '#shared/text/lists.ts';
   import { definitionOf } from '../../../features/explanation/definitions.ts';
   import Paragraphs from '../../../features/explanation/Paragraphs.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
 
   /** What a player may open after a step's text: its questions for students, and on a wide screen the terms so far. */
@@ -18,7 +19,7 @@
 <div class="folds">
   {#each explanation?.questions ?? [] as { question, answer }, i (i)}
     <details>
-      <summary dir="auto">{question}</summary>
+      <summary><LessonText text={question} inline /></summary>
       <div class="answer"><Paragraphs paragraphs={[answer]} knownTerms={terms} /></div>
     </details>
   {/each}

@@ -6,6 +6,7 @@
   import { fetchQuestions } from '../../../net/questions.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import { followLessonLanguage } from '../../../ui/language.svelte.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { isScormPackage } from '../../../ui/site.ts';
   import type { ClassViewProps } from '../class-view.ts';
@@ -86,8 +87,8 @@
     onstartover={props.onstartover}
   >
     {#if isSeated && progress !== null && index !== 0}
-      <b class="seat tint-accent text-s text-accent" dir="auto"
-        >{t('youAre', { name: nameOf(play.active) })}</b
+      <b class="seat tint-accent text-s text-accent"
+        ><LessonText text={t('youAre', { name: nameOf(play.active) })} inline /></b
       >
       <span class="count tabular text-s text-soft" aria-hidden="true">{t('shortStep', progress)}</span>
     {/if}

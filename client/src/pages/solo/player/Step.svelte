@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { t as slideText } from '../../../features/slides/messages.ts';
   import Paragraphs from '../../../features/explanation/Paragraphs.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { narrate } from '../../../ui/narration.ts';
   import Folds from './Folds.svelte';
   import { getStep } from './step-context.ts';
@@ -75,7 +76,9 @@
         {#if closing !== undefined}<div class="part" {@attach narrate}>{@render closing()}</div>{/if}
         {#if given !== null}
           <div {@attach narrate}>
-            <p class="callout tint-accent"><b>{slideText('given')}</b> <bdi>{given}</bdi></p>
+            <p class="callout tint-accent">
+              <b>{slideText('given')}</b> <span><LessonText text={given} inline /></span>
+            </p>
           </div>
         {/if}
         {@render form?.()}

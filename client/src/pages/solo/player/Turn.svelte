@@ -3,6 +3,7 @@
   import DecisionFacts from '../../../features/decisions/DecisionFacts.svelte';
   import { spokenDecision, wordDecision } from '../../../text/decisions.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { DecisionSender } from '../../student/decision/decision-sender.svelte.ts';
   import { moveSentence } from '../../student/decision/spoken.ts';
   import { spokenCard } from '../../student/lesson/focus.ts';
@@ -47,10 +48,13 @@
   </section>
 {:else if card !== null}
   <section aria-label={t('yourTurn')}>
-    <p><b>{t('turnLead', { name })}</b> <bdi>{prompt}</bdi></p>
-    <button type="button" class="send" dir="auto" disabled={!isReady} onclick={() => lesson.playCard()}>
-      {card.button}
-    </button>
+    <p>
+      <b><LessonText text={t('turnLead', { name })} inline /></b>
+      <span><LessonText text={prompt} inline /></span>
+    </p>
+    <button type="button" class="send" disabled={!isReady} onclick={() => lesson.playCard()}
+      ><LessonText text={card.button} inline /></button
+    >
   </section>
 {/if}
 

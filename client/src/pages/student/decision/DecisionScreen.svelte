@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { pointsText, teamTitle } from '../../../features/decisions/team-text.ts';
   import { spokenDecision } from '../../../text/decisions.ts';
   import Button from '../../../ui/Button.svelte';
   import { announce } from '../../../ui/announce.svelte.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import ExplainButton from '../explain/ExplainButton.svelte';
   import LessonNode from '../lesson/LessonNode.svelte';
   import { showTopOfPage, vibrate } from '../state/attention.ts';
@@ -124,11 +124,11 @@
           >{t('total', { points: pointsText(points.reduce((sum, one) => sum + one)) })}</span
         >{/if}
     </p>
-    <h2 dir="auto">{latest?.label ?? t('yourMoves')}</h2>
+    <h2><LessonText text={latest?.label ?? t('yourMoves')} /></h2>
     {#if latest === undefined}<p>{t('loading')}</p>{:else}<RoundReport round={latest} />{/if}
     {#each earlier as round, i (i)}
       <details>
-        <summary>{round.label}</summary>
+        <summary><LessonText text={round.label} inline /></summary>
         <RoundReport {round} />
       </details>
     {/each}
@@ -141,7 +141,7 @@
     {#if stage === 'playing'}<p class="soft">
         {turn?.isWaiting === true ? t('waiting') : t('readyText')}
       </p>{/if}
-    {#if caption !== null}<p dir="auto" lang={lessonLanguage()}>{caption}</p>{/if}
+    {#if caption !== null}<p><LessonText text={caption} /></p>{/if}
     {#if step?.nodeSince != null && lesson.activity !== null && student.seat.nodeView !== null}
       <LessonNode {lesson} activity={lesson.activity} nodeView={student.seat.nodeView} />
     {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { ExerciseActivity } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t as voteText } from '../question/messages.ts';
   import type { Voting } from '../question/voting.svelte.ts';
   import ExerciseForm from './ExerciseForm.svelte';
@@ -26,7 +26,7 @@
   <h2>{t('result')}</h2>
 {:else}
   <p class="label text-s text-soft">{t('label')}</p>
-  <h2 dir="auto" lang={lessonLanguage()}>{exercise.text}</h2>
+  <h2><LessonText text={exercise.text} /></h2>
   {@render premise()}
 {/if}
 <ExerciseForm {exercise} {voting} />

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { SlideExplanation } from '#shared/teaching/explanation.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -19,5 +18,5 @@
 
 <Button wide onclick={() => (isOpen = true)}>{t('explain')}</Button>
 <Dialog bind:open={isOpen} title={t('explanation')}>
-  <ExplanationText {...explanation} lang={lessonLanguage()} />
+  <ExplanationText {...explanation} />
 </Dialog>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { LessonCard } from './focus.ts';
   import type { LessonActivity } from './lesson-activity.svelte.ts';
   import { t } from '../messages.ts';
@@ -21,13 +21,16 @@
 </script>
 
 <section class="break-anywhere" aria-label={t('yourTurn')}>
-  {#if showsPrompt}<p class="prompt"><b>{t('yourTurn')}.</b> <bdi>{card.prompt ?? ''}</bdi></p>{/if}
+  {#if showsPrompt}<p class="prompt">
+      <b>{t('yourTurn')}.</b>
+      <span><LessonText text={card.prompt ?? ''} inline /></span>
+    </p>{/if}
   <p class="progress text-s text-strong" role="status">
     {#if lesson.progress !== null}{t(lesson.progress === 'retrying' ? 'tapRetrying' : 'tapSending')}{/if}
   </p>
-  <button type="button" dir="auto" lang={lessonLanguage()} disabled={lesson.progress !== null} onclick={play}>
-    {card.button}
-  </button>
+  <button type="button" disabled={lesson.progress !== null} onclick={play}
+    ><LessonText text={card.button} inline /></button
+  >
 </section>
 
 <style>

@@ -4,6 +4,7 @@
   import type { GoalButtons } from '#shared/teaching/slide.ts';
   import { displayName } from '#shared/text/catalogue.ts';
   import Button from '../../../ui/Button.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { OwnNodeView } from '../node/own-node-view.ts';
   import { quickWrites } from '../plain/quick-requests.ts';
   import QuickButtons from '../plain/QuickButtons.svelte';
@@ -40,11 +41,11 @@
     {@const { add, removes } = taggedRequests(nodeView, buttons)}
     <Button disabled={!enabled || add === null} onclick={() => add && addOnce(add)}>
       {requestVerb('add')}
-      {displayName(buttons.item)}
+      <LessonText text={displayName(buttons.item)} inline />
     </Button>
     <Button disabled={!enabled || removes.length === 0} onclick={() => removes.forEach(onpress)}>
       {requestVerb('remove')}
-      {displayName(buttons.item)}
+      <LessonText text={displayName(buttons.item)} inline />
     </Button>
   {/if}
 </div>

@@ -2,11 +2,11 @@
   import { onDestroy } from 'svelte';
   import { isInStep } from '#shared/describe/outcome.ts';
   import type { StudentLessonView } from '#shared/teaching/slide.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { widthOf } from '#shared/text/width.ts';
   import { captionHeadline } from '../../../features/slides/caption-headline.ts';
   import { teamName } from '../../../text/teams/team-names.ts';
   import Button from '../../../ui/Button.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { Narration } from '../../../ui/narration.ts';
   import { pathOf } from '../../../ui/router.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
@@ -75,14 +75,15 @@
 
 {#snippet heading(label: string, text: string)}
   <hgroup>
-    <p class="label text-s" dir="auto">{label}</p>
-    <h2 class={{ long: widthOf(text) > 60 }} dir="auto" lang={lessonLanguage()}>{text}</h2>
+    <p class="label text-s"><LessonText text={label} /></p>
+    <h2 class={{ long: widthOf(text) > 60 }}><LessonText {text} /></h2>
   </hgroup>
 {/snippet}
 
 {#snippet given()}
   {#if step?.given}<p class="given text-accent">
-      <b>{t('given')}</b> <bdi lang={lessonLanguage()}>{step.given}</bdi>
+      <b>{t('given')}</b>
+      <span><LessonText text={step.given} inline /></span>
     </p>{/if}
 {/snippet}
 
@@ -109,7 +110,7 @@
 >
   <div class="content v-stack contained gap-3 break-anywhere">
     {#if step?.teammates}
-      <p class="callout" dir="auto">{teammatesText(step.teammates, team)}</p>
+      <p class="callout"><LessonText text={teammatesText(step.teammates, team)} /></p>
     {/if}
     {#if focus.kind === 'question'}
       <QuestionCard question={focus.question} {voting} premise={given} hasPicture={Boolean(step?.figure)} />
@@ -134,20 +135,20 @@
       {@render heading(voteText(focus.isReached ? 'goalVerdict.right' : 'goal'), focus.text)}
       {#if !focus.isReached}
         {@render given()}
-        {#if step?.goal}<p class="text-s text-soft" dir="auto">{partnersText(step.goal)}</p>{/if}
+        {#if step?.goal}<p class="text-s text-soft"><LessonText text={partnersText(step.goal)} /></p>{/if}
       {/if}
     {:else if focus.kind === 'watch'}
       {@const caption = captionHeadline(activity.caption ?? t('watch'))}
       <div class="v-stack contained gap-1">
         {@render heading(activity.lesson.title, caption.text)}
-        {#if caption.detail}<p class="text-s" dir="auto" lang={lessonLanguage()}>{caption.detail}</p>{/if}
+        {#if caption.detail}<p class="text-s"><LessonText text={caption.detail} /></p>{/if}
       </div>
     {:else if activity.section === 'lobby'}
       {@render heading(activity.lesson.title, t('joined'))}
       <p class="caption">{t('lobby')}</p>
       <section class="card" aria-labelledby="seat-title">
         <h3 id="seat-title" class="eyebrow">{t('youAre')}</h3>
-        <p class="seat" dir="auto">{activity.role ?? t('node', { node: nodeView.id })}</p>
+        <p class="seat"><LessonText text={activity.role ?? t('node', { node: nodeView.id })} /></p>
         <p class="caption">{t('nodeText', { node: nodeView.id, nodes: nodeView.peers.length + 1 })}</p>
       </section>
     {:else}
@@ -156,19 +157,19 @@
       {@const caption = captionHeadline(step?.heading ?? activity.caption ?? title)}
       <div class="slide-text v-stack contained gap-1">
         {@render heading(label, caption.text)}
-        {#if caption.detail}<p dir="auto" lang={lessonLanguage()}>{caption.detail}</p>{/if}
+        {#if caption.detail}<p><LessonText text={caption.detail} /></p>{/if}
         {@render given()}
         {#if step?.outcome}
           <!-- Its room is kept, so that the figure does not move when it appears. -->
-          <p class="text-accent text-strong" style:visibility={hasRested ? null : 'hidden'} dir="auto">
-            {step.outcome}
+          <p class="text-accent text-strong" style:visibility={hasRested ? null : 'hidden'}>
+            <LessonText text={step.outcome} />
           </p>
         {/if}
       </div>
       {#if step?.term}
         <dl class="card v-stack gap-1">
-          <dt class="text-l text-accent text-strong" dir="auto" lang={lessonLanguage()}>{step.term.name}</dt>
-          <dd dir="auto" lang={lessonLanguage()}>{step.term.definition}</dd>
+          <dt class="text-l text-accent text-strong"><LessonText text={step.term.name} /></dt>
+          <dd><LessonText text={step.term.definition} /></dd>
         </dl>
       {/if}
       {#if isSummary}

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import type { PhoneFigure } from '#shared/teaching/slide.ts';
   import { t as common } from '../../../text/messages.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { wallFigure } from '../node/cards.ts';
   import { t } from './messages.ts';
 
@@ -23,8 +24,12 @@
 </script>
 
 <figure class={['v-stack contained gap-1', { premise: isPremise }]}>
-  <figcaption class="text-xs text-soft text-strong" dir="auto">
-    {figure.kind === 'scene' && figure.run !== null ? t('runOnWall', { run: figure.run }) : t('onWall')}
+  <figcaption class="text-xs text-soft text-strong">
+    <LessonText
+      text={figure.kind === 'scene' && figure.run !== null
+        ? t('runOnWall', { run: figure.run })
+        : t('onWall')}
+    />
   </figcaption>
   {#await loading}
     <p class="text-soft">{common('loading')}</p>

@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { widthOf } from '#shared/text/width.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { check } from '../../../ui/icons.ts';
+  import { directionOf } from '../../../ui/lesson-text.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { guardTaps } from '../../../ui/tap-guard.ts';
 
   /** The choices of a question, numbered and coloured as on the wall. */
@@ -29,6 +30,7 @@
 
 <ol
   class={['v-stack contained gap-3', { compact: isCompact, paired: isPaired }]}
+  dir={directionOf(choices)}
   use:guardTaps={`${isOpen} ${choices.join()}`}
 >
   {#each choices as text, index (index)}
@@ -41,7 +43,7 @@
         onclick={() => onanswer(index)}
       >
         <b class="centered">{index + 1}</b>
-        <span class="text" dir="auto" lang={lessonLanguage()}>{text}</span>
+        <span class="text"><LessonText {text} inline /></span>
         {#if index === mine}<span class="tick centered"><Icon path={check} size={16} /></span>{/if}
       </button>
     </li>
@@ -92,7 +94,7 @@
   .tick {
     position: absolute;
     top: -0.625rem;
-    right: -8px;
+    inset-inline-end: -8px;
     width: 1.625rem;
     height: 1.625rem;
     border-radius: var(--radius-pill);

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../../ui/LessonText.svelte';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import QuestionCard from './QuestionCard.svelte';
   import { t } from './messages.ts';
@@ -16,7 +17,7 @@
 {:else if question?.kind === 'goal' && question.is !== 'graded'}
   <div class="card goal text-s break-anywhere">
     {t('label.goal')}
-    <h2 dir="auto">{question.text}</h2>
+    <h2><LessonText text={question.text} /></h2>
   </div>
 {:else if question !== null}
   {@const { headline, mine } = resultOf(question)}
@@ -25,13 +26,16 @@
     <details class="card">
       <summary class="truncate">
         {#if question.is !== 'graded'}
-          {#if mine === null}{t('didNotVote')}{:else}<b>{t('label.yourAnswer')}</b> <bdi>{mine}</bdi>{/if}
+          {#if mine === null}{t('didNotVote')}{:else}<b>{t('label.yourAnswer')}</b>
+            <span><LessonText text={mine} inline /></span>{/if}
         {:else if verdict === 'neutral'}
-          <b>{t('label.result')}</b> <bdi>{headline}</bdi>
+          <b>{t('label.result')}</b> <span><LessonText text={headline} inline /></span>
         {:else if question.kind === 'goal'}
           <b class={verdict}>{t(`goalVerdict.${verdict}`)}</b>
         {:else}
-          <b class={verdict}>{t(`verdict.${verdict}`)}</b> {t('label.answer')} <bdi>{headline}</bdi>
+          <b class={verdict}>{t(`verdict.${verdict}`)}</b>
+          {t('label.answer')}
+          <span><LessonText text={headline} inline /></span>
         {/if}
       </summary>
       <QuestionCard {question} {voting} />

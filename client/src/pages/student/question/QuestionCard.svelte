@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import { widthOf } from '#shared/text/width.ts';
   import { type QuestionView, numberText } from '../../../text/questions.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import Choices from './Choices.svelte';
   import NumberAnswer from './NumberAnswer.svelte';
   import ResultCard from './ResultCard.svelte';
@@ -46,14 +46,10 @@
     <div class="prompt">
       <p class="label text-s text-accent">{label}</p>
       {@render children?.()}
-      <h2
-        id="question"
-        class={{ long: hasPicture || widthOf(question.text) > 110 }}
-        dir="auto"
-        lang={lessonLanguage()}
-      >
-        {question.text}
-      </h2>
+      <LessonText
+        text={question.text}
+        heading={{ level: 2, id: 'question', class: { long: hasPicture || widthOf(question.text) > 110 } }}
+      />
       {@render premise?.()}
     </div>
     <div>
@@ -64,7 +60,10 @@
           {/key}
         {/if}
         {#if mine !== null}
-          <p class="number">{t('label.yourAnswer')} <bdi>{numberText(mine, question.span.unit)}</bdi></p>
+          <p class="number">
+            {t('label.yourAnswer')}
+            <span><LessonText text={numberText(mine, question.span.unit)} inline /></span>
+          </p>
         {/if}
       {:else if question.kind === 'choice'}
         <Choices
@@ -92,12 +91,12 @@
   .label {
     font-weight: 700;
   }
-  h2 {
+  .prompt :global(h2) {
     font-size: var(--text-xl);
     line-height: 1.2;
     text-wrap: pretty;
   }
-  .long {
+  .prompt :global(.long) {
     font-size: var(--text-l);
   }
   .number {
@@ -114,8 +113,8 @@
     div {
       gap: var(--space-2);
     }
-    h2,
-    .long {
+    .prompt :global(h2),
+    .prompt :global(.long) {
       font-size: var(--text-m);
     }
   }

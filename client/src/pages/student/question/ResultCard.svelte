@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { check, x } from '../../../ui/icons.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
   import { verdictOf, type QuestionResult } from './result.ts';
 
@@ -25,29 +25,31 @@
       {takesVotes || verdict === 'neutral' ? t(`verdict.${verdict}`) : t(`goalVerdict.${verdict}`)}
     </h2>
     {#if result.mine !== null}
-      <p class="text-s">{t('label.yourAnswer')} <bdi>{result.mine}</bdi></p>
+      <p class="text-s">{t('label.yourAnswer')} <bdi><LessonText text={result.mine} inline /></bdi></p>
     {:else if takesVotes}
       <p class="text-s">{t('didNotVote')}</p>
     {/if}
     {#if result.answer !== undefined}
-      <p class="text-s">{t('label.rightAnswer')} <bdi class="answer">{result.answer}</bdi></p>
+      <p class="text-s">
+        {t('label.rightAnswer')} <bdi class="answer"><LessonText text={result.answer} inline /></bdi>
+      </p>
     {/if}
   </div>
-  <p class="question text-s text-soft" dir="auto" lang={lessonLanguage()}>{result.question}</p>
+  <p class="question text-s text-soft"><LessonText text={result.question} /></p>
   {#if result.headline !== result.answer}
-    <p class="headline" dir="auto" lang={lessonLanguage()}>{result.headline}</p>
+    <p class="headline"><LessonText text={result.headline} /></p>
   {/if}
   {#if result.changed}<p class="changed tint-info text-s">{t('changed')}</p>{/if}
   {#if result.term !== null}
     <dl class="card v-stack gap-1">
-      <dt class="text-l text-accent" dir="auto" lang={lessonLanguage()}>{result.term.name}</dt>
-      <dd dir="auto" lang={lessonLanguage()}>{result.term.definition}</dd>
+      <dt class="text-l text-accent"><LessonText text={result.term.name} /></dt>
+      <dd><LessonText text={result.term.definition} /></dd>
     </dl>
   {/if}
   {#if result.explanation !== ''}
     <div class="card v-stack gap-1">
       <h3 class="eyebrow">{t('why')}</h3>
-      <p dir="auto" lang={lessonLanguage()}>{result.explanation}</p>
+      <p><LessonText text={result.explanation} /></p>
     </div>
   {/if}
 </section>

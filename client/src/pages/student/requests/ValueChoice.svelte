@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { displayName } from '#shared/text/catalogue.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from '../messages.ts';
 
   /** A value by one tap, or typed: the quick ones are radio buttons that scroll sideways on a phone. */
@@ -26,7 +27,7 @@
     {#each values as quick (quick)}
       <label class="chip">
         <input type="radio" name={id} value={quick} bind:group={value} />
-        <span class="centered text-strong">{displayName(quick)}</span>
+        <span class="centered text-strong"><LessonText text={displayName(quick)} inline /></span>
       </label>
     {/each}
     <input

@@ -95,7 +95,7 @@
       />
       <HistoryLine indent={from / slots} drops={dots.slice(0, i)}>
         {#snippet label()}
-          <span dir="auto"><Sentence parts={t.parts('action', action)} /></span>
+          <span><Sentence parts={t.parts('action', action)} /></span>
           {#if onmove === undefined && (held?.value ?? null) !== value}
             <strong><OutcomeMark outcome="fail" size="1em" />{t('mismatch', { held: heldText })}</strong>
           {/if}

@@ -3,6 +3,7 @@
   import { displayName } from '#shared/text/catalogue.ts';
   import { namedColour } from '../../../../diagrams/stage/parts/value-colours.ts';
   import { inkOn } from '../../../../ui/ink.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
 
   /** A row of buttons. With `copies`, each shows the value that it holds. */
   type Props = {
@@ -16,7 +17,7 @@
 </script>
 
 <fieldset>
-  <legend>{label}</legend>
+  <legend><LessonText text={label} inline /></legend>
   {#each names as name (name)}
     <button
       class="v-stack gap-1"
@@ -30,7 +31,7 @@
         {@const value = copies.values[isWritten ? 1 : 0]}
         {@const colour = namedColour(value)}
         <small class={{ written: isWritten }} style:background={colour} style:color={colour && inkOn(colour)}
-          >{displayName(value)}</small
+          ><LessonText text={displayName(value)} inline /></small
         >
       {/if}
     </button>

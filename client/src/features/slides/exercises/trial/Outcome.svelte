@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { TrialOutcome } from '#shared/teaching/exercises/trial.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Picture from '../../Picture.svelte';
   import Mark from '../Mark.svelte';
   import { isolate } from '#shared/text/lists.ts';
   import { teamName } from '../../../../text/teams/team-names.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';
   import { t } from './messages.ts';
 
@@ -18,12 +18,12 @@
   <p><Sentence parts={t.parts(team === null ? 'chose' : 'teamChose', choice)} /></p>
   <dl class="card">
     {#each option.cases as { label, passes, text }, i (i)}
-      <dt dir="auto" lang={lessonLanguage()}>{label}</dt>
+      <dt><LessonText text={label} /></dt>
       <dd><Mark isGood={passes} {text} /></dd>
     {/each}
   </dl>
   {#if option.cases.length > 1}<p>
-      {t('pictured', { label: option.cases[option.pictured]?.label ?? '' })}
+      <LessonText text={t('pictured', { label: option.cases[option.pictured]?.label ?? '' })} inline />
     </p>{/if}
   <div><Picture scene={option.scene} /></div>
 {:else if team !== null}

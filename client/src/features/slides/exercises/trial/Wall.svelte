@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { TrialResults } from '#shared/teaching/exercises/trial.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Fitted from '../../../frame/Fitted.svelte';
   import Mark from '../Mark.svelte';
   import { formatList } from '#shared/text/lists.ts';
   import { teamName } from '../../../../text/teams/team-names.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
 
   const { results }: { readonly results: TrialResults } = $props();
@@ -30,18 +30,15 @@
         {#if hasVotes}<th scope="col" class="who text-soft text-strong"
             >{results.options[0]?.teams === null ? t('votes') : t('teams')}</th
           >{/if}
-        {#each results.cases as label, i (i)}<th
-            class="text-soft text-strong"
-            scope="col"
-            dir="auto"
-            lang={lessonLanguage()}>{label}</th
+        {#each results.cases as label, i (i)}<th class="text-soft text-strong" scope="col"
+            ><LessonText text={label} /></th
           >{/each}
       </tr>
     </thead>
     <tbody>
       {#each results.options as { text, votes, teams, cases }, i (i)}
         <tr>
-          <th scope="row" dir="auto" lang={lessonLanguage()}>{text}</th>
+          <th scope="row"><LessonText {text} /></th>
           {#if hasVotes}<td class="who tabular">{teams === null ? votes : teamList(teams)}</td>{/if}
           {#each cases ?? [] as { passes, text }, c (c)}
             <td class={passes ? 'passes' : 'fails'}><Mark isGood={passes} {text} /></td>

@@ -4,6 +4,7 @@
   import Picture from '../../Picture.svelte';
   import Verdict from '../../Verdict.svelte';
   import { displayName } from '#shared/text/catalogue.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
 
   /** Both worlds: side by side, or one above the other in a narrow box. */
@@ -20,7 +21,7 @@
 <div class="worlds">
   {#each outcome.worlds as { scene, verdict }, i (`${outcome.choice} ${i}`)}
     <section aria-label={titles[i]}>
-      <h3>{titles[i]}</h3>
+      <h3><LessonText text={titles[i] ?? ''} inline /></h3>
       <Picture {scene} />
       {#if verdict !== null}
         <p class={verdict}>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import Button from '../../../../ui/Button.svelte';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { plainName, type Mark, type ResultsTable } from './results-table.ts';
   import { t } from './messages.ts';
 
@@ -79,10 +80,12 @@
         <th scope="col">{t('table.name')}</th>
         <th scope="col">{t('table.finishedCount')}</th>
         {#if hasScores}<th scope="col">{t('table.right')}</th>{/if}
-        {#each parts as part (part)}<th scope="col" class="part"><bdi>{part.title}</bdi></th>{/each}
+        {#each parts as part (part)}<th scope="col" class="part"><LessonText text={part.title} inline /></th
+          >{/each}
         {#each columns as { title, text }, index (index)}
           <th scope="col" class="question"
-            ><bdi>{title}</bdi> <small dir="auto" title={text}>{text}</small></th
+            ><span><LessonText text={title} inline /></span>
+            <small title={text}><LessonText {text} inline /></small></th
           >
         {/each}
         <th scope="col">{t('table.savedAt')}</th>
@@ -110,7 +113,9 @@
                 <b class={{ right: mark.isRight === true, wrong: mark.isRight === false }}
                   >{verdictOf(mark)}</b
                 >
-                {#if mark.answer !== null}<small dir="auto" title={mark.answer}>{mark.answer}</small>{/if}
+                {#if mark.answer !== null}<small title={mark.answer}
+                    ><LessonText text={mark.answer} inline /></small
+                  >{/if}
               {/if}
             </td>
           {/each}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Icon from '../../../../ui/Icon.svelte';
   import { check, x } from '../../../../ui/icons.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { t } from '../messages.ts';
 
   /** The player's answer with its mark, and the right answer if that is another. */
@@ -23,13 +24,13 @@
     {#if isRight !== null}<span class={{ pending: isPending }}
         ><Icon path={isRight ? check : x} size={18} /></span
       >{/if}
-    <bdi>{text}</bdi>
+    <bdi><LessonText {text} inline /></bdi>
   </p>
   {#if isRight === false && rightAnswer !== null}
     <!-- A new element, so that screen readers announce it. -->
     {#key isPending}
       <p class={{ pending: isPending }} aria-hidden={isPending}>
-        {t('theAnswer')} <bdi class="text-ok">{rightAnswer}</bdi>
+        {t('theAnswer')} <bdi class="text-ok"><LessonText text={rightAnswer} inline /></bdi>
       </p>
     {/key}
   {/if}

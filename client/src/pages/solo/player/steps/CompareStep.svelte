@@ -2,6 +2,7 @@
   import { cellsOf, columnsOf, rowsOf } from '../../../../features/slides/comparison.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Verdict from '../../../../features/slides/Verdict.svelte';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { narrate } from '../../../../ui/narration.ts';
   import { runLabel } from '../own-labels.ts';
   import Step from '../Step.svelte';
@@ -37,10 +38,10 @@
     <div class={['runs v-stack', { pictured: hasPictures }]} {@attach narrate}>
       {#each cards as { labels, cells, scene }, i (i)}
         <section class="card">
-          <h3 dir="auto">{labels.join(' · ')}</h3>
+          <h3><LessonText text={labels.join(' · ')} /></h3>
           {#if scene !== null}<ScenePicture {scene} />{/if}
           {#each cells as cell, j (j)}<p class="check">
-              <bdi class="text-soft">{columns[j]}</bdi>
+              <bdi class="text-soft"><LessonText text={columns[j] ?? ''} inline /></bdi>
               <Verdict {cell} />
             </p>{/each}
         </section>

@@ -5,6 +5,7 @@
   import { joinSentences } from '#shared/text/lists.ts';
   import Paragraphs from '../../../../features/explanation/Paragraphs.svelte';
   import type { ContentOf } from '../../../../features/slides/content.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { isScormPackage } from '../../../../ui/site.ts';
   import { t as homeworkText } from '../../homework/messages.ts';
   import type { CoursePlace } from '../course-place.ts';
@@ -46,7 +47,7 @@
           ? t('minutes', { minutes })
           : t('sectionAndMinutes', { section: place.section, minutes })}
       </p>
-      <h2 dir="auto">{title}</h2>
+      <h2><LessonText text={title} /></h2>
     </div>
   {/snippet}
   {#snippet closing()}
@@ -56,9 +57,11 @@
         <p class="builds h-wrap">
           {t('buildsOn')}
           {#each place.buildsOn as { title, href, open }, i (i)}
-            {#if open !== undefined}<button type="button" onclick={open}>{title}</button>
-            {:else if href !== undefined}<a {href}>{title}</a>
-            {:else}<b>{title}</b>{/if}
+            {#if open !== undefined}<button type="button" onclick={open}
+                ><LessonText text={title} inline /></button
+              >
+            {:else if href !== undefined}<a {href}><LessonText text={title} inline /></a>
+            {:else}<b><LessonText text={title} inline /></b>{/if}
           {/each}
         </p>
       {/if}

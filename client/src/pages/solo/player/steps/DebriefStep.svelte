@@ -5,6 +5,7 @@
   import { t as roundText } from '../../../../features/slides/by-hand/messages.ts';
   import { isLoading, type ContentOf } from '../../../../features/slides/content.ts';
   import { moveText } from '../../../../text/decisions.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { moverAt } from '../own-labels.ts';
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
@@ -36,7 +37,7 @@
     {#if report !== null && seats === undefined}
       <p class={['callout', damage === undefined ? 'tint-accent' : 'tint-fail']}>
         {#if damage === undefined}
-          {roundText('noDamage', { count: report.score.fail, label: labels.fail })}
+          <LessonText text={roundText('noDamage', { count: report.score.fail, label: labels.fail })} inline />
         {:else}
           <b class="text-fail">{describeDamage(damage)}</b>
           {damage.move === null

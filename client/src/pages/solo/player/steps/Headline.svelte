@@ -1,16 +1,17 @@
 <script lang="ts">
   import { captionHeadline } from '../../../../features/slides/caption-headline.ts';
-  import { sentencesOf } from '../../../../features/slides/sentences.ts';
+  import { splitQuestion } from '../../../../features/slides/sentences.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
 
   /** The heading of a step. As on the wall, it stresses a caption's first sentence, or what a question asks. */
-  const { text, isQuestion = false }: { readonly text: string; readonly isQuestion?: boolean } = $props();
-
-  const ASKING = /[?？]\s*$/u;
+  type Props = { readonly text: string; readonly isQuestion?: boolean; readonly isGoal?: boolean };
+  const { text, isQuestion = false, isGoal = false }: Props = $props();
 
   const parts = $derived.by(() => {
-    const sentences = sentencesOf(text);
-    if (isQuestion && sentences.some((sentence) => ASKING.test(sentence)))
-      return sentences.map((sentence) => ({ text: sentence, isStressed: ASKING.test(sentence) }));
+    if (isQuestion) {
+      const { before, asked, after } = splitQuestion(text, { isGoal });
+      return [before, asked, after].map((part, index) => ({ text: part, isStressed: index === 1 }));
+    }
     const { text: headline, detail = '' } = captionHeadline(text);
     return [
       { text: `${headline} `, isStressed: true },
@@ -19,12 +20,14 @@
   });
 </script>
 
-<h2 dir="auto">
-  {#each parts as { text, isStressed }, i (i)}<span class={{ stressed: isStressed }}>{text}</span>{/each}
-</h2>
+<LessonText {text} heading={{ level: 2, class: 'step-headline' }}>
+  {#each parts as { text, isStressed }, i (i)}<span class={{ stressed: isStressed }}
+      ><LessonText {text} inline /></span
+    >{/each}
+</LessonText>
 
 <style>
-  h2 {
+  :global(h2.step-headline) {
     font-size: 1em;
     font-weight: 500;
     line-height: 1.3;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ForkView } from '#shared/teaching/slide.ts';
   import Button from '../../../../ui/Button.svelte';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { t } from '../messages.ts';
 
@@ -12,7 +13,9 @@
   <div role="group" aria-label={t('otherOptions')}>
     {#each fork.options as { text, isPlayed }, option (option)}
       {#if !isPlayed}
-        <Button size="s" onclick={() => play.move('next', option)}>{t('tryOption', { option: text })}</Button>
+        <Button size="s" onclick={() => play.move('next', option)}
+          ><LessonText text={t('tryOption', { option: text })} inline /></Button
+        >
       {/if}
     {/each}
   </div>

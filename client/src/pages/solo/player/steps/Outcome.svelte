@@ -1,9 +1,11 @@
 <script lang="ts">
+  import LessonText from '../../../../ui/LessonText.svelte';
+
   /** What came of the run in the picture. */
   const { text }: { readonly text: string } = $props();
 </script>
 
-<p dir="auto">{text}</p>
+<p><LessonText {text} /></p>
 
 <style>
   p {

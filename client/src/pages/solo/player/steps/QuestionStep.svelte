@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import { numberText } from '../../../../text/questions.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import Choices from '../../../student/question/Choices.svelte';
   import NumberAnswer from '../../../student/question/NumberAnswer.svelte';
   import { t as voteText } from '../../../student/question/messages.ts';
@@ -42,7 +43,9 @@
     {:else if current?.span}
       {#if isOpen}<NumberAnswer span={current.span} {voting} />{/if}
       {#if mine !== null}
-        <p role="status">{voteText('yourAnswer')}: <b>{numberText(mine, current.span.unit)}</b></p>
+        <p role="status">
+          {voteText('yourAnswer')}: <b><LessonText text={numberText(mine, current.span.unit)} inline /></b>
+        </p>
       {/if}
     {/if}
   </div>
@@ -53,5 +56,5 @@
   {given}
   form={question.kind === 'goal' ? undefined : form}
 >
-  {#snippet lead()}<Headline text={question.text} isQuestion />{/snippet}
+  {#snippet lead()}<Headline text={question.text} isQuestion isGoal={question.kind === 'goal'} />{/snippet}
 </Step>

@@ -93,6 +93,10 @@
     {:else if beat !== 'term' && mine !== null}
       <AnswerStrip text={t('yourAnswer', { answer: mine })} {isRight} {rightAnswer} {isPending} />
     {/if}
-    {#if headline !== ''}<Headline text={headline} isQuestion={headline === question.text} />{/if}
+    {#if headline !== ''}<Headline
+        text={headline}
+        isQuestion={headline === question.text}
+        isGoal={question.kind === 'goal'}
+      />{/if}
   {/snippet}
 </Step>

@@ -3,6 +3,7 @@
   import type { Scene } from '#shared/scene/model.ts';
   import { withOwnNode } from '../../../../diagrams/stage/own-node.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import PictureBox from './PictureBox.svelte';
   import SymbolKey from './SymbolKey.svelte';
 
@@ -23,7 +24,7 @@
 
 {#if run !== null || tool !== undefined}
   <div class="bar h-stack">
-    {#if run !== null}<b class="text-soft" dir="auto">{run}</b>{/if}
+    {#if run !== null}<b class="text-soft"><LessonText text={run} inline /></b>{/if}
     {@render tool?.()}
   </div>
 {/if}

@@ -2,6 +2,7 @@
   import PointsTable from '../../../../features/slides/by-hand/PointsTable.svelte';
   import { botStandings, teamStandings } from '../../../../features/slides/by-hand/standings.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import Step from '../Step.svelte';
   import { t } from '../messages.ts';
   import Headline from './Headline.svelte';
@@ -40,15 +41,16 @@
         <thead>
           <tr>
             <td></td>
-            {#each COUNTS as count (count)}<th scope="col" dir="auto">{content.labels[count]}</th>{/each}
+            {#each COUNTS as count (count)}<th scope="col"><LessonText text={content.labels[count]} /></th
+              >{/each}
           </tr>
         </thead>
         {#each rounds as { label, rows }, i (i)}
           <tbody>
-            <tr><th scope="rowgroup" colspan="3" dir="auto">{label}</th></tr>
+            <tr><th scope="rowgroup" colspan="3"><LessonText text={label} /></th></tr>
             {#each rows as row, j (j)}
               <tr class={{ own: row.isOwn }}>
-                <th scope="row" dir="auto">{row.label}</th>
+                <th scope="row"><LessonText text={row.label} /></th>
                 {#each COUNTS as count (count)}
                   <td class={['tabular', count]} style:--share="{(100 * row[count]) / max}%">{row[count]}</td>
                 {/each}

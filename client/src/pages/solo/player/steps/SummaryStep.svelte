@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import type { OtherPart } from '../course-place.ts';
   import { pictureLabel } from '../own-labels.ts';
   import Step from '../Step.svelte';
@@ -34,7 +35,7 @@
             ? t('upNext')
             : t('sectionAndMinutes', { section: t('upNext'), minutes: next.minutes })}
         </p>
-        <p class="text-strong">{next.title}</p>
+        <p class="text-strong"><LessonText text={next.title} inline /></p>
       </div>
     {/if}
   {/snippet}

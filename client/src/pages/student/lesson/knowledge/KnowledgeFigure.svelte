@@ -4,6 +4,7 @@
   import Requests from '../../../../diagrams/stage/marks/Requests.svelte';
   import NodeCopy from '../../../../diagrams/stage/parts/NodeCopy.svelte';
   import NodeDisc from '../../../../diagrams/stage/parts/NodeDisc.svelte';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { Narration } from '../../../../ui/narration.ts';
   import { describeKnowledge, describeOwnState } from './describe.ts';
   import { knowledgeOf } from './knowledge.ts';
@@ -75,7 +76,7 @@
       </div>
       <div class="cards">
         <div class="own" data-box>
-          <b class="text-soft"><bdi>{title}</bdi></b>
+          <b class="text-soft"><LessonText text={title} inline /></b>
           <NodeCopy node={self} isRoomy />
         </div>
         {#if request !== null}
@@ -93,10 +94,10 @@
       </div>
     </div>
     <ul class="unseen">
-      {#each describeKnowledge(knowledge) as fact, i (i)}<li>{fact}</li>{/each}
+      {#each describeKnowledge(knowledge) as fact, i (i)}<li><LessonText text={fact} inline /></li>{/each}
     </ul>
   </div>
-  <p dir="auto">{line.text}</p>
+  <p><LessonText text={line.text} /></p>
 </section>
 
 <style>

@@ -2,6 +2,7 @@
   import type { SceneNode } from '#shared/scene/model.ts';
   import NodeDisc from '../../../../diagrams/stage/parts/NodeDisc.svelte';
   import ValueChip from '../../../../diagrams/stage/parts/ValueChip.svelte';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
   import type { KnownPeer } from './model.ts';
 
@@ -31,7 +32,7 @@
       <div class={['told', { earlier: told.isEarlier }]}>
         {#if told.isEarlier}<span>{t('peer.earlier')}</span>{/if}
         {#if told.word !== null}<b class={{ 'text-accent': !told.isEarlier }}>{told.word}</b>{/if}
-        {#if told.key !== null}<bdi>{told.key}</bdi>{/if}
+        {#if told.key !== null}<bdi><LessonText text={told.key} inline /></bdi>{/if}
         {#each told.values as value, i (i)}<ValueChip {value} />{/each}
       </div>
     {:else if !isSilent && peer.placeholder !== null}

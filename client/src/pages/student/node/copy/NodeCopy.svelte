@@ -4,6 +4,7 @@
   import { widthOf } from '#shared/text/width.ts';
   import { displayName } from '#shared/text/catalogue.ts';
   import { fillOf } from '../../../../features/merge/fill.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import type { KeyValues } from './key-values.ts';
   import { t } from './messages.ts';
 
@@ -51,10 +52,9 @@
               <li
                 class={{ short: widthOf(text) <= SHORT_TEXT }}
                 style={fillOf(item)}
-                dir="auto"
                 translate={hasNames ? 'no' : 'yes'}
               >
-                {text}
+                <LessonText {text} inline />
               </li>
             {:else}
               <li>{valueText(version)}</li>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { TrialResults, TriedOption } from '#shared/teaching/exercises/trial.ts';
-  import { lessonLanguage } from '#shared/text/catalogue.ts';
   import Mark from '../../../../../features/slides/exercises/Mark.svelte';
+  import LessonText from '../../../../../ui/LessonText.svelte';
   import { speak } from '../../../../../ui/narration.ts';
   import { t } from '../../messages.ts';
   import ScenePicture from '../ScenePicture.svelte';
@@ -14,19 +14,20 @@
   const spoken = $derived(option?.cases.map(({ label, text }) => `${label}: ${text}`) ?? []);
 </script>
 
-<table lang={lessonLanguage()} {@attach speak(...spoken)}>
+<table {@attach speak(...spoken)}>
   <thead>
     <tr>
       <td></td>
-      {#each results.cases as label, i (i)}<th scope="col" class="text-soft" dir="auto">{label}</th>{/each}
+      {#each results.cases as label, i (i)}<th scope="col" class="text-soft"><LessonText text={label} /></th
+        >{/each}
     </tr>
   </thead>
   <tbody>
     {#each tried as { text, votes, cases }, i (i)}
       <tr>
-        <th scope="row" class={{ 'text-accent': votes > 0 }} dir="auto">
-          {votes > 0 ? t('ownNode', { name: text }) : text}
-        </th>
+        <th scope="row" class={{ 'text-accent': votes > 0 }}
+          ><LessonText text={votes > 0 ? t('ownNode', { name: text }) : text} /></th
+        >
         {#each cases ?? [] as { passes, text }, c (c)}
           <td class={passes ? 'tint-ok' : 'tint-fail'}><Mark isGood={passes} {text} /></td>
         {/each}

@@ -59,6 +59,16 @@ test('every line of every built-in lesson is listed once, under a label that is 
   }
 });
 
+test('the editor shows which part of a question, and of its translation, becomes the headline', async () => {
+  const question = 'B writes green, and then A reads. What does A get?';
+  const translation = 'B हरा लिखता है, फिर A पढ़ता है। नेटवर्क कटा हुआ है। A को क्या मिलता है?';
+  const headlines = () => [...document.querySelectorAll('[data-headline] b')].map((one) => one.textContent);
+  open({ words: { ...builtIn(1).words, question }, translations: { hi: { [question]: translation } } });
+  expect(headlines()).toContain('What does A get?');
+  await translate();
+  expect(headlines()).toEqual(['A को क्या मिलता है?']);
+});
+
 test('languages are added by name or tag, and a country’s code is explained', async () => {
   open();
   await translate();

@@ -1,6 +1,7 @@
 import { defineMessages } from '#shared/text/define-messages.ts';
 
 export const t = defineMessages({
+  headline: 'Headline on the wall:',
   isRight: 'Right answer',
   markRight: 'Right answer: {choice}',
   notANumber:

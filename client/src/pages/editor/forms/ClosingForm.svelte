@@ -4,6 +4,7 @@
   import Button from '../../../ui/Button.svelte';
   import { removeClosingAnswer, setClosingAnswer, UNMARKED } from '../answers.ts';
   import { removeClosingQuestion, slideWords } from '../edits.ts';
+  import HeadlineHint from '../fields/HeadlineHint.svelte';
   import Place from '../fields/Place.svelte';
   import RemoveButton from '../fields/RemoveButton.svelte';
   import RightAnswer from '../fields/RightAnswer.svelte';
@@ -38,6 +39,7 @@
         value={apply.question}
         onchange={(text) => (apply.question = text)}
       />
+      <HeadlineHint text={apply.question} place="words.apply.question" />
       <TextInput
         label={t('given')}
         value={lesson.words.slides?.['apply']?.given}

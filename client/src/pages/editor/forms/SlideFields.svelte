@@ -8,6 +8,7 @@
   import Button from '../../../ui/Button.svelte';
   import { requestCondition } from '../conditions.ts';
   import { removeOutcome, removeSlide, slideWords, splitSlide } from '../edits.ts';
+  import HeadlineHint from '../fields/HeadlineHint.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Row from '../fields/Row.svelte';
   import TextInput from '../fields/TextInput.svelte';
@@ -61,6 +62,7 @@
     value={words.caption}
     onchange={(text) => (edit().caption = text)}
   />
+  <HeadlineHint text={words.caption} />
 {/if}
 {#each fields as part (part.field)}
   {#if part.field === 'end'}

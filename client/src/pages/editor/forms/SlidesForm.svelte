@@ -2,6 +2,7 @@
   import { slideId } from '#shared/teaching/slide-spec.ts';
   import Button from '../../../ui/Button.svelte';
   import { slideWords, unnumberedSlides, useAutomaticSlides, useOwnSlides } from '../edits.ts';
+  import HeadlineHint from '../fields/HeadlineHint.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';
   import Row from '../fields/Row.svelte';
@@ -69,6 +70,7 @@
       value={lesson.words.slides?.['summary']?.takeaway}
       onchange={(text) => (slideWords(lesson, 'summary').takeaway = unlessEmpty(text))}
     />
+    <HeadlineHint text={lesson.words.slides?.['summary']?.takeaway} />
     <SummaryPicture />
     {#if tooLong.length > 0}
       <div class="warning tint-info text-s text-info">

@@ -4,6 +4,7 @@
   import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { builtInLanguageFor } from '#shared/text/scope.ts';
   import Button from '../../../ui/Button.svelte';
+  import HeadlineHint from '../fields/HeadlineHint.svelte';
   import Row from '../fields/Row.svelte';
   import Section from '../fields/Section.svelte';
   import { englishName, ownLanguage, untranslatedLines } from '../languages.ts';
@@ -81,7 +82,7 @@
   {@const lines = group.lines.filter(({ text }) => isShown(text))}
   {#if lines.length > 0}
     <Section title={group.title}>
-      {#each lines as { text, label } (text)}
+      {#each lines as { text, label, place } (text)}
         <LineRow
           {label}
           line={text}
@@ -93,6 +94,7 @@
           onchange={(changed) => type(text, changed)}
           ondiscard={(old) => discard([old])}
         />
+        <HeadlineHint text={typed.get(text)} {place} {language} />
       {/each}
     </Section>
   {/if}

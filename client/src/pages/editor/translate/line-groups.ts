@@ -1,12 +1,12 @@
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { slideId } from '#shared/teaching/slide-spec.ts';
 import { allSlides } from '#shared/teaching/slides/outline.ts';
-import { occurrencesOf, SCRIPT_PLACE } from '#shared/teaching/translation/lines.ts';
+import { occurrencesOf, SCRIPT_PLACE, type Line } from '#shared/teaching/translation/lines.ts';
 import { letterOf } from '../problems.ts';
 import { t as placeText } from '../text/places/messages.ts';
 import { t } from './messages.ts';
 
-export type LabelledLine = { readonly text: string; readonly label: string };
+export type LabelledLine = Line & { readonly label: string };
 export type LineGroup = {
   readonly id: string;
   readonly title: string;
@@ -45,12 +45,12 @@ export function groupLines(lesson: Lesson): LineGroup[] {
       occurrences.filter(({ place }) => place.startsWith(prefix + field)),
     );
     for (const { text, place } of questionsFirst(found)) {
-      if (!listed.has(text)) lines.push({ text, label: labelOf(place) });
+      if (!listed.has(text)) lines.push({ text, place, label: labelOf(place) });
       listed.add(text);
     }
     return { id, title, lines };
   });
-  const pictures = [...names].map((text) => ({ text, label: t('label.script') }));
+  const pictures = [...names].map((text) => ({ text, place: SCRIPT_PLACE, label: t('label.script') }));
   return [...groups, { id: SCRIPT_PLACE, title: t('group.script'), lines: pictures }].filter(
     ({ lines }) => lines.length > 0,
   );

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
+  import { askedHeadline, captionHeadline } from '../../../features/slides/caption-headline.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
+  import { getSession } from '../session.svelte.ts';
+  import { t } from './messages.ts';
+
+  /** Says which part of a caption or question the wall shows large, if that is not all of it. */
+  type Props = {
+    readonly text: string | undefined;
+    /** Where the text is in the lesson, such as `words.question`. Default: a slide's caption. */
+    readonly place?: string;
+    /** Default: the one that the lesson is written in. */
+    readonly language?: string;
+  };
+  const { text = '', place = 'caption', language }: Props = $props();
+
+  const session = getSession();
+  const scope = $derived({ language: language ?? session.lesson.language ?? SOURCE_LANGUAGE });
+  const headline = $derived.by(() => {
+    const isGoal = place === 'words.question' && session.lesson.goal !== undefined;
+    if (/^words\.(?:apply\.)?question$/.test(place)) return askedHeadline(text, { ...scope, isGoal });
+    return /(?:caption|takeaway)$/.test(place) ? captionHeadline(text, scope.language) : null;
+  });
+</script>
+
+{#if headline?.detail}
+  <p class="text-s text-soft break-anywhere" data-headline>
+    {t('headline')} <b><LessonText text={headline.text} {scope} inline /></b>
+  </p>
+{/if}

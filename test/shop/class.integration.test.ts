@@ -3,7 +3,7 @@ import { bestDesignOf, scoresOf, suggestedChangeOf } from '#shared/boards/shop/c
 import { FEATURES, type Design } from '#shared/boards/shop/design.ts';
 import { revealHeadline, shoppingHeadline } from '#shared/boards/shop/headline.ts';
 import { healDueAt } from '#shared/boards/shop/price-drop.ts';
-import { isHarmed, isUnserved } from '#shared/boards/shop/receipts.ts';
+import { isHarmed, isUnserved } from '#shared/boards/shop/verdicts.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import { shopStory } from '#server/classrooms/teaching/round/shop/records.ts';
 import { JobQueue } from '#server/jobs/queue.ts';

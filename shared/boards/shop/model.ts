@@ -6,16 +6,16 @@ import { Cost, Costs, DesignHarms, HARM_KINDS, ShopComparison } from './costs.ts
 import {
   byFeature,
   Choice,
-  Design,
+  type Design,
   DESIGNS,
   Draft,
   Feature,
   FeatureTally,
   type ByFeature,
 } from './design.ts';
-import { ATTEMPTS_MAX, type OwnErrand } from './errands.ts';
+import type { OwnErrand } from './errands.ts';
 import { ReceiptLine, ShopResult } from './receipts.ts';
-import { Order, Trip } from './trip.ts';
+import { Trip } from './trip.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -27,19 +27,6 @@ export const ShopMove = v.variant('kind', [
   v.strictObject({ kind: v.literal('reset-costs') }),
 ]);
 export type ShopMove = v.InferOutput<typeof ShopMove>;
-
-/** A later design replaces an earlier one, and a draft changes only the features that it names. `attempt` is 1, or the next number for a retry after an error. */
-export const ShopRequest = v.variant('kind', [
-  v.strictObject({ kind: v.literal('design'), design: Design }),
-  v.strictObject({ kind: v.literal('draft'), draft: Draft }),
-  v.strictObject({
-    kind: v.literal('errand'),
-    trip: Whole,
-    order: Order,
-    attempt: v.pipe(Whole, v.minValue(1), v.maxValue(ATTEMPTS_MAX)),
-  }),
-]);
-export type ShopRequest = v.InferOutput<typeof ShopRequest>;
 
 /** How the class's design came about. Bots design only in a class without students. */
 const DesignVote = v.strictObject({

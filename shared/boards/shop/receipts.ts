@@ -8,16 +8,9 @@ import { byFeature, type Feature } from './design.ts';
 import { answerTo, ownErrandOf, type Errand } from './errands.ts';
 import { priceDroppedAt } from './price-drop.ts';
 import { CARD_COINS, countLeft, Order, PRODUCTS, PURCHASE_COINS, SALE_PRICE, type Trip } from './trip.ts';
+import { isUnserved, VERDICTS, type Verdict } from './verdicts.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-
-/**
- * What was true of an errand. `refused`: correctly, as sold out or for too few coins. `anomaly`: a stale price, a review
- * that appeared late, or a purchase from an oversold shelf or an overdrawn card. The last three were not served:
- * `error` had no effect, `took-effect` had one after all, and for `unclear` the copies do not tell.
- */
-const VERDICTS = ['correct', 'refused', 'anomaly', 'error', 'took-effect', 'unclear'] as const;
-export type Verdict = (typeof VERDICTS)[number];
 
 export const ReceiptLine = v.strictObject({
   order: Order,
@@ -67,14 +60,6 @@ export type JudgedErrand = {
 
 /** Virtual milliseconds. */
 const DELAY_MS = 1000;
-
-export function isUnserved(verdict: Verdict): boolean {
-  return verdict === 'error' || verdict === 'took-effect' || verdict === 'unclear';
-}
-
-export function isHarmed({ verdict }: ReceiptLine): boolean {
-  return verdict === 'anomaly' || isUnserved(verdict);
-}
 
 /** What is known about a trip beyond a single key. */
 type Facts = {

@@ -18,7 +18,8 @@ import type { ChoiceHarm, DesignHarms, ShopComparison } from './costs.ts';
 import { byFeature, type Choice, type Design, type Feature } from './design.ts';
 import { attemptOf, ErrandLog, type Attempt } from './errands.ts';
 import { nextPriceDrop, priceDropRefPrefix } from './price-drop.ts';
-import { isHarmed, judgeErrands, isUnserved, type ShopResult, type ReceiptLine } from './receipts.ts';
+import { judgeErrands, type ShopResult, type ReceiptLine } from './receipts.ts';
+import { isHarmed, isUnserved } from './verdicts.ts';
 import { cardsOf, orderOf, requestFor, type Trip } from './trip.ts';
 
 /** Virtual milliseconds. */

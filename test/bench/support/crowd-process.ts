@@ -6,7 +6,7 @@ import { patch } from '#shared/base/delta.ts';
 import { randomAt } from '#shared/base/random.ts';
 import { CHOICES, type ReadsRequest } from '#shared/boards/reads/model.ts';
 import { FEATURES, type Design } from '#shared/boards/shop/design.ts';
-import type { ShopRequest } from '#shared/boards/shop/model.ts';
+import type { ShopRequest } from '#shared/boards/shop/request.ts';
 import { PRODUCTS, STARS_MAX, type Order } from '#shared/boards/shop/trip.ts';
 import { cellNumbers } from '#shared/boards/canvas/picture.ts';
 import type { StudentLessonView } from '#shared/teaching/slide.ts';

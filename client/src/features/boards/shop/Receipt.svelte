@@ -1,7 +1,7 @@
 <script lang="ts">
   import { isBrokenPromise, type Reason } from '#shared/analysis/review/model.ts';
   import type { OwnReceiptLine } from '#shared/boards/shop/model.ts';
-  import { isHarmed } from '#shared/boards/shop/receipts.ts';
+  import { isHarmed } from '#shared/boards/shop/verdicts.ts';
   import type { Trip } from '#shared/boards/shop/trip.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import { whyParts } from '../../../text/reasons/own-text.ts';

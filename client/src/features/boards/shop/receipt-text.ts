@@ -1,7 +1,7 @@
 import type { Design } from '#shared/boards/shop/design.ts';
 import type { Answer } from '#shared/boards/shop/errands.ts';
 import type { OwnReceiptLine } from '#shared/boards/shop/model.ts';
-import { isUnserved, isHarmed, type Verdict } from '#shared/boards/shop/receipts.ts';
+import { isUnserved, isHarmed, type Verdict } from '#shared/boards/shop/verdicts.ts';
 import { CARD_COINS, type Order, type Trip } from '#shared/boards/shop/trip.ts';
 import { formatList } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { FEATURES, type Choice, type Draft, type Feature } from '#shared/boards/shop/design.ts';
-  import type { ShopRequest } from '#shared/boards/shop/model.ts';
+  import type { ShopRequest } from '#shared/boards/shop/request.ts';
   import ChoiceTable from '../../../features/boards/shop/ChoiceTable.svelte';
   import { t as shopText } from '../../../features/boards/shop/messages.ts';
   import type { SendFailure } from '../../../net/send-with-retry.ts';

@@ -2,7 +2,8 @@
   import type { Snippet } from 'svelte';
   import { byFeature, FEATURES, type Feature } from '#shared/boards/shop/design.ts';
   import { withLocalAnswer } from '#shared/boards/shop/errands.ts';
-  import type { OwnShopView, ShopRequest } from '#shared/boards/shop/model.ts';
+  import type { OwnShopView } from '#shared/boards/shop/model.ts';
+  import type { ShopRequest } from '#shared/boards/shop/request.ts';
   import type { Order, Trip } from '#shared/boards/shop/trip.ts';
   import { takesRequests, type Phase } from '#shared/round/phases.ts';
   import type { SendFailure } from '../../../net/send-with-retry.ts';

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { scoresOf } from '#shared/boards/shop/costs.ts';
-  import type { OwnShopView, ShopRequest } from '#shared/boards/shop/model.ts';
+  import type { OwnShopView } from '#shared/boards/shop/model.ts';
+  import type { ShopRequest } from '#shared/boards/shop/request.ts';
   import type { Trip } from '#shared/boards/shop/trip.ts';
   import ComparisonBoard from '../../../features/boards/shop/ComparisonBoard.svelte';
   import { t as shopText } from '../../../features/boards/shop/messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ShopRequest } from '#shared/boards/shop/model.ts';
+  import { ShopRequest } from '#shared/boards/shop/request.ts';
   import { isRevealed } from '#shared/round/phases.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import RoundFrame from '../round/RoundFrame.svelte';

@@ -6,13 +6,12 @@ import { causeOf } from '#shared/analysis/control/controls.ts';
 import { DESIGNS, FEATURES, type Design } from '#shared/boards/shop/design.ts';
 import type { OwnShopChapter, ShopRecord, ShopState, OwnReceiptLine } from '#shared/boards/shop/model.ts';
 import {
-  isHarmed,
   judgeErrands,
-  isUnserved,
   type JudgedErrand,
   type ReceiptLine,
   type ShopResult,
 } from '#shared/boards/shop/receipts.ts';
+import { isHarmed, isUnserved } from '#shared/boards/shop/verdicts.ts';
 import {
   compareChoices,
   designHarmsOf,

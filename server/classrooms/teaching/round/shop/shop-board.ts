@@ -14,13 +14,13 @@ import {
 import { ownErrandOf } from '#shared/boards/shop/errands.ts';
 import {
   ShopMove,
-  ShopRequest,
   type DesignVote,
   type OwnShopView,
   type ShopRecord,
   type ShopState,
   type ShopView,
 } from '#shared/boards/shop/model.ts';
+import { ShopRequest } from '#shared/boards/shop/request.ts';
 import { cardsOf, tripFor, type Trip } from '#shared/boards/shop/trip.ts';
 import type { Round } from '#shared/boards/stored-round.ts';
 import { studentNodesOf } from '#shared/round/class-size.ts';

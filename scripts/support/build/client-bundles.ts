@@ -17,6 +17,7 @@ import { systemCopies } from './system-copies.ts';
 import { translationHook } from './translation-hook.ts';
 import { withoutEventDocs, withoutSettingDocs } from './without-docs.ts';
 import { withoutHydration } from './without-hydration.ts';
+import { withoutWebTransport } from './without-webtransport.ts';
 
 /** On a slow computer, the bundler would warn about how long its plugins took. */
 const checks = { bundlerTimings: false };
@@ -44,7 +45,7 @@ export function pagesConfig(svelte: PluginOption): UserConfig {
 /** The student's page is built apart, so that a phone gets nothing that only a console uses, not even of a library. */
 export function phoneConfig(svelte: PluginOption): UserConfig {
   return mergeConfig(clientConfig(svelte), {
-    plugins: [withoutSettingDocs()],
+    plugins: [withoutSettingDocs(), withoutWebTransport()],
     build: {
       copyPublicDir: false,
       rolldownOptions: { input: 'client/join.html', output: { codeSplitting: { groups: PHONE_CHUNKS } } },

@@ -82,7 +82,7 @@
     min-height: min(100dvh - 12.5rem, 36rem);
   }
   .picture {
-    font-size: 14px;
+    font-size: min(14px, 3.8vw);
   }
   .key {
     display: grid;

@@ -20,7 +20,9 @@ export function endingText(event: EndingEvent, context: Context): HeadlineText {
   const { own } = context.journey.requests;
   if (ending.kind === 'stale') return staleText(ending, outranked, context);
   if (ending.kind === 'read') return readText(ending, context);
-  if (sales !== undefined) return salesText(sales, own);
+  // Without a cut, the copies did hear of each other's sales, and something else went wrong.
+  const wasCut = context.journey.steps.some(({ isCut }) => isCut);
+  if (sales !== undefined && wasCut && outranked?.clock === undefined) return salesText(sales, own);
   if (outranked !== undefined) {
     const [term, detail] = [t('timestamp.term'), timestampText(outranked, context)];
     return ending.kind === 'lost'

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { readingTimesOf } from '#client/src/features/slow-motion/reading-time.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
 import { HEAL, request } from '../support/guided-run.ts';
@@ -35,4 +36,22 @@ test('the wall shows siblings whole in each of three groups', async () => {
       .map(({ textContent }) => textContent),
   );
   expect(clipped).toEqual([]);
+});
+
+test('a console gives each step of a slow motion the time to read it', async () => {
+  const opened = await stage.open({ system: 'vector-clock', workload: 'key-value', nodes: 4 });
+  const teacher = await teach(stage, opened);
+  await teacher.command({ kind: 'isolate', node: 'n1' });
+  for (const [node, value] of Object.entries({ n1: 'purple', n3: 'orange' }))
+    await teacher.command(request(node, 'write', 'colour', value));
+  await teacher.command(HEAL);
+  await stage.clock.pass(10_000);
+  const { act, round } = teacher.line.all('round').at(-1);
+  await teacher.cue({ kind: 'round', act, round: round.number, move: 'reveal' });
+  await teacher.cue({ kind: 'slow-motion', request: 'n1-1' });
+  const shown = () => teacher.line.all('slow-motion').at(-1).slowMotion.shown;
+  expect(shown()).not.toHaveProperty('stepMs');
+
+  await opened.console();
+  await expect.poll(() => shown().stepMs).toEqual(readingTimesOf(shown().journey));
 });

@@ -133,6 +133,9 @@ class Student {
 
 const sorted = (numbers: Iterable<number>): number[] => [...numbers].sort((a, b) => a - b);
 
+/** A console also sets the pace of a slow motion, without anybody pressing a button. */
+const isPress = ({ ref, cue }): boolean => ref !== undefined && cue?.kind !== 'slow-motion-pace';
+
 /** What the wall, whose connection is never late, has been told. */
 function watchWall({ wallConnection }: SlowRoom) {
   const wall = { faults: [], phases: [], tallies: new Map<number, number[]>() };
@@ -172,7 +175,7 @@ test.each(SEEDS)(
       await room.pass(STEP_MS);
       for (const { device, intents } of teachers)
         for (const { payload, answer } of device.line.exchanges)
-          if (answer.ok && payload.ref !== undefined) steps.set(payload.ref, intents.get(payload.ref));
+          if (answer.ok && isPress(payload)) steps.set(payload.ref, intents.get(payload.ref));
     }
     // Whatever is still held back arrives now.
     await room.pass(30_000);

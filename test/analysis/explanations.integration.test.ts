@@ -155,7 +155,7 @@ test.each([
   ['primary-replica', 13039, 'n3-1', /^(?![^]*from n1 to n3 is still stalled)[^]*The transfer is confirmed/],
   ['riak', 13018, 'n4-13', /The connection from n4 to n7 is still stalled/],
   ['mongodb', 1, 'n2-18', /was confirmed\. The leader’s copy already had this value/],
-  ['zookeeper', 14004, 'n6-4', /from n8 to n6 is still stalled[^]*A later attempt got through to n6/],
+  ['zookeeper', 14004, 'n6-4', /from n8 to n6 is still stalled[^]*n6 gets its confirmation/],
   ['cassandra', 14015, 'n3-3', /never confirmed\. It was stored on n1, n4, n2, and n6 all the same/],
   ['hbase', 14024, 'n4-4', /still trying to look up[^]*The network heals[^]*n2 takes over the key/],
   ['hbase', 14025, 'n4-2', /n7 did not answer, so the request went to n2/],
@@ -213,6 +213,7 @@ test.each([
   ['primary-replica', 14040, 'n4-7', { replacedOn: ['n1', 'n5', 'n6'] }],
   ['riak', 13018, 'n4-13', { stalled: expect.objectContaining({ others: 2 }) }],
   ['single-copy', 7042, 'n2-2', { kind: 'ending', hasOnlyRead: true }],
+  ['zookeeper', 14004, 'n6-4', { detour: { silent: 'n6', next: 'n6' } }],
   ['mongodb', 12007, 'n9-7', { of: 'rival', isSkipped: true }],
 ])(
   'in the round of %s with seed %i, %s tells programs more than the wall says',

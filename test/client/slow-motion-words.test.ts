@@ -12,9 +12,9 @@ const CUT = { at: 4000, do: 'cut', between: ['A', 'B'] };
 const HEAL = { at: 9000, do: 'heal' };
 const write = (at: number, node: string, value: string) => ({ at, do: 'write', node, key: 'colour', value });
 
-function follow(id: string, system: string, steps: object[]) {
-  const until = 15_000;
-  const { header, entries } = compileScript({ system, seed: 3, nodes: 6, groups, until, steps });
+function follow(id: string, system: string, steps: object[], workload = 'key-value') {
+  const until = 20_000;
+  const { header, entries } = compileScript({ system, workload, seed: 3, nodes: 6, groups, until, steps });
   const requests = playScenario({ header, entries, until }, undefined, Infinity).world.operations;
   const text = textOf(record(header, entries, until, Infinity));
   return followRequests({ text, from: 0, until: { seq: entries.length, now: until }, requests })[id];
@@ -46,6 +46,21 @@ test('a read that is stale because of a skewed clock names the clock, first and 
   const lines = linesOf(skewedRead());
   expect(lines[0]).toMatch(/^The clock on n1 is 10 min ahead\./);
   expect(lines.at(-1)).toMatch(/outdated.*later timestamp only because the clock on n1 is 10 min ahead/);
+});
+
+test('a refusal is shown beside the reservation that its node knew of', () => {
+  const reserve = (at: number, node: string) => ({ at, do: 'reserve', node, key: '1A', value: node });
+  const steps = [CUT, reserve(5000, 'n1'), reserve(6000, 'n4'), reserve(7000, 'n2')];
+  expect(follow('n2-1', 'last-write-wins', steps, 'seats').requests.rival.id).toBe('n1-1');
+});
+
+test('a write that failed is not credited with an item that its set already had', () => {
+  const add = (at: number, node: string, value: string) => ({ at, do: 'send', node, key: 'room', value });
+  const isolation = { at: 4000, do: 'isolate', node: 'n6' };
+  const steps = [add(2000, 'n1', 'hello'), isolation, add(5000, 'n6', 'hello'), add(5100, 'n1', 'bye')];
+  const { requests, versions } = follow('n6-1', 'voldemort', steps, 'chat');
+  expect(requests.own.class).toBe('fail');
+  expect(versions.flatMap(({ authors }) => authors)).not.toContain('n6');
 });
 
 test.each([

@@ -265,8 +265,11 @@ export function rivalOf(
   if (loser !== undefined) return loser;
   if (missed !== undefined) return others.find(({ id }) => id === missed) ?? null;
   if (own.kind === 'read' && isServed(own) && !hasWaited(own)) return missedWriteOf(own, writes) ?? null;
-  if (own.class === 'fail' && isServed(own))
-    return writes.findLast(({ invoked }) => invoked <= own.invoked) ?? null;
+  if (own.class === 'fail' && isServed(own)) {
+    // The copy that refused may never have seen a write from across a cut.
+    const earlier = writes.filter(({ invoked }) => invoked <= own.invoked);
+    return earlier.findLast(isNeighbour) ?? earlier.at(-1) ?? null;
+  }
 
   // After a takeover, any later write shows that the system has recovered.
   const isTakenOver = wasHeldUp(own) && takeovers.some(({ at }) => at > own.invoked && at < fault.until);

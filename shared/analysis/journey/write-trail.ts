@@ -27,7 +27,7 @@ export function recognise(
 /** Like `recognise`, but it tests each of a copy's values, since siblings may be equal. */
 export function locate(observed: Observations, write: OperationRecord): (holding: Holding) => boolean[] {
   const { writes, changes, messages, writersIn } = observed;
-  if (!writes.includes(write)) return () => [];
+  if (!writes.includes(write) || write.class === 'fail') return () => [];
   if (write.kind === 'transfer' && balanceHistoryOf(observed) !== null)
     return (holding) => writersIn(holding).map((writer) => writer === write);
   if (!storesItsValue(write)) {
@@ -146,6 +146,7 @@ export function isHinted(holding: Holding | null, write: OperationRecord): boole
 
 /** Where and when a write was stored as a hint. */
 export function hintsFor({ changes }: Observations, write: OperationRecord): Change[] {
+  if (write.class === 'fail') return [];
   return changes.filter(
     ({ at, before, after }) =>
       at >= write.invoked &&

@@ -14,13 +14,17 @@ const QUESTION_MARK = /[?？؟፧⁇⁈⁉‽꘏᥅\u037e]|か[。．]/u;
 const ARMENIAN_QUESTION_MARK = '՞';
 /** Unicode lists these as terminals, but Burmese and N’Ko use them as commas. */
 const PAUSE = /^[၊߸]$/u;
+/** Khmer writes "etc." as a letter between two full stops. */
+const KHMER_ET_CETERA = /។ល$/u;
 const GREEK_WORD = /\p{Script=Greek}{2}/u;
 
+/** Unicode counts every Georgian letter as lower case. */
+const LOWER_CASE_START = /^(?!\p{Script=Georgian})\p{Ll}/u;
 /** Names that begin a sentence in lower case: n4, x, etcd. */
 const LOWER_CASE_NAME = /^(?:\p{Ll}+\d|[xyz]\s|etcd)/u;
 /** Abbreviations that look like words. Those with one letter, several dots or no vowel need no entry. */
 const WORDLIKE_ABBREVIATION =
-  /^(?:abb|al|approx|aprox|art|ca|cap|chap|dott|ej|env|etc|evtl|ex|fig|inkl|kap|núm|pág|prof|resp|sog|sra|usw|vol|напр|проф|рис|ім)$/iu;
+  /^(?:abb|al|approx|aprox|art|ca|cap|chap|dott|dra|ej|env|etc|evtl|ex|fig|inkl|kap|mlle|mme|núm|pág|prof|resp|sog|sra|srta|usw|vol|напр|проф|рис|ім)$/iu;
 const WITHOUT_VOWEL =
   /^(?:[B-DF-HJ-NP-TV-XZ]?[b-df-hj-np-tv-xz]+|[бвгджзклмнпрстфхцчшщ]+|[βγδζθκλμνξπρστφχψ]+)$/u;
 /** These languages write no ordinal number as "2.". */
@@ -31,6 +35,7 @@ const GERMAN_ARTICLE = /^(?:d(?:er|ie|as|e[mns])|[aiz]u?m|beim|vom|zur)$/i;
 /** A German ordinal is followed by a noun, and never by one of these. */
 const GERMAN_OPENING = /^(?:D(?:er|ie|as|ann|anach)|Eine?|I[mn]|Jetzt|Nun|Es|W(?:as|er|ie|elche[rs]?))\s/;
 
+const CURLY_QUOTES = ['„“”', '‚‘’'];
 const PAIRS = ['()', '（）', '[]', '「」', '『』'];
 
 /** The sentences of a text, each with the space that follows it. A quotation or bracket stays in one piece. */
@@ -84,7 +89,8 @@ function endsSentence(ending: Ending): boolean {
   const { before, mark, sentence, rest } = ending;
   if (!/[\p{L}\p{N}]/u.test(before) || !/[\p{L}\p{N}]/u.test(rest) || PAUSE.test(mark)) return false;
   if (mark.includes(';') && !GREEK_WORD.test(before)) return false;
-  if (/^\p{Ll}/u.test(rest) && !LOWER_CASE_NAME.test(rest)) return false;
+  if (LOWER_CASE_START.test(rest) && !LOWER_CASE_NAME.test(rest)) return false;
+  if (mark === '។' && (KHMER_ET_CETERA.test(before) || rest.startsWith('ល។'))) return false;
   // Japanese goes on after a quotation with a particle: 「止まれ。」と言う。
   if (/[」』]$/u.test(sentence) && /^\p{Script=Hiragana}/u.test(rest)) return false;
   if (mark === '．') return !/\p{N}$/u.test(before);
@@ -110,7 +116,10 @@ function isFullStop({ before, rest, language }: Ending): boolean {
   if (/\d$/.test(previous) && /^(?:m?s|min)$/.test(word)) return true;
   // A capital letter after other words names a side, unless it is the first of several initials.
   if (/^\p{Lu}$/u.test(word)) return previous !== '' && !/^\p{Lu}\.\s/u.test(rest);
-  if (/^\p{L}\p{M}*$/u.test(word)) return /^[xy]$/.test(word);
+  // Any other single letter is an abbreviation, except for a variable or a Korean syllable.
+  if (/^\p{L}\p{M}*$/u.test(word)) return /^[xy\p{Script=Hangul}]$/u.test(word);
+  // Spanish doubles the initials of a plural: "EE. UU.".
+  if (/^(\p{Lu})\1$/u.test(word)) return false;
   if (WITHOUT_VOWEL.test(word) || (WORDLIKE_ABBREVIATION.test(word) && word !== word.toUpperCase()))
     return false;
   // A short word before a number is probably one like "No." or "Tab.".
@@ -120,9 +129,11 @@ function isFullStop({ before, rest, language }: Ending): boolean {
 function isUnclosed(text: string): boolean {
   const last = (mark: string): number => text.lastIndexOf(mark);
   // „ is closed by “ in German, and by ” in Polish.
-  const isQuoting = text.includes('„') ? last('„') > Math.max(last('“'), last('”')) : last('“') > last('”');
-  // Hebrew abbreviations have a straight quote inside the word.
-  const quotes = text.replace(/\p{Script=Hebrew}"\p{Script=Hebrew}/gu, '');
+  const isQuoting = CURLY_QUOTES.some(([low = '', left = '', right = '']) =>
+    text.includes(low) ? last(low) > Math.max(last(left), last(right)) : last(left) > last(right),
+  );
+  // Hebrew abbreviations have a straight quote before their last letter.
+  const quotes = text.replace(/\p{Script=Hebrew}"\p{Script=Hebrew}(?!\p{L})/gu, '');
   const isOdd = (marks: RegExp): boolean => (quotes.match(marks)?.length ?? 0) % 2 === 1;
   return (
     isQuoting ||

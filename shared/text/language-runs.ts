@@ -39,7 +39,7 @@ export function markText(text: string, scope: Scope): MarkedText {
     if (typeof clause !== 'string') for (const run of clause.runs) append(runs, run);
     else append(runs, { ...(runs.at(-1) ?? { lang, dir }), text: clause });
   }
-  return { lang, dir, runs };
+  return { lang, dir, runs: withEndsOutside(runs, { lang, dir }) };
 }
 
 export function isSameWriting(a: Writing, b: Writing): boolean {
@@ -63,7 +63,7 @@ function markClause(text: string, scope: Scope): MarkedText {
 }
 
 /** The server lists a lesson's own lines only if the product has no messages in their language. */
-function listsOwnLines({ language, lineDigests = {} }: Scope): boolean {
+export function listsOwnLines({ language, lineDigests = {} }: Scope): boolean {
   return lookUp(lineDigests, language) !== undefined;
 }
 
@@ -86,6 +86,23 @@ function isMostlyNonLatin(text: string, scope: Scope): boolean {
   const lettersOf = (pattern: RegExp): number =>
     text.replace(ISOLATED_NAME, '').match(pattern)?.join('').length ?? 0;
   return lettersOf(NON_LATIN_LETTER) > lettersOf(LATIN_WORD) * (listsOwnLines(scope) ? 3 : 0.5);
+}
+
+/** In a run of the opposite direction, a last space or the end of a quotation around it would be on the wrong side. */
+function withEndsOutside(runs: readonly Run[], whole: Writing): Run[] {
+  const moved: Run[] = [];
+  for (const { text, ...writing } of runs) {
+    const end = writing.dir === whole.dir ? text.length : ownLength(text);
+    append(moved, { ...writing, text: text.slice(0, end) });
+    append(moved, { ...whole, text: text.slice(end) });
+  }
+  return moved;
+}
+
+function ownLength(text: string): number {
+  const quote = text.lastIndexOf('”');
+  const endsOuterQuotation = quote !== -1 && !text.includes('“') && !hasWord(text.slice(quote));
+  return endsOuterQuotation ? quote : text.trimEnd().length;
 }
 
 function lengthOf({ runs }: MarkedText): number {

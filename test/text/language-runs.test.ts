@@ -26,7 +26,12 @@ test('a line takes its direction from the lesson’s language, however many Lati
   expect(marksOf('Cassandra QUORUM يقبل.', scope)).toEqual(['ar rtl', 'ar: Cassandra QUORUM يقبل.']);
   expect(marksOf(EXPLAINS, scope)).toEqual(['en ltr', `en: ${EXPLAINS}`]);
   expect(marksOf('n1 reads أخضر.', scope)).toEqual(['en ltr', 'en: n1 reads ', 'ar: أخضر', 'en: .']);
-  expect(marksOf('Given: ماذا تقرأ A؟', scope)).toEqual(['ar rtl', 'en: Given: ', 'ar: ماذا تقرأ A؟']);
+});
+
+test('the space and the quotation marks around a run of the other direction stay outside it', () => {
+  const scope = scopeIn('ar', 'ماذا تقرأ A؟', 'أخضر');
+  expect(marksOf('Given: ماذا تقرأ A؟', scope)).toEqual(['ar rtl', 'en: Given:', 'ar:  ماذا تقرأ A؟']);
+  expect(marksOf('Now tap “أخضر”.', scope)).toEqual(['en ltr', 'en: Now tap “', 'ar: أخضر', 'en: ”.']);
 });
 
 test.each([
@@ -50,7 +55,7 @@ test('a page gets no line before its time, and nothing new for an English lesson
   expect(pageScopeOf(LESSON)).not.toHaveProperty('lineDigests');
 });
 
-test('without digests, as in a teacher’s poll, the script of most letters decides', () => {
+test('without digests, as in free play, the script of most letters decides', () => {
   expect(marksOf('n4 يكتب الأخضر', {})[0]).toBe('undefined rtl');
   expect(marksOf('n4 يكتب الأخضر', { language: 'ar' })[0]).toBe('ar rtl');
   expect(marksOf(EXPLAINS, { language: 'ja' })[0]).toBe('en ltr');

@@ -62,6 +62,21 @@ test('questions are listed by lesson', () => {
   expect(lastColumn).toEqual(['Lesson', 'Quorums', 'Quorums', 'Quorums', 'Quorums', '', '']);
 });
 
+test('a report marks a lesson’s text with its language, and leaves its own sentences English', () => {
+  const german = { ...asked(null), language: 'de', lessonTitle: 'Beide <Seiten>', right: [0, 0], why: null };
+  const marked = [...questionSection([german]).matchAll(/<span lang="de" dir="ltr">([^<]*)/g)];
+  expect(marked.map(([, text]) => text)).toEqual([
+    'Beide &lt;Seiten&gt;',
+    '=SUM(A1) &lt;b&gt;who&lt;/b&gt;?',
+    'Red',
+    '@Blue',
+  ]);
+
+  const by = { ...german.by, got: 'أزرق' };
+  const arabic = { ...german, by, language: 'ar', lineDigests: { ar: '' } };
+  expect(questionSection([arabic])).toContain('returned <span lang="ar" dir="rtl">أزرق</span>.');
+});
+
 test('choices and names stay text in a spreadsheet, while counts and shares stay numbers', () => {
   const question = {
     ...asked([

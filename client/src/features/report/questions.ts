@@ -6,7 +6,7 @@ import { escape } from '../../text/escape.ts';
 import { heading, table } from './tables.ts';
 import { t } from './messages.ts';
 import { inEnglish } from '#shared/text/catalogue.ts';
-import { lessonHtml } from './lesson-html.ts';
+import { lessonHtml, namingHtml, quotingHtml } from './lesson-html.ts';
 
 type Votes = NonNullable<PastQuestion['votes']>[number];
 
@@ -57,7 +57,7 @@ export function questionSection(questions: readonly PastQuestion[], level = 2): 
     const { lessonTitle } = question;
     const isFirst = i === 0 || lessonTitle !== questions[i - 1]?.lessonTitle;
     const title = lessonTitle === null ? t('title') : t('titleWithLesson', { lesson: lessonTitle });
-    return `${isFirst ? heading(level, lessonHtml(title, question)) : ''}${questionPart(question, level + 1)}`;
+    return `${isFirst ? heading(level, quotingHtml(title, lessonTitle, question)) : ''}${questionPart(question, level + 1)}`;
   });
   return parts.join('\n');
 }
@@ -79,14 +79,19 @@ function questionPart(question: PastQuestion, level: number): string {
     ...(withNames ? votes.map(() => '') : []),
   ];
   const names = withNames ? [t('columns.namesAlone'), t('columns.namesTalked')].slice(0, votes.length) : [];
-  const happened = happenedIn(question) ?? (question.gradable ? questionText('undecided') : t('opinion'));
   return `<section>
 ${heading(level, { html: `${number}. ${quoted(text)}` })}
 ${choices.length === 0 ? '' : table([[t('columns.answer'), ...titles, ...names], ...rows, shares])}
-<p><b>${escape(questionText('happened'))}:</b> ${quoted(happened)}</p>
-${by === null ? '' : `<p>${escape(decidingRequestText(by))}</p>`}
+<p><b>${escape(questionText('happened'))}:</b> ${happenedHtml(question)}</p>
+${by === null ? '' : `<p>${namingHtml(decidingRequestText(by), question).html}</p>`}
 ${why === null ? '' : `<p><b>${escape(questionText('why'))}:</b> ${quoted(why)}</p>`}
 </section>`;
+}
+
+function happenedHtml(question: PastQuestion): string {
+  const happened = happenedIn(question);
+  if (happened === null) return escape(question.gradable ? questionText('undecided') : t('opinion'));
+  return question.kind === 'goal' ? escape(happened) : lessonHtml(happened, question).html;
 }
 
 /** Whether an answer came true, or the number that did. */

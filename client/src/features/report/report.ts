@@ -4,9 +4,10 @@ import { planOf } from '#shared/engine/engines.ts';
 import { inEnglish, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { t as analysisText } from '../analysis/messages.ts';
 import { capConclusion } from '../story/conclusion/trade-off-text.ts';
+import type { Note } from '../story/step.ts';
 import type { EnclosedPlayer, ReportContent, ReportedRun, ReportedStory } from './content.ts';
 import { escape } from '../../text/escape.ts';
-import { lessonHtml } from './lesson-html.ts';
+import { lessonHtml, quotingHtml } from './lesson-html.ts';
 import { questionSection } from './questions.ts';
 import { runSection } from './run-section.ts';
 import { heading, table } from './tables.ts';
@@ -42,7 +43,7 @@ ${player === null ? '' : `<style id="desk" media="not all">${player.style.replac
 </head>
 <body>
 <article id="report">
-<h1>${lessonHtml(title, only && questions[0]).html}</h1>
+<h1>${quotingHtml(title, only?.lesson?.title ?? null, questions[0]).html}</h1>
 ${isPartial ? `<p><b>${t('partial')}</b></p>` : ''}
 ${parts.join('\n')}
 <footer>${analysisText('reportFooter')}</footer>
@@ -70,12 +71,7 @@ function singleRunTitle(run: ReportedRun): string {
 function overview({ story, sections }: ReportedStory): string {
   const rows = sections.map(({ title, outcome, textScope }) => [
     lessonHtml(title, textScope),
-    lessonHtml(
-      outcome
-        .map(({ text }) => (typeof text === 'string' ? text : text.map((part) => part.text).join('')))
-        .join(' '),
-      textScope,
-    ),
+    { html: outcome.map(noteHtml).join(' ') },
   ]);
   const shown = capEvidenceOf(
     story.chapters.flatMap((one) => (one.kind === 'free-play' ? (one.tradeOff ?? []) : [])),
@@ -84,6 +80,10 @@ function overview({ story, sections }: ReportedStory): string {
   return rows.length === 0
     ? ''
     : `<div class="detail">${table([[t('overview.chapter'), t('overview.result')], ...rows])}${conclusion}</div>`;
+}
+
+function noteHtml({ text, textScope }: Note): string {
+  return lessonHtml(typeof text === 'string' ? text : text.map((part) => part.text).join(''), textScope).html;
 }
 
 /** An act's chapters, and then the tables of its runs. It can have several systems, or nothing but questions. */
@@ -95,7 +95,10 @@ function actSection(act: number, content: ReportContent): string {
   const details = runs
     .filter((run) => actOf(run) === act)
     .flatMap((run, i) => [
-      heading(2, lessonHtml(t('details', { subject: subjectOf(run) }), questions[0])),
+      heading(
+        2,
+        quotingHtml(t('details', { subject: subjectOf(run) }), run.lesson?.title ?? null, questions[0]),
+      ),
       introduction(run, content),
       runSection(run, i === 0 ? questions : [], 3),
     ]);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { gradebookOf } from '#server/classrooms/views/gradebook.ts';
 import { translateLesson } from '#shared/teaching/translation/translate.ts';
+import { markText } from '#shared/text/language-runs.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { CUT } from '../support/guided-run.ts';
 import { LESSON_IN_THREE_LANGUAGES as FILE, SHORT_LESSON } from '../support/short-lesson.ts';
@@ -50,6 +51,21 @@ test('a file’s lobby offers each of its translations, and a choice keeps the s
   await room.pass(500);
   expect(room.students[0].question.choices).toEqual(['Rien', 'Green']);
   expect(room.errors).toEqual([]);
+});
+
+test.each([
+  ['fr', 'Est-ce que tout est clair ?', 'fr'],
+  ['ja', 'Cassandra QUORUM は安全？', 'ja'],
+  ['ja', 'Is everything clear?', 'en'],
+])('in a lesson in %s, every screen takes the poll “%s” for %s', async (language, text, expected) => {
+  const room = await VirtualClass.open(FILE, 1, { language });
+  const question = { text, choices: [{ text: '1' }, { text: '2' }] };
+  expect(await together(room, { kind: 'ask', question })).toEqual([OK]);
+  await room.pass(500);
+  for (const { lesson } of [room.teacher.slide, room.wall.slide, room.students[0].activity]) {
+    expect(markText(text, lesson).lang).toBe(expected);
+    expect(markText('Vote on your phone.', lesson).lang).toBe('en');
+  }
 });
 
 test.each([false, true])(

@@ -36,11 +36,9 @@ export function lessonActivity(deps: ActivityDeps): ClassActivity<OwnCue> {
 function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): ActivityView {
   const { roster, questions } = stored;
   const driver = act.ended ? null : lessons.driver;
-  const hasPoll = questions.shown?.asked.role === null;
-  const slide = once(
-    () => driver && slideView({ driver, roster, hasPoll, chosen: wallClusters()[0] ?? null }),
-  );
-  const activityOf = once(() => driver && activityMessages(driver, stored, hasPoll));
+  const poll = questions.shown?.asked.role === null ? questions.shown.asked.question : null;
+  const slide = once(() => driver && slideView({ driver, roster, poll, chosen: wallClusters()[0] ?? null }));
+  const activityOf = once(() => driver && activityMessages(driver, stored, poll));
 
   function studentMessages({ cluster, person, node }: StudentViewer): Message[] {
     const player = driver?.playerOf(cluster.id) ?? null;

@@ -6,12 +6,14 @@ import { isGoalOpen } from '#shared/teaching/planning/node-slides.ts';
 import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import type { Question } from '#shared/teaching/questions/question.ts';
 import { answerText } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import { headlineOf, isUnexpectedResult, labelOf, storyName, termAt } from '#shared/teaching/slide-text.ts';
-import type { PhoneStep, StudentLessonView, StudentResult } from '#shared/teaching/slide.ts';
+import type { LessonLabel, PhoneStep, StudentLessonView, StudentResult } from '#shared/teaching/slide.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
+import { withPoll } from '#shared/teaching/translation/page-scope.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import {
   standingOf,
@@ -31,6 +33,7 @@ const KEYS_MAX = 3;
 type ClassState = StandingQuery & {
   readonly driver: LessonDriver;
   readonly task: StudentLessonView['task'];
+  readonly lesson: LessonLabel;
   readonly hasPoll: boolean;
 };
 
@@ -38,14 +41,15 @@ type ClassState = StandingQuery & {
 export function activityMessages(
   driver: LessonDriver,
   records: LessonRecords,
-  hasPoll: boolean,
+  poll: Question | null,
 ): (student: Participant) => Message {
   const task = taskOf(driver);
   const common = classStep(driver, records.roster, task === 'vote' || task === 'goal');
   const state: ClassState = {
     driver,
     task,
-    hasPoll,
+    lesson: withPoll(labelOf(driver.plan.lesson), poll),
+    hasPoll: poll !== null,
     keys: keysOf(driver.plan),
     taskQuestion: task === 'result' ? firstGraded(driver, ['apply', 'prediction']) : null,
     slideQuestion: common?.answers ? firstGraded(driver, [common.answers]) : null,
@@ -92,13 +96,13 @@ function phoneStep(
 
 /** What a lesson asks of one student. It follows the furthest slide, so Back never takes a card or a vote away. */
 function activityView(state: ClassState, standing: Standing): StudentLessonView {
-  const { driver, task, taskQuestion, hasPoll } = state;
+  const { driver, task, taskQuestion, lesson, hasPoll } = state;
   const { node, card, exercise, taskGrade } = standing;
   const { plan, position, act } = driver;
   const slide = plan.slides[position.reached];
   const role = storyName(plan.lesson, node);
   return {
-    lesson: labelOf(plan.lesson),
+    lesson,
     section: slide?.section ?? 'lobby',
     task,
     caption: task === 'watch' || task === 'wait' ? (slide?.words.caption ?? null) : null,

@@ -5,6 +5,7 @@ import { optionAt } from '#shared/teaching/questions/answers.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { isGoalOpen } from '#shared/teaching/planning/node-slides.ts';
 import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
+import type { Question } from '#shared/teaching/questions/question.ts';
 import { describeQuestion, voteResults } from '#shared/teaching/questions/question-results.ts';
 import {
   compareContent,
@@ -23,6 +24,7 @@ import {
   termAt,
 } from '#shared/teaching/slide-text.ts';
 import type { EvidenceLine, Slide, SlideContent, SlideQuestion, VoteResult } from '#shared/teaching/slide.ts';
+import { withPoll } from '#shared/teaching/translation/page-scope.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
@@ -45,7 +47,8 @@ const EVIDENCE_MAX = 3;
 export interface SlideSources {
   readonly driver: LessonDriver;
   readonly roster: Roster;
-  readonly hasPoll: boolean;
+  /** The teacher's own question, if it covers the slide. */
+  readonly poll: Question | null;
   /** The cluster that the instructor has chosen for the wall. */
   readonly chosen: string | null;
 }
@@ -62,8 +65,9 @@ export function slideView(sources: SlideSources): Slide | null {
   const progress = { step: path.indexOf(position.shown), steps: path.length - 1 };
   const exercise = exerciseView(sources.driver, sources.roster);
   const fork = forkView(sources.driver, sources.roster);
+  const hasPoll = sources.poll !== null;
   return {
-    lesson: labelOf(plan.lesson),
+    lesson: withPoll(labelOf(plan.lesson), sources.poll),
     index: position.shown,
     count: plan.slides.length,
     ...(path.length === plan.slides.length ? {} : { progress }),
@@ -71,10 +75,10 @@ export function slideView(sources: SlideSources): Slide | null {
     ...(exercise === null ? {} : { exercise }),
     section: slide.section,
     isReview: position.shown < position.reached,
-    hasPoll: sources.hasPoll,
+    hasPoll,
     repeats: sources.driver.repeats,
     ...(sources.driver.motionStep === null ? {} : { motionStep: sources.driver.motionStep }),
-    ...(whatIf === null || sources.hasPoll ? {} : { whatIf }),
+    ...(whatIf === null || hasPoll ? {} : { whatIf }),
     content,
   };
 }

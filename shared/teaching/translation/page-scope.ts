@@ -1,10 +1,12 @@
 import { memoizeEach } from '../../base/memoize.ts';
 import { lookUp } from '../../base/table.ts';
 import { SOURCE_LANGUAGE } from '../../text/catalogue.ts';
+import { listsOwnLines, markText } from '../../text/language-runs.ts';
 import { clauseDigest, clausesOf, hasWord } from '../../text/line-digests.ts';
 import { writtenForm } from '../../text/match-language.ts';
 import { builtInLanguageFor, type TextScope } from '../../text/scope.ts';
 import type { Lesson } from '../lesson.ts';
+import type { Question } from '../questions/question.ts';
 import { textScopeOf } from './lesson-scope.ts';
 import { lineKey, linesOf, SCRIPT_PLACE } from './lines.ts';
 import { sourceOf } from './translate.ts';
@@ -33,6 +35,22 @@ export const pageScopeOf = memoizeEach((lesson: Lesson): TextScope => {
   const lineDigests = Object.fromEntries(lists.map(([tag, digests]) => [tag, digests.join(' ')]));
   return { ...textScopeOf(lesson), lineDigests };
 });
+
+/**
+ * Counts a teacher's poll among a lesson's own lines, as far as it is in their script. A page would otherwise take it
+ * for the product's English.
+ */
+export function withPoll<Scope extends TextScope>(scope: Scope, poll: Question | null): Scope {
+  const { language = SOURCE_LANGUAGE, lineDigests = {} } = scope;
+  const isTeachersOwn = poll !== null && poll.phrases === undefined;
+  if (!isTeachersOwn || !listsOwnLines({ language, lineDigests })) return scope;
+  const lines = [poll.text, ...(poll.choices ?? []).map(({ text }) => text)];
+  const hasOwnScript = (line: string): boolean =>
+    markText(line, { language }).runs.some(({ lang }) => lang === language);
+  const digests = digestsOf(lines.filter(hasOwnScript));
+  const listed = [lookUp(lineDigests, language), ...digests].join(' ');
+  return { ...scope, lineDigests: { ...lineDigests, [language]: listed } };
+}
 
 /** Whether the product has its messages in this language. */
 function isWorded(language: string): boolean {

@@ -44,33 +44,39 @@ function findMismarked(): { mismarked: string[]; hasArabic: boolean } {
 const stage = new SteppedStage();
 beforeEach(() => stage.keepNarration());
 
-test('in class and in the story, an Arabic lesson’s text has its language and direction, and English keeps its own', async () => {
-  const opened = await stage.open({ lesson, language: 'ar' });
-  const phone = await opened.student('Ada');
-  const wall = await opened.wall();
-  const console = await opened.page(opened.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
-  const teacher = await teach(stage, opened);
-  const audit = new Audit();
+test.each([
+  ['a prediction', lesson],
+  ['an exercise and named nodes', withArabic('36-could-one-copy', UNTRANSLATED)],
+])(
+  'in class and in the story, an Arabic lesson with %s has its direction, and English keeps its own',
+  async (_, taught) => {
+    const opened = await stage.open({ lesson: taught, language: 'ar' });
+    const phone = await opened.student('Ada');
+    const wall = await opened.wall();
+    const console = await opened.page(opened.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
+    const teacher = await teach(stage, opened);
+    const audit = new Audit();
 
-  for (;;) {
-    await stage.clock.until('the end of the slide', () => teacher.view().notes.next.does !== 'wait');
-    const { slide, notes } = teacher.view();
-    await wall.locator(`[data-slide="${slide.index}"]`).waitFor();
-    const choice = phone.locator('section ol button:enabled').last();
-    if (await choice.isVisible()) await stage.clock.request(() => choice.click());
-    for (const [name, page] of Object.entries({ wall, phone, console })) await audit.look(name, page);
-    if (notes.next.does === 'end') break;
-    await teacher.next();
-  }
-  await teacher.everywhere({ kind: 'end' });
-  await wall.getByRole('heading', { name: /learned/ }).waitFor();
-  await audit.look('ending', wall);
-  await phone.getByRole('list', { name: 'Chapters' }).waitFor();
-  await audit.look('story', phone);
+    for (;;) {
+      await stage.clock.until('the end of the slide', () => teacher.view().notes.next.does !== 'wait');
+      const { slide, notes } = teacher.view();
+      await wall.locator(`[data-slide="${slide.index}"]`).waitFor();
+      const choice = phone.locator('section ol button:enabled').last();
+      if (await choice.isVisible()) await stage.clock.request(() => choice.click());
+      for (const [name, page] of Object.entries({ wall, phone, console })) await audit.look(name, page);
+      if (notes.next.does === 'end') break;
+      await teacher.next();
+    }
+    await teacher.everywhere({ kind: 'end' });
+    await wall.getByRole('heading', { name: /learned/ }).waitFor();
+    await audit.look('ending', wall);
+    await phone.getByRole('list', { name: 'Chapters' }).waitFor();
+    await audit.look('story', phone);
 
-  expect(audit.mismarked).toEqual({});
-  expect([...audit.arabicPages]).toEqual(['wall', 'phone', 'console', 'ending', 'story']);
-});
+    expect(audit.mismarked).toEqual({});
+    expect([...audit.arabicPages]).toEqual(['wall', 'phone', 'console', 'ending', 'story']);
+  },
+);
 
 test('so it has in homework, in print and in an embedded slide', async () => {
   const open = async (parameters: string): Promise<Page> => {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Band } from '#shared/scene/timeline/model.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import { bandLabel } from './labels.ts';
   import { t } from './messages.ts';
 
@@ -8,7 +9,7 @@
 </script>
 
 <b class={[band.kind, { end: isEnd, planned: band.isPlanned }]}
-  >{isEnd ? t(`end.${band.kind}`) : bandLabel(band)}</b
+  ><LessonText text={isEnd ? t(`end.${band.kind}`) : bandLabel(band)} inline /></b
 >
 
 <style>

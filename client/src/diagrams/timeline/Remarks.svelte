@@ -1,4 +1,5 @@
 <script lang="ts">
+  import LessonText from '../../ui/LessonText.svelte';
   import type { Bar } from '#shared/scene/timeline/model.ts';
   import NoteLine from '../stage/parts/NoteLine.svelte';
   import SceneIcon from '../stage/parts/SceneIcon.svelte';
@@ -9,7 +10,9 @@
 
 {#each bar.notes as note, i (i)}<NoteLine {note} />{/each}
 {#if bar.anomaly !== null}
-  <span class="anomaly tint-fail text-fail"><SceneIcon name="anomaly" />{bar.anomaly}</span>
+  <span class="anomaly tint-fail text-fail"
+    ><SceneIcon name="anomaly" /><LessonText text={bar.anomaly} inline /></span
+  >
 {/if}
 
 <style>

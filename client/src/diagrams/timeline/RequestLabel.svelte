@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Bar } from '#shared/scene/timeline/model.ts';
+  import { directionOf } from '../../ui/lesson-text.ts';
   import LessonText from '../../ui/LessonText.svelte';
   import ValueChip from '../stage/parts/ValueChip.svelte';
   import { aroundValue } from './labels.ts';
@@ -10,7 +11,7 @@
   const around = $derived(aroundValue(bar));
 </script>
 
-<span
+<span dir={directionOf([bar.label])}
   >{#if around === null || bar.wrote === undefined}<LessonText text={bar.label} inline />{:else}<LessonText
       text={around[0]}
       inline

@@ -2,6 +2,7 @@
   import type { MappedSeat } from '#shared/teaching/decisions/decision-view.ts';
   import { displayName } from '#shared/text/catalogue.ts';
   import { formatList } from '#shared/text/lists.ts';
+  import LessonText from '../../ui/LessonText.svelte';
   import { t } from './messages.ts';
 
   /** The hall when the doors open. It takes its size from the surrounding text. */
@@ -43,7 +44,12 @@
           ]}
         >
           <b>{seat.seat}{length > 1 ? ` ×${length}` : ''}</b>
-          <bdi class="text-strong">{length > 1 ? holdersOf(seat) : t(length === 1 ? 'sold' : 'empty')}</bdi>
+          <bdi class="text-strong"
+            ><LessonText
+              text={length > 1 ? holdersOf(seat) : t(length === 1 ? 'sold' : 'empty')}
+              inline
+            /></bdi
+          >
         </p>
       {/each}
     </div>

@@ -9,20 +9,25 @@
   import { t } from './messages.ts';
   import { ownAnswers } from './questions.ts';
   import Quotation from './Quotation.svelte';
-  import type { Question } from './step.ts';
+  import type { Question, QuotedScope } from './step.ts';
 
   /** Questions with their answers, the reader's marks and the reasons. `isBrief` folds the reasons away. */
   const {
     questions,
     isBrief = false,
   }: { readonly questions: readonly Question[]; readonly isBrief?: boolean } = $props();
+
+  /** A lesson's scope describes the page's own sentences only if the page is in the language that it expects. */
+  function scopeForOwnWords(scope: QuotedScope): QuotedScope {
+    return scope?.lineDigests !== undefined && offeredTag(scope) === currentLanguage() ? scope : undefined;
+  }
 </script>
 
 {#snippet reasons({ by, why, textScope, names }: Question)}
   {#if by !== null}<p>
       <LessonText
         text={withLanguage({ ...activeLanguage(), names }, () => decidingRequestText(by))}
-        scope={textScope?.lineDigests && offeredTag(textScope) === currentLanguage() ? textScope : undefined}
+        scope={scopeForOwnWords(textScope)}
       />
     </p>{/if}
   {#if why !== null}<p><LessonText text={why} scope={textScope} /></p>{/if}

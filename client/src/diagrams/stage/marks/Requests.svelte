@@ -76,7 +76,7 @@
       {/if}
       {#if request.anomaly !== null}
         <b class="anomaly tint-fail text-fail" style:visibility={hiddenUnless(showsVerdicts)}
-          ><SceneIcon name="anomaly" />{request.anomaly}</b
+          ><SceneIcon name="anomaly" /><LessonText text={request.anomaly} inline /></b
         >
       {/if}
     </div>

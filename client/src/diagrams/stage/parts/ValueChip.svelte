@@ -38,7 +38,8 @@
     {@const isBack = value.resurrected?.includes(item) === true}
     {@const shown = items === null ? shownText(value) : (value.itemLabels?.[i] ?? item)}
     <span class="item" class:back={isBack} class:short={widthOf(shown) <= SHORT_MAX}>
-      {#if sender}<span class="sender">{initial(sender)}</span>{/if}<span class="text"
+      {#if sender}<span class="sender"><LessonText text={initial(sender)} inline /></span>{/if}<span
+        class="text"
         >{#if isBack}<SceneIcon name="back" />{/if}<LessonText text={shown} inline />{state ===
           'uncommitted' && i === (items?.length ?? 1) - 1
           ? '?'

@@ -2,6 +2,7 @@
   import type { Timeline } from '#shared/scene/timeline/model.ts';
   import { precedenceLabel } from '../labels.ts';
   import { t } from '../messages.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import OrderArrow from './OrderArrow.svelte';
   import { precedenceOf } from './single-copy.ts';
   import Tick from './Tick.svelte';
@@ -18,7 +19,10 @@
 {/if}
 {#if precedence !== null}
   <p class="text-fail">
-    <span class="mark"><span class="arrow"><OrderArrow /></span></span>{precedenceLabel(timeline, precedence)}
+    <span class="mark"><span class="arrow"><OrderArrow /></span></span><LessonText
+      text={precedenceLabel(timeline, precedence)}
+      inline
+    />
   </p>
 {/if}
 {#each [true, false] as isOk (isOk)}

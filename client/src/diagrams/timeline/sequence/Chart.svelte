@@ -103,7 +103,7 @@
     {#each timeline.bands as band, i (i)}
       <div class={['span', band.kind]} style={shape(layout?.strips.get(`band ${i}`))}></div>
       <div class={['text', 'fault', band.kind, { label: isNetworkBand(band) }]} {...text(`band ${i}`)}>
-        {bandLabel(band)}
+        <LessonText text={bandLabel(band)} inline />
       </div>
     {/each}
     {#each timeline.bars as bar (bar.id)}

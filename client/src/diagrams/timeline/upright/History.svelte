@@ -97,7 +97,9 @@
               {@render time(at)}
               {#if !isNetworkBand(band)}<b>{laneName(timeline, band.sides.flat()[0] ?? '')}:</b>{/if}
               <FaultLabel {band} {isEnd} />
-              {#if !isEnd}<span class="text-soft">{sidesLabel(timeline, band)}</span>{/if}
+              {#if !isEnd}<span class="text-soft"
+                  ><LessonText text={sidesLabel(timeline, band)} inline /></span
+                >{/if}
             {/snippet}
           </HistoryLine>
         {/if}

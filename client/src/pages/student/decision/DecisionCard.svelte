@@ -3,6 +3,7 @@
   import DecisionFacts from '../../../features/decisions/DecisionFacts.svelte';
   import { wordDecision } from '../../../text/decisions.ts';
   import { t as phoneText } from '../messages.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import Countdown from './Countdown.svelte';
   import type { DecisionSender } from './decision-sender.svelte.ts';
   import { t } from './messages.ts';
@@ -32,7 +33,7 @@
 <main class="tint-accent break-anywhere" aria-label={t('yourDecision')}>
   <div class="content v-stack contained gap-3">
     <Countdown leftMs={open.leftMs} limitMs={turn.limitMs} {since} isPaused={turn.isHeld} />
-    <h2>{text.title}</h2>
+    <h2><LessonText text={text.title} inline /></h2>
     <div class="card text-l"><DecisionFacts facts={text.facts} /></div>
     {#if turn.queued > 0}<p class="text-s text-strong">{t('queued', { count: turn.queued })}</p>{/if}
   </div>

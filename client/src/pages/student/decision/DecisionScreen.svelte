@@ -148,7 +148,7 @@
     {#if made.length > 0}
       <section class="card">
         <h3 class="eyebrow">{t('yourMoves')}</h3>
-        {#each made as text, i (i)}<p class={{ soft: i > 0 }}>{text}</p>{/each}
+        {#each made as text, i (i)}<p class={{ soft: i > 0 }}><LessonText {text} inline /></p>{/each}
       </section>
     {/if}
     {@render explain()}
@@ -160,8 +160,8 @@
       {#if turn?.isWaiting === true}<p class="card notice" role="status">{t('waiting')}</p>{/if}
       {#if made.length > 0}
         <details class="card">
-          <summary>{made[0]}</summary>
-          {#each made.slice(1) as text, i (i)}<p class="soft">{text}</p>{/each}
+          <summary><LessonText text={outcome ?? ''} inline /></summary>
+          {#each made.slice(1) as text, i (i)}<p class="soft"><LessonText {text} inline /></p>{/each}
         </details>
       {/if}
     {/if}

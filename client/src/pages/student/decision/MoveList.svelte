@@ -2,6 +2,7 @@
   import type { OwnRound } from '#shared/teaching/decisions/decision-view.ts';
   import { describeDamage } from '#shared/analysis/damage.ts';
   import { wordDecision } from '../../../text/decisions.ts';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
   import { ownDeedText } from './spoken.ts';
 
@@ -14,15 +15,15 @@
   {#each moves as move, i (i)}
     {@const text = wordDecision(move, move.node)}
     <li class={['card', { damaging: move.caused.length > 0 }]}>
-      <b>{ownDeedText(move)}</b>
+      <b><LessonText text={ownDeedText(move)} inline /></b>
       {#each move.caused as damage, j (j)}<p class="damage text-s text-soft">
-          {t('caused', { damage: describeDamage(damage) })}
+          <LessonText text={t('caused', { damage: describeDamage(damage) })} inline />
         </p>{/each}
       {#each move.nearby as damage, j (j)}<p class="text-s text-soft">
-          {t('nearby', { damage: describeDamage(damage) })}
+          <LessonText text={t('nearby', { damage: describeDamage(damage) })} inline />
         </p>{/each}
       {#if move.caused.length + move.nearby.length === 0}<p class="text-s text-soft">
-          {text.option(move.option).effect}
+          <LessonText text={text.option(move.option).effect} inline />
         </p>{/if}
     </li>
   {:else}

@@ -5,6 +5,7 @@
   import { t } from '../messages.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import type SeatMenu from './SeatMenu.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { arrowLeft, crown, menu } from '../../../ui/icons.ts';
@@ -76,7 +77,9 @@
       <span translate="no" class="name text-soft">{student.seat.summary?.name ?? ''}</span>
     </h1>
     <p class={['group text-soft text-strong text-xs', { steady: badge !== null }]}>
-      {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}
+      {#each places as place, index (index)}<span
+          >{index === 0 ? '' : '· '}<LessonText text={place} inline /></span
+        >{/each}
     </p>
   </div>
   {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}

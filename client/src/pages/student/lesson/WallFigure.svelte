@@ -6,6 +6,7 @@
   import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
   import Fitted from '../../../features/frame/Fitted.svelte';
   import Picture from '../../../features/slides/Picture.svelte';
+  import LessonText from '../../../ui/LessonText.svelte';
   import { markNode, spokenRing } from './mark-node.ts';
 
   /** The slide's picture, drawn by the wall's own components. `onrest` is called once its motion has ended. */
@@ -27,7 +28,7 @@
   {@const scene = figure.hasOwnNode ? markNode(figure.scene, node) : figure.scene}
   {@const ring = spokenRing(scene)}
   <Picture {scene} />
-  {#if ring !== null}<p class="unseen">{ring}</p>{/if}
+  {#if ring !== null}<p class="unseen"><LessonText text={ring} inline /></p>{/if}
 {:else if figure.kind === 'scene'}
   <div class="growing"><Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} /></div>
 {:else if figure.kind === 'reveal'}

@@ -9,7 +9,7 @@
   import HistoryLine from '../../../../diagrams/timeline/upright/HistoryLine.svelte';
   import RequestBar from '../../../../diagrams/timeline/upright/RequestBar.svelte';
   import OutcomeMark from '../../../../ui/OutcomeMark.svelte';
-  import Sentence from '../../../../ui/Sentence.svelte';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import { t } from './messages.ts';
 
   /** A timeline with a slider for each request, above the single copy that follows from them. */
@@ -95,9 +95,18 @@
       />
       <HistoryLine indent={from / slots} drops={dots.slice(0, i)}>
         {#snippet label()}
-          <span><Sentence parts={t.parts('action', action)} /></span>
+          <span>
+            {#each t.parts('action', action) as { text, isBold }, j (j)}
+              {#if isBold}<b><LessonText {text} inline /></b>{:else}<LessonText {text} inline />{/if}
+            {/each}
+          </span>
           {#if onmove === undefined && (held?.value ?? null) !== value}
-            <strong><OutcomeMark outcome="fail" size="1em" />{t('mismatch', { held: heldText })}</strong>
+            <strong
+              ><OutcomeMark outcome="fail" size="1em" /><LessonText
+                text={t('mismatch', { held: heldText })}
+                inline
+              /></strong
+            >
           {/if}
         {/snippet}
         <RequestBar

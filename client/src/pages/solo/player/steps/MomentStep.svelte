@@ -8,6 +8,7 @@
   import Step from '../Step.svelte';
   import { getStep } from '../step-context.ts';
   import { t } from '../messages.ts';
+  import LessonText from '../../../../ui/LessonText.svelte';
   import Headline from './Headline.svelte';
   import Outcome from './Outcome.svelte';
   import ScenePicture from './ScenePicture.svelte';
@@ -41,7 +42,7 @@
         <section class="callout tint-accent v-stack gap-1">
           <p>
             <span class="text-soft">{isOwn ? t('youSaw') : t('botSaw', { node: move.node })}</span>
-            <b>{text.title}</b>
+            <b><LessonText text={text.title} inline /></b>
           </p>
           <DecisionFacts facts={text.facts} />
         </section>

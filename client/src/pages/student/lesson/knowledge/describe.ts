@@ -1,4 +1,5 @@
 import { shownText } from '#shared/scene/contents.ts';
+import { isolate } from '#shared/text/lists.ts';
 import { describeNode, join, joinWithAnd } from '../../../../diagrams/stage/parts/describe-node.ts';
 import { t } from './messages.ts';
 import type { Knowledge, KnownPeer, KnownRequest, Line, Statement } from './model.ts';
@@ -22,8 +23,8 @@ export function describeOwnState({ self, title, line }: Knowledge): string {
 }
 
 function describeRequest({ label, outcome, got, meter }: KnownRequest): string {
-  const result = join([outcome, joinWithAnd(got.map(shownText))], ' ');
-  return join([t('own.request'), join([label, result, meter?.text], ', ')], ': ');
+  const result = join([outcome, isolate(joinWithAnd(got.map(shownText)))], ' ');
+  return join([t('own.request'), join([isolate(label), result, meter?.text], ', ')], ': ');
 }
 
 function describePeer(peer: KnownPeer, line: Line): string[] {

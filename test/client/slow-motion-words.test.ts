@@ -12,9 +12,10 @@ const CUT = { at: 4000, do: 'cut', between: ['A', 'B'] };
 const HEAL = { at: 9000, do: 'heal' };
 const write = (at: number, node: string, value: string) => ({ at, do: 'write', node, key: 'colour', value });
 
-function follow(id: string, system: string, steps: object[], workload = 'key-value') {
+function follow(id: string, system: string, steps: object[], workload = 'key-value', knobs = {}) {
   const until = 20_000;
-  const { header, entries } = compileScript({ system, workload, seed: 3, nodes: 6, groups, until, steps });
+  const script = { system, workload, knobs, seed: 3, nodes: 6, groups, until, steps };
+  const { header, entries } = compileScript(script);
   const requests = playScenario({ header, entries, until }, undefined, Infinity).world.operations;
   const text = textOf(record(header, entries, until, Infinity));
   return followRequests({ text, from: 0, until: { seq: entries.length, now: until }, requests })[id];
@@ -46,6 +47,13 @@ test('a read that is stale because of a skewed clock names the clock, first and 
   const lines = linesOf(skewedRead());
   expect(lines[0]).toMatch(/^The clock on n1 is 10 min ahead\./);
   expect(lines.at(-1)).toMatch(/outdated.*later timestamp only because the clock on n1 is 10 min ahead/);
+});
+
+test('a strongly consistent global table is explained by its Regions, and not by a leader', () => {
+  const wordsIn = (mode: string): string =>
+    linesOf(follow('n2-1', 'dynamodb', [write(6000, 'n2', 'red')], 'key-value', { mode })).join('\n');
+  expect(wordsIn('global-strong')).toMatch(/^(?![^]*leader)[^]*needs 2 of 3 Regions/);
+  expect(wordsIn('region')).toContain('The leader is');
 });
 
 test('a refusal is shown beside the reservation that its node knew of', () => {

@@ -121,7 +121,8 @@ function placementText(context: Context): string {
   const holders = [...new Set([...(owners ?? []), ...shown])].filter(
     (node) => step.nodes[node]?.copy !== undefined,
   );
-  const leaders = holders.length === 1 ? [] : shown.filter((node) => step.nodes[node]?.leads);
+  const isLeaderWorthNaming = holders.length !== 1 && !isDecidedByRegions(journey);
+  const leaders = isLeaderWorthNaming ? shown.filter((node) => step.nodes[node]?.leads) : [];
   const [leader = ''] = leaders.map(nameOf);
   const isEverywhere = holders.length === shown.length;
   const canNameHolders = !isEverywhere && holders.length > 0 && holders.length <= NAMES_MAX;
@@ -135,4 +136,11 @@ function placementText(context: Context): string {
     nonVoters.length > 0 && t('nonVoters', { count: nonVoters.length, nodes: nodesText(nonVoters, context) }),
     arbiters.length > 0 && t('arbiters', { count: arbiters.length, nodes: nodesText(arbiters, context) }),
   );
+}
+
+/** A strongly consistent DynamoDB table has a leader only in the simulation, so it is named only where it changes. */
+function isDecidedByRegions({ steps }: Journey): boolean {
+  const rules = steps.map(({ event }) => ('reason' in event ? event.reason?.rule : undefined));
+  const needsRegions = rules.some((rule) => rule?.kind === 'count' && rule.step === 'regions');
+  return needsRegions && !steps.some(({ event }) => event.kind === 'takeover');
 }

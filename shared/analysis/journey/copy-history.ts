@@ -7,7 +7,7 @@ import type { MarkName, ReplicaView } from '../../sim/protocol.ts';
 import type { TimelineEvent } from '../../sim/timeline.ts';
 import { storeViews } from '../../systems/stores/parts.ts';
 import { keepsCopies } from '../empty-copy.ts';
-import { leadsKey, servesRegion } from './key-owner.ts';
+import { leadsKey, servesKey } from './key-owner.ts';
 import { hintedValues, KeyProbe } from './key-probe.ts';
 import type { Transfer } from './model.ts';
 import type { TaggedTwin, WriterIds } from './tagged-twin.ts';
@@ -227,7 +227,7 @@ function holdingOf({ probe, key }: WatchedKey, node: NodeId, view: ReplicaView):
   // Where the placement is unknown, only a copy shows that a node stores the key.
   const isExpected =
     !hasMigrated &&
-    (isOwner ?? (probe.system.family === 'owner' ? servesRegion(probe, view) : keepsCopies(view)));
+    (isOwner ?? (probe.system.family === 'owner' ? servesKey(probe, view) : keepsCopies(view)));
   const isStandIn = hint !== null && isOwner === false;
   const values = isStandIn ? null : (data?.values ?? (isExpected ? NOTHING : null));
   const ids = data?.versions?.map(({ id }) => id) ?? (data === undefined ? [] : [data.version]);

@@ -20,7 +20,7 @@ export function areInOneRegion(probe: KeyProbe, one: NodeId, other: NodeId): boo
 }
 
 /** Whether a node is in charge of a key that moves between nodes. It may hold no value yet. */
-export function servesRegion(probe: KeyProbe, view: ReplicaView): boolean {
+export function servesKey(probe: KeyProbe, view: ReplicaView): boolean {
   return rulesOf(probe).servesKey?.(probe, view) ?? false;
 }
 

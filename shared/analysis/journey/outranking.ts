@@ -19,8 +19,8 @@ export function outrankingOf(observed: Observations, kind: Ending['kind']): Outr
   const [won, lost] = [timestampOf(observed, winner), timestampOf(observed, loser)];
   if (won === undefined || lost === undefined || won < lost) return undefined;
   const clocks = [
-    ...clocksBehind(observed, winner, won).filter(({ offsetMs }) => offsetMs > 0),
-    ...clocksBehind(observed, loser, lost).filter(({ offsetMs }) => offsetMs < 0),
+    ...stampingClocksOf(observed, winner, won).filter(({ offsetMs }) => offsetMs > 0),
+    ...stampingClocksOf(observed, loser, lost).filter(({ offsetMs }) => offsetMs < 0),
   ];
   const clock = winner.invoked < loser.invoked ? clocks[0] : undefined;
   if (clock === undefined && won > lost) return undefined;
@@ -44,7 +44,7 @@ function winnerOf(observed: Observations, kind: Ending['kind']): OperationRecord
 }
 
 /** The skewed clocks that explain a write's timestamp. Either its client or its server has stamped it. */
-function clocksBehind(
+function stampingClocksOf(
   observed: Observations,
   { id, node, invoked }: OperationRecord,
   timestamp: number,

@@ -80,6 +80,34 @@ describe('transfers', () => {
   });
 });
 
+describe('the rival of a refusal', () => {
+  const groups = { A: ['n1', 'n2'], B: ['n3', 'n4'], C: ['n5', 'n6'] };
+  const pay = (at: number, node: string, value: number) => ({
+    at,
+    do: 'transfer',
+    node,
+    key: 'alice',
+    to: 'bob',
+    value,
+  });
+  const payments = [pay(5000, 'n1', 10), pay(6000, 'n3', 85), pay(7000, 'n2', 95)];
+
+  test.each([
+    ['the latest write without a fault', [], 'n3-1'],
+    ['the latest write if the cut is elsewhere', [{ at: 4000, do: 'cut', between: ['B', 'C'] }], 'n3-1'],
+    ['no write from across a cut', [{ at: 4000, do: 'cut', between: ['A', 'B'] }], 'n1-1'],
+    ['no write from an isolated node', [{ at: 4000, do: 'isolate', node: 'n3' }], 'n1-1'],
+  ])('is %s', (_, faults, rival) => {
+    const until = 10_000;
+    const script = { system: 'last-write-wins', workload: 'bank', seed: 3, nodes: 6, groups, until };
+    const { requests } = followIn(
+      { ...compileScript({ ...script, steps: [...faults, ...payments] }), until },
+      'n2-1',
+    );
+    expect([requests.own.class, requests.rival.id]).toEqual(['fail', rival]);
+  });
+});
+
 describe('a detour', () => {
   test('leads to the node that served the request', () => {
     const { detour } = eventOf(followScript('mongodb-deposed-detour', 'n5-2'), 'answer');

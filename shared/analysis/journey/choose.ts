@@ -240,12 +240,14 @@ export function rivalOf(
     readonly fates: Fates;
     readonly since: number;
     readonly fault: FaultSpan;
+    /** Whether a cut lay between a node and the request's own when it was sent. */
+    readonly isCutOff: (node: NodeId) => boolean;
     readonly takeovers: readonly Takeover[];
     /** For a stale read: the ID of the write that it missed. */
     readonly missed: string | undefined;
   },
 ): OperationRecord | null {
-  const { groupOf, fates, since, fault, takeovers, missed } = context;
+  const { groupOf, fates, since, fault, isCutOff, takeovers, missed } = context;
   const others = context.requests.filter(
     (one) =>
       (touches(one, own.key) || touches(one, own.to ?? own.key)) && one !== own && one.invoked >= since,
@@ -268,7 +270,7 @@ export function rivalOf(
   if (own.class === 'fail' && isServed(own)) {
     // The copy that refused may never have seen a write from across a cut.
     const earlier = writes.filter(({ invoked }) => invoked <= own.invoked);
-    return earlier.findLast(isNeighbour) ?? earlier.at(-1) ?? null;
+    return earlier.findLast((one) => !isInFault(one) || !isCutOff(one.node)) ?? earlier.at(-1) ?? null;
   }
 
   // After a takeover, any later write shows that the system has recovered.

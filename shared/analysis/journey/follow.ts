@@ -11,7 +11,13 @@ import { drawJourney, layoutOf } from './draw.ts';
 import { fateByVersion } from './ending.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
-import { faultSpanAt, type KeyObservations, type Observations } from './observations.ts';
+import {
+  areCutApart,
+  faultSpanAt,
+  networkAt,
+  type KeyObservations,
+  type Observations,
+} from './observations.ts';
 import { keysOf, RoundObserver } from './observe-round.ts';
 import { planSteps } from './plan-steps.ts';
 import { judgeReads, type JudgedRead } from './read-verdicts.ts';
@@ -91,6 +97,8 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
               fates,
               since,
               fault,
+              isCutOff: (node) =>
+                areCutApart(networkAt({ networks }, own.invoked), groupOf, [own.node, node]),
               takeovers: trace.takeovers,
               missed,
             }));

@@ -96,6 +96,19 @@ export function clockOffsetAt(observed: Pick<Observations, 'networks'>, node: No
   return Math.round(offsetMs + gain * (at - network.at));
 }
 
+/** Whether one of two nodes is isolated, or the link between their groups is cut in either direction. */
+export function areCutApart(
+  { links, isolated }: NetworkState,
+  groupOf: ReadonlyMap<NodeId, string>,
+  pair: readonly [NodeId, NodeId],
+): boolean {
+  if (pair[0] === pair[1]) return false;
+  const groups = pair.map((node) => groupOf.get(node));
+  const link = links.find(({ from, to }) => groups.includes(from) && groups.includes(to));
+  const isLinkCut = link?.forward.state === 'cut' || link?.backward.state === 'cut';
+  return isLinkCut || pair.some((node) => isolated.includes(node));
+}
+
 export function isFaulty({ links, isCut, down }: NetworkState): boolean {
   return isCut || links.length > 0 || down.length > 0;
 }

@@ -18,8 +18,10 @@ const skipGuards = (durations: readonly number[]): string => `{
 
 /** Narration repeats a screen's text a moment later, so a search for that text would find one element or two by chance. */
 const SILENCE_NARRATION = `new MutationObserver(() => {
-  for (const { firstChild: text } of document.querySelectorAll('[data-testid="live-narration"] p'))
-    if (text?.nodeValue) text.nodeValue = '';
+  for (const region of document.querySelectorAll('[data-testid="live-narration"]')) {
+    const texts = document.createTreeWalker(region, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) if (texts.currentNode.data !== '') texts.currentNode.data = '';
+  }
 }).observe(document, { subtree: true, childList: true, characterData: true });`;
 
 /**

@@ -35,7 +35,7 @@ export async function expectFewControls(page: Page, screen = ''): Promise<void> 
   }
 }
 
-/** A console that presents on its own screen has the wall's text, and beside it only the labels of its buttons. */
+/** A console that presents on its own screen has the wall's text, and beside it only the labels of its controls. */
 export async function expectSameAsWall(oneScreen: Page, wall: Page, screen = ''): Promise<void> {
   // A cluster's picture labels as many messages as its box has room for, so its description stands for its text.
   const textOf = (page: Page) =>
@@ -56,7 +56,7 @@ export async function expectSameAsWall(oneScreen: Page, wall: Page, screen = '')
   await expect.poll(difference, { message: screen, timeout: 15_000 }).toBeNull();
   const prose = () =>
     oneScreen
-      .locator('body :not([data-wall] *, button, button *, .unseen, .unseen *, dialog, dialog *)')
+      .locator('body :not([data-wall] *, button, button *, label, .unseen, .unseen *, dialog, dialog *)')
       .filter({ visible: true })
       .evaluateAll((elements) =>
         elements.flatMap(({ childNodes }) =>

@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { looksOf } from '#client/src/diagrams/journey/versions.ts';
+import { t } from '#client/src/features/slow-motion/messages.ts';
+import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
 import { followRequests } from '#shared/analysis/journey/follow.ts';
 import { REMARKS } from '#shared/analysis/journey/remarks.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
@@ -9,7 +12,7 @@ import { playScenario } from '../support/fault-scenario.ts';
 import { record, textOf } from '../support/recordings.ts';
 import { drawRound } from '../support/varied-round.ts';
 
-/* The data of a journey, whatever the pages make of it. */
+/* The data of a journey, and what its ending makes of it. */
 
 function readScript(name: string) {
   return JSON.parse(readFileSync(path.join(import.meta.dirname, 'scripts', `${name}.json`), 'utf8'));
@@ -32,6 +35,7 @@ function followScript(name: string, id: string, edit = (steps) => steps) {
 
 const followDrawn = (system: string, seed: number, id: string) => followIn(drawRound(system, seed), id);
 const eventOf = ({ steps }, kind: string) => steps.findLast(({ event }) => event.kind === kind).event;
+const endingTextOf = (journey) => stepTextsOf(journey).at(-1).detail;
 const kindsOf = ({ steps }) => steps.map(({ event }) => event.kind);
 const valuesIn = ({ versions }, { nodes }) =>
   Object.values(nodes).map(({ copy }) => versions[copy].values[0]);
@@ -148,6 +152,56 @@ describe('equal writes', () => {
   });
 });
 
+describe('an item of a list', () => {
+  test('is not credited to a write whose message never arrived, although another has sent an equal one', () => {
+    const journey = followScript('equal-messages', 'n5-1');
+    expect(journey.doubts).toEqual(['origin']);
+    expect(valuesIn(journey, journey.steps.at(-1))).toContainEqual(['bye', 'hello']);
+    expect(journey.steps.flatMap(({ nodes }) => Object.values(nodes).filter((one) => one.hasWrite))).toEqual(
+      [],
+    );
+    expect(endingTextOf(journey)).toBe(`${t('unknown.detail', { node: 'n5' })} ${t('unknown.others')}`);
+  });
+
+  test('is counted in the copies if no other write can have put it there', () => {
+    expect(endingTextOf(followScript('equal-messages', 'n2-1'))).toBe(
+      t('kept.copies', { have: 6, of: 6, isInAll: true }),
+    );
+  });
+
+  test('does not make its sender the author of the whole list', () => {
+    const journey = followScript('equal-messages', 'n3-1', (steps) =>
+      steps.filter(({ node }) => node !== 'n5'),
+    );
+    expect(new Set(journey.versions.flatMap(({ authors }) => authors))).toEqual(new Set([null]));
+    expect(
+      new Set(
+        looksOf(journey)
+          .flat()
+          .map(({ note }) => note),
+      ),
+    ).toEqual(new Set(['']));
+  });
+});
+
+describe('a lost write', () => {
+  test('is blamed on the merge if the final count descends from it', () => {
+    expect(endingTextOf(followScript('likes-merged', 'n1-1'))).toContain(t('lost.merged'));
+  });
+
+  test('is blamed on CouchDB’s longer history, and not on the order of arrival', () => {
+    const journey = followScript('couchdb-longer-history', 'n1-1');
+    expect(endingTextOf(journey)).toContain(t('lost.revision', { isWhole: true }));
+  });
+
+  test('that changed a number shares its CouchDB revision too', () => {
+    const asLikes = (steps) =>
+      steps.map(({ value: _, ...step }) => (step.do === 'write' ? { ...step, do: 'like' } : step));
+    const journey = followScript('couchdb-longer-history', 'n1-1', asLikes);
+    expect(endingTextOf(journey)).toContain(t('lost.revision', { isWhole: false }));
+  });
+});
+
 describe('a skewed clock', () => {
   const outranked = {
     by: 'n1',
@@ -179,6 +233,21 @@ describe('a skewed clock', () => {
     const journey = followScript('cassandra-skewed-read', 'n5-2', withRepair);
     expect(journey.steps[0].nodes['n1']).not.toHaveProperty('clockOffsetMs');
     expect(eventOf(journey, 'ending').outranked).toEqual(outranked);
+  });
+
+  test.each([
+    ['dropped-on-arrival', 'n1-1', 7000],
+    ['dropped-on-arrival', 'n2-1', 9000],
+    ['checkout-skewed-clock', 'n1-1', 7000],
+  ])('in %s, is named for %s, which lost on its own node', (script, id, loser) => {
+    expect(eventOf(followScript(script, id), 'ending')).toMatchObject({
+      ending: { kind: 'lost' },
+      outranked: {
+        by: 'n6',
+        timestamps: { winner: 605_000, loser },
+        clock: { node: 'n6', offsetMs: 600_000 },
+      },
+    });
   });
 
   test('gains on the others if it drifts', () => {
@@ -284,6 +353,8 @@ const EXAMPLES = {
   'siblings.isOlderThanSecond': ['couchdb', 18027, 'n6-2'],
   'lost.overwrittenOn': ['outbox', 6054, 'n4-12'],
   'lost.isByOlder': ['outbox', 15054, 'n7-2'],
+  'lost.isMerged': ['likes-merged', 'n1-1'],
+  'lost.isRevisionShared': ['couchdb-longer-history', 'n1-1'],
 };
 
 test.each(

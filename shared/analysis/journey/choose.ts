@@ -20,15 +20,8 @@ const LONG_WAIT_MS = 10_000;
 /** A write from another group shows a contrast only if it is this close to the request. Virtual milliseconds. */
 const CONTRAST_MS = 10_000;
 
-const STORING_KINDS: readonly OperationRecord['kind'][] = [
-  'write',
-  'reserve',
-  'cas',
-  'add',
-  'append',
-  'post',
-  'send',
-];
+const WHOLE_VALUE_KINDS: readonly OperationRecord['kind'][] = ['write', 'reserve', 'cas'];
+const ITEM_KINDS: readonly OperationRecord['kind'][] = ['add', 'append', 'post', 'send'];
 
 type Interest = 'lost' | 'conflicting' | 'outdated' | 'unserved' | 'none';
 
@@ -65,8 +58,17 @@ export function isNewer(write: OperationRecord, other: OperationRecord): boolean
 }
 
 /** Whether a write's `value` is what it stores, and not an amount or an item to remove. */
-export function storesItsValue({ kind }: OperationRecord): boolean {
-  return STORING_KINDS.includes(kind);
+export function storesItsValue(write: OperationRecord): boolean {
+  return setsWholeValue(write) || addsItem(write);
+}
+
+/** Whether a write sets all of the key's value, instead of changing a list, a set or a sum. */
+export function setsWholeValue({ kind }: OperationRecord): boolean {
+  return WHOLE_VALUE_KINDS.includes(kind);
+}
+
+export function addsItem({ kind }: OperationRecord): boolean {
+  return ITEM_KINDS.includes(kind);
 }
 
 /** Whether a request reads or changes a key. A transfer changes two. */

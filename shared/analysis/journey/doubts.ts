@@ -1,16 +1,17 @@
 import { lookUp } from '../../base/table.ts';
-import { holdingsFrom } from './copies.ts';
+import { addsItem } from './choose.ts';
+import { copiesAt, holdingsFrom } from './copies.ts';
 import type { Holding } from './copy-history.ts';
 import type { Doubt } from './model.ts';
 import type { Observations } from './observations.ts';
-import { isRetriedAfterRollback, locate } from './write-trail.ts';
+import { isRetriedAfterRollback, locate, mayBeAnothersItem } from './write-trail.ts';
 
 /** The one test of certainty. A request with any doubt gets the plain form. */
 export function doubtsOf(observed: Observations): Doubt[] {
   return [
     ...(hasSeveralAttempts(observed) ? (['attempts'] as const) : []),
     ...(overlapsAnotherTransfer(observed) ? (['overlap'] as const) : []),
-    ...(hasCopyOfUnknownOrigin(observed) ? (['origin'] as const) : []),
+    ...(hasCopyOfUnknownOrigin(observed) || hasItemOfUnknownOrigin(observed) ? (['origin'] as const) : []),
   ];
 }
 
@@ -43,4 +44,15 @@ function hasCopyOfUnknownOrigin(observed: Observations): boolean {
     holding.writerIds === undefined &&
     (holding.values ?? []).some((value, index) => value === own.value && placesIn(holding)[index] !== true);
   return own.class !== 'fail' && holdingsFrom(observed, own.invoked).some(isAmbiguous);
+}
+
+/** The items of a list or a set do not name their writers. */
+function hasItemOfUnknownOrigin(observed: Observations): boolean {
+  const { own, changes } = observed;
+  if (!addsItem(own) || own.class === 'fail') return false;
+  const since = [
+    ...copiesAt(observed, own.invoked).values(),
+    ...changes.filter(({ at }) => at > own.invoked),
+  ];
+  return since.some(({ at, after }) => mayBeAnothersItem(observed, own, after.values, at));
 }

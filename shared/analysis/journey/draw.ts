@@ -20,7 +20,7 @@ import {
   type SentMessage,
 } from './observations.ts';
 import { SPREAD_MS, type PlannedStep } from './steps/planned-step.ts';
-import { isHinted, locate, LOOK_DELAY_MS, recognise } from './write-trail.ts';
+import { isHinted, locate, LOOK_DELAY_MS, mayBeAnothersItem, recognise } from './write-trail.ts';
 
 /* Turns the planned steps into pictures: which nodes are shown, what each holds, and which messages travel. */
 
@@ -237,7 +237,10 @@ class VersionTable {
       held.find((write) => values.length === 1 || (isLocatable(write) && this.#locate(write)(after)[index])),
     );
     const writers = this.#observed.writersIn(after);
-    const origins = followed.map((write, index) => write ?? writers[index]);
+    // A list or a set is the work of many requests.
+    const origins = followed.map((write, index) =>
+      Array.isArray(values[index]) ? undefined : (write ?? writers[index]),
+    );
     return this.#indexOf(values, origins, after.timestamp, isNewer);
   }
 
@@ -263,7 +266,8 @@ class VersionTable {
   }
 
   isFrom(write: OperationRecord, { at, after }: Change): boolean {
-    return at >= write.invoked && this.#recognise(write)(after);
+    if (at < write.invoked || !this.#recognise(write)(after)) return false;
+    return !mayBeAnothersItem(this.#observed, write, after.values, at);
   }
 
   ofValues(values: readonly StoredValue[]): number {
@@ -276,7 +280,13 @@ class VersionTable {
   ofHint({ at, after }: Change): number {
     const values = after.hint ?? [];
     const origins = values.map((value) =>
-      this.#followed.find((write) => at >= write.invoked && write.value === value && isHinted(after, write)),
+      this.#followed.find(
+        (write) =>
+          at >= write.invoked &&
+          write.value === value &&
+          isHinted(after, write) &&
+          !mayBeAnothersItem(this.#observed, write, values, at),
+      ),
     );
     return this.#indexOf(values, origins);
   }

@@ -3,7 +3,15 @@ import { lookUp } from '../../base/table.ts';
 import { valuesOf, valuesText } from '../../describe/values.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Fate } from '../fates/model.ts';
-import { isConfirmedWrite, isNewer, isServed, showsWrite, storesItsValue, WAIT_MS } from './choose.ts';
+import {
+  addsItem,
+  isConfirmedWrite,
+  isNewer,
+  isServed,
+  showsWrite,
+  storesItsValue,
+  WAIT_MS,
+} from './choose.ts';
 import { copiesAt, heldAt, holdingsFrom, nodesOf } from './copies.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { Ending } from './model.ts';
@@ -16,6 +24,7 @@ import {
   isHinted,
   isSkipped,
   LOOK_DELAY_MS,
+  mayBeAnothersItem,
   recognise,
   removalsOf,
 } from './write-trail.ts';
@@ -47,7 +56,7 @@ function isUnseen(observed: Observations): boolean {
 /** The changes by which a write took effect, if no node had stored it by the time of its error, not even as a hint. */
 export function lateArrivalsOf(observed: Observations): Change[] {
   const { own, fate } = observed;
-  if (observed.halves.length > 0) return [];
+  if (observed.halves.length > 0 || (addsItem(own) && observed.doubts.includes('origin'))) return [];
   if (fate !== 'kept' || isConfirmedWrite(own) || hintsFor(observed, own).length > 0) return [];
   const arrivals = arrivalsOf(observed, own);
   return (arrivals[0]?.at ?? 0) >= (own.returned ?? Infinity) + WAIT_MS ? arrivals : [];
@@ -189,9 +198,10 @@ function staleEnding(observed: Observations, at: number): Ending {
   if (rule?.kind === 'role' && rule.role === 'committed-copy' && differs)
     return { kind: 'stale', cause: 'withheld', sources: sources.filter(showsNewer) };
   const hadNewer = (node: NodeId): boolean =>
-    observed.changes.some(
-      (one) => one.node === node && one.at <= at && holdsNewer(one.after) && one.at >= (rival?.invoked ?? 0),
-    );
+    rival !== null &&
+    observed.changes
+      .filter((one) => one.node === node && one.at >= rival.invoked && one.at <= at)
+      .some((one) => holdsNewer(one.after) && !mayBeAnothersItem(observed, rival, one.after.values, one.at));
   const isDiscarded = (node: NodeId): boolean => hadNewer(node) && !holdsNewer(copyOf(node));
   if (lacking.length > 0 && lacking.every(isDiscarded))
     return { kind: 'stale', cause: 'discarded', sources: lacking };

@@ -98,6 +98,10 @@ export type Ending =
       readonly overwrittenOn?: readonly NodeId[];
       /** Writes that were sent before it arrived after it, and overwrote it. */
       readonly isByOlder?: true;
+      /** It changed a list, a set or a sum, and conflicting versions of that were merged afterwards. */
+      readonly isMerged?: true;
+      /** Another node made an equal edit, in a system that gives equal edits one revision. */
+      readonly isRevisionShared?: true;
     }
   | {
       readonly kind: 'lost';

@@ -4,18 +4,27 @@ import { isNewer } from './choose.ts';
 import { heldAt } from './copies.ts';
 import type { Ending, Outranking } from './model.ts';
 import { clockOffsetAt, type Observations } from './observations.ts';
-import { arrivalsOf, LOOK_DELAY_MS, removalsOf } from './write-trail.ts';
+import {
+  arrivalsOf,
+  CLOCK_ERROR_MS,
+  clockTimeOf,
+  copyThatOutranked,
+  LOOK_DELAY_MS,
+  removalsOf,
+} from './write-trail.ts';
 
 /** Undefined in a system without timestamps. Results have none before engine 10, so the copies are asked too. */
 export function timestampOf(observed: Observations, write: OperationRecord): number | undefined {
+  if (copyThatOutranked(observed, write)) return clockTimeOf(observed, write);
   return write.result?.timestamp ?? arrivalsOf(observed, write)[0]?.after.timestamp;
 }
 
 /** How a tie or a skewed clock decided against the followed write, or against the write that a stale read missed. */
 export function outrankingOf(observed: Observations, kind: Ending['kind']): Outranking | undefined {
   const loser = kind === 'stale' ? observed.rival : observed.own;
-  const winner = winnerOf(observed, kind);
-  if (loser === null || winner === undefined || winner === loser || isNewer(winner, loser)) return undefined;
+  if (loser === null) return undefined;
+  const winner = winnerOnArrival(observed, loser) ?? winnerOf(observed, kind);
+  if (winner === undefined || winner === loser || isNewer(winner, loser)) return undefined;
   const [won, lost] = [timestampOf(observed, winner), timestampOf(observed, loser)];
   if (won === undefined || lost === undefined || won < lost) return undefined;
   const clocks = [
@@ -25,6 +34,15 @@ export function outrankingOf(observed: Observations, kind: Ending['kind']): Outr
   const clock = winner.invoked < loser.invoked ? clocks[0] : undefined;
   if (clock === undefined && won > lost) return undefined;
   return { by: winner.node, timestamps: { winner: won, loser: lost }, ...(clock && { clock }) };
+}
+
+/** The write whose version kept another out of its own node's copy. */
+function winnerOnArrival(observed: Observations, loser: OperationRecord): OperationRecord | undefined {
+  const timestamp = copyThatOutranked(observed, loser)?.timestamp;
+  if (timestamp === undefined) return undefined;
+  return observed.writes.find(
+    (write) => Math.abs(clockTimeOf(observed, write) - timestamp) <= CLOCK_ERROR_MS,
+  );
 }
 
 function winnerOf(observed: Observations, kind: Ending['kind']): OperationRecord | undefined {

@@ -204,6 +204,12 @@ export const REMARKS: { readonly [Kind in keyof Targets]: RemarksOn<Targets[Kind
       unless: 'origin',
       find: ({ observed }, { rule }) => rule === 'other' && aftermath.overwritingOf(observed)?.isByOlder,
     },
+    // Two siblings both count 11 likes, and the next like makes that 12.
+    isMerged: { find: ({ observed }, { rule }) => rule === 'other' && aftermath.isMerged(observed) },
+    // On CouchDB, A writes red while B writes red and then blue.
+    isRevisionShared: {
+      find: ({ observed }, { rule }) => rule === 'other' && aftermath.isRevisionShared(observed),
+    },
   },
 };
 

@@ -1,5 +1,7 @@
+import { equal } from '../../base/json.ts';
 import { isWrite, type NodeId } from '../../sim/operation.ts';
-import { isConfirmedWrite, isNewer, storesItsValue } from './choose.ts';
+import { rulesOf } from '../rules/system-rules.ts';
+import { isConfirmedWrite, isNewer, setsWholeValue, storesItsValue } from './choose.ts';
 import { copiesAt, holdingsFrom, nodesOf } from './copies.ts';
 import type { Change } from './copy-history.ts';
 import type { Observations } from './observations.ts';
@@ -72,6 +74,23 @@ export function isBuiltOn(observed: Observations): boolean {
       write.invoked <= removal.at &&
       removal.at <= (write.returned ?? 0) + LOOK_DELAY_MS &&
       recognise(observed, write)(removal.after),
+  );
+}
+
+/** Whether the write changed a part of a value, and a copy's siblings have become one value since. */
+export function isMerged({ own, changes }: Observations): boolean {
+  if (setsWholeValue(own) || own.kind === 'transfer') return false;
+  return changes.some(
+    ({ at, before, after }) =>
+      at > own.invoked && (before?.values?.length ?? 0) > 1 && after.values?.length === 1,
+  );
+}
+
+/** Whether another node's write had the same result, in a system that gives equal edits one revision. */
+export function isRevisionShared({ own, writes, probe }: Observations): boolean {
+  if (!rulesOf(probe).sharesRevisions || own.kind === 'transfer') return false;
+  return writes.some(
+    (other) => other.node !== own.node && isConfirmedWrite(other) && equal(other.result, own.result),
   );
 }
 

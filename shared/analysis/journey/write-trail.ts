@@ -1,11 +1,11 @@
 import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
-import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import type { NodeId, OperationRecord, StoredValue } from '../../sim/operation.ts';
 import { rulesOf } from '../rules/system-rules.ts';
 import { balanceHistoryOf } from './balance-history.ts';
-import { hasWaited, isConfirmedWrite, showsWrite, storesItsValue } from './choose.ts';
+import { addsItem, hasWaited, isConfirmedWrite, showsWrite, storesItsValue } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
-import type { Observations } from './observations.ts';
+import { clockOffsetAt, type Observations } from './observations.ts';
 import { hasVersionLabels } from './version-labels.ts';
 
 /* Finds one write among the changes of its key's copies. Times are virtual milliseconds. */
@@ -14,8 +14,13 @@ import { hasVersionLabels } from './version-labels.ts';
 const HINT_MS = 15_000;
 /** A change of a copy is dated at most this late. */
 export const LOOK_DELAY_MS = 50;
+/** The offset of a drifting clock is rounded. */
+export const CLOCK_ERROR_MS = 2;
 
-/** Returns a test of whether a copy has a write. Equal values from other writes do not count. */
+/**
+ * Returns a test of whether a copy has a write. Equal values from other writes do not count, but equal items of a list or
+ * a set do. Check `mayBeAnothersItem` before crediting a copy to a request.
+ */
 export function recognise(
   observed: Observations,
   write: OperationRecord,
@@ -27,7 +32,8 @@ export function recognise(
 /** Like `recognise`, but it tests each of a copy's values, since siblings may be equal. */
 export function locate(observed: Observations, write: OperationRecord): (holding: Holding) => boolean[] {
   const { writes, changes, messages, writersIn } = observed;
-  if (!writes.includes(write) || write.class === 'fail') return () => [];
+  if (!writes.includes(write) || write.class === 'fail' || copyThatOutranked(observed, write))
+    return () => [];
   if (write.kind === 'transfer' && balanceHistoryOf(observed) !== null)
     return (holding) => writersIn(holding).map((writer) => writer === write);
   if (!storesItsValue(write)) {
@@ -54,6 +60,44 @@ export function locate(observed: Observations, write: OperationRecord): (holding
     holding.values?.map((value, index) =>
       Array.isArray(value) ? showsWrite([value], write) : isFromWrite(holding, index),
     ) ?? [];
+}
+
+/** Whether a list or a set has a write's item no more often than other writes, sent by `at`, can have put it there. */
+export function mayBeAnothersItem(
+  { writes }: Observations,
+  write: OperationRecord,
+  values: Holding['values'],
+  at: number,
+): boolean {
+  if (!addsItem(write) || !showsWrite(values, write)) return false;
+  const equalWrites = writes.filter(
+    (other) =>
+      other !== write &&
+      other.value === write.value &&
+      storesItsValue(other) &&
+      other.class !== 'fail' &&
+      other.invoked <= at,
+  );
+  const countIn = (value: StoredValue): number =>
+    [value].flat().filter((item) => item === write.value).length;
+  return (values ?? []).every((value) => countIn(value) <= equalWrites.length);
+}
+
+/** The time on the clock of a request's node when it was sent. */
+export function clockTimeOf(observed: Observations, { node, invoked }: OperationRecord): number {
+  return invoked + clockOffsetAt(observed, node, invoked);
+}
+
+/**
+ * The copy to which a write lost on its own node, because that had a later timestamp already. No copy ever has such a
+ * write, and the version and the timestamp in its answer are those of this one.
+ */
+export function copyThatOutranked(observed: Observations, write: OperationRecord): Holding | undefined {
+  const { probe, changes } = observed;
+  if (!isConfirmedWrite(write) || write.kind === 'transfer') return undefined;
+  if (rulesOf(probe).stampsByOwnClock?.(probe) !== true) return undefined;
+  const copy = changes.findLast(({ at, node }) => node === write.node && at < write.invoked)?.after;
+  return (copy?.timestamp ?? -Infinity) > clockTimeOf(observed, write) + CLOCK_ERROR_MS ? copy : undefined;
 }
 
 /**
@@ -145,13 +189,14 @@ export function isHinted(holding: Holding | null, write: OperationRecord): boole
 }
 
 /** Where and when a write was stored as a hint. */
-export function hintsFor({ changes }: Observations, write: OperationRecord): Change[] {
+export function hintsFor(observed: Observations, write: OperationRecord): Change[] {
   if (write.class === 'fail') return [];
-  return changes.filter(
+  return observed.changes.filter(
     ({ at, before, after }) =>
       at >= write.invoked &&
       at <= write.invoked + HINT_MS &&
       isHinted(after, write) &&
-      !isHinted(before, write),
+      !isHinted(before, write) &&
+      !mayBeAnothersItem(observed, write, after.hint, at),
   );
 }

@@ -21,6 +21,10 @@ export type SystemRules = {
   readonly regionsOf?: (probe: KeyProbe) => readonly (readonly NodeId[])[] | undefined;
   /** The leader leaves its copy as it is if that already has a write's value. */
   readonly skipsEqualWrites?: true;
+  /** Whether a node stamps a write by its own clock alone, and confirms it even if its copy has a later timestamp. */
+  readonly stampsByOwnClock?: (probe: KeyProbe) => boolean;
+  /** Equal edits make one revision, so a write gives way to whatever another node has built on the same edit. */
+  readonly sharesRevisions?: true;
   /** A node keeps each write for the others for as long as a partition lasts, so old values can arrive at any time. */
   readonly queuesWrites?: true;
   /** A transfer changes nothing until every node that it asks has answered. */
@@ -30,12 +34,12 @@ export type SystemRules = {
 const SYSTEM_RULES: Readonly<Record<SystemId, SystemRules>> = {
   'box-office': { rule: boxOffice },
   cassandra: { rule: cassandra },
-  couchdb: { rule: couchdb },
+  couchdb: { rule: couchdb, sharesRevisions: true },
   dynamo: { rule: dynamo },
   dynamodb: { rule: dynamodb, leadsKey: leadsPartition, regionsOf: independentRegionsOf },
   etcd: { rule: etcd },
   hbase: { rule: hbase, servesKey: servesRegion },
-  'last-write-wins': { rule: localRule },
+  'last-write-wins': { rule: localRule, stampsByOwnClock: ({ knobs }) => knobs['clock'] !== 'hybrid' },
   lease: { rule: lease },
   mongodb: { rule: mongodb, skipsEqualWrites: true },
   outbox: { rule: outbox, queuesWrites: true },

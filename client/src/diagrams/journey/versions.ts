@@ -58,7 +58,8 @@ export function looksOf({ versions, requests, steps, otherWritesFrom }: Journey)
       if (isStroke) return { text: by, note: '', colour: `var(--group-${groupStyle(group).hue})`, group };
       if (isFollowed[index] === true) return { text, note: by, colour: colours.get(text) ?? '', group: null };
       const firstStep = firstSteps[version] ?? -1;
-      const order = orders[index] ?? orderByStep(firstStep);
+      // A list or a set is the work of many requests.
+      const order = Array.isArray(value) ? null : (orders[index] ?? orderByStep(firstStep));
       if (order === null) return { text, note: '', colour: colours.get(text) ?? '', group: null };
       const age = `${order}Write` as const;
       const other = { colour: OTHER_WRITES[age], group: null, isOther: true } as const;

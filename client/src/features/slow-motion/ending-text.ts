@@ -1,5 +1,11 @@
-import { isConfirmedWrite, storesItsValue } from '#shared/analysis/journey/choose.ts';
-import type { Ending, Half, Outranking, StepEvent } from '#shared/analysis/journey/model.ts';
+import {
+  addsItem,
+  isConfirmedWrite,
+  setsWholeValue,
+  showsWrite,
+  storesItsValue,
+} from '#shared/analysis/journey/choose.ts';
+import type { Ending, Half, NodeState, Outranking, StepEvent } from '#shared/analysis/journey/model.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import { joinSentences } from '#shared/text/lists.ts';
 import { isAboutPrice, topicOf } from '../../diagrams/journey/board-text.ts';
@@ -76,7 +82,12 @@ function fateText(ending: WriteEnding, event: EndingEvent, context: Context): He
       );
     case 'unknown': {
       const holders = isConfirmedWrite(own) ? [] : holdersIn(context);
-      if (holders.length === 0) return plainText(headline, doubtText('unknown.detail', context));
+      if (holders.length === 0)
+        return plainText(
+          headline,
+          doubtText('unknown.detail', context),
+          mayShowOtherWrites(context) && t('unknown.others'),
+        );
       const nodes = nodesText(holders, context);
       return plainText(headline, t('storedAnyway', { nodes }), doubtText('unaware', context));
     }
@@ -117,7 +128,7 @@ function keptText(context: Context): HeadlineText {
   const subject = subjectOf(own, context);
   if (own.class !== 'ok') return plainText(t('kept.unconfirmed', { subject }), doubtText('unaware', context));
   // A sum that other copies have not seen may yet be overwritten by theirs.
-  if (!storesItsValue(own))
+  if (!storesItsValue(own) || (addsItem(own) && isOriginInDoubt(context)))
     return plainText(t(copiesDiffer(context) ? 'applied.text' : 'kept.text', { subject }));
   if (isOnlyHinted(context)) return plainText(t('hinted.text', { subject }));
   const have = holdersIn(context).length;
@@ -128,12 +139,22 @@ function keptText(context: Context): HeadlineText {
   if (have === of && hasOutrankedRival(context))
     return { text, tone: 'info', term: t('timestamp.term'), detail: t('kept.latest') };
   const isSample = journey.groups.some(({ nodes, size }) => nodes.length < size);
-  return plainText(text, of > 1 && !isSample && t('kept.copies', { have, of, isInAll: have === of }));
+  const isCountKnown = !isSample && !isOriginInDoubt(context);
+  return plainText(text, of > 1 && isCountKnown && t('kept.copies', { have, of, isInAll: have === of }));
 }
 
-/** Whether a write sets all of the key's value, instead of changing a set or a sum. */
-function isWholeValue({ kind }: OperationRecord): boolean {
-  return kind === 'write' || kind === 'reserve' || kind === 'cas';
+/** Whether the picture may have the followed write in more copies than are known to. */
+function isOriginInDoubt({ journey, step }: Context): boolean {
+  const isLookalike = ({ copy = -1, hasWrite }: NodeState = {}): boolean =>
+    !hasWrite && showsWrite(journey.versions[copy]?.values ?? null, journey.requests.own);
+  return (
+    journey.doubts?.includes('origin') === true && Object.values(step.nodes).some((node) => isLookalike(node))
+  );
+}
+
+/** Whether a list, a set or a sum in the picture can look as if the followed write had changed it. */
+function mayShowOtherWrites({ journey }: Context): boolean {
+  return !setsWholeValue(journey.requests.own) && journey.steps.some(({ hasOtherWrites }) => hasOtherWrites);
 }
 
 /** Whether a heal has brought the two writes together, and the followed one has the later timestamp. */
@@ -143,7 +164,7 @@ function hasOutrankedRival({ journey: { requests, versions }, earlier }: Context
     versions.find(({ authors, isFollowed }) => isFollowed[0] === true && authors[0] === node)?.timestamp;
   const haveMet = earlier.some(({ event }) => event.kind === 'recovery');
   if (rival === null || !isConfirmedWrite(rival) || !haveMet) return false;
-  return isWholeValue(own) && (timestampOf(own) ?? -Infinity) > (timestampOf(rival) ?? Infinity);
+  return setsWholeValue(own) && (timestampOf(own) ?? -Infinity) > (timestampOf(rival) ?? Infinity);
 }
 
 function lostText(term: string, cause: string, context: Context): HeadlineText {
@@ -165,7 +186,7 @@ function lossText(ending: EndingOf<'lost'>, { halves, isBuiltOn }: EndingEvent, 
   const key = halves?.find(({ outcome }) => outcome === 'lost')?.key ?? own.key;
   if (ending.rule === 'timestamp') {
     const timestamps = { winner: ending.timestamps.rival, loser: ending.timestamps.own };
-    return rival === null || isBuiltOn || !isWholeValue(own)
+    return rival === null || isBuiltOn || !setsWholeValue(own)
       ? t('timestamp.version')
       : timestampText({ by: rival.node, timestamps }, context);
   }
@@ -175,6 +196,8 @@ function lossText(ending: EndingOf<'lost'>, { halves, isBuiltOn }: EndingEvent, 
   if (own.kind === 'transfer') return t('lost.balance', { key });
   const isSeat = own.kind === 'reserve' && topicOf(own) !== 'stroke';
   if (isSeat && rival?.kind === 'reserve' && isConfirmedWrite(rival)) return t('lost.seat');
+  if (ending.isMerged) return t('lost.merged');
+  if (ending.isRevisionShared) return t('lost.revision', { isWhole: setsWholeValue(own) });
   if (ending.overwrittenOn === undefined) return t('lost.update');
   return t('lost.overwritten', { isByOlder: ending.isByOlder === true });
 }

@@ -152,6 +152,7 @@ export const t = defineMessages({
   'never-stored.text': '{subject} was never stored.',
   'unknown.text': '{subject} was never confirmed.',
   'unknown.detail': '{node} cannot tell whether it took effect.',
+  'unknown.others': 'Any change in the picture may come from other writes.',
   unaware: '{node} has no way of knowing that.',
   stillWaiting: '{node} was still waiting when the round ended.',
   storedAnyway: 'It is stored on {nodes} all the same.',
@@ -165,6 +166,9 @@ export const t = defineMessages({
   'lost.overwritten':
     '{isByOlder, select, true {An older write arrived late, and overwrote it.} other {Another write overwrote it on every copy that had it.}}',
   'lost.update': 'Another version was made without it, and only that one stays.',
+  'lost.merged': 'Conflicting versions were merged, and the merge did not keep every change.',
+  'lost.revision':
+    '{isWhole, select, true {Another node made the same edit and then replaced it, and the longer history wins.} other {Another node made the same edit, and the two count as one.}}',
   'lost.wipe': 'No copy has it any more.',
   'lost.seat': 'The seat was sold twice, and only one sale can stay.',
   'lost.balance': 'Another transfer had read “{key}” without this change, and overwrote the balance.',

@@ -195,9 +195,8 @@ describe('a lost write', () => {
   });
 
   test('that changed a number shares its CouchDB revision too', () => {
-    const asLikes = (steps) =>
-      steps.map(({ value: _, ...step }) => (step.do === 'write' ? { ...step, do: 'like' } : step));
-    const journey = followScript('couchdb-longer-history', 'n1-1', asLikes);
+    const script = { ...readScript('likes-merged'), system: 'couchdb', until: 60_000 };
+    const journey = followIn({ ...compileScript(script), until: script.until }, 'n1-1');
     expect(endingTextOf(journey)).toContain(t('lost.revision', { isWhole: false }));
   });
 });

@@ -1,5 +1,4 @@
 import {
-  addsItem,
   isConfirmedWrite,
   setsWholeValue,
   showsWrite,
@@ -128,7 +127,7 @@ function keptText(context: Context): HeadlineText {
   const subject = subjectOf(own, context);
   if (own.class !== 'ok') return plainText(t('kept.unconfirmed', { subject }), doubtText('unaware', context));
   // A sum that other copies have not seen may yet be overwritten by theirs.
-  if (!storesItsValue(own) || (addsItem(own) && isOriginInDoubt(context)))
+  if (!storesItsValue(own))
     return plainText(t(copiesDiffer(context) ? 'applied.text' : 'kept.text', { subject }));
   if (isOnlyHinted(context)) return plainText(t('hinted.text', { subject }));
   const have = holdersIn(context).length;

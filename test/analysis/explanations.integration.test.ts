@@ -52,7 +52,7 @@ test.each([
   [
     'riak-quorum',
     12_000,
-    /needs confirmation from 2 of the key’s 3 nodes\. n1 cannot reach that many\. .* n6, n5, and n1 in turn/,
+    /needs confirmation from 2 of the key’s 3 nodes\. n1 cannot get answers from that many\. .* n6, n5, and n1 in turn/,
   ],
   [
     'redis-wait',
@@ -81,7 +81,7 @@ test.each([
   [
     'zookeeper-killed-server',
     12_000,
-    /It gets an error\..* a leader needs 2 of 3 nodes\. n1 cannot reach that many/,
+    /It gets an error\..* a leader needs 2 of 3 nodes\. n1 cannot get answers from that many/,
   ],
 ])('the slow motion of %s says what decided', (name, at, expected) => {
   expect(wordsOf(follow(name, at))).toMatch(expected);
@@ -113,12 +113,17 @@ test.each([
   ['vector-clock', 120, 'n3-6', /took effect\. In the end, a newer write replaces it/],
   ['voldemort', 121, 'n5-3', /but only 2 succeeded”/],
   ['etcd', 90, 'n5-7', /took effect\. In the end, another write replaces it/],
-  ['quorum', 1031, 'n1-7', /is kept\. In the end, every copy has both its debit and its credit\.$/],
+  ['quorum', 1031, 'n1-7', /is kept\. The final balances include both its debit and its credit\.$/],
   ['box-office', 2057, 'n5-3', /The debit from “carol” is lost\. The credit to “bob” took effect\.$/],
   ['couchdb', 2027, 'n6-2', /no copy has its debit or its credit/],
   ['dynamo', 1009, 'n1-2', /n1 believes that too few are up.*\nn1 never got a value/],
   ['dynamo', 1010, 'n5-5', /went to n4, n1, and n3 in turn[^]*kept side by side/],
-  ['dynamodb', 1013, 'n6-10', /has to wait\. With strong consistency, the request needs 2 of 3 Regions/],
+  [
+    'dynamodb',
+    1013,
+    'n6-10',
+    /has to wait\. The database spans 3 regions, and the request needs answers from 2 of them/,
+  ],
   [
     'voldemort',
     1049,

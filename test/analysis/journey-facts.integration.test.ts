@@ -333,6 +333,7 @@ const EXAMPLES = {
   'answer.attempts': ['riak', 6, 'n3-1'],
   'answer.unanswered': ['voldemort', 157, 'n4-2'],
   'answer.obstacle': ['zookeeper', 1, 'n9-7'],
+  'answer.lastObstacle': ['mongodb', 1, 'n6-6'],
   'answer.replacedOn': ['primary-replica', 14040, 'n4-7'],
   'answer.repairedOn': ['cassandra', 14015, 'n3-3'],
   'answer.isNotResent': ['mongodb', 1, 'n6-6'],

@@ -108,9 +108,21 @@ test.each<[string, object, Network, object, RegExp]>([
   ['dynamo', {}, 'just cut', read(), /Even with other nodes standing in, too few answer/],
   ['voldemort', { requiredReads: 3 }, 'just cut', write(), /starts with a read, which needs 3 of/],
   ['couchdb', { mode: 'cluster' }, 'healthy', write({ w: 3 }), /3 of the key’s 3 nodes\.$/],
-  ['dynamodb', STRONG, 'healthy', write(), /needs 2 of 3 Regions\.$/],
-  ['dynamodb', STRONG, 'healthy', read({ consistentRead: true }), /needs 2 of 3 Regions\.$/],
-  ['dynamodb', STRONG, 'long cut', write(), /needs 2 of 3 Regions\. n1 cannot reach that many\.$/],
+  ['dynamodb', STRONG, 'healthy', write(), /3 regions, and the request needs answers from 2 of them\.$/],
+  [
+    'dynamodb',
+    STRONG,
+    'healthy',
+    read({ consistentRead: true }),
+    /3 regions, and the request needs answers from 2 of them\.$/,
+  ],
+  [
+    'dynamodb',
+    STRONG,
+    'long cut',
+    write(),
+    /3 regions, and the request needs answers from 2 of them\. n1 cannot get answers from that many\.$/,
+  ],
   [
     'dynamodb',
     {},
@@ -129,7 +141,7 @@ test.each<[string, object, Network, object, RegExp]>([
     {},
     'just cut',
     write({ w: 5, wtimeout: 500 }),
-    /needs 5 of 6 nodes.* n1 cannot reach that many/,
+    /needs 5 of 6 nodes.* n1 cannot get answers from that many/,
   ],
   ['mongodb', {}, 'healthy', write({ wtimeout: 1 }), /needs 4 of 6 nodes.* did not finish in time/],
   ['mongodb', {}, 'just cut', read({ readConcern: 'majority' }), /knows a majority has stored/],
@@ -190,7 +202,9 @@ describe('locks', () => {
   test('a client that is cut off is kept out by the cut, and not by the holder', () => {
     const run = new OptionRun('etcd', {}, 'lock');
     run.send(lock('Ada'), 'n3');
-    expect(textOf(run.enter('just cut').send(lock('Grace')))).toMatch(/n1 cannot reach that many\.$/);
+    expect(textOf(run.enter('just cut').send(lock('Grace')))).toMatch(
+      /n1 cannot get answers from that many\.$/,
+    );
   });
 
   test('a former holder’s write is refused for its fencing token', () => {

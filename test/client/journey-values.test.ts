@@ -48,7 +48,7 @@ test('the auction’s requests and prices read as in its round, and free play’
     [own, majority, bid, { kind: 'read', key: own.key }].map((one) => boardRequestText(one, 'n1')),
   ).toEqual([
     'n1 asks its own copy for the price.',
-    'n1 asks a majority for the price.',
+    'n1 asks a majority for the price, through the leader.',
     'n1 bids €50.',
     null,
   ]);

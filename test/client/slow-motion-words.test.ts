@@ -52,7 +52,9 @@ test('a read that is stale because of a skewed clock names the clock, first and 
 test('a strongly consistent global table is explained by its Regions, and not by a leader', () => {
   const wordsIn = (mode: string): string =>
     linesOf(follow('n2-1', 'dynamodb', [write(6000, 'n2', 'red')], 'key-value', { mode })).join('\n');
-  expect(wordsIn('global-strong')).toMatch(/^(?![^]*leader)[^]*needs 2 of 3 Regions/);
+  expect(wordsIn('global-strong')).toMatch(
+    /^(?![^]*leader)[^]*3 regions, and the request needs answers from 2 of them/,
+  );
   expect(wordsIn('region')).toContain('The leader is');
 });
 

@@ -83,7 +83,9 @@ test('a client that asks all replicas is not blamed for choosing the wrong one',
   const { owners } = new KeyProbe(simulation, KEY);
   await cutOff(owners[0], owners[2]);
   const { text } = await healAndFollow(await write(nodesBut(...owners)[0], 'gold', 15_000));
-  expect(text).toMatch(/starts with a read, which needs 2 of the key’s 3 nodes\. n\d cannot reach that many/);
+  expect(text).toMatch(
+    /starts with a read, which needs 2 of the key’s 3 nodes\. n\d cannot get answers from that many/,
+  );
 });
 
 test('a journey that begins with an election shows the old leader first', async () => {

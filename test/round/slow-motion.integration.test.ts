@@ -292,19 +292,19 @@ test('the reads round and the shop have slow motions too', async () => {
   await shop.reveal();
   await shop.room.cue({ kind: 'slow-motion' });
   expect(sentencesOf(onWall(shop).shown.journey).join(' ')).toMatch(
-    /n7 reserves a lamp\..*No quorum\..*needs 4 of 7 nodes\. n7 cannot reach that many/,
+    /n7 reserves a lamp\..*No quorum\..*needs 4 of 7 nodes\. n7 cannot get answers from that many/,
   );
 });
 
 test.each([
   [
     { feature: 'stock', product: 'lamp' },
-    /^The stock is oversold\. The shelf held 1\. A sold 1\. B sold 1\. .* The heal keeps only B’s count\.$/,
+    /^The stock is oversold\. The shelf held 1\. A sold 1\. B sold 1\. .* The heal keeps only B’s count, because it has the latest timestamp\.$/,
     ['1 in stock', '0 in stock'],
   ],
   [
     { feature: 'card' },
-    /^The gift card is overdrawn\. It held 3 coins\. A spent 2\. B spent 2\. .* keeps only B’s count\.$/,
+    /^The gift card is overdrawn\. It held 3 coins\. A spent 2\. B spent 2\. .* keeps only B’s count, because it has the latest timestamp\.$/,
     ['3 coins', '1 coin'],
   ],
 ])('the shop’s slow motion of %j ends with what each side took', async (order, ending, [full, left]) => {

@@ -282,7 +282,7 @@ export function rivalOf(
   const distanceOf = ({ invoked }: OperationRecord): number => Math.abs(invoked - own.invoked);
   const candidates = writes
     .filter((one) => !hasWaited(one) && !equal(one.value, own.value))
-    .filter(isInFault)
+    .filter((one) => isInFault(one) && !renewsLock(one, context.requests))
     .sort((a, b) => distanceOf(a) - distanceOf(b));
   // If the same group succeeds later in the fault, the system has found a way around it.
   const retry = candidates.find(
@@ -295,6 +295,16 @@ export function rivalOf(
     invoked >= own.invoked - CONTRAST_MS && invoked <= (own.returned ?? Infinity) + CONTRAST_MS;
   const contrast = candidates.find((one) => !isNeighbour(one) && (isTakenOver || isNear(one)));
   return (wasHeldUp(own) ? retry : undefined) ?? contrast ?? null;
+}
+
+/** A holder that asks for its lock again gets it at once, which would look like jumping the queue. */
+function renewsLock(request: OperationRecord, requests: readonly OperationRecord[]): boolean {
+  if (request.kind !== 'lock') return false;
+  const granted = requests.filter(
+    (one) => one.key === request.key && isConfirmedWrite(one) && (one.returned ?? Infinity) < request.invoked,
+  );
+  const last = granted.sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0)).at(-1);
+  return last?.kind === 'lock' && last.node === request.node;
 }
 
 export function groupsByNode({ groups }: World): Map<NodeId, string> {

@@ -190,6 +190,8 @@ export type StepEvent =
       readonly unanswered?: readonly NodeId[];
       /** What held it up longest, if it was served in the end. */
       readonly obstacle?: Reason;
+      /** What held it up at the end, if it failed after a repair. */
+      readonly lastObstacle?: Reason;
       /** These nodes stored the write while it waited, and have another by now. */
       readonly replacedOn?: readonly NodeId[];
       /** These nodes got the write from another client's read repair while it waited. */

@@ -5,7 +5,14 @@ import { isUnmet } from '../rules/model.ts';
 import { hasWaited, isServed } from './choose.ts';
 import { nodesOf } from './copies.ts';
 import type { Detour, Doubt, Ending, StepEvent } from './model.ts';
-import { isFaulty, networkAt, nextChangeAfter, type Observations, type SentMessage } from './observations.ts';
+import {
+  faultSpanAt,
+  isFaulty,
+  networkAt,
+  nextChangeAfter,
+  type Observations,
+  type SentMessage,
+} from './observations.ts';
 import { outrankingOf } from './outranking.ts';
 import { pastFaults } from './past-faults.ts';
 import type { Route } from './route.ts';
@@ -111,6 +118,15 @@ export const REMARKS: { readonly [Kind in keyof Targets]: RemarksOn<Targets[Kind
         const wasBlocked = obstacle.rule !== undefined && isUnmet(obstacle.rule);
         return wasServedLate(request) && !missedNewLeader && wasBlocked && obstacle;
       },
+    },
+    // The cut has ended, and a read times out before a leader is elected.
+    lastObstacle: {
+      find: ({ observed, request, route, step }) =>
+        !isServed(request) &&
+        faultSpanAt(observed.networks, request.invoked).until < step.at &&
+        route?.lastObstacle
+          ? withoutMetCount(route.lastObstacle)
+          : undefined,
     },
     // A primary waits for its last backup, while a later write overtakes this one on the others.
     replacedOn: { unless: 'attempts', find: ({ observed, step }) => aftermath.replacedOn(observed, step.at) },

@@ -28,7 +28,8 @@ export const t = defineMessages({
   'shop.euros': '€{amount, number}',
   'shop.items': '{count, number} in stock',
   'shop.coins': '{count, plural, one {# coin} other {# coins}}',
-  'auction.read': '{node} asks {choice, select, own {its own copy} other {a majority}} for the price.',
+  'auction.read':
+    '{node} asks {choice, select, own {its own copy for the price} other {a majority for the price, through the leader}}.',
   'auction.bid': '{node} bids €{amount, number}.',
   destination: '{key}: {values}',
 });

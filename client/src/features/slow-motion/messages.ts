@@ -44,10 +44,13 @@ export const t = defineMessages({
   'past.down': '{nodes} restarted {seconds, number} s ago.',
   stalled:
     'The connection from {from} to {to} is still stalled, because after a fault it retries only now and then.',
+  'stalled.unnamed':
+    'The transfer’s connections are still stalled, because after a fault they retry only now and then.',
   'stalled.oneWay': 'Nothing gets from {from} to {to} either, because a connection needs both directions.',
 
   'stored.everywhere': 'Every node has its own copy.',
   'stored.on': 'The key is stored on {nodes}.',
+  'stored.account': 'The account “{key}” is stored on {nodes}.',
   'stored.belongs': 'The key belongs on {nodes}.',
   'stored.regions': 'Each region confirms writes by itself, and sends them to the others afterwards.',
   'stored.leaders': '{nodes} each act as a leader.',
@@ -78,7 +81,17 @@ export const t = defineMessages({
     '{node} confirms {topic, select, stroke {a stroke} sale {a sale} payment {a payment} review {a review} bid {a bid} other {a new price}} as soon as its own copy has it, without waiting for other nodes.',
   'rule.commit':
     'The leader, {node}, confirms {topic, select, stroke {a stroke} sale {a sale} payment {a payment} review {a review} bid {a bid} other {a new price}} once {needed, number} of the {of, number} nodes have it.',
-  firstKeeps: 'The first to paint a cell keeps it.',
+  alreadyPainted: 'Another stroke has already reached the copy on {node}, so this one is refused.',
+  'others.earlier':
+    'Earlier {topic, select, stroke {strokes} sale {sales} payment {payments} other {writes}} have already made the copies differ.',
+  'others.meanwhile':
+    'Meanwhile, there have been other {topic, select, stroke {strokes on this cell} sale {sales} payment {payments} other {writes}} too.',
+  answerCutOff: 'Even without the lock, the cut would stop the answer from {from} to {to}.',
+  'afterRepair.electing': 'The fault is over, but the nodes have not yet elected a leader.',
+  'afterRepair.outOfTouch': 'The fault is over, but {node} has not yet heard from the leader again.',
+  'afterRepair.notResent': 'The fault is over, but the message that it stopped has not been sent again.',
+  'afterRepair.tooFew': 'The fault is over, but the missing answers have not come in time.',
+  'afterRepair.timeout': 'The fault is over, but the request’s time limit ran out before it could finish.',
   watches: 'A watch is answered only when the value changes.',
   looksFree:
     '{topic, select, stroke {The first stroke has not arrived here, so the cell looks free.} other {The first reservation has not arrived here, so the seat looks free.}}',
@@ -98,7 +111,7 @@ export const t = defineMessages({
   'failover.text': '{node} takes over the key.',
   'failover.detail': 'The node that was in charge of the key is presumed dead.',
   'promotion.text': '{node} takes over as leader.',
-  'promotion.detail': 'It no longer hears from the old leader, and presumes it dead.',
+  'promotion.detail': '{node} has stopped hearing from the old leader, which is now presumed dead.',
   'hints.text': '{count, plural, one {{nodes} keeps a hint.} other {{nodes} keep hints.}}',
   'hints.rival':
     '{count, plural, one {{nodes} keeps a hint} other {{nodes} keep hints}} for the write from {node}.',
@@ -139,7 +152,7 @@ export const t = defineMessages({
   'siblings.text': 'The conflicting {topic, select, stroke {strokes} other {writes}} are kept side by side.',
   'siblings.term': 'Siblings',
   'siblings.detail':
-    '{topic, select, stroke {A stroke replaces only what its node had seen, so somebody has to choose.} other {A write replaces only what its writer had seen, so somebody has to merge these versions.}}',
+    '{topic, select, stroke {Their painters had not seen each other’s strokes. The cell keeps them all until one is chosen.} other {A write replaces only what its writer had seen, so a client has to merge these versions.}}',
   'siblings.older': 'The conflict had begun before the second write was sent.',
   'siblings.unconfirmed': '{subject} was stored, although it was never confirmed.',
   'conflicting.text': 'It is not yet settled which {topic, select, stroke {stroke} other {write}} will stay.',
@@ -189,10 +202,11 @@ export const t = defineMessages({
   'sales.group': '{group} {isCard, select, true {spent} other {sold}} {count, number}.',
   'sales.unseen': 'The copies did not know of each other’s {isCard, select, true {payments} other {sales}}.',
   'sales.kept': 'The heal keeps only {group}’s count.',
+  'sales.keptLatest': 'The heal keeps only {group}’s count, because it has the latest timestamp.',
 
   debit: 'The debit from “{key}”',
   credit: 'The credit to “{key}”',
-  'halves.kept': 'In the end, every copy has both its debit and its credit.',
+  'halves.kept': 'The final balances include both its debit and its credit.',
   'halves.unseen': 'In the end, no copy has its debit or its credit.',
   'half.kept': '{half} is kept.',
   'half.stored': '{half} took effect.',

@@ -4,7 +4,7 @@ import type { NodeId } from '#shared/sim/operation.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { duration } from '../../text/format.ts';
 import { t } from './messages.ts';
-import { NAMES_MAX, nodesText, secondsOf, type Context } from './step-context.ts';
+import { asksTwoKeys, NAMES_MAX, nodesText, secondsOf, type Context } from './step-context.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -75,9 +75,11 @@ export function pastFaultText({ nodes, agoMs }: PastFault, context: Context): st
 }
 
 /** Empty if an earlier step has already explained why a request waits on a link that is up. */
-export function stallText({ from, to, isOneWay }: Stall, { earlier }: Context): string {
+export function stallText({ from, to, isOneWay }: Stall, { journey, earlier }: Context): string {
   const isExplained = earlier.some(({ event }) => 'stalled' in event && event.stalled?.isOneWay === isOneWay);
-  return isExplained ? '' : t(isOneWay ? 'stalled.oneWay' : 'stalled', { from, to });
+  if (isExplained) return '';
+  if (isOneWay) return t('stalled.oneWay', { from, to });
+  return asksTwoKeys(journey) ? t('stalled.unnamed') : t('stalled', { from, to });
 }
 
 function namesOf(links: readonly GroupLink[]): string {

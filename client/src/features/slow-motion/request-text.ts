@@ -1,6 +1,6 @@
 import { isConfirmedWrite } from '#shared/analysis/journey/choose.ts';
 import type { StepEvent } from '#shared/analysis/journey/model.ts';
-import { isServing } from '#shared/analysis/review/model.ts';
+import { isServing, type Reason } from '#shared/analysis/review/model.ts';
 import { isUnmet } from '#shared/analysis/rules/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { isCorrectRefusal } from '#shared/describe/outcome.ts';
@@ -12,10 +12,11 @@ import { boardRequestText, boardValueText, isOnBoard, topicOf } from '../../diag
 import { answerOf } from '../../diagrams/journey/request-states.ts';
 import { keyName } from '../../text/canvas-names.ts';
 import { operationText, optionText } from '../../text/operations.ts';
+import { afterRepairText } from './after-repair.ts';
 import { explanationAt } from './explanation.ts';
 import { t } from './messages.ts';
 import { stallText } from './network-text.ts';
-import { nodesText, secondsOf, type Context, type StepText } from './step-context.ts';
+import { asksTwoKeys, nodesText, secondsOf, type Context, type StepText } from './step-context.ts';
 
 type RequestEvent = Extract<StepEvent, { kind: 'request' }>;
 type AnswerEvent = Extract<StepEvent, { kind: 'answer' }>;
@@ -33,7 +34,8 @@ export function requestText(event: RequestEvent, context: Context): StepText {
   const topic = topicOf(request);
   const { term, detail } = explanationAt(context);
   const gapMs = request.invoked - own.invoked;
-  const { stalled } = event;
+  const { stalled, reason } = event;
+  const decider = reason.rule?.node;
   return {
     label: t('label.sends', { node: request.node, topic }),
     text: joinSentences(sendingText(request, isSecond, context), toldText(request, answer)),
@@ -42,10 +44,14 @@ export function requestText(event: RequestEvent, context: Context): StepText {
     detail: joinSentences(
       optionsText(request),
       detail || (answer === 'waiting' && request.kind === 'watch' && t('watches')),
-      answer === 'refused' && topic === 'stroke' && t('firstKeeps'),
+      detail !== '' && cutOffAnswerText(reason, context),
+      answer === 'refused' &&
+        topic === 'stroke' &&
+        decider !== undefined &&
+        t('alreadyPainted', { node: context.nameOf(decider) }),
       isSecond && rival !== null && isReservedTwice(own, rival) && t('looksFree', { topic }),
       silentNodesText(event, context),
-      answer === 'waiting' && event.isUnderWay && event.reason.kind !== 'delayed' && t('underWay'),
+      answer === 'waiting' && event.isUnderWay && reason.kind !== 'delayed' && t('underWay'),
       stalled !== undefined && stallText(stalled, context),
       gapMs >= LONG_GAP_MS && t('later', { seconds: secondsOf(gapMs) }),
       event.isAnswered && errorText(request),
@@ -64,13 +70,14 @@ export function answerText(event: AnswerEvent, context: Context): StepText {
   const detourText =
     detour &&
     detour.next !== request.node &&
+    !asksTwoKeys(context.journey) &&
     t(detour.silent === detour.next ? 'detour.retry' : 'detour.other', detour);
   return {
     label: t('label.answer'),
     text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
     tone: 'info',
     detail: joinSentences(
-      explanationAt(context).detail || (isServedAnyway && t('servedAnyway')),
+      explanationAt(context).detail || (isServedAnyway ? t('servedAnyway') : afterRepairText(context)),
       event.isRetried ? t('retried') : event.missedNewLeader ? t('missedNewLeader') : detourText,
       silentNodesText(event, context),
       isRefusedOnBoard(request) ? toldText(request, answer) : errorText(request),
@@ -124,8 +131,24 @@ function silentNodesText(event: RequestEvent | AnswerEvent, context: Context): s
   if (attempts !== undefined) return t('attempts', { nodes: nodesText(attempts, context) });
   const isCount = reason.rule?.kind === 'count' && reason.rule.measure === 'answered';
   const areNamed = context.earlier.some((step) => 'unanswered' in step.event);
-  if (unanswered === undefined || !isCount || areNamed) return '';
+  if (unanswered === undefined || !isCount || areNamed || asksTwoKeys(context.journey)) return '';
   return t('unanswered', { nodes: nodesText(unanswered, context) });
+}
+
+/** A lock is not the only cause where a one-way cut lets the request through to it, but no answer back. */
+function cutOffAnswerText({ rule }: Reason, { journey, step, nameOf }: Context): string {
+  if (rule?.kind !== 'state' || rule.state !== 'in-doubt') return '';
+  const asker = step.hops.find(({ to, kind }) => to === rule.node && kind === 'data')?.from;
+  if (asker === undefined) return '';
+  const [from, to] = [rule.node, asker].map(
+    (node) => journey.groups.find(({ nodes }) => nodes.includes(node))?.name,
+  );
+  const isCut = step.links.some(
+    (link) =>
+      (link.from === from && link.to === to && link.forward.state === 'cut') ||
+      (link.from === to && link.to === from && link.backward.state === 'cut'),
+  );
+  return isCut ? t('answerCutOff', { from: nameOf(rule.node), to: nameOf(asker) }) : '';
 }
 
 /** The database's own words for an error or a refusal. */

@@ -23,7 +23,8 @@ export function salesText({ opening, groups, keptGroup }: Sales, checkout: Opera
       t('sales.supply', { isCard, count: countOf(opening) }),
       ...sold,
       t('sales.unseen', { isCard }),
-      keptGroup !== null && t('sales.kept', { group: keptGroup }),
+      // The shop's available store is last write wins. In free play, another rule may have chosen the count.
+      keptGroup !== null && t(feature === null ? 'sales.kept' : 'sales.keptLatest', { group: keptGroup }),
     ),
   };
 }

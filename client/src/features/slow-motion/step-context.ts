@@ -38,6 +38,11 @@ export function copiesDiffer({ journey, step }: Context): boolean {
   );
 }
 
+/** Whether the request is a transfer that asks each account's nodes separately, so that a silent node may be either's. */
+export function asksTwoKeys({ requests, doubts, owners }: Journey): boolean {
+  return requests.own.kind === 'transfer' && doubts?.includes('attempts') === true && owners !== null;
+}
+
 /** Whole seconds, or tenths below one. */
 export function secondsOf(ms: number): number {
   return ms < 1000 ? Math.max(1, Math.ceil(ms / 100)) / 10 : Math.round(ms / 1000);

@@ -1,17 +1,19 @@
+import { isServed } from '#shared/analysis/journey/choose.ts';
 import type { Journey, StepEvent } from '#shared/analysis/journey/model.ts';
 import { isWrite, type NodeId } from '#shared/sim/operation.ts';
 import { displayName } from '#shared/text/catalogue.ts';
 import { joinSentences } from '#shared/text/lists.ts';
-import { boardKeyText } from '../../diagrams/journey/board-text.ts';
+import { boardKeyText, topicOf } from '../../diagrams/journey/board-text.ts';
 import { keyName } from '../../text/canvas-names.ts';
 import { capitalize } from '../../text/format.ts';
+import { afterRepairText } from './after-repair.ts';
 import { endingText } from './ending-text.ts';
 import { explanationAt } from './explanation.ts';
 import { t } from './messages.ts';
 import { faultSentences, newFaultSentences, pastFaultText } from './network-text.ts';
 import { recoveryText } from './recovery-text.ts';
 import { answerText, requestText } from './request-text.ts';
-import { NAMES_MAX, nodesText, type Context, type StepText } from './step-context.ts';
+import { copiesDiffer, NAMES_MAX, nodesText, type Context, type StepText } from './step-context.ts';
 
 /** Further faults are named below the headline. */
 const HEADLINE_FAULTS_MAX = 2;
@@ -25,7 +27,11 @@ export function stepTextsOf(journey: Journey, reader: NodeId | null = null): Ste
     const { term, detail, ...headline } = textOf(step.event, context);
     const isNewTerm = term !== undefined && !toldTerms.has(term);
     if (isNewTerm) toldTerms.add(term);
-    return { ...headline, ...(isNewTerm && { term }), detail: joinSentences(networkNews(context), detail) };
+    return {
+      ...headline,
+      ...(isNewTerm && { term }),
+      detail: joinSentences(networkNews(context), detail, otherWritesText(context)),
+    };
   });
 }
 
@@ -46,6 +52,23 @@ function networkNews(context: Context): string {
   return haveEnded ? t('network.over') : joinSentences(...newFaultSentences(context));
 }
 
+/** The writes that the journey does not follow, where the picture shows them in a count or as further siblings. */
+function otherWritesText(context: Context): string {
+  const { journey, step, earlier } = context;
+  const topic = topicOf(journey.requests.own);
+  const hasSiblings = journey.steps.some(
+    ({ event }) => event.kind === 'ending' && event.ending.kind === 'siblings',
+  );
+  const isPurchase = (topic === 'sale' || topic === 'payment') && isServed(journey.requests.own);
+  if (!isPurchase && !hasSiblings) return '';
+  if (earlier.length === 0) return copiesDiffer(context) ? t('others.earlier', { topic }) : '';
+  // Beside a request, their effect would be taken for its own. An ending with sales counts them itself.
+  const isNews = !earlier.some(({ hasOtherWrites }) => hasOtherWrites) && !('sales' in step.event);
+  return step.hasOtherWrites && (step.event.kind === 'request' || isNews)
+    ? t('others.meanwhile', { topic })
+    : '';
+}
+
 function textOf(event: StepEvent, context: Context): StepText {
   const { journey, nameOf } = context;
   switch (event.kind) {
@@ -56,7 +79,7 @@ function textOf(event: StepEvent, context: Context): StepText {
       const { by, node } = event;
       const term = t(by === 'election' ? 'election.term' : 'failover.term');
       const text = t(`${by}.text`, { node: nameOf(node) });
-      return { label: term, text, tone: 'info', term, detail: t(`${by}.detail`) };
+      return { label: term, text, tone: 'info', term, detail: t(`${by}.detail`, { node: nameOf(node) }) };
     }
     case 'request':
       return requestText(event, context);
@@ -81,7 +104,11 @@ function textOf(event: StepEvent, context: Context): StepText {
       return recoveryText(event, context);
     case 'ending': {
       const text = endingText(event, context);
-      const detail = joinSentences(text.detail, explanationAt(context).detail, whichRequestText(context));
+      const detail = joinSentences(
+        text.detail,
+        explanationAt(context).detail || afterRepairText(context),
+        whichRequestText(context),
+      );
       return { label: t('label.ending'), ...text, detail };
     }
   }
@@ -125,11 +152,15 @@ function placementText(context: Context): string {
   const leaders = isLeaderWorthNaming ? shown.filter((node) => step.nodes[node]?.leads) : [];
   const [leader = ''] = leaders.map(nameOf);
   const isEverywhere = holders.length === shown.length;
-  const canNameHolders = !isEverywhere && holders.length > 0 && holders.length <= NAMES_MAX;
   const hasEmpty = holders.some((node) => versions[step.nodes[node]?.copy ?? -1]?.values.length === 0);
+  const { kind, key } = journey.requests.own;
+  // A lock may be granted by a service that is not where the key's data is.
+  const isLock = kind === 'lock' || kind === 'unlock';
+  const place = kind === 'transfer' ? 'account' : hasEmpty ? 'belongs' : 'on';
+  const canNameHolders = !isLock && !isEverywhere && holders.length > 0 && holders.length <= NAMES_MAX;
   return joinSentences(
     isEverywhere && leaders.length === 0 && t('stored.everywhere'),
-    canNameHolders && t(hasEmpty ? 'stored.belongs' : 'stored.on', { nodes: nodesText(holders, context) }),
+    canNameHolders && t(`stored.${place}`, { key, nodes: nodesText(holders, context) }),
     leaders.length === 1 &&
       t(journey.system === 'redis-cluster' ? 'stored.owner' : 'stored.leader', { node: leader }),
     leaders.length > 1 && t('stored.leaders', { nodes: nodesText(leaders, context) }),

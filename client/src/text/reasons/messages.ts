@@ -80,7 +80,8 @@ export const t = defineMessages({
     'A transfer needs a yes from {of, plural, one {the node that stores} other {both nodes that store}} its accounts.',
   'count.hold':
     'To sell the seat, <name>{node}</name> needs a yes from {needed, number} of {of, plural, one {# node} other {# nodes}}.',
-  'count.regions': 'With strong consistency, the request needs {needed, number} of {of, number} Regions.',
+  'count.regions':
+    'The database spans {of, number} regions, and the request needs answers from {needed, number} of them.',
   'count.any': 'The request needs {needed, plural, one {# node} other {# nodes}}.',
   option: 'The option “<name>{option}</name>” sets that number.',
   standIns: 'Other nodes stand in for those that do not answer.',
@@ -153,7 +154,7 @@ export const t = defineMessages({
   'role.replicaNeeded': 'One node can answer the read alone, and the client asks <name>{node}</name>.',
   'role.replicating': 'The leader, <name>{node}</name>, waits for answers from other nodes.',
   'role.vacant': 'The request needs a leader, and has not found one.',
-  secondKey: 'The transfer has moved on to “<name>{key}</name>”.',
+  secondKey: 'The transfer also needs the key “<name>{key}</name>”.',
   'stopped.request': 'The message to <name>{node}</name> does not get through.',
   'stopped.reply': 'The answer from <name>{node}</name> does not get through.',
 });

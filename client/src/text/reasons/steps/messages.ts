@@ -5,11 +5,11 @@ export const t = defineMessages({
   'why.down': '{node} is down.',
   'why.no-majority':
     '{node} reaches only {here, number} of {of, number} {areAllNodes, select, true {nodes} other {voting nodes}}. A majority is {needed, number}.',
-  'why.cannotReach': '{node} cannot reach that many.',
+  'why.cannotReach': '{node} cannot get answers from that many.',
   'why.awaitsOthers': '{node} also waits for the other nodes that it has asked.',
   'why.no-route-to-leader': 'The request needs the leader, {leader}, which is out of reach.',
   'why.ignored-votes':
-    'The leader, {leader}, is out of reach, but the nodes that still hear it will not elect another.',
+    'The request cannot get to the leader, {leader}. Other nodes still hear that leader, so they will not elect a new one.',
   'why.electing': 'The request needs a leader, and none has been elected yet.',
   'why.noSuccessor': 'The leader, {leader}, is out of reach, and no other has been elected yet.',
   'why.old-leader': 'The request is still addressed to {leader}, although {server} has taken over.',

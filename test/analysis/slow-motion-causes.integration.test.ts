@@ -47,6 +47,37 @@ describe('a request that outlasts its fault', () => {
   });
 });
 
+test('a seat is said to look free only if no third request can have reserved it for the same person', () => {
+  const reserve = (at: number, node: string, value: string) => ({
+    at,
+    do: 'reserve',
+    node,
+    key: '3A',
+    value,
+  });
+  const [first, third, second] = [
+    reserve(10_000, 'n1', 'Ada'),
+    reserve(11_000, 'n5', 'Grace'),
+    reserve(20_000, 'n4', 'Grace'),
+  ];
+  const textWith = (...requests: object[]): string =>
+    detailsOf(follow(first.at, 'last-write-wins', [CUT, ...requests, HEAL], { workload: 'seats' })).join(' ');
+  const looksFree = t('looksFree', { topic: 'other' });
+  expect(textWith(first, second)).toContain(looksFree);
+  expect(textWith(first, third, second)).not.toContain(looksFree);
+});
+
+test('sales are blamed on the cut only where no clock is skewed', () => {
+  const buy = (at: number, node: string) => ({ at, do: 'checkout', node, key: 'tickets', value: 6 });
+  const endingWith = (...faults: object[]): string => {
+    const steps = [...faults, CUT, buy(10_000, 'n1'), buy(12_000, 'n4'), HEAL];
+    return detailsOf(follow(10_000, 'last-write-wins', steps, { workload: 'stock' })).at(-1);
+  };
+  const unseen = t('sales.unseen', { isCard: false });
+  expect(endingWith()).toContain(unseen);
+  expect(endingWith({ at: 4000, do: 'skew', node: 'n2', offset: 600_000 })).not.toContain(unseen);
+});
+
 test('a lock is not the only cause where a one-way cut would stop the answer', () => {
   // Both accounts are on n2. The first two transfers open the connections.
   const pay = (at: number, node: string) => ({ ...transfer(at, node), to: 'carol' });
@@ -67,7 +98,7 @@ test('a transfer that asks the nodes of both accounts blames none of them by nam
     knobs: { mode: 'cluster' },
   });
   const [placement, ...later] = detailsOf(journey);
-  expect(placement).toMatch(/^The account “bob” is stored on/);
+  expect(placement).toMatch(/^The account “bob” belongs on/);
   expect(later.join(' ')).toContain(t('stalled.unnamed'));
   expect(later.join(' ')).not.toMatch(/n[1-5]/);
 });

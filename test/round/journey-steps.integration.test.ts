@@ -102,7 +102,7 @@ test('a write that is rolled back and retried crosses no cut, and comes back', a
   const retried = await write(owner, 'gold', 25_000);
   await write(nodesBut(owner)[0], 'blue', 2000);
   const { text, steps, holders } = await healAndFollow(retried);
-  expect(text).toContain('The first attempt was undone, and the request was sent again.');
+  expect(text).toContain('A copy that had the write was rolled back, and the request was sent again.');
   expect(steps[1].hops.filter(({ isStopped }) => !isStopped)).toEqual([]);
   expect(holders.at(-1)).toHaveLength(5);
 });

@@ -299,12 +299,12 @@ test('the reads round and the shop have slow motions too', async () => {
 test.each([
   [
     { feature: 'stock', product: 'lamp' },
-    /^The stock is oversold\. The shelf held 1\. A sold 1\. B sold 1\. .* The heal keeps only B’s count, because it has the latest timestamp\.$/,
+    /^The stock is oversold\. The shelf held 1\. A sold 1\. B sold 1\. .* The last write wins, so the heal keeps only B’s count\.$/,
     ['1 in stock', '0 in stock'],
   ],
   [
     { feature: 'card' },
-    /^The gift card is overdrawn\. It held 3 coins\. A spent 2\. B spent 2\. .* keeps only B’s count, because it has the latest timestamp\.$/,
+    /^The gift card is overdrawn\. It held 3 coins\. A spent 2\. B spent 2\. .* keeps only B’s count\.$/,
     ['3 coins', '1 coin'],
   ],
 ])('the shop’s slow motion of %j ends with what each side took', async (order, ending, [full, left]) => {

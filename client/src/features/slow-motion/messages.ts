@@ -50,7 +50,7 @@ export const t = defineMessages({
 
   'stored.everywhere': 'Every node has its own copy.',
   'stored.on': 'The key is stored on {nodes}.',
-  'stored.account': 'The account “{key}” is stored on {nodes}.',
+  'stored.account': 'The account “{key}” belongs on {nodes}.',
   'stored.belongs': 'The key belongs on {nodes}.',
   'stored.regions': 'Each region confirms writes by itself, and sends them to the others afterwards.',
   'stored.leaders': '{nodes} each act as a leader.',
@@ -83,7 +83,7 @@ export const t = defineMessages({
     'The leader, {node}, confirms {topic, select, stroke {a stroke} sale {a sale} payment {a payment} review {a review} bid {a bid} other {a new price}} once {needed, number} of the {of, number} nodes have it.',
   alreadyPainted: 'Another stroke has already reached the copy on {node}, so this one is refused.',
   'others.earlier':
-    'Earlier {topic, select, stroke {strokes} sale {sales} payment {payments} other {writes}} have already made the copies differ.',
+    'By now, other {topic, select, stroke {strokes} sale {sales} payment {payments} other {writes}} have made the copies differ.',
   'others.meanwhile':
     'Meanwhile, there have been other {topic, select, stroke {strokes on this cell} sale {sales} payment {payments} other {writes}} too.',
   answerCutOff: 'Even without the lock, the cut would stop the answer from {from} to {to}.',
@@ -100,7 +100,7 @@ export const t = defineMessages({
   servedAnyway: 'Too few nodes have answered, but this database carries on without them.',
   attempts: 'No answer came in time, so the request went to {nodes} in turn.',
   missedNewLeader: 'There was a new leader by then, but the request had not been sent there.',
-  retried: 'The first attempt was undone, and the request was sent again.',
+  retried: 'A copy that had the write was rolled back, and the request was sent again.',
   'detour.retry': 'A later attempt got through to {next}.',
   'detour.other': '{silent} did not answer, so the request went to {next}.',
 
@@ -202,7 +202,7 @@ export const t = defineMessages({
   'sales.group': '{group} {isCard, select, true {spent} other {sold}} {count, number}.',
   'sales.unseen': 'The copies did not know of each other’s {isCard, select, true {payments} other {sales}}.',
   'sales.kept': 'The heal keeps only {group}’s count.',
-  'sales.keptLatest': 'The heal keeps only {group}’s count, because it has the latest timestamp.',
+  'sales.keptLatest': 'The last write wins, so the heal keeps only {group}’s count.',
 
   debit: 'The debit from “{key}”',
   credit: 'The credit to “{key}”',

@@ -26,7 +26,7 @@ const LONG_GAP_MS = 10_000;
 
 export function requestText(event: RequestEvent, context: Context): StepText {
   const { journey, earlier } = context;
-  const { own, rival } = journey.requests;
+  const { own } = journey.requests;
   const request = journey.requests[event.of] ?? own;
   const isSecond = earlier.some((step) => step.event.kind === 'request');
   const answer = event.isAnswered ? answerOf(request) : 'waiting';
@@ -49,7 +49,7 @@ export function requestText(event: RequestEvent, context: Context): StepText {
         topic === 'stroke' &&
         decider !== undefined &&
         t('alreadyPainted', { node: context.nameOf(decider) }),
-      isSecond && rival !== null && isReservedTwice(own, rival) && t('looksFree', { topic }),
+      isSecond && lookedFree(context) && t('looksFree', { topic }),
       silentNodesText(event, context),
       answer === 'waiting' && event.isUnderWay && reason.kind !== 'delayed' && t('underWay'),
       stalled !== undefined && stallText(stalled, context),
@@ -119,10 +119,16 @@ function optionsText(request: OperationRecord): string {
   return options.length === 0 || isOnBoard(request) ? '' : t('options', { options: formatList(options) });
 }
 
-/** A node that knew of the first reservation would have refused the second. */
-function isReservedTwice(one: OperationRecord, other: OperationRecord): boolean {
-  const areConfirmed = [one, other].every((write) => write.kind === 'reserve' && isConfirmedWrite(write));
-  return areConfirmed && one.key === other.key && one.value !== other.value;
+/**
+ * A node that knew of the first reservation would have refused the second. A seat may also have been taken already, if a
+ * third request had reserved it for the same person. A stroke has only one painter.
+ */
+function lookedFree({ journey, step, earlier }: Context): boolean {
+  const { own, rival } = journey.requests;
+  if (rival === null || own.key !== rival.key || own.value === rival.value) return false;
+  const areConfirmed = [own, rival].every((write) => write.kind === 'reserve' && isConfirmedWrite(write));
+  const hasThirdRequest = [...earlier, step].some(({ hasOtherWrites }) => hasOtherWrites);
+  return areConfirmed && (topicOf(own) === 'stroke' || !hasThirdRequest);
 }
 
 /** The nodes that the request tried in turn, or else those whose answers a count lacks. One step names the latter. */

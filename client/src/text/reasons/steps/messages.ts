@@ -12,7 +12,7 @@ export const t = defineMessages({
     'The request cannot get to the leader, {leader}. Other nodes still hear that leader, so they will not elect a new one.',
   'why.electing': 'The request needs a leader, and none has been elected yet.',
   'why.noSuccessor': 'The leader, {leader}, is out of reach, and no other has been elected yet.',
-  'why.old-leader': 'The request is still addressed to {leader}, although {server} has taken over.',
+  'why.old-leader': 'The request stays addressed to {leader}, even after {server} takes over.',
   'why.leader-not-found': 'The leader, {leader}, is within reach, but the request has not been sent there.',
   'why.unreachable-server': 'The request needs {server}, which is out of reach.',
   'why.other-replica': 'The request goes to {server}, which is out of reach.',

@@ -16,6 +16,7 @@ test.each([
   ['fr', 'Mme. Roy écrit\u00a0! |Que lit n1\u202f? |Votez.'],
   ['de', 'Ada sagt ‚Halt. Warte.‘ |Dann liest n1.'],
   ['en', 'Ada says ‘Stop. Wait.’ |It’s Ben’s turn. |n1 reads.'],
+  ['uz', 'Tarmoq yo‘q. |O‘qish tog‘ri ishlaydi. |A nimani ko‘radi?'],
   ['hi', 'B हरा लिखता है। |नेटवर्क कटा है। |A को क्या मिलता है?'],
   ['hi', 'डॉ. शर्मा लिखते हैं। |n1 पढ़ता है।'],
   ['am', 'አውታረ መረቡ ተቋርጧል። |A ምን ያነባል፧'],

@@ -126,7 +126,9 @@ function isFullStop({ before, rest, language }: Ending): boolean {
   return !(/^\p{L}{2,4}$/u.test(word) && /^\d/.test(rest));
 }
 
-function isUnclosed(text: string): boolean {
+function isUnclosed(sentence: string): boolean {
+  // Uzbek writes o‘ and g‘ as letters. Only German closes a quotation with that mark, and it opens with ‚.
+  const text = sentence.includes('‚') ? sentence : sentence.replace(/(?<=[og])‘/gi, '');
   const last = (mark: string): number => text.lastIndexOf(mark);
   // „ is closed by “ in German, and by ” in Polish.
   const isQuoting = CURLY_QUOTES.some(([low = '', left = '', right = '']) =>

@@ -101,6 +101,25 @@ describe('the rival of a refusal', () => {
     ['the latest write if the cut is elsewhere', [{ at: 4000, do: 'cut', between: ['B', 'C'] }], 'n3-1'],
     ['no write from across a cut', [{ at: 4000, do: 'cut', between: ['A', 'B'] }], 'n1-1'],
     ['no write from an isolated node', [{ at: 4000, do: 'isolate', node: 'n3' }], 'n1-1'],
+    [
+      'no write from across a cut that runs through the groups',
+      [
+        {
+          at: 4000,
+          do: 'cut',
+          between: [
+            ['n1', 'n2', 'n4'],
+            ['n3', 'n5', 'n6'],
+          ],
+        },
+      ],
+      'n1-1',
+    ],
+    [
+      'no write from across a flapping link',
+      [{ at: 4000, do: 'cut', between: ['A', 'B'], flap: { down: 5000, up: 1000 } }],
+      'n1-1',
+    ],
   ])('is %s', (_, faults, rival) => {
     const until = 10_000;
     const script = { system: 'last-write-wins', workload: 'bank', seed: 3, nodes: 6, groups, until };
@@ -247,6 +266,18 @@ describe('a skewed clock', () => {
         clock: { node: 'n6', offsetMs: 600_000 },
       },
     });
+  });
+
+  test.each(['n5', 'n6'])('of two writes with one timestamp, names the one that won (%s first)', (first) => {
+    const second = first === 'n5' ? 'n6' : 'n5';
+    const steps = [
+      ...[first, second].map((node) => ({ at: 4000, do: 'skew', node, offset: 600_000 })),
+      ...[first, second].map((node) => ({ at: 5000, do: 'write', node, key: 'colour', value: node })),
+      { at: 7000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+    ];
+    const journey = followScript('dropped-on-arrival', 'n1-1', () => steps);
+    const [kept] = valuesIn(journey, journey.steps.at(-1));
+    expect(eventOf(journey, 'ending').outranked.by).toBe(kept);
   });
 
   test('gains on the others if it drifts', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { requestStatesAt } from '#client/src/diagrams/journey/request-states.ts';
 import { t } from '#client/src/features/slow-motion/messages.ts';
 import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
 import { followRequests } from '#shared/analysis/journey/follow.ts';
@@ -67,15 +68,34 @@ test('a seat is said to look free only if no third request can have reserved it 
   expect(textWith(first, third, second)).not.toContain(looksFree);
 });
 
-test('sales are blamed on the cut only where no clock is skewed', () => {
+describe('two sales of one stock', () => {
   const buy = (at: number, node: string) => ({ at, do: 'checkout', node, key: 'tickets', value: 6 });
-  const endingWith = (...faults: object[]): string => {
-    const steps = [...faults, CUT, buy(10_000, 'n1'), buy(12_000, 'n4'), HEAL];
-    return detailsOf(follow(10_000, 'last-write-wins', steps, { workload: 'stock' })).at(-1);
-  };
   const unseen = t('sales.unseen', { isCard: false });
-  expect(endingWith()).toContain(unseen);
-  expect(endingWith({ at: 4000, do: 'skew', node: 'n2', offset: 600_000 })).not.toContain(unseen);
+  /** The last step's text, and the state of the first sale in its picture. */
+  const endingOf = (steps: object[], settings = {}) => {
+    const journey = follow(10_000, 'last-write-wins', [...steps, HEAL], { workload: 'stock', ...settings });
+    const [own] = requestStatesAt(journey, journey.steps.length - 1).filter(({ node }) => node === 'n1');
+    return { ...stepTextsOf(journey).at(-1), state: own.state };
+  };
+
+  test('are blamed on the cut between them, and both stand', () => {
+    const { detail, state } = endingOf([CUT, buy(10_000, 'n1'), buy(12_000, 'n4')]);
+    expect([detail.includes(unseen), state]).toEqual([true, 'confirmed']);
+  });
+
+  test('are not blamed on it if a clock is skewed, and the picture shows the loss that the text tells', () => {
+    const skew = { at: 4000, do: 'skew', node: 'n2', offset: 600_000 };
+    const { text, detail, state } = endingOf([skew, CUT, buy(10_000, 'n1'), buy(12_000, 'n4')]);
+    expect(detail).not.toContain(unseen);
+    expect([text, state]).toEqual([expect.stringMatching(/\blost\b/), 'lost']);
+  });
+
+  test('are not blamed on a cut between other groups', () => {
+    const three = { A: ['n1', 'n2'], B: ['n3', 'n4'], C: ['n5', 'n6'] };
+    const steps = [{ ...CUT, between: ['A', 'C'] }, buy(10_000, 'n1'), buy(10_001, 'n4')];
+    const { detail, state } = endingOf(steps, { groups: three });
+    expect([detail.includes(unseen), state]).toEqual([false, 'lost']);
+  });
 });
 
 test('a lock is not the only cause where a one-way cut would stop the answer', () => {

@@ -97,8 +97,7 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
               fates,
               since,
               fault,
-              isCutOff: (node) =>
-                areCutApart(networkAt({ networks }, own.invoked), groupOf, [own.node, node]),
+              isCutOff: (node) => areCutApart(networkAt({ networks }, own.invoked), own.node, node),
               takeovers: trace.takeovers,
               missed,
             }));

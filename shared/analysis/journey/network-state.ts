@@ -19,6 +19,7 @@ export function networkOf({ world, now }: Simulation): NetworkState {
       ({ forward, backward }) => forward.state !== 'up' || backward.state !== 'up',
     ),
     isCut: isPartitioned(world),
+    cuts: cutLayoutOf(world),
     isolated,
     down: world.nodes.filter((node) => !isRunning(world, node)),
     clocks: world.nodes.flatMap((node) => {

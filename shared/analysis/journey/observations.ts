@@ -1,6 +1,7 @@
 import { failInvariant } from '../../base/assert.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import type { Fate } from '../fates/model.ts';
+import type { CutLayout } from '../network/cuts.ts';
 import type { FaultSpan } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import type { KeyProbe } from './key-probe.ts';
@@ -24,6 +25,7 @@ export type SentMessage = Omit<Hop, 'wave'> & {
 
 /** The network from `at` on. */
 export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut'> & {
+  readonly cuts: CutLayout;
   readonly isolated: readonly NodeId[];
   readonly down: readonly NodeId[];
   /** The clocks that are wrong at `at`. `gain`: the milliseconds by which one drifts in each millisecond. */
@@ -96,17 +98,10 @@ export function clockOffsetAt(observed: Pick<Observations, 'networks'>, node: No
   return Math.round(offsetMs + gain * (at - network.at));
 }
 
-/** Whether one of two nodes is isolated, or the link between their groups is cut in either direction. */
-export function areCutApart(
-  { links, isolated }: NetworkState,
-  groupOf: ReadonlyMap<NodeId, string>,
-  pair: readonly [NodeId, NodeId],
-): boolean {
-  if (pair[0] === pair[1]) return false;
-  const groups = pair.map((node) => groupOf.get(node));
-  const link = links.find(({ from, to }) => groups.includes(from) && groups.includes(to));
-  const isLinkCut = link?.forward.state === 'cut' || link?.backward.state === 'cut';
-  return isLinkCut || pair.some((node) => isolated.includes(node));
+/** Whether a cut stops messages between two nodes, at least in one direction or at times. */
+export function areCutApart({ cuts }: NetworkState, one: NodeId, other: NodeId): boolean {
+  const [from = 0, to = 0] = [cuts.zoneOf.get(one), cuts.zoneOf.get(other)];
+  return cuts.blockage(from, to) !== 'none' || cuts.blockage(to, from) !== 'none';
 }
 
 export function isFaulty({ links, isCut, down }: NetworkState): boolean {

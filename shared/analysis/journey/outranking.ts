@@ -38,11 +38,14 @@ export function outrankingOf(observed: Observations, kind: Ending['kind']): Outr
 
 /** The write whose version kept another out of its own node's copy. */
 function winnerOnArrival(observed: Observations, loser: OperationRecord): OperationRecord | undefined {
-  const timestamp = copyThatOutranked(observed, loser)?.timestamp;
-  if (timestamp === undefined) return undefined;
-  return observed.writes.find(
+  const copy = copyThatOutranked(observed, loser);
+  if (copy?.timestamp === undefined) return undefined;
+  const { timestamp } = copy;
+  const stampedThen = observed.writes.filter(
     (write) => Math.abs(clockTimeOf(observed, write) - timestamp) <= CLOCK_ERROR_MS,
   );
+  // A sum does not name its writer. Its timestamp does, unless two writes share that.
+  return observed.writersIn(copy)[0] ?? (stampedThen.length === 1 ? stampedThen[0] : undefined);
 }
 
 function winnerOf(observed: Observations, kind: Ending['kind']): OperationRecord | undefined {

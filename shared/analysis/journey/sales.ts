@@ -4,7 +4,7 @@ import { OPENING_STOCK } from '../../workloads/programs.ts';
 import type { Fates } from '../fates/model.ts';
 import { isConfirmedWrite } from './choose.ts';
 import type { Sales } from './model.ts';
-import { faultSpanAt, type NetworkState } from './observations.ts';
+import { areCutApart, faultSpanAt, networkAt, type NetworkState } from './observations.ts';
 
 type Round = {
   readonly groupOf: ReadonlyMap<NodeId, string>;
@@ -13,8 +13,8 @@ type Round = {
 };
 
 /**
- * The sales of the stock that a confirmed checkout took from, if it was oversold or lost a sale. Null if anything but
- * checkouts has changed the stock, because its supply is then not known.
+ * The sales of the stock that a confirmed checkout took from, if a cut between the groups made it oversell or lose a
+ * sale. Null if anything but checkouts has changed the stock, because its supply is then not known.
  */
 export function salesOf(
   own: OperationRecord,
@@ -25,14 +25,35 @@ export function salesOf(
   const sales = writes.filter(isConfirmedWrite);
   const lost = sales.map(({ id }) => round.fates.get(id)).findLast((one) => one?.fate === 'lost');
   if (amountOf(sales) <= OPENING_STOCK && lost === undefined) return null;
+  const byGroup = groupBy(sales, ({ node }) => round.groupOf.get(node) ?? node);
+  if (!isCutTheCause([...byGroup.values()], round)) return null;
   const winner = sales.find(({ id }) => id === lost?.cause);
   return {
     opening: OPENING_STOCK,
-    groups: [...groupBy(sales, ({ node }) => round.groupOf.get(node) ?? node)]
+    groups: [...byGroup]
       .map(([name, sold]) => ({ name, count: sold.length, amount: amountOf(sold) }))
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
     keptGroup: winner === undefined ? null : keptGroupOf(winner, sales, round),
   };
+}
+
+/**
+ * Whether each group sold without hearing of every other. Copies that reach each other do hear of their sales, and with
+ * a skewed clock they can lose one that they heard of.
+ */
+function isCutTheCause(salesByGroup: readonly (readonly OperationRecord[])[], round: Round): boolean {
+  const wasUnheardBy = (sales: readonly OperationRecord[], others: readonly OperationRecord[]): boolean =>
+    sales.some((sale) => {
+      const network = networkAt(round, sale.invoked);
+      return others.some(({ node }) => areCutApart(network, sale.node, node));
+    });
+  const areAllApart = salesByGroup.every((one, index) =>
+    salesByGroup.slice(index + 1).every((other) => wasUnheardBy(one, other) || wasUnheardBy(other, one)),
+  );
+  const hasSkewedClock = salesByGroup
+    .flat()
+    .some(({ invoked }) => networkAt(round, invoked).clocks.length > 0);
+  return salesByGroup.length > 1 && areAllApart && !hasSkewedClock;
 }
 
 /** The group of the sale whose count the copies kept, if that count has no other group's sales from during the fault. */

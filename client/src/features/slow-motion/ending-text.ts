@@ -25,7 +25,7 @@ export function endingText(event: EndingEvent, context: Context): HeadlineText {
   const { own } = context.journey.requests;
   if (ending.kind === 'stale') return staleText(ending, outranked, context);
   if (ending.kind === 'read') return readText(ending, context);
-  if (sales !== undefined && isCutTheOnlyCause(context)) return salesText(sales, own);
+  if (sales !== undefined) return salesText(sales, own);
   if (outranked !== undefined) {
     const [term, detail] = [t('timestamp.term'), timestampText(outranked, context)];
     return ending.kind === 'lost'
@@ -33,12 +33,6 @@ export function endingText(event: EndingEvent, context: Context): HeadlineText {
       : { ...plainText(answeredText(context), detail), term };
   }
   return halves === undefined ? fateText(ending, event, context) : transferText(ending, event, context);
-}
-
-/** Without a cut, the copies did hear of each other's sales. With a skewed clock, they can lose one that they heard of. */
-function isCutTheOnlyCause({ journey: { steps } }: Context): boolean {
-  const nodes = steps.flatMap((step) => Object.values(step.nodes));
-  return steps.some(({ isCut }) => isCut) && nodes.every((node) => node?.clockOffsetMs === undefined);
 }
 
 function plainText(text: string, ...sentences: (string | false)[]): HeadlineText {

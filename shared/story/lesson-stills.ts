@@ -58,18 +58,25 @@ export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSum
     const summary = seen.find(({ slide }) => slide.spec.kind === 'summary');
     return {
       stills: seen.flatMap(({ slide, still }) => listedStill(plan, slide, still, rehearsal) ?? []),
-      // A result without a picture of its own shows the class's run, which the chapter's moments have already.
-      ...(result && {
-        resultStill: result.slide.isExcerpt ? result.still : { ...result.still, run: null, scene: null },
-      }),
+      ...(result && { resultStill: resultStillOf(result.slide, result.still) }),
       ...(summary && { summaryStill: summary.still }),
     };
   });
 }
 
+function resultStillOf({ words, isExcerpt }: PlannedSlide, still: LessonStill): LessonStill {
+  const reasoned = { ...still, caption: words.reason ?? still.caption };
+  // A result without a picture of its own shows the class's run, which the chapter's moments have already.
+  return isExcerpt ? reasoned : { ...reasoned, run: null, scene: null };
+}
+
 /** For a result that the lesson did not expect. */
-export function withoutReasons({ explanation: _explanation, ...still }: LessonStill): LessonStill {
-  return { ...still, caption: '' };
+export function withoutReasons(still: LessonStill): LessonStill {
+  return { ...withoutExplanation(still), caption: '' };
+}
+
+function withoutExplanation({ explanation: _explanation, ...still }: LessonStill): LessonStill {
+  return still;
 }
 
 /** The explanations of the first `count` scenes of the class's own run, which are its chapter's moments. */
@@ -145,7 +152,9 @@ function listedStill(
 
   const borrowsPicture = spec.kind === 'summary' && plan.lesson.summary === undefined;
   const hasCaptionedPicture = scene !== null && caption !== '' && !borrowsPicture;
-  return hasCaptionedPicture && spec.kind !== 'lobby' ? still : null;
+  if (!hasCaptionedPicture || spec.kind === 'lobby') return null;
+  // A result's explanation holds only for the expected answer, so `resultStill` alone has it.
+  return spec.kind === 'result' ? withoutExplanation(still) : still;
 }
 
 /** How many of the class's own scenes precede a slide; null if it follows the result. */

@@ -214,11 +214,10 @@ const FaqEntry = v.strictObject({
 });
 
 const SlideWords = v.strictObject({
-  /**
-   * What happens in the slide. It must not depend on how the run turns out. For `result`: why it came out that way.
-   * The default there is the beginning of `explains`.
-   */
+  /** What happens in the slide. It must not depend on how the run turns out. */
   caption: v.optional(words(CAPTION_MAX)),
+  /** For `result`: why the expected answer came about. The default is the beginning of `explains`. */
+  reason: v.optional(words(CAPTION_MAX)),
   /** What came of it. Needs a `when` in the slide. */
   outcome: v.optional(words(CAPTION_MAX)),
   /** For `question`, `apply` and a fork: the fact that decides the answer, which stays in view during the vote. */

@@ -228,7 +228,7 @@ export type SlideContent =
       /** Only if that part is shown under `scene`. */
       readonly picture?: ResultPicture;
       readonly headline: string;
-      /** Why it came out this way, in a sentence or two. Only if the result has a caption, and is the expected one. */
+      /** Why it came out this way, in a sentence or two. Only if the lesson has a `reason`, and the answer is the expected one. */
       readonly reason?: string;
       /** Only after a goal that no cluster has reached: how to reach it, if the lesson says so. */
       readonly solution?: string;
@@ -350,7 +350,11 @@ export type PresenterNotes = {
   /** An earlier slide has shown a later moment of the run in this slide's picture. */
   readonly looksBack?: true;
   readonly say: string | null;
-  readonly faq: readonly { readonly question: string; readonly answer: string }[];
+  readonly faq: readonly {
+    readonly question: string;
+    readonly answer: string;
+    readonly forStudents?: boolean;
+  }[];
   /** The lesson's current or coming question, with the votes per round and the answer. */
   readonly question: {
     readonly text: string;
@@ -419,7 +423,7 @@ export type PhoneView = Pick<View, 'kind' | 'keys' | 'timestamps'> &
 export type PhoneStep = {
   readonly slide: number;
   readonly isReview: boolean;
-  /** The slide's caption, its question, or the summary's takeaway. */
+  /** The slide's caption, its question, the result's reason, or the summary's takeaway. */
   readonly heading: string | null;
   readonly given: string | null;
   readonly outcome: string | null;

@@ -40,7 +40,7 @@ test('a teacher prints a lesson’s slides one per page, with and without answer
   await page.getByText(words.headline).waitFor();
   await expectNow(page.locator('[data-moving=true]').count()).toBe(0);
   await expectNow(printedPages(page)).toBe(await slides.count());
-  await slides.filter({ hasText: 'Right answer' }).getByText(words.slides.result.caption).waitFor();
+  await slides.filter({ hasText: 'Right answer' }).getByText(words.slides.result.reason).waitFor();
   const count = await slides.count();
   await expectNow(slides.locator('[data-page-number]').allInnerTexts()).toEqual(
     Array.from({ length: count }, (_, i) => `${i + 1} / ${count}`),

@@ -220,7 +220,7 @@ describe('slides with one idea each', () => {
     edits.useAutomaticSlides(lesson);
     edits.useOwnSlides(lesson);
     lesson.words.term.definition = 'one of the words '.repeat(8).trim();
-    edits.slideWords(lesson, 'result').caption = 'one of the words '.repeat(7).trim();
+    edits.slideWords(lesson, 'result').reason = 'one of the words '.repeat(7).trim();
     const result = lesson.slides.findIndex(({ kind }) => kind === 'result');
     expect(longSlides(lesson).map(({ name }) => name)).toEqual([`Slide ${result + 1}`]);
     edits.splitSlide(lesson, result);

@@ -28,7 +28,7 @@ describe.each(LISTED.map((file) => [file.id, file] as const))('%s', (_, file) =>
   });
 
   test('says on its result why it came out so', () => {
-    expect(slidesWhere(({ spec, words }) => spec.kind === 'result' && !words.caption)).toEqual([]);
+    expect(slidesWhere(({ spec, words }) => spec.kind === 'result' && !words.reason)).toEqual([]);
   });
 
   test('has no note that repeats a sentence of its explanation', () => {

@@ -107,6 +107,25 @@ test.each([undefined, 'n1 is cut off.'])(
   },
 );
 
+test('a result’s reason and explanation are only in `resultStill`', async () => {
+  const result = {
+    caption: 'The run has ended.',
+    reason: 'n1 is cut off.',
+    explanation: 'The cut dropped it.',
+  };
+  const slides = { ...STAGED.words.slides, result };
+  const room = await VirtualClass.open({ ...STAGED, words: { ...STAGED.words, slides } }, 1);
+  await room.playTo('summary');
+  const { sections } = await (await ServedClass.of(room)).read(room.students[0].token);
+  const { stills, resultStill } = sections[0].chapter;
+  expect(resultStill).toMatchObject({
+    caption: result.reason,
+    explanation: { paragraphs: [result.explanation] },
+  });
+  const listed = stills.find(({ slide }) => slide === resultStill.slide);
+  expect([listed.caption, listed.explanation]).toEqual([result.caption, undefined]);
+});
+
 test('in free play, each student gets their own system and cluster, and the public story has one of each system', async () => {
   const form = (system: string) => ({ system, workload: 'key-value', nodes: 3, seed: 5 });
   const room = await VirtualClass.open({ form: { ...form('etcd'), overflow: 'share' } }, 12);

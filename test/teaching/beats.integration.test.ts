@@ -119,9 +119,9 @@ test('the closing question, its answer and the summary have pictures', async () 
   expect(nodesIn(summary.scene)).toHaveLength(3);
 });
 
-test('a result sends its caption as its reason, and the summary repeats its picture unless the lesson chooses one', async () => {
+test('a result sends its reason, and the summary repeats its picture unless the lesson chooses one', async () => {
   const reason = 'Green never crossed the partition.';
-  const slides = { ...ON_PICTURES.words.slides, result: { caption: reason }, summary: {} };
+  const slides = { ...ON_PICTURES.words.slides, result: { reason }, summary: {} };
   const lesson = { ...ON_PICTURES, summary: undefined, words: { ...ON_PICTURES.words, slides } };
   const room = await VirtualClass.open(lesson, 1);
   await room.playTo('result');

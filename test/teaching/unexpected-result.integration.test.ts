@@ -3,9 +3,9 @@ import { LessonDriver } from '#server/classrooms/teaching/lesson-driver.ts';
 import { STAGED } from './example.ts';
 import { VirtualClass } from './virtual-class.ts';
 
-const RESULT = { caption: 'Green never reached n1.', explanation: 'The partition dropped the message.' };
+const RESULT = { reason: 'Green never reached n1.', explanation: 'The partition dropped the message.' };
 const LESSON = { ...STAGED, words: { ...STAGED.words, slides: { ...STAGED.words.slides, result: RESULT } } };
-const REASONS = [RESULT.caption, RESULT.explanation, LESSON.words.explains];
+const REASONS = [RESULT.reason, RESULT.explanation, LESSON.words.explains];
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -33,4 +33,16 @@ test.each([
   const reasonsIn = (...views) => REASONS.filter((reason) => JSON.stringify(views).includes(reason));
   expect(reasonsIn(room.wall.slide.content, room.teacher.notes.explanation)).toEqual(reasons);
   expect(reasonsIn(room.students[0].activity)).toEqual(reasons);
+});
+
+test('a result’s caption stays a phone’s heading whatever the answer, as in 0.10.0', async () => {
+  gradeAs(0);
+  const result = { ...RESULT, caption: 'The run has ended.' };
+  const room = await VirtualClass.open(
+    { ...LESSON, words: { ...LESSON.words, slides: { ...LESSON.words.slides, result } } },
+    1,
+  );
+  await room.playTo('result');
+  expect(room.students[0].activity.step.heading).toBe(result.caption);
+  expect(room.wall.slide.content).not.toHaveProperty('reason');
 });

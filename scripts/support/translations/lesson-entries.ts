@@ -22,6 +22,7 @@ const WORDS_OF_SLIDE: Readonly<Record<string, readonly string[]>> = {
 /** The empty field takes whatever is left of the slide. */
 const SLIDE_FIELDS = [
   'caption',
+  'reason',
   'given',
   'options',
   'cards',

@@ -151,7 +151,7 @@ function resultContent(
   const ofGoal = resultPicture(driver, slide);
   const { scene } = ofGoal ?? shown;
   const right = rightAnswer(asked);
-  const reason = slide.spec.kind === 'result' && !isUnexpectedResult(asked) ? slide.words.caption : undefined;
+  const reason = slide.spec.kind === 'result' && !isUnexpectedResult(asked) ? slide.words.reason : undefined;
   const solution = goal?.reached === 0 ? driver.plan.lesson.words.solution : undefined;
   const content: ResultContent = {
     kind: 'result',

@@ -108,8 +108,8 @@ function headingOf(driver: LessonDriver, { spec, words }: PlannedSlide): string 
   if (spec.kind === 'question') return lesson.words.question;
   if (spec.kind === 'apply') return lesson.words.apply?.question ?? null;
   const asked = driver.asked('prediction');
-  if (spec.kind === 'result' && isUnexpectedResult(asked)) return null;
-  if (spec.kind !== 'summary') return words.caption ?? null;
+  const reason = spec.kind === 'result' && !isUnexpectedResult(asked) ? words.reason : undefined;
+  if (spec.kind !== 'summary') return reason ?? words.caption ?? null;
   return words.takeaway ?? (asked && `${asked.question.text} ${headlineOf(lesson, asked)}`);
 }
 

@@ -112,7 +112,7 @@ export const whoMayWrite: LessonWords = {
       cards: { n2: { button: 'Read again', prompt: 'The network is back. What does your node say now?' } },
     },
     result: {
-      caption: 'n2 reaches only two of the five nodes, so it cannot check that its copy is up to date.',
+      reason: 'n2 reaches only two of the five nodes, so it cannot check that its copy is up to date.',
       say: 'Having the leader did not help group A. Having a majority helped group B.',
       faq: [
         {

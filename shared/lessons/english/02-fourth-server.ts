@@ -81,7 +81,7 @@ export const fourthServer: LessonWords = {
       },
     },
     result: {
-      caption: 'A majority of four nodes is three, and each side has only two.',
+      reason: 'A majority of four nodes is three, and each side has only two.',
       say: 'Three nodes need two, and four nodes need three. Either way there is just one to spare.',
       faq: [
         {

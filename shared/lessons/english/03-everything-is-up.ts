@@ -79,7 +79,7 @@ export const everythingIsUp: LessonWords = {
         'Most of service Y is down, and yet no request to a running node fails. Each percentage is the share of a node’s requests that succeeded.',
     },
     result: {
-      caption: 'All five nodes of X are running, but two of them can only reply with errors.',
+      reason: 'All five nodes of X are running, but two of them can only reply with errors.',
       say: 'Available does not mean switched on, and it does not mean quick to say no.',
       faq: [
         {

@@ -71,7 +71,7 @@ export const oneCopy: LessonWords = {
       ],
     },
     result: {
-      caption: 'Only the two nodes on the database’s side of the partition can reach the one copy.',
+      reason: 'Only the two nodes on the database’s side of the partition can reach the one copy.',
       faq: [
         {
           question: 'I have heard that you can “pick two of C, A and P”. Why not C and A?',

@@ -88,7 +88,7 @@ export const bothSaidYes: LessonWords = {
       ],
     },
     result: {
-      caption:
+      reason:
         'A single copy would also end with blue. But it would never return orange after blue was confirmed.',
       say: 'A majority system would have avoided the stale read by not serving group A.',
     },

@@ -83,7 +83,7 @@ export const savedByAQuorum: LessonWords = {
       },
     },
     result: {
-      caption: 'n1’s fast clock gave orange a higher timestamp than the later write, blue.',
+      reason: 'n1’s fast clock gave orange a higher timestamp than the later write, blue.',
       faq: [
         {
           question: 'Doesn’t clock synchronisation fix this?',

@@ -95,7 +95,7 @@ export const twoQuorums: LessonWords = {
       },
     },
     result: {
-      caption: 'Group A has only one home node, but fills its quorum with stand-ins.',
+      reason: 'Group A has only one home node, but fills its quorum with stand-ins.',
       faq: [
         {
           question: 'Why require two confirmations at all, then?',

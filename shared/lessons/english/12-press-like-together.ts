@@ -79,7 +79,7 @@ export const pressLikeTogether: LessonWords = {
       cards: { n3: { button: 'Count likes', prompt: 'How many likes does the post have?' } },
     },
     result: {
-      caption: 'Every node read 1 before any had written, so every node wrote 2.',
+      reason: 'Every node read 1 before any had written, so every node wrote 2.',
       faq: [
         {
           question: 'Can this happen with a single database server?',

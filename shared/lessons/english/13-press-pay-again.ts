@@ -95,7 +95,7 @@ export const pressPayAgain: LessonWords = {
       cards: { n2: { button: 'Pay 20' } },
     },
     result: {
-      caption: 'A timeout does not say whether the request or only the reply was lost.',
+      reason: 'A timeout does not say whether the request or only the reply was lost.',
       faq: [
         {
           question: 'Would a longer timeout help?',

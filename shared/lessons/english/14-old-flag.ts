@@ -96,7 +96,7 @@ export const oldFlag: LessonWords = {
       ],
     },
     result: {
-      caption: 'n1 answers from its own copy, and has not yet noticed that it is cut off.',
+      reason: 'n1 answers from its own copy, and has not yet noticed that it is cut off.',
     },
     lagging: {
       caption: 'The write is confirmed while it is still on its way to n1.',

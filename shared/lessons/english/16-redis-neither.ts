@@ -99,7 +99,7 @@ export const redisNeither: LessonWords = {
       },
     },
     result: {
-      caption: 'Blue never reached the replica that took over. By the time of orange, n2 had stopped.',
+      reason: 'Blue never reached the replica that took over. By the time of orange, n2 had stopped.',
       say: 'A CP system would not have lost blue, and an AP system would not have refused orange.',
     },
     asynchronous: {

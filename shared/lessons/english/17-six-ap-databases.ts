@@ -98,7 +98,7 @@ export const sixApDatabases: LessonWords = {
       cards: { n2: { button: 'Read again', prompt: 'The regions are connected again.' } },
     },
     result: {
-      caption: 'Orange cannot reach region A until the heal. Then its later timestamp wins.',
+      reason: 'Orange cannot reach region A until the heal. Then its later timestamp wins.',
       say: 'Ask what else a database could do with the two writes.',
     },
     siblings: {

@@ -84,7 +84,7 @@ export const oneServerDies: LessonWords = {
       cards: { n2: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
     },
     result: {
-      caption: 'Apple’s node never stopped. Juice had no node until the failover was done.',
+      reason: 'Apple’s node never stopped. Juice had no node until the failover was done.',
       say: 'One fifth of the servers failed, and only their rows were unavailable. Ask how the wait could be made shorter.',
     },
     etcd: {

@@ -109,7 +109,7 @@ export const whoHasTheLock: LessonWords = {
       },
     },
     result: {
-      caption: 'A did not know that its lease had expired, and storage did not check.',
+      reason: 'A did not know that its lease had expired, and storage did not check.',
       say: 'Ask which machine could have stopped A’s write, and what it would need to know.',
     },
     fencing: {

@@ -272,7 +272,7 @@ export const oneShopTwoStores: LessonWords = {
         'The picture shows the messages between n1 and n3, in order of time. The rug arrives only after the checkout has read the cart. No data was lost, and each database kept its own promise. Ada still has no rug.',
     },
     result: {
-      caption: 'The sale was CP, but it relied on a stale read of the AP cart.',
+      reason: 'The sale was CP, but it relied on a stale read of the AP cart.',
       say: 'The checkout as a whole is neither CP nor AP: it can use a stale cart, and in group A it would fail.',
     },
     compare: {

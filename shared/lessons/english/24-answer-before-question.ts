@@ -79,7 +79,7 @@ export const answerBeforeQuestion: LessonWords = {
       },
     },
     result: {
-      caption: 'The reply has a working link to C, and the question does not.',
+      reason: 'The reply has a working link to C, and the question does not.',
       say: 'Ask for other conversations in which the order matters. Then ask what B’s reply would have to bring along.',
     },
     causal: {

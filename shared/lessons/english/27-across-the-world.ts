@@ -83,7 +83,7 @@ export const acrossTheWorld: LessonWords = {
       },
     },
     result: {
-      caption: 'A majority needs one node in Europe, which is 40 ms there and 40 ms back.',
+      reason: 'A majority needs one node in Europe, which is 40 ms there and 40 ms back.',
       say: 'Ask how a write could be made to take only 2 ms.',
     },
     'speed-up': {

@@ -82,7 +82,7 @@ export const cableIsMended: LessonWords = {
       },
     },
     result: {
-      caption: 'Blue was sent only once, while n1 was cut off. Nothing ever told n1.',
+      reason: 'Blue was sent only once, while n1 was cut off. Nothing ever told n1.',
       say: 'Ask for ways in which n1 could learn about blue.',
     },
     handoff: {

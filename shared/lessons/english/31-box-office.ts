@@ -165,7 +165,7 @@ export const boxOffice: LessonWords = {
         'A service is consistent if its nodes together behave like one box office with one seat map. That one box office would tell the second customer that the seat is taken. Here, n1 and n3 each ask the other, hear no objection through the partition, and sell.',
     },
     result: {
-      caption: 'A node hears the same silence whether or not the other side has sold the seat.',
+      reason: 'A node hears the same silence whether or not the other side has sold the seat.',
       say: 'The class has just played the idea behind the proof of the CAP theorem.',
       faq: [
         {

@@ -144,7 +144,7 @@ export const commitByHand: LessonWords = {
       },
     },
     result: {
-      caption: 'A node in doubt cannot tell a commit from an abort, so its account stays locked.',
+      reason: 'A node in doubt cannot tell a commit from an abort, so its account stays locked.',
       say: '“A Raft election by hand” elects the leader of a group that could keep the coordinator’s decision.',
     },
     'free-to-abort': {

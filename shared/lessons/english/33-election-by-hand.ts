@@ -106,7 +106,7 @@ export const electionByHand: LessonWords = {
         'This is the same election, but n3 votes only once. n1 has three votes, which leaves only two for n5. n5 then hears from the winner, and follows it.',
     },
     result: {
-      caption: 'Two majorities of three need six votes, and five nodes have only five.',
+      reason: 'Two majorities of three need six votes, and five nodes have only five.',
       say: 'The followers identify a log entry by its position and term. So they mistook blue for the write that they already had, and acknowledged it without storing it.',
     },
     remembered: {

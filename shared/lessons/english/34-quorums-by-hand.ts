@@ -120,7 +120,7 @@ export const quorumsByHand: LessonWords = {
       },
     },
     result: {
-      caption:
+      reason:
         'Group A has the two copies that a write needs. Group B has only three of the four that a read needs.',
       say: 'Ask which theorem this is. If one side could write and the other could read, W and R would fit side by side into N, and the read could be stale.',
     },

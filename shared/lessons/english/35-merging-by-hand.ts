@@ -129,7 +129,7 @@ export const mergingByHand: LessonWords = {
       },
     },
     result: {
-      caption: 'A remove cancels only the adds that its node has seen, and n1 had not seen #2.',
+      reason: 'A remove cancels only the adds that its node has seen, and n1 had not seen #2.',
       say: 'This CRDT is an observed-remove set. Ask whether n1’s shopper will like its policy.',
       faq: [
         {

@@ -108,7 +108,7 @@ export const couldOneCopy: LessonWords = {
       cards: { n3: { button: 'Read', prompt: 'What does your copy hold?' } },
     },
     result: {
-      caption: 'Ben had already read blue when Cleo asked. No place for Ada’s dot makes both reads right.',
+      reason: 'Ben had already read blue when Cleo asked. No place for Ada’s dot makes both reads right.',
       say: 'A system is linearizable if all its histories are. One bad history refutes that, and good ones do not prove it.',
       faq: [
         {

@@ -170,7 +170,7 @@ export const nobodyHasBoth: LessonWords = {
       ],
     },
     result: {
-      caption:
+      reason:
         'n2’s answer is right only because n1 refused a request. Had n1 accepted it, the answer would be stale.',
       say: 'Invite any other design, and test it against the two worlds.',
       faq: [

@@ -204,7 +204,7 @@ export const designProblems: LessonWords = {
       cards: { n3: { button: 'Post “Photo”', prompt: 'Share your photo.' } },
     },
     result: {
-      caption: 'A replica can answer a read, but only the primary can accept a post.',
+      reason: 'A replica can answer a read, but only the primary can accept a post.',
     },
     'local-posts': {
       caption: 'Each region stores its own posts, and sends them on later.',

@@ -46,7 +46,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
           'When a partition heals, messages cross between the groups again. Any four copies include one of the two that confirmed a write, so reads now succeed, and find it.',
       },
       result: {
-        caption: 'Each side has the two copies that a write needs. Neither has the four that a read needs.',
+        reason: 'Each side has the two copies that a write needs. Neither has the four that a read needs.',
       },
     },
   },
@@ -78,7 +78,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
         say: 'Ask whose colour disappeared, and whether they were told.',
       },
       result: {
-        caption: 'The write cannot cross the partition, and the other side answers without it.',
+        reason: 'The write cannot cross the partition, and the other side answers without it.',
       },
     },
   },
@@ -104,7 +104,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
         say: 'Ask a pair whether their carts agree.',
       },
       result: {
-        caption: 'The partition hid the new tag from the node that removed the apples.',
+        reason: 'The partition hid the new tag from the node that removed the apples.',
       },
     },
   },

@@ -11,7 +11,7 @@ type ContentOf<Kind extends SlideContent['kind']> = Extract<SlideContent, { kind
 export type AnswerContent = {
   readonly kind: 'answer';
   readonly headline: string;
-  /** The caption of the prediction's result. */
+  /** Why the prediction's answer came about. */
   readonly reason?: string | undefined;
   readonly answer: string | null;
   readonly scene: Scene | null;

@@ -25,12 +25,12 @@ export const result: SlideKind<SlideOf<'result'>> = {
   onEnter: (entry) => gradeQuestion(entry, 'prediction', entry.graded),
   defaultExplanation: ({ words }) => words.explains,
   defaultNote: ({ words }) => words.explains,
-  text({ caption }, { votesOnly, picture }, { slides = [], words }) {
+  text({ reason }, { votesOnly, picture }, { slides = [], words }) {
     const { headline, question, choices } = words;
     if (votesOnly === true && picture === undefined)
-      return { texts: [headline, caption, question, ...choices], max: SLIDE_WORDS_MAX };
+      return { texts: [headline, reason, question, ...choices], max: SLIDE_WORDS_MAX };
     const term = slides.some(({ kind }) => kind === 'term') ? undefined : words.term;
-    return { texts: [headline, caption, ...choices, term?.name, term?.definition], max: SLIDE_WORDS_MAX };
+    return { texts: [headline, reason, ...choices, term?.name, term?.definition], max: SLIDE_WORDS_MAX };
   },
   fields({ votesOnly, picture }) {
     if (picture !== undefined) return [{ field: 'picture' }, { field: 'excerpt', of: picture }];
@@ -40,7 +40,7 @@ export const result: SlideKind<SlideOf<'result'>> = {
     const { plan, slide, answer, term } = source;
     return printAnswer(source, predictionOf(plan.lesson), answer, {
       headline: plan.lesson.words.headline,
-      reason: slide.words.caption,
+      reason: slide.words.reason,
       term,
     });
   },

@@ -62,8 +62,8 @@
     {/if}
     <TextInput
       label={t('resultReason')}
-      value={lesson.words.slides?.['result']?.caption}
-      onchange={(text) => (slideWords(lesson, 'result').caption = unlessEmpty(text))}
+      value={lesson.words.slides?.['result']?.reason}
+      onchange={(text) => (slideWords(lesson, 'result').reason = unlessEmpty(text))}
     />
     <TextInput
       label={t('takeaway')}

@@ -24,6 +24,7 @@ const SLIDE_FIELDS = [
   'cards',
   'checks',
   'outcome',
+  'reason',
   'takeaway',
   'explanation',
   'say',

@@ -100,6 +100,7 @@ export const t = defineMessages({
   'slide.outcome': 'Outcome',
   'slide.given': 'Fact in view during the vote',
   'slide.options': 'Option',
+  'slide.reason': 'Why the result came about',
   'slide.takeaway': 'Summary in one sentence',
   'slide.label': 'Name of the round',
   'slide.cards.button': 'Card button at {name}',

@@ -33,11 +33,11 @@
   <p>{words.hint}</p>
   <h3>{t('notes')}</h3>
   <ol>
-    {#each slides as { kind, option, words: { caption, outcome, explanation, say, faq = [] } }, i (i)}
+    {#each slides as { kind, option, words: { caption, outcome, reason, explanation, say, faq = [] } }, i (i)}
       <li>
         {#if kind === 'fork'}<p class="text-s text-soft">{t('fork')}</p>{/if}
         {#if option !== null}<p class="text-s text-soft">{t('branch', { option })}</p>{/if}
-        <p><b>{caption ?? t.lookUp(`slide.${kind}`)}</b> {outcome}</p>
+        <p><b>{caption ?? t.lookUp(`slide.${kind}`)}</b> {outcome ?? reason}</p>
         {#if explanation !== undefined}
           <ExplanationText
             paragraphs={paragraphsOf(explanation)}

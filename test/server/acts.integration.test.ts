@@ -1,6 +1,6 @@
 import { copyFile, cp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { unpackSimulation } from '#shared/wire/whole.ts';
 import { readRecording } from '#shared/recording/read.ts';
 import { Replay } from '#shared/recording/replay.ts';
@@ -229,6 +229,36 @@ test('further clusters begin for a lecture, and one command reaches all of them'
   await teacher.next('classroom', ({ clusters }) =>
     clusters.every(({ summary }) => summary?.sides.length === 1 && summary.writes.lost === 0),
   );
+});
+
+test('students who must share spread evenly over the clusters, also while one recording is slow', async () => {
+  const disk = new FaultyDisk();
+  const { url, folder } = await startApp({ disk: disk.disk, env: { MAX_NODES: '8' } });
+  const room = await openClass(url, { nodes: 3, overflow: 'grow' });
+  const teacher = await connectInstructor(url, room.code, room.secret);
+  const peopleFile = path.join(folder, `${room.id}.people.json`);
+  const listed = (name: string) =>
+    until(`${name} is listed`, async () => (await readFile(peopleFile, 'utf8')).includes(`"${name}"`));
+
+  const release = disk.hold('"by":"student"');
+  onTestFinished(release);
+  const joins = [];
+  for (const name of ['Ana', 'Ben', 'Cem']) {
+    joins.push(join(url, room.code, name));
+    await listed(name);
+  }
+  await until('a write is held', () => disk.isHolding);
+  // The first cluster's write stays held, and the second cluster's go through.
+  disk.hold('nothing else');
+  for (const name of ['Dan', 'Eve', 'Fay']) await join(url, room.code, name);
+  for (const name of ['Gus', 'Hal']) {
+    joins.push(join(url, room.code, name));
+    await listed(name);
+  }
+  release();
+  await Promise.all(joins);
+  const { clusters } = await teacher.next('classroom', ({ students }) => students === 8);
+  expect(clusters.map(({ students }) => students)).toEqual([4, 4]);
 });
 
 test('a screen that resyncs gets the present state on the same connection, and the entries after it', async () => {

@@ -39,6 +39,7 @@ export class JoinService {
   readonly #seated: () => readonly SeatedCluster[];
   /** Joins that are being stored, by request ID. */
   readonly #underWay = new Map<string, Promise<unknown>>();
+  /** The seats that are being given, until the roster counts them. */
   readonly #giving = new Set<Seat>();
   readonly #waiting = new Set<Connection>();
   /** Students who wait for clusters that are being added. The next ones are added for all of them at once. */
@@ -103,7 +104,7 @@ export class JoinService {
     const { part, node, shares } = seat;
     this.#giving.add(seat);
     try {
-      const isGiven = await part.grants.giveAgain(person, node, now);
+      const isGiven = await part.grants.giveAgain(person, node, now, () => this.#giving.delete(seat));
       if (isGiven) part.clusterRoster.expect(person, node);
       return isGiven;
     } finally {
@@ -147,7 +148,7 @@ export class JoinService {
     const { part, node, shares } = seat;
     this.#giving.add(seat);
     try {
-      const given = await part.grants.give(node, wanted, ref, shares);
+      const given = await part.grants.give(node, wanted, ref, shares, () => this.#giving.delete(seat));
       return given.ok ? this.#welcome(given.person, connection, given.token) : given;
     } finally {
       this.#giving.delete(seat);

@@ -30,14 +30,19 @@ export class SeatGrants {
     return place?.cluster === this.#cluster && this.#isTaken(place.node) ? place.node : null;
   }
 
-  /** Grants a seat to the request with ID `ref`. `shares`: others may sit there too. Throws StoreError. */
+  /**
+   * Grants a seat to the request with ID `ref`. `shares`: others may sit there too. `onListed` is called when the roster
+   * has the seat, which is before the recording does. Throws StoreError.
+   */
   async give(
     node: NodeId,
     arrival: Arrival,
     ref: string,
     shares: boolean,
+    onListed: () => void,
   ): Promise<RequestResult<{ person: PersonId; token: string }>> {
     const given = await this.#roster.sit({ cluster: this.#cluster, node }, arrival, ref, shares);
+    onListed();
     const seat = { kind: 'seat', node, by: 'student' } as const;
     const answer = await this.#sequencer.submit(seat, { ref: null, durable: true });
     if (answer.ok) return { ok: true, ...given };
@@ -46,9 +51,10 @@ export class SeatGrants {
   }
 
   /** Gives a seat to a student who was absent. False if it cannot be recorded, or they have left. Throws StoreError. */
-  async giveAgain(person: PersonId, node: NodeId, seenAt: number): Promise<boolean> {
+  async giveAgain(person: PersonId, node: NodeId, seenAt: number, onListed: () => void): Promise<boolean> {
     this.#unseated.delete(person);
     await this.#roster.seatAgain(person, { cluster: this.#cluster, node }, seenAt);
+    onListed();
     if (!this.#roster.has(person)) return false;
     const { ok } = await this.#sequencer.submit(
       { kind: 'seat', node, by: 'student' },

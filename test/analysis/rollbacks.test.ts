@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { idsWith } from '#shared/analysis/fates/model.ts';
 import { runScript } from '#shared/simulate/run.ts';
+import { playScenario } from '../support/fault-scenario.ts';
 import { sweepSeeds } from '../support/sweep.ts';
+import { drawRound } from '../support/varied-round.ts';
 import { discardedWrites, drawPartition, FAILOVER_SYSTEMS } from './rollback-runs.ts';
 
 const lostIn = (script) => idsWith(fatesOf(runScript(script)), 'lost');
@@ -43,6 +45,24 @@ test('it is replaced if there was no failover, although the replica never got it
     { between: [['n5'], ['n1', 'n2', 'n3', 'n6']], flap },
   ]);
   expect(fatesOf(runScript(script)).get('n5-2')).toEqual({ fate: 'replaced', cause: 'n2-1' });
+});
+
+/** Students pick from three colours, so a copy's value rarely names its write. The expected fates are those of the same runs with lists. */
+test.each([
+  ['its value was everywhere before it', 'primary-replica', 566, 'n1-2', 'lost'],
+  ['the other side wrote its value before', 'primary-replica', 546, 'n1-5', 'lost'],
+  ['every write of its key has one value', 'redis-cluster', 563, 'n6-3', 'lost'],
+  ['a lagging replica has it after further elections', 'primary-replica', 738, 'n5-2', 'replaced'],
+  ['it waited for the new master, and the old one took its value', 'redis-cluster', 539, 'n1-3', 'replaced'],
+])('a write is judged rightly although %s', (_, system, seed, id, fate) => {
+  expect(fatesOf(playScenario(drawRound(system, seed), undefined, Infinity)).get(id).fate).toBe(fate);
+});
+
+test('a write that waited for the new Redis master is not lost to an equal one on the old master', () => {
+  const script = drawPartition('redis-cluster', 1542);
+  const steps = script.steps.map((step) => (step.do === 'write' ? { ...step, value: 'blue' } : step));
+  expect(discardedWrites(script)).not.toContain('n2-1');
+  expect(lostIn({ ...script, steps })).not.toContain('n2-1');
 });
 
 /** Seeds with a write that an earlier rule misjudged. */

@@ -47,6 +47,13 @@ export class Failovers {
     return world.leaders.some((leader) => leader.at < at && (leader.term ?? 0) > term);
   }
 
+  /** Whether a term is known to have had no primary yet at a moment. */
+  beganAfter(key: string, term: number, at: number): boolean {
+    const { plan, world } = this.#simulation;
+    if (systemFor(plan.system, key) !== plan.system) return false;
+    return world.leaders.every((leader) => leader.at > at || (leader.term ?? 0) < term);
+  }
+
   /**
    * The confirmed writes of the key's Redis shard, in the order of their confirmation. Null once slots or members have
    * moved, because the offsets of two shards cannot be compared.

@@ -10,25 +10,28 @@ export type Lineage = 'continued' | 'diverged' | 'unclear';
 
 /** Compares the log positions at which two writes of a key were seen. */
 export function lineageOf(write: Entry, winner: Entry, sightings: Sightings, failovers: Failovers): Lineage {
-  const seen = sightings.of(write).at(-1);
-  if (seen?.isEverywhere === true) return 'continued';
+  const seen = sightings.of(write);
+  const last = seen.at(-1);
+  if (seen.some(({ isEverywhere }) => isEverywhere)) return 'continued';
   const { key } = write.operation;
-  const isStranded = seen?.holders.every(
-    ({ term, isCommitted }) => !isCommitted && term !== null && failovers.hadEnded(key, term, seen.at),
+  const holders = seen.flatMap((sighting) => sighting.holders);
+  // A replica that only lags can also keep a write into a later term, so the winner must not be from before that.
+  const until = Math.min(last?.at ?? 0, confirmedAt(winner));
+  const isStranded = holders.every(
+    ({ term, isCommitted }) => !isCommitted && term !== null && failovers.hadEnded(key, term, until),
   );
-  if (isStranded === true) return 'diverged';
+  if (last !== undefined && isStranded) return 'diverged';
   const [won] = sightings.of(winner);
   const stored = won?.holders.toSorted(byPosition).at(-1);
   if (won === undefined || stored === undefined) return 'unclear';
   if (stored.term === null)
-    return lineageByOffsets(write, seen, won.at, stored.index, failovers.shardWrites(key));
-  if (seen === undefined) return 'unclear';
-  const passedOn = seen.holders.filter(
+    return lineageByOffsets(write, last, won.at, stored.index, failovers.shardWrites(key));
+  // The textbook's label has its node's present term, which is not the winner's after a further failover.
+  if (last === undefined || failovers.beganAfter(key, stored.term, confirmedAt(winner))) return 'unclear';
+  const isPassedOn = holders.some(
     ({ term, index, isCommitted }) => isCommitted || (term === stored.term && index <= stored.index),
   );
-  if (passedOn.length === 0) return 'diverged';
-  // Some of the holders of a repeated value may have it from another write.
-  return passedOn.length === seen.holders.length || sightings.isUnique(write) ? 'continued' : 'unclear';
+  return isPassedOn ? 'continued' : 'diverged';
 }
 
 function byPosition(a: LogPosition, b: LogPosition): number {

@@ -1,16 +1,10 @@
+import { equal } from '../../base/json.ts';
 import { isPartitioned } from '../network/cuts.ts';
 import type { KeySnapshot, Simulation, WriteSnapshot } from '../../engine/api.ts';
 import { partitionId } from '../../engine/partition-sides.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { systemFor } from '../../systems/system.ts';
-import {
-  areSeparated,
-  byConfirmation,
-  confirmedAt,
-  isConfirmedAt,
-  isSameSide,
-  type Entry,
-} from './account.ts';
+import { areSeparated, confirmedAt, isConfirmedAt, isSameSide, type Entry } from './account.ts';
 import type { Failovers } from './failovers.ts';
 import { lineageOf } from './lineage.ts';
 import { Sightings } from './sightings.ts';
@@ -38,9 +32,9 @@ export function withRollbacks(
   if (!failovers.mayHaveHappened(key, lastSeenWhole(simulation, firstAtRisk))) return entries;
   const sightings = new Sightings(entries, [...past, present]);
   const judged = entries.map((entry) => ({ ...entry }));
-  // Last confirmed first, so that a rollback also reaches the writes that the discarded one had replaced.
   const discarded = new Set<Entry>();
-  for (const entry of judged.toSorted(byConfirmation).reverse()) {
+  // In this order, a rollback also reaches the writes that the discarded one had replaced.
+  for (const entry of causesFirst(judged)) {
     const replacement = judged[entry.cause ?? -1];
     if (entry.fate !== 'replaced' || replacement === undefined) continue;
     const isUndone = discarded.has(replacement);
@@ -59,6 +53,23 @@ export function withRollbacks(
     discarded.add(entry);
   }
   return judged;
+}
+
+/** The entries in an order in which each comes after the write that decided its fate. */
+function causesFirst(entries: readonly Entry[]): Entry[] {
+  const visited = new Set<Entry>();
+  return entries.flatMap((first) => {
+    const chain: Entry[] = [];
+    for (
+      let entry: Entry | undefined = first;
+      entry && !visited.has(entry);
+      entry = entries[entry.cause ?? -1]
+    ) {
+      visited.add(entry);
+      chain.push(entry);
+    }
+    return chain.reverse();
+  });
 }
 
 /** The last time before a write at which the network is known to have been whole. */
@@ -80,6 +91,9 @@ function isAtRisk({ plan, now }: Simulation, entry: Entry): boolean {
 /** Whether `winner` was applied by a primary that a partition had separated from the one that confirmed `write`. */
 function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): boolean {
   if (!areSeparated(write, winner) || !isConfirmedBeforeHeal(simulation, write)) return false;
+  // An equal winner does not even show that such a write is gone.
+  if (mayHaveReachedEither(simulation, write) && equal(write.operation.value, winner.operation.value))
+    return false;
   if (isConfirmedBeforeHeal(simulation, winner)) return true;
   // The winner waited for the heal, so it depends on which side led by then.
   const { leaders, wholeSince } = simulation.world;
@@ -94,6 +108,15 @@ function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): b
     leader.at >= confirmedAt(write) ||
     (tookOverWhileWaiting && sideDuring(simulation, write, deposed.node) === write.side?.first)
   );
+}
+
+/** Whether a write waited for a primary, and so may have been confirmed by the other side's. */
+function mayHaveReachedEither({ world }: Simulation, write: Entry): boolean {
+  const { invoked, options } = write.operation;
+  const waitsForReplicas = options?.['wait'] !== undefined || Number(options?.['w']) > 1;
+  const hasWaited = !waitsForReplicas && confirmedAt(write) - invoked > PROMPT_MS;
+  // An election since then may have deposed the primary that it reached.
+  return hasWaited && !world.leaders.some(({ at }) => at > invoked);
 }
 
 /** A node's side in the partition of a write, as far as the writes of that partition show it. */

@@ -2,7 +2,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { canonical } from '../../base/json.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
 import type { DataView } from '../../sim/protocol.ts';
-import { byConfirmation, confirmedAt, type Entry } from './account.ts';
+import { confirmedAt, type Entry } from './account.ts';
 import { valueWritten } from './versions.ts';
 
 /** A place in a primary's history of changes. Each failover starts a new term, which Redis Cluster does not show. */
@@ -27,38 +27,45 @@ const POSITION_LABELS = [
 
 /** Finds a key's writes in its snapshots, which are in order and end with the present. */
 export class Sightings {
-  readonly #byValue = new Map<string, Sighting[]>();
-  readonly #writersByValue: ReadonlyMap<string, readonly Entry[]>;
-  readonly #confirmations: readonly number[];
+  /** By the write's index. */
+  readonly #byWrite = new Map<number, Sighting[]>();
 
   constructor(entries: readonly Entry[], snapshots: readonly KeySnapshot[]) {
-    this.#writersByValue = groupBy(entries, storedText);
-    this.#confirmations = entries.toSorted(byConfirmation).map(confirmedAt);
+    const writersByValue = groupBy(entries, storedText);
+    let previousAt = -Infinity;
+    /** For each value of the previous snapshot, when a snapshot last showed no copy of it. */
+    let absences = new Map<string, number>();
     for (const { at, copies, mayBeAbsent } of snapshots) {
+      const earlier = absences;
+      absences = new Map();
       for (const [value, alike] of groupBy(copies, ({ values }) => canonical(values))) {
+        const lastAbsentAt = earlier.get(value) ?? previousAt;
+        absences.set(value, lastAbsentAt);
+        const writer = soleWriterOf(writersByValue.get(value) ?? [], lastAbsentAt, at);
         const holders = alike.flatMap(holderOf);
-        if (holders.length === 0) continue;
-        const sightings = this.#byValue.get(value) ?? [];
-        this.#byValue.set(value, sightings);
+        if (writer === undefined || holders.length === 0) continue;
+        const sightings = this.#byWrite.get(writer.index) ?? [];
+        this.#byWrite.set(writer.index, sightings);
         sightings.push({ at, holders, isEverywhere: alike.length === copies.length && !mayBeAbsent });
       }
+      previousAt = at;
     }
   }
 
-  /** Whether no other write stored the same value, so that every copy of that value comes from this one. */
-  isUnique(write: Entry): boolean {
-    return this.#writersByValue.get(storedText(write))?.length === 1;
+  /** In order. A repeated value counts only where no copy can have it from another write. */
+  of({ index }: Entry): readonly Sighting[] {
+    return this.#byWrite.get(index) ?? [];
   }
+}
 
-  /** In order. A repeated value is credited to a write only until the key's next write is confirmed. */
-  of(write: Entry): Sighting[] {
-    const from = confirmedAt(write);
-    const until = this.isUnique(write) ? undefined : this.#confirmations.find((at) => at > from);
-    // A local write is confirmed in the same millisecond as the snapshot before it.
-    return (this.#byValue.get(storedText(write)) ?? []).filter(
-      ({ at }) => at >= from && at > write.operation.invoked && at <= (until ?? Infinity),
-    );
-  }
+/** The confirmed write that a value's copies come from at `at`, unless another one has run since no copy had that value. */
+function soleWriterOf(writers: readonly Entry[], lastAbsentAt: number, at: number): Entry | undefined {
+  // A local write is confirmed in the same millisecond as the snapshot before it.
+  const sent = writers.filter(({ operation }) => operation.invoked < at);
+  const possible = sent.filter(({ operation }) => (operation.returned ?? Infinity) >= lastAbsentAt);
+  // A lagging replica can apply a write after every other copy has moved on.
+  const [writer, other] = possible.length === 0 ? sent : possible;
+  return writer !== undefined && other === undefined && confirmedAt(writer) <= at ? writer : undefined;
 }
 
 function storedText(write: Entry): string {

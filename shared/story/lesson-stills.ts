@@ -65,17 +65,17 @@ export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSum
 }
 
 function resultStillOf({ words, isExcerpt }: PlannedSlide, still: LessonStill): LessonStill {
-  const reasoned = { ...still, caption: words.reason ?? still.caption };
+  const reasoned = { ...still, ...(words.reason !== undefined && { reason: words.reason }) };
   // A result without a picture of its own shows the class's run, which the chapter's moments have already.
   return isExcerpt ? reasoned : { ...reasoned, run: null, scene: null };
 }
 
 /** For a result that the lesson did not expect. */
-export function withoutReasons(still: LessonStill): LessonStill {
-  return { ...withoutExplanation(still), caption: '' };
-}
-
-function withoutExplanation({ explanation: _explanation, ...still }: LessonStill): LessonStill {
+export function withoutReasons({
+  reason: _reason,
+  explanation: _explanation,
+  ...still
+}: LessonStill): LessonStill {
   return still;
 }
 
@@ -154,7 +154,7 @@ function listedStill(
   const hasCaptionedPicture = scene !== null && caption !== '' && !borrowsPicture;
   if (!hasCaptionedPicture || spec.kind === 'lobby') return null;
   // A result's explanation holds only for the expected answer, so `resultStill` alone has it.
-  return spec.kind === 'result' ? withoutExplanation(still) : still;
+  return spec.kind === 'result' ? withoutReasons(still) : still;
 }
 
 /** How many of the class's own scenes precede a slide; null if it follows the result. */

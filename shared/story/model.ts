@@ -124,6 +124,8 @@ export type LessonStill = {
   readonly outcome: string | null;
   readonly scene: Scene | null;
   readonly explanation?: SlideExplanation;
+  /** Only in `resultStill`: why the expected answer came about. */
+  readonly reason?: string;
 };
 
 export type ChapterStills = Pick<LessonChapter, 'stills' | 'resultStill' | 'summaryStill'>;
@@ -139,7 +141,7 @@ export type LessonChapter = ChapterBase &
     readonly moments: readonly Moment[];
     /** Missing, or empty, for a lesson that ended under release 0.6.0 or earlier. */
     readonly stills?: readonly LessonStill[];
-    /** What goes with the chapter's result. Its caption is the reason, and may be empty. Missing before that slide. */
+    /** What goes with the chapter's result. Missing before that slide. */
     readonly resultStill?: LessonStill;
     /** What goes with the chapter's takeaway. Missing before that slide. */
     readonly summaryStill?: LessonStill;

@@ -90,6 +90,15 @@ describe('two sales of one stock', () => {
     expect([text, state]).toEqual([expect.stringMatching(/\blost\b/), 'lost']);
   });
 
+  test('are not blamed on a cut that came after both', () => {
+    const later = [
+      { ...CUT, at: 15_000 },
+      { ...buy(16_000, 'n1'), value: 1 },
+    ];
+    const { detail, state } = endingOf([buy(10_000, 'n1'), buy(10_001, 'n4'), ...later]);
+    expect([detail.includes(unseen), state]).toEqual([false, 'lost']);
+  });
+
   test('are not blamed on a cut between other groups', () => {
     const three = { A: ['n1', 'n2'], B: ['n3', 'n4'], C: ['n5', 'n6'] };
     const steps = [{ ...CUT, between: ['A', 'C'] }, buy(10_000, 'n1'), buy(10_001, 'n4')];

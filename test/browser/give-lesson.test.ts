@@ -167,7 +167,8 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   }
   const captions = Object.values(words.slides).flatMap(({ caption }) => caption ?? []);
   const allShown = shown.join().replaceAll(/\s+/g, ' ');
-  for (const text of [...captions, words.headline]) expect(allShown).toContain(text);
+  for (const text of [...captions, words.headline, words.slides.result.reason])
+    expect(allShown).toContain(text);
   await button(replay, 'Previous moment').click();
   await expect.poll(() => player.getAttribute('data-step')).not.toBe('takeaway');
   await expectAccessible(replay);

@@ -119,11 +119,14 @@ test('a result’s reason and explanation are only in `resultStill`', async () =
   const { sections } = await (await ServedClass.of(room)).read(room.students[0].token);
   const { stills, resultStill } = sections[0].chapter;
   expect(resultStill).toMatchObject({
-    caption: result.reason,
+    caption: result.caption,
+    reason: result.reason,
     explanation: { paragraphs: [result.explanation] },
   });
   const listed = stills.find(({ slide }) => slide === resultStill.slide);
-  expect([listed.caption, listed.explanation]).toEqual([result.caption, undefined]);
+  expect([listed.caption, listed.reason, listed.explanation]).toEqual([result.caption, undefined, undefined]);
+  const { notes } = sections[0].steps.find(({ key }) => key === 'result');
+  expect(notes.map(({ text }) => text)).toEqual([result.caption, result.reason]);
 });
 
 test('in free play, each student gets their own system and cluster, and the public story has one of each system', async () => {

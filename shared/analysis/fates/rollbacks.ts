@@ -92,7 +92,10 @@ function isAtRisk({ plan, now }: Simulation, entry: Entry): boolean {
 function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): boolean {
   if (!areSeparated(write, winner) || !isConfirmedBeforeHeal(simulation, write)) return false;
   // An equal winner does not even show that such a write is gone.
-  if (mayHaveReachedEither(simulation, write) && equal(write.operation.value, winner.operation.value))
+  if (
+    mayHaveReachedEither(simulation, write, confirmedAt(winner)) &&
+    equal(write.operation.value, winner.operation.value)
+  )
     return false;
   if (isConfirmedBeforeHeal(simulation, winner)) return true;
   // The winner waited for the heal, so it depends on which side led by then.
@@ -111,12 +114,12 @@ function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): b
 }
 
 /** Whether a write waited for a primary, and so may have been confirmed by the other side's. */
-function mayHaveReachedEither({ world }: Simulation, write: Entry): boolean {
+function mayHaveReachedEither({ world }: Simulation, write: Entry, replacedAt: number): boolean {
   const { invoked, options } = write.operation;
   const waitsForReplicas = options?.['wait'] !== undefined || Number(options?.['w']) > 1;
   const hasWaited = !waitsForReplicas && confirmedAt(write) - invoked > PROMPT_MS;
-  // An election since then may have deposed the primary that it reached.
-  return hasWaited && !world.leaders.some(({ at }) => at > invoked);
+  // An election before it was replaced may have deposed the primary that it reached.
+  return hasWaited && !world.leaders.some(({ at }) => at > invoked && at <= replacedAt);
 }
 
 /** A node's side in the partition of a write, as far as the writes of that partition show it. */

@@ -5,19 +5,14 @@ import { isWrite, type OperationRecord } from '../../sim/operation.ts';
 import { recordingOf, type RecordedRound } from '../control/script.ts';
 import { fatesOf } from '../fates/fates.ts';
 import type { Fate } from '../fates/model.ts';
+import { areCutIn } from '../network/cuts.ts';
 import { groupsByNode, isConfirmedWrite, rivalOf } from './choose.ts';
 import { doubtsOf } from './doubts.ts';
 import { drawJourney, layoutOf } from './draw.ts';
 import { fateByVersion } from './ending.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
-import {
-  areCutApart,
-  faultSpanAt,
-  networkAt,
-  type KeyObservations,
-  type Observations,
-} from './observations.ts';
+import { faultSpanAt, networkAt, type KeyObservations, type Observations } from './observations.ts';
 import { keysOf, RoundObserver } from './observe-round.ts';
 import { planSteps } from './plan-steps.ts';
 import { judgeReads, type JudgedRead } from './read-verdicts.ts';
@@ -97,7 +92,7 @@ export function journeysIn(observer: RoundObserver): JourneyFinder {
               fates,
               since,
               fault,
-              isCutOff: (node) => areCutApart(networkAt({ networks }, own.invoked), own.node, node),
+              isCutOff: (node) => areCutIn(networkAt({ networks }, own.invoked).cuts, own.node, node),
               takeovers: trace.takeovers,
               missed,
             }));

@@ -236,7 +236,7 @@ export type StepEvent =
       readonly outranked?: Outranking;
       /** It changed a number and is lost with the later changes that built on it. It never met its rival itself. */
       readonly isBuiltOn?: true;
-      /** Only for a confirmed checkout of a stock that was oversold, or lost a sale, because the groups were cut apart. */
+      /** Only for a confirmed checkout of a stock that was oversold, or lost a sale, while all its sellers' groups were cut apart. */
       readonly sales?: Sales;
     };
 

@@ -98,12 +98,6 @@ export function clockOffsetAt(observed: Pick<Observations, 'networks'>, node: No
   return Math.round(offsetMs + gain * (at - network.at));
 }
 
-/** Whether a cut stops messages between two nodes, at least in one direction or at times. */
-export function areCutApart({ cuts }: NetworkState, one: NodeId, other: NodeId): boolean {
-  const [from = 0, to = 0] = [cuts.zoneOf.get(one), cuts.zoneOf.get(other)];
-  return cuts.blockage(from, to) !== 'none' || cuts.blockage(to, from) !== 'none';
-}
-
 export function isFaulty({ links, isCut, down }: NetworkState): boolean {
   return isCut || links.length > 0 || down.length > 0;
 }

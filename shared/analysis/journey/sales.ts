@@ -2,9 +2,10 @@ import { groupBy } from '../../base/group-by.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { OPENING_STOCK } from '../../workloads/programs.ts';
 import type { Fates } from '../fates/model.ts';
+import { areCutIn } from '../network/cuts.ts';
 import { isConfirmedWrite } from './choose.ts';
 import type { Sales } from './model.ts';
-import { areCutApart, faultSpanAt, networkAt, type NetworkState } from './observations.ts';
+import { faultSpanAt, networkAt, type NetworkState } from './observations.ts';
 
 type Round = {
   readonly groupOf: ReadonlyMap<NodeId, string>;
@@ -44,8 +45,10 @@ export function salesOf(
 function isCutTheCause(salesByGroup: readonly (readonly OperationRecord[])[], round: Round): boolean {
   const wasUnheardBy = (sales: readonly OperationRecord[], others: readonly OperationRecord[]): boolean =>
     sales.some((sale) => {
-      const network = networkAt(round, sale.invoked);
-      return others.some(({ node }) => areCutApart(network, sale.node, node));
+      const { isCut, cuts } = networkAt(round, sale.invoked);
+      if (!isCut) return false;
+      const { from } = faultSpanAt(round.networks, sale.invoked);
+      return others.some(({ node, invoked }) => invoked >= from && areCutIn(cuts, sale.node, node));
     });
   const areAllApart = salesByGroup.every((one, index) =>
     salesByGroup.slice(index + 1).every((other) => wasUnheardBy(one, other) || wasUnheardBy(other, one)),

@@ -22,7 +22,7 @@ export function askedHeadline(question: string, options?: QuestionOptions): Fram
   return { text: asked.trim(), detail: (before + after).trim() };
 }
 
-/** Stands in for a result's caption: the first sentences of its explanation, as many as fit, and at least one. */
+/** Stands in for a result's `reason`: the first sentences of its explanation, as many as fit, and at least one. */
 export function reasonFrom(explanation: string): string {
   let reason = '';
   for (const sentence of sentencesOf(explanation)) {

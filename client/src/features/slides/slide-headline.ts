@@ -69,7 +69,7 @@ export function questionHeadline({ question, given }: ContentOf<'question'>): Fr
   return { ...askedHeadline(question.text, { isGoal: question.kind === 'goal' }), stress };
 }
 
-/** `quotesExplanation`: the explanation stands in for a missing caption. */
+/** `quotesExplanation`: the explanation stands in for a missing `reason`. */
 function resultHeadline(
   { headline, solution, reason, explanation }: ContentOf<'result'>,
   quotesExplanation: boolean,

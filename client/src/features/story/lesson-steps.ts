@@ -30,7 +30,7 @@ export function lessonSteps(
       .filter((still) => !isShownElsewhere(still) && matches(still.after))
       .flatMap((still) => stillSteps(still, questions, prediction, textScope));
   const others = questions.filter((question) => question !== prediction && !isPlaced(question));
-  const reason = resultStill?.caption ?? '';
+  const resultTexts = [resultStill?.caption, resultStill?.reason].flatMap((text) => (text ? [text] : []));
   const result: StoryStep = {
     key: 'result',
     entrance: 'result',
@@ -39,7 +39,7 @@ export function lessonSteps(
       : { heading: learned.answer, isQuoted: true, textScope }),
     ...pictureOf(resultStill, textScope),
     ...explained(resultStill?.explanation, textScope),
-    notes: reason === '' ? [] : [quoted('plain', reason, textScope)],
+    notes: resultTexts.map((text) => quoted('plain', text, textScope)),
     // The prediction's own step has shown its votes.
     questions: prediction === undefined ? others : [{ ...prediction, votes: null }],
     at: moments.at(-1)?.at,

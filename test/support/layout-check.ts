@@ -77,7 +77,15 @@ export async function expectSoundLayout(
 
 function findFaults(page: Page, { shortened = ':not(*)' }: LayoutOptions): Promise<unknown> {
   return page.evaluate(`${DRAWN}.then(() => {
-    const hidden = document.querySelectorAll(${JSON.stringify(shortened)});
+    // A reader can scroll to a panel's last paragraphs, also with the keyboard.
+    const belowFold = [...document.querySelectorAll('[tabindex="0"]')]
+      .filter((panel) => getComputedStyle(panel).overflowY === 'auto')
+      .flatMap((panel) =>
+        [...panel.querySelectorAll('p')].filter(
+          (paragraph) => paragraph.getBoundingClientRect().bottom > panel.getBoundingClientRect().bottom,
+        ),
+      );
+    const hidden = [...document.querySelectorAll(${JSON.stringify(shortened)}), ...belowFold];
     for (const { style } of hidden) style.opacity = '0';
     const { clipped, overlapping } = inspectSlide();
     const brokenWords = findBrokenWords();

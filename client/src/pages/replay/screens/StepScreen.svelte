@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import ComparisonBoard from '../../../features/boards/canvas/comparison/ComparisonBoard.svelte';
-  import ExplanationText from '../../../features/explanation/ExplanationText.svelte';
   import Fitted from '../../../features/frame/Fitted.svelte';
   import Frame from '../../../features/frame/Frame.svelte';
   import { hasText, type StoryStep } from '../../../features/story/step.ts';
@@ -27,8 +26,7 @@
   const HEADING_MAX = 110;
 
   const { figure } = $derived(step);
-  const { explanation, ...unexplained } = $derived(step);
-  const { headline, rest } = $derived(splitStep(unexplained));
+  const { headline, rest } = $derived(splitStep(step));
   const where = $derived([chapter.title, step.label ?? '']);
   const size = $derived(step.heading.length > HEADING_MAX ? 'tall' : 'usual');
   /** As the wall showed it. A student gets the chart that marks their own vote. */
@@ -36,6 +34,7 @@
     step.key === 'predict' && figure?.kind === 'votes' && !figure.question.isOwn ? figure.question : null,
   );
   const hasSide = $derived(hasText(rest) || children !== undefined);
+  const isExplained = $derived(step.explanation !== undefined);
 </script>
 
 {#snippet text()}
@@ -57,7 +56,7 @@
     {:else if figure?.kind === 'result' || figure?.kind === 'merge'}
       <RoundResult {...figure} questions={chapter.questions} aside={hasSide ? fittedText : undefined} />
     {:else}
-      <div class={['wide', figure?.kind ?? 'none', { hasSide: hasSide || explanation !== undefined }]}>
+      <div class={['wide', figure?.kind ?? 'none', { hasSide, isExplained }]}>
         {#if figure?.kind === 'moment'}
           <div class="scene"><StepFigure {figure} {isStill} isWide /></div>
         {:else if figure !== undefined}
@@ -65,15 +64,12 @@
             <Fitted><div class="figure"><StepFigure {figure} {isStill} isWide /></div></Fitted>
           </div>
         {/if}
-        {#if hasSide || explanation !== undefined}
-          <div class="side">
-            {#if hasSide}<div class="panel">{@render fittedText()}</div>{/if}
-            {#if explanation !== undefined}
-              <!-- It is read, so it scrolls instead of shrinking. -->
-              <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-              <div class="panel reading" tabindex="0"><ExplanationText {...explanation} /></div>
-            {/if}
-          </div>
+        {#if isExplained}
+          <!-- It is read, so it scrolls instead of shrinking. -->
+          <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+          <div class="panel reading" tabindex="0">{@render text()}</div>
+        {:else if hasSide}
+          <div class="panel">{@render fittedText()}</div>
         {/if}
       </div>
     {/if}
@@ -97,7 +93,8 @@
   .hasSide {
     grid-template-columns: minmax(0, 5fr) minmax(0, 2fr);
   }
-  .hasSide.votes {
+  .hasSide.votes,
+  .isExplained {
     grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
   }
   .hasSide.none {
@@ -120,16 +117,12 @@
     border-radius: 0.6em;
     background: var(--surface);
   }
-  .side {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    grid-auto-rows: minmax(0, 1fr);
-    gap: 0.7em;
-  }
   .panel.reading {
     display: block;
     overflow-y: auto;
     font-size: max(1rem, 2vh);
+    /* Its size is already the smallest that reads well. */
+    --type-s: 1em;
   }
   .figure {
     display: grid;

@@ -2,16 +2,16 @@ import { lookUp } from '../../base/table.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
-import { rulesOf } from '../rules/system-rules.ts';
+import { ownershipOf } from '../rules/ownership.ts';
 import { KeyProbe } from './key-probe.ts';
 
 export function leadsKey(probe: KeyProbe, node: NodeId, view: ReplicaView): boolean {
-  return rulesOf(probe).leadsKey?.(probe, node, view) ?? probe.leads(node, view);
+  return ownershipOf(probe).leadsKey?.(probe, node, view) ?? probe.leads(node, view);
 }
 
 /** The nodes of each region, if regions replicate the key independently of each other. */
 export function regionsOf(probe: KeyProbe): readonly (readonly NodeId[])[] | undefined {
-  return rulesOf(probe).regionsOf?.(probe);
+  return ownershipOf(probe).regionsOf?.(probe);
 }
 
 export function areInOneRegion(probe: KeyProbe, one: NodeId, other: NodeId): boolean {
@@ -21,7 +21,7 @@ export function areInOneRegion(probe: KeyProbe, one: NodeId, other: NodeId): boo
 
 /** Whether a node is in charge of a key that moves between nodes. It may hold no value yet. */
 export function servesKey(probe: KeyProbe, view: ReplicaView): boolean {
-  return rulesOf(probe).servesKey?.(probe, view) ?? false;
+  return ownershipOf(probe).servesKey?.(probe, view) ?? false;
 }
 
 /** Whether the key has one copy, which moves to whichever node is in charge of it. */

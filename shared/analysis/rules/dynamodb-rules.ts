@@ -1,24 +1,8 @@
 import type { NodeId } from '../../sim/operation.ts';
-import type { ReplicaView } from '../../sim/protocol.ts';
-import { partitionOf } from '../../systems/dynamodb/placement.ts';
 import type { KeyProbe } from '../journey/key-probe.ts';
 import { isWriting, logRule, roleRule, stateRule, type RuleFinder } from './forms.ts';
 import { majorityOf } from './model.ts';
-
-/** A node leads some partitions and follows in others, so its role says nothing. */
-export function leadsPartition(probe: KeyProbe, node: NodeId, view: ReplicaView): boolean {
-  const partition = `p${partitionOf(probe.key, Number(probe.knobs['partitions']))}`;
-  const groups = view.facts.find(([label]) => label === 'leads')?.[1].split(', ') ?? [];
-  return probe.isRunning(node) && groups.some((group) => group.split(' ')[0] === partition);
-}
-
-export function independentRegionsOf({
-  system,
-  nodes,
-  knobs,
-}: KeyProbe): readonly (readonly NodeId[])[] | undefined {
-  return knobs['mode'] === 'global-eventual' ? system.sites?.(nodes, knobs) : undefined;
-}
+import { independentRegionsOf, leadsPartition } from './ownership.ts';
 
 /** The replicas that serve the key for a client, and those of them that act as leaders. */
 function replicationGroupOf(

@@ -1,13 +1,5 @@
-import type { ReplicaView } from '../../sim/protocol.ts';
-import { regionOf } from '../../systems/hbase/regions.ts';
-import type { KeyProbe } from '../journey/key-probe.ts';
 import { isWriting, roleRule, stateRule, type Attempt, type RuleFinder } from './forms.ts';
-
-/** Whether a node has the key's region open. */
-export function servesRegion({ key }: KeyProbe, { facts }: Pick<ReplicaView, 'facts'>): boolean {
-  const open = facts.find(([label]) => label === 'regions')?.[1].split(' ') ?? [];
-  return open.includes(regionOf(key));
-}
+import { servesRegion } from './ownership.ts';
 
 /** The nodes on which the key's region is open. A server that is cut off may not know that it has lost it. */
 function regionServersOf({ probe }: Attempt): string[] {

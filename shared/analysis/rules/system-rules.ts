@@ -1,24 +1,16 @@
 import { lookUp } from '../../base/table.ts';
 import type { SystemId } from '../../describe/system-id.ts';
-import type { NodeId } from '../../sim/operation.ts';
-import type { ReplicaView } from '../../sim/protocol.ts';
 import type { KeyProbe } from '../journey/key-probe.ts';
-import { dynamodb, independentRegionsOf, leadsPartition } from './dynamodb-rules.ts';
+import { dynamodb } from './dynamodb-rules.ts';
 import { localRule, type RuleFinder } from './forms.ts';
-import { hbase, servesRegion } from './hbase-rules.ts';
+import { hbase } from './hbase-rules.ts';
 import { etcd, mongodb, primaryReplica, redisCluster, zookeeper } from './leader-rules.ts';
 import { cassandra, couchdb, dynamo, riak, textbookQuorum, voldemort } from './quorum-rules.ts';
 import { boxOffice, lease, outbox, singleCopy, twoPhaseCommit } from './textbook-rules.ts';
 
-/** All that an explanation knows about one system: its deciding rule, and where it differs from most others. */
+/** What an explanation knows about one system: its deciding rule, and where it differs from most others. */
 export type SystemRules = {
   readonly rule: RuleFinder;
-  /** Whether a node leads the key, in a system where its role does not say so. */
-  readonly leadsKey?: (probe: KeyProbe, node: NodeId, view: ReplicaView) => boolean;
-  /** Whether a node is in charge of the key, in a system that moves keys between nodes. It may hold no value yet. */
-  readonly servesKey?: (probe: KeyProbe, view: Pick<ReplicaView, 'facts'>) => boolean;
-  /** The nodes of each region, if regions replicate the key independently of each other. */
-  readonly regionsOf?: (probe: KeyProbe) => readonly (readonly NodeId[])[] | undefined;
   /** The leader leaves its copy as it is if that already has a write's value. */
   readonly skipsEqualWrites?: true;
   /** Whether a node stamps a write by its own clock alone, and confirms it even if its copy has a later timestamp. */
@@ -36,9 +28,9 @@ const SYSTEM_RULES: Readonly<Record<SystemId, SystemRules>> = {
   cassandra: { rule: cassandra },
   couchdb: { rule: couchdb, sharesRevisions: true },
   dynamo: { rule: dynamo },
-  dynamodb: { rule: dynamodb, leadsKey: leadsPartition, regionsOf: independentRegionsOf },
+  dynamodb: { rule: dynamodb },
   etcd: { rule: etcd },
-  hbase: { rule: hbase, servesKey: servesRegion },
+  hbase: { rule: hbase },
   'last-write-wins': { rule: localRule, stampsByOwnClock: ({ knobs }) => knobs['clock'] !== 'hybrid' },
   lease: { rule: lease },
   mongodb: { rule: mongodb, skipsEqualWrites: true },

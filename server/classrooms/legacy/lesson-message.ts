@@ -23,7 +23,7 @@ export function lessonMessage(driver: LessonDriver | null, roster: Roster): Mess
   }));
   return {
     event: 'lesson',
-    key: JSON.stringify([act, index, done, waitsFor]),
+    key: JSON.stringify([act, plan.lesson.language, index, done, waitsFor]),
     payload: () => ({ lesson: { ...describeLesson(plan, points), point: index, done, waitsFor } }),
   };
 }

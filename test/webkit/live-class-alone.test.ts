@@ -6,10 +6,21 @@ import { KEEP_DOWNLOAD, WebKit } from './webkit.ts';
 const ROUNDS = [
   { harm: /turned away|error/, lesson: 'gave up availability', next: /^Next round$/ },
   { harm: /You lost/, lesson: 'gave up consistency', next: /^Next round$/ },
-  { harm: /Somebody else owns/, lesson: 'somebody has to choose', next: /^Merge with your rival$/ },
+  {
+    harm: /Somebody else owns/,
+    lesson: 'somebody has to choose',
+    next: /^Merge with your rival$/,
+    isMerged: true,
+  },
 ];
 
 const onPhone = <T>(page: WebKit, act: () => Promise<T>) => page.inFrame('iframe[title=Phone]', act);
+
+/** No rule is offered if the player's own merge settles the only disputed cell. */
+const waitForSeveralConflicts = (page: WebKit) =>
+  page.inFrame('iframe[title=Wall]', () =>
+    page.waitFor('return /([3-9]|\\d\\d)\\s+promised twice/.test(document.body.innerText)'),
+  );
 
 async function mergeAndSave(page: WebKit): Promise<void> {
   await onPhone(page, () => page.press(/I keep it/));
@@ -39,11 +50,12 @@ test('a visitor plays the live class alone', async ({ onTestFinished }) => {
   await onPhone(page, () => page.press(/^Pick for me$/));
   await page.press(/^Next: predict$/);
   const rounds = sweepRow(ROUNDS, 0);
-  for (const { harm, lesson, next } of rounds) {
+  for (const { harm, lesson, next, isMerged } of rounds) {
     await page.waitForText('Predict on your phone');
     await onPhone(page, () => page.press(/Somebody waits or gets an error/));
     await page.press(/^Cut the network$/);
     await onPhone(page, () => page.press(/^Pick for me$/));
+    if (isMerged) await waitForSeveralConflicts(page);
     await page.press(/^Heal the network$/);
     await page.press(/^Reveal$/);
     await page.waitForText(lesson);

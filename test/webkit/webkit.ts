@@ -21,8 +21,14 @@ const COLLECT_ERRORS = `
 
 const FIND_BUTTON = `
   const name = new RegExp(arguments[0]);
-  return [...document.querySelectorAll('button')].find((button) =>
-    name.test(button.innerText.trim() || button.getAttribute('aria-label')) && !button.disabled && button.getAttribute('aria-disabled') !== 'true') ?? null;`;
+  const found = [...document.querySelectorAll('button')].find((button) =>
+    name.test(button.innerText.trim() || button.getAttribute('aria-label')) && !button.disabled && button.getAttribute('aria-disabled') !== 'true');
+  window.testClick = new Promise((resolve) => found?.addEventListener('click', () => resolve(true), { once: true }));
+  return found ?? null;`;
+
+/** After a press that opened another page, there is nothing to wait for. */
+const HAS_CLICKED = `
+  return Promise.race([window.testClick ?? true, new Promise((resolve) => setTimeout(resolve, 2000, false))]);`;
 
 /** The driver has no downloads, so the page keeps the file that it would save. */
 export const KEEP_DOWNLOAD = `
@@ -124,13 +130,16 @@ export class WebKit {
     await this.waitFor('return document.body.innerText.includes(arguments[0])', text);
   }
 
-  /** Waits for an enabled button. One that has just appeared or moved takes no tap yet, so the driver refuses that. */
+  /**
+   * Waits for an enabled button. One that has just appeared or moved takes no tap yet. The driver refuses that, unless
+   * the button moves between its check and its click.
+   */
   async press(name: RegExp): Promise<void> {
     await poll(`a press on ${name.source}`, async () => {
       const button = await this.waitFor(FIND_BUTTON, name.source);
       try {
         await this.#post(`/element/${idOf(button)}/click`, {});
-        return true;
+        return await this.evaluate(HAS_CLICKED);
       } catch (error) {
         if (/not interactable|click intercepted/.test(error.message)) return false;
         throw error;

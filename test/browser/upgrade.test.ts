@@ -174,8 +174,8 @@ describe('homework begun with version 0.4.0', () => {
   });
 });
 
-describe('translations that were used with version 0.10.0', () => {
-  const FIXTURES = fixturesOf('0.10.0');
+describe.each(releasesSince('0.10.0'))('translations that were used with version %s', (version) => {
+  const FIXTURES = fixturesOf(version);
 
   const waitForChinese = (homework: HomeworkPage, slide: string) =>
     homework.frame

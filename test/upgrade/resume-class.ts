@@ -51,8 +51,10 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
     const { id, words, points, point } = saved.instructor.lesson;
     expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id, words, points, point });
   }
-  if (saved.instructor.question?.is === 'open' || saved.instructor.lesson !== null) {
-    const { text, choices, counts } = saved.instructor.question;
+  const asked = saved.instructor.question;
+  // A lesson in its lobby has asked nothing yet.
+  if (asked && (asked.is === 'open' || saved.instructor.lesson !== null)) {
+    const { text, choices, counts } = asked;
     // A week later, each vote counts again once its student is back, which the next update shows.
     await expect
       .poll(async () => (await instructor.waitFor('question')).question, { timeout: 60_000 })

@@ -8,6 +8,7 @@ import { testClassesOf070 } from './classes-0.7.0.ts';
 import { testClassesOf080 } from './classes-0.8.0.ts';
 import { testClassesOf090 } from './classes-0.9.0.ts';
 import { testClassesOf0100 } from './classes-0.10.0.ts';
+import { testClassesOf100 } from './classes-1.0.0.ts';
 import { releasesSince } from './fixtures.ts';
 import type { Serve } from './resume-class.ts';
 
@@ -21,6 +22,7 @@ const TESTS = {
   '0.8.0': testClassesOf080,
   '0.9.0': testClassesOf090,
   '0.10.0': testClassesOf0100,
+  '1.0.0': testClassesOf100,
 };
 const STORE_NAMES = { folder: 'a data folder', redis: 'Redis' };
 

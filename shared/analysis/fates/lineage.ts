@@ -1,4 +1,4 @@
-import { confirmedAt, type Entry, type Write } from './account.ts';
+import { areSeparated, confirmedAt, type Entry, type Write } from './account.ts';
 import type { Failovers } from './failovers.ts';
 import type { LogPosition, Sighting, Sightings } from './sightings.ts';
 
@@ -31,7 +31,10 @@ export function lineageOf(write: Entry, winner: Entry, sightings: Sightings, fai
   const isPassedOn = holders.some(
     ({ term, index, isCommitted }) => isCommitted || (term === stored.term && index <= stored.index),
   );
-  return isPassedOn ? 'continued' : 'diverged';
+  if (isPassedOn) return 'continued';
+  // The snapshot before the winner shows what its primary had, unless that took over later.
+  const isSeenTooEarly = failovers.beganAfter(key, stored.term, winner.operation.invoked);
+  return isSeenTooEarly && !areSeparated(write, winner) ? 'unclear' : 'diverged';
 }
 
 function byPosition(a: LogPosition, b: LogPosition): number {

@@ -54,6 +54,7 @@ test.each([
   ['every write of its key has one value', 'redis-cluster', 563, 'n6-3', 'lost'],
   ['a lagging replica has it after further elections', 'primary-replica', 738, 'n5-2', 'replaced'],
   ['its primary is elected again after the heal', 'primary-replica', 2634, 'n6-7', 'replaced'],
+  ['a timed-out write is taken for its successor', 'primary-replica', 3622, 'n7-1', 'replaced'],
   ['it waited for the new master, and the old one took its value', 'redis-cluster', 539, 'n1-3', 'replaced'],
 ])('a write is judged rightly although %s', (_, system, seed, id, fate) => {
   expect(fatesOf(playScenario(drawRound(system, seed), undefined, Infinity)).get(id).fate).toBe(fate);

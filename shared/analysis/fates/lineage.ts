@@ -16,7 +16,7 @@ export function lineageOf(write: Entry, winner: Entry, sightings: Sightings, fai
   const { key } = write.operation;
   const holders = seen.flatMap((sighting) => sighting.holders);
   // A replica that only lags can also keep a write into a later term, so the winner must not be from before that.
-  const until = Math.min(last?.at ?? 0, confirmedAt(winner));
+  const until = Math.min(last?.at ?? 0, winner.operation.returned ?? Infinity);
   const isStranded = holders.every(
     ({ term, isCommitted }) => !isCommitted && term !== null && failovers.hadEnded(key, term, until),
   );

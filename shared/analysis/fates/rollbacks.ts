@@ -1,4 +1,3 @@
-import { equal } from '../../base/json.ts';
 import { isPartitioned } from '../network/cuts.ts';
 import type { KeySnapshot, Simulation, WriteSnapshot } from '../../engine/api.ts';
 import { partitionId } from '../../engine/partition-sides.ts';
@@ -91,12 +90,7 @@ function isAtRisk({ plan, now }: Simulation, entry: Entry): boolean {
 /** Whether `winner` was applied by a primary that a partition had separated from the one that confirmed `write`. */
 function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): boolean {
   if (!areSeparated(write, winner) || !isConfirmedBeforeHeal(simulation, write)) return false;
-  // An equal winner does not even show that such a write is gone.
-  if (
-    mayHaveReachedEither(simulation, write, confirmedAt(winner)) &&
-    equal(write.operation.value, winner.operation.value)
-  )
-    return false;
+  if (hasWaitedForLink(simulation, write)) return false;
   if (isConfirmedBeforeHeal(simulation, winner)) return true;
   // The winner waited for the heal, so it depends on which side led by then.
   const { leaders, wholeSince } = simulation.world;
@@ -113,13 +107,21 @@ function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): b
   );
 }
 
-/** Whether a write waited for a primary, and so may have been confirmed by the other side's. */
-function mayHaveReachedEither({ world }: Simulation, write: Entry, replacedAt: number): boolean {
-  const { invoked, options } = write.operation;
-  const waitsForReplicas = options?.['wait'] !== undefined || Number(options?.['w']) > 1;
-  const hasWaited = !waitsForReplicas && confirmedAt(write) - invoked > PROMPT_MS;
-  // An election before it was replaced may have deposed the primary that it reached.
-  return hasWaited && !world.leaders.some(({ at }) => at > invoked && at <= replacedAt);
+/** Whether a write was held up by a flapping link, and so may have been confirmed by the other side's primary. */
+function hasWaitedForLink({ world, writeSnapshots = [] }: Simulation, write: Entry): boolean {
+  const { operation, side } = write;
+  const waitsForReplicas = operation.options?.['wait'] !== undefined || Number(operation.options?.['w']) > 1;
+  if (waitsForReplicas || confirmedAt(write) - operation.invoked <= PROMPT_MS) return false;
+  // An election since then may have deposed the primary that it reached.
+  if (world.leaders.some(({ at }) => at > operation.invoked)) return false;
+  // Only flapping moves a node to another side within one partition.
+  const sides = new Map<NodeId | undefined, NodeId | undefined>();
+  return writeSnapshots.some((other) => {
+    if (other.side?.partition !== side?.partition) return false;
+    const node = world.operations[other.position]?.node;
+    if (!sides.has(node)) sides.set(node, other.side?.first);
+    return sides.get(node) !== other.side?.first;
+  });
 }
 
 /** A node's side in the partition of a write, as far as the writes of that partition show it. */

@@ -10,6 +10,13 @@ import { discardedWrites, drawPartition, FAILOVER_SYSTEMS } from './rollback-run
 const lostIn = (script) => idsWith(fatesOf(runScript(script)), 'lost');
 const write = (at, node, key, value) => ({ at, do: 'write', node, key, value });
 
+/** The script with its writes taking the colours in turn. */
+function withColours(script, colours) {
+  const writes = script.steps.filter((step) => step.do === 'write');
+  const recolour = (step) => ({ ...step, value: colours[writes.indexOf(step) % colours.length] });
+  return { ...script, steps: script.steps.map((step) => (step.do === 'write' ? recolour(step) : step)) };
+}
+
 /** n1 is the master of both keys, and n4 its replica. The link of n5 flaps, so its second write has to wait. */
 function onRedis(cuts) {
   const writes = [
@@ -56,15 +63,56 @@ test.each([
   ['its primary is elected again after the heal', 'primary-replica', 2634, 'n6-7', 'replaced'],
   ['a timed-out write is taken for its successor', 'primary-replica', 3622, 'n7-1', 'replaced'],
   ['it waited for the new master, and the old one took its value', 'redis-cluster', 539, 'n1-3', 'replaced'],
+  ['a write that timed out on the new master replaces it', 'redis-cluster', 1581, 'n2-4', 'lost'],
 ])('a write is judged rightly although %s', (_, system, seed, id, fate) => {
   expect(fatesOf(playScenario(drawRound(system, seed), undefined, Infinity)).get(id).fate).toBe(fate);
 });
 
 test('a write that waited for the new Redis master is not lost to an equal one on the old master', () => {
   const script = drawPartition('redis-cluster', 1542);
-  const steps = script.steps.map((step) => (step.do === 'write' ? { ...step, value: 'blue' } : step));
   expect(discardedWrites(script)).not.toContain('n2-1');
-  expect(lostIn({ ...script, steps })).not.toContain('n2-1');
+  expect(lostIn(withColours(script, ['blue']))).not.toContain('n2-1');
+});
+
+test.each([
+  ['writes waited for the old master', 'redis-cluster', 3567, ['blue'], ['n5-1', 'n5-2', 'n5-3']],
+  ['writes waited for the new master', 'redis-cluster', 6574, ['green'], []],
+  [
+    'a waiting write was overtaken, and the key is gone',
+    'redis-cluster',
+    6596,
+    ['blue', 'green'],
+    ['n5-1', 'n5-2'],
+  ],
+  [
+    'a waiting write was overtaken by one of its own node',
+    'mongodb',
+    6596,
+    ['blue', 'green'],
+    ['n5-1', 'n5-2'],
+  ],
+])('with repeated values, the losses are found although %s', (_, system, seed, colours, lost) => {
+  const script = drawPartition(system, seed);
+  expect(discardedWrites(script)).toEqual(lost);
+  expect(lostIn(withColours(script, colours))).toEqual(lost);
+});
+
+test('writes that an earlier failover discarded say nothing about a later partition', () => {
+  const isolate = (at, node) => ({ at, do: 'isolate', node });
+  const steps = [
+    isolate(12_000, 'n1'),
+    write(12_500, 'n1', 'size', 'first'),
+    write(13_000, 'n1', 'size', 'second'),
+    { at: 24_000, do: 'heal' },
+    isolate(34_000, 'n1'),
+    write(34_200, 'n4', 'b', 'old'),
+    write(34_500, 'n1', 'b', 'new'),
+    { at: 35_500, do: 'heal' },
+  ];
+  const { knobs } = FAILOVER_SYSTEMS['redis-cluster'];
+  const script = { system: 'redis-cluster', seed: 1, nodes: 6, knobs, until: 50_000, steps };
+  expect(discardedWrites(script)).toEqual(['n1-1', 'n1-2']);
+  expect(lostIn(script)).toEqual(['n1-1', 'n1-2']);
 });
 
 /** Seeds with a write that an earlier rule misjudged. */

@@ -15,7 +15,8 @@ export function lineageOf(write: Entry, winner: Entry, sightings: Sightings, fai
   if (seen.some(({ isEverywhere }) => isEverywhere)) return 'continued';
   const { key } = write.operation;
   const holders = seen.flatMap((sighting) => sighting.holders);
-  // A replica that only lags can also keep a write into a later term, so the winner must not be from before that.
+  // A write is stranded if only nodes of an ended term hold it. A slow replica looks the same, so the term must
+  // also have ended before the winner was answered.
   const until = Math.min(last?.at ?? 0, winner.operation.returned ?? Infinity);
   const isStranded = holders.every(
     ({ term, isCommitted }) => !isCommitted && term !== null && failovers.hadEnded(key, term, until),
@@ -53,11 +54,23 @@ function lineageByOffsets(
   // Applying the winner on top of any holder would have raised that holder's offset.
   const holderOffsets = seen?.holders.map(({ index }) => index) ?? [1];
   if (holderOffsets.every((held) => offset <= held)) return 'diverged';
-  // A master that is cut off refuses writes before its replica takes over, so it discards a partition's first ones.
+  return mayBeMissing(write, at, offset, shardWrites) ? 'unclear' : 'continued';
+}
+
+/**
+ * Whether a Redis master's offset at the time `at` is so low that its history may lack `write`. A master that is cut
+ * off refuses writes before its replica takes over, so the missing writes are the first ones of the partition.
+ */
+export function mayBeMissing(
+  write: Write,
+  at: number,
+  offset: number,
+  shardWrites: readonly Write[],
+): boolean {
   const confirmed = shardWrites.filter((other) => confirmedAt(other) <= at);
   const missing = confirmed.length - offset;
   const earlier = confirmed.filter(
     (other) => other.side?.partition === write.side?.partition && confirmedAt(other) < confirmedAt(write),
   );
-  return earlier.length >= missing ? 'continued' : 'unclear';
+  return earlier.length < missing;
 }

@@ -43,6 +43,11 @@ export function registerRule(account: Account, snapshot: KeySnapshot): void {
     else if (!isFinal(entry, account) || (entry.fate === 'lost' && isChosen(entry, survivors)))
       judgeMissing(entry, context, isTraced);
   }
+  // A write that waited can have replaced a newer one, which the loop passed before it found the loss.
+  for (const entry of account.entries) {
+    const isReopened = entry.fate === 'replaced' && !isFinal(entry, account);
+    if (isReopened && !survivors.some((one) => one.entry === entry)) judgeMissing(entry, context, isTraced);
+  }
   markSiblings(versions);
 }
 

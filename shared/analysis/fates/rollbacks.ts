@@ -5,8 +5,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { systemFor } from '../../systems/system.ts';
 import { areSeparated, confirmedAt, isConfirmedAt, isSameSide, type Entry } from './account.ts';
 import type { Failovers } from './failovers.ts';
-import { lineageOf } from './lineage.ts';
-import { Sightings } from './sightings.ts';
+import { lineageOf, mayBeMissing } from './lineage.ts';
+import { highestOffset, Sightings } from './sightings.ts';
 
 /** An answer this soon after a write of a partition did not wait for the heal. Virtual milliseconds. */
 const PROMPT_MS = 500;
@@ -41,9 +41,16 @@ export function withRollbacks(
     const winner = judged[entry.cause ?? -1];
     if (winner === undefined || !isAtRisk(simulation, entry)) continue;
     const lineage = lineageOf(entry, winner, sightings, failovers);
+    const isLeftBehind = (): boolean => {
+      const isMissing = isMissingFromShard(entry, present, failovers);
+      if (isMissing === true) return areSeparated(entry, winner);
+      // A slow write may have waited for the new master, so its sender's side does not outweigh the offset.
+      if (isMissing === false && !isPrompt(entry)) return false;
+      return hadOtherPrimary(simulation, entry, winner);
+    };
     const isOnLosingSide = (): boolean =>
-      (isUndone && isSameSide(entry, replacement)) ||
-      (hadOtherPrimary(simulation, entry, winner) &&
+      (isUndone && hadSamePrimary(entry, replacement)) ||
+      (isLeftBehind() &&
         !hadReachedAllBefore(entry, winner, past) &&
         failovers.mayHaveHappened(key, lastSeenWhole(simulation, entry)));
     const isDiscarded = lineage === 'unclear' ? isOnLosingSide() : lineage === 'diverged';
@@ -87,6 +94,13 @@ function isAtRisk({ plan, now }: Simulation, entry: Entry): boolean {
   return concern !== 'majority';
 }
 
+/** A write that waits for a flapping link is sent on a side of its own, but reaches its node's usual primary. */
+function hadSamePrimary(write: Entry, replacement: Entry): boolean {
+  if (isSameSide(write, replacement)) return true;
+  const isFromSameNode = write.operation.node === replacement.operation.node;
+  return isFromSameNode && areSeparated(write, replacement) && !isPrompt(replacement);
+}
+
 /** Whether `winner` was applied by a primary that a partition had separated from the one that confirmed `write`. */
 function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): boolean {
   if (!areSeparated(write, winner) || !isConfirmedBeforeHeal(simulation, write)) return false;
@@ -107,11 +121,17 @@ function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): b
   );
 }
 
+/** Whether a write reached its primary at once. One that asks for replicas is slow for another reason. */
+function isPrompt(write: Entry): boolean {
+  const { options, invoked } = write.operation;
+  const waitsForReplicas = options?.['wait'] !== undefined || Number(options?.['w']) > 1;
+  return waitsForReplicas || confirmedAt(write) - invoked <= PROMPT_MS;
+}
+
 /** Whether a write was held up by a flapping link, and so may have been confirmed by the other side's primary. */
 function hasWaitedForLink({ world, writeSnapshots = [] }: Simulation, write: Entry): boolean {
   const { operation, side } = write;
-  const waitsForReplicas = operation.options?.['wait'] !== undefined || Number(operation.options?.['w']) > 1;
-  if (waitsForReplicas || confirmedAt(write) - operation.invoked <= PROMPT_MS) return false;
+  if (isPrompt(write)) return false;
   // An election since then may have deposed the primary that it reached.
   if (world.leaders.some(({ at }) => at > operation.invoked)) return false;
   // Only flapping moves a node to another side within one partition.
@@ -122,6 +142,18 @@ function hasWaitedForLink({ world, writeSnapshots = [] }: Simulation, write: Ent
     if (!sides.has(node)) sides.set(node, other.side?.first);
     return sides.get(node) !== other.side?.first;
   });
+}
+
+/** Whether the present offset of a write's Redis shard points to its loss. Null if there is no offset to go by. */
+function isMissingFromShard(write: Entry, present: KeySnapshot, failovers: Failovers): boolean | null {
+  const offset = highestOffset(present);
+  const shardWrites = failovers.shardWrites(present.key);
+  if (offset === null || shardWrites === null) return null;
+  // With several partitions, the offset does not say in which one the writes went missing.
+  const isOnlyPartition = shardWrites.every(
+    ({ side }) => side === null || side.partition === write.side?.partition,
+  );
+  return isOnlyPartition ? mayBeMissing(write, present.at, offset, shardWrites) : null;
 }
 
 /** A node's side in the partition of a write, as far as the writes of that partition show it. */

@@ -58,6 +58,12 @@ export class Sightings {
   }
 }
 
+/** The highest Redis offset among a snapshot's copies. Null for other systems, and for a key without copies. */
+export function highestOffset({ copies }: KeySnapshot): number | null {
+  const offsets = copies.flatMap(holderOf).flatMap(({ term, index }) => (term === null ? [index] : []));
+  return offsets.length === 0 ? null : Math.max(...offsets);
+}
+
 /** The confirmed write that a value's copies come from at `at`, unless another one has run since no copy had that value. */
 function soleWriterOf(writers: readonly Entry[], lastAbsentAt: number, at: number): Entry | undefined {
   // A local write is confirmed in the same millisecond as the snapshot before it.

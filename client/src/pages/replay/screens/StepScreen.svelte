@@ -120,6 +120,11 @@
   .panel.reading {
     display: block;
     overflow-y: auto;
+    /* A shadow at the lower edge shows that the text goes on. The first layer scrolls, and covers it at the end. */
+    background:
+      linear-gradient(transparent, var(--surface) 50%) bottom / 100% 3em no-repeat local,
+      linear-gradient(transparent, var(--line)) bottom / 100% 1.5em no-repeat,
+      var(--surface);
     font-size: max(1rem, 2vh);
     /* Its size is already the smallest that reads well. */
     --type-s: 1em;

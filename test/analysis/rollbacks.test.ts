@@ -115,6 +115,21 @@ test('writes that an earlier failover discarded say nothing about a later partit
   expect(lostIn(script)).toEqual(['n1-1', 'n1-2']);
 });
 
+test('in a busy class, a write on the new master is not counted among those of the old one', () => {
+  const burst = Array.from({ length: 600 }, (_, i) => write(12_100 + 2 * i, 'n1', 'size', `size ${i}`));
+  const steps = [
+    ...['n1', 'n5'].map((node) => ({ at: 12_000, do: 'isolate', node })),
+    ...burst,
+    write(22_000, 'n4', 'b', 'old'),
+    write(29_900, 'n5', 'b', 'new'),
+    { at: 30_000, do: 'heal' },
+  ];
+  const { knobs } = FAILOVER_SYSTEMS['redis-cluster'];
+  const simulation = runScript({ system: 'redis-cluster', seed: 1, nodes: 6, knobs, until: 40_000, steps });
+  expect(simulation.writeSnapshots.length).toBeLessThan(burst.length);
+  expect(fatesOf(simulation).get('n4-1')).toEqual({ fate: 'replaced', cause: 'n5-1' });
+});
+
 /** Seeds with a write that an earlier rule misjudged. */
 const PINNED_SEEDS = {
   'redis-cluster': [3, 13, 14, 16, 44, 71],

@@ -3,7 +3,7 @@ import type { KeySnapshot, Simulation, WriteSnapshot } from '../../engine/api.ts
 import { partitionId } from '../../engine/partition-sides.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { systemFor } from '../../systems/system.ts';
-import { areSeparated, confirmedAt, isConfirmedAt, isSameSide, type Entry } from './account.ts';
+import { areSeparated, confirmedAt, isConfirmedAt, isSameSide, type Entry, type Write } from './account.ts';
 import type { Failovers } from './failovers.ts';
 import { lineageOf, mayBeMissing } from './lineage.ts';
 import { highestOffset, Sightings } from './sightings.ts';
@@ -42,8 +42,9 @@ export function withRollbacks(
     if (winner === undefined || !isAtRisk(simulation, entry)) continue;
     const lineage = lineageOf(entry, winner, sightings, failovers);
     const isLeftBehind = (): boolean => {
+      if (!areSeparated(entry, winner)) return false;
       const isMissing = isMissingFromShard(entry, present, failovers);
-      if (isMissing === true) return areSeparated(entry, winner);
+      if (isMissing === true) return true;
       // A slow write may have waited for the new master, so its sender's side does not outweigh the offset.
       if (isMissing === false && !isPrompt(entry)) return false;
       return hadOtherPrimary(simulation, entry, winner);
@@ -101,10 +102,9 @@ function hadSamePrimary(write: Entry, replacement: Entry): boolean {
   return isFromSameNode && areSeparated(write, replacement) && !isPrompt(replacement);
 }
 
-/** Whether `winner` was applied by a primary that a partition had separated from the one that confirmed `write`. */
+/** Whether two writes that were sent on different sides of a partition also reached different primaries. */
 function hadOtherPrimary(simulation: Simulation, write: Entry, winner: Entry): boolean {
-  if (!areSeparated(write, winner) || !isConfirmedBeforeHeal(simulation, write)) return false;
-  if (hasWaitedForLink(simulation, write)) return false;
+  if (!isConfirmedBeforeHeal(simulation, write) || hasWaitedForLink(simulation, write)) return false;
   if (isConfirmedBeforeHeal(simulation, winner)) return true;
   // The winner waited for the heal, so it depends on which side led by then.
   const { leaders, wholeSince } = simulation.world;
@@ -149,11 +149,23 @@ function isMissingFromShard(write: Entry, present: KeySnapshot, failovers: Failo
   const offset = highestOffset(present);
   const shardWrites = failovers.shardWrites(present.key);
   if (offset === null || shardWrites === null) return null;
-  // With several partitions, the offset does not say in which one the writes went missing.
-  const isOnlyPartition = shardWrites.every(
-    ({ side }) => side === null || side.partition === write.side?.partition,
+  return hasOneKnownPartition(write, shardWrites)
+    ? mayBeMissing(write, present.at, offset, shardWrites)
+    : null;
+}
+
+/**
+ * An offset tells how many writes are missing, but not which. That takes a single partition, and the sides of its
+ * writes up to this one, which are not all recorded under load.
+ */
+function hasOneKnownPartition(write: Entry, shardWrites: readonly Write[]): boolean {
+  const first = shardWrites.find(({ side }) => side !== null) ?? write;
+  const safeUntil = first.operation.invoked - PROMPT_MS;
+  return shardWrites.every((other) =>
+    other.side === null
+      ? confirmedAt(other) < safeUntil || confirmedAt(other) > confirmedAt(write)
+      : other.side.partition === write.side?.partition,
   );
-  return isOnlyPartition ? mayBeMissing(write, present.at, offset, shardWrites) : null;
 }
 
 /** A node's side in the partition of a write, as far as the writes of that partition show it. */

@@ -64,6 +64,7 @@ test.each([
   ['a timed-out write is taken for its successor', 'primary-replica', 3622, 'n7-1', 'replaced'],
   ['it waited for the new master, and the old one took its value', 'redis-cluster', 539, 'n1-3', 'replaced'],
   ['a write that timed out on the new master replaces it', 'redis-cluster', 1581, 'n2-4', 'lost'],
+  ['its primary is deposed, but keeps its history', 'primary-replica', 7678, 'n1-3', 'replaced'],
 ])('a write is judged rightly although %s', (_, system, seed, id, fate) => {
   expect(fatesOf(playScenario(drawRound(system, seed), undefined, Infinity)).get(id).fate).toBe(fate);
 });
@@ -128,6 +129,20 @@ test('in a busy class, a write on the new master is not counted among those of t
   const simulation = runScript({ system: 'redis-cluster', seed: 1, nodes: 6, knobs, until: 40_000, steps });
   expect(simulation.writeSnapshots.length).toBeLessThan(burst.length);
   expect(fatesOf(simulation).get('n4-1')).toEqual({ fate: 'replaced', cause: 'n5-1' });
+});
+
+test('a deposed primary’s overwritten writes are replaced until the heal, and lost after it', () => {
+  const { knobs } = FAILOVER_SYSTEMS['primary-replica'];
+  const steps = [
+    { at: 2000, do: 'isolate', node: 'n1' },
+    write(12_000, 'n1', 'b', 'red'),
+    write(13_000, 'n1', 'b', 'green'),
+    write(14_000, 'n2', 'b', 'blue'),
+  ];
+  const split = { system: 'primary-replica', seed: 1, nodes: 5, knobs, until: 20_000, steps };
+  expect(fatesOf(runScript(split)).get('n1-1')).toEqual({ fate: 'replaced', cause: 'n1-2' });
+  const healed = { ...split, until: 40_000, steps: [...steps, { at: 25_000, do: 'heal' }] };
+  expect(lostIn(healed)).toEqual(['n1-1', 'n1-2']);
 });
 
 /** Seeds with a write that an earlier rule misjudged. */

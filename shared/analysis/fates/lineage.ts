@@ -13,6 +13,7 @@ export function lineageOf(write: Entry, winner: Entry, sightings: Sightings, fai
   const seen = sightings.of(write);
   const last = seen.at(-1);
   if (seen.some(({ isEverywhere }) => isEverywhere)) return 'continued';
+  if (sightings.isInPresentHistory(write)) return 'continued';
   const { key } = write.operation;
   const holders = seen.flatMap((sighting) => sighting.holders);
   // A write is stranded if only nodes of an ended term hold it. A slow replica looks the same, so the term must

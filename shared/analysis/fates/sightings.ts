@@ -29,8 +29,10 @@ const POSITION_LABELS = [
 export class Sightings {
   /** By the write's index. */
   readonly #byWrite = new Map<number, Sighting[]>();
+  readonly #present: readonly LogPosition[];
 
   constructor(entries: readonly Entry[], snapshots: readonly KeySnapshot[]) {
+    this.#present = snapshots.at(-1)?.copies.flatMap(holderOf) ?? [];
     const writersByValue = groupBy(entries, storedText);
     let previousAt = -Infinity;
     /** For each value of the previous snapshot, when a snapshot last showed no copy of it. */
@@ -55,6 +57,13 @@ export class Sightings {
   /** In order. A repeated value counts only where no copy can have it from another write. */
   of({ index }: Entry): readonly Sighting[] {
     return this.#byWrite.get(index) ?? [];
+  }
+
+  /** Whether a present copy continues the term in which a write was seen, as a deposed primary does until the heal. */
+  isInPresentHistory(write: Entry): boolean {
+    const isContinued = ({ term, index }: LogPosition): boolean =>
+      term !== null && this.#present.some((copy) => copy.term === term && copy.index >= index);
+    return this.of(write).some(({ holders }) => holders.some(isContinued));
   }
 }
 

@@ -2,12 +2,14 @@
   import type { Snippet } from 'svelte';
   import type { ClassValue } from 'svelte/elements';
   import { isSameWriting } from '#shared/text/language-runs.ts';
+  import { withPlainLineEnds } from '#shared/text/line-ends.ts';
   import type { TextScope } from '#shared/text/scope.ts';
   import { markLessonText } from './lesson-text.ts';
 
   /**
    * Text that is a lesson's or a teacher's, or that quotes one, with its language and direction. It fills its parent's
-   * line, so that right-to-left text stands at the right. Text in the page's own language gets no element.
+   * line, so that right-to-left text stands at the right. It keeps the lines that were typed. One line in the page's own
+   * language gets no element.
    */
   type Props = {
     readonly text: string;
@@ -22,14 +24,16 @@
   };
   const { text, scope, inline = false, heading, children }: Props = $props();
 
-  const marked = $derived(markLessonText(text, scope));
+  const shown = $derived(withPlainLineEnds(text));
+  const hasLines = $derived(shown.includes('\n'));
+  const marked = $derived(markLessonText(shown, scope));
 </script>
 
 {#snippet content()}
   {#if children !== undefined}
     {@render children()}
   {:else if marked === null}
-    {text}
+    {shown}
   {:else}
     {#each marked.runs as run, index (index)}
       {#if isSameWriting(run, marked)}{run.text}{:else}<span lang={run.lang} dir={run.dir}>{run.text}</span
@@ -42,16 +46,18 @@
   <svelte:element
     this={`h${heading.level}`}
     id={heading.id}
-    class={heading.class}
+    class={[heading.class, { 'typed-lines': hasLines }]}
     lang={marked?.lang}
     dir={marked?.dir}
   >
     {@render content()}
   </svelte:element>
-{:else if marked === null}
+{:else if marked === null && !hasLines}
   {@render content()}
 {:else}
-  <span class={{ block: !inline }} lang={marked.lang} dir={marked.dir}>{@render content()}</span>
+  <span class={{ block: !inline, 'typed-lines': hasLines }} lang={marked?.lang} dir={marked?.dir}
+    >{@render content()}</span
+  >
 {/if}
 
 <style>

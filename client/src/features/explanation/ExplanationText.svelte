@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SlideExplanation } from '#shared/teaching/explanation.ts';
+  import { hasSeveralLines } from '#shared/text/line-ends.ts';
   import type { TextScope } from '#shared/text/scope.ts';
   import LessonText from '../../ui/LessonText.svelte';
 
@@ -15,7 +16,7 @@
     <p>
       <LessonText text={answer} {scope}
         ><b><LessonText text={question} {scope} inline /></b>
-        <LessonText text={answer} {scope} inline /></LessonText
+        <LessonText text={answer} {scope} inline={!hasSeveralLines(answer)} /></LessonText
       >
     </p>
   {/each}

@@ -43,6 +43,10 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
+  /* The header's height is fixed, so its text runs on. */
+  div :global(.typed-lines) {
+    white-space: inherit;
+  }
   .headline {
     grid-area: 2 / 1;
   }

@@ -1,5 +1,6 @@
 import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { isSameWriting, listsOwnLines, markText } from '#shared/text/language-runs.ts';
+import { withPlainLineEnds } from '#shared/text/line-ends.ts';
 import type { TextScope } from '#shared/text/scope.ts';
 import { writingOf, type Writing } from '#shared/text/writing.ts';
 import { escape } from '../../text/escape.ts';
@@ -11,9 +12,10 @@ export function lessonHtml(
   text: string,
   { language = SOURCE_LANGUAGE, lineDigests }: TextScope = {},
 ): Markup {
-  const marked = markText(text, { language, lineDigests });
+  const marked = markText(withPlainLineEnds(text), { language, lineDigests });
   const inner = marked.runs.map((run) => wrap(escape(run.text), run, marked)).join('');
-  return { html: wrap(inner, marked, writingOf(SOURCE_LANGUAGE)) };
+  const html = wrap(inner, marked, writingOf(SOURCE_LANGUAGE));
+  return { html: html.includes('\n') ? `<span class="typed-lines">${html}</span>` : html };
 }
 
 /** One of the report's English sentences, with the lesson's line `quote` in it. */

@@ -146,6 +146,7 @@ const SWITCH = `
 `;
 
 const STYLE = `
+.typed-lines { white-space: pre-wrap; }
 html { color-scheme: light; background: #fff; }
 body { max-width: 68rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.45 system-ui, sans-serif; color: #0f172a; }
 h1 { margin-bottom: 0.75rem; font-size: 2rem; letter-spacing: -0.015em; }

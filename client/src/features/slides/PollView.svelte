@@ -65,7 +65,7 @@
           <p>{t('goalReachedIn', { count: clusters })}</p>
         {/if}
         {#if poll.by !== null}<p><LessonText text={decidingRequestText(poll.by)} /></p>{/if}
-        {#if poll.why !== null}<p lang="en">{poll.why}</p>{/if}
+        {#if poll.why !== null}<p class="typed-lines" lang="en">{poll.why}</p>{/if}
       </div>
     </Fitted>
   {:else}

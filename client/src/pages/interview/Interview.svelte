@@ -70,7 +70,7 @@
               {#if question.by !== null}<p class="text-s text-soft">
                   {decidingRequestText(question.by)}
                 </p>{/if}
-              {#if question.why !== null}<p>{question.why}</p>{/if}
+              {#if question.why !== null}<p class="typed-lines">{question.why}</p>{/if}
             </div>
           {:else}
             <p class="text-s text-soft">{room === null ? '' : t('notTried')} {title}</p>

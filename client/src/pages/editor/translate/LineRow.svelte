@@ -43,7 +43,7 @@
 <div class="v-stack contained gap-1" data-problem={problem === undefined ? undefined : ''}>
   <span class="text-xs text-soft text-strong" id="{id}-label">{label}</span>
   <SideBySide>
-    <p class="original" id="{id}-line" translate="no" {...writingOf(from)}>{line}</p>
+    <p class="original typed-lines" id="{id}-line" translate="no" {...writingOf(from)}>{line}</p>
     <textarea
       bind:this={field}
       rows={Math.ceil(line.length / ROW_LENGTH)}
@@ -66,11 +66,11 @@
       <SideBySide>
         <div>
           <b>{t('changed')}</b>
-          <p {...writingOf(from)}>{earlier.line}</p>
+          <p class="typed-lines" {...writingOf(from)}>{earlier.line}</p>
         </div>
         <div>
           <b>{t('earlier')}</b>
-          <p {...writingOf(language)}>{earlier.translation}</p>
+          <p class="typed-lines" {...writingOf(language)}>{earlier.translation}</p>
         </div>
       </SideBySide>
       <Row>
@@ -86,7 +86,6 @@
     padding: var(--space-2) var(--space-3);
     border-radius: var(--radius-m);
     background: var(--sunken);
-    white-space: pre-line;
   }
   textarea {
     align-self: stretch;

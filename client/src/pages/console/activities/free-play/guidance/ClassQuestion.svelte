@@ -31,6 +31,6 @@
   <SideSection title={t('ask')}>
     <p class="text-s">{text}</p>
     {#if asked !== null}<p class="status tabular text-strong text-s" role="status">{statusOf(asked)}</p>{/if}
-    {#if asked !== null && asked.why !== null}<p class="text-s">{asked.why}</p>{/if}
+    {#if asked !== null && asked.why !== null}<p class="text-s typed-lines">{asked.why}</p>{/if}
   </SideSection>
 {/if}

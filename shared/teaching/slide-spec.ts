@@ -2,9 +2,11 @@ import * as v from 'valibot';
 import { DAMAGE_KINDS } from '../analysis/damage.ts';
 import { View } from '../scene/view.ts';
 import { Name, Request } from '../sim/operation.ts';
+import { LanguageTag } from '../text/language-tag.ts';
 import { ExerciseSpec } from './exercises/specs.ts';
 import { RunPredicate } from './grading/fact.ts';
 import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, TEXT_MAX, words } from './questions/question.ts';
+import { TERM_IDS } from './terms/term-ids.ts';
 
 const SLIDES_MAX = 40;
 const CHECKS_MAX = 4;
@@ -213,6 +215,13 @@ const FaqEntry = v.strictObject({
   forStudents: v.optional(v.boolean()),
 });
 
+/** `false` turns a term's mark off in every language, and `{ es: false }` only in that translation. */
+const TermMark = v.union(
+  [v.literal(false), v.record(LanguageTag, v.literal(false))],
+  'must be false, or name translations, as in {"es": false}',
+);
+export type TermMark = v.InferOutput<typeof TermMark>;
+
 const SlideWords = v.strictObject({
   /** What happens in the slide. It must not depend on how the run turns out. */
   caption: v.optional(words(CAPTION_MAX)),
@@ -233,6 +242,8 @@ const SlideWords = v.strictObject({
    * of the lesson. For a result, the default is its question's `explains`.
    */
   explanation: v.optional(words(EXPLANATION_MAX)),
+  /** The terms that open no definition in the explanation and in `faq`. It has no strings, which would be translated. */
+  termMarks: v.optional(v.record(v.picklist(TERM_IDS), TermMark)),
   /** What the teacher might say or do. Students never see it. */
   say: v.optional(words(EXPLAINS_MAX)),
   /** Questions that students are likely to ask here. */

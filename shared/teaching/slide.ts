@@ -338,6 +338,8 @@ export type SlideExplanation = {
   readonly paragraphs: readonly string[];
   /** The `faq` entries that are marked for students. */
   readonly questions: readonly { readonly question: string; readonly answer: string }[];
+  /** The terms whose marks the author has turned off, if any. */
+  readonly unmarkedTerms?: readonly TermId[];
 };
 
 /** What only the teacher sees. */

@@ -63,11 +63,11 @@ function translationsUsedBy(lesson: object, translations: Readonly<Table<Table<u
   );
 }
 
-/** Names one version of a lesson. Any change gives another name, except one to its notes, explanations or `faq`. */
+/** Names one version of a lesson. Any change gives another name, except one to its notes, explanations, marks or `faq`. */
 export function contentVersion(lesson: object): string {
   const content = filteredLesson(
     lesson,
-    ({ say: _say, faq: _faq, explanation: _explanation, ...versioned }) => versioned,
+    ({ say: _say, faq: _faq, explanation: _explanation, termMarks: _termMarks, ...versioned }) => versioned,
   );
   return digest({ ...content, version: undefined }).slice(0, VERSION_DIGITS);
 }

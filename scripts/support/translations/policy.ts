@@ -26,6 +26,7 @@ export const ENGLISH_CATALOGUES: readonly string[] = [
   // The editor
   'features/lesson-from-run/text',
   'pages/editor',
+  'pages/editor/explanation',
   'pages/editor/fields',
   'pages/editor/forms',
   'pages/editor/text/conditions',

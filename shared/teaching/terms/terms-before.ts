@@ -12,7 +12,10 @@ export function termsBefore(plan: LessonPlan, path: readonly number[], index: nu
   const bySlide =
     termsByPlan.get(plan) ??
     inLessonLanguage(lesson, () =>
-      slides.map((slide) => termsIn(explanationOf(lesson, slide)?.paragraphs ?? [])),
+      slides.map((slide) => {
+        const explanation = explanationOf(lesson, slide);
+        return termsIn(explanation?.paragraphs ?? [], explanation?.unmarkedTerms);
+      }),
     );
   termsByPlan.set(plan, bySlide);
   return [...new Set(path.flatMap((slide) => (slide < index ? (bySlide[slide] ?? []) : [])))];

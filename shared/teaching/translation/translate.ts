@@ -3,6 +3,7 @@ import { SOURCE_LANGUAGE } from '../../text/catalogue.ts';
 import { matchLanguage } from '../../text/match-language.ts';
 import type { LessonLines } from '../../text/translations.d.ts';
 import type { Lesson } from '../lesson.ts';
+import { withMarksOf } from '../terms/term-marks.ts';
 import { lineKey, mapTexts, scriptNames, translatorOf } from './lines.ts';
 
 /**
@@ -19,6 +20,8 @@ export function translateLesson(lesson: Lesson, language: string, lines: LessonL
     return translated ?? text;
   };
   const words = mapTexts(source.words, translate, 'words');
+  const { slides = {} } = words;
+  for (const id of keysOf(slides)) slides[id] = withMarksOf(language, slides[id] ?? {});
   const names = scriptNames(source)
     .map((name) => [name, translate(name)] as const)
     .filter(([name, translated]) => lineKey(name) !== lineKey(translated));

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { splitAtTerms, type TermId } from '#shared/teaching/terms/terms.ts';
+  import { withPlainLineEnds } from '#shared/text/line-ends.ts';
   import { markLessonText } from '../../ui/lesson-text.ts';
   import LessonText from '../../ui/LessonText.svelte';
   import { narrate } from '../../ui/narration.ts';
@@ -11,10 +12,12 @@
     readonly paragraphs: readonly string[];
     /** The reader has met these, so they stand out less. */
     readonly knownTerms?: readonly TermId[];
+    /** The author has turned their marks off. */
+    readonly unmarkedTerms?: readonly TermId[] | undefined;
     /** Screen readers announce the text when it appears. */
     readonly isNarrated?: boolean;
   };
-  const { paragraphs, knownTerms = [], isNarrated = false }: Props = $props();
+  const { paragraphs, knownTerms = [], unmarkedTerms, isNarrated = false }: Props = $props();
 
   let opened = $state<TermId | null>(null);
 
@@ -25,7 +28,7 @@
 </script>
 
 <div class="paragraphs" {@attach isNarrated && narrate}>
-  {#each splitAtTerms(paragraphs) as parts, i (i)}
+  {#each splitAtTerms(paragraphs.map(withPlainLineEnds), unmarkedTerms) as parts, i (i)}
     {@const paragraph = paragraphs[i] ?? ''}
     {@const isMixed = (markLessonText(paragraph)?.runs.length ?? 1) > 1}
     <p>
@@ -51,5 +54,6 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 0.65em;
     line-height: 1.45;
+    overflow-wrap: anywhere;
   }
 </style>

@@ -1,9 +1,12 @@
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
   import { lineProblems } from '#shared/teaching/translation/line-problems.ts';
+  import { lineKey } from '#shared/teaching/translation/lines.ts';
   import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { builtInLanguageFor } from '#shared/text/scope.ts';
   import Button from '../../../ui/Button.svelte';
+  import { markedTexts } from '../explanation/slide-marks.ts';
+  import TermMarks from '../explanation/TermMarks.svelte';
   import HeadlineHint from '../fields/HeadlineHint.svelte';
   import Row from '../fields/Row.svelte';
   import Section from '../fields/Section.svelte';
@@ -42,6 +45,10 @@
   const earlier = $derived(matchOutdated([...open], outdated));
   const unmatched = $derived(outdated.filter((old) => ![...earlier.values()].includes(old)));
   const problems = $derived(lineProblems(lesson, lesson.translations?.[language] ?? {}));
+  /** A slide's marks are listed under the first of its texts. */
+  const markedSlides = $derived(
+    [...markedTexts(lesson)].map(([id, texts]) => ({ id, sources: texts.map(lineKey) })),
+  );
 
   const problemOf = (text: string) => problems.find(({ line }) => line === text)?.problem;
   const isShown = (text: string) => !isFiltered || open.has(text) || problemOf(text) !== undefined;
@@ -95,6 +102,14 @@
           ondiscard={(old) => discard([old])}
         />
         <HeadlineHint text={typed.get(text)} {place} {language} />
+        {#each markedSlides.filter(({ sources }) => sources[0] === text) as { id, sources } (id)}
+          {#if typed.has(text)}
+            <TermMarks
+              {id}
+              translation={{ language, texts: sources.map((line) => typed.get(line) ?? line) }}
+            />
+          {/if}
+        {/each}
       {/each}
     </Section>
   {/if}

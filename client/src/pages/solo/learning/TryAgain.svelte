@@ -92,7 +92,7 @@
           {isRight}
           rightAnswer={asked.rightChoices.map((choice) => asked.choices[choice]).join(' / ')}
         />
-        <Paragraphs {paragraphs} />
+        <Paragraphs {paragraphs} unmarkedTerms={slides?.unmarkedTerms} />
       </div>
       {@render picture(slides?.answerFigure)}
     {:else if isLoading}

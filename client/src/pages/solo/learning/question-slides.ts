@@ -1,6 +1,7 @@
 import type { Scene } from '#shared/scene/scene.ts';
 import type { WallDisplay } from '#shared/teaching/exercises/kinds.ts';
 import type { Deck, DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
+import type { TermId } from '#shared/teaching/terms/terms.ts';
 
 export type Figure = { readonly scene: Scene } | { readonly exercise: WallDisplay };
 
@@ -11,6 +12,7 @@ export type QuestionSlides = {
   readonly answerFigure: Figure | null;
   /** Why the answer is right. */
   readonly paragraphs: readonly string[];
+  readonly unmarkedTerms: readonly TermId[] | undefined;
 };
 
 /** Null if the lesson no longer asks the question in these words. */
@@ -27,6 +29,7 @@ export function questionSlidesOf({ slides }: Deck, text: string): QuestionSlides
     questionFigure: figureOf(question),
     answerFigure: answer === undefined ? null : figureOf(answer),
     paragraphs: answer === undefined ? [] : reasonsIn(answer),
+    unmarkedTerms: answer?.explanation?.unmarkedTerms,
   };
 }
 

@@ -11,7 +11,10 @@
   type Props = { readonly explanation: SlideExplanation | null; readonly earlierTerms: readonly TermId[] };
   const { explanation, earlierTerms }: Props = $props();
 
-  const terms = $derived([...new Set([...earlierTerms, ...termsIn(explanation?.paragraphs ?? [])])]);
+  const unmarkedTerms = $derived(explanation?.unmarkedTerms);
+  const terms = $derived([
+    ...new Set([...earlierTerms, ...termsIn(explanation?.paragraphs ?? [], unmarkedTerms)]),
+  ]);
   /** The newest come first, because the line may be cut short. */
   const newestFirst = $derived(terms.toReversed());
 </script>
@@ -20,7 +23,7 @@
   {#each explanation?.questions ?? [] as { question, answer }, i (i)}
     <details>
       <summary><LessonText text={question} inline /></summary>
-      <div class="answer"><Paragraphs paragraphs={[answer]} knownTerms={terms} /></div>
+      <div class="answer"><Paragraphs paragraphs={[answer]} knownTerms={terms} {unmarkedTerms} /></div>
     </details>
   {/each}
   {#if terms.length > 0}

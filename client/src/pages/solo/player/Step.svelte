@@ -120,7 +120,12 @@
       {#if showsText}
         {#if outcome !== undefined}<div class="part" {@attach narrate}>{@render outcome()}</div>{/if}
         {#if explanation !== null && explanation.paragraphs.length > 0}
-          <Paragraphs paragraphs={explanation.paragraphs} knownTerms={earlierTerms} isNarrated />
+          <Paragraphs
+            paragraphs={explanation.paragraphs}
+            knownTerms={earlierTerms}
+            unmarkedTerms={explanation.unmarkedTerms}
+            isNarrated
+          />
         {/if}
         {#if closing !== undefined}<div class="part" {@attach narrate}>{@render closing()}</div>{/if}
         {#if given !== null}

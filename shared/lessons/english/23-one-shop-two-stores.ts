@@ -2,6 +2,7 @@ import { keysOf } from '../../base/table.ts';
 import type { LessonWords } from '../../teaching/lesson.ts';
 import type { SlideWords } from '../../teaching/slide-spec.ts';
 import { paragraphs } from '../paragraphs.ts';
+import { CUSTOMER_IS_NO_CLIENT } from './term-marks.ts';
 
 const FEATURE_NAMES: Readonly<Record<string, string>> = {
   catalogue: 'Catalogue',
@@ -23,15 +24,17 @@ type FeatureWords = {
 
 function feature(id: string, words: FeatureWords): Record<string, SlideWords> {
   const cards = { n1: { button: words.requests[0] }, n2: { button: words.requests[1] } };
+  const termMarks = CUSTOMER_IS_NO_CLIENT;
   return {
     [id]: {
       ...words.vote,
+      termMarks,
       cards,
       options: { cp: 'CP: ask a majority', ap: 'AP: answer alone' },
       checks: { served: { label: 'Customer in A', yes: 'Served', no: 'Gets an error' }, correct: words.risk },
     },
-    [`${id}-results`]: words.results,
-    [`${id}-cost`]: { ...words.cost, cards },
+    [`${id}-results`]: { ...words.results, termMarks },
+    [`${id}-cost`]: { ...words.cost, termMarks, cards },
   };
 }
 
@@ -78,6 +81,7 @@ export const oneShopTwoStores: LessonWords = {
     'Go through its parts and ask what a mistake costs in each. Carts can diverge and be merged, but the last item can be sold only once.',
   slides: {
     lobby: {
+      termMarks: CUSTOMER_IS_NO_CLIENT,
       explanation: paragraphs(
         'An online shop keeps copies of its data on three nodes. Sometimes the network breaks, and cuts one node off from the others. This is a network partition. The cut-off node can then refuse its customers, or serve them from a copy that may be out of date.',
         'A real shop makes that choice separately for each feature. You will make it for six features, and then see what happens when a checkout combines two of them.',
@@ -226,6 +230,7 @@ export const oneShopTwoStores: LessonWords = {
       },
     }),
     stores: {
+      termMarks: CUSTOMER_IS_NO_CLIENT,
       caption: 'A checkout needs both the cart and the stock. The stock is CP.',
       outcome: 'A sale waits for a majority: two of the three nodes.',
       explanation:
@@ -247,6 +252,7 @@ export const oneShopTwoStores: LessonWords = {
         'Ada shops on her phone, which reaches n1 in group A. She pays on her laptop, which reaches n3 in group B. The checkout has two steps: it reads her cart, and then takes those items from the stock. For each step, ask which database it uses, and what that database can do on that side.',
     },
     carts: {
+      termMarks: CUSTOMER_IS_NO_CLIENT,
       caption: 'During a partition, Ada adds a rug in group A.',
       outcome: 'The change is confirmed, although only n1 has it.',
       explanation:

@@ -1,5 +1,6 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 import { paragraphs } from '../paragraphs.ts';
+import { CUSTOMER_IS_NO_CLIENT } from './term-marks.ts';
 
 const runsOf = (rule: string, name: string): Record<string, string> => ({
   [`${rule}-add`]: `${name}: both add`,
@@ -34,6 +35,7 @@ export const mergingByHand: LessonWords = {
     'Copies that have received the same updates are equal, in whatever order concurrent ones arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
   slides: {
     lobby: {
+      termMarks: CUSTOMER_IS_NO_CLIENT,
       explanation: paragraphs(
         'An online shop keeps each shopping cart on two nodes. When the network between them breaks, which is called a partition, both nodes keep accepting changes. Once the link is back, the partition has healed, and there are two different carts.',
         'Somebody must merge them into one, and a shop cannot ask its customers every time. You will choose a rule for merging, see how it fails, and then meet one that works.',
@@ -91,6 +93,7 @@ export const mergingByHand: LessonWords = {
       say: 'Each phone shows the first case that breaks its student’s rule. Without the partition, every rule passes every case.',
     },
     lost: {
+      termMarks: CUSTOMER_IS_NO_CLIENT,
       caption: 'Rule 1: keep the later cart. n2 changed its cart last, so that cart replaces n1’s.',
       outcome: 'The copies agree, but the bread is lost.',
       explanation:

@@ -11,7 +11,7 @@ import { TERM_IDS } from './terms/term-ids.ts';
 const SLIDES_MAX = 40;
 const CHECKS_MAX = 4;
 const PLOTTED_RUNS_MAX = 3;
-const CAPTION_MAX = 160;
+export const CAPTION_MAX = 160;
 const LABEL_MAX = 40;
 const EXPLANATION_MAX = 1200;
 export const FAQ_MAX = 3;

@@ -16,6 +16,7 @@ import {
 import type { Lesson } from './lesson.ts';
 import type { LessonPlan } from './planning/plan.ts';
 import { allGrades, answerText } from './questions/question-results.ts';
+import type { Question } from './questions/question.ts';
 import { MAIN_RUN } from './planning/scripts.ts';
 import type { ComparedRun, EvidenceLine, LessonLabel, Term } from './slide.ts';
 import { pageScopeOf } from './translation/page-scope.ts';
@@ -71,9 +72,15 @@ export function headlineOf(
   right = rightAnswer(asked),
 ): string {
   const { question, role } = asked;
-  if (right === null) return t(question.goal === undefined ? 'result.undecided' : 'goal.missed');
-  const isExpected = question.expected === undefined || isRight(question, question.expected, right);
+  const isExpected =
+    right !== null && (question.expected === undefined || isRight(question, question.expected, right));
   if (role?.kind === 'prediction' && isExpected && words.headline !== undefined) return words.headline;
+  return plainHeadline(question, right);
+}
+
+/** The answer to a question as a sentence, where the lesson has none of its own. */
+export function plainHeadline(question: Question, right: number | null): string {
+  if (right === null) return t(question.goal === undefined ? 'result.undecided' : 'goal.missed');
   if (question.goal !== undefined) return t('goal.reached');
   const text = answerText(question, right);
   return question.number === undefined ? text : t('result.number', { answer: text });

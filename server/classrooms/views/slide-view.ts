@@ -1,4 +1,3 @@
-import { SLOW } from '#shared/scene/requests.ts';
 import { inRowOf } from '#shared/scene/row/plan.ts';
 import { sceneOf, type Scene } from '#shared/scene/scene.ts';
 import { optionAt } from '#shared/teaching/questions/answers.ts';
@@ -9,6 +8,7 @@ import type { Question } from '#shared/teaching/questions/question.ts';
 import { describeQuestion, voteResults } from '#shared/teaching/questions/question-results.ts';
 import {
   compareContent,
+  quotedEvidence,
   stillContent,
   type RehearsedSlide,
 } from '#shared/teaching/rehearsal/rehearsed-content.ts';
@@ -40,9 +40,6 @@ import {
   resultPicture,
 } from './goal-view.ts';
 import { turnout } from '../teaching/turnout.ts';
-
-/** Requests that the result quotes. */
-const EVIDENCE_MAX = 3;
 
 export interface SlideSources {
   readonly driver: LessonDriver;
@@ -225,17 +222,7 @@ function evidenceOf(asked: AskedQuestion, driver: LessonDriver): EvidenceLine[] 
     const by = asked.grades[goalPlayer(driver)?.cluster.id ?? '']?.by ?? null;
     return by === null ? [] : [evidenceLine(plan, MAIN_RUN, by)];
   }
-  const shown = plan.slides
-    .slice(0, plan.resultSlide)
-    .flatMap(({ spec, run }) => ('runs' in spec ? spec.runs : [run]));
-  return (rehearsal?.quotes ?? [])
-    .filter(({ run }) => shown.includes(run))
-    .slice(-EVIDENCE_MAX)
-    .map(({ run, operation, earlier }) => {
-      const line = evidenceLine(plan, run, operation, earlier);
-      const waited = (operation.returned ?? operation.invoked) - operation.invoked;
-      return operation.class === 'ok' && waited >= SLOW ? { ...line, waited } : line;
-    });
+  return quotedEvidence(plan, rehearsal?.quotes ?? []);
 }
 
 /** Whether extra requests or faults have reached a cluster. Where time has run freely, they were the point. */

@@ -31,7 +31,7 @@ export function defaultStaging(lesson: Lesson, steps: readonly LessonStep[], ask
     const chunks = chunksOf(steps.filter(({ at }) => at >= from && at < until));
     return chunks.map((chunk, i) => {
       const id = `step-${++count}`;
-      words[id] = { caption: captionOf(chunk) };
+      words[id] = { caption: captionOfSteps(chunk) };
       return { kind: 'scene', id, until: chunks[i + 1]?.[0]?.at ?? until };
     });
   };
@@ -61,7 +61,8 @@ function chunksOf(phase: readonly LessonStep[]): LessonStep[][] {
   });
 }
 
-function captionOf(chunk: readonly LessonStep[]): string {
+/** What is done in these steps, without their outcome. */
+export function captionOfSteps(chunk: readonly LessonStep[]): string {
   if (chunk.length === 0) return t('caption.load');
   const told = chunk.length === 2 ? chunk : chunk.slice(0, 1);
   const rest = chunk.length - told.length;

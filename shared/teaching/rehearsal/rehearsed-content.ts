@@ -1,3 +1,4 @@
+import { SLOW } from '../../scene/requests.ts';
 import { widthOf } from '../../text/width.ts';
 import { t } from '../messages.ts';
 import type { LessonPlan, PlannedSlide } from '../planning/plan.ts';
@@ -5,10 +6,13 @@ import { MAIN_RUN } from '../planning/scripts.ts';
 import type { RehearsalSummary } from './rehearsal-summary.ts';
 import type { Still } from './rehearsal.ts';
 import type { SlideOf } from '../slide-spec.ts';
-import { ownRunFlag, runLabel, runLabelIfSeveral } from '../slide-text.ts';
-import type { ComparedRun, SlideContent } from '../slide.ts';
+import { evidenceLine, ownRunFlag, runLabel, runLabelIfSeveral } from '../slide-text.ts';
+import type { ComparedRun, EvidenceLine, SlideContent } from '../slide.ts';
 
 /* The content of slides that depend only on how bots played the lesson. */
+
+/** Requests that the result quotes. */
+const EVIDENCE_MAX = 3;
 
 /** `still` is undefined while the lesson is being rehearsed. */
 export type RehearsedSlide = {
@@ -81,4 +85,19 @@ export function compareContent(
         ? (lesson.words.term ?? null)
         : null,
   };
+}
+
+/** The requests that decided the prediction, of the runs that the class has seen by the result. */
+export function quotedEvidence(plan: LessonPlan, quotes: RehearsalSummary['quotes']): EvidenceLine[] {
+  const shown = plan.slides
+    .slice(0, plan.resultSlide)
+    .flatMap(({ spec, run }) => ('runs' in spec ? spec.runs : [run]));
+  return quotes
+    .filter(({ run }) => shown.includes(run))
+    .slice(-EVIDENCE_MAX)
+    .map(({ run, operation, earlier }) => {
+      const line = evidenceLine(plan, run, operation, earlier);
+      const waited = (operation.returned ?? operation.invoked) - operation.invoked;
+      return operation.class === 'ok' && waited >= SLOW ? { ...line, waited } : line;
+    });
 }

@@ -11,12 +11,19 @@ import { DEFAULT_MAX_NODES, LESSON_LIMITS } from '#shared/teaching/checks/limits
 import { planOf, type LessonPlan, type PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import { summarizeRehearsal } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
 import type { Rehearsal } from '#shared/teaching/rehearsal/rehearsal.ts';
+import { quotedEvidence, stillContent } from '#shared/teaching/rehearsal/rehearsed-content.ts';
 import { compileRun, MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
+import type { EvidenceLine, SlideContent } from '#shared/teaching/slide.ts';
+import { inLessonLanguage } from '#shared/teaching/translation/lesson-scope.ts';
+import { automaticWordsOf, type AutomaticWords } from '../slide-facts/automatic-words.ts';
+import type { Fact } from '../slide-facts/fact.ts';
+import { labelSourcesOf, type LabelSource } from '../slide-facts/request-labels.ts';
+import { factsOfSlide } from '../slide-facts/slide-facts.ts';
 
 /** Why a server would refuse a lesson. `place`: a path in the file such as `script.steps[2].node`; empty for the whole. */
 export type Problem = { readonly place: string; readonly text: string; readonly detail?: ProblemCode };
 
-export type PlayedSlide = Pick<PlannedSlide, 'words' | 'section'> & {
+export type PlayedSlide = Pick<PlannedSlide, 'spec' | 'words' | 'section' | 'run' | 'isExcerpt'> & {
   readonly kind: PlannedSlide['spec']['kind'];
   readonly id: string | null;
   /** For a slide in a branch: the option that leads to it. */
@@ -24,6 +31,11 @@ export type PlayedSlide = Pick<PlannedSlide, 'words' | 'section'> & {
   /** The slide claims an outcome that did not come about. */
   readonly isUntrue: boolean;
   readonly scene: Scene | null;
+  /** The last frame of its picture, with its caption and outcome. */
+  readonly still: Extract<SlideContent, { kind: 'scene' }>;
+  readonly facts: readonly Fact[];
+  readonly labels: readonly LabelSource[];
+  readonly automatic: AutomaticWords;
 };
 
 /** What came of a lesson when bots played it. */
@@ -35,6 +47,8 @@ export type DryRunResult = {
   readonly requests: ReadonlyMap<number, OperationRecord>;
   readonly slides: readonly PlayedSlide[];
   readonly deck: Deck;
+  /** The requests that the result quotes. */
+  readonly evidence: readonly EvidenceLine[];
 };
 
 /** A lesson can have been played and still have a problem, such as a wrong `expected`. */
@@ -68,21 +82,41 @@ function problemOf(error: unknown): Problem {
 }
 
 function summarise(lesson: Lesson, rehearsal: Rehearsal): DryRunResult {
-  const { answer, runs, stills } = rehearsal;
+  const { answer, runs } = rehearsal;
+  const [plan, summary] = [planOf(lesson), summarizeRehearsal(rehearsal)];
   return {
     answer,
-    deck: deckOf(planOf(lesson), summarizeRehearsal(rehearsal)),
+    deck: deckOf(plan, summary),
+    evidence: inLessonLanguage(lesson, () => quotedEvidence(plan, summary.quotes)),
     choices: (lesson.choices ?? []).map((fact) => find(fact, runs).is),
     requests: requestsOf(lesson, runs.main.operations),
-    slides: planOf(lesson).slides.map(({ spec, words, section, run }, i) => ({
-      kind: spec.kind,
-      id: 'id' in spec ? spec.id : null,
-      option: optionText(planOf(lesson), i),
-      words,
-      section,
-      isUntrue: 'when' in spec && spec.when !== undefined && stills[i]?.holds !== true,
-      scene: spec.kind === 'compare' ? null : (stills[i]?.scenes.get(run) ?? null),
-    })),
+    slides: plan.slides.map((slide, index) => playedSlide(plan, rehearsal, slide, index)),
+  };
+}
+
+function playedSlide(
+  plan: LessonPlan,
+  rehearsal: Rehearsal,
+  slide: PlannedSlide,
+  index: number,
+): PlayedSlide {
+  const { spec, words, section, run, isExcerpt } = slide;
+  const still = rehearsal.stills[index];
+  return {
+    spec,
+    kind: spec.kind,
+    id: 'id' in spec ? spec.id : null,
+    option: optionText(plan, index),
+    words,
+    section,
+    run,
+    isExcerpt,
+    isUntrue: 'when' in spec && spec.when !== undefined && still?.holds !== true,
+    scene: spec.kind === 'compare' ? null : (still?.scenes.get(run) ?? null),
+    still: inLessonLanguage(plan.lesson, () => stillContent({ plan, slide, still })),
+    facts: factsOfSlide(plan, rehearsal, index),
+    labels: inLessonLanguage(plan.lesson, () => labelSourcesOf(plan, slide, still?.scenes ?? new Map())),
+    automatic: automaticWordsOf(plan, rehearsal.runs, slide),
   };
 }
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { t as conditionText } from '#client/src/pages/editor/text/conditions/messages.ts';
+import { oneCopy } from '#shared/lessons/english/04-one-copy.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
 import type { BrowserClass } from '../support/browser.ts';
@@ -20,6 +21,10 @@ const button = (root: Page | Locator, name: string | RegExp) =>
   root.getByRole('button', { name, exact: true });
 const field = (root: Page | Locator, label: string) => root.getByLabel(label, { exact: true });
 const status = (page: Page, text: string) => page.getByRole('status').filter({ hasText: text }).waitFor();
+
+const showView = (page: Page, name: string) => page.getByRole('radio', { name, exact: true }).check();
+const openSlide = (page: Page, name: RegExp) =>
+  page.getByRole('navigation', { name: 'Slides' }).getByRole('button', { name }).click();
 
 function open(): Promise<BrowserClass> {
   // Not localhost: a school's plain HTTP has fewer browser features.
@@ -63,9 +68,10 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   ]);
   await consolePage.close();
   await status(editor, 'Ready to teach');
+  await field(editor, 'Title').fill(TITLE);
+  await showView(editor, 'The experiment');
   await editor.getByText('All of them: comes true').waitFor();
 
-  await field(editor, 'Title').fill(TITLE);
   await field(editor, 'Question').fill('Two writes, one on each side. Do the nodes agree?');
   await button(editor, 'Add a step').click();
   const writer = await field(editor.getByRole('group', { name: 'Step 2' }), 'Node').inputValue();
@@ -74,7 +80,7 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await field(step, 'Node').selectOption({ label: writer === '0' ? 'n3' : 'n1' });
   await field(step, 'Value').fill('');
   await status(editor, 'Step 3 (value): is missing');
-  await expect.poll(() => button(editor, 'Start').isDisabled()).toBe(true);
+  await expect.poll(() => button(editor, 'Teach').isDisabled()).toBe(true);
   await field(step, 'Value').fill('green');
 
   const same = await rewriteChoice(editor, 'A', 'They agree', conditionText('kinds.held'));
@@ -84,10 +90,10 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await status(editor, 'B comes true, but A is marked as the right answer');
   await expectAccessible(editor);
   await button(editor, 'Make B the right answer').click();
-  await status(editor, 'Ready to teach');
+  await status(editor, '3 slides to reread');
 
   await editor.reload();
-  await status(editor, 'Ready to teach');
+  await status(editor, '3 slides to reread');
   const [download] = await Promise.all([
     editor.waitForEvent('download'),
     button(editor, 'Save as a file').click(),
@@ -98,7 +104,8 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
     words: { title: TITLE, choices: ['They agree', 'They differ'] },
   });
 
-  await button(editor, 'Start').click();
+  await button(editor, 'Teach').click();
+  await button(editor, 'Teach anyway').click();
   // The class of the free play is still open in this browser.
   await button(editor, 'Start a new class').click();
   await editor.getByRole('heading', { name: TITLE }).first().waitFor();
@@ -113,6 +120,57 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
     const { question } = await line.next('question', ({ question }) => question?.is === 'graded');
     expect(question).toMatchObject({ choices: ['They agree', 'They differ'], mine, right: [0, 1] });
   }
+});
+
+test('a copy with other quorums is reread slide by slide, and the wall then agrees with its picture', async () => {
+  const opened = await open();
+  const editor = await opened.page('/editor/34-quorums-by-hand', LAPTOP);
+  await status(editor, 'Ready to teach');
+  await showView(editor, 'The experiment');
+  for (const quorum of ['Write quorum (W)', 'Read quorum (R)']) {
+    await field(editor, quorum).fill('3');
+    await field(editor, quorum).blur();
+  }
+  await button(editor, 'Make B the right answer').click();
+  await expectAccessible(editor);
+  await button(editor, 'Go through the 5 slides').click();
+  const preview = editor.getByRole('region', { name: 'The slide on the wall' });
+  const notice = editor.getByRole('region', { name: 'To reread' });
+  const retype = async (shown: string | RegExp, text: string): Promise<void> => {
+    await preview
+      .getByText(shown)
+      .first()
+      .click({ position: { x: 8, y: 6 } });
+    await editor.keyboard.press('ControlOrMeta+a');
+    await editor.keyboard.insertText(text);
+  };
+  const confirmAndGoOn = async (): Promise<void> => {
+    await button(editor, 'I have checked this slide').dblclick();
+    await button(editor, 'Next slide to reread').click();
+  };
+
+  await notice.getByText('Write quorum (W) was 2, and is now 3.').waitFor();
+  await retype('Five nodes each keep a copy.', 'Five copies, with W = 3 and R = 3.');
+  await confirmAndGoOn();
+  await retype('Which requests succeed?', 'W = 3 and R = 3. Which requests succeed?');
+  await confirmAndGoOn();
+  await button(editor, 'I have checked this slide').click();
+  await button(editor, 'Use the run’s words').click();
+  await button(editor, 'Next slide to reread').click();
+  await retype('Only the write succeeds.', 'Only the read succeeds.');
+  await retype(/^Group A has the two copies/, 'Only group B has three copies.');
+  await expectAccessible(editor);
+  await confirmAndGoOn();
+  await button(editor, 'I have checked this slide').click();
+  await status(editor, 'Ready to teach');
+
+  await button(editor, 'Teach').click();
+  await editor.waitForURL(/console/);
+  await pressNextUntil(editor, /^Next: show the answer/);
+  await editor.getByText('“Write blue” at n1 is not confirmed.').first().waitFor();
+  await button(editor, /^Next: show the answer/).click();
+  for (const text of ['Only the read succeeds.', 'Only group B has three copies.', /Write blue \(W\s=\s3\)/])
+    await editor.getByText(text).first().waitFor();
 });
 
 test('a draft says when it is open twice, and when the browser will not store it', async () => {
@@ -158,6 +216,7 @@ test('ordinary gestures change nothing else without a word', async () => {
   const opened = await open();
   const page = await opened.page('/editor/04-one-copy', LAPTOP);
   await status(page, 'Ready to teach');
+  await showView(page, 'The experiment');
   await expectNow(page.getByText('True if').count()).toBe(0);
   const retype = async (input: Locator, text: string): Promise<void> => {
     await input.fill('');
@@ -186,6 +245,8 @@ test('ordinary gestures change nothing else without a word', async () => {
   await expect.poll(() => value.inputValue()).toBe(firstValue);
   await status(page, 'Ready to teach');
 
+  await showView(page, 'Slides');
+  await openSlide(page, new RegExp(oneCopy.headline));
   const explanation = field(page, 'Explanation for students');
   for (const text of ['Rewritten.', '']) {
     await explanation.fill(text);
@@ -198,23 +259,20 @@ test('ordinary gestures change nothing else without a word', async () => {
 
   // The single copy has no settings.
   await page.goto(`${opened.origin}/editor/01-who-may-write`);
-  await page
-    .getByText(/^Settings: /)
-    .first()
-    .click();
+  await showView(page, 'The experiment');
   const setting = page.getByRole('spinbutton').first();
   const firstSetting = await setting.inputValue();
   await setting.click({ position: { x: 10, y: 10 } });
-  const top = await page.evaluate(() => scrollY);
+  const top = await page.locator('main').evaluate((main) => main.scrollTop);
   await page.mouse.wheel(0, 100);
-  await page.waitForFunction((before) => scrollY > before, top);
+  await page.waitForFunction((before) => document.querySelector('main').scrollTop > before, top);
   await expectNow(setting.inputValue()).toBe(firstSetting);
 });
 
 test('a translation travels in the lesson file, and a class in that language sees it on the wall', async () => {
   const opened = await open();
   const editor = await opened.page('/editor/04-one-copy', LAPTOP);
-  await editor.getByRole('radio', { name: 'Translate' }).check();
+  await showView(editor, 'Translate');
   await field(editor, 'Add a language, by name or tag').fill(' FR ');
   await button(editor, 'Add').click();
   await editor.getByRole('textbox', { name: /^Title / }).fill('Une seule copie');

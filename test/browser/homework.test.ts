@@ -111,7 +111,7 @@ test('a long lesson is shared by a short link, with its file from the student or
   const page = await newPage();
   await page.goto(`${host.origin}/spring/index.html#/editor/01-who-may-write`);
   await page.getByLabel('Title', { exact: true }).fill('Shared by file');
-  await button(page, 'Set homework').click();
+  await button(page, 'Share').click();
   await page.getByText('cut links at about 2,000').waitFor();
   const link = await page.getByRole('textbox', { name: 'Short link' }).inputValue();
   expect(link.length).toBeLessThan(200);

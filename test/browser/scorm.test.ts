@@ -92,7 +92,7 @@ test('a package from the editor reports each student’s own score from one brow
   const browser = await newBrowser();
   const editor = await browser.newPage();
   await editor.goto(`http://127.0.0.1:${stage.server.port}/editor${fileFragment(SHORT_LESSON)}`);
-  await editor.getByRole('button', { name: 'Set homework' }).click();
+  await editor.getByRole('button', { name: 'Share' }).click();
   const download = editor.waitForEvent('download');
   await editor.getByRole('button', { name: 'Save as a SCORM package' }).click();
   const { title, launch } = await upload(editor, await (await download).path(), 'own');

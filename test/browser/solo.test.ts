@@ -155,6 +155,7 @@ test('free play on the product’s server shows a split brain and its replay, an
   await fromMenu(screen, 'Make this a lesson');
   await screen.getByText('Open in the editor').click();
   await page.waitForURL(/\/editor/);
+  await page.getByRole('button', { name: 'Share' }).click();
   await page.getByText('Play alone').first().waitFor();
 
   expect(asked.filter((url) => /\/api\/|socket\.io/.test(url))).toEqual([]);

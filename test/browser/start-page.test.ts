@@ -92,7 +92,7 @@ test('an exported site says why nobody can join, and its editor shares a draft a
   await page.getByRole('link', { name: 'Edit a copy' }).click();
   await page.getByLabel('Title', { exact: true }).fill('<b>Shared</b> by link');
   await page.reload();
-  await page.getByRole('button', { name: 'Set homework' }).click();
+  await page.getByRole('button', { name: 'Share' }).click();
   await page.goto(await page.getByRole('textbox', { name: 'Homework link' }).inputValue());
   await page.getByText('<b>Shared</b> by link').first().waitFor();
   expect(host.missing).toEqual([]);

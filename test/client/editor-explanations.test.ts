@@ -1,10 +1,10 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import DraftEditor from '#client/src/pages/editor/DraftEditor.svelte';
 import { deleteDraft, loadDraft } from '#client/src/pages/editor/drafts/draft-store.ts';
 import { draftFromBuiltIn } from '#client/src/pages/editor/drafts/new-draft.ts';
 import { removeClosingQuestion, removeRun, removeSlide, splitSlide } from '#client/src/pages/editor/edits.ts';
-import { t } from '#client/src/pages/editor/forms/messages.ts';
+import { t } from '#client/src/pages/editor/slides/messages.ts';
 import { locateProblem } from '#client/src/pages/editor/problems.ts';
 import { t as placeText } from '#client/src/pages/editor/text/places/messages.ts';
 import { exportPo, importPo } from '#client/src/pages/editor/translate/po-exchange.ts';
@@ -33,17 +33,14 @@ test('the forms write a purpose, an explanation and a question for students, als
   );
   id = draftFromBuiltIn(parseLesson(SHORT_LESSON));
   render(DraftEditor, { id, json: loadDraft(id) });
-  await type(screen.getByLabelText(t('purpose')), 'Why it matters.');
+  await type(screen.getByLabelText(t('field.purpose')), 'Why it matters.');
 
-  const group = screen.getByRole('group', { name: placeText('unnumbered.summary') });
-  const details = Object.assign(group.querySelector('details'), { open: true });
-  await fireEvent(details, new Event('toggle'));
-  const summary = within(group);
-  await type(summary.getByLabelText(t('slideExplanation')), 'First.\n\nSecond.');
-  await fireEvent.click(summary.getByText(t('addFaq')));
-  await type(summary.getByLabelText(t('faqQuestion')), 'Always?');
-  await type(summary.getByLabelText(t('faqAnswer')), 'No.');
-  await fireEvent.click(summary.getByLabelText(t('faqForStudents')));
+  await fireEvent.click(screen.getByText(placeText('unnumbered.summary')));
+  await type(screen.getByLabelText(t('field.explanation')), 'First.\n\nSecond.');
+  await fireEvent.click(screen.getByText(t('faq.add')));
+  await type(screen.getByLabelText(t('faq.question')), 'Always?');
+  await type(screen.getByLabelText(t('faq.answer')), 'No.');
+  await fireEvent.click(screen.getByLabelText(t('faq.forStudents')));
 
   expect(parseLesson(JSON.parse(loadDraft(id))).words.slides).toEqual({
     lobby: { explanation: 'Why it matters.' },
@@ -81,7 +78,8 @@ test('an explanation that is too long is reported at its field', () => {
   const lesson = noted();
   lesson.words.slides.lobby.explanation = 'x'.repeat(5000);
   expect(locateProblem(play(lesson), lesson)).toMatchObject({
-    anchor: 'words.slides.lobby',
+    place: 'words.slides.lobby.explanation',
+    slide: 'lobby',
     where: `${placeText('unnumbered.lobby')} (explanation)`,
   });
 });

@@ -27,3 +27,11 @@ export function stubStorage(): { name: string | null } {
   vi.stubGlobal('localStorage', Object.setPrototypeOf(items, methods));
   return failure;
 }
+
+/** The bots' worker, on this thread. */
+export class InlineWorker extends EventTarget {
+  postMessage(json: string): void {
+    queueMicrotask(() => this.dispatchEvent(new MessageEvent('message', { data: { result: play(json) } })));
+  }
+  terminate(): void {}
+}

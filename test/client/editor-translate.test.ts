@@ -7,18 +7,10 @@ import { draftFromBuiltIn, draftFromFile } from '#client/src/pages/editor/drafts
 import { groupLines } from '#client/src/pages/editor/translate/line-groups.ts';
 import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
 import { linesOf } from '#shared/teaching/translation/lines.ts';
-import { builtIn, play } from './editor-support.ts';
+import { builtIn, InlineWorker } from './editor-support.ts';
 
 const { title: TITLE } = builtIn(1).words;
 const TOTAL = linesOf(builtIn(1)).length;
-
-/** The bots' worker, on this thread. */
-class InlineWorker extends EventTarget {
-  postMessage(json: string): void {
-    queueMicrotask(() => this.dispatchEvent(new MessageEvent('message', { data: { result: play(json) } })));
-  }
-  terminate(): void {}
-}
 
 let id = '';
 beforeEach(() => void vi.stubGlobal('Worker', InlineWorker));
@@ -64,7 +56,11 @@ test('the editor shows which part of a question, and of its translation, becomes
   const translation = 'B हरा लिखता है, फिर A पढ़ता है। नेटवर्क कटा हुआ है। A को क्या मिलता है?';
   const headlines = () => [...document.querySelectorAll('[data-headline] b')].map((one) => one.textContent);
   open({ words: { ...builtIn(1).words, question }, translations: { hi: { [question]: translation } } });
-  expect(headlines()).toContain('What does A get?');
+  await screen.findByText('Ready to teach.');
+  await press(question);
+  expect(screen.getByLabelText('The slide on the wall').querySelector('h2').textContent).toBe(
+    'What does A get?',
+  );
   await translate();
   expect(headlines()).toEqual(['A को क्या मिलता है?']);
 });
@@ -123,6 +119,7 @@ test('a typed line is stored, counted and played, and a removed language comes b
   expect(stored().translations).toEqual(translations);
 
   await screen.findByText('Ready to teach.');
+  await fireEvent.click(screen.getByText('Share', { selector: 'button *' }));
   const { hash } = new URL(screen.getByText('Play alone').closest('a').href);
   expect(hash).toMatch(/^#lang=fr&/);
   expect(lessonInFragment(hash)).toMatchObject({ translations });

@@ -25,14 +25,18 @@ export const ENGLISH_CATALOGUES: readonly string[] = [
   'pages/student/challenge',
   // The editor
   'features/lesson-from-run/text',
+  'features/slide-facts',
   'pages/editor',
   'pages/editor/explanation',
   'pages/editor/fields',
   'pages/editor/forms',
+  'pages/editor/slides',
+  'pages/editor/text/changes',
   'pages/editor/text/conditions',
   'pages/editor/text/edits',
   'pages/editor/text/places',
   'pages/editor/text/problems',
+  'pages/editor/text/settings',
   'pages/editor/translate',
   // Collecting results
   'features/results/course-gradebook',

@@ -32,7 +32,7 @@ export const fork: SlideKind<SlideOf<'fork'>> = {
     ];
   },
   text: optionsText,
-  fields: ({ branches }) => [{ field: 'picture' }, { field: 'given' }, { field: 'options', ids: branches }],
+  fields: ({ branches }) => [{ field: 'given' }, { field: 'options', ids: branches }],
   print: (_, source) => printQuestion(source, forkAround(source.plan, source.index)?.question ?? null),
   givesAnswer: (_, isAfterPrediction) => isAfterPrediction,
   withoutRun: withoutQuestionPicture,

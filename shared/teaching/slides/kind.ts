@@ -39,7 +39,7 @@ export type SlideText = { readonly texts: readonly (string | undefined)[]; reado
 
 /** A part of the editor's form, besides the caption and the teacher's notes. It refers to the object that it edits. */
 export type SlideField =
-  | { readonly field: 'picture' | 'given' }
+  | { readonly field: 'given' }
   | { readonly field: 'end'; readonly of: { until: number } }
   | { readonly field: 'excerpt'; readonly of: Excerpt }
   | { readonly field: 'options'; readonly ids: readonly string[] }

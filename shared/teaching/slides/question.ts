@@ -37,7 +37,7 @@ export const question: SlideKind<SlideOf<'question'>> = {
     texts: [words.question, given, ...words.choices],
     max: BESIDE_PICTURE_WORDS_MAX,
   }),
-  fields: () => [{ field: 'picture' }, { field: 'given' }],
+  fields: () => [{ field: 'given' }],
   print: (_, source) => printQuestion(source, predictionOf(source.plan.lesson)),
   givesAnswer: () => false,
   withoutRun: withoutQuestionPicture,

@@ -25,7 +25,10 @@ export const recap: SlideKind<SlideOf<'recap'>> = {
     section: builder.followUpSection,
   }),
   text: captionText,
-  fields: (spec) => [{ field: 'picture' }, { field: 'excerpt', of: spec }, { field: 'outcome', of: spec }],
+  fields: (spec) => [
+    { field: 'excerpt', of: spec },
+    { field: 'outcome', of: spec },
+  ],
   print: (_, { still }) => ({ content: still, namesRun: true }),
   withoutRun: unlessShowing,
 };

@@ -33,8 +33,8 @@ export const result: SlideKind<SlideOf<'result'>> = {
     return { texts: [headline, reason, ...choices, term?.name, term?.definition], max: SLIDE_WORDS_MAX };
   },
   fields({ votesOnly, picture }) {
-    if (picture !== undefined) return [{ field: 'picture' }, { field: 'excerpt', of: picture }];
-    return votesOnly === true ? [{ field: 'picture' }] : [{ field: 'picture' }, { field: 'split-result' }];
+    if (picture !== undefined) return [{ field: 'excerpt', of: picture }];
+    return votesOnly === true ? [] : [{ field: 'split-result' }];
   },
   print(_, source) {
     const { plan, slide, answer, term } = source;

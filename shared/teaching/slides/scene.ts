@@ -36,7 +36,10 @@ export const scene: CreatableSlideKind<SlideOf<'scene'>> = {
     ...(ballotAt(entry.plan, entry.index - 1) === null ? [] : closeQuestion(entry, 'ballot')),
   ],
   text: captionText,
-  fields: (spec) => [{ field: 'picture' }, { field: 'end', of: spec }, { field: 'outcome', of: spec }],
+  fields: (spec) => [
+    { field: 'end', of: spec },
+    { field: 'outcome', of: spec },
+  ],
   print(spec, { plan, index, still }) {
     if (!isOwnScene(spec)) return { content: still, namesRun: true };
     // From the first round of decisions by hand, the class's own run differs from what bots play.

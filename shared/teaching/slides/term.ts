@@ -24,8 +24,7 @@ export const term: CreatableSlideKind<SlideOf<'term'>> = {
     texts: [words.term?.name, words.term?.definition, caption],
     max: picture === undefined ? SLIDE_WORDS_MAX : BESIDE_PICTURE_WORDS_MAX,
   }),
-  fields: ({ picture }) =>
-    picture === undefined ? [] : [{ field: 'picture' }, { field: 'excerpt', of: picture }],
+  fields: ({ picture }) => (picture === undefined ? [] : [{ field: 'excerpt', of: picture }]),
   print(_, { still: { caption, scene }, term }) {
     if (scene === null) return term && { content: { kind: 'term', caption, term } };
     return {

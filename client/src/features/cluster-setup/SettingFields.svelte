@@ -6,9 +6,11 @@
   type Props = {
     readonly knobs: readonly OfferedKnob[];
     readonly values: Settings;
+    /** A plain name to show before the one that the system itself uses. */
+    readonly nameOf?: (name: string) => string;
     readonly onchange: (name: string, value: string | number | boolean) => void;
   };
-  let { knobs, values, onchange }: Props = $props();
+  let { knobs, values, nameOf, onchange }: Props = $props();
   const id = $props.id();
   const shown = $derived(knobs.filter(({ forScripts }) => forScripts !== true));
   let wrong = $state.raw<readonly string[]>([]);
@@ -25,7 +27,14 @@
 <ul class="v-stack gap-4">
   {#each shown as knob (knob.name)}
     <li>
-      <label translate="no" class="mono text-strong" for="{id}-{knob.name}">{knob.name}</label>
+      {#if nameOf === undefined}
+        <label translate="no" class="mono text-strong" for="{id}-{knob.name}">{knob.name}</label>
+      {:else}
+        <div>
+          <label class="text-strong" for="{id}-{knob.name}">{nameOf(knob.name)}</label>
+          <code translate="no" class="text-xs text-faint break-anywhere">{knob.name}</code>
+        </div>
+      {/if}
       {#if knob.kind === 'integer'}
         <input
           id="{id}-{knob.name}"
@@ -60,7 +69,12 @@
       {/if}
       {#if knob.kind === 'integer' && wrong.includes(knob.name)}
         <p class="wrong" role="alert">
-          {t('wrongSetting', { name: knob.name, min: knob.min, max: knob.max, unit: knob.unit })}
+          {t('wrongSetting', {
+            name: nameOf?.(knob.name) ?? knob.name,
+            min: knob.min,
+            max: knob.max,
+            unit: knob.unit,
+          })}
         </p>
       {/if}
       <p id="{id}-{knob.name}-text">

@@ -30,6 +30,11 @@ export class BotPlayer {
     return this.#reply?.json ?? null;
   }
 
+  /** The JSON text of the latest request. */
+  get requestedJson(): string {
+    return this.#wanted;
+  }
+
   play(json: string): void {
     this.#wanted = json;
     if (this.#running === null) this.#run();

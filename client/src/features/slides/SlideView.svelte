@@ -34,7 +34,7 @@
   /** A lesson's slide. It fills its box, which needs a height, and scales with it. */
   type Props = {
     readonly slide: Slide;
-    /** The room code as it is shown: `K7M-2QD`. */
+    /** The room code as it is shown: `K7M-2QD`. Empty where nobody can join. */
     readonly code: string;
     readonly joinUrl: string;
     readonly isNewAddress?: boolean;
@@ -91,7 +91,7 @@
     size={display.kind === 'scene'
       ? sceneHeaderSizeOf(display.content)
       : headerSizeOf(slideHeadline(display, true))}
-    {join}
+    join={code === '' ? null : join}
     isSlide
   >
     {#if scene !== undefined}

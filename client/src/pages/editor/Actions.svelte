@@ -1,22 +1,25 @@
 <script lang="ts">
-  import { saveText } from '../../ui/download.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { lessonFileText } from '../../features/lesson-picker/lesson-file.ts';
   import { deckLink, homeworkLink, inLanguage, soloLink } from '../../features/lesson-picker/links.ts';
-  import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
   import { t as pickerText } from '../../features/lesson-picker/messages.ts';
-  import { isStaticSite } from '../../ui/site.ts';
+  import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import { saveText } from '../../ui/download.ts';
+  import { isStaticSite } from '../../ui/site.ts';
   import { markDownloaded } from './drafts/draft-store.ts';
+  import Row from './fields/Row.svelte';
   import { englishName } from './languages.ts';
-  import { getSession } from './session.svelte.ts';
+  import MarkedSlides from './MarkedSlides.svelte';
   import { t } from './messages.ts';
+  import { getSession } from './session.svelte.ts';
 
-  /** What can be done with a draft. Only saving works while it has a problem. */
+  /** What can be done with a draft. Only saving works while it has a problem. Slides to reread only warn. */
   const session = getSession();
-  const { draft, lesson, isReady, playedLanguage } = $derived(session);
+  const { draft, lesson, isReady, playedLanguage, marked } = $derived(session);
   let isSharing = $state(false);
+  let isWarning = $state(false);
 
   function save(): void {
     saveText(`${lesson.id === '' ? 'lesson' : lesson.id}.json`, 'application/json', lessonFileText(lesson));
@@ -24,41 +27,48 @@
   }
 </script>
 
-<div class="actions h-wrap">
-  {#if !isStaticSite}<TeachButton
-      label={t('teach')}
-      {lesson}
-      title={lesson.words.title}
-      language={playedLanguage ?? undefined}
-      disabled={!isReady}
-    />{/if}
-  <Button
-    href={isReady ? inLanguage(soloLink(lesson), playedLanguage) : undefined}
-    target="_blank"
-    disabled={!isReady}>{pickerText('tryAlone')}</Button
-  >
-  <Button disabled={!isReady} onclick={() => (isSharing = true)}>{t('share')}</Button>
-  <Button
-    href={isReady ? inLanguage(deckLink(lesson), playedLanguage) : undefined}
-    target="_blank"
-    disabled={!isReady}>{pickerText('slides')}</Button
-  >
-  <Button onclick={save}>{t('save')}</Button>
-</div>
-{#if playedLanguage !== null}<p class="text-s">
-    {t('playedIn', { language: englishName(playedLanguage) })}
-  </p>{/if}
+{#snippet teach(label: string, size: 's' | 'm')}
+  <TeachButton
+    {label}
+    {size}
+    {lesson}
+    title={lesson.words.title}
+    language={playedLanguage ?? undefined}
+    disabled={!isReady}
+  />
+{/snippet}
 
-<Dialog title={t('share')} bind:open={isSharing}>
-  <HomeworkLink label={pickerText('share.lesson')} link={homeworkLink(lesson)} />
-  <p>{t('shareText')}</p>
+<Button size="s" onclick={save}>{t('save')}</Button>
+<Button size="s" disabled={!isReady} onclick={() => (isSharing = true)}>{t('share')}</Button>
+{#if !isStaticSite && marked.length === 0}
+  {@render teach(t('teach'), 's')}
+{:else if !isStaticSite}
+  <Button size="s" tone="primary" disabled={!isReady} onclick={() => (isWarning = true)}>{t('teach')}</Button>
+{/if}
+
+<Dialog title={t('teachTitle')} bind:open={isWarning}>
+  <MarkedSlides onopen={() => (isWarning = false)} />
+  <Row>
+    {@render teach(t('teachAnyway'), 'm')}
+    <Button onclick={() => (isWarning = false)}>{t('keepEditing')}</Button>
+  </Row>
 </Dialog>
 
-<style>
-  .actions > :global(.button) {
-    flex-grow: 1;
-    min-height: 2.5rem;
-    padding: 0 var(--space-3);
-    font-size: var(--text-s);
-  }
-</style>
+<Dialog title={t('share')} bind:open={isSharing}>
+  <div class="v-stack contained gap-4">
+    {#if marked.length > 0}<MarkedSlides onopen={() => (isSharing = false)} />{/if}
+    <Row>
+      <Button href={inLanguage(soloLink(lesson), playedLanguage)} target="_blank"
+        >{pickerText('tryAlone')}</Button
+      >
+      <Button href={inLanguage(deckLink(lesson), playedLanguage)} target="_blank"
+        >{pickerText('slides')}</Button
+      >
+    </Row>
+    {#if playedLanguage !== null}<p class="text-s">
+        {t('playedIn', { language: englishName(playedLanguage) })}
+      </p>{/if}
+    <HomeworkLink label={pickerText('share.lesson')} link={homeworkLink(lesson)} />
+    <p class="text-s">{t('shareText')}</p>
+  </div>
+</Dialog>

@@ -3,46 +3,46 @@
   import { retryLoad } from '../../ui/retry-load.ts';
   import { pathOf } from '../../ui/router.ts';
   import Segmented from '../../ui/Segmented.svelte';
+  import WorkspaceBar from '../../ui/WorkspaceBar.svelte';
   import Actions from './Actions.svelte';
   import { Draft } from './drafts/draft.svelte.ts';
   import { watchOtherTabs } from './drafts/other-tabs.ts';
-  import Findings from './Findings.svelte';
-  import ClosingForm from './forms/ClosingForm.svelte';
-  import ClusterForm from './forms/ClusterForm.svelte';
-  import ExplanationForm from './forms/ExplanationForm.svelte';
-  import QuestionForm from './forms/QuestionForm.svelte';
-  import RunsForm from './forms/RunsForm.svelte';
-  import SlidesForm from './forms/SlidesForm.svelte';
-  import StepsForm from './forms/StepsForm.svelte';
+  import ExperimentView from './forms/ExperimentView.svelte';
   import { EditorSession, setSession } from './session.svelte.ts';
+  import SlidesView from './slides/SlidesView.svelte';
   import Status from './Status.svelte';
   import { isTextField } from './text-field.ts';
   import UndoButtons from './UndoButtons.svelte';
-  import Untranslated from './Untranslated.svelte';
   import { t } from './messages.ts';
 
-  /** The forms of one draft, beside what the bots make of it. */
+  /** One draft: its slides, its experiment or its translations, above what the bots make of it. */
   let { id, json }: { readonly id: string; readonly json: string } = $props();
 
   /** Real milliseconds without a change before the bots start. */
   const PLAY_AFTER = 250;
-  /** How much of the window Page Down scrolls. */
+  /** How much of the view Page Down scrolls. */
   const PAGE_SHARE = 0.875;
 
   const draft = untrack(() => new Draft(id, json));
   const session = setSession(new EditorSession(draft));
   let isOpenElsewhere = $state(false);
+  let main = $state<HTMLElement>();
 
-  const views = (['edit', 'translate'] as const).map((value) => ({ value, label: t(`view.${value}`) }));
+  const title = $derived(draft.lesson.words.title.trim() || t('untitled'));
+  const views = (['slides', 'experiment', 'translate'] as const).map((value) => ({
+    value,
+    label: t(`view.${value}`),
+  }));
   const importTranslateView = () => retryLoad(() => import('./translate/TranslateView.svelte'));
   let translateView: ReturnType<typeof importTranslateView> | undefined;
   const loadTranslateView = () => (translateView ??= importTranslateView());
 
-  const notices = $derived(
-    [draft.failure, draft.conflict, isOpenElsewhere ? ('otherTab' as const) : null].flatMap((name) =>
+  const notices = $derived([
+    ...[draft.failure, draft.conflict, isOpenElsewhere ? ('otherTab' as const) : null].flatMap((name) =>
       name === null ? [] : t(name),
     ),
-  );
+    ...(draft.sideEffect === null ? [] : [draft.sideEffect]),
+  ]);
 
   /** Stands for one visit to a text field, which is one step for Undo. */
   let visit: object | null = null;
@@ -52,17 +52,27 @@
     untrack(() => draft.commit(visit));
   });
 
+  // The draft is first played as it was opened, because its words were written for that run.
+  untrack(() => session.bots.play(session.playableJson));
+
   $effect(() => {
     const playable = session.playableJson;
+    if (!session.hasPlayed || playable === untrack(() => session.bots.requestedJson)) return;
     const timer = setTimeout(() => session.bots.play(playable), PLAY_AFTER);
     return () => clearTimeout(timer);
+  });
+
+  $effect(() => {
+    void session.bots.result;
+    untrack(() => session.takeResult());
   });
 
   /** In a list that still has the focus, Page Down would pick another option instead of scrolling. */
   function scrollPastList(event: KeyboardEvent): void {
     if (!(event.target instanceof HTMLSelectElement) || !['PageDown', 'PageUp'].includes(event.key)) return;
     event.preventDefault();
-    scrollBy(0, (event.key === 'PageDown' ? PAGE_SHARE : -PAGE_SHARE) * innerHeight);
+    const scrolled = main !== undefined && main.scrollHeight > main.clientHeight ? main : window;
+    scrolled.scrollBy(0, (event.key === 'PageDown' ? PAGE_SHARE : -PAGE_SHARE) * innerHeight);
   }
 
   $effect(() => {
@@ -75,6 +85,7 @@
   onDestroy(() => session.bots.stop());
 </script>
 
+<svelte:head><title>{t('pageTitle', { title })}</title></svelte:head>
 <svelte:window
   onstorage={() => draft.refresh()}
   onpageshow={() => draft.refresh()}
@@ -83,110 +94,68 @@
   onfocusout={() => (visit = null)}
 />
 
-<header class="h-stack h-wrap">
-  <h1>{t('title')}</h1>
-  <Segmented label={t('view')} hideLabel options={views} bind:value={session.view} />
-</header>
-<div class={['editor', { translating: session.view === 'translate' }]}>
-  <div class="forms v-stack contained">
-    {#if session.view === 'translate'}
-      {#await loadTranslateView()}
-        <p>{t('loadingView')}</p>
-      {:then { default: TranslateView }}
-        <TranslateView />
-      {:catch}
-        <p role="alert">{t('viewFailed')}</p>
-      {/await}
-    {:else}
-      <QuestionForm />
-      <ClusterForm />
-      <StepsForm />
-      <SlidesForm />
-      <RunsForm />
-      <ExplanationForm />
-      <ClosingForm />
-    {/if}
-  </div>
-  <div class="side">
-    <div class="status v-stack contained">
-      {#each notices as notice (notice)}<p class="notice tint-info text-s" role="alert">{notice}</p>{/each}
-      {#if draft.sideEffect !== null}<p class="notice tint-info text-s" role="alert">
-          {draft.sideEffect}
-        </p>{/if}
-      <Status {loadTranslateView} />
-      <UndoButtons />
-    </div>
-    <section class="card v-stack contained" aria-labelledby="findings">
-      <h2 class="text-m" id="findings">{t('check.title')}</h2>
-      <Findings />
-      <Untranslated />
-      <Actions />
-      <p class="text-xs text-soft">{t('check.reread')} {draft.failure === null ? t('stored') : ''}</p>
-    </section>
-  </div>
+<div class="editor">
+  <WorkspaceBar back={{ label: t('allDrafts'), href: pathOf({ name: 'editor', id: null }) }} {title}>
+    <Segmented label={t('view')} hideLabel options={views} bind:value={session.view} />
+    <UndoButtons />
+    <Actions />
+  </WorkspaceBar>
+  {#key session.view}
+    <main bind:this={main}>
+      {#if session.view === 'slides'}
+        <SlidesView />
+      {:else if session.view === 'experiment'}
+        <ExperimentView />
+      {:else}
+        <div class="translate v-stack contained gap-4">
+          {#await loadTranslateView()}
+            <p>{t('loadingView')}</p>
+          {:then { default: TranslateView }}
+            <TranslateView />
+          {:catch}
+            <p role="alert">{t('viewFailed')}</p>
+          {/await}
+        </div>
+      {/if}
+    </main>
+  {/key}
+  <!-- It is below the forms, so that a message does not move the field that is being typed in. -->
+  <footer>
+    {#each notices as notice (notice)}<p class="tint-accent text-s" role="alert">{notice}</p>{/each}
+    <Status {loadTranslateView} />
+  </footer>
 </div>
 
 <style>
-  header {
-    gap: var(--space-2) var(--space-6);
-    margin-bottom: var(--space-4);
-  }
-  h1 {
-    font-size: var(--text-xl);
-  }
   .editor {
-    display: flex;
-    flex-direction: column;
-    gap: var(--space-4);
+    display: grid;
+    grid-template: auto 1fr auto / minmax(0, 1fr);
+    min-height: 100dvh;
   }
-  .forms {
-    gap: var(--space-4);
+  .translate {
+    max-width: 66rem;
+    margin-inline: auto;
+    padding: var(--space-4);
   }
-  /* In one column the findings come before the forms, and the status stays at the bottom of the screen. */
-  .side {
-    display: contents;
-  }
-  section {
-    order: -1;
-  }
-  .translating section {
-    order: 0;
-  }
-  .status {
+  footer {
     position: sticky;
     bottom: 0;
-    padding-block: var(--space-2);
-    background: var(--ground);
+    z-index: 1;
+  }
+  footer p {
+    padding: var(--space-2) var(--space-4);
   }
   :global(html):has(.editor) {
-    scroll-padding-bottom: 11rem;
+    scroll-padding-bottom: 9rem;
   }
-  .notice {
-    padding: var(--space-2) var(--space-3);
-    border-left: 4px solid var(--info);
-    border-radius: var(--radius-s);
-  }
-  @media (min-width: 60rem) {
+  @media (min-width: 60rem) and (min-height: 30rem) {
     .editor {
-      display: grid;
-      grid-template-columns: minmax(0, 1fr) 23rem;
-      align-items: start;
+      grid-template-rows: auto minmax(0, 1fr) auto;
+      height: 100dvh;
     }
-    .side {
-      position: sticky;
-      top: var(--space-3);
-      display: grid;
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-2);
-      max-height: calc(100vh - 2 * var(--space-3));
+    main {
+      position: relative;
       overflow-y: auto;
-    }
-    section {
-      order: 0;
-    }
-    .status {
-      position: static;
-      padding-block: 0;
     }
   }
 </style>

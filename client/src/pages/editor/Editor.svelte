@@ -6,7 +6,9 @@
   import { serverPath } from '../../ui/server-path.ts';
   import DraftEditor from './DraftEditor.svelte';
   import { isNewerDraft, loadDraft } from './drafts/draft-store.ts';
+  import { findDamage } from './drafts/new-draft.ts';
   import EditorStart from './EditorStart.svelte';
+  import Row from './fields/Row.svelte';
   import { t } from './messages.ts';
 
   /** `/editor` and `/editor/ID`. */
@@ -16,49 +18,44 @@
 </script>
 
 {#snippet unusable(reason: string, text: string)}
-  <p role="alert">{reason}</p>
-  <Button onclick={() => saveText('lesson.json', 'application/json', text)}>{t('save')}</Button>
+  <Page title={t('title')} wide>
+    <div class="v-stack contained gap-4">
+      <h1>{t('title')}</h1>
+      <p class="break-anywhere" role="alert">{reason}</p>
+      <Row>
+        <Button onclick={() => saveText('lesson.json', 'application/json', text)}>{t('save')}</Button>
+        <Button href={pathOf({ name: 'editor', id: null })}>{t('allDrafts')}</Button>
+      </Row>
+    </div>
+  </Page>
 {/snippet}
 
-<Page title={t('title')} wide>
-  {#snippet links()}
-    <nav aria-label={t('title')}>
-      {#if json !== null}<a class="text-s text-strong" href={pathOf({ name: 'editor', id: null })}
-          >{t('allDrafts')}</a
-        >{/if}
+{#if id === null || json === null}
+  <Page title={t('title')} wide>
+    {#snippet links()}
       <a
         class="text-s text-strong"
         href={serverPath('/manual/teaching/writing-a-lesson.html')}
         target="_blank">{t('help')}</a
       >
-    </nav>
-  {/snippet}
-  {#if id === null || json === null}
+    {/snippet}
     <EditorStart {id} />
-  {:else if isNewerDraft(json)}
-    {@render unusable(t('newer'), json)}
-  {:else}
-    <svelte:boundary>
-      <DraftEditor {id} {json} />
-      {#snippet failed()}
-        {@render unusable(t('damaged'), loadDraft(id) ?? json)}
-      {/snippet}
-    </svelte:boundary>
-  {/if}
-</Page>
+  </Page>
+{:else if isNewerDraft(json)}
+  {@render unusable(t('newer'), json)}
+{:else}
+  <svelte:boundary>
+    <DraftEditor {id} {json} />
+    {#snippet failed()}
+      {@const text = loadDraft(id) ?? json}
+      {@const place = findDamage(text)}
+      {@render unusable(place === null ? t('damaged') : t('damagedAt', { place }), text)}
+    {/snippet}
+  </svelte:boundary>
+{/if}
 
 <style>
-  nav {
-    display: flex;
-    gap: var(--space-4);
-  }
   a {
     padding: var(--space-3) 0;
-  }
-  /* Two links would give a phone's header a third row, and the header leads to the manual anyway. */
-  @media (max-width: 30rem) {
-    a + a {
-      display: none;
-    }
   }
 </style>

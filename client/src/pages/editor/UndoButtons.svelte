@@ -21,19 +21,17 @@
 
 <svelte:window {onkeydown} />
 
-<div class="v-stack">
-  <Button size="s" disabled={!draft.canUndo} onclick={() => draft.undo()}>
-    {#snippet icon()}<Undo size={16} aria-hidden="true" />{/snippet}
-    {t('undo')}
-  </Button>
-  <Button size="s" disabled={!draft.canRedo} onclick={() => draft.redo()}>
-    {#snippet icon()}<Redo size={16} aria-hidden="true" />{/snippet}
-    {t('redo')}
-  </Button>
-</div>
-
-<style>
-  div {
-    grid-template-columns: 1fr 1fr;
-  }
-</style>
+<Button size="s" tone="quiet" disabled={!draft.canUndo} onclick={() => draft.undo()}>
+  {#snippet icon()}<Undo size={16} aria-hidden="true" />{/snippet}
+  {t('undo')}
+</Button>
+<Button
+  size="s"
+  tone="quiet"
+  aria-label={t('redo')}
+  title={t('redo')}
+  disabled={!draft.canRedo}
+  onclick={() => draft.redo()}
+>
+  {#snippet icon()}<Redo size={16} aria-hidden="true" />{/snippet}
+</Button>

@@ -8,7 +8,7 @@
   const session = getSession();
 </script>
 
-{#if session.view === 'edit'}
+{#if session.view !== 'translate'}
   {#each session.languages as tag (tag)}
     {@const count = untranslatedLines(session.lesson, tag).length}
     {#if count > 0}

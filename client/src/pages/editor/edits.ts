@@ -1,16 +1,16 @@
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { closingRun } from '#shared/teaching/questions/lesson-questions.ts';
+import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { planOf, questionTime } from '#shared/teaching/planning/plan.ts';
-import type { Excerpt, PlannedSpec, SlideSpec, SlideWords } from '#shared/teaching/slide-spec.ts';
+import type { Excerpt, Recap, SlideSpec, SlideWords } from '#shared/teaching/slide-spec.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import type { CreatableKind } from '#shared/teaching/slides/kind.ts';
 import { createSlide, slideKind } from '#shared/teaching/slides/kinds.ts';
-import { allSlides } from '#shared/teaching/slides/outline.ts';
 import type { ScriptStep } from '#shared/simulate/script.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
-import { withAnswersMarked } from './answers.ts';
+import { UNMARKED, withAnswersMarked } from './answers.ts';
 import { orphanedExercises } from './exercises.ts';
 import { pruneForks } from './forks.ts';
 import { t } from './text/edits/messages.ts';
@@ -115,16 +115,24 @@ export function slideWords({ words }: Lesson, id: string): SlideWords {
   return words.slides[id] ?? {};
 }
 
-/** The slides that can have an explanation and notes, although they are not in the lesson's own list. */
-export function unnumberedSlides(lesson: Pick<Lesson, 'apply' | 'slides'>): PlannedSpec[] {
-  return allSlides(lesson, lesson.slides === undefined ? [{ kind: 'question' }, { kind: 'result' }] : []);
+/** The slide with this ID, if it can have an outcome. */
+function slideWithOutcome(lesson: Lesson, id: string): Pick<Recap, 'when'> | undefined {
+  const closing = closingRun(lesson);
+  if (closing?.id === id) return closing;
+  return lesson.slides?.flatMap((one) => ('when' in one && one.id === id ? one : []))[0];
+}
+
+export function setOutcomeRule(lesson: Lesson, id: string, rule: RunPredicate | undefined): void {
+  const slide = slideWithOutcome(lesson, id);
+  if (slide !== undefined) slide.when = rule;
+}
+
+export function outcomeRule(lesson: Lesson, id: string): RunPredicate | undefined {
+  return slideWithOutcome(lesson, id)?.when;
 }
 
 export function removeOutcome(lesson: Lesson, id: string): void {
-  const slide = lesson.slides?.find((one) => 'id' in one && one.id === id);
-  if (slide !== undefined && 'when' in slide) slide.when = undefined;
-  const closing = closingRun(lesson);
-  if (closing?.id === id) closing.when = undefined;
+  setOutcomeRule(lesson, id, undefined);
   slideWords(lesson, id).outcome = undefined;
 }
 
@@ -161,6 +169,11 @@ function newSlide(lesson: Lesson, kind: CreatableKind, shows: Excerpt): SlideSpe
   const id = unusedName(kind, Object.keys(lesson.words.slides ?? {}));
   slideWords(lesson, id).caption = t(`default.captions.${kind}`);
   return createSlide(kind, id, shows, lesson);
+}
+
+export function addClosingQuestion(lesson: Lesson): void {
+  lesson.apply = { expected: UNMARKED };
+  lesson.words.apply = { question: '', choices: ['', ''], explains: '' };
 }
 
 export function removeClosingQuestion(lesson: Lesson): void {

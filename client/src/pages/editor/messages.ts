@@ -2,21 +2,23 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 
 /** The editor’s pages, and what bots find. */
 export const t = defineMessages({
-  'check.title': 'When bots play it',
   'check.playing': 'Bots are playing…',
   'check.ready': 'Ready to teach.',
   'check.notReady': 'Not ready yet.',
+  'check.stale': '{count, plural, one {# slide} other {# slides}} to reread.',
+  'check.staleText': '{count, plural, one {Its} other {Their}} words were written for a different run.',
+  'check.reread': '{count, plural, one {Go to the slide to reread} other {Go through the # slides}}',
   'check.show': 'Show me',
-  'check.comesTrue': 'comes true',
-  'check.isFalse': 'does not come true',
-  'check.untested': 'not tested: the run has no such request',
   'check.accept': 'Make {answer} the right answer',
-  'check.number': 'The answer comes out as {answer} {unit}',
-  'check.goalReached': 'The steps reach the goal.',
-  'check.goalMissed': 'The steps do not reach the goal. Check that students can.',
-  'check.removeOutcomes':
-    '{count, plural, one {Remove the untrue slide outcome} other {Remove # untrue slide outcomes}}',
-  'check.reread': 'Bots check the rules, not your wording. Reread the texts after changing the run.',
+  'outcomes.offer': 'Remove {count} untrue outcomes…',
+  'outcomes.title': 'Remove these outcomes?',
+  'outcomes.text':
+    'These sentences are not true of the run any more. You can also rewrite each on its slide.',
+  'outcomes.keep': 'Keep them',
+  'outcomes.remove': 'Remove them',
+  marked:
+    '{count, plural, one {This slide’s words were} other {The words of these # slides were}} written for a different run, and may contradict the picture.',
+  pageTitle: '{title} · Lesson editor',
   title: 'Lesson editor',
   lead: 'Change a built-in lesson, or make one from a free-play run. Bots play your draft after each change and tell you how it turns out.',
   drafts: 'Your drafts',
@@ -45,8 +47,11 @@ export const t = defineMessages({
   newer:
     'This draft was saved by a newer release of Quorum Call. Reload the page. If that does not help, save it as a file and open it on an updated site.',
   damaged: 'This draft is damaged and cannot be shown. You can still save it as a file.',
+  damagedAt:
+    'This draft is damaged and cannot be shown: {place}. You can still save it as a file, and correct that.',
   view: 'View',
-  'view.edit': 'Edit',
+  'view.slides': 'Slides',
+  'view.experiment': 'The experiment',
   'view.translate': 'Translate',
   loadingView: 'Loading…',
   viewFailed: 'Couldn’t load this view. Check your connection and reload the page.',
@@ -55,10 +60,13 @@ export const t = defineMessages({
   undo: 'Undo',
   redo: 'Redo',
   save: 'Save as a file',
-  teach: 'Start',
-  share: 'Set homework',
+  teach: 'Teach',
+  teachTitle: 'Some slides are not checked',
+  teachAnyway: 'Teach anyway',
+  keepEditing: 'Keep editing',
+  share: 'Share',
   shareText: 'The link contains the whole lesson as it is now. After a change, share a new link.',
-  stored: 'The draft is kept in this browser.',
+  stored: 'Saved in this browser',
   blocked:
     'This browser blocks storage, so the draft is kept only until you close or reload this tab. Save it as a file to keep it.',
   full: 'This browser’s storage is full, so your latest changes are kept only until you close or reload this tab. Save the draft as a file, or delete other drafts.',

@@ -1,20 +1,26 @@
 import { unreachable } from '#shared/base/assert.ts';
 import { findLookalikeKey, visibleForm } from '#shared/simulate/lookalike-keys.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
+import { closingRun } from '#shared/teaching/questions/lesson-questions.ts';
 import { slideId } from '#shared/teaching/slide-spec.ts';
+import { allSlides } from '#shared/teaching/slides/outline.ts';
 import { formatList } from '#shared/text/lists.ts';
 import type { DryRun, Problem } from '../../features/lesson-picker/dry-run.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { UNMARKED } from './answers.ts';
-import { unnumberedSlides } from './edits.ts';
 import { englishName } from './languages.ts';
 import { actionLabel } from './steps.ts';
 import { t } from './text/problems/messages.ts';
 import { t as placeText } from './text/places/messages.ts';
 
-/** A problem in the terms of the forms. `anchor`: the `Place` that shows it; null if none does. */
+/** A problem in the terms of the forms. */
 export type LocatedProblem = {
+  /** Its path in the lesson file. */
+  readonly place: string;
+  /** The part of the forms that has it; null if none does. */
   readonly anchor: string | null;
+  /** The ID of the slide whose form has it; null if it is in the experiment or a translation. */
+  readonly slide: string | null;
   readonly where: string;
   readonly text: string;
 };
@@ -44,6 +50,15 @@ const FIELD_ANCHORS = [
   'runs',
 ] as const;
 
+/** The slide whose form has a field that belongs to the whole lesson. */
+const SLIDES_OF_FIELDS: readonly (readonly [place: RegExp, slide: string])[] = [
+  [/^(?:id|minutes|slides|words\.(?:title|labels|names))\b/, 'lobby'],
+  [/^asks\b/, 'question'],
+  [/^words\.(?:headline|solution|explains|decides)\b/, 'result'],
+  [/^(?:summary|words\.(?:hint|interview|answer))\b/, 'summary'],
+  [/^(?:words\.)?apply\b/, 'apply'],
+];
+
 /** A mistake that bots cannot find. A server accepts look-alike texts, so that existing lesson files keep working. */
 export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
   const { choices, expected, apply, words, script } = lesson;
@@ -53,7 +68,14 @@ export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
   ] as const;
   for (const { anchor, texts, right } of questions) {
     const text = right === UNMARKED ? t('unmarked') : describeDuplicate(texts);
-    if (text !== null) return { anchor, where: placeText(`field.${anchor}`), text };
+    if (text === null) continue;
+    return {
+      place: anchor,
+      anchor,
+      slide: slideAt(anchor, lesson),
+      where: placeText(`field.${anchor}`),
+      text,
+    };
   }
   const lookalike = findLookalikeKey(script.steps);
   if (lookalike === null) return null;
@@ -79,7 +101,9 @@ export function locateProblem({ problem, played }: DryRun, lesson: Lesson): Loca
   if (played !== null && (place === 'choices' || place === 'expected')) {
     const letters = played.choices.flatMap((is, i) => (is === true ? letterOf(i) : []));
     return {
+      place,
       anchor: 'choices',
+      slide: null,
       where: placeText('field.choices'),
       text: t('wrongChoices', {
         count: letters.length,
@@ -88,11 +112,14 @@ export function locateProblem({ problem, played }: DryRun, lesson: Lesson): Loca
       }),
     };
   }
-  const isUntrue = /^slides\[\d+\]\.when$/.test(place) && played !== null;
+  const isUntrue = /^(?:slides\[\d+\]|apply\.\w+)\.when$/.test(place) && played !== null;
   const [anchor, where, rest] = anchorOf(place, lesson);
   const field = isUntrue ? '' : fieldName(place, rest.replace(/^\./, ''));
+  const slide = slideAt(place, lesson);
   return {
-    anchor,
+    place,
+    anchor: anchor ?? (slide === null ? null : place),
+    slide,
     where: field === '' ? where : `${where} (${field})`,
     text: isUntrue ? t('untrue') : reword(problem),
   };
@@ -105,6 +132,20 @@ export function translationAt(place: string): string | null {
 
 export function letterOf(index: number): string {
   return String.fromCharCode('A'.charCodeAt(0) + index);
+}
+
+function slideAt(place: string, lesson: Lesson): string | null {
+  const { slides = [], apply } = lesson;
+  const ofKind = (kind: string): string | undefined =>
+    slides.filter((spec) => spec.kind === kind).map(slideId)[0];
+  const listed = slides[Number(/^slides\[(\d+)\]/.exec(place)?.[1])];
+  if (listed !== undefined) return slideId(listed);
+  if (place === 'words.apply.explains') return apply?.answer?.id ?? 'apply-result';
+  if (/^apply\.(?:answer|recap)\b/.test(place)) return closingRun(lesson)?.id ?? 'apply';
+  if (/^words\.term\b/.test(place)) return ofKind('term') ?? 'result';
+  if (/^words\.score\b/.test(place)) return ofKind('debrief') ?? null;
+  const named = /^words\.slides\.([^.]+)/.exec(place)?.[1];
+  return named ?? SLIDES_OF_FIELDS.find(([pattern]) => pattern.test(place))?.[1] ?? null;
 }
 
 /** The forms' name for a field of the file. */
@@ -128,8 +169,12 @@ function anchorOf(place: string, lesson: Lesson): [anchor: string | null, where:
   const [named = '', table, name = ''] = /^(words\.slides|runs|words\.runs)\.([^.]+)/.exec(place) ?? [];
   const after = place.slice(named.length);
   if (table === 'words.slides') {
-    const unnumbered = unnumberedSlides(lesson).find((spec) => slideId(spec) === name);
-    if (unnumbered !== undefined && /^\.(?:explanation|say|faq)\b/.test(after))
+    const added = allSlides(
+      lesson,
+      lesson.slides === undefined ? [{ kind: 'question' }, { kind: 'result' }] : [],
+    );
+    const unnumbered = added.find((spec) => slideId(spec) === name);
+    if (unnumbered !== undefined)
       return [named, placeText.lookUp(`unnumbered.${unnumbered.kind}`) ?? name, after];
     const at = slides.findIndex((slide) => ('id' in slide ? slide.id : slide.kind) === name);
     return at === -1
@@ -142,6 +187,13 @@ function anchorOf(place: string, lesson: Lesson): [anchor: string | null, where:
   const language = translationAt(place);
   if (language !== null) return [place, placeText('translation', { language: englishName(language) }), ''];
   if (place === 'expected') return ['number', placeText('field.number'), `.${place}`];
+  if (place === 'words.apply.explains') return [place, placeText('unnumbered.apply-result'), '.explains'];
+  const closingAnswer = /^words\.apply\.choices\[(\d+)\]$/.exec(place)?.[1];
+  if (closingAnswer !== undefined)
+    return [place, placeText('closingAnswer', { letter: letterOf(Number(closingAnswer)) }), ''];
+  if (place === 'words.apply.question') return [place, placeText('field.words.apply'), ''];
+  if (/^apply\.(?:answer|recap)\b/.test(place))
+    return [place, placeText('unnumbered.apply-result'), place.replace(/^apply\.\w+/, '')];
   if (/^apply\b/.test(place))
     return ['words.apply', placeText('field.words.apply'), place.slice('apply'.length)];
   const anchor = FIELD_ANCHORS.find((one) => place === one || place.startsWith(`${one}.`));

@@ -1,19 +1,29 @@
 import { createContext } from 'svelte';
+import { assert } from '#shared/base/assert.ts';
+import { canonical } from '#shared/base/json.ts';
+import { lookUp } from '#shared/base/table.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
 import { BotPlayer } from '../../features/lesson-picker/bot-player.svelte.ts';
 import type { DryRunResult } from '../../features/lesson-picker/dry-run.ts';
-import { withAnswersMarked } from './answers.ts';
+import { UNMARKED, withAnswersMarked } from './answers.ts';
 import type { Draft } from './drafts/draft.svelte.ts';
-import { endAfterSteps } from './edits.ts';
+import { endAfterSteps, outcomeRule, setOutcomeRule } from './edits.ts';
 import { ownLanguage } from './languages.ts';
 import { findAuthoringProblem, locateProblem, type LocatedProblem } from './problems.ts';
+import { describeChanges } from './slides/fact-changes.ts';
+import { listSlides, type DraftSlide } from './slides/outline.ts';
 import { t } from './text/edits/messages.ts';
 
 /** A draft, and what the bots say about it. While they play, the previous findings stay in view. */
 export class EditorSession {
   readonly draft: Draft;
   readonly bots = new BotPlayer();
-  view: 'edit' | 'translate' = $state('edit');
+  view: 'slides' | 'experiment' | 'translate' = $state('slides');
+  /** The latest run that bots could play. It stays while the draft has a mistake that stops them. */
+  played: DryRunResult | null = $state.raw(null);
+  /** Bots have finished with the draft as it was opened. */
+  hasPlayed = $state(false);
   /** The translation that was last opened. Undo may have removed it since. */
   openedLanguage: string | null = $state(null);
   /** What the bots are to play. */
@@ -23,6 +33,22 @@ export class EditorSession {
     return findAuthoringProblem(this.lesson) ?? (result === null ? null : locateProblem(result, this.lesson));
   });
 
+  readonly slides: readonly DraftSlide[] = $derived.by(() => listSlides(this.lesson, this.played));
+  /** By slide ID: how its facts differ from those that its words were checked for. Typing does not recompute this. */
+  readonly changes: ReadonlyMap<string, readonly string[]> = $derived.by(() => {
+    const slides = this.played?.slides ?? [];
+    const entries = slides.map(({ spec, facts }) => {
+      const checked = lookUp(this.draft.checked, slideId(spec)) ?? facts;
+      return [slideId(spec), describeChanges(this.lesson, checked, facts)] as const;
+    });
+    return new Map(entries);
+  });
+  /** The slides to reread. */
+  readonly marked: readonly DraftSlide[] = $derived.by(() =>
+    this.slides.filter((slide) => (this.changes.get(slide.id)?.length ?? 0) > 0 || this.isUntrue(slide)),
+  );
+
+  #selectedId = $state('lobby');
   /** The end of the run before and after `fitRunToSteps` last moved it. */
   #extension: { readonly from: number; readonly to: number } | null = null;
 
@@ -50,8 +76,16 @@ export class EditorSession {
     return this.view === 'translate' ? this.shownLanguage : ownLanguage(this.lesson);
   }
 
-  get played(): DryRunResult | null {
-    return this.bots.result?.played ?? null;
+  /** The slide that the Slides view shows. Undo may have removed the one that was opened. */
+  get selected(): DraftSlide {
+    const slide = this.slides.find(({ id }) => id === this.#selectedId) ?? this.slides[0];
+    assert(slide !== undefined, 'every lesson has a lobby');
+    return slide;
+  }
+
+  /** Bots could not play the latest draft, so `played` is of an earlier one. */
+  get isUnplayable(): boolean {
+    return this.bots.result?.played === null;
   }
 
   get isPlaying(): boolean {
@@ -61,6 +95,56 @@ export class EditorSession {
   /** A server would accept the draft as it stands. */
   get isReady(): boolean {
     return !this.isPlaying && this.problem === null;
+  }
+
+  /** Call it whenever the bots have a new result. */
+  takeResult(): void {
+    const { result } = this.bots;
+    if (result === null) return;
+    // A run of an earlier version must not become the record of a slide that was added since.
+    const isCurrent = !this.hasPlayed || !this.isPlaying;
+    this.hasPlayed = true;
+    if (result.played === null) return;
+    this.played = result.played;
+    // Until a right answer is marked, bots play the closing question with a stand-in.
+    const isClosingOpen = this.lesson.apply?.expected === UNMARKED;
+    const settled = result.played.slides.filter(({ section }) => !(isClosingOpen && section === 'apply'));
+    if (isCurrent)
+      this.draft.adoptFacts(Object.fromEntries(settled.map(({ spec, facts }) => [slideId(spec), facts])));
+  }
+
+  /** Whether bots found a slide's outcome untrue, by the rule that it still has. */
+  isUntrue({ id, played }: DraftSlide): boolean {
+    if (played?.isUntrue !== true || !('when' in played.spec)) return false;
+    return canonical(outcomeRule(this.lesson, id)) === canonical(played.spec.when);
+  }
+
+  /** The teacher says that a slide's words, its outcome included, are right for the run in the preview. */
+  confirm(slide: DraftSlide): void {
+    if (slide.played === undefined) return;
+    this.fitRule(slide);
+    this.draft.confirmFacts(slide.id, slide.played.facts);
+  }
+
+  /** Replaces the rule of an untrue outcome with one that is true of the run. */
+  fitRule(slide: DraftSlide): void {
+    const rule = slide.played?.automatic.rule ?? null;
+    if (rule === null || !this.isUntrue(slide)) return;
+    setOutcomeRule(this.lesson, slide.id, rule);
+    this.draft.report(t('ruleFitted', { number: slide.number }));
+  }
+
+  openSlide(id: string): void {
+    this.view = 'slides';
+    this.#selectedId = id;
+  }
+
+  /** From another view, it begins at the first slide to reread. */
+  openNextMarked(): void {
+    const later =
+      this.view === 'slides' ? this.marked.find(({ number }) => number > this.selected.number) : undefined;
+    const next = later ?? this.marked[0];
+    if (next !== undefined) this.openSlide(next.id);
   }
 
   openTranslation(language: string): void {

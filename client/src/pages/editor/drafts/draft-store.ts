@@ -1,5 +1,6 @@
 import { isNewerLesson } from '#shared/teaching/lesson-version.ts';
 import { DRAFT_PREFIX, storedDraftIds, storedJson } from '../../../features/browser-data/stored-drafts.ts';
+import { saveChecked } from './checked-facts.ts';
 import { saveShelved } from './shelved-answers.ts';
 
 /** Why a draft is only in this tab's memory. */
@@ -67,6 +68,7 @@ export function releaseDraft(id: string): void {
 export function deleteDraft(id: string): void {
   releaseDraft(id);
   saveShelved(id, {});
+  saveChecked(id, {});
   if (storedJson(id) !== null) localStorage.removeItem(DRAFT_PREFIX + id);
 }
 

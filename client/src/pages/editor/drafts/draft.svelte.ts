@@ -1,7 +1,10 @@
 import { clone } from '#shared/base/json.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { storedJson } from '../../../features/browser-data/stored-drafts.ts';
+import type { Fact } from '../../../features/slide-facts/fact.ts';
 import { answersOf, defaultAnswers, questionKindOf, setAnswers, type QuestionKind } from '../answers.ts';
+import { writtenSlideIds } from '../slides/outline.ts';
+import { loadChecked, saveChecked, type CheckedFacts } from './checked-facts.ts';
 import {
   failureOf,
   isNewerDraft,
@@ -16,6 +19,9 @@ const UNDO_MAX = 100;
 /** Counts as one field, so that typing in another tab does not use up this tab's undo steps. */
 const OTHER_TAB = {};
 
+/** What Undo goes back to. */
+type Version = { readonly json: string; readonly checked: CheckedFacts };
+
 /** A lesson that is being edited: it has the shape of a lesson, and may break any other rule. */
 export class Draft {
   /** The forms change this in place, so whatever they do not know stays as it is. */
@@ -28,13 +34,15 @@ export class Draft {
   sideEffect: string | null = $state(null);
   readonly json: string = $derived.by(() => JSON.stringify(this.lesson));
 
-  #history: readonly string[] = $state.raw([]);
-  #undone: readonly string[] = $state.raw([]);
+  #checked: CheckedFacts;
+  #history: readonly Version[] = $state.raw([]);
+  #undone: readonly Version[] = $state.raw([]);
   #pendingSideEffect: string | null = null;
   #shelved: ShelvedAnswers;
-  #committed: string;
+  #committed: Version;
   /** What this tab last read from or wrote to the browser's storage. */
   #stored: string | null;
+  #storedChecked: CheckedFacts | null;
   #lastField: unknown = null;
 
   constructor(id: string, json: string) {
@@ -42,8 +50,15 @@ export class Draft {
     this.lesson = $state(JSON.parse(json) as Lesson);
     this.failure = $state(failureOf(id));
     this.#shelved = loadShelved(id);
-    this.#committed = json;
+    this.#checked = $state.raw(loadChecked(id));
+    this.#committed = { json, checked: this.#checked };
     this.#stored = storedJson(id);
+    this.#storedChecked = this.#checked;
+  }
+
+  /** The facts for which each slide's words were last checked. */
+  get checked(): CheckedFacts {
+    return this.#checked;
   }
 
   get canUndo(): boolean {
@@ -68,14 +83,39 @@ export class Draft {
     setAnswers(this.lesson, clone(this.#shelved[kind]) ?? defaultAnswers(kind));
   }
 
+  /** Takes the words of a slide that has no record yet to be right for these facts. That is no edit. */
+  adoptFacts(facts: CheckedFacts): void {
+    const written = writtenSlideIds(this.lesson);
+    const fresh = Object.entries(facts).filter(
+      ([id]) => written.includes(id) && !Object.hasOwn(this.#checked, id),
+    );
+    if (fresh.length === 0) return;
+    this.#checked = { ...this.#checked, ...Object.fromEntries(fresh) };
+    this.#committed = { ...this.#committed, checked: this.#checked };
+    this.#saveChecked();
+  }
+
+  /** The teacher has checked a slide's words against these facts. Undo takes that back. */
+  confirmFacts(slide: string, facts: readonly Fact[]): void {
+    this.#checked = { ...this.#checked, [slide]: facts };
+    this.commit(null);
+  }
+
+  /** For slides whose words were all replaced. */
+  forgetFacts(slides: readonly string[]): void {
+    this.#checked = Object.fromEntries(Object.entries(this.#checked).filter(([id]) => !slides.includes(id)));
+    this.commit(null);
+  }
+
   /** Stores the changes since the last call. Successive changes in one `field` are undone together. */
   commit(field: object | null): void {
-    if (this.json === this.#committed) return;
+    if (this.json === this.#committed.json && this.#checked === this.#committed.checked) return;
     if (field === null || field !== this.#lastField) this.#pushHistory();
     this.sideEffect = this.#pendingSideEffect ?? this.sideEffect;
     this.#pendingSideEffect = null;
     this.#lastField = field;
-    this.#committed = this.json;
+    this.#dropRemovedSlides();
+    this.#committed = { json: this.json, checked: this.#checked };
     this.#save();
   }
 
@@ -100,6 +140,12 @@ export class Draft {
   /** Follows a change that another tab has stored. Undo brings back what was here before. */
   refresh(): void {
     const stored = storedJson(this.id);
+    const checked = loadChecked(this.id);
+    const isConfirmedElsewhere = stored === this.#stored && Object.keys(checked).length > 0;
+    if (isConfirmedElsewhere && this.failure === null) {
+      this.#checked = this.#storedChecked = checked;
+      this.#committed = { ...this.#committed, checked };
+    }
     // Changes that could not be stored must not be replaced; they become a draft of their own at the next save.
     if (stored === this.#stored || this.failure !== null) return;
     // The same goes for this tab's version if a later release has changed the draft.
@@ -108,7 +154,7 @@ export class Draft {
     this.conflict = stored === null ? 'deleted' : null;
     if (stored === null) return;
     if (this.#lastField !== OTHER_TAB) this.#pushHistory();
-    this.#show(stored);
+    this.#show({ json: stored, checked });
     this.#lastField = OTHER_TAB;
     this.#shelved = loadShelved(this.id);
   }
@@ -119,9 +165,19 @@ export class Draft {
     this.sideEffect = null;
   }
 
-  #show(json: string): void {
+  /** A slide that gets the same ID later is another slide. */
+  #dropRemovedSlides(): void {
+    const written = writtenSlideIds(this.lesson);
+    const kept = Object.entries(this.#checked).filter(([id]) => written.includes(id));
+    if (kept.length < Object.keys(this.#checked).length) this.#checked = Object.fromEntries(kept);
+  }
+
+  #show({ json, checked }: Version): void {
     this.lesson = JSON.parse(json) as Lesson;
-    this.#committed = json;
+    // A version from before the bots' first run has no facts of its own.
+    this.#checked = { ...this.#checked, ...checked };
+    this.#dropRemovedSlides();
+    this.#committed = { json, checked: this.#checked };
     this.#lastField = null;
     this.sideEffect = null;
   }
@@ -132,9 +188,20 @@ export class Draft {
       releaseDraft(this.id);
       this.id = newDraftId();
       saveShelved(this.id, this.#shelved);
+      this.#storedChecked = null;
       this.conflict = 'forked';
-    } else if (this.conflict === 'deleted') this.conflict = null;
-    this.failure = saveDraft(this.id, this.#committed);
+    } else if (this.conflict === 'deleted') {
+      this.#storedChecked = null;
+      this.conflict = null;
+    }
+    this.failure = saveDraft(this.id, this.#committed.json);
+    // The facts can be larger than the lesson, and typing does not change them.
+    if (this.#checked !== this.#storedChecked) this.#saveChecked();
     this.#stored = storedJson(this.id);
+  }
+
+  #saveChecked(): void {
+    saveChecked(this.id, this.#checked);
+    this.#storedChecked = this.#checked;
   }
 }

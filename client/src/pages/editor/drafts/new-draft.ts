@@ -15,6 +15,22 @@ const ID_MAX = 40;
  * empty text or a run that is too long, but it must have the shape of a lesson. Throws LessonError.
  */
 export function draftFromFile(file: object): string {
+  // Once a translated lesson is edited, it is no longer the translation of its `source`.
+  return createDraft(JSON.stringify({ ...withLessonShape(file), source: undefined }));
+}
+
+/** Where a stored draft lacks the shape of a lesson; null if it has that shape. */
+export function findDamage(json: string): string | null {
+  try {
+    withLessonShape(JSON.parse(json) as object);
+    return null;
+  } catch (error) {
+    return error instanceof Error ? error.message : null;
+  }
+}
+
+/** Throws LessonError. */
+function withLessonShape(file: object): Lesson {
   if (isDeeper(file, DEPTH_MAX)) throw new LessonError('', `maximum nesting depth: ${DEPTH_MAX}`);
   refuseNewerLesson(file);
   checkLanguages(file);
@@ -26,8 +42,7 @@ export function draftFromFile(file: object): string {
   // The forms list every node, so they cannot show an absurd number of them.
   const nodesIssue = parsed.issues?.find((issue) => describeIssue(issue)[0] === 'script.nodes');
   if (nodesIssue !== undefined) throw new LessonError(...describeIssue(nodesIssue));
-  // Once a translated lesson is edited, it is no longer the translation of its `source`.
-  return createDraft(JSON.stringify({ ...parsed.output, source: undefined }));
+  return parsed.output;
 }
 
 /** A copy gets an ID of its own, so that its results are not taken for those of the built-in lesson. */

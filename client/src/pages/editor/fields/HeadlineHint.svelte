@@ -1,22 +1,20 @@
 <script lang="ts">
-  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { askedHeadline, captionHeadline } from '../../../features/slides/caption-headline.ts';
   import LessonText from '../../../ui/LessonText.svelte';
   import { getSession } from '../session.svelte.ts';
   import { t } from './messages.ts';
 
-  /** Says which part of a caption or question the wall shows large, if that is not all of it. */
+  /** Says which part of a translated caption or question the wall shows large, if that is not all of it. */
   type Props = {
     readonly text: string | undefined;
-    /** Where the text is in the lesson, such as `words.question`. Default: a slide's caption. */
-    readonly place?: string;
-    /** Default: the one that the lesson is written in. */
-    readonly language?: string;
+    /** Where the text is in the lesson, such as `words.question`. */
+    readonly place: string;
+    readonly language: string;
   };
-  const { text = '', place = 'caption', language }: Props = $props();
+  const { text = '', place, language }: Props = $props();
 
   const session = getSession();
-  const scope = $derived({ language: language ?? session.lesson.language ?? SOURCE_LANGUAGE });
+  const scope = $derived({ language });
   const headline = $derived.by(() => {
     const isGoal = place === 'words.question' && session.lesson.goal !== undefined;
     if (/^words\.(?:apply\.)?question$/.test(place)) return askedHeadline(text, { ...scope, isGoal });

@@ -29,8 +29,13 @@
 <Labelled {label} {width} {hint}>
   {#snippet children(id)}
     {#if rows > 1}
-      <textarea {id} {rows} {value} {onblur} oninput={({ currentTarget }) => onchange(currentTarget.value)}
-      ></textarea>
+      <textarea
+        {id}
+        {rows}
+        {value}
+        {placeholder}
+        {onblur}
+        oninput={({ currentTarget }) => onchange(currentTarget.value)}></textarea>
     {:else}
       <input
         {id}
@@ -56,7 +61,7 @@
     resize: vertical;
     field-sizing: content;
   }
-  input::placeholder {
+  ::placeholder {
     color: var(--ink-faint);
     opacity: 1;
   }

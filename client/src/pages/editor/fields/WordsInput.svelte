@@ -1,36 +1,22 @@
 <script lang="ts">
-  import { t as formText } from '../forms/messages.ts';
   import { getSession } from '../session.svelte.ts';
   import { t } from '../text/places/messages.ts';
+  import { unlessEmpty } from '../values.ts';
   import Place from './Place.svelte';
   import TextInput from './TextInput.svelte';
 
-  type Required = 'title' | 'question' | 'explains' | 'decides' | 'hint' | 'interview' | 'answer';
-
-  /** One of the lesson's own texts. */
-  let {
-    name,
-    rows = 1,
-  }: { readonly name: Required | 'headline' | 'solution' | 'unit'; readonly rows?: number } = $props();
-
-  const PRIVATE = ['hint', 'interview', 'answer'];
+  /** A text of the lesson's question. */
+  let { name, rows = 1 }: { readonly name: 'question' | 'unit'; readonly rows?: number } = $props();
 
   const session = getSession();
 
   function onchange(text: string): void {
     const { words } = session.lesson;
-    if (name === 'headline' || name === 'solution' || name === 'unit')
-      words[name] = text === '' ? undefined : text;
-    else words[name] = text;
+    if (name === 'unit') words.unit = unlessEmpty(text);
+    else words.question = text;
   }
 </script>
 
 <Place at="words.{name}">
-  <TextInput
-    label={t(`field.words.${name}`)}
-    value={session.lesson.words[name]}
-    {rows}
-    {onchange}
-    {...PRIVATE.includes(name) && { hint: formText('private') }}
-  />
+  <TextInput label={t(`field.words.${name}`)} value={session.lesson.words[name]} {rows} {onchange} />
 </Place>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { currentEngine } from '#shared/engine/engines.ts';
+  import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
   import { firstSentence } from '../../../features/cluster-setup/families.ts';
-  import { groupOf, nodesOf, setGroup, setNodeCount, setSettings, setSystem } from '../edits.ts';
+  import { groupOf, nodesOf, setGroup, setNodeCount } from '../edits.ts';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';
   import Preserved from '../fields/Preserved.svelte';
@@ -10,6 +11,7 @@
   import Select from '../fields/Select.svelte';
   import { getSession } from '../session.svelte.ts';
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
+  import { changeSettings, changeSystem } from '../setting-edits.ts';
   import { SYSTEM_OPTIONS } from '../steps.ts';
   import { plainOptions, type Option } from '../values.ts';
   import { t } from './messages.ts';
@@ -37,7 +39,7 @@
         width={14}
         options={SYSTEM_OPTIONS}
         value={script.system}
-        onchange={(system) => session.draft.report(setSystem(lesson, system))}
+        onchange={(system) => session.draft.report(changeSystem(lesson, MAIN_RUN, system))}
       />
       <Select
         label={t('workload')}
@@ -63,7 +65,8 @@
     <SystemSettings
       system={script.system}
       knobs={script.knobs}
-      onchange={(knobs) => setSettings(lesson, knobs)}
+      startsOpen
+      onchange={(knobs) => session.draft.report(changeSettings(lesson, MAIN_RUN, knobs))}
     />
     <fieldset>
       <legend class="text-s text-strong">{t('groups')}</legend>

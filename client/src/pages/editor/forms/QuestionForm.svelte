@@ -1,7 +1,6 @@
 <script lang="ts">
   import Segmented from '../../../ui/Segmented.svelte';
   import { questionKindOf } from '../answers.ts';
-  import HeadlineHint from '../fields/HeadlineHint.svelte';
   import Place from '../fields/Place.svelte';
   import Section from '../fields/Section.svelte';
   import WordsInput from '../fields/WordsInput.svelte';
@@ -20,9 +19,7 @@
 </script>
 
 <Section title={t('question')}>
-  <WordsInput name="title" />
   <WordsInput name="question" rows={2} />
-  <HeadlineHint text={lesson.words.question} place="words.question" />
   <Segmented
     label={t('asks')}
     compact

@@ -9,6 +9,7 @@
   import ValueInput from '../fields/ValueInput.svelte';
   import { getSession } from '../session.svelte.ts';
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
+  import { optionName } from '../setting-names.ts';
   import { keysOf } from '../steps.ts';
   import { plainOptions, type Option } from '../values.ts';
   import { t } from './messages.ts';
@@ -63,14 +64,14 @@
   {@const value = step.options?.[name]}
   {#if known.some((one) => one.name === name && one.kind === 'integer')}
     <NumberInput
-      label={name}
+      label={optionName(name)}
       value={typeof value === 'number' ? value : undefined}
       onchange={(number) => setOption(name, number)}
       onclear={() => setOption(name, undefined)}
     />
   {:else}
     <Select
-      label={name}
+      label={optionName(name)}
       options={choicesOf(name)}
       {value}
       other={optionText(value ?? null)}

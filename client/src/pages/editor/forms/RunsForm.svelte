@@ -2,7 +2,7 @@
   import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
   import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
   import Button from '../../../ui/Button.svelte';
-  import { addRun, removeRun, setRunSystem } from '../edits.ts';
+  import { addRun, removeRun } from '../edits.ts';
   import Item from '../fields/Item.svelte';
   import LongList from '../fields/LongList.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
@@ -14,6 +14,7 @@
   import Select from '../fields/Select.svelte';
   import TextInput from '../fields/TextInput.svelte';
   import { getSession } from '../session.svelte.ts';
+  import { changeSettings, changeSystem } from '../setting-edits.ts';
   import { SYSTEM_OPTIONS } from '../steps.ts';
   import { t } from './messages.ts';
   import { t as placeText } from '../text/places/messages.ts';
@@ -65,7 +66,7 @@
               width={12}
               options={SYSTEM_OPTIONS}
               value={run.system ?? script.system}
-              onchange={(system) => session.draft.report(setRunSystem(lesson, name, system))}
+              onchange={(system) => session.draft.report(changeSystem(lesson, name, system))}
             />
             {#if run.until !== undefined}
               <NumberInput
@@ -84,7 +85,7 @@
           <SystemSettings
             system={run.system ?? script.system}
             knobs={run.knobs ?? script.knobs}
-            onchange={(knobs) => (run.knobs = knobs)}
+            onchange={(knobs) => session.draft.report(changeSettings(lesson, name, knobs))}
           />
           <Preserved of={run} edited={['system', 'knobs', 'until']} />
         </Item>

@@ -1,17 +1,20 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Script } from '#shared/simulate/script.ts';
   import type { Settings } from '../../../net/http.ts';
   import SettingFields from '../../../features/cluster-setup/SettingFields.svelte';
   import { t } from '../../../features/cluster-setup/messages.ts';
   import Preserved from '../fields/Preserved.svelte';
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
+  import { settingName } from '../setting-names.ts';
 
   type Props = {
     readonly system: string;
     readonly knobs: Script['knobs'];
+    readonly startsOpen?: boolean;
     readonly onchange: (knobs: Script['knobs']) => void;
   };
-  let { system, knobs = {}, onchange }: Props = $props();
+  let { system, knobs = {}, startsOpen = false, onchange }: Props = $props();
 
   const found = $derived(systemOf({ system }));
   const offered = $derived(
@@ -19,7 +22,7 @@
       knob.kind === 'choice' ? { ...knob, choices: [...knob.choices] } : knob,
     ),
   );
-  let open = $state(false);
+  let open = $state(untrack(() => startsOpen));
 </script>
 
 {#if found !== undefined}
@@ -29,6 +32,7 @@
       <SettingFields
         knobs={offered}
         values={knobs as Settings}
+        nameOf={(name) => settingName(system, name)}
         onchange={(name, value) => onchange({ ...knobs, [name]: value })}
       />
     {/if}

@@ -13,6 +13,10 @@ export const t = defineMessages({
   endMoved: 'The run now ends at {to} s instead of {from} s.',
   settingsReset: 'The previous system’s settings were removed: {names}. Undo brings them back.',
   allKeysShown: 'No step uses “{key}” any more, so its pictures now show every key.',
+  labelsFollowed: 'The labels that repeated a setting now read {labels}.',
+  ruleFitted: 'The outcome of slide {number} is now shown whenever its requests end as they do in this run.',
+  closingRemoved:
+    'The closing question was removed, with its pictures and explanations. Undo brings it back.',
   slidesReplaced:
     'Your own slides were removed, with their captions, explanations and notes. Undo brings them back.',
   forkRemoved:

@@ -32,7 +32,7 @@ export const t = defineMessages({
   empty: 'this is empty. Enter some text.',
   emptyList: 'this list is empty. Add at least one item.',
   tooLong: 'this is {length} characters long. Shorten it to {max} or fewer.',
-  untrue: 'its outcome is not true when bots play the lesson. Change its rule, or remove the outcome.',
+  untrue: 'its outcome is not true when bots play the lesson. Rewrite or remove it.',
   wrongChoices:
     '{count, plural, =0 {none of them comes true. Change a rule or the steps so that exactly one does.} one {{right} comes true, but {expected} is marked as the right answer.} other {{right} come true together, and only one may. Make their rules more specific.}}',
 });

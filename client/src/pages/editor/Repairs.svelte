@@ -1,0 +1,54 @@
+<script lang="ts">
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { removeOutcome } from './edits.ts';
+  import Row from './fields/Row.svelte';
+  import { t } from './messages.ts';
+  import { letterOf } from './problems.ts';
+  import { getSession } from './session.svelte.ts';
+  import { wordsOf } from './slides/outline.ts';
+  import { t as placeText } from './text/places/messages.ts';
+
+  /** Buttons that make a draft agree with what the bots found. */
+  const session = getSession();
+  const { lesson, played, isPlaying, isUnplayable, slides } = $derived(session);
+  const answer = $derived(isUnplayable ? null : (played?.answer ?? null));
+  const isAnswerWrong = $derived(
+    answer !== null &&
+      lesson.goal === undefined &&
+      Math.abs(answer - (lesson.expected ?? 0)) > (lesson.number?.within ?? 0),
+  );
+  const untrue = $derived(isUnplayable ? [] : slides.filter((slide) => session.isUntrue(slide)));
+  let isRemoving = $state(false);
+
+  function removeOutcomes(): void {
+    for (const { id } of untrue) removeOutcome(lesson, id);
+    isRemoving = false;
+  }
+</script>
+
+{#if answer !== null && isAnswerWrong}
+  <Button size="s" disabled={isPlaying} onclick={() => (lesson.expected = answer)}>
+    {t('check.accept', { answer: lesson.number === undefined ? letterOf(answer) : String(answer) })}
+  </Button>
+{:else if untrue.length > 1}
+  <Button size="s" disabled={isPlaying} onclick={() => (isRemoving = true)}>
+    {t('outcomes.offer', { count: untrue.length })}
+  </Button>
+{/if}
+
+<Dialog title={t('outcomes.title')} bind:open={isRemoving}>
+  <p>{t('outcomes.text')}</p>
+  <ul class="v-stack contained text-s">
+    {#each untrue as slide (slide.number)}
+      <li class="break-anywhere">
+        <b>{placeText('slide', { number: slide.number })}:</b>
+        {wordsOf(lesson, slide).outcome}
+      </li>
+    {/each}
+  </ul>
+  <Row>
+    <Button onclick={() => (isRemoving = false)}>{t('outcomes.keep')}</Button>
+    <Button tone="danger" onclick={removeOutcomes}>{t('outcomes.remove')}</Button>
+  </Row>
+</Dialog>

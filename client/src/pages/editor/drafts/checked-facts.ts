@@ -1,0 +1,21 @@
+import * as v from 'valibot';
+import { Fact } from '../../../features/slide-facts/fact.ts';
+import { readStorage, writeStorage } from '../../../ui/storage.ts';
+
+/**
+ * By slide ID: the facts for which the slide's words were last checked. They are stored beside the draft, because a
+ * lesson file and its version must not depend on them.
+ */
+export type CheckedFacts = Readonly<Record<string, readonly Fact[]>>;
+
+const Stored = v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.array(Fact)));
+
+/** A draft of an earlier release has none, and so has one whose record is damaged. */
+export function loadChecked(draft: string): CheckedFacts {
+  const { success, output } = v.safeParse(Stored, readStorage(`checked-facts:${draft}`));
+  return success ? output : {};
+}
+
+export function saveChecked(draft: string, checked: CheckedFacts): void {
+  writeStorage(`checked-facts:${draft}`, Object.keys(checked).length === 0 ? null : JSON.stringify(checked));
+}

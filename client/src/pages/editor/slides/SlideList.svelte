@@ -1,0 +1,117 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import { serverPath } from '../../../ui/server-path.ts';
+  import { addClosingQuestion, useAutomaticSlides } from '../edits.ts';
+  import { optionText } from '../forks.ts';
+  import { getSession } from '../session.svelte.ts';
+  import { t } from './messages.ts';
+  import { titleOf } from './outline.ts';
+  import OwnSlidesButton from './OwnSlidesButton.svelte';
+
+  /** A draft's slides, with a mark on each that needs the teacher. */
+  const session = getSession();
+  const { lesson, slides, selected, problem } = $derived(session);
+
+  let list = $state<HTMLElement>();
+
+  function addClosing(): void {
+    addClosingQuestion(lesson);
+    session.openSlide('apply');
+  }
+
+  /** Scrolls only the list. In a narrow window, the page would otherwise move away from the form. */
+  function keepInView(entry: HTMLElement): void {
+    if (list === undefined) return;
+    const [box, frame] = [entry.getBoundingClientRect(), list.getBoundingClientRect()];
+    if (box.top < frame.top || box.bottom > frame.bottom)
+      list.scrollTop += box.top - frame.top - frame.height / 2;
+  }
+</script>
+
+<nav class="v-stack contained gap-3" aria-label={t('list')} bind:this={list}>
+  <ol>
+    {#each slides as slide (slide.number)}
+      {@const option = slide.index === null ? undefined : optionText(lesson, slide.index)}
+      {@const isSelected = slide.number === selected.number}
+      <li>
+        <button
+          type="button"
+          class="text-s"
+          aria-current={isSelected ? 'true' : undefined}
+          onclick={() => session.openSlide(slide.id)}
+          {@attach isSelected && keepInView}
+        >
+          <span class="tabular text-soft">{slide.number === 0 ? '' : slide.number}</span>
+          <span class="truncate">
+            {#if option !== undefined}<i>{t('inBranch', { option })}:</i>{/if}
+            {titleOf(lesson, slide)}
+          </span>
+          {#if session.marked.includes(slide)}
+            <b class="mark tint-info text-info" role="img" aria-label={t('toReread')} title={t('toReread')}
+              >!</b
+            >
+          {:else if problem?.slide === slide.id}
+            <b
+              class="mark tint-fail text-fail"
+              role="img"
+              aria-label={t('hasProblem')}
+              title={t('hasProblem')}>×</b
+            >
+          {/if}
+        </button>
+      </li>
+    {/each}
+  </ol>
+  {#if lesson.words.apply === undefined}<Button size="s" onclick={addClosing}>{t('addClosing')}</Button>{/if}
+  {#if lesson.slides === undefined}
+    <OwnSlidesButton />
+  {:else}
+    <Button size="s" tone="quiet" onclick={() => session.draft.report(useAutomaticSlides(lesson))}
+      >{t('automaticSlides')}</Button
+    >
+  {/if}
+  <a class="text-s" href={serverPath('/manual/teaching/writing-a-lesson.html')} target="_blank">{t('help')}</a
+  >
+</nav>
+
+<style>
+  nav {
+    position: relative;
+    grid-auto-rows: max-content;
+    padding: var(--space-3);
+    overflow-y: auto;
+  }
+  li button {
+    display: grid;
+    grid-template-columns: 1.3rem minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--space-1);
+    width: 100%;
+    min-height: 2.4rem;
+    padding: 0 var(--space-2);
+    border: 2px solid transparent;
+    border-radius: var(--radius-m);
+    background: none;
+    text-align: start;
+  }
+  li button:hover {
+    background: var(--sunken);
+  }
+  li button[aria-current] {
+    border-color: var(--accent);
+    background: var(--surface);
+    font-weight: 650;
+  }
+  a {
+    justify-self: center;
+    padding-block: var(--space-1);
+  }
+  .mark {
+    width: 1.25rem;
+    border-radius: var(--radius-pill);
+    outline: 1px solid currentColor;
+    font-size: var(--text-xs);
+    line-height: 1.25rem;
+    text-align: center;
+  }
+</style>

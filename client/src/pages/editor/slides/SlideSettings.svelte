@@ -1,0 +1,97 @@
+<script lang="ts">
+  import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { requestCondition } from '../conditions.ts';
+  import { removeOutcome, removeSlide, slideWords, splitSlide } from '../edits.ts';
+  import NumberInput from '../fields/NumberInput.svelte';
+  import Row from '../fields/Row.svelte';
+  import Rule from '../forms/Rule.svelte';
+  import type { LocatedProblem } from '../problems.ts';
+  import { getSession } from '../session.svelte.ts';
+  import { t as editText } from '../text/edits/messages.ts';
+  import ExcerptTimes from './ExcerptTimes.svelte';
+  import { t } from './messages.ts';
+  import { partsOf, type DraftSlide } from './outline.ts';
+  import SummaryPicture from './SummaryPicture.svelte';
+
+  /** What a slide shows and when, and the ways to split or remove it. `problem`: one that no field shows. */
+  let { slide, problem }: { readonly slide: DraftSlide; readonly problem: LocatedProblem | null } = $props();
+
+  const session = getSession();
+  const { lesson, slides } = $derived(session);
+  const { id, spec, index, number, played } = $derived(slide);
+  const parts = $derived(
+    partsOf(lesson, slide).filter(({ field }) => field !== 'given' && field !== 'options'),
+  );
+  const isRemovable = $derived(index !== null && 'id' in spec);
+  const isTimedQuestion = $derived(spec.kind === 'question' && lesson.slides === undefined);
+  const hasSettings = $derived(parts.length > 0 || isRemovable || isTimedQuestion || spec.kind === 'summary');
+
+  function addOutcome(target: { when?: RunPredicate | undefined }): void {
+    const { rule = null, outcome = null } = played?.automatic ?? {};
+    const isKnown = rule !== null && outcome !== null;
+    target.when = isKnown ? rule : requestCondition('every');
+    slideWords(lesson, id).outcome = isKnown ? outcome : editText('default.outcome');
+  }
+
+  function split(): void {
+    if (index !== null) splitSlide(lesson, index);
+  }
+
+  function remove({ detail }: MouseEvent): void {
+    // A second click would remove the slide that is shown next.
+    if (detail > 1) return;
+    const previous = slides[number - 1];
+    session.draft.report(removeSlide(lesson, id));
+    session.openSlide(previous?.id ?? 'lobby');
+  }
+</script>
+
+{#if hasSettings}
+  <div data-problem={problem === null ? undefined : ''}>
+    <details>
+      <summary class="text-s text-strong">{t('group.settings')}</summary>
+      <div class="v-stack contained gap-3">
+        {#each parts as part (part.field)}
+          {#if part.field === 'end'}
+            <Row>
+              <NumberInput
+                label={t('until')}
+                scale={1000}
+                value={part.of.until}
+                onchange={(until) => (part.of.until = until)}
+              />
+              <Button size="s" onclick={split}>{t('split')}</Button>
+            </Row>
+          {:else if part.field === 'excerpt'}
+            <Row><ExcerptTimes excerpt={part.of} /></Row>
+          {:else if part.field === 'split-result'}
+            <Row><Button size="s" onclick={split}>{t('splitResult')}</Button></Row>
+          {:else if part.field === 'outcome' && part.of.when !== undefined}
+            <Rule lead={t('shownIf')} fact={part.of.when} onchange={(when) => (part.of.when = when)} />
+            <Row><Button size="s" onclick={() => removeOutcome(lesson, id)}>{t('removeOutcome')}</Button></Row
+            >
+          {:else if part.field === 'outcome'}
+            <Row><Button size="s" onclick={() => addOutcome(part.of)}>{t('addOutcome')}</Button></Row>
+          {/if}
+        {/each}
+        {#if isTimedQuestion}
+          <NumberInput
+            label={t('asksAt')}
+            hint={t('asksAtHint')}
+            scale={1000}
+            value={lesson.asks}
+            onchange={(at) => (lesson.asks = at)}
+            onclear={() => (lesson.asks = undefined)}
+          />
+        {:else if spec.kind === 'summary'}
+          <SummaryPicture />
+        {/if}
+        {#if isRemovable}<Row><Button size="s" onclick={remove}>{t('removeSlide')}</Button></Row>{/if}
+      </div>
+    </details>
+    {#if problem !== null}
+      <p class="text-fail text-strong break-anywhere text-s">{problem.where}: {problem.text}</p>
+    {/if}
+  </div>
+{/if}

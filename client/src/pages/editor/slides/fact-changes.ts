@@ -1,0 +1,129 @@
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { MAIN_RUN, scriptOf } from '#shared/teaching/planning/scripts.ts';
+import { runLabel } from '#shared/teaching/slide-text.ts';
+import { formatList } from '#shared/text/lists.ts';
+import type { Fact } from '../../../features/slide-facts/fact.ts';
+import { settingName } from '../setting-names.ts';
+import { t } from '../text/changes/messages.ts';
+
+type Change = { readonly before: Fact; readonly after: Fact };
+
+/** Causes come first, and then what a teacher is most likely to have written about. */
+const ORDER: readonly Fact['kind'][] = [
+  'lessonSystem',
+  'system',
+  'workload',
+  'nodes',
+  'groups',
+  'setting',
+  'answer',
+  'outcome',
+  'load',
+  'check',
+  'time',
+  'order',
+  'copy',
+  'state',
+  'network',
+  'script',
+];
+
+/** How a slide's facts differ from those that its words were checked for, in sentences. Empty if they are the same. */
+export function describeChanges(
+  lesson: Lesson,
+  checked: readonly Fact[],
+  current: readonly Fact[],
+): string[] {
+  const [before, after] = [byIdentity(checked), byIdentity(current)];
+  const removed = checked.filter((fact) => !after.has(identityOf(fact)));
+  const added = current.filter((fact) => !before.has(identityOf(fact)));
+  const changed = current.flatMap((fact): Change[] => {
+    const old = before.get(identityOf(fact));
+    return old === undefined || old.value === fact.value ? [] : [{ before: old, after: fact }];
+  });
+  if (removed.length + added.length + changed.length === 0) return [];
+
+  const explained = changed.filter((change) => !followsFromAnother(change, changed, [...removed, ...added]));
+  const byKind = (kinds: readonly Fact['kind'][]): string[] =>
+    kinds.flatMap((kind) =>
+      describeKind(
+        lesson,
+        explained.filter(({ after: fact }) => fact.kind === kind),
+      ),
+    );
+  const results = ORDER.indexOf('answer');
+  const sentences = [
+    ...byKind(ORDER.slice(0, results)),
+    ...describePresence(lesson, 'removed', removed),
+    ...describePresence(lesson, 'added', added),
+    ...byKind(ORDER.slice(results)),
+  ];
+  return sentences.length > 0 ? [...new Set(sentences)] : [t('same.picture')];
+}
+
+function identityOf({ kind, run, id }: Fact): string {
+  return JSON.stringify([kind, run, id]);
+}
+
+function byIdentity(facts: readonly Fact[]): Map<string, Fact> {
+  return new Map(facts.map((fact) => [identityOf(fact), fact]));
+}
+
+/** Another system has other settings, and other steps have another order. Saying so twice would hide the cause. */
+function followsFromAnother(
+  { after: { kind, run } }: Change,
+  all: readonly Change[],
+  unpaired: readonly Fact[],
+): boolean {
+  if (kind === 'order') return unpaired.some((fact) => fact.kind === 'step' && fact.run === run);
+  const isSystemChanged = all.some(({ after }) => after.kind === 'system' && after.run === run);
+  return (kind === 'setting' || kind === 'script') && isSystemChanged;
+}
+
+/** Nodes that have changed alike share a sentence. */
+function describeKind(lesson: Lesson, changes: readonly Change[]): string[] {
+  const isAlike = (a: Change, b: Change): boolean =>
+    a === b ||
+    (['copy', 'state'].includes(a.after.kind) &&
+      a.after.run === b.after.run &&
+      a.before.text === b.before.text &&
+      a.after.text === b.after.text);
+  return changes.flatMap((change) => {
+    const alike = changes.filter((other) => isAlike(change, other));
+    const sentence = alike[0] === change ? describeChange(lesson, change, alike) : null;
+    return sentence === null ? [] : inRun(lesson, change.after, sentence);
+  });
+}
+
+function describeChange(lesson: Lesson, { before, after }: Change, alike: readonly Change[]): string | null {
+  const { kind, id = '', run = MAIN_RUN } = after;
+  if (kind === 'setting') {
+    const subject = settingName(scriptOf(lesson, run).system, id);
+    return t('changed.setting', { subject, before: settingText(before), after: settingText(after) });
+  }
+  const name = kind === 'answer' && id === 'goal' ? 'goal' : kind;
+  if (before.text === after.text) return t.lookUp(`same.${name}`);
+  return t.lookUp(`changed.${name}`, {
+    subject: formatList(alike.map((change) => change.after.subject ?? '')),
+    count: alike.length,
+    before: before.text ?? '',
+    after: after.text ?? '',
+  });
+}
+
+function settingText({ value }: Fact): string {
+  return value === 'true' ? t('on') : value === 'false' ? t('off') : value;
+}
+
+function describePresence(lesson: Lesson, how: 'added' | 'removed', facts: readonly Fact[]): string[] {
+  const wholeRuns = facts.flatMap(({ kind, run }) => (kind === 'run' && run !== undefined ? run : []));
+  const steps = facts.filter(({ kind, run = '' }) => kind === 'step' && !wholeRuns.includes(run));
+  return [
+    ...wholeRuns.map((run) => t(`${how}.run`, { run: runLabel(lesson, run) })),
+    ...steps.map((step) => inRun(lesson, step, t(`${how}.step`, { subject: step.subject ?? '' }))),
+  ];
+}
+
+function inRun(lesson: Lesson, { run = MAIN_RUN }: Fact, change: string): string {
+  return run === MAIN_RUN ? change : t('inRun', { run: runLabel(lesson, run), change });
+}

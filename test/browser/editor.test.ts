@@ -108,6 +108,7 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await button(editor, 'Teach anyway').click();
   // The class of the free play is still open in this browser.
   await button(editor, 'Start a new class').click();
+  await editor.waitForURL(/console/);
   await editor.getByRole('heading', { name: TITLE }).first().waitFor();
   const code = /console\/([^#/]+)/.exec(editor.url())?.[1] ?? '';
   const students = [await join(origin(), code, 'Ana'), await join(origin(), code, 'Ben')];
@@ -136,7 +137,7 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
   await button(editor, 'Go through the 5 slides').click();
   const preview = editor.getByRole('region', { name: 'The slide on the wall' });
   const notice = editor.getByRole('region', { name: 'To reread' });
-  const retype = async (shown: string | RegExp, text: string): Promise<void> => {
+  const retype = async (shown: string, text: string): Promise<void> => {
     await preview
       .getByText(shown)
       .first()
@@ -158,7 +159,7 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
   await button(editor, 'Use the run’s words').click();
   await button(editor, 'Next slide to reread').click();
   await retype('Only the write succeeds.', 'Only the read succeeds.');
-  await retype(/^Group A has the two copies/, 'Only group B has three copies.');
+  await retype('Group A has the two copies', 'Only group B has three copies.');
   await expectAccessible(editor);
   await confirmAndGoOn();
   await button(editor, 'I have checked this slide').click();

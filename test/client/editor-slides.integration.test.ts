@@ -174,7 +174,7 @@ test('automatic words are shown first, and replace only what is ticked', async (
   const dialog = within(screen.getByText('Use these words').closest('dialog'));
   expect(dialog.getByLabelText(/^Headline/).closest('tr').textContent).toContain('Only the read');
   expect(stored()).toEqual(before);
-  await fireEvent.click(dialog.getByLabelText('What decides the answer'));
+  await fireEvent.click(dialog.getByLabelText('Explanation for students'));
   await press('Use these words');
 
   const { words } = stored();
@@ -183,7 +183,7 @@ test('automatic words are shown first, and replace only what is ticked', async (
     reason: '“Write blue” at n1 is not confirmed. “Read colour” at n5 returns orange.',
     say: before.words.slides.result.say,
   });
-  expect(words.decides).toBe(before.words.decides);
+  expect(words.explains).toBe(before.words.explains);
 });
 
 test('typing shows on the slide while the bots have not answered, and a click on its words finds their field', async () => {

@@ -15,7 +15,7 @@ import { quotedEvidence, stillContent } from '#shared/teaching/rehearsal/rehears
 import { compileRun, MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import type { EvidenceLine, SlideContent } from '#shared/teaching/slide.ts';
 import { inLessonLanguage } from '#shared/teaching/translation/lesson-scope.ts';
-import { automaticWordsOf, type AutomaticWords } from '../slide-facts/automatic-words.ts';
+import { automaticWordsOf, type AutomaticWords } from '../slide-facts/describe-slide.ts';
 import type { Fact } from '../slide-facts/fact.ts';
 import { labelSourcesOf, type LabelSource } from '../slide-facts/request-labels.ts';
 import { factsOfSlide } from '../slide-facts/slide-facts.ts';

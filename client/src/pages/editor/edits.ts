@@ -185,11 +185,11 @@ export function removeClosingQuestion(lesson: Lesson): void {
 function removeClosingRecap(lesson: Lesson): void {
   const id = closingRun(lesson)?.id;
   if (lesson.apply === undefined || id === undefined) return;
-  const { explanation, say, faq } = lesson.words.slides?.[id] ?? {};
+  const { explanation, say, faq, termMarks } = lesson.words.slides?.[id] ?? {};
   delete lesson.words.slides?.[id];
   // The answer's slide only loses its picture, and goes by its default ID from now on.
   if (lesson.apply.answer !== undefined && (explanation ?? say ?? faq) !== undefined)
-    Object.assign(slideWords(lesson, 'apply-result'), { explanation, say, faq });
+    Object.assign(slideWords(lesson, 'apply-result'), { explanation, say, faq, termMarks });
   lesson.apply.answer = lesson.apply.recap = undefined;
 }
 

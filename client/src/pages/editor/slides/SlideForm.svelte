@@ -1,5 +1,6 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
+  import TermMarks from '../explanation/TermMarks.svelte';
   import Row from '../fields/Row.svelte';
   import { getSession } from '../session.svelte.ts';
   import ClosingAnswers from './ClosingAnswers.svelte';
@@ -48,6 +49,7 @@
   {#if !slide.isAutomatic}
     <h2 class="text-s">{t('group.students')}</h2>
     {@render inputs('students')}
+    <TermMarks id={slide.id} />
     <div>
       <h2 class="text-s">{t('group.teacher')}</h2>
       <p class="text-xs text-soft">{t('private')}</p>

@@ -72,7 +72,7 @@ export const t = defineMessages({
   'hint.longerExplanation': 'If you write one, students read it in place of the shorter one.',
   'hint.purpose': 'Students read this before they begin. It also opens the lecture notes.',
   'hint.explains': 'On phones, with each student’s result. The wall quotes it if you give no reason above.',
-  'hint.decides': 'Shown with the lesson’s interview question.',
+  'hint.decides': 'A note in the lesson file. No screen shows it.',
   'hint.takeaway': 'Without one, the summary repeats the answer and its explanation.',
   'term.name': 'Key term (optional)',
   'term.definition': 'Its definition',

@@ -87,7 +87,7 @@ function fieldsOfKind({ lesson, slides, answer }: Outlined, slide: DraftSlide): 
         ...(lesson.goal === undefined ? [] : [lessonField(lesson, 'solution', 'wall')]),
         ...(hasTermSlide ? [] : termFields(lesson, 'wall')),
         lessonField(lesson, 'explains', 'students', { rows: 3, hint: t('hint.explains'), automatic }),
-        lessonField(lesson, 'decides', 'students', { rows: 2, hint: t('hint.decides'), automatic }),
+        lessonField(lesson, 'decides', 'shared', { rows: 2, hint: t('hint.decides') }),
         lessonField(lesson, 'question', 'shared', { rows: 2 }),
         ...choiceFields(lesson, 'shared'),
       ];

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { gradebookOf } from '#server/classrooms/views/gradebook.ts';
 import { gradeFor } from '#shared/teaching/questions/question-results.ts';
+import { EXAMPLE, write } from './example.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 
 const HOUR = 3600_000;
@@ -117,4 +118,40 @@ test('a crash while a student is being seated again does not cost them their pla
   await room.pass(500);
   await room.comeBack(ana);
   expect([placeOf(room, ana), takenNodes(room)]).toEqual([place, 1]);
+});
+
+/** Who has a mark for the class's only graded question. */
+const markedIn = (room: VirtualClass): string[] =>
+  gradebookOf(room.classroom.stored).students.flatMap(({ name, marks }) => (marks[0] === null ? [] : name));
+
+test('a goal in a lesson that is resumed next week marks only those who have come back, however late', async () => {
+  const { choices: _, expected: __, ...unasked } = EXAMPLE;
+  const lesson = { ...unasked, goal: { mishap: 'stale read' }, words: { ...EXAMPLE.words, choices: [] } };
+  const room = await VirtualClass.open(lesson, 3);
+  const [ana, ben, cleo] = room.students;
+  await room.later(7 * 24);
+  await room.comeBack(ana);
+  await room.playTo('result');
+  expect(markedIn(room)).toEqual(['Student 1']);
+  await room.comeBack(ben);
+  expect(markedIn(room)).toEqual(['Student 1', 'Student 2']);
+
+  await room.later(7 * 24);
+  for (const student of [ben, cleo]) await room.comeBack(student);
+  expect(markedIn(room)).toEqual(['Student 1', 'Student 2']);
+});
+
+test('the teacher’s own goal does not mark a student who returns a week after it was reached', async () => {
+  const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 3 } }, 2);
+  const [ana, ben] = room.students;
+  await room.later(7 * 24);
+  await room.comeBack(ana);
+  const goal = { ops: { kind: 'write' } };
+  expect(await room.cue({ kind: 'ask', question: { text: 'Write!', goal } })).toEqual({ ok: true });
+  await room.settle(ana.send('operate', { ref: newRef(), request: write('green') }));
+  await room.until(() => room.wall.question.is === 'graded');
+  await room.later(7 * 24);
+  for (const student of [ana, ben]) await room.comeBack(student);
+  expect(markedIn(room)).toEqual(['Student 1']);
+  expect([ana, ben].map((student) => room.pastQuestions(student)[0].right)).toEqual([[1], [0]]);
 });

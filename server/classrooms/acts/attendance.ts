@@ -73,11 +73,13 @@ export class Attendance {
     const earlier = this.#deps.roster.lookalikesOf(identity).find((one) => this.#canMakeRoom(one));
     if (earlier === undefined) return joined;
     await this.#replace(earlier.person);
-    return this.#deps.joinService.join(
-      connection,
-      ref,
-      this.#arrivalAfter(earlier.person, identity, 'guess'),
-    );
+    return this.#seat(connection, ref, this.#arrivalAfter(earlier.person, identity, 'guess'));
+  }
+
+  #seat(connection: Connection, ref: string, arrival: Arrival): Promise<Joined> {
+    const { roster, joinService, clock } = this.#deps;
+    const missedGoals = roster.goalsMissedByJoining(clock.wall());
+    return joinService.join(connection, ref, { ...arrival, ...(missedGoals && { missedGoals }) });
   }
 
   async #joinAsRecognised(
@@ -86,14 +88,14 @@ export class Attendance {
     identity: Identity,
     returning: Returning | undefined,
   ): Promise<Joined> {
-    const { roster, act, joinService, clock } = this.#deps;
+    const { roster, act, clock } = this.#deps;
     const isLocked = act.clusters.every(({ ended, sequencer }) => ended || sequencer.simulation.class.locked);
     const lookalikes = isLocked || roster.findJoin(ref) !== null ? [] : roster.lookalikesOf(identity);
     const candidates = lookalikes.map((lookalike) => this.#candidateOf(lookalike, returning !== undefined));
     const recognition = recognise(candidates, returning);
     if (recognition.kind === 'unsure') return this.#askWhich(recognition.candidates, identity);
     if (recognition.kind === 'new')
-      return joinService.join(
+      return this.#seat(
         connection,
         ref,
         returning === false ? { ...identity, isReturning: false } : identity,
@@ -104,9 +106,9 @@ export class Attendance {
       await this.#replace(earlier.person);
       // Their phone may have woken while the seat was being freed.
       if (!roster.isPresent(earlier.person))
-        return joinService.join(connection, ref, this.#arrivalAfter(earlier.person, identity, evidence));
+        return this.#seat(connection, ref, this.#arrivalAfter(earlier.person, identity, evidence));
     }
-    const joined = await joinService.join(connection, ref, identity);
+    const joined = await this.#seat(connection, ref, identity);
     const isByNameAlone = evidence === 'guess' && earlier.likeness !== 'id';
     const until = isByNameAlone ? clock.now() + HALF_OPEN_MS : Infinity;
     if (joined.ok) this.#successors.set(earlier.person, { person: joined.person, earlier, evidence, until });
@@ -259,14 +261,18 @@ export class Attendance {
 
   #releaseSeats(): Promise<void> {
     const { present } = this.#deps.roster;
-    return this.#release(present.filter((person) => this.#isOverdue(person) && !this.#isHere(person)));
+    return this.#release(
+      present.filter((person) => this.#isOverdue(person) && !this.#isHere(person)),
+      'overdue',
+    );
   }
 
-  async #release(absent: readonly PersonId[], reason?: 'superseded'): Promise<void> {
+  async #release(absent: readonly PersonId[], cause?: 'superseded' | 'overdue'): Promise<void> {
     const { roster, act } = this.#deps;
     if (absent.length === 0) return;
     const seats = absent.map((person) => ({ person, seat: act.seatOf(person) }));
-    await roster.markAbsent(absent);
+    await (cause === 'overdue' ? roster.markAway(absent) : roster.markAbsent(absent));
+    const reason = cause === 'superseded' ? cause : undefined;
     await Promise.all(
       seats.map(async ({ person, seat }) => seat?.seated.clusterRoster.release(person, seat.node, reason)),
     );

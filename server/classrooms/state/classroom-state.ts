@@ -39,6 +39,10 @@ export type Student = {
   readonly seenAt?: number;
   /** They are still in the class, but have no seat until they return. */
   readonly absent?: true | undefined;
+  /** While they are absent: how many questions had been asked once they had been offline for hours. */
+  readonly awaySince?: number | undefined;
+  /** The indexes of goals that were set while they were away, although they have sat in one of those clusters. */
+  readonly missedGoals?: readonly number[] | undefined;
   /** The instructor has given them more time for decisions and cards. */
   readonly extraTime?: true | undefined;
   /** The instructor chose their name, so they cannot change it. */
@@ -52,9 +56,9 @@ export type Student = {
 /** Someone who has left, and whose marks are kept. They have no token, so no browser can change those marks. */
 export type FormerStudent = Pick<
   Student,
-  'name' | 'studentId' | 'places' | 'storyKey' | 'questionsBefore' | 'sameAs' | 'isReturning'
+  'name' | 'studentId' | 'places' | 'storyKey' | 'questionsBefore' | 'missedGoals' | 'sameAs' | 'isReturning'
 > & {
-  /** How many questions had been asked when they left. */
+  /** How many questions had been asked when they left, or since when they had been away. */
   readonly questionsAsked: number;
 };
 

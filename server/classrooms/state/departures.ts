@@ -12,7 +12,7 @@ export function withdrawStudent(state: ClassroomState, person: PersonId): Classr
   const student = state.students.get(person);
   if (student === undefined) return state;
   const { asked } = state.questions;
-  const { name, studentId, places, storyKey, questionsBefore, sameAs, isReturning } = student;
+  const { name, studentId, places, storyKey, questionsBefore, missedGoals, sameAs, isReturning } = student;
   const isKept =
     storyKey !== undefined ||
     asked.some((one) => tookPart(one, person, student)) ||
@@ -23,10 +23,11 @@ export function withdrawStudent(state: ClassroomState, person: PersonId): Classr
     ...(studentId === undefined ? {} : { studentId }),
     ...(storyKey === undefined ? {} : { storyKey }),
     ...(questionsBefore === undefined ? {} : { questionsBefore }),
+    ...(missedGoals === undefined ? {} : { missedGoals }),
     ...(sameAs === undefined ? {} : { sameAs }),
     ...(isReturning === undefined ? {} : { isReturning }),
     places,
-    questionsAsked: asked.length,
+    questionsAsked: student.awaySince ?? asked.length,
   };
   return {
     ...state,

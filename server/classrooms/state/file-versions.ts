@@ -93,6 +93,7 @@ const STUDENT_DETAILS = {
   studentId: v.optional(v.string()),
   storyKey: v.optional(Hash),
   questionsBefore: v.optional(Count),
+  missedGoals: v.optional(v.pipe(v.array(Count), v.readonly())),
   sameAs: v.optional(PersonId),
   isReturning: v.optional(v.boolean()),
 };
@@ -144,6 +145,7 @@ const Version3 = v.strictObject({
       revokedLinks: v.optional(Count),
       seenAt: v.optional(Count),
       absent: v.optional(v.literal(true)),
+      awaySince: v.optional(Count),
       extraTime: v.optional(v.literal(true)),
       isNameFixed: v.optional(v.literal(true)),
     }),

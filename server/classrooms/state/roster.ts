@@ -9,6 +9,7 @@ import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState, FormerStudent, NodeAddress, Student } from './classroom-state.ts';
 import { eraseStudent, withdrawStudent } from './departures.ts';
 import type { Identity } from './likeness.ts';
+import { hasMissedGoal, missedOnReturn, pastGoals } from './missed-goals.ts';
 import { freeName, isUnrelated, lookalikesOf, type Lookalike } from './namesakes.ts';
 import { hasOpenVote } from './open-votes.ts';
 import { participantsOf } from './participants.ts';
@@ -24,7 +25,7 @@ const BLOCKED_MAX = 1000;
 export type { Identity };
 
 /** Someone who is about to be seated. */
-export type Arrival = Identity & Lineage & Pick<Student, 'isNameFixed'>;
+export type Arrival = Identity & Lineage & Pick<Student, 'isNameFixed' | 'missedGoals'>;
 
 /** `blocks`: their browser cannot join again. */
 export type Departure = { readonly keepsMarks: boolean; readonly blocks?: boolean };
@@ -143,9 +144,21 @@ export class Roster {
     return studentId === undefined ? { name } : { name, studentId };
   }
 
-  /** Whether someone had left when the question with this index was asked. */
-  leftBefore(person: PersonId, question: number): boolean {
-    return question >= (this.#file.state.former.get(person)?.questionsAsked ?? Infinity);
+  /** Whether someone had left, was away or had not joined yet on the day of the goal with this index. */
+  hasMissedGoal(person: PersonId, index: number): boolean {
+    const former = this.#file.state.former.get(person);
+    const absence =
+      former === undefined ? this.#students.get(person) : { ...former, awaySince: former.questionsAsked };
+    return absence !== undefined && hasMissedGoal(absence, index);
+  }
+
+  /** The goals of the current act that someone who joins now has missed, if any. `now`: milliseconds since 1970. */
+  goalsMissedByJoining(now: number): Student['missedGoals'] {
+    const { questions, acts } = this.#file.state;
+    const missed = pastGoals(questions, now).filter((index) =>
+      acts.at(-1)?.clusters.some((cluster) => questions.asked[index]?.grades[cluster] !== undefined),
+    );
+    return missed.length === 0 ? undefined : missed;
   }
 
   /** How many questions had been asked when someone last joined. They may have answered those in an earlier seat. */
@@ -267,13 +280,26 @@ export class Roster {
     return this.#table.update(people, (student) => ({ ...student, absent: true }));
   }
 
+  /** These students have been offline for hours, so they miss the goals that are set before they return. */
+  markAway(people: readonly PersonId[]): Promise<void> {
+    const awaySince = this.#file.state.questions.asked.length;
+    return this.#table.update(people, (student) => ({ ...student, absent: true, awaySince }));
+  }
+
   /** Seats someone who was absent. If their name was taken meanwhile, whoever joined later gets a numbered one. */
   seatAgain(person: PersonId, place: NodeAddress, seenAt: number): Promise<void> {
     return this.#file.append((before) => {
       const student = before.students.get(person);
       if (student === undefined) return before;
       const places = [...student.places.filter(({ cluster }) => cluster !== place.cluster), place];
-      const seated = this.#table.put(before, person, { ...student, places, seenAt, absent: undefined });
+      const seated = this.#table.put(before, person, {
+        ...student,
+        places,
+        seenAt,
+        absent: undefined,
+        awaySince: undefined,
+        missedGoals: missedOnReturn(before.questions, student, place, seenAt),
+      });
       const namesakes = this.#table.index.find('name', student.skeleton, seated);
       // This token is still in use, so those who have only its name in common were not this student on a new phone.
       const strangers = namesakes.filter(

@@ -128,7 +128,8 @@ export class Polls {
       .map((cluster) => sinceAsked(cluster, asked.askedAt));
     const grades = await grader.grade(asked.question, graded, others, { needsAll: true });
     if (graded.some(({ cluster }) => grades[cluster.id] === undefined)) return TOO_HARD;
-    return questions.apply({ kind: 'grade', index, grades: { ...asked.grades, ...grades }, changed: [] });
+    const at = Math.round(this.#deps.clock.wall());
+    return questions.apply({ kind: 'grade', index, grades: { ...asked.grades, ...grades }, changed: [], at });
   }
 
   async #gradeGuideQuestion(index: number): Promise<RequestResult<object>> {

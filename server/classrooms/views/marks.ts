@@ -59,11 +59,17 @@ export function isGraded({ asked }: Attempt): boolean {
   return isDecided && allAnswers(asked).length > 0;
 }
 
+/** The clusters whose grades count for a student: none, if they have missed a goal. */
+export function gradedClustersOf({ number, asked }: Attempt, person: PersonId, roster: Roster): string[] {
+  const isMissed = asked.question.goal !== undefined && roster.hasMissedGoal(person, number - 1);
+  return isMissed ? [] : roster.clustersOf(person);
+}
+
 export function markOf(attempt: Attempt, person: PersonId, roster: Roster): Mark | null {
-  const clusters = roster.clustersOf(person);
+  const clusters = gradedClustersOf(attempt, person, roster);
   const asked = markedQuestion(attempt.asked, person, clusters);
   if (asked.question.goal !== undefined) {
-    const grade = roster.leftBefore(person, attempt.number - 1) ? undefined : gradeFor(asked, clusters);
+    const grade = gradeFor(asked, clusters);
     return grade === undefined ? null : { first: null, final: grade.right !== null };
   }
   const final = isAnswerRight(asked, answerOf(asked, person), clusters);

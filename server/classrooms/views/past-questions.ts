@@ -21,7 +21,7 @@ import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { supersededQuestions } from './marks.ts';
+import { gradedClustersOf, supersededQuestions } from './marks.ts';
 
 /** Who is requesting a class's past questions: anyone with the code, one of its students, or the instructor. */
 export type Requester =
@@ -40,9 +40,10 @@ export function pastQuestions(
   requester: Requester,
 ): PastQuestion[] {
   const person = requester.is === 'student' ? requester.person : null;
-  const clusters = person === null ? [] : roster.clustersOf(person);
   const superseded = supersededQuestions({ questions, history, roster }, person);
   return questions.current.asked.flatMap((stored, i): PastQuestion[] => {
+    const clusters =
+      person === null ? [] : gradedClustersOf({ number: i + 1, asked: stored }, person, roster);
     const asked = person === null ? listedQuestion(stored) : markedQuestion(stored, person, clusters);
     const last = person === null ? null : answerOf(asked, person);
     const isDecided = Object.keys(asked.grades).length > 0;

@@ -73,6 +73,8 @@ export const AskedQuestion = v.strictObject({
   replaced: v.optional(v.strictObject(VOTING)),
   /** When people voted, and how many: a vote can stay open from one week to the next. Missing up to release 0.7.0. */
   sittings: v.optional(v.array(v.strictObject({ at: Whole, voters: Whole }))),
+  /** For a goal: when it was first graded, in milliseconds since 1970. Missing up to release 1.0.0. */
+  gradedAt: v.optional(Whole),
   askedAt: v.record(v.string(), ClusterMoment),
   grades: v.record(v.string(), ClusterGrade),
   /** Clusters in which extra requests or faults led to another outcome than the one that was graded. */

@@ -15,7 +15,7 @@ const NO_SUCH_QUESTION = { refusal: 'question: there is no such question' };
 /** `at`: milliseconds since 1970. */
 export type Vote = { readonly person: string; readonly answer: number; readonly at?: number };
 
-/** `index` names a question. Events without one concern the question on the screens. */
+/** `index` names a question. Events without one concern the question on the screens. `at` dates a goal's grades. */
 export type QuestionEvent =
   | ({ readonly kind: 'ask'; readonly replaces?: Question | undefined } & Pick<
       AskedQuestion,
@@ -29,6 +29,7 @@ export type QuestionEvent =
       readonly index: number;
       readonly grades: Readonly<Table<ClusterGrade>>;
       readonly changed: readonly string[];
+      readonly at?: number;
     }
   /** Grades an exercise, which can have many right answers. */
   | {
@@ -47,6 +48,7 @@ export type QuestionEvent =
       readonly cluster: string;
       readonly grade: ClusterGrade;
       readonly clusters: readonly string[];
+      readonly at: number;
     }
   /** Shows another question, or none. The one that leaves the screens takes no more answers. */
   | { readonly kind: 'show'; readonly index: number | null };
@@ -205,7 +207,13 @@ function change(asked: AskedQuestion, event: ChangeEvent, isPresent: IsPresent):
         return { refusal: 'there has already been a second vote', reason: 'second-vote-taken' };
       return { ...asked, is: 'open', votes: [...asked.votes, {}] };
     case 'grade':
-      return { ...close(asked, isPresent), is: 'graded', grades: event.grades, changed: [...event.changed] };
+      return {
+        ...close(asked, isPresent),
+        is: 'graded',
+        grades: event.grades,
+        changed: [...event.changed],
+        ...(isGoal && asked.is !== 'graded' && event.at !== undefined && { gradedAt: event.at }),
+      };
     case 'mark': {
       if (asked.exercise === undefined) return asked;
       const exercise = { ...asked.exercise, rightVotes: [...event.rightVotes], mistakes: event.mistakes };
@@ -220,7 +228,8 @@ function change(asked: AskedQuestion, event: ChangeEvent, isPresent: IsPresent):
     case 'reach': {
       if (asked.is !== 'closed') return asked;
       const grades = { ...asked.grades, [event.cluster]: event.grade };
-      return { ...asked, grades, is: event.clusters.every((id) => id in grades) ? 'graded' : 'closed' };
+      const isLast = event.clusters.every((id) => id in grades);
+      return isLast ? { ...asked, grades, is: 'graded', gradedAt: event.at } : { ...asked, grades };
     }
     default:
       return unreachable(event);

@@ -20,7 +20,12 @@ export type SlidePlace = {
   readonly after: readonly SlideSpec[];
 };
 
-export type Graded = { readonly grades: Table<ClusterGrade>; readonly changed: readonly string[] };
+/** `at`: milliseconds since 1970. */
+export type Graded = {
+  readonly grades: Table<ClusterGrade>;
+  readonly changed: readonly string[];
+  readonly at?: number;
+};
 
 /** A class at the moment when it first reaches the slide at `index`. */
 export type SlideEntry = GivenLesson & {

@@ -62,7 +62,7 @@ export class PicturePlace {
   /** An attachment for the picture, which is inside the step that scrolls. */
   readonly measure = (picture: HTMLElement): (() => void) => {
     const step = picture.closest('[data-scrolls]') ?? picture;
-    const observer = new ResizeObserver(() => {
+    const place = (): void => {
       const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
       const roomIn = (height: number): number => (height - picture.offsetHeight) / rem;
       this.height = picture.offsetHeight;
@@ -72,11 +72,19 @@ export class PicturePlace {
       this.#isAboveHeading = (this.scenes.size === 1 || this.isSceneLoading) && usualRoom >= needed;
       this.scrolls =
         this.#isBesideText.current && picture.offsetHeight > (picture.parentElement?.clientHeight ?? 0);
+    };
+    // Placing the picture resizes the step's other parts, which is an error inside a ResizeObserver. So it waits for the
+    // next frame, and the first is requested now, before the step is painted.
+    let frame = requestAnimationFrame(place);
+    const observer = new ResizeObserver(() => {
+      cancelAnimationFrame(frame);
+      frame = requestAnimationFrame(place);
     });
     observer.observe(picture);
     observer.observe(step);
     return () => {
       observer.disconnect();
+      cancelAnimationFrame(frame);
       this.#leavesRoom = false;
     };
   };

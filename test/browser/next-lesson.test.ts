@@ -40,8 +40,10 @@ test('without students, the console’s status prompts no class, states the rule
   const opened = await stage.open({ system: 'etcd', workload: 'canvas', nodes: 5 });
   const page = await opened.page(opened.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
   const guide = page.getByRole('region', { name: 'Your notes' });
-  const rounds = ['Begin the round', 'Cut the network', 'Heal the network', 'Reveal', 'Switch nodes off'];
+  const whatIf = 'What if nodes crash, and no link is cut?';
+  const rounds = ['Begin the round', 'Cut the network', 'Heal the network', 'Reveal', `Try it: ${whatIf}`];
   for (const name of ['Start with bots', ...rounds, 'Switch a bot off']) {
+    if (name.endsWith(whatIf)) await page.getByText(whatIf).click();
     await page.getByRole('button', { name, exact: true }).waitFor();
     await expectNow(guide.getByRole('status').allInnerTexts().then(String)).not.toMatch(
       /\bAsk\b|everybody|hands|somebody/,

@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { findLiveRound } from '#shared/lessons/courses.ts';
-import { findMeeting } from '#shared/lessons/meetings.ts';
+import { isProductPage } from './support/product-pages.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -26,12 +25,6 @@ function anchorsOf(file: string): Set<string> {
     anchors.add(anchor);
   }
   return anchors;
-}
-
-/** The built-in manual also links to the product's plans, and to its previews of rounds. */
-function isProductPage(link: string): boolean {
-  const [, screen, id = ''] = /^\/(plan|lesson)\/(.*)/.exec(link) ?? [];
-  return screen !== undefined && (screen === 'plan' ? findMeeting(id) : findLiveRound(id)) !== null;
 }
 
 function brokenLinksOf(file: string): string[] {

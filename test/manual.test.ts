@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findLiveRound } from '#shared/lessons/courses.ts';
-import { findMeeting } from '#shared/lessons/meetings.ts';
 import { manualFiles } from '#scripts/support/manual/pages.ts';
+import { isProductPage } from './support/product-pages.ts';
 
 const docs = path.join(import.meta.dirname, '../docs');
 const files = manualFiles(docs);
@@ -17,8 +16,7 @@ test('every link, anchor and image in the built manual leads to something that i
     return links
       .filter((link) => {
         const [page, anchor] = link.split('#');
-        const [, screen, id] = /^\.\.\/\.\.\/(plan|lesson)\/(.*)/.exec(link) ?? [];
-        if (screen !== undefined) return (screen === 'plan' ? findMeeting(id) : findLiveRound(id)) === null;
+        if (link.startsWith('../../') && isProductPage(link.slice('../..'.length))) return false;
         const target = files.get(page === '' ? file : path.posix.join(path.posix.dirname(file), page));
         return target === undefined || (anchor !== undefined && !target.includes(` id="${anchor}"`));
       })

@@ -15,7 +15,7 @@ export const bothSaidYes: LessonWords = {
   decides: 'The read at n5, which returned orange after blue was confirmed, and the final value, blue.',
   explains:
     'Each bar is a request, and the coloured strip shows what a single copy would hold: orange, and then blue. So losing orange is not the partition’s fault, because a later write always replaces an earlier one. But a single copy would never return orange after blue was confirmed. n5 did, because it answered without hearing from group A. This database promises only that its copies agree in the end.',
-  hint: 'Many students blame the partition for the loss of orange. Ask what one server would hold after the same two writes. An overwrite does harm when a write depends on what was there before, as a stroke in the live class does. The slide after the result shows that.',
+  hint: 'Ask for one kind of data that may simply be overwritten, and for one where a write depends on what was there before, as a stroke in the live class does.',
   interview: 'A database accepts writes on both sides of a partition. What happens to them afterwards?',
   answer:
     'The conflict has to be resolved. Under last write wins, the value with the latest timestamp overwrites the others, and their writers are not told. The alternatives are to keep all versions or to merge them.',
@@ -78,6 +78,7 @@ export const bothSaidYes: LessonWords = {
       outcome: 'Blue is the later write, so every node keeps blue.',
       explanation:
         'The picture follows the messages between n1 and n4, in order of time. n4 receives blue, which is later than its orange, and takes it. n1 receives the older orange, and ignores it. Three nodes had orange and only two had blue, but only the timestamps matter.',
+      say: 'Many students blame the partition for the loss of orange. Ask what one server would hold after the same two writes.',
       cards: { n4: { button: 'Read', prompt: 'What does group B say now?' } },
       faq: [
         {

@@ -21,7 +21,7 @@ export const quorumsByHand: LessonWords = {
   decides: 'The write in A, which needed two copies, and the read in B, which reached three and needed four.',
   explains:
     'Only W and R count, so it does not help that group B is the larger side. A read that settled for B’s three copies would have missed blue. With R + W > N, there are never enough nodes for one side to write while the other side reads. But the rule protects only reads: with W = 2, group B could have written a different colour too. To prevent that, W must also be more than half of N, because only one side can have that many nodes.',
-  hint: 'Do not give the rule away: let the class find the diagonal in the table of attacks. An attack that fails against a safe design is the point, so attacks earn no marks.',
+  hint: 'Ask which W and R the class would choose for data that is read far more often than it is written, and what that costs.',
   interview: 'Does R + W > N make a database linearizable?',
   answer:
     'No. It makes every read overlap every confirmed write. While a write is unfinished, one read can return it and a later read can miss it. Readers must also write the value back to a quorum before they answer, and versions must be ordered without relying on clocks.',
@@ -72,7 +72,7 @@ export const quorumsByHand: LessonWords = {
         'A read is stale if it returns an old value although a newer write was already confirmed. A read returns the newest value among the copies that it reaches. The blue copies, which confirmed the write, are called its write set.',
         'If you think that no attack can work, choose any copies.',
       ),
-      say: 'The wall shows an example. Each phone has a classmate’s design.',
+      say: 'The wall shows an example. Each phone has a classmate’s design. Attacks earn no marks, because every attack on a safe design fails.',
       faq: [
         {
           question: 'I have a bot’s design. Why?',

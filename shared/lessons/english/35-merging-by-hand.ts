@@ -29,7 +29,7 @@ export const mergingByHand: LessonWords = {
   decides: 'The cart on both nodes after the heal.',
   explains:
     'A remove cancels only the adds that its node has seen. n1 had seen #1 and not #2, so #2 stays on both nodes, although the remove came later. Both changes took effect, and their order no longer matters. A data type that merges by itself like this is called a CRDT.',
-  hint: 'Each student’s own rule is played. The choice earns no mark: every rule fails some case.',
+  hint: 'Ask which case broke the rule that most students chose, and how tags handle that case.',
   interview: 'What does a CRDT guarantee, and what does it not?',
   answer:
     'Copies that have received the same updates are equal, in whatever order concurrent ones arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
@@ -83,7 +83,7 @@ export const mergingByHand: LessonWords = {
         'There are three obvious rules. Keep the cart that was changed later. Keep every item that is in either cart. Or replay all changes: each node sends the other what it added and removed, and the other does the same to its own cart.',
         'Your rule will meet three cases. In this one, both nodes add an item. In the second, one node removes the apples, and afterwards the other adds eggs. In the third, one node removes the apples while the other adds them again. This choice is not graded.',
       ),
-      say: 'Ask students to try to break their rule before they tap.',
+      say: 'Ask students to try to break their rule before they tap. Each student’s own rule is played. The choice earns no mark, because every rule fails some case.',
     },
     results: {
       caption:

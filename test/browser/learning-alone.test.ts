@@ -126,7 +126,9 @@ test(
       else spokenToClass.push(...(await playRound(page, id)));
       if (index === 1) expect(lessonFiles).toEqual([]);
 
-      await button(page, 'Finish').click();
+      await (findLiveRound(id) === null
+        ? button(page, 'Finish').click()
+        : new Visitor(page).press('Finish', 1));
       await page.getByText('Finished, and saved in this browser').waitFor();
       await photograph(page, `end of ${id}`);
       if (index === 0) await expectAccessible(page);

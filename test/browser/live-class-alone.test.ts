@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { hostExportedSite } from '../support/static-host.ts';
 import { sweepRow } from '../support/sweep.ts';
@@ -47,7 +48,7 @@ async function playAsVisitor(): Promise<void> {
   await visitor.wall.getByText('You', { exact: true }).waitFor();
   await visitor.play();
 
-  await visitor.guide.getByRole('button', { name: 'Finish' }).click();
+  await visitor.press('Finish', 1);
   const story = await downloadedBy(page, () => page.getByRole('button', { name: SAVE_STORY }).click());
   for (const part of ['Losing the quorum', 'You lost', 'Merging a conflict']) expect(story).toContain(part);
   await page.getByRole('heading', { name: 'Three regions' }).waitFor();
@@ -63,13 +64,14 @@ async function playAsHomework(): Promise<void> {
   const visitor = new Visitor(page, async (step) => {
     if (step === 'reveal 1') await expectAccessible(page);
     if (step === 'partition 2') await page.reload();
+    if (step === 'reveal 2') await page.getByRole('banner').getByText('Round 2 of 3').waitFor();
     if (step === 'reveal 2') expect(await visitor.watchSlowMotion(visitor.phone)).toMatch(LOST);
     // The phone comes back by itself for the next turn.
     if (step === 'reveal 1') await visitor.guide.getByRole('button', { name: 'Overview' }).click();
   });
   await visitor.play();
 
-  await visitor.guide.getByRole('button', { name: 'My results' }).click();
+  await visitor.press('My results', 1);
   await page.getByLabel('Your name').fill('Student');
   const file = await downloadedBy(page, () => page.getByRole('button', { name: 'Save result file' }).click());
   expect(JSON.parse(file).lessons).toMatchObject([
@@ -97,7 +99,7 @@ async function playRegionsAsHomework(): Promise<void> {
   await visitor.press('Cut freely');
   await visitor.isPrompted('Tap any link in the overview', 'free');
 
-  await visitor.guide.getByRole('button', { name: 'My results' }).click();
+  await visitor.press('My results', 1);
   await page.getByLabel('Your name').fill('Student');
   const file = await downloadedBy(page, () => page.getByRole('button', { name: 'Save result file' }).click());
   expect(JSON.parse(file).lessons).toMatchObject([{ id: 'live-regions', isFinished: true, questions: [] }]);
@@ -120,7 +122,10 @@ test('a visitor without a server plays the choice of reads, goes on to the shop,
   const visitor = new Visitor(page, async (step) => {
     if (step === 'shop partition') await page.reload();
     if (step !== 'shop comparison') return;
-    await visitor.phone.getByRole('button', { name: 'Read on' }).click();
+    const readOn = visitor.guide.getByRole('button', { name: 'Read on' });
+    await readOn.waitFor();
+    await expectNow(visitor.guide.getByRole('button', { name: 'Change the cost' }).count()).toBe(0);
+    await readOn.click();
     await expectAboveGuide(visitor, visitor.phone.getByRole('group', { name: 'Gift cards' }));
   });
   await visitor.guide.getByRole('button', { name: 'node', exact: true }).click();

@@ -30,8 +30,14 @@ export class Visitor {
     await this.reached(name);
   }
 
-  press(name: string): Promise<void> {
-    return this.guide.getByRole('button', { name }).dblclick();
+  /** Reads a result to its end first, even one that arrives a moment after its prompt. */
+  async press(name: string, clickCount = 2): Promise<void> {
+    const readOn = this.guide.getByRole('button', { name: 'Read on' });
+    const scroll = () =>
+      readOn.evaluateAll(([button]: HTMLElement[]) => (button?.click(), button === undefined));
+    await this.page.addLocatorHandler(readOn, () => expect.poll(scroll).toBe(true));
+    await this.guide.getByRole('button', { name }).click({ clickCount });
+    await this.page.removeLocatorHandler(readOn);
   }
 
   /** Steps through the slow motion that `opener` offers while the class's time passes, and returns its last headline. */

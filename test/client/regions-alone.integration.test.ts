@@ -12,7 +12,8 @@ const STEP_MS = 250;
 // As in solo.html. On any other page, a press that took long makes the next one stale.
 vi.hoisted(() => (document.documentElement.dataset['solo'] = ''));
 
-test('the guide leads one player through the tasks, repeats a missed last one, and stays finished while they cut freely', async () => {
+/** Follows the guide with these plans, until the player has cut freely twice. `skips`: a missed task is not repeated. */
+async function play(plans: string[][], { skips = false } = {}) {
   seedServerDraws();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });
   vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
@@ -26,9 +27,9 @@ test('the guide leads one player through the tasks, repeats a missed last one, a
   });
 
   const [phone] = tab.phones;
-  const plans = [['BC'], ['AB', 'AC', 'BC'], ['BC'], ['AB', 'AC']];
   const pressed: string[] = [];
   const afterFinishing = new Set();
+  const progress = new Set();
   let planned = 0;
   let isAdvancing = false;
   for (let turns = 0; pressed.filter((label) => label === 'Cut freely').length < 2; turns++) {
@@ -42,21 +43,30 @@ test('the guide leads one player through the tasks, repeats a missed last one, a
     const { step } = driver;
     // The server may need several turns to answer a press.
     if (step === null || isAdvancing) continue;
-    if (pressed.includes('Compare both systems') && (step.next === 'finished' || afterFinishing.size > 0))
-      afterFinishing.add(step.next);
+    progress.add(step.progress);
+    const hasGoneOn = pressed.includes(skips ? 'Skip this task' : 'Compare both systems');
+    if (hasGoneOn && (step.next === 'finished' || afterFinishing.size > 0)) afterFinishing.add(step.next);
     const { phase, picture } = phone.latest.painting.painting;
-    const action = step.further ?? step.next;
+    const skip = skips ? step.skip : undefined;
+    const action = skip ?? step.further ?? step.next;
     if (typeof action === 'object') {
       pressed.push(action.label);
       isAdvancing = true;
-      void driver.advance().then(() => (isAdvancing = false));
+      void (skip === undefined ? driver.advance() : driver.skip()).then(() => (isAdvancing = false));
     } else if (action === 'player' && phase === 'predict' && planned !== picture.number) {
       planned = picture.number;
       phone.request('plan', { picture: planned, cuts: plans.shift() });
     } else if (action === 'player') phone.request('paint', { picture: picture.number, cell: 24 });
   }
+  expect([...afterFinishing]).toEqual(['finished']);
+  expect([driver.round.id, driver.hasFailed, tab.errors]).toEqual(['live-regions', false, []]);
+  return { pressed, progress: [...progress].filter((text) => text !== undefined) };
+}
 
-  const played = (cut: string) => [cut, 'Heal the network', 'Reveal', 'Check my plan'];
+const played = (cut: string) => [cut, 'Heal the network', 'Reveal', 'Check my plan'];
+
+test('the guide leads one player through the tasks, repeats a missed last one, and stays finished while they cut freely', async () => {
+  const { pressed, progress } = await play([['BC'], ['AB', 'AC', 'BC'], ['BC'], ['AB', 'AC']]);
   expect(pressed).toEqual([
     ...['Start task 1', ...played('Cut B–C'), 'Start task 2', ...played('Cut A–B, A–C, and B–C')],
     ...[
@@ -68,6 +78,11 @@ test('the guide leads one player through the tasks, repeats a missed last one, a
     ],
     ...['Cut freely', 'Cut A–B and A–C', 'Heal the network', 'Reveal', 'Cut freely'],
   ]);
-  expect([...afterFinishing]).toEqual(['finished']);
-  expect([driver.round.id, driver.hasFailed, tab.errors]).toEqual(['live-regions', false, []]);
+  expect(progress).toEqual(['Task 1 of 3', 'Task 2 of 3', 'Task 3 of 3']);
+});
+
+test('a player who has missed the last task can skip it, and finishes the round', async () => {
+  const { pressed } = await play([['BC'], ['BC'], ['BC']], { skips: true });
+  const last = pressed.slice(pressed.indexOf('Start task 3') + 1);
+  expect(last.slice(0, 6)).toEqual([...played('Cut B–C'), 'Skip this task', 'Cut freely']);
 });

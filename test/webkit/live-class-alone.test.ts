@@ -16,6 +16,15 @@ const ROUNDS = [
 
 const onPhone = <T>(page: WebKit, act: () => Promise<T>) => page.inFrame('iframe[title="My node"]', act);
 
+/** While a result has unread text, Read on has the place of the large button. */
+async function readAndPress(page: WebKit, name: RegExp): Promise<void> {
+  const script = `
+    document.querySelector('[data-reads-on]')?.click();
+    return [...document.querySelectorAll('button')].some(({ innerText }) => new RegExp(arguments[0]).test(innerText.trim()));`;
+  await page.waitFor(script, name.source);
+  await page.press(name);
+}
+
 /** No rule is offered if the player's own merge settles the only disputed cell. */
 const waitForSeveralConflicts = (page: WebKit) =>
   page.inFrame('iframe[title=Overview]', () =>
@@ -24,14 +33,14 @@ const waitForSeveralConflicts = (page: WebKit) =>
 
 async function mergeAndSave(page: WebKit): Promise<void> {
   await onPhone(page, () => page.press(/I keep it/));
-  await page.press(/^Choose a rule$/);
+  await readAndPress(page, /^Choose a rule$/);
   await onPhone(page, () => page.press(/The last painter/));
   await page.press(/^Apply the rule$/);
-  await page.press(/^Compare three systems$/);
+  await readAndPress(page, /^Compare three systems$/);
   await page.waitForText('The CAP theorem:');
   await page.inFrame('iframe[title=Overview]', () => page.waitForText('CAP: '));
 
-  await page.press(/^Finish$/);
+  await readAndPress(page, /^Finish$/);
   await page.evaluate(KEEP_DOWNLOAD);
   await page.press(/^Save the story of your game$/);
   expect(await page.waitFor('return window.saved')).toContain('You lost');
@@ -60,7 +69,7 @@ test('a visitor plays the live class alone', async ({ onTestFinished }) => {
     await onPhone(page, () =>
       page.waitFor('return new RegExp(arguments[0]).test(document.body.innerText)', harm.source),
     );
-    await page.press(next);
+    await readAndPress(page, next);
   }
   if (rounds.length === ROUNDS.length) await mergeAndSave(page);
   expect(await page.errors()).toEqual([]);

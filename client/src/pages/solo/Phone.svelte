@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { modeOf } from '../student/modes/modes.ts';
+  import { provideReportUnread } from '../student/round/unread-result.ts';
   import Student from '../student/Student.svelte';
   import { StudentState } from '../student/state/student-state.svelte.ts';
   import { SeatToken } from '../student/state/token.ts';
@@ -19,6 +20,8 @@
     token.value = host.keys.tokens[index] ?? null;
     return new StudentState(host.keys.code, token);
   });
+
+  provideReportUnread(untrack(() => host.reportUnread));
 
   const task = $derived.by((): PhoneTask | null => {
     const { activity } = student.lesson;

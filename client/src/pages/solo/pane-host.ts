@@ -4,6 +4,7 @@ import type { PostToWorker } from '../../net/port-transport.ts';
 import { language } from '../../ui/language.svelte.ts';
 import { parseRoute, routePathIn, routeQueryIn } from '../../ui/router.ts';
 import { serverPath } from '../../ui/server-path.ts';
+import type { ReportUnread } from '../student/round/unread-result.ts';
 
 /** What the lesson is waiting for on a phone. */
 export type PhoneTask = 'turn' | 'vote' | 'goal';
@@ -23,6 +24,7 @@ export interface PaneHost {
   /** Shows another screen of this class. */
   readonly open: (page: PaneTarget) => void;
   readonly report?: (phone: number, status: PhoneStatus) => void;
+  readonly reportUnread?: ReportUnread;
   /** Lets the player cut and heal the links on the wall. */
   readonly links?: LinkControls;
 }

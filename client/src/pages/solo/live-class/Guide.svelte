@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import type { Snippet } from 'svelte';
   import type { TermId } from '#shared/teaching/terms/terms.ts';
   import TermDialog from '../../../features/explanation/TermDialog.svelte';
@@ -17,10 +18,12 @@
     readonly isReady: boolean;
     /** The large button once the round is over. */
     readonly finish: { readonly label: string; readonly press: () => void };
+    /** Scrolls to a result's unread text. Until there is none, the large button does nothing else. */
+    readonly readOn: (() => void) | null;
     /** A further control. */
     readonly children: Snippet;
   };
-  const { driver, isReady, finish, children }: Props = $props();
+  const { driver, isReady, finish, readOn, children }: Props = $props();
 
   let openedTerm = $state<TermId | null>(null);
 
@@ -47,12 +50,20 @@
     {@render children()}
     <div
       class="main v-stack gap-1"
-      use:guardTaps={isReady ? `${driver.prompt} ${step?.further?.label}` : undefined}
+      use:guardTaps={isReady ? `${driver.prompt} ${step?.further?.label} ${readOn === null}` : undefined}
     >
       {#if step?.further !== undefined}
         <Button size="s" wide onclick={() => void driver.advance()}>{step.further.label}</Button>
       {/if}
-      {#if step?.next !== 'finished'}
+      {#if step?.skip !== undefined}
+        <Button size="s" wide onclick={() => void driver.skip()}>{step.skip.label}</Button>
+      {/if}
+      {#if readOn !== null}
+        <Button wide data-reads-on onclick={readOn}>
+          {#snippet icon()}<ArrowDown size={20} aria-hidden="true" />{/snippet}
+          {t('readOn')}
+        </Button>
+      {:else if step?.next !== 'finished'}
         <Button
           tone={action === null ? 'plain' : 'primary'}
           wide
@@ -94,6 +105,11 @@
     background: none;
     color: var(--ink-soft);
     cursor: default;
+  }
+  .main > :global(.button.button[data-reads-on]) {
+    border-color: var(--accent);
+    background: var(--surface);
+    color: var(--accent);
   }
   @media (max-width: 50rem), (max-height: 30rem) {
     section {

@@ -38,18 +38,27 @@
   let phoneFrame = $state<HTMLIFrameElement>();
   /** A page that the phone has opened, such as the story. */
   let opened = $state.raw<PaneTarget | null>(null);
+  /** Scrolls the phone, while its result has text that has not been on screen. */
+  let scrollToUnread = $state<(() => void) | null>(null);
 
   const { node, round, prompt } = $derived(driver);
   const isPlayersTurn = $derived(driver.step?.next === 'player');
   const isAboutWall = $derived(driver.step?.isAboutWall === true);
   const title = $derived(round === null ? '' : roundTitleAlone(round.id));
   const shown = $derived(opened !== null ? 'page' : narrow.current && wantsWall ? 'wall' : 'phone');
+  const readOn = $derived(shown === 'phone' ? scrollToUnread : null);
+  const detail = $derived(
+    [partLabel(round?.id ?? null, homework?.parts ?? LEARNING_PATH), driver.step?.progress]
+      .filter((part) => part !== undefined)
+      .join(' · '),
+  );
 
   offerPaneHost({
     keys,
     post,
     isSinglePlayer: true,
     open: (page) => (opened = page),
+    reportUnread: (scroll) => (scrollToUnread = scroll),
     links: { tool: 'cut', ontap: (link, tool) => driver.tapLink(link, tool) },
   });
   closeOnBack(
@@ -99,7 +108,7 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const isCovered = opened !== null || learning?.isCovered() === true;
-    if (!isCovered) pressClickerKey(event, { next: () => void driver.advance() }, false);
+    if (!isCovered) pressClickerKey(event, { next: readOn ?? (() => void driver.advance()) }, false);
   }
 
   async function leave(): Promise<void> {
@@ -115,7 +124,7 @@
 <div class={['live-class', { narrow: narrow.current }]} data-shown={shown}>
   <RoomHeader
     {title}
-    detail={partLabel(round?.id ?? null, homework?.parts ?? LEARNING_PATH)}
+    detail={detail === '' ? undefined : detail}
     back={backControlOf(props)}
     isCompact
     onresults={homework && leave}
@@ -145,6 +154,7 @@
         title={t('phone')}
         src={paneUrl({ kind: 'phone', index: 0 })}
         {@attach whenShown(() => (hasPhone = true))}
+        {@attach () => () => (scrollToUnread = null)}
       ></iframe>{/key}
   </aside>
   {#if opened !== null}
@@ -153,6 +163,7 @@
   <footer>
     <Guide
       {driver}
+      {readOn}
       isReady={hasPhone && (hasWall || narrow.current)}
       finish={{ label: homework === null ? t('finish') : soloText('myResults'), press: () => void leave() }}
     >

@@ -13,6 +13,10 @@ export type GuideStep = {
   readonly isAboutWall?: true;
   /** After the round has finished: what the player can still do in it. */
   readonly further?: GuideAction;
+  /** Goes on without doing what `next` asks for. */
+  readonly skip?: GuideAction;
+  /** How far the player is in a round with several parts, such as “Task 2 of 3”. */
+  readonly progress?: string;
 };
 
 /**

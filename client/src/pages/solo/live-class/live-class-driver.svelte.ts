@@ -8,7 +8,7 @@ import type { MapLink } from '../../../diagrams/map/model.ts';
 import { LINK_CONTROL } from '../../console/state/link-editor.svelte.ts';
 import { connectConsole, type ConnectedConsole } from '../../console/state/connect.svelte.ts';
 import type { ClusterConsole } from '../../console/state/cluster-console.svelte.ts';
-import type { GuideStep } from './guide.ts';
+import type { GuideAction, GuideStep } from './guide.ts';
 import { GUIDES } from './guides.ts';
 
 /** Identifies this page's requests to the console's state. */
@@ -65,7 +65,15 @@ export class LiveClassDriver {
   /** Does the current step's action, once however often it is called. */
   async advance(): Promise<void> {
     const action = this.step?.further ?? this.step?.next;
-    if (this.#isBusy || typeof action !== 'object') return;
+    if (typeof action === 'object') await this.#perform(action);
+  }
+
+  async skip(): Promise<void> {
+    if (this.step?.skip !== undefined) await this.#perform(this.step.skip);
+  }
+
+  async #perform(action: GuideAction): Promise<void> {
+    if (this.#isBusy) return;
     this.#isBusy = true;
     this.hasFailed = !(await action.perform());
     this.#isBusy = false;

@@ -21,6 +21,7 @@ export const t = defineMessages({
   cut: 'Cut the network',
   heal: 'Heal the network',
   reveal: 'Reveal',
+  readOn: 'Read on',
   yourTurn: 'Your turn',
   wait: 'One moment…',
   finish: 'Finish',

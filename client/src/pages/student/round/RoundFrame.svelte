@@ -1,9 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isSinglePlayer } from '#shared/text/catalogue.ts';
   import { narrate, speak } from '../../../ui/narration.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
-  import ReadOn from './ReadOn.svelte';
+  import { getReportUnread, watchUnread } from './unread-result.ts';
 
   /**
    * The layout of every screen of a round. The picture takes the room that the rest leaves, and moves beside it on a wide
@@ -39,6 +38,14 @@
 
   // A parent may work out the same heading again with every frame.
   const spokenHeading = $derived(heading);
+
+  const reportUnread = getReportUnread();
+  $effect(() => {
+    // Another heading begins another text.
+    void heading;
+    if (!isResult || status === undefined || reportUnread === undefined) return;
+    return watchUnread(status, reportUnread);
+  });
 </script>
 
 <div class={['frame', { split: picture !== undefined }]}>
@@ -51,7 +58,6 @@
   <div bind:this={status} class="status" use:guardTaps={tapKey} {@attach speaksStatus && narrate}>
     {@render children?.()}
   </div>
-  {#if isResult && status !== undefined && isSinglePlayer()}<ReadOn text={status} />{/if}
   {#if buttons !== undefined}<footer use:guardTaps={tapKey}>{@render buttons()}</footer>{/if}
 </div>
 

@@ -28,7 +28,6 @@ export const t = defineMessages({
   'undelivered.plan': 'your plan',
   'undelivered.prediction': 'your prediction',
   'undelivered.design': 'your design',
-  readOn: 'Read on',
   inside: 'Inside your node',
   freePlay: 'Free play',
 });

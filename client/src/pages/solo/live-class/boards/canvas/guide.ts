@@ -1,7 +1,8 @@
 import { resultOf } from '#shared/boards/canvas/results.ts';
 import { isMerging } from '#shared/boards/canvas/round.ts';
-import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+import { CANVAS_SETUPS, canvasSetupOf } from '#shared/boards/canvas/setups.ts';
 import { verdictOn } from '#shared/boards/canvas/verdict.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import {
   againAction,
   canvasContextOf,
@@ -19,6 +20,13 @@ import { ownStrokes, waitBeforeHeal } from './painting.ts';
 export const guide: Guide = (clusterConsole, node) => {
   const context = canvasContextOf(clusterConsole);
   if (context === null) return null;
+  const setup = canvasSetupOf(context.simulation.header);
+  const number = CANVAS_SETUPS.findIndex(({ id }) => id === setup?.id) + 1;
+  return { ...stepOf(context, node), progress: t('progress', { number, of: CANVAS_SETUPS.length }) };
+};
+
+function stepOf(context: CanvasContext, node: NodeId): GuideStep {
+  const { clusterConsole } = context;
   const step = canvasSequence(context);
   switch (step.name) {
     case 'start': {
@@ -62,7 +70,7 @@ export const guide: Guide = (clusterConsole, node) => {
     case 'finished':
       return { prompt: t.parts('prompt.finished'), next: 'finished' };
   }
-};
+}
 
 function hasPredicted({ clusterConsole, canvas }: CanvasContext): boolean {
   const { question } = clusterConsole.classroom;

@@ -28,6 +28,7 @@ export const t = defineMessages({
   'prompt.comparisonFailed': 'Couldn’t replay the round. Try again.',
   'prompt.finished':
     '<b>The CAP theorem:</b> during a partition, a database gives up either availability or consistency.',
+  progress: 'Round {number} of {of}',
   'action.start': 'Start painting',
   'action.round': 'Next round',
   'action.merge': 'Merge with your rival',

@@ -1,12 +1,13 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { isolationOf, rankPlans } from '#shared/boards/canvas/regions/plans.ts';
-import { REGIONS } from '#shared/boards/canvas/regions/setups.ts';
+import { REGIONS, TASK_IDS, taskNumber } from '#shared/boards/canvas/regions/setups.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { planText } from '../../../../../features/boards/canvas/regions/plan-text.ts';
 import {
   cutFreelyAction,
   nextTaskAction,
+  onwardAction,
   planAction,
   regionsContextOf,
   regionsSequence,
@@ -24,8 +25,11 @@ export const guide: Guide = (clusterConsole, node) => {
   const context = regionsContextOf(clusterConsole);
   if (context === null) return null;
   const step = regionsSequence(context);
-  const isPlayedOut = context.canvas.task === undefined && nextTaskAction(context) === null;
-  return isPlayedOut ? freeStep(context, step) : taskStep(context, step, node);
+  const { task } = context.canvas;
+  if (task === undefined && nextTaskAction(context) === null) return freeStep(context, step);
+  const found = taskStep(context, step, node);
+  if (found === null || task === undefined) return found;
+  return { ...found, progress: t('progress', { number: taskNumber(task.id), of: TASK_IDS.length }) };
 };
 
 function taskStep(context: RegionsContext, step: RegionsStep, node: NodeId): GuideStep | null {
@@ -58,7 +62,10 @@ function taskStep(context: RegionsContext, step: RegionsStep, node: NodeId): Gui
     case 'check-plans':
       return offer(step, t('action.check'), t.parts('result'));
     case 'again':
-      return offer(step, t('action.again'), t.parts('missed'));
+      return {
+        ...offer(step, t('action.again'), t.parts('missed')),
+        skip: { label: t('action.skip'), perform: onwardAction(context).perform },
+      };
     case 'compare':
       return offer(step, t('action.compare'), t.parts('checked'));
     case 'comparing':

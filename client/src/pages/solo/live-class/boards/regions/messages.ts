@@ -4,7 +4,7 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   welcome:
     '<b>You are node <name>{node}</name></b>, one of {nodes, number} servers in three regions that paint one picture. You choose the cuts.',
-  plan: '<b>Make a plan:</b> tap a link between two regions.',
+  plan: '<b>Make a plan:</b> tap each link that you want to cut.',
   planned: '<b>Happy with your plan?</b> Cut those links, and find out.',
   settling: 'The nodes are reacting to the cut.',
   paint: '<b>Paint a few cells.</b> Bots paint in every region.',
@@ -17,9 +17,11 @@ export const t = defineMessages({
   finished:
     '<b>A majority costs errors, but only one leader can confirm strokes.</b> Go on cutting, if you like.',
   free: '<b>Tap any link in the overview,</b> paint at your node, and heal.',
+  progress: 'Task {number} of {of}',
   'action.task': 'Start task {number}',
   'action.check': 'Check my plan',
   'action.again': 'Try again',
+  'action.skip': 'Skip this task',
   'action.compare': 'Compare both systems',
   'action.free': 'Cut freely',
 });

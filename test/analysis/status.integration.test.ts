@@ -60,7 +60,7 @@ const CARD_CLAIMS = {
   'Some writes may fail': 'partly',
   'Cannot write': 'cannot',
   'Can only read': 'cannot',
-  'Can read': 'unknown',
+  'Can read; writes untested': 'unknown',
   'No result yet': 'unknown',
 };
 

@@ -53,7 +53,7 @@ test('a teacher prints a lesson’s slides one per page, with and without answer
   await expectNow(printedPages(page)).toBe(await slides.count());
   await expectAccessible(page);
 
-  // Another language loads the page anew, from its address.
+  // Another language reloads the page from its address.
   await page.getByLabel('Lecture notes').check();
   await Promise.all([page.waitForEvent('load'), page.getByLabel('Language').selectOption('en')]);
   expect(page.url()).toContain('#lang=en&slides&without-answers&lecture-notes&');

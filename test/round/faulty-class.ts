@@ -24,7 +24,7 @@ export class FaultyClass {
   private constructor(readonly room: VirtualClass) {}
 
   /** Unless the form has groups, A, B, … get equal runs of the nodes. n1 leads a cluster that runs etcd alone. The warm-up is open. */
-  static async open(form, groups: number): Promise<FaultyClass> {
+  static async open(form, groups: number, beforeWarmUp: object[] = []): Promise<FaultyClass> {
     const nodes = Array.from({ length: form.nodes }, (_, index) => `n${index + 1}`);
     const members = groupBy(
       nodes,
@@ -37,6 +37,7 @@ export class FaultyClass {
     const faulty = new FaultyClass(room);
     if (form.system === 'etcd' && form.stores === undefined && faulty.world.leader === null)
       await faulty.give({ kind: 'timeout', node: 'n1' });
+    if (beforeWarmUp.length > 0) await faulty.give(...beforeWarmUp);
     if (faulty.isCanvas || form.setup !== undefined) {
       await faulty.move('remove-bots');
       await faulty.move(faulty.isCanvas ? 'clear' : 'warm-up');

@@ -261,6 +261,16 @@ test('phones that ask at once share their replays', async () => {
   expect(add.mock.calls.filter(([job]) => job.request.task === 'followRequests')).toHaveLength(2);
 });
 
+test('a copy that was cut off before the first bid is not said to have an outdated price', async () => {
+  const reads = await FaultyClass.open({ ...setupForm(READS_SETUP, 1), nodes: 7 }, 2, [cutBetween('A', 'B')]);
+  await reads.room.pass(12_000);
+  const read = { kind: 'read', choice: 'own', stage: 'cut', number: 1 };
+  expect(await reads.send(reads.room.at('n7'), 'round-request', read)).toBe(true);
+  await reads.room.pass(1000);
+  await reads.reveal();
+  expect(sentencesOf((await ask(reads, 'n7')).journey).at(-1)).toMatch(/no price yet\. Stale read\./);
+});
+
 test('the reads round and the shop have slow motions too', async () => {
   const reads = await FaultyClass.open({ ...setupForm(READS_SETUP, 1), nodes: 7 }, 2);
   await reads.give(cutBetween('A', 'B'));

@@ -251,7 +251,9 @@ function staleText(
     outranked === undefined
       ? t(`stale.${sources.length === 0 ? 'missed' : cause}`, { isPrice, nodes: nodesText(sources, context) })
       : joinSentences(t('stale.outranked'), timestampText(outranked, context));
-  const text = t('stale.text', { node: context.nameOf(own.node), isPrice });
+  const node = context.nameOf(own.node);
+  const isBeforeFirstPrice = isPrice && (own.result?.value ?? null) === null;
+  const text = isBeforeFirstPrice ? t('stale.noPrice', { node }) : t('stale.text', { node, isPrice });
   return { text, tone: 'fail', term: t('stale.term'), detail };
 }
 

@@ -215,6 +215,7 @@ export const t = defineMessages({
   'half.unseen': '{half} is on no copy.',
 
   'stale.text': '{node} got an outdated {isPrice, select, true {price} other {answer}}.',
+  'stale.noPrice': '{node} was told that there is no price yet.',
   'stale.term': 'Stale read',
   'stale.missed': 'A newer {isPrice, select, true {price} other {write}} had already been confirmed.',
   'stale.lacked':

@@ -6,7 +6,7 @@ export const t = defineMessages({
   'status.partly': 'Some writes may fail',
   'status.no': 'Cannot write',
   'status.onlyReads': 'Can only read',
-  'status.reads': 'Can read',
+  'status.reads': 'Can read; writes untested',
   'status.someReads': 'Some reads may fail',
   'status.unknown': 'No result yet',
   'count.answered': 'answered',

@@ -88,7 +88,7 @@ export const t = defineMessages({
   'advice.result': 'Read the answer aloud. Ask somebody who changed their mind to explain why.',
   'advice.compare': 'Ask what differs between the runs, and what each one gives up.',
   'advice.classOver':
-    'This meeting ends here. Press “Finish for today”. Next time, open your private link, and press the large button when the students are back.',
+    'This meeting ends here. Press “Finish for today”. Next time, press “Continue” on the start page.',
   'advice.summary': 'Ask a student to sum up the lesson in one sentence.',
   'advice.fork':
     'Nobody is graded. Next plays the option with the most votes, or the lowest number in a tie.',

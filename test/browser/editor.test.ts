@@ -33,12 +33,12 @@ function open(): Promise<BrowserClass> {
 
 async function rewriteChoice(
   editor: Page,
-  letter: string,
+  number: string,
   text: string,
   condition: string,
 ): Promise<Locator> {
-  const choice = editor.getByRole('group', { name: `Choice ${letter}`, exact: true });
-  await choice.getByRole('textbox', { name: `Choice ${letter}` }).fill(text);
+  const choice = editor.getByRole('group', { name: `Choice ${number}`, exact: true });
+  await choice.getByRole('textbox', { name: `Choice ${number}` }).fill(text);
   await choice.getByText('True if').click();
   await field(choice, 'Condition').first().selectOption({ label: condition });
   return choice;
@@ -83,13 +83,13 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await expect.poll(() => button(editor, 'Teach').isDisabled()).toBe(true);
   await field(step, 'Value').fill('green');
 
-  const same = await rewriteChoice(editor, 'A', 'They agree', conditionText('kinds.held'));
+  const same = await rewriteChoice(editor, '1', 'They agree', conditionText('kinds.held'));
   await field(same, 'Value').fill('green');
-  await rewriteChoice(editor, 'B', 'They differ', conditionText('kinds.distinct'));
-  await button(editor, 'Remove choice C').click();
-  await status(editor, 'B comes true, but A is marked as the right answer');
+  await rewriteChoice(editor, '2', 'They differ', conditionText('kinds.distinct'));
+  await button(editor, 'Remove choice 3').click();
+  await status(editor, 'choice 2 comes true, but choice 1 is marked as the right answer');
   await expectAccessible(editor);
-  await button(editor, 'Make B the right answer').click();
+  await button(editor, 'Make choice 2 the right answer').click();
   await status(editor, '3 slides to reread');
 
   await editor.reload();
@@ -132,7 +132,7 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
     await field(editor, quorum).fill('3');
     await field(editor, quorum).blur();
   }
-  await button(editor, 'Make B the right answer').click();
+  await button(editor, 'Make choice 2 the right answer').click();
   await expectAccessible(editor);
   await button(editor, 'Go through the 5 slides').click();
   const preview = editor.getByRole('region', { name: 'The slide on the wall' });
@@ -145,8 +145,12 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
     await editor.keyboard.press('ControlOrMeta+a');
     await editor.keyboard.insertText(text);
   };
+  const confirm = async (): Promise<void> => {
+    await button(editor, 'I have checked this slide').click();
+    await button(editor, 'They are true now').click();
+  };
   const confirmAndGoOn = async (): Promise<void> => {
-    await button(editor, 'I have checked this slide').dblclick();
+    await confirm();
     await button(editor, 'Next slide to reread').click();
   };
 
@@ -155,14 +159,15 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
   await confirmAndGoOn();
   await retype('Which requests succeed?', 'W = 3 and R = 3. Which requests succeed?');
   await confirmAndGoOn();
-  await button(editor, 'I have checked this slide').click();
-  await button(editor, 'Use the run’s words').click();
-  await button(editor, 'Next slide to reread').click();
+  await button(editor, 'See automatic words…').click();
+  await expectAccessible(editor);
+  await button(editor, 'Use these words').click();
+  await confirmAndGoOn();
   await retype('Only the write succeeds.', 'Only the read succeeds.');
   await retype('Group A has the two copies', 'Only group B has three copies.');
   await expectAccessible(editor);
   await confirmAndGoOn();
-  await button(editor, 'I have checked this slide').click();
+  await confirm();
   await status(editor, 'Ready to teach');
 
   await button(editor, 'Teach').click();

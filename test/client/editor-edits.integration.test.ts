@@ -23,18 +23,22 @@ function lesson5(): Lesson {
 describe('a problem is shown where it is', () => {
   test.each<[string, (lesson: Lesson) => unknown, string]>([
     ['words.title', (l) => (l.words.title = ' '), 'Title: this is empty. Enter some text.'],
-    ['choices[1]', (l) => (l.words.choices[1] = 'x'.repeat(121)), 'Choice B: this is 121 characters long'],
-    ['choices', (l) => (l.expected = 0), 'Choices: D comes true, but A is marked as the right answer.'],
-    ['choices', (l) => l.choices?.splice(0, 1, { split: true }), 'A and D come true together'],
+    ['choices[1]', (l) => (l.words.choices[1] = 'x'.repeat(121)), 'Choice 2: this is 121 characters long'],
+    [
+      'choices',
+      (l) => (l.expected = 0),
+      'Choices: choice 4 comes true, but choice 1 is marked as the right answer.',
+    ],
+    ['choices', (l) => l.choices?.splice(0, 1, { split: true }), 'choices 1 and 4 come true together'],
     ['choices', (l) => l.choices?.splice(3, 1, { split: false }), 'none of them comes true'],
     ['choices', (l) => answers.removeChoice(l, 3), 'Choices: no answer is marked as right'],
     ['words.apply', (l) => answers.removeClosingAnswer(l, l.apply.expected), 'no answer is marked as right'],
     [
       'choices',
       (l) => (l.words.choices[2] = `${l.words.choices[0].toUpperCase()} `),
-      'A and C have the same text',
+      'answers 1 and 3 have the same text',
     ],
-    ['words.apply', (l) => l.words.apply.choices.fill('Yes'), 'A and B have the same text'],
+    ['words.apply', (l) => l.words.apply.choices.fill('Yes'), 'answers 1 and 2 have the same text'],
     [
       'script.steps[5]',
       (l) => Object.assign(l.script.steps[5], { key: 'colour ' }),
@@ -188,7 +192,7 @@ test('an edit says what else it changed', () => {
   const lesson = releasedLesson('05-both-said-yes');
   expect(edits.removeRun(lesson, 'majority')).toMatch(/^Also removed: \d+ slide/);
   lesson.script.knobs = { clock: 'hybrid' };
-  expect(edits.setSystem(lesson, 'etcd')).toContain('settings were removed: clock');
+  expect(edits.setSystem(lesson, 'etcd')).toContain('previous system: Clock for timestamps.');
   expect(edits.setSystem(lesson, 'single-copy')).toBeNull();
   lesson.script.steps = [{ at: 1, do: 'read', node: 'n1', key: 'a' }];
   lesson.view = { ...lesson.view, keys: ['a'] };
@@ -230,6 +234,14 @@ describe('slides with one idea each', () => {
     expect(longSlides()).toEqual([]);
     expect(play(lesson).problem).toBeNull();
   });
+});
+
+test('another system takes over the number of copies and the quorums, as far as it has them', () => {
+  const lesson = builtIn(34);
+  edits.setSystem(lesson, 'voldemort');
+  expect(lesson.script.knobs).toEqual({ n: 5, requiredReads: 4, requiredWrites: 2 });
+  expect(edits.setSystem(lesson, 'cassandra')).toMatch(/Write quorum \(W\)/);
+  expect(lesson.script.knobs).toEqual({ replicationFactor: 5 });
 });
 
 test('an action that is both a request and an event has the event’s label', () => {

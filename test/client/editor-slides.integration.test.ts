@@ -55,8 +55,13 @@ async function setQuorums(): Promise<void> {
     await fireEvent.change(screen.getByLabelText(label), { target: { value: '3' } });
 }
 
+async function confirm(): Promise<void> {
+  await press('I have checked this slide');
+  await press('They are true now');
+}
+
 async function acceptAnswer(): Promise<void> {
-  await press('Make B the right answer');
+  await press('Make choice 2 the right answer');
   await fireEvent.click(screen.getByLabelText('Slides', { selector: 'input' }));
 }
 
@@ -82,7 +87,7 @@ test('other quorums mark the slides of that run, which say what changed, and lea
   expect(words.slides.apply.cards).toEqual(quorums().words.slides.apply.cards);
 });
 
-test('another system marks every slide, and labels lose a setting that it lacks', async () => {
+test('another system marks the slides about it, and labels lose a setting that it lacks', async () => {
   await open();
   await fireEvent.click(screen.getByLabelText('The experiment'));
   const system = screen.getByLabelText<HTMLSelectElement>('System');
@@ -90,7 +95,8 @@ test('another system marks every slide, and labels lose a setting that it lacks'
     target: { value: within(system).getByText<HTMLOptionElement>(/^etcd/).value },
   });
   expect(screen.getByRole('alert').textContent).toMatch(/settings were removed.*now read .*“Write blue”/);
-  await press('Go through the 8 slides');
+  await press('Go through the 6 slides');
+  expect(marked()).toEqual([0, 1, 2, 3, 4, 7]);
   await openSlide(1);
   expect(within(notice()).getAllByText('The system was Dynamo (2007), and is now etcd (Raft).')).toHaveLength(
     1,
@@ -105,7 +111,7 @@ test('a confirmed slide stays confirmed after a reload, and Undo takes back both
   await openSlide(1);
   await type('Caption', 'Here W = 3 and R = 3.');
   expect(marked()).toContain(1);
-  await press('I have checked this slide');
+  await confirm();
   expect(marked()).toEqual([2, 3, 4, 7]);
   await press('Undo');
   expect(marked()).toEqual([1, 2, 3, 4, 7]);
@@ -117,7 +123,7 @@ test('a confirmed slide stays confirmed after a reload, and Undo takes back both
   await fireEvent.click(screen.getByLabelText('The experiment'));
   await fireEvent.change(screen.getByLabelText('Write quorum (W)'), { target: { value: '2' } });
   await fireEvent.change(screen.getByLabelText('Read quorum (R)'), { target: { value: '4' } });
-  await press('Make C the right answer');
+  await press('Make choice 3 the right answer');
   await fireEvent.click(screen.getByLabelText('Slides', { selector: 'input' }));
   expect(marked()).toEqual([1]);
 });
@@ -146,11 +152,8 @@ test('a rewritten outcome gets a true rule when its slide is confirmed, and the 
   await acceptAnswer();
   await screen.findByText(/Slide 3: its outcome is not true/);
   await press('Show me');
-  await press('I have checked this slide');
-  await press('I will rewrite it');
-  expect(marked()).toContain(3);
   await type(/^Outcome/, 'The write is not confirmed, and the read returns orange.');
-  await press('I have checked this slide');
+  await confirm();
   await screen.findByText('4 slides to reread.');
   await vi.waitFor(() => expect(screen.getByText('Teach').closest('button').disabled).toBe(false));
   expect(play(stored()).problem).toBeNull();
@@ -164,6 +167,34 @@ test('a rewritten outcome gets a true rule when its slide is confirmed, and the 
   screen.getByText(/^The words of these 4 slides were written for a different run/);
 });
 
+test('the words that were not rewritten are shown before a slide is confirmed', async () => {
+  await open();
+  await setQuorums();
+  await acceptAnswer();
+  await openSlide(3);
+  await type('Caption', 'Both sides try.');
+  await press('I have checked this slide');
+  const dialog = screen.getByText('They are true now').closest('dialog');
+  const shown = [...dialog.querySelectorAll('textarea')].map(({ value }) => value);
+  const { outcome, explanation, say, cards } = quorums().words.slides.cost;
+  expect(shown).toEqual(expect.arrayContaining([outcome, explanation, say, cards.n1.prompt]));
+  expect(shown).not.toContain('Both sides try.');
+  await fireEvent.click(within(dialog).getByLabelText(/^Leave out: Explanation/));
+  await fireEvent.click(screen.getByText('They are true now'), { detail: 2 });
+  expect([stored().words.slides.cost.explanation, marked()]).toEqual([undefined, [1, 2, 3, 4, 7]]);
+});
+
+test('the automatic words of a question are its own, with the new settings', async () => {
+  await open();
+  await setQuorums();
+  await acceptAnswer();
+  await openSlide(2);
+  await press('See automatic words…');
+  await press('Use these words');
+  expect(stored().words.question).toMatch(/^W\s=\s3 and R\s=\s3\. During a partition, n1 writes blue/);
+  expect(stored().words.slides.question.explanation).toBeUndefined();
+});
+
 test('automatic words are shown first, and replace only what is ticked', async () => {
   await open();
   await setQuorums();
@@ -175,6 +206,7 @@ test('automatic words are shown first, and replace only what is ticked', async (
   expect(dialog.getByLabelText(/^Headline/).closest('tr').textContent).toContain('Only the read');
   expect(stored()).toEqual(before);
   await fireEvent.click(dialog.getByLabelText('Explanation for students'));
+  await fireEvent.click(dialog.getByLabelText(/^What to say/));
   await press('Use these words');
 
   const { words } = stored();
@@ -197,7 +229,7 @@ test('typing shows on the slide while the bots have not answered, and a click on
     ['<b>Typed</b> at once', /^Headline/],
     [/^Group A has the two copies/, /^Why, in one sentence/],
     ['Read (R = 4)', /^n5’s request/],
-    ['Neither', 'Choice D'],
+    ['Neither', 'Choice 4'],
   ] as const) {
     await fireEvent.click(within(wall()).getAllByText(text)[0]);
     expect(document.activeElement).toBe(screen.getByLabelText(label));
@@ -205,28 +237,31 @@ test('typing shows on the slide while the bots have not answered, and a click on
   vi.restoreAllMocks();
 });
 
-test('a new closing question leaves nothing of the old one, and marks nothing', async () => {
+test('a new closing question leaves nothing of the old one, and marks only the summary', async () => {
   await open();
   await openSlide(5);
   await press('Replace with a new question');
   await type('The new case', 'Is W = 1 and R = 1 safe?');
-  await type('Answer A', 'Yes');
-  await type('Answer B', 'No');
+  await type('Answer 1', 'Yes');
+  await type('Answer 2', 'No');
+  expect(wall().textContent).toContain('Is W = 1 and R = 1 safe?');
+  expect(wall().textContent).not.toContain('orange');
   await openSlide(6);
   await type('Why that is right', 'The two sets need not overlap.');
   await vi.waitFor(() =>
     expect(screen.getByText(/no answer is marked/).getAttribute('aria-busy')).toBe('false'),
   );
   await press('Show me');
-  await fireEvent.click(screen.getByLabelText('Right answer: Answer B'));
-  await screen.findByText('Ready to teach.');
+  await fireEvent.click(screen.getByLabelText('Right answer: Answer 2'));
+  await screen.findByText('1 slide to reread.', { selector: '[aria-busy=false] *' });
+  expect(marked()).toEqual([7]);
   const { apply, words } = stored();
   expect(apply).toEqual({ expected: 1 });
   expect(Object.keys(words.slides).filter((name) => /apply|linearizable/.test(name))).toEqual([]);
 
-  await fireEvent.click(screen.getByLabelText('Right answer: Answer A'));
-  await screen.findByText('1 slide to reread.');
-  expect(marked()).toEqual([6]);
+  await fireEvent.click(screen.getByLabelText('Right answer: Answer 1'));
+  await screen.findByText('2 slides to reread.');
+  expect(marked()).toEqual([6, 7]);
 });
 
 test('looking at every slide changes nothing, and a damaged record of facts marks nothing', async () => {

@@ -4,6 +4,7 @@ const FACT_KINDS = [
   // Of the lesson
   'lessonSystem',
   'answer',
+  'closing',
   // Of a run that the slide is about
   'run',
   'system',

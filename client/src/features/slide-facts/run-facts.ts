@@ -11,6 +11,7 @@ import { formatList } from '#shared/text/lists.ts';
 import type { Fact } from './fact.ts';
 import { t } from './messages.ts';
 import { endingOf, type PlayedStep } from './played-steps.ts';
+import { settingsOf } from './settings.ts';
 
 /* The facts of one run. The caller adds the run's name to them. */
 
@@ -32,10 +33,9 @@ export function nodesFact({ nodes }: Script): Fact {
   return { kind: 'nodes', value: count, text: count };
 }
 
-/** The cluster and its settings. A setting that is left out is the same as its default. */
+/** The cluster and its settings. */
 export function setupFacts(script: Script): Fact[] {
-  const { system, knobs = {}, groups = {}, workload = 'key-value' } = script;
-  const offered = currentEngine.systems.find(({ id }) => id === system)?.knobs ?? [];
+  const { groups = {}, workload = 'key-value' } = script;
   const groupTexts = Object.entries(groups).map(([name, nodes]) =>
     t('group', { name, nodes: nodes.join(', ') }),
   );
@@ -54,9 +54,7 @@ export function setupFacts(script: Script): Fact[] {
       ),
       text: groupTexts.length === 0 ? t('noGroups') : formatList(groupTexts),
     },
-    ...offered.map(({ name, default: usual }): Fact => {
-      return { kind: 'setting', id: name, value: String(knobs[name] ?? usual) };
-    }),
+    ...[...settingsOf(script)].map(([id, value]): Fact => ({ kind: 'setting', id, value })),
   ];
 }
 

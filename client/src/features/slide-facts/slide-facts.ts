@@ -5,7 +5,7 @@ import { kindOf } from '#shared/teaching/exercises/kinds.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import type { LessonPlan, PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN, scriptOf } from '#shared/teaching/planning/scripts.ts';
-import { predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
+import { closingRun, predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
 import { answerText } from '#shared/teaching/questions/question-results.ts';
 import { runsOf } from '#shared/teaching/rehearsal/compared-runs.ts';
 import type { Rehearsal, Still } from '#shared/teaching/rehearsal/rehearsal.ts';
@@ -33,10 +33,13 @@ export function factsOfSlide(plan: LessonPlan, rehearsal: Rehearsal, index: numb
   const spans = spansOf(plan, slide, still);
   const outlined = new Set(mentionedRuns(plan, slide, index));
   for (const { run } of spans) outlined.delete(run);
+  // A slide that shows no run speaks of the lesson's system. An exercise has clusters of its own.
+  const showsNoRun = spans.length + outlined.size === 0 && exerciseAround(plan, index) === null;
+  const isAboutLesson = showsNoRun || ['term', 'summary'].includes(slide.spec.kind);
   const isQuestion = slide.picture.isQuestion === true;
   return [
-    // Any slide may name the system, even one that shows no run.
-    systemFact(lesson.script, 'lessonSystem'),
+    ...(isAboutLesson ? [systemFact(lesson.script, 'lessonSystem')] : []),
+    ...(slide.spec.kind === 'summary' ? [closingFact(lesson)] : []),
     ...(slide.spec.kind === 'lobby' ? [nodesFact(lesson.script)] : []),
     ...spans.flatMap((span) => spanFacts(lesson, rehearsal, span, still.scenes.get(span.run), isQuestion)),
     // A table of fifty runs would otherwise fill the browser's storage.
@@ -106,6 +109,11 @@ function spanFacts(
     ...(isQuestion ? [] : outcomeFacts(steps, scene)),
     ...(scene === undefined ? [] : pictureFacts(scene)),
   ]);
+}
+
+/** A summary often repeats what the closing question's run has shown. */
+function closingFact(lesson: Lesson): Fact {
+  return { kind: 'closing', value: closingRun(lesson)?.id ?? '' };
 }
 
 function ofRun(run: string, facts: readonly Fact[]): Fact[] {

@@ -4,7 +4,7 @@
   import { removeOutcome } from './edits.ts';
   import Row from './fields/Row.svelte';
   import { t } from './messages.ts';
-  import { letterOf } from './problems.ts';
+  import { choiceNumber } from './problems.ts';
   import { getSession } from './session.svelte.ts';
   import { wordsOf } from './slides/outline.ts';
   import { t as placeText } from './text/places/messages.ts';
@@ -29,7 +29,9 @@
 
 {#if answer !== null && isAnswerWrong}
   <Button size="s" disabled={isPlaying} onclick={() => (lesson.expected = answer)}>
-    {t('check.accept', { answer: lesson.number === undefined ? letterOf(answer) : String(answer) })}
+    {lesson.number === undefined
+      ? t('check.acceptChoice', { number: choiceNumber(answer) })
+      : t('check.accept', { answer: String(answer) })}
   </Button>
 {:else if untrue.length > 1}
   <Button size="s" disabled={isPlaying} onclick={() => (isRemoving = true)}>

@@ -13,6 +13,7 @@ import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { UNMARKED, withAnswersMarked } from './answers.ts';
 import { orphanedExercises } from './exercises.ts';
 import { pruneForks } from './forks.ts';
+import { carrySettings } from './carry-settings.ts';
 import { t } from './text/edits/messages.ts';
 
 /* Edits that touch several parts of a lesson. Each changes the lesson in place. */
@@ -25,12 +26,12 @@ const TIME_TO_FINISH = 10_000;
 
 export function setSystem(lesson: Lesson, system: string): SideEffect {
   const { script } = lesson;
-  const reset = Object.keys(script.knobs ?? {});
+  const { kept, reset } = carrySettings(script, system);
   for (const run of Object.values(lesson.runs ?? {})) {
     // Settings belong to one system, so a comparison run that changes settings stays with it.
     if (run.knobs !== undefined) run.system ??= script.system;
   }
-  setSettings(lesson, undefined);
+  setSettings(lesson, Object.keys(kept).length === 0 ? undefined : kept);
   script.system = system;
   return reset.length === 0 ? null : t('settingsReset', { names: formatList(reset) });
 }
@@ -42,9 +43,9 @@ export function setRunSystem(lesson: Lesson, name: string, system: string): Side
   if (run === undefined) return null;
   const titleOf = (id: string): string => systemOf({ system: id })?.title ?? id;
   if (words.runs?.[name] === titleOf(run.system ?? script.system)) words.runs[name] = titleOf(system);
-  const reset = Object.keys(run.knobs ?? {});
+  const { kept, reset } = carrySettings({ system: run.system ?? script.system, knobs: run.knobs }, system);
   run.system = system;
-  run.knobs = {};
+  run.knobs = kept;
   return reset.length === 0 ? null : t('settingsReset', { names: formatList(reset) });
 }
 

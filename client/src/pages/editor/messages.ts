@@ -10,6 +10,7 @@ export const t = defineMessages({
   'check.reread': '{count, plural, one {Go to the slide to reread} other {Go through the # slides}}',
   'check.show': 'Show me',
   'check.accept': 'Make {answer} the right answer',
+  'check.acceptChoice': 'Make choice {number} the right answer',
   'outcomes.offer': 'Remove {count} untrue outcomes…',
   'outcomes.title': 'Remove these outcomes?',
   'outcomes.text':

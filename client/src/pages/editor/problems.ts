@@ -92,23 +92,23 @@ function describeDuplicate(texts: readonly string[]): string | null {
   const second = seen.findIndex((text, i) => text !== '' && seen.indexOf(text) < i);
   return second === -1
     ? null
-    : t('sameText', { first: letterOf(seen.indexOf(seen[second] ?? '')), second: letterOf(second) });
+    : t('sameText', { first: choiceNumber(seen.indexOf(seen[second] ?? '')), second: choiceNumber(second) });
 }
 
 export function locateProblem({ problem, played }: DryRun, lesson: Lesson): LocatedProblem | null {
   if (problem === null) return null;
   const { place } = problem;
   if (played !== null && (place === 'choices' || place === 'expected')) {
-    const letters = played.choices.flatMap((is, i) => (is === true ? letterOf(i) : []));
+    const numbers = played.choices.flatMap((is, i) => (is === true ? choiceNumber(i) : []));
     return {
       place,
       anchor: 'choices',
       slide: null,
       where: placeText('field.choices'),
       text: t('wrongChoices', {
-        count: letters.length,
-        right: formatList(letters),
-        expected: letterOf(lesson.expected ?? 0),
+        count: numbers.length,
+        right: formatList(numbers),
+        expected: choiceNumber(lesson.expected ?? 0),
       }),
     };
   }
@@ -130,8 +130,9 @@ export function translationAt(place: string): string | null {
   return /^translations\.([^.]+)$/.exec(place)?.[1] ?? null;
 }
 
-export function letterOf(index: number): string {
-  return String.fromCharCode('A'.charCodeAt(0) + index);
+/** Choices are numbered from 1, as on the wall. */
+export function choiceNumber(index: number): string {
+  return String(index + 1);
 }
 
 function slideAt(place: string, lesson: Lesson): string | null {
@@ -164,7 +165,7 @@ function anchorOf(place: string, lesson: Lesson): [anchor: string | null, where:
   if (list === 'script.steps') return [listed, placeText('step', { number: index + 1 }), rest];
   if (list === 'slides') return [listed, placeText('slide', { number: index + 1 }), rest];
   if (list !== undefined)
-    return [`choices[${index}]`, placeText('choice', { letter: letterOf(index) }), rest];
+    return [`choices[${index}]`, placeText('choice', { number: choiceNumber(index) }), rest];
 
   const [named = '', table, name = ''] = /^(words\.slides|runs|words\.runs)\.([^.]+)/.exec(place) ?? [];
   const after = place.slice(named.length);
@@ -190,7 +191,7 @@ function anchorOf(place: string, lesson: Lesson): [anchor: string | null, where:
   if (place === 'words.apply.explains') return [place, placeText('unnumbered.apply-result'), '.explains'];
   const closingAnswer = /^words\.apply\.choices\[(\d+)\]$/.exec(place)?.[1];
   if (closingAnswer !== undefined)
-    return [place, placeText('closingAnswer', { letter: letterOf(Number(closingAnswer)) }), ''];
+    return [place, placeText('closingAnswer', { number: choiceNumber(Number(closingAnswer)) }), ''];
   if (place === 'words.apply.question') return [place, placeText('field.words.apply'), ''];
   if (/^apply\.(?:answer|recap)\b/.test(place))
     return [place, placeText('unnumbered.apply-result'), place.replace(/^apply\.\w+/, '')];

@@ -11,6 +11,7 @@ import type { Draft } from './drafts/draft.svelte.ts';
 import { endAfterSteps, outcomeRule, setOutcomeRule } from './edits.ts';
 import { ownLanguage } from './languages.ts';
 import { findAuthoringProblem, locateProblem, type LocatedProblem } from './problems.ts';
+import { EarlierWords } from './slides/earlier-words.svelte.ts';
 import { describeChanges } from './slides/fact-changes.ts';
 import { listSlides, type DraftSlide } from './slides/outline.ts';
 import { t } from './text/edits/messages.ts';
@@ -19,6 +20,7 @@ import { t } from './text/edits/messages.ts';
 export class EditorSession {
   readonly draft: Draft;
   readonly bots = new BotPlayer();
+  readonly earlierWords = new EarlierWords();
   view: 'slides' | 'experiment' | 'translate' = $state('slides');
   /** The latest run that bots could play. It stays while the draft has a mistake that stops them. */
   played: DryRunResult | null = $state.raw(null);
@@ -106,6 +108,7 @@ export class EditorSession {
     this.hasPlayed = true;
     if (result.played === null) return;
     this.played = result.played;
+    this.earlierWords.update(this.lesson, result.played.slides);
     // Until a right answer is marked, bots play the closing question with a stand-in.
     const isClosingOpen = this.lesson.apply?.expected === UNMARKED;
     const settled = result.played.slides.filter(({ section }) => !(isClosingOpen && section === 'apply'));

@@ -3,7 +3,7 @@ import type { Lesson } from '#shared/teaching/lesson.ts';
 import { MAIN_RUN, runNames, scriptOf } from '#shared/teaching/planning/scripts.ts';
 import { slideId, type PlannedSpec } from '#shared/teaching/slide-spec.ts';
 import { allSlides } from '#shared/teaching/slides/outline.ts';
-import { systemOf } from '../../features/lesson-from-run/system-of.ts';
+import { settingsOf } from '../../features/slide-facts/settings.ts';
 import { setRunSystem, setSettings, setSystem } from './edits.ts';
 import { t } from './text/edits/messages.ts';
 
@@ -32,7 +32,7 @@ export function changeSystem(lesson: Lesson, run: string, system: string): strin
  * it if the setting is gone. Returns the side effects of both, as sentences.
  */
 function withLabelsFollowing(lesson: Lesson, change: () => string | null): string | null {
-  const before = new Map(runNames(lesson).map((run) => [run, settingsOf(lesson, run)]));
+  const before = new Map(runNames(lesson).map((run) => [run, labelledSettings(lesson, run)]));
   const sideEffect = change();
   const updated = new Set<string>();
   for (const spec of allSlides(lesson, lesson.slides ?? [])) {
@@ -44,7 +44,9 @@ function withLabelsFollowing(lesson: Lesson, change: () => string | null): strin
         name = '',
         value,
       } = REPEATED_SETTING.exec(card.button)?.groups ?? {};
-      const [was, is] = [before.get(run), settingsOf(lesson, run)].map((all) => all?.get(name.toLowerCase()));
+      const [was, is] = [before.get(run), labelledSettings(lesson, run)].map((all) =>
+        all?.get(name.toLowerCase()),
+      );
       if (value === undefined || value !== was || is === was) continue;
       card.button = is === undefined ? request : `${request}${opening}${is})`;
       updated.add(`“${card.button}”`);
@@ -54,13 +56,9 @@ function withLabelsFollowing(lesson: Lesson, change: () => string | null): strin
   return `${sideEffect ?? ''} ${t('labelsFollowed', { labels: [...updated].join(', ') })}`.trim();
 }
 
-/** By name in lower case, with the defaults. */
-function settingsOf(lesson: Lesson, run: string): Map<string, string> {
-  const script = scriptOf(lesson, run);
-  const knobs = systemOf(script)?.knobs ?? [];
-  return new Map(
-    knobs.map(({ name, default: usual }) => [name.toLowerCase(), String(script.knobs?.[name] ?? usual)]),
-  );
+/** By name in lower case, because a label writes "W" for `w`. */
+function labelledSettings(lesson: Lesson, run: string): Map<string, string> {
+  return new Map([...settingsOf(scriptOf(lesson, run))].map(([name, value]) => [name.toLowerCase(), value]));
 }
 
 /** The run whose requests a slide's labels name. */

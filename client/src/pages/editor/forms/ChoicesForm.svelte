@@ -9,7 +9,7 @@
   import RightAnswer from '../fields/RightAnswer.svelte';
   import Row from '../fields/Row.svelte';
   import TextInput from '../fields/TextInput.svelte';
-  import { letterOf } from '../problems.ts';
+  import { choiceNumber } from '../problems.ts';
   import { getSession } from '../session.svelte.ts';
   import { t } from './messages.ts';
   import { t as placeText } from '../text/places/messages.ts';
@@ -29,7 +29,7 @@
 
 <Place at="choices">
   {#each choices as fact, i (i)}
-    {@const label = placeText('choice', { letter: letterOf(i) })}
+    {@const label = placeText('choice', { number: choiceNumber(i) })}
     <Item at="choices[{i}]" {label}>
       <Row>
         <TextInput
@@ -44,7 +44,7 @@
           onchange={() => (lesson.expected = i)}
         />
         <RemoveButton
-          label={t('removeChoice', { letter: letterOf(i) })}
+          label={t('removeChoice', { number: choiceNumber(i) })}
           disabled={choices.length <= 2}
           onclick={() => removeChoice(lesson, i)}
         />

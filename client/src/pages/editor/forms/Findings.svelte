@@ -2,7 +2,7 @@
   import Picture from '../../../features/slides/Picture.svelte';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
   import Section from '../fields/Section.svelte';
-  import { letterOf } from '../problems.ts';
+  import { choiceNumber } from '../problems.ts';
   import { getSession } from '../session.svelte.ts';
   import { t } from './messages.ts';
 
@@ -33,7 +33,7 @@
           <li class={['v-stack', { right: is === true }]}>
             {#if is === true}<OutcomeMark outcome="ok" size={18} />{:else}<span></span>{/if}
             <p class="text-s break-anywhere">
-              <b>{letterOf(i)}</b>
+              <b>{choiceNumber(i)}</b>
               {lesson.words.choices[i]}:
               <i
                 >{is === null

@@ -7,7 +7,7 @@ export const t = defineMessages({
   'kinds.number': 'A number',
   'kinds.goal': 'Reaching a goal',
   addChoice: 'Add a choice',
-  removeChoice: 'Remove choice {letter}',
+  removeChoice: 'Remove choice {number}',
   removeStep: 'Remove step {number}',
   removeRun: 'Remove comparison run “{name}”',
   trueIf: 'True if',

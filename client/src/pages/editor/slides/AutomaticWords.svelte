@@ -4,6 +4,7 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import { removeOutcome } from '../edits.ts';
   import { getSession } from '../session.svelte.ts';
+  import DialogButtons from './DialogButtons.svelte';
   import { t } from './messages.ts';
   import type { DraftSlide } from './outline.ts';
   import type { WordField } from './word-field.ts';
@@ -16,10 +17,11 @@
   /** The places of the fields whose tick the teacher has changed. */
   const toggled = new SvelteSet<string>();
 
-  /** A label rarely goes stale, and words that would only be deleted are better rewritten. Neither is ticked at first. */
-  function isTicked({ place, group, automatic, placeholder }: WordField): boolean {
-    const isSuggested = group !== 'requests' && (automatic !== '' || placeholder !== undefined);
-    return isSuggested !== toggled.has(place);
+  /** What is ticked at first leaves no words of the earlier run, except a label, which is rarely wrong. */
+  function isTicked(field: WordField): boolean {
+    const isLabel = field.place.endsWith('.button');
+    const isSuggested = !isLabel && session.earlierWords.isUnchanged(slide.id, field);
+    return isSuggested !== toggled.has(field.place);
   }
 
   function toggle({ place }: WordField): void {
@@ -65,10 +67,10 @@
       {/each}
     </tbody>
   </table>
-  <div class="buttons h-wrap">
+  <DialogButtons>
     <Button tone="primary" disabled={!fields.some(isTicked)} onclick={replace}>{t('automatic.use')}</Button>
     <Button onclick={() => (open = false)}>{t('automatic.keep')}</Button>
-  </div>
+  </DialogButtons>
 </Dialog>
 
 <style>
@@ -89,12 +91,6 @@
   }
   tbody th {
     font-weight: 500;
-  }
-  .buttons {
-    position: sticky;
-    bottom: 0;
-    padding-block: var(--space-2);
-    background: var(--surface);
   }
   input {
     flex: none;

@@ -6,7 +6,7 @@
   import RemoveButton from '../fields/RemoveButton.svelte';
   import RightAnswer from '../fields/RightAnswer.svelte';
   import Row from '../fields/Row.svelte';
-  import { letterOf } from '../problems.ts';
+  import { choiceNumber } from '../problems.ts';
   import { getSession } from '../session.svelte.ts';
   import { t } from './messages.ts';
   import type { WordField } from './word-field.ts';
@@ -30,7 +30,7 @@
         onchange={() => setClosingAnswer(lesson, i)}
       />
       <RemoveButton
-        label={t('closing.removeAnswer', { letter: letterOf(i) })}
+        label={t('closing.removeAnswer', { number: choiceNumber(i) })}
         disabled={fields.length <= 2}
         onclick={() => removeClosingAnswer(lesson, i)}
       />

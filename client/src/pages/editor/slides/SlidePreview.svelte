@@ -51,7 +51,7 @@
     </Frame>
   {/if}
 </section>
-{#if shown !== null && session.isUnplayable}
+{#if shown !== null && slide.played?.scene != null && session.isUnplayable}
   <p class="text-s text-info text-strong">{t('earlierPicture')}</p>
 {:else if excess !== null}
   <p class="text-s text-info text-strong">{t('tooLong', excess)}</p>

@@ -17,6 +17,7 @@ const ORDER: readonly Fact['kind'][] = [
   'groups',
   'setting',
   'answer',
+  'closing',
   'outcome',
   'load',
   'check',

@@ -1,7 +1,7 @@
 import { lookUp } from '#shared/base/table.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { runLabel } from '#shared/teaching/slide-text.ts';
-import { letterOf } from '../problems.ts';
+import { choiceNumber } from '../problems.ts';
 import { t as placeText } from '../text/places/messages.ts';
 import { unlessEmpty } from '../values.ts';
 import { t } from './messages.ts';
@@ -11,7 +11,7 @@ import type { FieldGroup, WordField } from './word-field.ts';
 
 type RequiredText = 'title' | 'question' | 'explains' | 'decides' | 'hint' | 'interview' | 'answer';
 type OptionalText = 'headline' | 'solution' | 'unit';
-type Extras = Pick<WordField, 'rows' | 'hint' | 'placeholder' | 'automatic'>;
+type Extras = Pick<WordField, 'rows' | 'hint' | 'placeholder' | 'automatic' | 'isTimeless'>;
 
 export function lessonField(
   { words }: Lesson,
@@ -37,8 +37,9 @@ export function choiceFields({ words }: Lesson, group: FieldGroup): WordField[] 
   return words.choices.map((value, i) => ({
     place: `words.choices[${i}]`,
     group,
-    label: placeText('choice', { letter: letterOf(i) }),
+    label: placeText('choice', { number: choiceNumber(i) }),
     value,
+    isTimeless: true,
     write: (text) => (words.choices[i] = text),
   }));
 }
@@ -50,6 +51,7 @@ export function termFields({ words }: Lesson, group: FieldGroup): WordField[] {
     label: t(`term.${part}`),
     value: words.term?.[part],
     rows: part === 'name' ? 1 : 2,
+    isTimeless: true,
     write(text) {
       const term = { name: '', definition: '', ...words.term, [part]: text };
       words.term = term.name === '' && term.definition === '' ? undefined : term;
@@ -74,17 +76,18 @@ export function closingAnswerFields({ words: { apply } }: Lesson, group: FieldGr
   return choices.map((value, i) => ({
     place: `words.apply.choices[${i}]`,
     group,
-    label: t('closing.answer', { letter: letterOf(i) }),
+    label: t('closing.answer', { number: choiceNumber(i) }),
     value,
+    isTimeless: true,
     write: (text) => (choices[i] = text),
   }));
 }
 
-export function runNameField(lesson: Lesson, run: string, group: FieldGroup, label: string): WordField {
+export function runNameField(lesson: Lesson, run: string, label: string): WordField {
   const { words } = lesson;
   return {
     place: `words.runs.${run}`,
-    group,
+    group: 'wall',
     label,
     value: lookUp(words.runs ?? {}, run),
     placeholder: runLabel(lesson, run),

@@ -30,13 +30,15 @@ export function listSlides(lesson: Lesson, result: DryRunResult | null): DraftSl
   return allSlides(lesson, staged).map((spec, number) => {
     const id = slideId(spec);
     const isStaged = number >= 1 && number <= staged.length;
+    const played = result?.slides.find((one) => slideId(one.spec) === id && one.kind === spec.kind);
+    const isReplaced = spec.kind === 'apply' && played?.scene != null && lesson.apply?.about === undefined;
     return {
       id,
       number,
       spec,
       index: isStaged && lesson.slides !== undefined ? number - 1 : null,
       isAutomatic: isStaged && lesson.slides === undefined && 'id' in spec,
-      played: result?.slides.find((one) => slideId(one.spec) === id && one.kind === spec.kind),
+      played: isReplaced ? undefined : played,
     };
   });
 }

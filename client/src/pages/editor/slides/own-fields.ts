@@ -43,6 +43,7 @@ export function optionFields(lesson: Lesson, id: string, options: readonly strin
     group: 'wall',
     label: t('field.option', { position: i + 1 }),
     value: lookUp(written, option),
+    isTimeless: true,
     write: (text) => (slideWords(lesson, id).options = { ...written, [option]: text }),
   }));
 }
@@ -54,6 +55,7 @@ export function checkFields(lesson: Lesson, id: string, group: FieldGroup): Word
       group,
       label: t(`check.${part}`, { position: i + 1 }),
       value: check[part],
+      isTimeless: true,
       write: (text: string) => (check[part] = text),
     })),
   );
@@ -79,6 +81,8 @@ export function requestFields(lesson: Lesson, source: LabelSource, number: numbe
     label: number === null ? t('field.request', { node }) : t('field.earlierRequest', { node, number }),
     value: card?.button,
     placeholder: usual,
+    // The slide that has the label asks about it.
+    isTimeless: number !== null,
     automatic: number === null && usual !== '' ? usual : null,
     write: (text) => write(text, stored()?.prompt),
   };

@@ -1,5 +1,5 @@
 import type { Lesson } from '#shared/teaching/lesson.ts';
-import { MAIN_RUN, runNames } from '#shared/teaching/planning/scripts.ts';
+import { runNames } from '#shared/teaching/planning/scripts.ts';
 import { predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
 import { plainHeadline } from '#shared/teaching/slide-text.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
@@ -67,7 +67,7 @@ function fieldsOfKind({ lesson, slides, answer }: Outlined, slide: DraftSlide): 
     placeholder: plainHeadline(predictionOf(lesson), answer),
     automatic: '',
   });
-  const unit = lesson.number === undefined ? [] : [lessonField(lesson, 'unit', 'wall')];
+  const unit = lesson.number === undefined ? [] : [lessonField(lesson, 'unit', 'wall', { isTimeless: true })];
   const hasTermSlide = slides.some((one) => one.spec.kind === 'term');
   switch (spec.kind) {
     case 'lobby':
@@ -145,15 +145,12 @@ function fieldsOfKind({ lesson, slides, answer }: Outlined, slide: DraftSlide): 
 /** The names of the runs on a slide. */
 function runFields(lesson: Lesson, { spec, played }: DraftSlide): WordField[] {
   if (spec.kind === 'compare' || spec.kind === 'plot')
-    return spec.runs.map((run, i) =>
-      runNameField(lesson, run, 'wall', t('field.nthRun', { position: i + 1 })),
-    );
+    return spec.runs.map((run, i) => runNameField(lesson, run, t('field.nthRun', { position: i + 1 })));
   // The wall keeps a run's name back during a vote, because it can give the answer away.
   const isNamed =
     played?.scene != null && played.still.run !== null && slideKind(spec).announces(spec) !== 'question';
   if (!isNamed || spec.kind === 'lobby' || !runNames(lesson).includes(played.run)) return [];
-  const isOwn = played.run === MAIN_RUN;
-  return [runNameField(lesson, played.run, isOwn ? 'shared' : 'wall', t('field.run'))];
+  return [runNameField(lesson, played.run, t('field.run'))];
 }
 
 function labelFields({ lesson, slides }: Outlined, { id, played }: DraftSlide): WordField[] {

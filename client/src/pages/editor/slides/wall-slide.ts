@@ -31,7 +31,7 @@ export function wallSlide(
   slides: readonly DraftSlide[],
   slide: DraftSlide,
 ): Slide | null {
-  const { id, number, played } = slide;
+  const { id, number, played = newClosingSlide(result, slide) } = slide;
   if (played === undefined) return null;
   const printed = result.deck.slides.find((one) => one.id === id)?.content;
   const isTermLater = slides.findIndex(({ spec }) => spec.kind === 'term') > number;
@@ -51,6 +51,13 @@ export function wallSlide(
     ...(exercise !== undefined && { exercise }),
     content,
   };
+}
+
+/** Bots cannot play a closing question until all its texts are written. A new one has no picture, so it needs no run. */
+function newClosingSlide({ slides: [lobby] }: DryRunResult, { spec }: DraftSlide): PlayedSlide | undefined {
+  const isClosing = spec.kind === 'apply' || spec.kind === 'apply-result';
+  if (lobby === undefined || !isClosing || 'id' in spec) return undefined;
+  return { ...lobby, spec, kind: spec.kind, section: 'apply', scene: null };
 }
 
 function contentOf(source: Source): SlideContent | null {

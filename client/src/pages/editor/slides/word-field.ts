@@ -17,6 +17,8 @@ export type WordField = {
   readonly hint?: string | undefined;
   /** What the wall shows while the field is empty. */
   readonly placeholder?: string | undefined;
+  /** It names or defines something, and does not tell of the run. */
+  readonly isTimeless?: boolean;
   /** What can replace the teacher's words for the present run. Empty where the slide does without them. */
   readonly automatic?: string | null | undefined;
 };

@@ -2,7 +2,7 @@ import type { Lesson } from '#shared/teaching/lesson.ts';
 import { slideId } from '#shared/teaching/slide-spec.ts';
 import { allSlides } from '#shared/teaching/slides/outline.ts';
 import { occurrencesOf, SCRIPT_PLACE, type Line } from '#shared/teaching/translation/lines.ts';
-import { letterOf } from '../problems.ts';
+import { choiceNumber } from '../problems.ts';
 import { t as placeText } from '../text/places/messages.ts';
 import { t } from './messages.ts';
 
@@ -112,7 +112,7 @@ function questionsFirst<T extends { readonly place: string }>(lines: readonly T[
 
 function labelOf(place: string): string {
   const choice = /^words\.(?:apply\.)?choices\[(\d+)\]$/.exec(place)?.[1];
-  if (choice !== undefined) return placeText('choice', { letter: letterOf(Number(choice)) });
+  if (choice !== undefined) return placeText('choice', { number: choiceNumber(Number(choice)) });
   const slideField = /^words\.slides\.[^.]+\.(.+)/s.exec(place)?.[1];
   const path = (slideField ?? place.slice('words.'.length)).replace(/\[\d+\]/, '');
   const [field = '', ...rest] = path.split('.');

@@ -11,7 +11,7 @@ export const t = defineMessages({
   'default.captions.compare': 'The same requests on another system.',
   'default.outcome': 'Every request succeeds.',
   endMoved: 'The run now ends at {to} s instead of {from} s.',
-  settingsReset: 'The previous system’s settings were removed: {names}. Undo brings them back.',
+  settingsReset: 'These settings were removed with the previous system: {names}. Undo brings them back.',
   allKeysShown: 'No step uses “{key}” any more, so its pictures now show every key.',
   labelsFollowed: 'The labels that repeated a setting now read {labels}.',
   ruleFitted: 'The outcome of slide {number} is now shown whenever its requests end as they do in this run.',

@@ -34,7 +34,7 @@ export const t = defineMessages({
   lesson: 'The lesson',
   step: 'Step {number}',
   slide: 'Slide {number}',
-  choice: 'Choice {letter}',
-  closingAnswer: 'Closing question, answer {letter}',
+  choice: 'Choice {number}',
+  closingAnswer: 'Closing question, answer {number}',
   run: 'Comparison run “{name}”',
 });

@@ -16,7 +16,7 @@ export const t = defineMessages({
   'fields.min': 'smallest answer',
   'fields.max': 'largest answer',
   unmarked: 'no answer is marked as right. Mark one.',
-  sameText: '{first} and {second} have the same text. Change one of them.',
+  sameText: 'answers {first} and {second} have the same text. Change one of them.',
   unsupported:
     '“{action}” is not available in {system} with this application. Choose another action, or remove the step.',
   afterEnd: 'this is after the end of the run, at {seconds} s. Move the step or the end.',
@@ -34,5 +34,5 @@ export const t = defineMessages({
   tooLong: 'this is {length} characters long. Shorten it to {max} or fewer.',
   untrue: 'its outcome is not true when bots play the lesson. Rewrite or remove it.',
   wrongChoices:
-    '{count, plural, =0 {none of them comes true. Change a rule or the steps so that exactly one does.} one {{right} comes true, but {expected} is marked as the right answer.} other {{right} come true together, and only one may. Make their rules more specific.}}',
+    '{count, plural, =0 {none of them comes true. Change a rule or the steps so that exactly one does.} one {choice {right} comes true, but choice {expected} is marked as the right answer.} other {choices {right} come true together, and only one may. Make their rules more specific.}}',
 });

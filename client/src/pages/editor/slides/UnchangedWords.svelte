@@ -1,0 +1,61 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import TextInput from '../fields/TextInput.svelte';
+  import ChangeList from './ChangeList.svelte';
+  import DialogButtons from './DialogButtons.svelte';
+  import { t } from './messages.ts';
+  import type { WordField } from './word-field.ts';
+
+  /**
+   * The last step before a slide is confirmed: the words that were not rewritten. Most are not on the wall, and many
+   * are below the fold of the form.
+   */
+  type Props = {
+    readonly changes: readonly string[];
+    readonly fields: readonly WordField[];
+    open: boolean;
+    readonly onconfirm: () => void;
+  };
+  let { changes, fields, open = $bindable(), onconfirm }: Props = $props();
+
+  function confirm({ detail: clicks }: MouseEvent): void {
+    // The second half of a double click must not confirm what nobody has read.
+    if (clicks > 1) return;
+    open = false;
+    onconfirm();
+  }
+</script>
+
+<Dialog title={t('unchanged.title')} wide bind:open>
+  <div class="callout tint-info text-s">
+    <p class="text-strong text-info">{t('unchanged.text')}</p>
+    <ChangeList {changes} />
+  </div>
+  {#each fields as { place, label, value, automatic, placeholder, write } (place)}
+    <div class="field">
+      <TextInput {label} {value} {placeholder} rows={2} onchange={write} />
+      {#if automatic === '' && !place.endsWith('.outcome')}
+        <Button
+          size="s"
+          aria-label={t('unchanged.leaveOutNamed', { label })}
+          disabled={value === undefined}
+          onclick={() => write('')}>{t('unchanged.leaveOut')}</Button
+        >
+      {/if}
+    </div>
+  {/each}
+  <DialogButtons>
+    <Button tone="primary" onclick={confirm}>{t('unchanged.confirm')}</Button>
+    <Button onclick={() => (open = false)}>{t('unchanged.back')}</Button>
+  </DialogButtons>
+</Dialog>
+
+<style>
+  .field {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: end;
+    gap: var(--space-2);
+  }
+</style>

@@ -1,0 +1,32 @@
+import { SvelteMap } from 'svelte/reactivity';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
+import { mapTexts } from '#shared/teaching/translation/lines.ts';
+import type { PlayedSlide } from '../../../features/lesson-picker/dry-run.ts';
+import type { WordField } from './word-field.ts';
+
+type Snapshot = { readonly facts: string; readonly texts: Readonly<Record<string, string>> };
+
+/** What each slide said when its facts last changed, so that the editor can tell which words were rewritten since. */
+export class EarlierWords {
+  readonly #bySlide = new SvelteMap<string, Snapshot>();
+
+  /** Call it with every run of the bots. */
+  update({ words }: Lesson, slides: readonly PlayedSlide[]): void {
+    const texts: Record<string, string> = {};
+    mapTexts(words, (text, place) => (texts[place] = text), 'words');
+    for (const slide of slides) {
+      const [id, facts] = [
+        slideId(slide.spec),
+        JSON.stringify(slide.facts.map((fact) => [fact.id, fact.value])),
+      ];
+      if (this.#bySlide.get(id)?.facts !== facts) this.#bySlide.set(id, { facts, texts });
+    }
+  }
+
+  /** Whether a field tells of the run, and still has the words from before the slide's facts changed. */
+  isUnchanged(slide: string, { place, value, group, isTimeless }: WordField): boolean {
+    const tellsOfRun = group !== 'shared' && isTimeless !== true;
+    return tellsOfRun && value !== undefined && this.#bySlide.get(slide)?.texts[place] === value;
+  }
+}

@@ -90,6 +90,21 @@ test('an explanation follows the player’s turn, moves nothing, and has to be r
   await expectAccessible(page);
 });
 
+test('a teacher’s explanation keeps its lines, and only the marks that are on open a definition', async () => {
+  const list = 'You can:\n1. explain eventual\nconsistency\n   - in four partitions';
+  const address = 'https://example.edu/databases/history/replicas_and_partitions_in_one_long_name.html';
+  const explanation = `${list}\n\n${address}`.replaceAll('\n', '\r\n');
+  const slides = { lobby: { explanation, termMarks: { partition: false } } };
+  const lesson = { ...EXAMPLE, words: { ...EXAMPLE.words, slides } };
+  const page = await open(`/solo.html?homework${fileFragment(lesson)}`);
+  await page.setViewportSize({ width: 320, height: 568 });
+  const paragraphs = page.locator('.paragraphs').first().locator('p');
+  await expect.poll(() => paragraphs.allInnerTexts(), { timeout: 30_000 }).toEqual([list, address]);
+  await expectNow(paragraphs.last().evaluate((p) => p.scrollWidth - p.clientWidth)).toBe(0);
+  await paragraphs.getByRole('button').click();
+  await page.getByRole('dialog', { name: 'eventual consistency' }).waitFor();
+});
+
 test('an assigned lesson leads to the next part of its course, and is counted as finished', async () => {
   const page = await open('/solo.html?homework#course=seminar&open=05-both-said-yes');
   const player = new HomeworkPage(page);

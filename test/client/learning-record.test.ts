@@ -87,6 +87,13 @@ describe('the path', () => {
     expect(pathProgress()).toEqual({ hasBegun: true, finished: 1, next: fourth });
   });
 
+  test('continues after the furthest part that release 1.0.0 marked, until another is played', () => {
+    for (const id of [second, third]) localStorage.setItem(`quorum-call:finished@/:${id}`, 'yes');
+    expect(pathProgress()).toEqual({ hasBegun: true, finished: 2, next: fourth });
+    learningRecord.record(first, { isFinished: false, questions: [] });
+    expect(pathProgress().next).toBe(first);
+  });
+
   test('returns to skipped parts before it ends', () => {
     expect(LEARNING_PATH.map(partAfter)).toEqual([...LEARNING_PATH.slice(1), first]);
     finish(...LEARNING_PATH.filter((id) => id !== second));

@@ -32,7 +32,8 @@ export function pathProgress(): PathProgress {
     const part = learningRecord.part(id);
     return part === null ? [] : { id, ...part };
   });
-  const [latest] = begun.filter(({ playedAt }) => playedAt > 0).sort((a, b) => b.playedAt - a.playedAt);
+  // Releases up to 1.0.0 stored no times. The sort is stable, so of their parts the furthest counts as the latest.
+  const latest = [...begun].sort((a, b) => a.playedAt - b.playedAt).at(-1);
   const next =
     latest?.isFinished === false
       ? latest.id

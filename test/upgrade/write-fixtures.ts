@@ -7,6 +7,7 @@ import { writeChangedRuns } from './writer/changed-runs.ts';
 import { writeBackupAndExport, writeClasses, type Scenario } from './writer/classes.ts';
 import { writeLanguageFixtures } from './writer/languages.ts';
 import { writeLessons } from './writer/lessons.ts';
+import { writeMidCourse } from './writer/mid-course.ts';
 import { Release } from './writer/release.ts';
 import { SCENARIOS as SCENARIOS_0_2_0 } from './writer/scenarios-0.2.0.ts';
 import { SCENARIOS as SCENARIOS_0_3_2 } from './writer/scenarios-0.3.2.ts';
@@ -57,6 +58,7 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
     await writeFixtures(release, SCENARIOS_1_0_0, 'after-rounds');
     await writeChangedRuns(release, 'after-rounds');
     await writeLanguageFixtures(release);
+    await writeMidCourse(release);
   },
 };
 

@@ -1,4 +1,3 @@
-import { cpSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startRedisIn } from '../../support/redis-process.ts';
 import { recordingsIn } from '../class-export.ts';
@@ -79,9 +78,7 @@ async function interrupt(
 async function writeToFolder(release: Release, name: string, scenario: Scenario): Promise<void> {
   const data = release.scratchFolder();
   release.save(`folder/${name}/class.json`, await interrupt(release, scenario, { DATA_DIR: data }));
-  // A lock names a process of the machine that wrote it.
-  const filter = (file: string) => !file.endsWith('.lock');
-  cpSync(data, release.pathOf(`folder/${name}/data`), { recursive: true, filter });
+  release.saveDataFolder(`folder/${name}/data`, data);
 }
 
 async function writeToRedis(release: Release, name: string, scenario: Scenario): Promise<void> {

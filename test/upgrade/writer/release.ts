@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -57,6 +57,11 @@ export class Release {
 
   pathOf(fixture: string): string {
     return path.join(this.#output, fixture);
+  }
+
+  /** Leaves out the lock, which names a process of the machine that wrote it. */
+  saveDataFolder(fixture: string, folder: string): void {
+    cpSync(folder, this.pathOf(fixture), { recursive: true, filter: (file) => !file.endsWith('.lock') });
   }
 
   /** Writes text and bytes as they are, and anything else as JSON. */

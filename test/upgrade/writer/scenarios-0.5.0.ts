@@ -38,7 +38,7 @@ export async function voteAndCut(instructor: Instructor, students: Student[]) {
   await instructor.letTimePass(4000);
 }
 
-async function playRound(instructor: Instructor, students: Student[]) {
+export async function playRound(instructor: Instructor, students: Student[]) {
   await voteAndCut(instructor, students);
   await paintOnBothSides(instructor, students, CELLS_OF_A, CELLS_OF_B);
   await healAndReveal(instructor);

@@ -7,7 +7,7 @@ import { FIRST_ROUND } from './scenarios-0.5.0.ts';
 import { SCENARIOS as SCENARIOS_0_7_0 } from './scenarios-0.7.0.ts';
 
 /** Opens a set-up's first task, and plays the first student's plan without bots. */
-async function playPlan(instructor: Instructor, students: Student[], setup: string, cuts: string[]) {
+export async function playPlan(instructor: Instructor, students: Student[], setup: string, cuts: string[]) {
   await instructor.cue({ kind: 'ready-setup', setup });
   const { task } = await waitForRound(instructor, ({ regions }) => regions?.setup === setup);
   await instructor.commandAll(FAST);

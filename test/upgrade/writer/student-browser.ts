@@ -1,4 +1,4 @@
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { testProgram } from '../../support/challenge-page.ts';
@@ -71,9 +71,5 @@ export async function writeStudentBrowser(release: Release): Promise<void> {
     await browser.close();
     await stop('SIGTERM');
   }
-  // A lock names a process of the machine that wrote it.
-  cpSync(data, release.pathOf('browser/data'), {
-    recursive: true,
-    filter: (file) => !file.endsWith('.lock'),
-  });
+  release.saveDataFolder('browser/data', data);
 }

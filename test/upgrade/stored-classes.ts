@@ -9,6 +9,7 @@ import { testClassesOf080 } from './classes-0.8.0.ts';
 import { testClassesOf090 } from './classes-0.9.0.ts';
 import { testClassesOf0100 } from './classes-0.10.0.ts';
 import { testClassesOf100 } from './classes-1.0.0.ts';
+import { testClassesOf110 } from './classes-1.1.0.ts';
 import { releasesSince } from './fixtures.ts';
 import type { Serve } from './resume-class.ts';
 
@@ -23,6 +24,7 @@ const TESTS = {
   '0.9.0': testClassesOf090,
   '0.10.0': testClassesOf0100,
   '1.0.0': testClassesOf100,
+  '1.1.0': testClassesOf110,
 };
 const STORE_NAMES = { folder: 'a data folder', redis: 'Redis' };
 

@@ -19,6 +19,7 @@ import { SCENARIOS as SCENARIOS_0_8_0 } from './writer/scenarios-0.8.0.ts';
 import { SCENARIOS as SCENARIOS_0_9_0 } from './writer/scenarios-0.9.0.ts';
 import { SCENARIOS as SCENARIOS_0_10_0 } from './writer/scenarios-0.10.0.ts';
 import { EXPLAINED_LESSON, SCENARIOS as SCENARIOS_1_0_0 } from './writer/scenarios-1.0.0.ts';
+import { SCENARIOS as SCENARIOS_1_1_0 } from './writer/scenarios-1.1.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
 import { writeStudentBrowser } from './writer/student-browser.ts';
 
@@ -56,6 +57,12 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
   '1.0.0': async (release) => {
     release.save('explained-lesson.json', EXPLAINED_LESSON);
     await writeFixtures(release, SCENARIOS_1_0_0, 'after-rounds');
+    await writeChangedRuns(release, 'after-rounds');
+    await writeLanguageFixtures(release);
+    await writeMidCourse(release);
+  },
+  '1.1.0': async (release) => {
+    await writeFixtures(release, SCENARIOS_1_1_0, 'after-rounds');
     await writeChangedRuns(release, 'after-rounds');
     await writeLanguageFixtures(release);
     await writeMidCourse(release);

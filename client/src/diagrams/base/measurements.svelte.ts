@@ -55,7 +55,8 @@ export class Measurements {
       height: Math.max(1, field.clientHeight / outer + below * (own / outer - 1)),
     };
     this.fontSize = outer;
-    this.screenWidth = innerWidth;
+    // A saved image is laid out in a frame of its own.
+    this.screenWidth = (field.ownerDocument.defaultView ?? window).innerWidth;
     if (!isAlike(box, this.box)) this.box = box;
     const sizes = new Map(
       [...field.querySelectorAll<HTMLElement>('[data-measure]')].map((element) => {

@@ -25,8 +25,18 @@
     readonly onseeksoon: (at: number) => void;
     /** Signs are explained until somebody says otherwise. Not on a low screen, where the lines need the room. */
     readonly explained?: boolean;
+    /** False in a saved image. */
+    readonly hasControls?: boolean;
   };
-  let { diagram, groups, at, onseek, onseeksoon, explained = innerHeight >= 800 }: Props = $props();
+  let {
+    diagram,
+    groups,
+    at,
+    onseek,
+    onseeksoon,
+    explained = innerHeight >= 800,
+    hasControls = true,
+  }: Props = $props();
 
   let width = $state(800);
   let height = $state(360);
@@ -67,8 +77,8 @@
   }
 </script>
 
-<section class="diagram v-stack gap-1" aria-label={t('title')}>
-  <Toolbar {diagram} bind:asTable bind:withLegend {at} />
+<section class={['diagram v-stack gap-1', { hasControls }]} aria-label={t('title')}>
+  {#if hasControls}<Toolbar {diagram} bind:asTable bind:withLegend {at} />{/if}
   <div class="field">
     {#if asTable}
       <EventTable {diagram} {rows} {onseek} />
@@ -95,16 +105,19 @@
       </div>
     {/if}
   </div>
-  <ChosenLine {diagram} {scene} {onseek} />
+  {#if hasControls}<ChosenLine {diagram} {scene} {onseek} />{/if}
   {#if withLegend}<Legend />{/if}
   <p id="spacetime-help" class="unseen">{t('help')}</p>
 </section>
 
 <style>
   .diagram {
-    grid-template-rows: auto minmax(0, 1fr) auto auto;
+    grid-template-rows: minmax(0, 1fr) auto;
     height: 100%;
     min-height: 0;
+  }
+  .hasControls {
+    grid-template-rows: auto minmax(0, 1fr) auto auto;
   }
   .field {
     min-height: 0;

@@ -19,9 +19,11 @@
   type Props = {
     readonly changed: ChangedRun;
     readonly hiddenPictures: readonly number[];
+    /** False in a saved image. */
+    readonly hasControls?: boolean;
     readonly onwatch: () => void;
   };
-  const { changed, hiddenPictures, onwatch }: Props = $props();
+  const { changed, hiddenPictures, hasControls = true, onwatch }: Props = $props();
 
   let menu = $state.raw<Menu | null>(null);
 
@@ -57,7 +59,7 @@
 </script>
 
 <Frame where={[t('whatIf'), t(isCanvas(header) ? 'sameStrokes' : 'sameRequests')]} {headline}>
-  <div class={['screen', { hasResult: result !== null }]}>
+  <div class={['screen', { hasResult: result !== null, hasControls }]}>
     {#if result !== null}
       {@const common = { span: result.span, figures: shownFigures(result), hiddenPictures }}
       <RunCard title={t('original')} run={result.original} {...common} />
@@ -67,21 +69,21 @@
     {:else}
       <progress aria-label={t('simulating')} value={progress ?? 0}></progress>
     {/if}
-    <div class="actions">
-      {#if result !== null}
-        {@const { recording } = result}
-        {#if recording !== null}<Button tone="primary" onclick={onwatch}>{t('watch')}</Button>{/if}
-        <Button onclick={openSystems}>{t('otherSystem')}</Button>
-        {#if recording !== null}<Button onclick={() => save(recording)}>{t('save')}</Button>{/if}
-      {:else if problem === null}
-        <Button onclick={() => changed.stop()}>{t('stop')}</Button>
-      {:else if changed.canRetry}
-        <Button tone="primary" onclick={() => changed.set(changed.edits)}>{t('retry')}</Button>
-      {/if}
-      <Button onclick={({ detail }) => detail <= 1 && changed.undo()}>{t('undo')}</Button>
-    </div>
-    <ChoiceMenu bind:menu />
-    <SpokenText sentences={[headline.text, headline.term, headline.detail]} />
+    {#if hasControls}<div class="actions">
+        {#if result !== null}
+          {@const { recording } = result}
+          {#if recording !== null}<Button tone="primary" onclick={onwatch}>{t('watch')}</Button>{/if}
+          <Button onclick={openSystems}>{t('otherSystem')}</Button>
+          {#if recording !== null}<Button onclick={() => save(recording)}>{t('save')}</Button>{/if}
+        {:else if problem === null}
+          <Button onclick={() => changed.stop()}>{t('stop')}</Button>
+        {:else if changed.canRetry}
+          <Button tone="primary" onclick={() => changed.set(changed.edits)}>{t('retry')}</Button>
+        {/if}
+        <Button onclick={({ detail }) => detail <= 1 && changed.undo()}>{t('undo')}</Button>
+      </div>
+      <ChoiceMenu bind:menu />
+      <SpokenText sentences={[headline.text, headline.term, headline.detail]} />{/if}
   </div>
 </Frame>
 
@@ -96,6 +98,9 @@
     grid-template: minmax(0, 1fr) / repeat(2, minmax(0, 1fr)) auto;
     place-content: stretch;
     justify-items: stretch;
+  }
+  .hasResult:not(.hasControls) {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
   p {
     max-width: 32em;

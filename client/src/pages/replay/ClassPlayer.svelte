@@ -4,6 +4,7 @@
   import type { GestureLayout } from '../../diagrams/base/gesture-layout.ts';
   import { provideKeyPicker } from '../../diagrams/canvas/key-picker.ts';
   import { provideReader } from '../../features/analysis/reader.ts';
+  import SaveImageButton from '../../features/save-image/SaveImageButton.svelte';
   import type { StoryStep } from '../../features/story/step.ts';
   import type { LoadedStory } from '../../features/story/story-loader.svelte.ts';
   import { retryLoad } from '../../ui/retry-load.ts';
@@ -24,6 +25,7 @@
   import PlayerBar from './PlayerBar.svelte';
   import PlayerLayout from './PlayerLayout.svelte';
   import type { ReplayRun } from './run/replay-run.svelte.ts';
+  import { collectPictures } from './shown-picture.svelte.ts';
   import Actions from './tools/Actions.svelte';
   import AddressButton from './tools/AddressButton.svelte';
   import { PlayerTools } from './tools/player-tools.svelte.ts';
@@ -69,6 +71,7 @@
   if (opening.plays && !prefersStillness()) original.toggle();
   const tools = new PlayerTools(original, opening);
   const inspection = new Inspection();
+  const pictures = collectPictures();
   if (opening.inspect !== null && untrack(() => buttons) === undefined) inspection.open(opening.inspect);
 
   const { playback, parts, changed, slowMotion } = $derived(tools);
@@ -130,9 +133,14 @@
   {/if}
 {/snippet}
 
-{#snippet comparison()}
+{#snippet comparison(isImage: boolean)}
   {#if parts !== null && changed !== null}
-    <parts.ChangeResult {changed} {hiddenPictures} onwatch={() => tools.watchVersion()} />
+    <parts.ChangeResult
+      {changed}
+      {hiddenPictures}
+      hasControls={!isImage}
+      onwatch={() => tools.watchVersion()}
+    />
   {/if}
 {/snippet}
 
@@ -168,6 +176,12 @@
           isShown={buttons === undefined && !isSolo}
         />
       {/if}
+      <SaveImageButton
+        picture={tools.isComparing && changed?.result == null ? null : (pictures.shown?.picture ?? null)}
+        nameParts={[playback.chapter.title, pictures.shown?.place() ?? '']}
+        isCompact
+        onpress={() => playback.pause()}
+      />
       {@render buttons?.()}
     </PlayerBar>
     {#if slowMotion !== null && tools.hasFailed}

@@ -19,6 +19,8 @@
   import type RunScreenComponent from './screens/RunScreen.svelte';
   import StepPage from './screens/StepPage.svelte';
   import StepScreen from './screens/StepScreen.svelte';
+  import { offerPicture } from './shown-picture.svelte.ts';
+  import { playerClock } from './timeline/clock.ts';
   import Timeline from './timeline/Timeline.svelte';
 
   /** The wall with a timeline under it, and Inspect beside it. These are two rows of `PlayerLayout`. */
@@ -35,7 +37,7 @@
     /** Stands above the picture. */
     readonly notice?: Snippet | undefined;
     /** Takes the place of the picture, the timeline and its keys. */
-    readonly cover?: { readonly screen: Snippet; readonly close: () => void } | undefined;
+    readonly cover?: { readonly screen: Snippet<[isImage: boolean]>; readonly close: () => void } | undefined;
   };
   const { playback, inspection, isWide, controls, extraFor, actions, notice, cover, tools }: Props = $props();
 
@@ -59,6 +61,11 @@
     );
   });
   announceMoments(() => (cover === undefined ? playback : null));
+  offerPicture(() => {
+    if (cover !== undefined) return { picture: image, place: () => t('yourVersion') };
+    const hasPicture = step !== null || (view !== null && RunScreen !== 'failed');
+    return hasPicture ? { picture: image, place: () => playerClock(playback.offset) } : null;
+  });
 
   function onkeydown(event: KeyboardEvent): void {
     if (cover === undefined && steer(playback, event)) event.preventDefault();
@@ -67,16 +74,18 @@
 
 <svelte:window {onkeydown} />
 
-{#snippet screen()}
+{#snippet screen(isImage: boolean)}
   {#if view !== null && run !== null && RunScreen !== 'failed' && RunScreen !== undefined}
     {#key run}<RunScreen
         {playback}
         {run}
         {view}
         choice={inspection.view}
-        {isWide}
-        children={controls}
+        isWide={isWide || isImage}
+        children={isImage ? undefined : controls}
       />{/key}
+  {:else if step !== null && isImage}
+    <StepScreen {chapter} {step} isStill isImage />
   {:else if step !== null}
     {@const Step = isWide ? StepScreen : StepPage}
     {#key `${chapter.id}/${step.key}`}<Step
@@ -92,25 +101,29 @@
   {/if}
 {/snippet}
 
+{#snippet stage(isImage: boolean)}
+  {#if cover !== undefined}
+    {@render cover.screen(isImage)}
+  {:else if isInspecting && run !== null}
+    {#await loadInspect() then { InspectedStage }}
+      {#key run}<InspectedStage {playback} {run} {inspection}>{@render screen(isImage)}</InspectedStage>{/key}
+    {:catch}
+      {@render screen(isImage)}
+    {/await}
+  {:else}
+    {@render screen(isImage)}
+  {/if}
+{/snippet}
+
+{#snippet image()}{@render stage(true)}{/snippet}
+
 <main class={{ isWide, isInspecting }} data-step={step?.key ?? 'run'} data-at={view?.at}>
   <div class="wall">
     {#if opened !== null}
       <RecordingNotice {opened} onretry={() => playback.reload()} />
     {/if}
     {@render notice?.()}
-    <div class="screen">
-      {#if cover !== undefined}
-        {@render cover.screen()}
-      {:else if isInspecting && run !== null}
-        {#await loadInspect() then { InspectedStage }}
-          {#key run}<InspectedStage {playback} {run} {inspection} children={screen} />{/key}
-        {:catch}
-          {@render screen()}
-        {/await}
-      {:else}
-        {@render screen()}
-      {/if}
-    </div>
+    <div class="screen">{@render stage(false)}</div>
     {#if cover === undefined}{@render actions?.()}{/if}
   </div>
   {#if isInspecting && run !== null}

@@ -2,6 +2,9 @@
   import { untrack } from 'svelte';
   import type { OperationRecord } from '#shared/sim/operation.ts';
   import type { ReplayRun, RunView } from '../run/replay-run.svelte.ts';
+  import { offerPicture } from '../shown-picture.svelte.ts';
+  import { playerClock } from '../timeline/clock.ts';
+  import { t } from '../../../diagrams/spacetime/messages.ts';
   import { Chronicle } from '../../../diagrams/spacetime/chronicle.ts';
   import { Diagram } from '../../../diagrams/spacetime/diagram-state.svelte.ts';
   import View from '../../../diagrams/spacetime/Diagram.svelte';
@@ -22,6 +25,28 @@
     const { at } = run;
     if (diagram.following) untrack(() => diagram.show(at));
   });
+  // The image shares this diagram's state, and so has its zoom and its rows.
+  offerPicture(() => ({ picture, place: () => `${t('title')} ${playerClock(view.at)}` }));
 </script>
 
+{#snippet picture()}
+  <div>
+    <View
+      {diagram}
+      groups={view.networkView.groups}
+      at={view.at}
+      {onseek}
+      onseeksoon={onseek}
+      hasControls={false}
+      explained
+    />
+  </div>
+{/snippet}
+
 <View {diagram} groups={view.networkView.groups} at={view.at} {onseek} onseeksoon={onseek} />
+
+<style>
+  div {
+    padding: var(--space-4);
+  }
+</style>

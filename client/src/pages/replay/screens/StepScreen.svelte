@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import ComparisonBoard from '../../../features/boards/canvas/comparison/ComparisonBoard.svelte';
+  import { fitText } from '../../../features/frame/fit-text.ts';
   import Fitted from '../../../features/frame/Fitted.svelte';
   import Frame from '../../../features/frame/Frame.svelte';
   import { hasText, type StoryStep } from '../../../features/story/step.ts';
@@ -17,10 +18,12 @@
     readonly step: StoryStep;
     /** Its motion has just been seen in the recording. */
     readonly isStill: boolean;
+    /** An image cannot scroll, so a long explanation shrinks. */
+    readonly isImage?: boolean;
     /** Buttons and links under the text. */
     readonly children?: Snippet | undefined;
   };
-  const { chapter, step, isStill, children }: Props = $props();
+  const { chapter, step, isStill, isImage = false, children }: Props = $props();
 
   /** A longer heading gets a taller header. */
   const HEADING_MAX = 110;
@@ -67,7 +70,7 @@
         {#if isExplained}
           <!-- It is read, so it scrolls instead of shrinking. -->
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-          <div class="panel reading" tabindex="0">{@render text()}</div>
+          <div class="panel reading" tabindex="0" {@attach isImage && fitText}>{@render text()}</div>
         {:else if hasSide}
           <div class="panel">{@render fittedText()}</div>
         {/if}
@@ -125,7 +128,7 @@
       linear-gradient(transparent, var(--surface) 50%) bottom / 100% 3em no-repeat local,
       linear-gradient(transparent, var(--line)) bottom / 100% 1.5em no-repeat,
       var(--surface);
-    font-size: max(1rem, 2vh);
+    font-size: calc(max(1rem, 2vh) * var(--fit, 1));
     /* Its size is already the smallest that reads well. */
     --type-s: 1em;
   }

@@ -16,6 +16,7 @@
   import type { SlowMotionView } from '../playback/address.ts';
   import type { ReplayRun } from '../run/replay-run.svelte.ts';
   import ScreenFooter from '../ScreenFooter.svelte';
+  import { offerPicture } from '../shown-picture.svelte.ts';
   import { scopeFor } from './slow-motion-scope.ts';
 
   /** One request of a recording, step by step. It takes the place of the stage and the timeline. */
@@ -51,6 +52,8 @@
     return () => work.abort();
   });
 
+  offerPicture(() => journey && { picture, place: () => `${slowMotionText('title')} ${step + 1}` });
+
   function next(): void {
     if (isLast) onclose();
     else onstep(step + 1);
@@ -69,6 +72,14 @@
 
 <svelte:window {onkeydown} />
 
+{#snippet picture()}
+  {#if journey !== null}
+    {@const shown = { journey, step, isPlaying: false }}
+    {@const { where, headline } = frameOf(shown, simulation)}
+    <Frame {where} {headline}><SlowMotionStage {shown} {onstep} /></Frame>
+  {/if}
+{/snippet}
+
 <main class={{ isWide }} data-step="slow-motion">
   {#if journey === null}
     <h2 class="centered text-l" aria-live="polite">
@@ -77,10 +88,9 @@
       )}
     </h2>
   {:else if isWide}
-    {@const shown = { journey, step, isPlaying: false }}
-    {@const { where, headline } = frameOf(shown, simulation)}
+    {@const { headline } = frameOf({ journey, step, isPlaying: false }, simulation)}
     {@const position = slowMotionText('stepOf', { number: step + 1, of: stepCount })}
-    <Frame {where} {headline}><SlowMotionStage {shown} {onstep} /></Frame>
+    {@render picture()}
     <SpokenText sentences={[position, headline.text, headline.term, headline.detail]} />
   {:else}
     <h2 class="unseen">{slowMotionText('title')}</h2>

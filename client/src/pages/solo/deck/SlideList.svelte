@@ -12,6 +12,7 @@
     type DeckChoices,
     type LessonSource,
   } from '../../../features/lesson-picker/links.ts';
+  import SaveImageButton from '../../../features/save-image/SaveImageButton.svelte';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import LessonText from '../../../ui/LessonText.svelte';
@@ -91,6 +92,9 @@
           <b>{t('slide', { number: i + 1 })}</b>
           <Button size="s" href={link} target="_blank">{t('play')}</Button>
           <Button size="s" aria-haspopup="dialog" onclick={() => share(link)}>{t('share')}</Button>
+          <SaveImageButton size="s" nameParts={[deck.title, t('slide', { number: i + 1 })]}>
+            {#snippet picture()}<DeckSlideView {slide} title={deck.title} />{/snippet}
+          </SaveImageButton>
         </div>
         <div class="sheet">
           <DeckSlideView {slide} title={deck.title} page="{i + 1} / {slides.length}" />

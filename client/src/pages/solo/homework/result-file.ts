@@ -3,6 +3,7 @@ import { VERDICTS } from '#shared/challenges/report.ts';
 import { CHALLENGE_IDS, SOURCE_LENGTH_MAX } from '#shared/challenges/rules.ts';
 import { questionKey } from '#shared/lessons/question-key.ts';
 import { StudentId } from '#shared/wire/event.ts';
+import { slugOf } from '../../../text/slug.ts';
 
 export const RESULT_FORMAT = 'quorum-call-homework';
 export const RESULT_VERSION = 1;
@@ -117,8 +118,4 @@ export function scoreOf(lessons: readonly LessonResult[]): { readonly right: num
 /** Many course sites put all submissions into one folder, so the name is in the file's name. */
 export function resultFileName(name: string, assignment: string): string {
   return `${['homework', slugOf(assignment), slugOf(name)].filter((part) => part !== '').join('-')}.json`;
-}
-
-export function slugOf(text: string): string {
-  return (text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).join('-').slice(0, 40);
 }

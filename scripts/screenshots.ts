@@ -19,6 +19,7 @@ try {
   await savePlayingAlone();
   await saveBoxOffice();
   await savePlayer();
+  await saveEditor();
 } finally {
   await session.close();
 }
@@ -105,6 +106,23 @@ async function savePlayer(): Promise<void> {
   await session.press(player, 'Change the past');
   await clock.during('the cluster', player.getByRole('button', { name: 'Heal now' }).waitFor());
   saveImage('player', await session.shoot(player));
+}
+
+/** The result of a lesson whose quorums were changed, marked as stale. */
+async function saveEditor(): Promise<void> {
+  const editor = await session.open('/editor/34-quorums-by-hand', LAPTOP);
+  await editor.getByRole('radio', { name: 'The experiment' }).check();
+  for (const quorum of ['Write quorum (W)', 'Read quorum (R)']) {
+    await editor.getByLabel(quorum).fill('3');
+    await editor.getByLabel(quorum).blur();
+  }
+  await session.press(editor, 'Make choice 2 the right answer');
+  await editor.getByRole('radio', { name: 'Slides' }).check();
+  await editor.getByRole('button', { name: /^9 / }).click();
+  await session.press(editor, 'Remove the outcome');
+  await editor.getByRole('button', { name: /Only the write succeeds/ }).click();
+  await editor.getByRole('button', { name: 'Teach', disabled: false }).waitFor();
+  saveImage('editor', await session.shoot(editor));
 }
 
 function openLesson(id: string): Promise<SimulatedClass> {

@@ -190,7 +190,7 @@ describe.each(releasesSince('0.10.0'))('translations that were used with version
     await waitForChinese(homework, saved.slide);
     if (!IS_FULL_SWEEP) return;
     await homework.finish();
-    await page.getByRole('textbox').fill('Zoë');
+    await page.locator('input[autocomplete=name]').fill('Zoë');
     const { lessons } = readJson(await homework.saveResultFile());
     expect(lessons).toMatchObject(readJson(FIXTURES, 'result.json').lessons);
   });

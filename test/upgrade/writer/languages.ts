@@ -67,7 +67,7 @@ async function writeResult(release: Release, browser: Browser, link: string) {
   const page = await open(browser, link);
   const homework = new HomeworkPage(page, page, CHINESE_LABELS);
   await homework.finish();
-  await page.getByRole('textbox').fill('Zoë');
+  await page.locator('input[autocomplete=name]').fill('Zoë');
   release.save('result.json', readFileSync(await homework.saveResultFile()));
   await page.context().close();
 }

@@ -60,7 +60,7 @@ export class WebKit {
       '1',
       '-screen',
       '0',
-      '1400x900x24',
+      `${Math.max(1400, width)}x${Math.max(900, height + TOOLBAR)}x24`,
       '-nolisten',
       'tcp',
       '-extension',
@@ -159,6 +159,11 @@ export class WebKit {
   async type(selector: string, text: string): Promise<void> {
     const field = await this.waitFor('return document.querySelector(arguments[0])', selector);
     await this.#post(`/element/${idOf(field)}/value`, { text });
+  }
+
+  /** A PNG of the visible part of the page. */
+  async screenshot(): Promise<Buffer> {
+    return Buffer.from(await send(`${this.#session}/screenshot`), 'base64');
   }
 
   /** Uncaught errors and blocked loads so far. */

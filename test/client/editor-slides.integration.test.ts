@@ -55,6 +55,14 @@ async function setQuorums(): Promise<void> {
     await fireEvent.change(screen.getByLabelText(label), { target: { value: '3' } });
 }
 
+async function chooseSystem(title: RegExp): Promise<void> {
+  await fireEvent.click(screen.getByLabelText('The experiment'));
+  const system = screen.getByLabelText<HTMLSelectElement>('System');
+  await fireEvent.change(system, {
+    target: { value: within(system).getByText<HTMLOptionElement>(title).value },
+  });
+}
+
 async function confirm(): Promise<void> {
   await press('I have checked this slide');
   await press('They are true now');
@@ -89,11 +97,7 @@ test('other quorums mark the slides of that run, which say what changed, and lea
 
 test('another system marks the slides about it, and labels lose a setting that it lacks', async () => {
   await open();
-  await fireEvent.click(screen.getByLabelText('The experiment'));
-  const system = screen.getByLabelText<HTMLSelectElement>('System');
-  await fireEvent.change(system, {
-    target: { value: within(system).getByText<HTMLOptionElement>(/^etcd/).value },
-  });
+  await chooseSystem(/^etcd/);
   expect(screen.getByRole('alert').textContent).toMatch(/settings were removed.*now read .*“Write blue”/);
   await press('Go through the 6 slides');
   expect(marked()).toEqual([0, 1, 2, 3, 4, 7]);
@@ -193,6 +197,24 @@ test('the automatic words of a question are its own, with the new settings', asy
   await press('Use these words');
   expect(stored().words.question).toMatch(/^W\s=\s3 and R\s=\s3\. During a partition, n1 writes blue/);
   expect(stored().words.slides.question.explanation).toBeUndefined();
+});
+
+test('automatic words make a lesson on another system teachable, and keep a summary that has its own picture', async () => {
+  await open();
+  await chooseSystem(/^MongoDB/);
+  await press(/^Make choice \d the right answer/);
+  await fireEvent.click(screen.getByLabelText('Slides', { selector: 'input' }));
+  for (const number of [1, 2, 3, 4, 7]) {
+    await openSlide(number);
+    await press('See automatic words…');
+    await press('Use these words');
+  }
+  const { words } = stored();
+  expect(play(stored()).problem).toBeNull();
+  expect(words.question).toMatch(/^During a partition, n1 writes blue/);
+  expect(words.slides.copies.caption).not.toMatch(/[WR]\s=/);
+  expect(words.slides.cost.outcome).toContain('has no answer yet');
+  expect(words.slides.summary.takeaway).toBe(quorums().words.slides.summary.takeaway);
 });
 
 test('automatic words are shown first, and replace only what is ticked', async () => {

@@ -38,7 +38,7 @@ export function automaticWordsOf(plan: LessonPlan, runs: Runs, slide: PlannedSli
     return t(`sentence.${kind}`, parts);
   });
   const outcomes = sentences.map((_, first) => sentences.slice(first).join(' '));
-  const rules = requests.filter(({ returned }) => returned !== null).map(ruleOf);
+  const rules = requests.map(ruleOf);
   return {
     caption: begun.length === 0 ? null : inLessonLanguage(lesson, () => captionOf(begun)),
     outcome: outcomes.find(({ length }) => length <= CAPTION_MAX) ?? null,
@@ -52,7 +52,9 @@ function captionOf(steps: readonly LessonStep[]): string {
   return whole.length <= CAPTION_MAX ? whole : captionOfSteps(steps);
 }
 
-function ruleOf({ node, kind, key, class: outcome, result }: OperationRecord): RunPredicate {
+function ruleOf({ node, kind, key, returned, class: outcome, result }: OperationRecord): RunPredicate {
+  // A rule cannot say that a request is still waiting, so it only asks that the request was sent.
+  if (returned === null) return { ops: { at: node, kind, key } };
   const value = kind === 'read' ? result?.value : undefined;
   const got = typeof value === 'string' || typeof value === 'number' ? { got: value } : {};
   return { ops: { at: node, kind, key, class: outcome, ...got } };

@@ -63,7 +63,7 @@
   .wall {
     justify-self: center;
     /* The notice under it must stay in a low window. */
-    width: min(100%, max(30rem, (100dvh - 23rem) * 16 / 9));
+    width: min(100%, max(30rem, (100dvh - 25rem) * 16 / 9));
     aspect-ratio: 16 / 9;
     overflow: hidden;
     border: 1px solid var(--line-strong);

@@ -41,7 +41,7 @@ export const t = defineMessages({
   'unchanged.back': 'Back to the slide',
   'automatic.title': 'Automatic words',
   'automatic.text':
-    'These plain words are true of the run as it is now. Untick a field to keep your own words, and correct them yourself.',
+    'These plain words follow the run as it is now. A text that has no automatic form is left out. Untick a field to keep your words, and correct them yourself.',
   'automatic.field': 'Field',
   'automatic.own': 'Your words',
   'automatic.offered': 'Automatic',

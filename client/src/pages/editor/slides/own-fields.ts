@@ -21,7 +21,7 @@ export function slideField(
   id: string,
   name: TextName,
   group: FieldGroup,
-  extras: Partial<Pick<WordField, 'label' | 'rows' | 'hint' | 'automatic'>> = {},
+  extras: Partial<Pick<WordField, 'label' | 'rows' | 'hint' | 'placeholder' | 'automatic'>> = {},
 ): WordField {
   const isRequired = name === 'caption';
   return {

@@ -121,8 +121,11 @@ function fieldsOfKind({ lesson, slides, answer }: Outlined, slide: DraftSlide): 
     case 'summary': {
       const hasTakeaway = wordsOf(lesson, slide).takeaway !== undefined;
       const repeated = [headline, lessonField(lesson, 'explains', 'wall', { rows: 3 })];
+      // Without a takeaway, the summary repeats the result's words. Those fit only the result's picture.
+      const automatic = lesson.summary === undefined ? '' : null;
+      const placeholder = lesson.words.headline ?? headline.placeholder;
       return [
-        slideField(lesson, id, 'takeaway', 'wall', { hint: t('hint.takeaway') }),
+        slideField(lesson, id, 'takeaway', 'wall', { hint: t('hint.takeaway'), placeholder, automatic }),
         ...(hasTakeaway ? [] : repeated.map((field) => ({ ...field, automatic: null }))),
         ...termFields(lesson, hasTakeaway ? 'shared' : 'wall'),
         lessonField(lesson, 'hint', 'teacher', { rows: 3 }),

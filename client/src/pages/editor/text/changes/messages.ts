@@ -20,7 +20,7 @@ export const t = defineMessages({
   'changed.answer': 'The right answer was {before}, and is now {after}.',
   'changed.goal': 'The goal was {before}, and is now {after}.',
   'same.answer': 'The right answer, or its rule, has changed.',
-  'same.closing': 'The closing question’s run is no longer shown.',
+  'same.closing': 'The earlier closing question is gone, and this slide may rely on it.',
   'same.goal': 'The goal’s rule has changed.',
   'same.order': 'The steps are in another order.',
   'same.network': 'Other links are cut or slow.',

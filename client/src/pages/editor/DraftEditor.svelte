@@ -137,10 +137,13 @@
     margin-inline: auto;
     padding: var(--space-4);
   }
-  footer {
-    position: sticky;
-    bottom: 0;
-    z-index: 1;
+  /* In a low window, a problem with its buttons would cover half of the form. */
+  @media (min-height: 38rem) {
+    footer {
+      position: sticky;
+      bottom: 0;
+      z-index: 1;
+    }
   }
   footer p {
     padding: var(--space-2) var(--space-4);

@@ -19,6 +19,11 @@
   };
   let { changes, fields, open = $bindable(), onconfirm }: Props = $props();
 
+  /** The short labels and cards come last, so that they do not push the explanation out of view. */
+  const ordered = $derived(
+    fields.toSorted((a, b) => Number(a.group === 'requests') - Number(b.group === 'requests')),
+  );
+
   function confirm({ detail: clicks }: MouseEvent): void {
     // The second half of a double click must not confirm what nobody has read.
     if (clicks > 1) return;
@@ -32,7 +37,7 @@
     <p class="text-strong text-info">{t('unchanged.text')}</p>
     <ChangeList {changes} />
   </div>
-  {#each fields as { place, label, value, automatic, placeholder, write } (place)}
+  {#each ordered as { place, label, value, automatic, placeholder, write } (place)}
     <div class="field">
       <TextInput {label} {value} {placeholder} rows={2} onchange={write} />
       {#if automatic === '' && !place.endsWith('.outcome')}

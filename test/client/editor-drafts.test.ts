@@ -146,6 +146,20 @@ test.each([
   expect([draft.failure, titles(), warnsOnLeaving()]).toEqual([null, ['Stored'], false]);
 });
 
+test('a slide’s checked facts last while the storage is full, and reach a second tab once it is not', () => {
+  const id = draftFromBuiltIn(builtIn(1));
+  const facts = (value: string) => [{ kind: 'answer' as const, value }];
+  failure.name = 'QuotaExceededError';
+  open(id).adoptFacts({ result: facts('first') });
+  const [first, second] = [open(id), open(id)];
+  expect(first.checked).toEqual({ result: facts('first') });
+
+  failure.name = null;
+  first.confirmFacts('result', facts('second'));
+  second.refresh();
+  expect(second.checked).toEqual({ result: facts('second') });
+});
+
 describe('a second tab', () => {
   const twoTabs = () => {
     const id = draftFromBuiltIn(builtIn(5));

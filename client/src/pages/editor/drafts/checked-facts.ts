@@ -10,12 +10,19 @@ export type CheckedFacts = Readonly<Record<string, readonly Fact[]>>;
 
 const Stored = v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.array(Fact)));
 
+/** The records that the browser would not store. Like such a draft, they last as long as the page. */
+const unstored = new Map<string, CheckedFacts>();
+
 /** A draft of an earlier release has none, and so has one whose record is damaged. */
 export function loadChecked(draft: string): CheckedFacts {
   const { success, output } = v.safeParse(Stored, readStorage(`checked-facts:${draft}`));
-  return success ? output : {};
+  return unstored.get(draft) ?? (success ? output : {});
 }
 
 export function saveChecked(draft: string, checked: CheckedFacts): void {
-  writeStorage(`checked-facts:${draft}`, Object.keys(checked).length === 0 ? null : JSON.stringify(checked));
+  const name = `checked-facts:${draft}`;
+  const text = Object.keys(checked).length === 0 ? null : JSON.stringify(checked);
+  writeStorage(name, text);
+  if (readStorage(name) === text) unstored.delete(draft);
+  else unstored.set(draft, checked);
 }

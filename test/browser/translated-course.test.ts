@@ -81,7 +81,7 @@ class Screens implements Audience {
     if (isFirst) {
       await press(pages.console, text.message('pages/console/frame:menu.open'));
       await press(pages.console, text.message('pages/console/panels/menu:menu.part'));
-      const action = text.message('features/lesson-picker:teach');
+      const action = text.message('features/lesson-picker:start');
       await press(pages.console, text.message('features/lesson-picker:action', { title, action }));
     } else {
       await press(pages.console, text.message('pages/console:nextLesson', { title }));

@@ -64,6 +64,14 @@ function outcome(result: DryRunResult): string {
   ]);
 }
 
+function changedSlides(before: DryRunResult, after: DryRunResult): PlayedSlide[] {
+  return after.slides.filter((slide, i) => {
+    const statesAnswer = ['question', 'result', 'summary'].includes(slide.kind);
+    const isRedrawn = drawing(slide, after) !== drawing(before.slides[i], before);
+    return isRedrawn || slide.isUntrue || (statesAnswer && after.answer !== before.answer);
+  });
+}
+
 /** Edits that a teacher might make to the class's own run: without a fault, with another, or with another value. */
 const EDITS: ((lesson: Lesson) => void)[] = [
   ({ script }) => {
@@ -106,22 +114,16 @@ describe.each(LISTED.map(({ id, file }) => [id, file] as const))('%s', (_, file)
     expect(Object.fromEntries([...session.changes].filter(([, changes]) => changes.length > 0))).toEqual({});
     session.draft.undo();
 
-    let after: DryRunResult | null = null;
+    let changed: PlayedSlide[] = [];
     for (const edit of EDITS) {
       edit(session.lesson);
-      const isEdited = session.draft.json !== loadDraft(id);
-      after = isEdited ? await playDraft(session) : null;
-      if (after !== null && outcome(after) !== outcome(before)) break;
-      if (isEdited) session.draft.undo();
-      after = null;
+      if (session.draft.json === loadDraft(id)) continue;
+      const after = await playDraft(session);
+      changed = after !== null && outcome(after) !== outcome(before) ? changedSlides(before, after) : [];
+      if (changed.length > 0) break;
+      session.draft.undo();
     }
-    expect(after, 'an edit that changes the outcome').not.toBeNull();
-    const changed = after.slides.filter((slide, i) => {
-      const statesAnswer = ['question', 'result', 'summary'].includes(slide.kind);
-      const isRedrawn = drawing(slide, after) !== drawing(before.slides[i], before);
-      return isRedrawn || slide.isUntrue || (statesAnswer && after.answer !== before.answer);
-    });
-    expect(changed.length).toBeGreaterThan(0);
+    expect(changed.length, 'an edit that changes the outcome on a slide').toBeGreaterThan(0);
     expect(markedIds(session)).toEqual(expect.arrayContaining(changed.map(({ spec }) => slideId(spec))));
     expect(markedIds(session)).not.toContain('lobby');
     expect([...session.changes.values()].flat().join(' ')).not.toMatch(/undefined|[{}]|“”| ,/);

@@ -18,7 +18,7 @@ export type AutomaticWords = {
   readonly caption: string | null;
   /** How its latest requests end. */
   readonly outcome: string | null;
-  /** True of the run at the end of the slide, and false once its requests end differently. */
+  /** True of the run at the end of the slide, and false once a request that has ended ends differently. */
   readonly rule: RunPredicate | null;
 };
 

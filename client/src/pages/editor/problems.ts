@@ -9,6 +9,7 @@ import type { DryRun, Problem } from '../../features/lesson-picker/dry-run.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { UNMARKED } from './answers.ts';
 import { englishName } from './languages.ts';
+import { writtenSlides } from './slides/outline.ts';
 import { actionLabel } from './steps.ts';
 import { t } from './text/problems/messages.ts';
 import { t as placeText } from './text/places/messages.ts';
@@ -170,10 +171,7 @@ function anchorOf(place: string, lesson: Lesson): [anchor: string | null, where:
   const [named = '', table, name = ''] = /^(words\.slides|runs|words\.runs)\.([^.]+)/.exec(place) ?? [];
   const after = place.slice(named.length);
   if (table === 'words.slides') {
-    const added = allSlides(
-      lesson,
-      lesson.slides === undefined ? [{ kind: 'question' }, { kind: 'result' }] : [],
-    );
+    const added = lesson.slides === undefined ? writtenSlides(lesson) : allSlides(lesson, []);
     const unnumbered = added.find((spec) => slideId(spec) === name);
     if (unnumbered !== undefined)
       return [named, placeText.lookUp(`unnumbered.${unnumbered.kind}`) ?? name, after];

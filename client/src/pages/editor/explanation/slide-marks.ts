@@ -3,9 +3,9 @@ import { paragraphsOf } from '#shared/teaching/explanation.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { slideId, type TermMark } from '#shared/teaching/slide-spec.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
-import { allSlides } from '#shared/teaching/slides/outline.ts';
 import { splitAtTerms, type TermId } from '#shared/teaching/terms/terms.ts';
 import { slideWords } from '../edits.ts';
+import { writtenSlides } from '../slides/outline.ts';
 
 /** A word that opens the definition of `term`. */
 export type Mark = { readonly term: TermId; readonly text: string };
@@ -13,9 +13,8 @@ type MarkChange = { readonly term: TermId; readonly isOn: boolean; readonly lang
 
 /** By slide ID, the texts in which terms are marked: its own or its default explanation, and its answers for students. */
 export function markedTexts(lesson: Lesson): Map<string, string[]> {
-  const specs = allSlides(lesson, lesson.slides ?? [{ kind: 'question' }, { kind: 'result' }]);
   const defaults = new Map(
-    specs.map((spec) => [slideId(spec), slideKind(spec).defaultExplanation?.(lesson)]),
+    writtenSlides(lesson).map((spec) => [slideId(spec), slideKind(spec).defaultExplanation?.(lesson)]),
   );
   const { slides = {} } = lesson.words;
   return new Map(

@@ -43,9 +43,13 @@ export function listSlides(lesson: Lesson, result: DryRunResult | null): DraftSl
   });
 }
 
-/** The IDs of the slides that can have words. */
+/** The slides that can have words: all but the automatic ones. */
+export function writtenSlides(lesson: Lesson): PlannedSpec[] {
+  return allSlides(lesson, lesson.slides ?? ALWAYS_STAGED);
+}
+
 export function writtenSlideIds(lesson: Lesson): string[] {
-  return allSlides(lesson, lesson.slides ?? ALWAYS_STAGED).map(slideId);
+  return writtenSlides(lesson).map(slideId);
 }
 
 export function wordsOf(lesson: Lesson, { id, isAutomatic, played }: DraftSlide): SlideWords {

@@ -1,8 +1,8 @@
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { slideId } from '#shared/teaching/slide-spec.ts';
-import { allSlides } from '#shared/teaching/slides/outline.ts';
 import { occurrencesOf, SCRIPT_PLACE, type Line } from '#shared/teaching/translation/lines.ts';
 import { choiceNumber } from '../problems.ts';
+import { writtenSlides } from '../slides/outline.ts';
 import { t as placeText } from '../text/places/messages.ts';
 import { t } from './messages.ts';
 
@@ -90,9 +90,8 @@ function partsOf(lesson: Lesson): Part[] {
 
 /** By slide ID, with the numbers that the forms give them. */
 function slideTitles(lesson: Lesson): Map<string, string> {
-  const specs = allSlides(lesson, lesson.slides ?? [{ kind: 'question' }, { kind: 'result' }]);
   return new Map(
-    specs.map((spec, number) => {
+    writtenSlides(lesson).map((spec, number) => {
       if (number === 0) return [slideId(spec), placeText('unnumbered.lobby')];
       const name = number > (lesson.slides?.length ?? 0) ? placeText.lookUp(`unnumbered.${spec.kind}`) : null;
       return [slideId(spec), name ?? placeText('slide', { number })];

@@ -229,6 +229,26 @@ describe.each(releasesSince('0.10.0'))('translations that were used with version
   });
 });
 
+describe.each(releasesSince('1.1.0'))('drafts and results of version %s', (version) => {
+  const FIXTURES = fixturesOf(version);
+
+  test('a draft marks the same slides, and says what changed', async () => {
+    const { title, storage } = readJson(FIXTURES, 'browser/marked-draft.json');
+    const page = await open('/editor', storage);
+    await page.getByRole('link', { name: title }).first().click();
+    await page.getByRole('button', { name: 'Go through the 5 slides' }).click();
+    await page.getByText('Write quorum (W) was 2, and is now 3.').waitFor();
+  });
+
+  test('the results page shows a result file’s student ID and design', async () => {
+    const buffer = readFixture(path.join(FIXTURES, 'design-result.json'));
+    const page = await open('/solo.html?results');
+    const file = { name: 'result.json', mimeType: 'application/json', buffer };
+    await page.getByLabel('Choose files').setInputFiles(file);
+    await page.getByRole('row', { name: /^Zoë 007 .*W\s=\s2, R\s=\s3/ }).waitFor();
+  });
+});
+
 test.each(releasesSince('0.5.0'))(
   'a student’s browser of version %s resumes all that it held, and can be given up',
   async (version) => {

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { compressFixtures } from '../support/fixture-files.ts';
 import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browser-0.3.2.ts';
 import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
+import { writeBrowserFixtures as writeBrowserFixtures110 } from './writer/browser-1.1.0.ts';
 import { writeChangedRuns } from './writer/changed-runs.ts';
 import { writeBackupAndExport, writeClasses, type Scenario } from './writer/classes.ts';
 import { writeLanguageFixtures } from './writer/languages.ts';
@@ -66,6 +67,7 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
     await writeChangedRuns(release, 'after-rounds');
     await writeLanguageFixtures(release);
     await writeMidCourse(release);
+    await writeBrowserFixtures110(release);
   },
 };
 

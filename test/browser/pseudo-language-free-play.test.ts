@@ -98,6 +98,8 @@ test('free play has no text outside the catalogues on the wall or the console', 
   await shows(wall, 'As it was at');
   await check('rewind');
   await button(page, 'Back to live').click();
+  // Leaving the page would drop a press that the console has not sent yet.
+  await wall.getByText(pseudo('As it was at')).first().waitFor({ state: 'detached' });
 
   await askToEndClass(page);
   await button(page, 'End the class').waitFor();

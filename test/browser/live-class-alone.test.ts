@@ -25,12 +25,16 @@ async function downloadedBy(page: Page, press: () => Promise<void>): Promise<str
   return readFile(await download.path(), 'utf8');
 }
 
-async function expectAboveGuide({ guide }: Visitor, element: Locator): Promise<void> {
-  const overlap = async () => {
-    const [box, bar] = [await element.boundingBox(), await guide.boundingBox()];
-    return box.y + box.height - bar.y;
+/** The guide is below the phone on a narrow screen, and beside it on a wide one. */
+async function expectInViewOnPhone({ phone, guide }: Visitor, element: Locator): Promise<void> {
+  const hiddenHeight = async () => {
+    const [box, frame, bar] = await Promise.all(
+      [element, phone.owner(), guide].map((part) => part.boundingBox()),
+    );
+    const isGuideBeside = bar.x + bar.width <= frame.x;
+    return box.y + box.height - (isGuideBeside ? frame.y + frame.height : bar.y);
   };
-  await expect.poll(overlap).toBeLessThanOrEqual(0);
+  await expect.poll(hiddenHeight).toBeLessThanOrEqual(0);
 }
 
 async function playAsVisitor(): Promise<void> {
@@ -40,7 +44,7 @@ async function playAsVisitor(): Promise<void> {
   await page.getByRole('link', { name: 'Play alone' }).click();
   const visitor = new Visitor(page, async (step) => {
     if (step === 'warm-up')
-      await expectAboveGuide(visitor, visitor.phone.getByRole('button', { name: 'Pick for me' }));
+      await expectInViewOnPhone(visitor, visitor.phone.getByRole('button', { name: 'Pick for me' }));
     if (step === 'reveal 1') await expectAccessible(page);
     if (step === 'partition 2') await page.reload();
     if (step === 'reveal 2') await visitor.wall.getByText('confirmed, then lost').first().waitFor();
@@ -126,7 +130,7 @@ test('a visitor without a server plays the choice of reads, goes on to the shop,
     await readOn.waitFor();
     await expectNow(visitor.guide.getByRole('button', { name: 'Change the cost' }).count()).toBe(0);
     await readOn.click();
-    await expectAboveGuide(visitor, visitor.phone.getByRole('group', { name: 'Gift cards' }));
+    await expectInViewOnPhone(visitor, visitor.phone.getByRole('group', { name: 'Gift cards' }));
   });
   await visitor.guide.getByRole('button', { name: 'node', exact: true }).click();
   await page.getByRole('dialog', { name: 'node' }).getByRole('button', { name: 'Close' }).click();

@@ -12,6 +12,7 @@ import { assess } from '#shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
 import { summarize } from '#shared/analysis/summary.ts';
 import { nodesOf } from '#shared/scene/contents.ts';
+import { BUSY } from '#shared/scene/live.ts';
 import { sceneOf } from '#shared/scene/scene.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 import { PLAIN } from '../support/scenes.ts';
@@ -185,7 +186,7 @@ describe('who can write', () => {
 });
 
 describe('what became of what was asked', () => {
-  test('waiting is counted, answers are told, and people come before bots', () => {
+  test('waiting is counted, and answers are told', () => {
     const played = new Played('etcd')
       .cut()
       .request('n4', write('green'))
@@ -193,10 +194,18 @@ describe('what became of what was asked', () => {
     played.request('n1', write('blue'), 4200);
     expect(showStage(played).querySelector('.timer')?.textContent).toBe('waiting 4\u00a0s');
     expect(asked(played, SIDES.B)).toEqual(['n3 Read colour: got green', 'n4 Write green: OK']);
-    played.give({ kind: 'seat', node: 'n4', by: 'student' });
-    expect(asked(played, SIDES.B)).toEqual(['n4 Write green: OK']);
     played.simulation.advance(played.simulation.now + 12_000);
     expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: unknown: timeout']);
+  });
+
+  test('people come before bots once the class is busy', () => {
+    const played = new Played('etcd').give({ kind: 'seat', node: 'n4', by: 'student' });
+    const readAsBot = () => played.request('n3', { kind: 'read', key: 'colour' });
+    played.request('n4', write('green'));
+    for (let requests = 1; requests < BUSY.calmMax; requests++) readAsBot();
+    expect(asked(played, SIDES.B)).toEqual(['n3 Read colour: got green', 'n4 Write green: OK']);
+    readAsBot();
+    expect(asked(played, SIDES.B)).toEqual(['n4 Write green: OK']);
   });
 
   test('a read that times out is not called refused, and an increment says its amount', () => {

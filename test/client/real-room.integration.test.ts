@@ -32,8 +32,8 @@ type Draw = (count: number) => number;
 
 /** Reads the large button, waits for the class, and taps a moment after a last look. */
 class Teacher {
-  /** The label that each request was meant for, by its ID. */
-  readonly intents = new Map<string, string>();
+  /** The label that each press was meant for, by its number. A later press may repeat an unanswered one's request ID. */
+  readonly intents = new Map<number, string>();
   readonly #buttons: HTMLElement;
   #label = '';
   #lookAt = 0;
@@ -60,7 +60,7 @@ class Teacher {
     this.#tap = null;
     const { line } = this.device;
     if (this.draw(5) === 0) line.stall(this.draw(14_000));
-    line.onSend = ({ ref }) => this.intents.has(ref) || this.intents.set(ref, intent);
+    line.onSend = ({ seen }) => this.intents.has(seen?.press) || this.intents.set(seen?.press, intent);
     button.click();
   }
 }
@@ -167,7 +167,7 @@ test.each(SEEDS)(
       await room.pass(STEP_MS);
       for (const { device, intents } of teachers)
         for (const { payload, answer } of device.line.exchanges)
-          if (answer.ok && isPress(payload)) steps.set(payload.ref, intents.get(payload.ref));
+          if (answer.ok && isPress(payload)) steps.set(payload.ref, intents.get(payload.seen.press));
     }
     // Whatever is still held back arrives now.
     await room.pass(30_000);

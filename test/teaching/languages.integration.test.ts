@@ -19,7 +19,7 @@ const SHOWN_INSTEAD = { items: 'itemLabels', word: 'wordLabel', text: 'label' };
 const VALUE_FIELDS = ['value', 'values', 'got', 'item'];
 /** Names that stay as they are, a term in brackets, and the title of a lesson that has no translation. */
 const KEPT_NAMES =
-  /Student \d|Cleo|etcd|Riak|Cassandra|Dynamo|Kubernetes|Seth|Gilbert|Nancy|Lynch|（escrow）|Quorums and clocks/g;
+  /Student \d|Cleo|etcd|Riak|Cassandra|CouchDB|Dynamo|HBase|Spanner|Kubernetes|Seth|Gilbert|Nancy|Lynch|（escrow）|Quorums and clocks/g;
 
 function englishIn(data: unknown, names: object, field = ''): string[] {
   if (typeof data === 'string') {

@@ -143,6 +143,11 @@ export class Instructor extends Screen {
     await this.request('cue', { ref: this.newRef(), cue: { kind: 'challenge', setup } });
   }
 
+  /** Has the wall say that the class is saved. */
+  async finishForToday(): Promise<void> {
+    await this.request('cue', { ref: this.newRef(), cue: { kind: 'saved-notice', shown: true } });
+  }
+
   async skipDecisions(): Promise<void> {
     await this.request('cue', { ref: this.newRef(), cue: { kind: 'skip-decisions' } });
   }

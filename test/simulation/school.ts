@@ -166,6 +166,7 @@ export class School {
     await instructor.mergeConflict();
     await instructor.playRound();
     await instructor.setChallenge();
+    await instructor.finishForToday();
   }
 
   async #probeStudent(student: Student): Promise<void> {

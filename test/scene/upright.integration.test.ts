@@ -46,8 +46,11 @@ describe('an upright history', () => {
   });
 
   test('leaves a request that still waits open past the one that is planned', () => {
-    const { timeline } = histories.find((one) => one.timeline.bars.some(({ mark }) => mark === 'open'));
-    const [open, planned] = ['open', 'planned'].map((mark) =>
+    const marks = ['open', 'planned'];
+    const { timeline } = histories.find((one) =>
+      marks.every((mark) => one.timeline.bars.some((bar) => bar.mark === mark)),
+    );
+    const [open, planned] = marks.map((mark) =>
       historyLines(timeline).lines.find((line) => line.kind === 'request' && line.bar.mark === mark),
     );
     expect(open.until).toBeGreaterThan(planned.until);

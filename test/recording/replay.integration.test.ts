@@ -103,7 +103,8 @@ describe.each(sweepEvery(4, SYSTEMS).map(({ id }) => id))('a replay: %s', { time
     const before = reading.recording as Recording;
     const replay = new Replay(before);
     const simulation = replay.seek(endOf(before));
-    const checkpointer = new Checkpointer(replay.simulation.save());
+    // As on the server, the base is the stored state. The replay's own may have a recovered witness as well.
+    const checkpointer = new Checkpointer(replay.states.soundAt(before.checkpoints.length - 1));
     const entry = {
       seq: simulation.seq + 1,
       at: END + 10,

@@ -42,16 +42,21 @@ test.each(sweepEvery(4, scripted).map((file) => [file.id, file] as const))(
     const slides = listSlides(lesson, played);
     const compared = new Set<string>();
     const room = await VirtualClass.open(id, 2);
-    room.onSlideEnd = () => {
+    for (;;) {
+      await room.until(() => ['slide', 'end'].includes(room.teacher.notes.next.does));
+      // If the students' timing differed from the script's, the wall gets the outcome once it has been checked.
+      await room.until(() => room.wall.slide.content.isPlaying !== true);
       const { slide } = room.wall;
       const { spec } = slides[slide.index];
       const preview = wallSlide(lesson, played, slides, slides[slide.index]);
-      if (preview === null) return expect(['lobby', 'reveal']).toContain(spec.kind);
-      expect.soft(appearance(preview), `slide ${slide.index}`).toEqual(appearance(slide));
-      compared.add(spec.kind);
-    };
-    await room.playTo('summary');
-    room.onSlideEnd();
+      if (preview === null) expect(['lobby', 'reveal']).toContain(spec.kind);
+      else {
+        expect.soft(appearance(preview), `slide ${slide.index}`).toEqual(appearance(slide));
+        compared.add(spec.kind);
+      }
+      if (slide.section === 'summary') break;
+      await room.press('next');
+    }
     expect([...compared]).toEqual(expect.arrayContaining(['question', 'result', 'summary']));
   },
 );

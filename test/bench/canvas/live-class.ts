@@ -156,7 +156,7 @@ export class LiveClass {
       setup: setup.id,
       name: setup.system,
       prepare: () => this.#predict(),
-      opened: () => screen.shows('The network is cut. Paint a new picture!'),
+      opened: () => screen.shows('The network is cut. Paint'),
       act: () => crowd.do('paint', options.paintMs),
       caughtUp: () => screen.shows('One picture again.'),
       async drawingDelays(strokes) {

@@ -32,6 +32,8 @@ describe('a teacher’s question', () => {
     ['export grades', 'teaching/results.html#export-grades'],
     ['take attendance', 'teaching/results.html#which-marks-count'],
     ['how do studnets hand in homwork', 'teaching/homework.html#set-homework'],
+    ['midterm', 'teaching/practice.html#exams'],
+    ['print a worksheet', 'teaching/practice.html#on-paper'],
     ['get the scores into moodle', 'teaching/course-gradebook.html'],
     ['gdpr', 'teaching/student-data.html'],
     ['colorblind', 'teaching/accessibility.html'],

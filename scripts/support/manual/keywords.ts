@@ -74,6 +74,12 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     'download-a-report': 'statistics, summary, vote results, who answered what, include names',
     'after-the-class-has-ended': 'podium, leaderboard, ranking, winner, competition',
   },
+  'teaching/practice.html': {
+    '': 'exercises, drill, practice problems',
+    exams: 'test, midterm, final, assessment',
+    'on-paper': 'print a quiz, worksheet, answer key',
+    'in-moodle-or-canvas': 'question bank, online quiz',
+  },
   'teaching/course-gradebook.html': {
     '': 'import grades, upload, sync, integration, Google Classroom, roster, student ID',
   },

@@ -53,7 +53,7 @@ export type VersionEntry =
       partition: string | null,
       first: string | null,
     ]
-  /** A node passed a write on under a name of its own. */
+  /** A node forwarded a write under an alias. */
   | readonly [kind: 'forward', alias: string, operation: string]
   /** A version appeared. `Version` explains the fields. */
   | readonly [
@@ -73,7 +73,10 @@ export type VersionEntry =
       siblings: readonly Siblings[],
     ];
 
-/** The versions of a key in a node's copies, the sets of siblings among them, and the versions in its hints. */
+/**
+ * The versions of a key in a node's copies, the sets of siblings among them, and the versions in its hints. Checkpoints
+ * store it as this array.
+ */
 export type Holding = readonly [
   copies: readonly VersionId[],
   siblings: readonly Siblings[],

@@ -8,15 +8,14 @@ type Item = VersionId | Siblings;
 /** By `identityOf` an item. */
 type Counts = Map<number | string, number>;
 
-const PARTS = [0, 1, 2] as const;
-
 export const HOLDS_NOTHING: Holding = [[], [], []];
 
 /** What each node holds of one key. It counts each version's holders, so that few steps have to visit every node. */
 export class Holders {
   readonly #holdings = new Map<NodeId, Holding>();
-  /** One for each part of a holding. */
-  readonly #counts: readonly [Counts, Counts, Counts] = [new Map(), new Map(), new Map()];
+  readonly #copyCounts: Counts = new Map();
+  readonly #siblingCounts: Counts = new Map();
+  readonly #hintCounts: Counts = new Map();
 
   get(node: NodeId): Holding {
     return this.#holdings.get(node) ?? HOLDS_NOTHING;
@@ -26,12 +25,14 @@ export class Holders {
   set(node: NodeId, holding: Holding): boolean {
     const before = this.get(node);
     if (equal(before, holding)) return false;
-    let hasChanged = false;
-    for (const part of PARTS)
-      hasChanged = recount(this.#counts[part], before[part], holding[part]) || hasChanged;
+    const [copiesBefore, siblingsBefore, hintsBefore] = before;
+    const [copies, siblings, hints] = holding;
+    const haveCopiesChanged = recount(this.#copyCounts, copiesBefore, copies);
+    const haveSiblingsChanged = recount(this.#siblingCounts, siblingsBefore, siblings);
+    const haveHintsChanged = recount(this.#hintCounts, hintsBefore, hints);
     if (equal(holding, HOLDS_NOTHING)) this.#holdings.delete(node);
     else this.#holdings.set(node, holding);
-    return hasChanged;
+    return haveCopiesChanged || haveSiblingsChanged || haveHintsChanged;
   }
 
   /** What these nodes hold together, in the order of each item's first holder. */
@@ -45,9 +46,9 @@ export class Holders {
       return [...items.values()];
     };
     return [
-      collect(this.#counts[0], ([copies]) => copies),
-      collect(this.#counts[1], ([, siblings]) => siblings),
-      collect(this.#counts[2], (holding) => holding[2]),
+      collect(this.#copyCounts, ([copies]) => copies),
+      collect(this.#siblingCounts, ([, siblings]) => siblings),
+      collect(this.#hintCounts, ([, , hints]) => hints),
     ];
   }
 

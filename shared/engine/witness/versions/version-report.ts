@@ -73,20 +73,22 @@ export class VersionReport implements NodeReport {
   }
 
   previous(key: string): string | undefined {
-    const [[id]] = this.#log.holdingOf(key, this.#node);
+    const [copies] = this.#log.holdingOf(key, this.#node);
+    const [id] = copies;
     return id === undefined ? undefined : this.#log.of(key)?.versions.get(id)?.name;
   }
 
   #holdingOf(key: string, { copies, hints = [] }: Stored, operation: string | undefined): Holding {
-    const holding: [VersionId[], Siblings[], VersionId[]] = [[], [], []];
-    const [held, siblings, hinted] = holding;
+    const held: VersionId[] = [];
+    const siblings: Siblings[] = [];
+    const hinted: VersionId[] = [];
     for (const copy of copies) {
       const ids = copy.map((version) => this.#idOf(key, version, operation, false));
       for (const id of ids) include(held, id);
       if (ids.length > 1) siblings.push(ids);
     }
     for (const version of hints) include(hinted, this.#idOf(key, version, operation, false));
-    return holding;
+    return [held, siblings, hinted];
   }
 
   #idOf(

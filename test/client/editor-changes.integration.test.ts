@@ -177,6 +177,25 @@ test('a refused step of a comparison run can be removed, although it has no form
   ]);
 });
 
+test('another system drops only the options that it lacks, and leaves a step that was wrong before', () => {
+  const lesson = electionLesson();
+  const read = { at: 20_000, do: 'read', node: 'n5', key: 'colour' };
+  const wrongSteps = [
+    { ...read, node: 'n9' },
+    { ...read, options: { mistyped: true } },
+  ];
+  const serializable = { consistency: 'serializable' };
+  lesson.runs = {};
+  lesson.script.steps = [
+    ...wrongSteps,
+    { ...read, options: serializable },
+    { ...read, options: { mistyped: true, ...serializable } },
+  ];
+  const { lesson: changed, dropped } = planSystemChange(lesson, 'main', 'last-write-wins');
+  expect(changed.script.steps).toEqual([...wrongSteps, read, { ...read, options: { mistyped: true } }]);
+  expect(dropped).toEqual([expect.stringMatching(/option “consistency”/i)]);
+});
+
 test('a system without decisions by hand names the slides that go with them', () => {
   const lesson = builtIn(31);
   const { removedSlides, lesson: changed } = planSystemChange(lesson, 'main', 'last-write-wins');

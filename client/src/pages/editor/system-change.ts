@@ -56,17 +56,20 @@ function dropUnsupported(lesson: Lesson, run: string, before: Script): string[] 
   const runName = run === MAIN_RUN ? t('loss.ownRun') : placeText('run', { name: runLabel(lesson, run) });
   const dropped: string[] = [];
 
+  const isUnsupported = (step: ScriptStep): boolean => isRefused(script, step) && !isRefused(before, step);
+
   function supportedPart(step: ScriptStep): ScriptStep[] {
-    const field = refusedField(script, step);
-    if (field === null || field === refusedField(before, step)) return [step];
-    const option = /^options\.([^.]+)/.exec(field)?.[1];
-    if (option === undefined || !('options' in step)) {
+    if (isUnsupported('options' in step ? { ...step, options: undefined } : step)) {
       dropped.push(t('loss.step', { run: runName, action: actionLabel(step.do), seconds: step.at / 1000 }));
       return [];
     }
-    dropped.push(t('loss.option', { option: optionName(option) }));
-    const { [option]: _, ...others } = step.options ?? {};
-    return supportedPart({ ...step, options: Object.keys(others).length === 0 ? undefined : others });
+    if (!('options' in step)) return [step];
+    const options = Object.entries(step.options ?? {});
+    const lost = options.filter(([name, value]) => isUnsupported({ ...step, options: { [name]: value } }));
+    if (lost.length === 0) return [step];
+    dropped.push(...lost.map(([name]) => t('loss.option', { option: optionName(name) })));
+    const kept = options.filter((option) => !lost.includes(option));
+    return [{ ...step, options: kept.length === 0 ? undefined : Object.fromEntries(kept) }];
   }
 
   const steps = script.steps.flatMap(supportedPart);
@@ -74,16 +77,20 @@ function dropUnsupported(lesson: Lesson, run: string, before: Script): string[] 
   return dropped;
 }
 
-/** The field for which a script's cluster refuses a step; null if it does not. */
-function refusedField(script: Script, step: ScriptStep): string | null {
+/** Whether a script's cluster refuses a step. A cluster whose own settings are wrong says nothing about its steps. */
+function isRefused(script: Script, step: ScriptStep): boolean {
   // Compiling a decision would play the run.
-  if (step.do === 'decide') return isByHand(script) ? null : 'do';
+  if (step.do === 'decide') return !isByHand(script);
+  return !compiles(script, [step]) && compiles(script, []);
+}
+
+function compiles(script: Script, steps: ScriptStep[]): boolean {
   try {
-    compileScript({ ...script, load: undefined, steps: [step] });
-    return null;
+    compileScript({ ...script, load: undefined, steps });
+    return true;
   } catch (error) {
-    if (!(error instanceof ScriptError)) throw error;
-    return /^steps\[0\]\.([^:]+):/.exec(error.message)?.[1] ?? null;
+    if (error instanceof ScriptError) return false;
+    throw error;
   }
 }
 

@@ -52,6 +52,10 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
+  /* These lines are where the picture's key would otherwise reach into the margin. */
+  div:has(> :global([data-partly-served])) {
+    --overhang: 0em;
+  }
   .aside {
     width: 14em;
   }

@@ -21,7 +21,7 @@
   );
 </script>
 
-<div>
+<div data-partly-served={partlyServed.length > 0 ? '' : undefined}>
   {#each partlyServed.slice(0, PARTLY_SERVED_MAX) as side (side.nodes[0])}
     <b>{sideName(side, groups, sides)}</b>
     <KeyServices keys={side.keys} most={2} />

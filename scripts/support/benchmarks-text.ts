@@ -18,7 +18,7 @@ export function readBenchOutputs(): BenchOutput[] {
   return files.sort().map((file) => JSON.parse(readFileSync(path.join(FOLDER, file), 'utf8')) as BenchOutput);
 }
 
-/** `page` is the document as it stands, whose prose is kept. A part without a table of its own is an "other part". */
+/** `page` is the current document, whose prose is kept. A part without a table of its own is an "other part". */
 export function benchmarksText(page: string, outputs: readonly BenchOutput[]): string {
   const benches = outputs.flatMap((output) => output.benches);
   const placed = [...page.matchAll(OWN_TABLE)].map(([, name]) => name);

@@ -64,7 +64,7 @@ export type RoundChapter = ChapterBase & {
   /** Null outside the ready set-ups. */
   readonly setup: SetupId | null;
   /**
-   * The class went on before the network was healed, so `round` has no final result. On another board than the canvas,
+   * The class moved on before the network was healed, so `round` has no final result. On another board than the canvas,
    * only such a round has a chapter of this kind.
    */
   readonly isLeftInCut?: true;

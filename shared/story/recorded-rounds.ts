@@ -19,7 +19,7 @@ type Painting = {
   firstMerge: number | null;
 };
 
-/** If it was left in its cut, its `result` is how things stood when the class went on. */
+/** If it was left in its cut, its `result` is the state at the time when the class moved on. */
 export type ReplayedRound = RoundRecord & { readonly isLeftInCut?: true };
 
 /** Of the faults that follow a picture, this many can end the time in which it was revealed. */

@@ -131,7 +131,7 @@ export type SlideContent =
       readonly longestText?: number;
       /** Null with `textOnly`, and for a moment after a restart, while the server replays the lesson. */
       readonly scene: Scene | null;
-      /** Only on a slide that has no picture. `body` stands under its caption. */
+      /** Only on a slide that has no picture. `body` is shown under its caption. */
       readonly textOnly?: { readonly body: string | null };
       /** The name of the run; null in a lesson that has only one. */
       readonly run: string | null;
@@ -438,7 +438,7 @@ export type PhoneStep = {
   readonly isReview: boolean;
   /** The slide's caption, its question, the result's reason, or the summary's takeaway. */
   readonly heading: string | null;
-  /** Only on a slide with text alone: what stands under its caption. */
+  /** Only on a slide with text alone: the text under its caption. */
   readonly body?: string;
   readonly given: string | null;
   readonly outcome: string | null;

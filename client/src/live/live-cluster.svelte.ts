@@ -41,7 +41,7 @@ interface RunListener {
 interface LiveClusterHost {
   /** Asks the server for its current state. It must not reconnect: the teacher's presses would be refused meanwhile. */
   readonly resync: () => void;
-  /** It is told nothing before the first call of `requireListener`. */
+  /** It gets no events before the first call of `requireListener`. */
   readonly listener?: RunListener;
   /** Real milliseconds. */
   readonly clock?: () => number;
@@ -78,7 +78,7 @@ const SHOWN_MARK = 'cluster-shown';
  * Replays a cluster's recording in this browser, up to the server's clock. Feed it with `listen`.
  *
  * One rule fits it to any cluster and computer: the replay stays current, and everything else gets a share of the time,
- * by its measured cost. Dearer updates come less often, and dearer observers are dropped. A fault or another command
+ * by its measured cost. Costlier updates come less often, and costlier observers are dropped. A fault or another command
  * of the teacher's is always published at once.
  *
  * An update of a large cluster takes several frames: one for the picture, and one for each of its `later` parts.

@@ -33,7 +33,7 @@ export class LiveSimulation {
   #applied = 0;
   #checks: DigestCheck[] = [];
   #skippedChecks = 0;
-  /** The digest for the first check, while it is being computed. The simulation stands still meanwhile. */
+  /** The digest for the first check, while it is being computed. The simulation is paused meanwhile. */
   #digesting: Generator<void, string> | null = null;
   #lastUrgentSeq = -1;
   readonly #viewCache: ViewCache;

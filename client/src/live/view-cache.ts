@@ -3,7 +3,7 @@ import type { NodeId } from '#shared/sim/operation.ts';
 import { NO_KEY, type ReplicaView } from '#shared/sim/protocol.ts';
 
 /**
- * Makes `world.view` read each node once for as long as the world stands still. The picture, the narrative and the
+ * Makes `world.view` read each node once until the world changes. The picture, the narrative and the
  * console's advice all ask for every node's view. Whatever changes the world must do so inside `whileChanging`.
  */
 export class ViewCache {

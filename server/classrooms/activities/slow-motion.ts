@@ -3,7 +3,7 @@ import { once } from '#server/base/once.ts';
 import { message } from '../views/publisher.ts';
 import type { ActivityDeps, ClassActivity } from './activity.ts';
 
-/** A revealed request in slow motion. It lies over the result, and gives way to whatever else begins, or waits beneath a cover. */
+/** A revealed request in slow motion. It is shown over the result. Another activity ends it, unless that only covers it. */
 export function slowMotionActivity({
   stored,
   slowMotions,

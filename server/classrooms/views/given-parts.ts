@@ -21,7 +21,7 @@ export function givenParts({ history, questions }: StoredClassroom): string[] {
 }
 
 /**
- * The part of the core course from which a class continues. A part that was only opened may have been a slip, so it
+ * The part of the core course from which a class continues. A part that was only opened may have been a mistake, so it
  * counts only until another one is. Null if the class has opened none.
  */
 export function furthestPartOf(stored: StoredClassroom): string | null {

@@ -85,7 +85,7 @@ class VersionJudge {
 
   /**
    * The next write on the same side or, if none was confirmed by then, the one that the copies had in its place when
-   * the key was next written. Copies pass through other versions while they converge, which nobody needs to hear of.
+   * the key was next written. Copies pass through other versions while they converge, which are not reported.
    */
   #replacementOf(write: SeenWrite): SeenWrite | undefined {
     const fits = (other: SeenWrite): boolean =>

@@ -149,7 +149,7 @@ export function catchUpOf(
 const FIRST_COMMIT_MS = 1000;
 
 /**
- * The catch-up before a round's reveal. A result should not change before the class's eyes, so this also waits while a
+ * The catch-up before a round's reveal. A result should not change while the class sees it, so this also waits while a
  * stroke that timed out can take effect: it is still queued in a connection, or in the log of a cluster that has yet
  * to elect a leader.
  */

@@ -28,7 +28,7 @@ type DriverState = {
 export type MemberCopy = { readonly head: ChangeId; readonly shard: Shard };
 
 /**
- * Watches which writes each copy of the data has. Released engines do not record that, so the witness stands outside
+ * Watches which writes each copy of the data has. Released engines do not record that, so the witness works outside
  * them: it wraps the steps of the replicas and drivers, and only reads. Where a failover can discard writes, it keeps a
  * tree of changes. Where one version beats another, it has a watcher of versions.
  */

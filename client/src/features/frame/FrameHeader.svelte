@@ -23,7 +23,7 @@
     readonly corner?: Snippet | undefined;
     /** A small control in the margin. */
     readonly control?: Snippet | undefined;
-    /** Time stands still, and everybody should look up. */
+    /** Time is paused, and everybody should look up. */
     readonly isPaused?: boolean;
     readonly isPage?: boolean;
     /** Makes the header a region of this name, whose headline is read aloud when it changes. */

@@ -65,7 +65,7 @@ export function slideHeadline(
   }
 }
 
-/** Without a body, the caption stands in the middle of the slide, as a title does. */
+/** Without a body, the caption is centred on the slide, like a title. */
 export function textHeadline({ caption, textOnly }: ContentOf<'scene'>): FrameHeadlineText {
   return textOnly?.body == null ? { text: caption, isInContent: true } : captionHeadline(caption);
 }

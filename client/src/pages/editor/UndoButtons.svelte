@@ -14,8 +14,8 @@
   const session = getSession();
   const { draft } = session;
 
-  async function travel(move: 'undo' | 'redo'): Promise<void> {
-    const place = session.travel(move);
+  async function undoOrRedo(move: 'undo' | 'redo'): Promise<void> {
+    const place = session.undoOrRedo(move);
     if (place === null) return;
     // The view itself says so if it does not arrive.
     if (session.view === 'translate') await loadTranslateView().catch(() => undefined);
@@ -28,13 +28,13 @@
     const key = event.key.toLowerCase();
     if ((key !== 'z' && key !== 'y') || document.querySelector('dialog[open]') !== null) return;
     event.preventDefault();
-    void travel(key === 'z' && !event.shiftKey ? 'undo' : 'redo');
+    void undoOrRedo(key === 'z' && !event.shiftKey ? 'undo' : 'redo');
   }
 </script>
 
 <svelte:window {onkeydown} />
 
-<Button size="s" tone="quiet" disabled={!draft.canUndo} onclick={() => void travel('undo')}>
+<Button size="s" tone="quiet" disabled={!draft.canUndo} onclick={() => void undoOrRedo('undo')}>
   {#snippet icon()}<Undo size={16} aria-hidden="true" />{/snippet}
   {t('undo')}
 </Button>
@@ -44,7 +44,7 @@
   aria-label={t('redo')}
   title={t('redo')}
   disabled={!draft.canRedo}
-  onclick={() => void travel('redo')}
+  onclick={() => void undoOrRedo('redo')}
 >
   {#snippet icon()}<Redo size={16} aria-hidden="true" />{/snippet}
 </Button>

@@ -7,7 +7,7 @@ import { t } from './text/edits/messages.ts';
 
 /* Adding and moving plain slides. Each edit changes the lesson in place, and leaves every other slide as it is. */
 
-/** Where a plain slide can stand: before the slide at `index`, in a fork's `branch` or outside any. */
+/** Where a plain slide can go: before the slide at `index`, in a fork's `branch` or outside any. */
 type Position = { readonly index: number; readonly branch: string | undefined };
 
 /** A vote stays next to what comes of it, and nothing interrupts a goal. */

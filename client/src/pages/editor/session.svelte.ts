@@ -132,7 +132,7 @@ export class EditorSession {
   }
 
   /** Undoes or redoes an edit, names it and opens its view. Returns its place; null if nothing has changed. */
-  travel(move: 'undo' | 'redo'): string | null {
+  undoOrRedo(move: 'undo' | 'redo'): string | null {
     const stateNow = (): DraftState => ({ lesson: this.lesson, checked: this.draft.checked });
     const left = stateNow();
     this.draft[move]();

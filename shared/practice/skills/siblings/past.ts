@@ -34,8 +34,8 @@ export function namesOnlyItsNodes({ start, events }: Past): boolean {
 }
 
 /**
- * The versions in the order of their writes. In textbooks, a sync passes on all versions that a node has. The engine's
- * nodes reliably pass on only their own, so a case is drawn only if both kinds of sync give the same vectors.
+ * The versions in the order of their writes. In textbooks, a sync forwards all versions that a node has. The engine's
+ * nodes reliably send only their own, so a case is drawn only if both kinds of sync give the same vectors.
  */
 export function versionsOf({ start, events }: Past, passedOn: 'all' | 'own'): Version[] {
   const versions: Version[] = [];

@@ -139,7 +139,7 @@
     padding-inline: var(--space-2);
     font-size: min(1rem, 4.4vw);
   }
-  /* On a large screen, the buttons follow the case instead of standing far below it. */
+  /* On a large screen, the buttons follow the case instead of being far below it. */
   @media (min-width: 40rem) and (min-height: 48rem) {
     .frame {
       grid-template-rows: auto minmax(0, 41rem) auto;

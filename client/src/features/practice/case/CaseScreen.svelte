@@ -59,7 +59,7 @@
   const isAnswered = $derived(answer !== null);
   /** Compared by content, because the owner may pass an equal case as a new object. */
   const step = $derived(canonical([practiceCase, isAnswered]));
-  /** Starts afresh with each case, and with its answer. */
+  /** Resets with each case, and with its answer. */
   let local = $derived.by((): Local => {
     void step;
     const isIntroduced = !isAnswered && untrack(() => startsWithExample);

@@ -84,7 +84,7 @@
     align-items: center;
     padding: 0 var(--space-2);
   }
-  /* No finger has to hit it. */
+  /* It need not be large enough to tap. */
   div.row {
     min-height: 2.4rem;
   }

@@ -1,7 +1,7 @@
 import type { Snippet } from 'svelte';
 import type { Answer, Item, Skill } from '#shared/practice/skill.ts';
 
-/** The state of a case's choices, which its figure passes on to each `Choice`. */
+/** The state of a case's choices, which its figure forwards to each `Choice`. */
 export type Choices = {
   readonly form: Skill['form'];
   /** Null while nothing is chosen. Empty for "none of them". */

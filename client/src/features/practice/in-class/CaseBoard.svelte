@@ -172,7 +172,7 @@
   b {
     min-width: 4.6rem;
   }
-  /* In a tile, the bar stands upright. */
+  /* In a tile, the bar is vertical. */
   .isUpright {
     flex: 1;
     flex-direction: column;

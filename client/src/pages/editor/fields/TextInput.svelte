@@ -79,7 +79,7 @@
 </Labelled>
 
 <style>
-  /* The highlights lie under the field. They stretch it to its whole text, so that it never scrolls away from them. */
+  /* The highlights are behind the field. They stretch it to its whole text, so that it never scrolls away from them. */
   div {
     display: grid;
     grid-template-columns: minmax(0, 1fr);

@@ -24,7 +24,7 @@
     else pending = change;
   }
 
-  /** It is planned anew, because another tab may have changed the draft while the dialog was open. */
+  /** The change is planned again, because another tab may have changed the draft while the dialog was open. */
   function apply(system: string): void {
     const { lesson, sideEffect } = planSystemChange(session.lesson, run, system);
     session.draft.report(sideEffect);

@@ -89,7 +89,7 @@
   nav > :global(*) {
     flex: none;
   }
-  /* Only the list scrolls, so that its buttons stay in view. A shadow shows that it goes on. */
+  /* Only the list scrolls, so that its buttons stay in view. A shadow shows that there is more. */
   nav > ol {
     position: relative;
     flex: 0 1 auto;

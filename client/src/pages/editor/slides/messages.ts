@@ -11,7 +11,7 @@ export const t = defineMessages({
   'add.place':
     'It comes after {number, plural, =0 {the start} other {slide #}}. Nothing runs while it is shown.',
   'add.picture': 'Keep the picture',
-  'add.pictureText': 'The previous picture stands still under your caption. Good for a discussion.',
+  'add.pictureText': 'The previous picture stays on screen, with your caption. Good for a discussion.',
   'add.text': 'Text alone',
   'add.textText': 'A title, or a caption with a few lines under it.',
   moveUp: 'Move this slide up',
@@ -31,8 +31,7 @@ export const t = defineMessages({
   lobbyPlaceholder: 'The class code and its QR code appear here.',
   classPlaceholder: 'What your class does appears here.',
   unplayedPlaceholder: 'The picture appears once bots can play the lesson.',
-  nothingToHold:
-    'The slide before this one has no picture that can stand still, so only the caption is shown.',
+  nothingToHold: 'The slide before this one has no picture to keep, so only the caption is shown.',
   earlierPicture: 'Bots cannot play the draft as it is, so this picture may be out of date.',
   tooLong: 'This slide has {words} words, and about {max} fit. Shorten or split it, or its text will shrink.',
 
@@ -62,7 +61,7 @@ export const t = defineMessages({
   'group.shared': 'Words shared with other slides',
   'group.settings': 'Picture and timing',
   privateCharacter:
-    'This text has a symbol from a special font, which screens show as a box. Delete it, or type it anew.',
+    'This text has a symbol from a special font, which screens show as a box. Delete it, or type it again.',
   private: 'Students’ links and files leave this out.',
   'field.caption': 'Caption',
   'field.body': 'Text under the caption (optional)',
@@ -81,7 +80,7 @@ export const t = defineMessages({
   'field.prompt': 'Text on {node}’s card (optional)',
   'field.run': 'Name of the run',
   'field.nthRun': 'Name of run {position}',
-  'hint.body': 'Without it, the caption stands in the middle of the slide, as a title.',
+  'hint.body': 'Without it, the caption is centred on the slide, as a title.',
   'hint.explanation': 'On phones, in homework and in print. Give no later answer away.',
   'hint.longerExplanation': 'If you write one, students read it in place of the shorter one.',
   'hint.purpose': 'Students read this before they begin. It also opens the lecture notes.',

@@ -8,7 +8,7 @@
   type Props = {
     readonly rows: readonly PlanRow[];
     readonly startMinute: number;
-    /** Stands above the first row, and is printed on the same page. */
+    /** Shown above the first row, and printed on the same page. */
     readonly heading?: Snippet;
     /** The full plan shows more of each row than its headline. */
     readonly content?: Snippet<[PlanRow]> | undefined;

@@ -112,7 +112,7 @@ export function mergeResults(earlier: LessonResult, later: LessonResult): Lesson
   };
 }
 
-/** A level can fall, so the number of cases says which result is the newer one. The first finish stands. */
+/** A level can fall, so the number of cases says which result is the newer one. A finished skill stays finished. */
 export function isFurtherInSkill(result: LessonResult, other: LessonResult): boolean {
   if (other.isFinished) return false;
   return result.isFinished || (result.practice?.cases ?? 0) > (other.practice?.cases ?? 0);

@@ -17,7 +17,7 @@
   import MoreLessons from './MoreLessons.svelte';
   import { withinPage } from './within-page.ts';
 
-  /** The end of the path: the learner's score, the tasks and questions that they missed, and where to go on. */
+  /** The end of the path: the learner's score, the tasks and questions that they missed, and where to continue. */
   const answered = $derived(
     LEARNING_PATH.flatMap((id) =>
       (learningRecord.part(id)?.questions ?? []).map((question) => ({ part: coursePart(id), question })),

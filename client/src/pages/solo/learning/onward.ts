@@ -6,7 +6,7 @@ import { withinPage } from './within-page.ts';
 
 export type Onward = { readonly href: string; readonly label: string };
 
-/** Where the course goes on after a part. `id` is null for a lesson file. */
+/** Where the course continues after a part. `id` is null for a lesson file. */
 export function onwardFrom(id: string | null): Onward {
   const isOnPath = id !== null && partNumberOf(id) !== null;
   const next = id === null ? null : partAfter(id);

@@ -2,7 +2,7 @@
   import { learnerStorage } from '#client/src/features/browser-data/learner-storage.ts';
   import { t } from './messages.ts';
 
-  /** Says that practice outside homework has started afresh, or will after a reload. */
+  /** Says that practice outside homework has been reset, or will be after a reload. */
   const { wasDamaged }: { readonly wasDamaged: boolean } = $props();
 </script>
 

@@ -6,7 +6,7 @@
   import type { StoredPractice } from '#client/src/features/practice/store/stored-practice.svelte.ts';
   import { PRODUCT_NAME } from '#client/src/text/product.ts';
 
-  /** The cases of one skill, until it is finished. Somebody who opens a finished skill again goes on with more cases. */
+  /** The cases of one skill, until it is finished. Somebody who reopens a finished skill gets more cases. */
   type Props = {
     readonly stored: StoredPractice<SkillProgress>;
     /** The large button once the skill is finished. */

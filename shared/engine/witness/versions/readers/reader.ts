@@ -24,7 +24,7 @@ export interface NodeReport {
   isWatched(key: string): boolean;
   /** The operation behind a request of the node's own client; undefined unless it writes a whole value. */
   operationOf(requestId: number): string | undefined;
-  /** The node passed a write on under a name of its own, before the write had its final version. */
+  /** The node forwarded a write under an alias, before the write had its final version. */
   forward(alias: string, operation: string): void;
   forwarded(alias: string): string | undefined;
   /** An operation made a version. If another has made the same one before, it stays the other's. */

@@ -23,7 +23,7 @@ export const riakReader: VersionReader<RiakShape> = {
     for (const key of named === null ? report.keys() : [named]) {
       if (!report.isWatched(key)) continue;
       const objects = objectsIn(state, key);
-      // A new tombstone may be hidden for now, and come to light when the value beside it is replaced.
+      // A new tombstone may be hidden for now, and appear when the value beside it is replaced.
       if (operation !== undefined)
         for (const value of objects.flat()) report.create(key, versionOf(value), operation);
       report.store(key, { copies: objects.flatMap(copiesIn) });

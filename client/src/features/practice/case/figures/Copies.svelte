@@ -6,7 +6,7 @@
 
   const { figure }: { readonly figure: CopiesFigure } = $props();
 
-  /** In three columns, the last of four copies would stand alone. */
+  /** In three columns, the last of four copies would be alone in its row. */
   const columns = $derived(figure.copies.length === 4 ? 2 : 3);
 </script>
 

@@ -103,7 +103,7 @@
     font-size: clamp(var(--text-m), 1.6vw, var(--text-xl));
     line-height: 1.4;
   }
-  /* A long explanation scrolls by itself, so that the notes below it stay in view. A shadow shows that it goes on. */
+  /* A long explanation scrolls by itself, so that the notes below it stay in view. A shadow shows that there is more. */
   @media (min-width: 64.01rem) {
     .reading {
       max-height: 30vh;

@@ -76,9 +76,12 @@ test(
     await expectNow(wall.locator('[data-count]').count()).toBe(0);
     await pressUntil(button(teacher, 'Discuss and vote again'), ben.getByText('Discuss it with a neighbour'));
     await sendAnswer(ben, right);
+    const markingNotice = notesOf(teacher).getByText('Showing the answer marks');
+    await markingNotice.waitFor();
     await showAnswer(wall.getByText('1 had it all right at first, and 2 of 2 after the discussion.'));
     await expectNow(wall.locator(`[data-count="${right[0]}"] b`).innerText()).toBe('1 → 2');
     await ben.getByText('Your mark is for your first answer.').waitFor();
+    await markingNotice.waitFor({ state: 'detached' });
     for (const page of [wall, ben, teacher]) await expectAccessible(page);
     await pressUntil(button(teacher, 'Another case'), dialog.getByText(/^Answer: /));
     await pressUntil(button(dialog, 'Ask everybody'), ana.getByText('Choose, and press Send.'));

@@ -68,7 +68,6 @@
 <Button aria-haspopup="dialog" onclick={() => (isOpen = true)}>{t('homework.title')}</Button>
 
 <Dialog title={t('homework.title')} bind:open={isOpen}>
-  <p class="text-s text-soft">{t('homework.text')}</p>
   <select
     aria-label={t('homework.choice')}
     value={link}
@@ -80,10 +79,12 @@
       </optgroup>
     {/each}
   </select>
-  {#if link === SKILLS}<SkillsHomework />{:else}<HomeworkLink
-      label={pickerText('share.lesson')}
-      {link}
-    />{/if}
+  {#if link === SKILLS}
+    <SkillsHomework />
+  {:else}
+    <p class="text-s text-soft">{t('homework.text')}</p>
+    <HomeworkLink label={pickerText('share.lesson')} {link} />
+  {/if}
   <p class="text-s text-soft">
     {t('homework.forgeable')}
     <a href={pathOf({ name: 'exam' })}>{common('makeExam')}</a>

@@ -19,7 +19,7 @@ export const caseCover: FindCover = ({ classroom }) => {
     position: `case ${shown.number}`,
     main,
     moves: shown.is === 'graded' ? [another] : moves,
-    status: [t('quiz.waits', { beneath: beneathOf(classroom) }), t('quiz.marks')],
+    status: [t('quiz.waits', { beneath: beneathOf(classroom) }), ...markingNotice(shown)],
     Details: CaseDetails,
   };
 };
@@ -29,15 +29,19 @@ export const quizCover: FindCover = ({ classroom }) => {
   const { question } = classroom;
   if (question?.quiz === undefined) return null;
   const [main, ...moves] = stepsOf(question, classroom);
-  const marks = t(question.quiz.repeat === null ? 'quiz.marks' : 'quiz.noMarks');
+  const marks = question.quiz.repeat === null ? markingNotice(question) : [t('quiz.noMarks')];
   return {
     position: `poll ${question.number}`,
     main,
     moves,
-    status: [t('quiz.waits', { beneath: beneathOf(classroom) }), marks],
+    status: [t('quiz.waits', { beneath: beneathOf(classroom) }), ...marks],
     Details: PollDetails,
   };
 };
+
+function markingNotice({ is }: Voting): string[] {
+  return is === 'graded' ? [] : [t('quiz.marks')];
+}
 
 /** The large button comes first. A discussion is only worth having before the answer is shown. */
 function stepsOf({ is, vote }: Voting, classroom: ConsoleClassroom): [Move, ...Move[]] {

@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { compressFixtures } from '../support/fixture-files.ts';
+import { readJson } from './fixtures.ts';
 import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browser-0.3.2.ts';
 import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
 import { writeBrowserFixtures as writeBrowserFixtures110 } from './writer/browser-1.1.0.ts';
+import { writeBrowserFixtures as writeBrowserFixtures120 } from './writer/browser-1.2.0.ts';
 import { writeChangedRuns } from './writer/changed-runs.ts';
 import { writeBackupAndExport, writeClasses, type Scenario } from './writer/classes.ts';
 import { writeLanguageFixtures } from './writer/languages.ts';
@@ -21,6 +23,7 @@ import { SCENARIOS as SCENARIOS_0_9_0 } from './writer/scenarios-0.9.0.ts';
 import { SCENARIOS as SCENARIOS_0_10_0 } from './writer/scenarios-0.10.0.ts';
 import { EXPLAINED_LESSON, SCENARIOS as SCENARIOS_1_0_0 } from './writer/scenarios-1.0.0.ts';
 import { SCENARIOS as SCENARIOS_1_1_0 } from './writer/scenarios-1.1.0.ts';
+import { scenariosWith as scenarios120With } from './writer/scenarios-1.2.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
 import { writeStudentBrowser } from './writer/student-browser.ts';
 
@@ -68,6 +71,18 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
     await writeLanguageFixtures(release);
     await writeMidCourse(release);
     await writeBrowserFixtures110(release);
+  },
+  '1.2.0': async (release) => {
+    const browserWriters = [
+      writeBrowserFixtures120,
+      writeBrowserFixtures110,
+      writeLanguageFixtures,
+      writeMidCourse,
+    ];
+    await Promise.all(browserWriters.map((write) => write(release)));
+    const plainLesson = readJson(release.pathOf('plain-lesson.json'));
+    await writeFixtures(release, scenarios120With(plainLesson), 'after-rounds');
+    await writeChangedRuns(release, 'after-rounds');
   },
 };
 

@@ -12,11 +12,20 @@ async function writeMarkedDraft(release: Release, browser: Browser, url: string)
   await page.getByRole('status').filter({ hasText: 'Ready to teach' }).waitFor();
   const title = await field(page, 'Title').inputValue();
   await page.getByRole('radio', { name: 'The experiment' }).check();
+  if (release.version !== '1.1.0')
+    await page
+      .getByText(/^Settings: /)
+      .first()
+      .click();
   for (const quorum of ['Write quorum (W)', 'Read quorum (R)']) {
     await field(page, quorum).fill('3');
     await field(page, quorum).blur();
   }
-  await button(page, 'Make choice 2 the right answer').click();
+  const acceptChoice =
+    release.version === '1.1.0'
+      ? ['Make choice 2 the right answer']
+      : ['Check choice 2…', 'Make it the right answer'];
+  for (const name of acceptChoice) await button(page, name).click();
   await button(page, 'Go through the 5 slides').waitFor();
   release.save('browser/marked-draft.json', { title, storage: await closeAndReadStorage(page.context()) });
 }
@@ -25,9 +34,9 @@ async function writeMarkedDraft(release: Release, browser: Browser, url: string)
 async function writeDesignResult(release: Release, browser: Browser, url: string) {
   const page = await open(browser, `${url}/solo.html#homework&lesson=${LESSON}`);
   const homework = new HomeworkPage(page);
-  await homework.playUntil(() => page.getByText('Write blue to these copies').isVisible());
+  await homework.playUntil(() => page.getByText('Write blue to these copies').first().isVisible());
   for (const name of [/^n1/, /^n4/, /^3$/]) await page.getByRole('button', { name }).click();
-  await homework.playUntil(() => page.getByText('A bot chose').isVisible());
+  await homework.playUntil(() => page.getByText('A bot chose').first().isVisible());
   await button(page, 'My results').click();
   await page.getByLabel('Your name').fill('Zoë');
   await page.getByLabel('Student ID').fill('007');

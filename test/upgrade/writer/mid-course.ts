@@ -108,7 +108,7 @@ async function writeHomework(release: Release, browser: Browser, url: string) {
 async function writeLearner(release: Release, browser: Browser, url: string) {
   const page = await open(browser, `${url}/solo.html#play&lesson=01-who-may-write`);
   const lesson = new HomeworkPage(page);
-  await lesson.playUntil(() => page.getByText('What to remember').isVisible());
+  await lesson.playUntil(() => page.getByText('What to remember', { exact: true }).isVisible());
   await sleep(1000);
   await page.goto('about:blank');
   await page.goto(`${url}/solo.html#play&lesson=${LAST_LESSON}`);

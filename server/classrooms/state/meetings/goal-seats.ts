@@ -3,6 +3,7 @@ import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { ClassroomState } from '../classroom-state.ts';
 import type { GoalSeats } from './meeting.ts';
+import { memberSetOf } from './member-set.ts';
 
 export type SeatsByCluster = GoalSeats[string];
 type Attendance = Pick<ClassroomState, 'meetings' | 'earlierGoals'>;
@@ -13,16 +14,10 @@ export function seatsOfGoal({ meetings, earlierGoals }: Attendance, index: numbe
   return all.map((goals) => goals[index]).filter((seats) => seats !== undefined);
 }
 
-/** The gradebook asks once for each student. */
-const sets = new WeakMap<readonly PersonId[], ReadonlySet<PersonId>>();
-
 /** A cluster's result belongs to the last meeting in which the goal was open there, and to those who then sat in it. */
 export function sharesResult(state: Attendance, index: number, cluster: string, person: PersonId): boolean {
   const people = seatsOfGoal(state, index).findLast((seats) => cluster in seats)?.[cluster];
-  if (people === undefined) return false;
-  const set = sets.get(people) ?? new Set(people);
-  sets.set(people, set);
-  return set.has(person);
+  return people !== undefined && memberSetOf(people).has(person);
 }
 
 /** The indexes of the goals that have been set, but are in no meeting yet. */

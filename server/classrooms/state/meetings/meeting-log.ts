@@ -3,6 +3,7 @@ import type { ClassroomFile } from '../classroom-file.ts';
 import type { ClassroomState } from '../classroom-state.ts';
 import { openGoals, unlistedGoals, withoutPeople, withSeats, type SeatsByCluster } from './goal-seats.ts';
 import { isUnderWay, type Meeting } from './meeting.ts';
+import { memberSetOf } from './member-set.ts';
 
 /** Later meetings count as the last one. */
 const MEETINGS_MAX = 500;
@@ -86,8 +87,8 @@ function updated(state: ClassroomState, meeting: Meeting, update: MeetingUpdate)
 }
 
 function withAdded<T>(items: T[], added: readonly T[]): T[] {
-  const all = new Set([...items, ...added]);
-  return all.size === items.length ? items : [...all];
+  const members = memberSetOf(items);
+  return added.every((item) => members.has(item)) ? items : [...new Set([...items, ...added])];
 }
 
 /** Removes people from every meeting. When and how far the class met stays. */

@@ -66,6 +66,7 @@ async function filmRound(): Promise<Frame[]> {
   // Viewers that don't animate show only this frame: one shared picture, and the link with its scissors.
   await camera.capture(HOLD_MS);
   await filmTap(camera, teacher.getByRole('button', { name: 'Press to cut' }));
+  await teacher.getByRole('button', { name: 'Cut without a prediction' }).click();
   await camera.film(SETTLE_MS, TIME_LAPSE);
   // The clock is stopped, so that no bot takes these cells first.
   for (const cell of STROKES) await phone.getByRole('button', { name: cell }).click();

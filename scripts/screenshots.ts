@@ -108,20 +108,15 @@ async function savePlayer(): Promise<void> {
   saveImage('player', await session.shoot(player));
 }
 
-/** The result of a lesson whose quorums were changed, marked as stale. */
+/** The election of a lesson that was written for five nodes and now has seven, with its outdated words highlighted. */
 async function saveEditor(): Promise<void> {
-  const editor = await session.open('/editor/34-quorums-by-hand', LAPTOP);
+  const editor = await session.open('/editor/01-who-may-write', LAPTOP);
   await editor.getByRole('radio', { name: 'The experiment' }).check();
-  for (const quorum of ['Write quorum (W)', 'Read quorum (R)']) {
-    await editor.getByLabel(quorum).fill('3');
-    await editor.getByLabel(quorum).blur();
-  }
-  await session.press(editor, 'Make choice 2 the right answer');
+  await editor.getByLabel('Nodes', { exact: true }).selectOption({ label: '7' });
+  await editor.getByText('slides to reread').waitFor();
   await editor.getByRole('radio', { name: 'Slides' }).check();
-  await editor.getByRole('button', { name: /^9 / }).click();
-  await session.press(editor, 'Remove the outcome');
-  await editor.getByRole('button', { name: /Only the write succeeds/ }).click();
-  await editor.getByRole('button', { name: 'Teach', disabled: false }).waitFor();
+  await editor.getByRole('button', { name: /^5 / }).click();
+  await editor.getByText('The leader was').waitFor();
   saveImage('editor', await session.shoot(editor));
 }
 

@@ -13,6 +13,26 @@ const OWN_TABLE = /^\| `([\w-]+)` \| Measured \| Note \|(?:\n\|.*)*/gm;
 const OTHER_PARTS_TABLE = /^\| Part \|.*(?:\n\|.*)*/m;
 const MACHINE_LINE = /^The figures were measured on .*$/m;
 
+const LIVE_ROUND =
+  /have joined$| nodes$|pace during the partition|on the wall|^ {2}(server CPU|wall)$|memory|can go on/;
+
+/** The figures that the page shows of each part with long output. It shows all figures of the other parts. */
+const SHOWN_FIGURES: Readonly<Record<string, RegExp>> = {
+  arrivals: /p99$/,
+  canvas: LIVE_ROUND,
+  checker: /^(class in a partition|long history), \d+ operations$/,
+  checkpoints: /^300 nodes: the class/,
+  classroom: /^(etcd|dynamo).*(joined|p99|per student)$/,
+  'hand-ins': /table shown/,
+  kernel: /^(etcd|redis-cluster), (5|100) nodes/,
+  lecture: /^(everybody|a question|simultaneous|grades|server memory|99%)|compared|CPU during/,
+  'lesson-files': /p99|memory/,
+  practice: /^(history|quorum-size)$/,
+  recording: /^etcd: (size|open|seek, p99)/,
+  shop: LIVE_ROUND,
+  'slow-motion': /^(?! +before:)/,
+};
+
 export function readBenchOutputs(): BenchOutput[] {
   const files = readdirSync(FOLDER).filter((file) => file.endsWith('.json'));
   return files.sort().map((file) => JSON.parse(readFileSync(path.join(FOLDER, file), 'utf8')) as BenchOutput);
@@ -20,7 +40,7 @@ export function readBenchOutputs(): BenchOutput[] {
 
 /** `page` is the current document, whose prose is kept. A part without a table of its own is an "other part". */
 export function benchmarksText(page: string, outputs: readonly BenchOutput[]): string {
-  const benches = outputs.flatMap((output) => output.benches);
+  const benches = outputs.flatMap((output) => output.benches).map(withShownFigures);
   const placed = [...page.matchAll(OWN_TABLE)].map(([, name]) => name);
   const otherLines = benches
     .filter(({ name }) => !placed.includes(name))
@@ -35,6 +55,13 @@ export function benchmarksText(page: string, outputs: readonly BenchOutput[]): s
       const lines = rows.length > 0 ? rows.map(cellsOf) : [['not measured yet', '', '']];
       return markdownTable([`\`${name}\``, 'Measured', 'Note'], lines);
     });
+}
+
+function withShownFigures(bench: Measured): Measured {
+  const shown = SHOWN_FIGURES[bench.name];
+  return shown === undefined
+    ? bench
+    : { ...bench, rows: bench.rows.filter(({ figure }) => shown.test(figure)) };
 }
 
 function machineLine(outputs: readonly BenchOutput[]): string {

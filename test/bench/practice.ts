@@ -12,7 +12,7 @@ const TARGET_MS = 20;
 export const practice: Bench = {
   name: 'practice',
   text: `Drawing a practice case that avoids the recent ones: p99 of ${DRAWS_PER_LEVEL} at each skill's slowest level; CPU time`,
-  run: () => SKILL_IDS.map((skill) => row(skill, slowestLevel(skill), 'ms', `at most ${TARGET_MS}`)),
+  run: () => SKILL_IDS.map((skill) => row(skill, slowestLevel(skill), 'ms', `target ${TARGET_MS}`)),
 };
 
 /** Staying at one level is the worst case, because a small level runs out of new cases. */

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { clone } from '#shared/base/json.ts';
   import { scriptOf } from '#shared/teaching/planning/scripts.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Dialog from '#client/src/ui/Dialog.svelte';
@@ -34,7 +35,7 @@
   }
 
   function removeStep({ run, index }: { readonly run: string; readonly index: number }): void {
-    setSteps(lesson, run, $state.snapshot(scriptOf(lesson, run).steps).toSpliced(index, 1));
+    setSteps(lesson, run, clone(scriptOf(lesson, run).steps).toSpliced(index, 1));
   }
 </script>
 

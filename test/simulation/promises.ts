@@ -32,6 +32,8 @@ export class Promises {
   readonly rooms: Room[] = [];
   readonly #machine: Machine;
   readonly #disk: SimulatedDisk;
+  /** Classes that a crash left partly set aside. Those recordings are rightly deleted a week later. */
+  readonly #expired = new Set<Room>();
   #broken: string | null = null;
 
   constructor(machine: Machine, disk: SimulatedDisk) {
@@ -71,6 +73,7 @@ export class Promises {
   /** Compares the disk with what people were told, while no server runs. */
   audit(end: End): void {
     for (const room of this.rooms) {
+      if (this.#expired.has(room)) continue;
       const files = this.#disk.recordingsOf(FOLDER, room.id);
       if (!files.has(room.id)) {
         // One that has ended gets old, and is deleted.
@@ -79,7 +82,10 @@ export class Promises {
       }
       if ([...files.values()].some((bytes) => bytes.at(-1) !== 10)) this.#machine.saw('a torn tail');
       const lost = () => this.#machine.saw('an operation lost with the power, as documented');
-      this.#demand('P1', room.audit(files, end, lost));
+      // An old class is set aside one recording at a time, so a crash can leave some of them in each folder.
+      const setAside = room.mayHaveEnded ? [...this.#disk.recordingsOf(`${FOLDER}/set-aside`, room.id)] : [];
+      this.#demand('P1', room.audit(new Map([...setAside, ...files]), end, lost));
+      if (setAside.length > 0) this.#expired.add(room);
     }
   }
 

@@ -2,10 +2,13 @@ import { sweepCases, sweepSize } from '../support/sweep.ts';
 import { testServer } from './suite.ts';
 
 /*
- * A sample of test/fuzz/server.fuzz.ts. Seed 1 once failed, and seed 25 is run twice. A change to the server changes
- * their runs: if they then miss too many of the suite's points, the spare seeds run until those are reached.
+ * A sample of test/fuzz/server.fuzz.ts. Seeds 1 and 58 once failed, and seed 25 is run twice. A change to the server
+ * changes their runs: if they then miss too many of the suite's points, the spare seeds run until those are reached.
  */
-const SEEDS = sweepCases([1, 9, 22, 23, 25, 35, 55, 56, 57, 58, 63, 68, 74], (seed) => seed <= 35);
+const SEEDS = sweepCases(
+  [1, 9, 22, 23, 25, 35, 55, 56, 57, 58, 63, 68, 74],
+  (seed) => seed <= 35 || seed === 58,
+);
 const spareSeeds = Array.from({ length: 120 }, (_, index) => index + 1).filter(
   (seed) => !SEEDS.includes(seed),
 );

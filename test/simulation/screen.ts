@@ -6,10 +6,15 @@ import { classOf } from './engine.ts';
 import type { Query } from './line.ts';
 import { Person } from './person.ts';
 
+/** After this many reports of the clock, a wall mutes its stream for a while. */
+const TICKS_BEFORE_MUTE = 300;
+const MUTED_MS = 2000;
+
 /** A wall: replays the recording itself, and compares. */
 export class Screen extends Person {
   #simulation: ReturnType<typeof classOf> | null = null;
   #now = 0;
+  #ticks = 0;
   #classroom: unknown = null;
   /** The recording that is shown. */
   protected recorded = this.room.recording(this.room.id);
@@ -53,10 +58,18 @@ export class Screen extends Person {
       const { now, digest } = JSON.parse(text) as ServerPayload<'clock'>;
       this.#show(now, this.#now);
       this.#simulation?.advance(now);
+      if (++this.#ticks === TICKS_BEFORE_MUTE && this.hello().role === 'screen') void this.#muteForAWhile();
       if (digest === null || this.#simulation === null) return;
       machine.saw('a whole class compared');
       if (this.#simulation.digest() !== digest) promises.break('P7', `${this.name} replayed another class`);
     }
+  }
+
+  /** It misses entries meanwhile, and must replay the same class after it has resynced. */
+  async #muteForAWhile(): Promise<void> {
+    await this.request('mute', {});
+    await this.world.machine.wait(MUTED_MS);
+    await this.request('resync', {});
   }
 
   #show(now: number, from: number): void {

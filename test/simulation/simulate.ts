@@ -1,3 +1,4 @@
+import { loadClassCases } from '#server/classrooms/teaching/quiz/quizzes.ts';
 import { readConfig } from '#server/config.ts';
 import type { DiskHabits } from './disk-troubles.ts';
 import { SimulatedDisk } from './disk.ts';
@@ -41,6 +42,8 @@ const SETTINGS = {
 
 /** One run: a server, its machine, its people, and all that befalls them. Everything follows from the seed. */
 export async function simulate(seed: number): Promise<Outcome> {
+  // Loading takes real time, during which a varying amount of virtual time would pass.
+  await loadClassCases();
   const machine = new Machine();
   seedSecrets(chanceOf(seed, 'secrets'));
   const network = new Network(machine, chanceOf(seed, 'network'));

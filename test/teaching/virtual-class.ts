@@ -2,8 +2,7 @@ import * as v from 'valibot';
 import type { Classroom } from '#server/classrooms/classroom.ts';
 import { setupFrom, setupWithLesson } from '#server/classrooms/setup/class-setup.ts';
 import { LessonLibrary } from '#server/classrooms/teaching/lesson-library.ts';
-// The server loads this on the first case. That takes real time, in which the virtual clock would run on for minutes.
-import '#server/classrooms/teaching/quiz/class-case.ts';
+import { loadClassCases } from '#server/classrooms/teaching/quiz/quizzes.ts';
 import { pastQuestions } from '#server/classrooms/views/past-questions.ts';
 import { JobPool } from '#server/jobs/pool.ts';
 import { Registry } from '#server/registry/registry.ts';
@@ -14,6 +13,9 @@ import type { Returning } from '#shared/wire/student.ts';
 import { FakeClock } from '../support/clock.ts';
 import { startTestThread } from '../support/threads.ts';
 import { Medium, openMemoryStore } from './memory-store.ts';
+
+// The server loads these on the first case. That takes real time, in which the virtual clock would run on for minutes.
+await loadClassCases();
 
 const VIEWS = [
   'question',

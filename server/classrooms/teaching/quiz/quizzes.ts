@@ -8,6 +8,7 @@ import type { Jobs } from '#server/jobs/pool.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import type { LessonLibrary } from '../lesson-library.ts';
 import type { Polls } from '../polls.ts';
+import type * as ClassCases from './class-case.ts';
 
 export interface QuizDeps {
   readonly stored: Pick<StoredClassroom, 'questions' | 'history'>;
@@ -18,6 +19,17 @@ export interface QuizDeps {
 }
 
 const NO_PICTURE: QuestionPicture = { given: null, scene: null };
+
+let classCases: typeof ClassCases | undefined;
+
+/**
+ * A class that runs in a browser loads the generators only if it needs them. They are kept, because even a repeated
+ * `import()` can take real time, which a server on a virtual clock does not wait for.
+ */
+export async function loadClassCases(): Promise<typeof ClassCases> {
+  classCases ??= await import('./class-case.ts');
+  return classCases;
+}
 
 /** Asks practice cases, and repeats earlier questions. From then on they are polls. */
 export class Quizzes {
@@ -32,8 +44,7 @@ export class Quizzes {
   /** Throws StoreError. */
   async askCase(cue: AskCaseCue, ref: string): Promise<RequestResult<object>> {
     const { stored, polls } = this.#deps;
-    // A class that runs in a browser loads the generators only if it needs them.
-    const { questionFor } = await import('./class-case.ts');
+    const { questionFor } = await loadClassCases();
     const asked = questionFor(cue, stored.questions.current.asked);
     if (asked === null) return refusal('refused', `case: it is not a case of the skill ${cue.skill}`);
     return polls.ask(asked.question, ref, true, asked.quiz);

@@ -4,6 +4,7 @@ import { onTestFinished, vi } from 'vitest';
 import { openConnection, type Connection } from '#client/src/net/connection.ts';
 import { useLocalTransport } from '#client/src/net/transport.ts';
 import { connectConsole } from '#client/src/pages/console/state/connect.svelte.ts';
+import { loadClassCases } from '#server/classrooms/teaching/quiz/quizzes.ts';
 import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ServerEventName, ServerPayload } from '#shared/wire/events.ts';
@@ -31,6 +32,8 @@ export class SlowRoom {
 
   /** The class opens with two students, who do nothing. */
   static async open(opening: object): Promise<SlowRoom> {
+    // `dynamicImportSettled` does not see the server's imports, so loading would count as time in the class.
+    await loadClassCases();
     localStorage.clear();
     sessionStorage.clear();
     seedServerDraws();

@@ -209,7 +209,8 @@ test('a system without decisions by hand names the slides that go with them', ()
 test.each(LISTED.map(({ id: name, file }, row) => [name, file, row] as const))(
   'on another system, %s has no problem with its steps or slides',
   (_, file, row) => {
-    for (const [system] of sweepRow(SYSTEM_OPTIONS, row)) {
+    const otherSystems = SYSTEM_OPTIONS.filter(([system]) => system !== file.script.system);
+    for (const [system] of sweepRow(otherSystems, row)) {
       const { lesson } = planSystemChange(JSON.parse(JSON.stringify(file)), 'main', system);
       let place = '';
       try {

@@ -249,6 +249,25 @@ describe.each(releasesSince('1.1.0'))('drafts and results of version %s', (versi
   });
 });
 
+test.each(releasesSince('1.2.0'))(
+  'a draft of version %s keeps its plain slides, and highlights its outdated words',
+  async (version) => {
+    const { slides, words } = readJson(fixturesOf(version), 'plain-lesson.json');
+    const page = await open('/editor', readJson(fixturesOf(version), 'browser/plain-draft.json').storage);
+    await page.getByRole('link', { name: words.title }).first().click();
+    await page.getByRole('button', { name: /^Go through the/ }).waitFor();
+    await page
+      .getByRole('navigation', { name: 'Slides' })
+      .getByRole('button', { name: 'Five nodes' })
+      .click();
+    await page.locator('mark').getByText('Five').waitFor();
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save as a file' }).click();
+    const file = readJson(await (await download).path());
+    expect(file).toMatchObject({ version: 2, script: { nodes: 7 }, slides, words: { slides: words.slides } });
+  },
+);
+
 test.each(releasesSince('0.5.0'))(
   'a student’s browser of version %s resumes all that it held, and can be given up',
   async (version) => {

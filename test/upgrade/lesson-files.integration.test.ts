@@ -60,6 +60,15 @@ test.each(releasesSince('0.2.0'))(
   },
 );
 
+test.each(releasesSince('1.2.0'))(
+  'a lesson file with plain slides, saved by version %s, is read without loss',
+  (version) => {
+    const file = readJson(fixturesOf(version), 'plain-lesson.json');
+    expect(file.slides.filter(({ kind }) => kind === 'plain')).toHaveLength(2);
+    expect(parseLesson(file)).toMatchObject(file);
+  },
+);
+
 /** For each picture of the election lesson's `votes` views, whether it draws a log. */
 function logsInElection(file: unknown): boolean[] {
   const { plan, rehearsal } = check(file);

@@ -4,7 +4,11 @@ const browser = (...names: string[]): string[] => names.map((name) => `test/brow
 const integration = (folder: string, ...names: string[]): string[] =>
   names.map((name) => `test/${folder}/${name}.integration.test.ts`);
 
-const EARLIER_RELEASES = ['test/upgrade/', 'test/engines/', ...browser('upgrade', 'upgrade-mid-course')];
+const EARLIER_RELEASES = [
+  'test/upgrade/',
+  'test/engines/',
+  ...browser('upgrade', 'upgrade-mid-course', 'upgrade-practice'),
+];
 
 const RELEASED_INTERFACES = [
   ...integration('server', 'access', 'class', 'commands', 'doors', 'http', 'lesson'),

@@ -9,7 +9,7 @@ import { unpackFixtures } from '../support/fixture-files.ts';
 import { envSettingDate } from '../support/set-date.ts';
 import { get } from '../upgrade/client.ts';
 import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
-import { SMALL_LAPTOP } from '../upgrade/homework-page.ts';
+import { profileWith } from '../upgrade/stored-profile.ts';
 
 /* The server is upgraded in the week between the core course's first two meetings. */
 
@@ -18,8 +18,7 @@ const WEEK_MS = 7 * 24 * 3_600_000;
 const session = new BrowserSession();
 
 async function open(address: string, storage: object): Promise<Page> {
-  const storageState = { cookies: [], origins: [{ origin: new URL(address).origin, ...storage }] };
-  const page = await session.newPage({ ...SMALL_LAPTOP, storageState });
+  const page = await session.newPage(profileWith(new URL(address).origin, storage));
   await page.goto(address);
   return page;
 }

@@ -9,13 +9,13 @@ import { PracticePage } from '../support/practice-page.ts';
 import { committedRecord, hostCourseSite } from '../upgrade/course-site.ts';
 import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
 import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
+import { profileWith } from '../upgrade/stored-profile.ts';
 
 const stage = new SteppedStage();
 
-async function open(address: string, storage: object = { localStorage: [] }): Promise<Page> {
+async function open(address: string, storage?: object): Promise<Page> {
   const origin = `http://127.0.0.1:${stage.server.port}`;
-  const storageState = { cookies: [], origins: [{ origin, ...storage }] };
-  const page = await stage.newPage({ ...SMALL_LAPTOP, storageState });
+  const page = await stage.newPage(profileWith(origin, storage));
   await page.goto(origin + address);
   return page;
 }

@@ -15,6 +15,7 @@ import { recordingsIn } from '../upgrade/class-export.ts';
 import { committedRecord, hostCourseSite } from '../upgrade/course-site.ts';
 import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
 import { CHINESE_LABELS, HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
+import { profileWith } from '../upgrade/stored-profile.ts';
 
 /*
  * Every stored browser is opened in every run. CI finishes one lesson of each version here, and the others without a
@@ -25,10 +26,8 @@ const VERSIONS = ['0.3.2', '0.4.0'];
 
 const stage = new SteppedStage();
 
-/** A browser profile that holds `storage`. */
-function newProfile(origin: string, storage: object = { localStorage: [] }): Promise<BrowserContext> {
-  const storageState = { cookies: [], origins: [{ origin, ...storage }] };
-  return stage.browser.newContext({ ...SMALL_LAPTOP, storageState });
+function newProfile(origin: string, storage?: object): Promise<BrowserContext> {
+  return stage.browser.newContext(profileWith(origin, storage));
 }
 
 async function open(address: string, storage?: object): Promise<Page> {

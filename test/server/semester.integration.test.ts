@@ -102,12 +102,16 @@ describe.each(['a folder', 'Redis'])('in %s', (kind) => {
     expect((await request(url, `PATCH ${at}`, secret, { name: 'x'.repeat(81) })).status).toBe(400);
     expect((await request(url, `PATCH ${at}`, secret, { keepDays: 60 })).body.name).toBe(named.body.name);
 
-    const classes = await allPages(url, '/api/classes', 'classes', 2);
-    expect(classes.map((one) => one.id).sort()).toEqual([id, ...others.map((one) => one.id)].sort());
+    // These classes are running. One that is written between two pages moves ahead of the cursor, and is missed.
+    let classes = [];
+    await vi.waitFor(async () => {
+      classes = await allPages(url, '/api/classes', 'classes', 2);
+      expect(classes.map((one) => one.id).sort()).toEqual([id, ...others.map((one) => one.id)].sort());
+      expect(await allPages(url, '/api/recordings', 'recordings', 2)).toHaveLength(5);
+    }, 15_000);
     expect(JSON.stringify(classes)).not.toMatch(new RegExp(`Ana|${code.replace('-', '-?')}`));
     const ids = [id, `${id}-2-1`, `${id}-2-2`];
     expect((await allPages(url, `${at}/recordings`, 'recordings', 2)).map((one) => one.id)).toEqual(ids);
-    expect(await allPages(url, '/api/recordings', 'recordings', 2)).toHaveLength(5);
     expect((await request(url, 'GET /api/classes?limit=0', PASSWORD)).status).toBe(400);
 
     const membership = async (proofs) =>

@@ -3,6 +3,7 @@ import { SteppedClock } from '#scripts/support/storyboard/stepped-clock.ts';
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { assess } from '#shared/analysis/situation.ts';
 import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
+import { CATCH_UP_MAX_MS } from '#shared/round/network.ts';
 import { stepAfter, stepBefore } from '#shared/round/steps.ts';
 import { unpackSimulation } from '#shared/wire/whole.ts';
 import { PaintingClass, refusal, viewOf } from '../canvas/painting-class.ts';
@@ -166,6 +167,8 @@ test('over sockets, Back, a what-if and the saved notice outlast a restart or en
   );
   await clock.pass(12_000);
   await command(HEAL);
+  // A result that is revealed while a stroke that timed out can still take effect is not final.
+  await clock.pass(CATCH_UP_MAX_MS);
   for (let tries = 0; tries < 30 && !(await move('reveal')).ok; tries++) await clock.pass(2000);
   expect(await cue({ kind: 'look-back', act: 1, step: 'cut' })).toEqual(OK);
   await reach('the earlier step', () => latest('look-back').past?.step === 'cut');

@@ -38,8 +38,6 @@ export const CanvasCue = v.strictObject({
     'next-task',
     'show-plans',
   ]),
-  /** For `merge`: each student gets at most one cell and waits for their rival. The rule decides the rest. */
-  pairsOnly: v.optional(v.boolean()),
 });
 export type CanvasCue = v.InferOutput<typeof CanvasCue>;
 

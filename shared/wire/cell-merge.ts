@@ -56,9 +56,8 @@ export type MergeBoard = {
 /** The merge as walls and consoles see it. The vote is among the canvas's `votes`. */
 export type MergeOverview = Pick<OwnMerge, 'step' | 'ruling'> & { readonly boards: readonly MergeBoard[] };
 
-/** A cell that a student has yet to choose for. `isRepeat`: two earlier merges of it disagreed. */
+/** A cell that a student has yet to choose for. */
 export type MergeTask = {
   readonly cell: number;
   readonly versions: readonly string[];
-  readonly isRepeat: boolean;
 };

@@ -66,7 +66,7 @@ export const PAINTING_EVENTS = {
       schema: v.strictObject({ picture: Count, cell: Count, keep: v.string() }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: "Chooses a version of the cell in `painting.merge`. In a pair, the choice is stored, and can be changed until both have chosen. Equal choices settle the cell, and different ones are written concurrently. Without the cue's `pairsOnly`, a choice waits at most ten seconds for the rival, and anybody may merge any other open cell, which is written within a second.",
+      text: 'Chooses a version of the cell in `painting.merge`. The choice is stored, and can be changed until both have chosen. Equal choices settle the cell, and different ones are written concurrently.',
     },
     plan: {
       roles: ['student'],

@@ -64,9 +64,8 @@ export class PaintingClass {
     return this.room.students.filter((student) => groupOf(student) === group);
   }
 
-  /** Sends the cue as the console does. */
   tryMove(move: string, picture = this.round.picture.number) {
-    return this.room.cue({ kind: 'canvas', move, picture, ...(move === 'merge' && { pairsOnly: true }) });
+    return this.room.cue({ kind: 'canvas', move, picture });
   }
 
   async move(move: string): Promise<void> {

@@ -70,17 +70,6 @@ export async function mergeCell(student: Student, group: string): Promise<number
   return merge.cell;
 }
 
-/** From now on, answers each `painting.merge` with a group's version. */
-export function answerTasks(student: Student, group: string): void {
-  function answer({ painting: { picture, merge } }): void {
-    if (merge === null) return;
-    const keep = merge.versions.find((version: string) => version.startsWith(group));
-    student.socket.emit('merge-cell', { picture: picture.number, cell: merge.cell, keep });
-  }
-  student.socket.on('painting', answer);
-  answer(student.latest['painting']);
-}
-
 /** Chooses a group's version of the cell that the student disputes with a rival. Returns the cell. Since 0.6.0. */
 export async function chooseInPair(student: Student, group: string): Promise<number> {
   const { picture, cellMerge } = await waitForPainting(student, ({ cellMerge }) => cellMerge?.pair);

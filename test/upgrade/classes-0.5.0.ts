@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import {
-  answerTasks,
   compare,
   cueMove,
   FAST,
@@ -156,12 +155,6 @@ export function testClassesOf050(store: 'folder' | 'redis', serve: Serve): void 
 
   test('a class killed in mid-merge keeps its merged cell, merges the others and compares the systems', () =>
     finishCellMerges(fixture('canvas-merge'), serve, SAME_DAY));
-
-  test('a class killed in mid-merge hands out every remaining cell, without the rule', async () => {
-    const { students } = await resume('canvas-merge');
-    for (const student of students) answerTasks(student, 'B');
-    expect(new Set(Object.values(await settledFates(studentIn(students, 'B'))))).toEqual(new Set(['kept']));
-  });
 
   test('a class killed at the comparison keeps it, and ends with it', async () => {
     const { saved, instructor, gradebook } = await resume('canvas-compared');

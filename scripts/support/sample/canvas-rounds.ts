@@ -101,7 +101,7 @@ async function healAndReveal(room: BotClass): Promise<void> {
 /** Rivals choose a version each, and the class's rule settles the rest. */
 async function merge(room: BotClass): Promise<void> {
   const picture = canvasOf(room).picture.number;
-  await room.cue({ kind: 'canvas', move: 'merge', picture, pairsOnly: true });
+  await room.cue({ kind: 'canvas', move: 'merge', picture });
   const choose = (student: Screen) => () => {
     const task = student.latest('painting').painting.merge;
     return task === null

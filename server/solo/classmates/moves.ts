@@ -80,7 +80,7 @@ function canvasMoves(phone: PhoneView, mayCrash: boolean): Move[] {
   const { number } = picture;
   if (merge !== null) {
     const payload = { picture: number, cell: merge.cell, keep: drawFrom(merge.versions) };
-    const id = `merge ${number} ${merge.cell} ${merge.isRepeat}`;
+    const id = `merge ${number} ${merge.cell}`;
     return [{ id, thinkingMs: THINKING_MS.vote, event: 'merge-cell', payload }];
   }
   if (phase === 'predict' && regions?.task) {

@@ -14,11 +14,10 @@ import { strokesIn, type Stroke } from './strokes.ts';
 
 export type JudgedStroke = Stroke & { readonly fate: Fate };
 
-/** A cell with several versions. `merges`: how many merges of it have had time to spread. */
+/** A cell with several versions. */
 export type CellConflict = {
   readonly cell: number;
   readonly versions: readonly string[];
-  readonly merges: number;
 };
 
 /** What has become of a picture. Wall, phones, grades and the comparison all read this. */
@@ -30,8 +29,6 @@ export type PictureResult = {
 
 /** Where every node has every cell, this many stand for all. */
 const SAMPLE_NODES = 3;
-/** Virtual milliseconds. */
-const MERGE_SPREAD_MS = 300;
 
 /** Whether every node stores every cell. */
 export function hasFullCopies(simulation: Simulation, picture: Picture): boolean {
@@ -58,7 +55,7 @@ const lastResults = new WeakMap<
 >();
 
 /**
- * While no request is open or spreading, this returns the same object until something changes. `fates` cost far more
+ * While no request is open, this returns the same object until something changes. `fates` cost far more
  * than the rest, so a caller may pass slightly older ones.
  */
 export function resultOf(
@@ -66,9 +63,9 @@ export function resultOf(
   picture: Picture,
   fates: Fates = fatesOf(simulation),
 ): PictureResult {
-  const { world, now } = simulation;
+  const { world } = simulation;
   const views = sampleOf(simulation, world.nodes, picture).map((node) => world.view(node));
-  const isSettled = world.operations.every(({ returned }) => (returned ?? now) + MERGE_SPREAD_MS <= now);
+  const isSettled = world.operations.every(({ returned }) => returned !== null);
   const basis = [
     picture.number,
     picture.size,
@@ -85,12 +82,7 @@ export function resultOf(
   return result;
 }
 
-function judgePicture(
-  { world, now }: Simulation,
-  picture: Picture,
-  cells: Cells,
-  fates: Fates,
-): PictureResult {
+function judgePicture({ world }: Simulation, picture: Picture, cells: Cells, fates: Fates): PictureResult {
   const strokes = strokesIn(world.operations, picture).map((stroke): JudgedStroke => {
     const { operation, cell, group, painter, answer, waitedMs } = stroke;
     const versions = cells[cell] ?? [];
@@ -101,24 +93,14 @@ function judgePicture(
     // A spread costs several times as much.
     return { operation, cell, group, painter, answer, waitedMs, fate };
   });
-  const merges = new Map<string, number>();
-  for (const { kind, key, returned } of world.operations)
-    if (kind === 'merge' && (returned ?? now) + MERGE_SPREAD_MS <= now)
-      merges.set(key, (merges.get(key) ?? 0) + 1);
   const conflicts = cells.flatMap((versions, cell) =>
-    versions.length > 1
-      ? [{ cell, versions: [...new Set(versions)], merges: merges.get(cellKey(picture, cell)) ?? 0 }]
-      : [],
+    versions.length > 1 ? [{ cell, versions: [...new Set(versions)] }] : [],
   );
   return { cells, strokes, conflicts };
 }
 
 export function lostStrokes({ strokes }: PictureResult): JudgedStroke[] {
   return strokes.filter(({ fate }) => fate === 'lost');
-}
-
-export function isRepeatConflict({ merges, versions }: CellConflict): boolean {
-  return merges > 1 && versions.length > 1;
 }
 
 /** What is left to happen after a heal: cells whose copies differ, and strokes without an answer. */

@@ -332,7 +332,7 @@ export class Teacher {
   }
 
   move(move: CanvasCue['move']): Promise<void> {
-    return cue(this.socket, { kind: 'canvas', move, picture: this.canvas.picture.number, pairsOnly: true });
+    return cue(this.socket, { kind: 'canvas', move, picture: this.canvas.picture.number });
   }
 }
 

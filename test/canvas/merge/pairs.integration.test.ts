@@ -28,7 +28,7 @@ describe('two rivals', () => {
     expect(rivals[1].paintedAt - rivals[0].paintedAt).toBe(
       painting.strokes[2].invoked - painting.strokes[0].invoked,
     );
-    expect(viewOf(a).merge).toEqual({ cell: 8, versions: rivals.map(({ value }) => value), isRepeat: false });
+    expect(viewOf(a).merge).toEqual({ cell: 8, versions: rivals.map(({ value }) => value) });
 
     expect(await room.settle(Promise.all([choose(a, a), choose(a, a), choose(a, b)]))).toEqual([OK, OK, OK]);
     await room.pass(60_000);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parseClassroomFile, serializeClassroomFile } from '#server/classrooms/state/file-format.ts';
 import { MERGE_RULES } from '#shared/boards/canvas/merge/model.ts';
 import { CUT, HEAL } from '../../support/guided-run.ts';
 import { groupOf, PaintingClass, viewOf } from '../painting-class.ts';
@@ -48,6 +49,25 @@ test('the vote outlasts a cut and a restart, takes in a latecomer, and its rule 
     { group: 'B', kept: 3, lost: 0, open: 0 },
   ]);
   expect(room.classroom.stored.questions.current.asked.at(-1).grades).toEqual({});
+});
+
+test('a stored merge that handed out every cell finishes by the rule', async () => {
+  const { painting, room, a, b } = await rivalsAt([8, 9, 10]);
+  const { id } = room.classroom;
+  const { sides } = room.medium;
+  const file = JSON.parse(serializeClassroomFile(parseClassroomFile(sides.get(id), id)));
+  file.acts[0].cellMerge.handsOutAll = true;
+  sides.set(id, JSON.stringify(file));
+  await room.restart('kill');
+  await room.settle(Promise.all([choose(a, b), choose(b, b)]));
+  await room.pass(20_000);
+  expect(room.students.flatMap((student) => viewOf(student).merge ?? [])).toEqual([]);
+  await painting.move('auto-merge');
+  await room.pass(3000);
+  expect([8, 9, 10].map((cell) => ownersOf(painting, cell))).toEqual(
+    [b, a, a].map(({ person }) => [[person]]),
+  );
+  expect(sides.get(id)).not.toContain('handsOutAll');
 });
 
 test.each(sweepCases([4, 30, 120], (size) => size < 120))(

@@ -143,12 +143,7 @@ export class Cues extends ControlStatuses {
   }
 
   canvas(move: CanvasCue['move'], picture: number): Promise<boolean> {
-    return this.#send('round', {
-      kind: 'canvas',
-      move,
-      picture,
-      ...(move === 'merge' && { pairsOnly: true }),
-    });
+    return this.#send('round', { kind: 'canvas', move, picture });
   }
 
   /** Leads the round of this number on any other board. */

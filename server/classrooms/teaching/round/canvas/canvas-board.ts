@@ -127,7 +127,7 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
   /** Throws StoreError and OutcomeUnknown. */
   async move(
     stored: StoredCanvas,
-    { move, picture, pairsOnly }: CanvasCue,
+    { move, picture }: CanvasCue,
     ref: string,
   ): Promise<RequestResult<object>> {
     const { rounds, dropOut, merges, comparisons, tasks, recorder } = this.#canvas;
@@ -140,8 +140,8 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
     if (move === 'vote-rule') return merges.openVote(round, picture);
     if (move === 'compare') comparisons.allowRetry();
     if (move === 'show-plans') tasks.allowRetry();
-    if (move === 'merge' && pairsOnly === true && picture === round.picture.number)
-      for (const cluster of act.clusters) await merges.beginPairsOnly(cluster, round);
+    if (move === 'merge' && picture === round.picture.number)
+      for (const cluster of act.clusters) await merges.beginPairs(cluster, round);
     const result = await rounds.move(move, picture);
     await this.#logFailure(dropOut.finish());
     for (const cluster of act.clusters) {

@@ -55,4 +55,3 @@ export const NOT_YOUR_CELL = refusal(
 export const NO_SUCH_VERSION = refusal('refused', 'Choose one of the cell’s versions.', 'unknown-version');
 export const CELL_DECIDED = refusal('refused', 'That cell has already been merged.', 'cell-decided');
 export const CHOOSING_OVER = refusal('refused', 'The time to choose is over.', 'choosing-over');
-export const MERGE_NOT_WRITTEN = refusal('refused', 'No node could write your choice. Try again.');

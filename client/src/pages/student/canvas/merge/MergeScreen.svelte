@@ -9,7 +9,6 @@
   import PairScreen from './PairScreen.svelte';
   import RuleScreen from './RuleScreen.svelte';
   import RuleVoteScreen from './RuleVoteScreen.svelte';
-  import TaskScreen from './TaskScreen.svelte';
 
   /** Merging, step by step. A pair's outcome stays on every later step. */
   const props: PhaseScreenProps = $props();
@@ -38,8 +37,6 @@
   <RuleVoteScreen {...props} {merge} {pair} {guess} />
 {:else if pair?.stage === 'choosing'}
   <ChoiceScreen {...props} {merge} {pair} />
-{:else if view.merge !== null}
-  {#key view.merge.cell}<TaskScreen {...props} task={view.merge} />{/key}
 {:else}
   <PairScreen {...props} {merge} {pair} guess={otherPairs && guess} />
 {/if}

@@ -78,8 +78,6 @@ export const t = defineMessages({
   'cost.won':
     'You kept {count, plural, one {# disputed cell} other {# disputed cells}}, and somebody else paid.',
 
-  task: 'Who keeps this cell?',
-
   guess:
     '{count, plural, one {Guess: will the one pair agree (1) or not (0)?} other {Guess: how many of the # pairs will agree?}}',
   'guess.answer': '{agreed, number} of {count, plural, one {# pair} other {# pairs}} agreed.',

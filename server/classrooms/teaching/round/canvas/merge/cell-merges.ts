@@ -26,10 +26,7 @@ export interface CellMergeDeps extends Pick<CanvasContext, 'stored' | 'polls'> {
 
 type Choice = ClientPayload<'merge-cell'>;
 
-/**
- * How a class merges a picture: rivals choose in pairs, the class votes on a rule, and the rule settles the rest. Unless
- * the cue asked for pairs only, students are handed the remaining cells for as long as no vote or rule has begun.
- */
+/** How a class merges a picture: rivals choose in pairs, the class votes on a rule, and the rule settles the rest. */
 export class CellMerges {
   readonly #deps: CellMergeDeps;
   readonly #state: MergeState;
@@ -59,8 +56,8 @@ export class CellMerges {
     return known?.picture.number === picture.number ? known : this.#createMerge(cluster, picture);
   }
 
-  /** Call it before the phase `merge` is stored, or a tick would begin a merge of all cells. Throws StoreError. */
-  async beginPairsOnly(cluster: Cluster, round: CanvasRound): Promise<void> {
+  /** Call it before the phase `merge` is stored, so that no screen shows that phase without its pairs. Throws StoreError. */
+  async beginPairs(cluster: Cluster, round: CanvasRound): Promise<void> {
     if (isRevealed(round.phase) && this.mergeIn(cluster, round) === null)
       await this.#createMerge(cluster, round.picture).findDisputes(
         this.#deps.resultIn(cluster, round),
@@ -74,7 +71,7 @@ export class CellMerges {
     const merge = this.mergeIn(cluster, round) ?? this.#createMerge(cluster, round.picture);
     await merge.findDisputes(
       this.#deps.resultIn(cluster, round),
-      this.#takesChoices(round) ? 'all-cells' : 'rule',
+      this.#takesChoices(round) ? 'pairs' : 'rule',
     );
     if (round.phase === 'auto-merge' && this.ruling === null)
       await (this.#closingVote ??= this.#closeVote(round.picture.number).finally(
@@ -101,21 +98,13 @@ export class CellMerges {
   }
 
   /** A choice can be changed until the pair's choices are final. Its retry is always acknowledged. Throws StoreError. */
-  async choose({ cluster, person, node }: Student, choice: Choice): Promise<RequestResult<object>> {
+  async choose({ cluster, person }: Student, choice: Choice): Promise<RequestResult<object>> {
     const round = this.#deps.rounds.current;
     if (round?.picture.number !== choice.picture) return NOT_MERGING;
     // Just after a restart, no tick may have paired the painters yet.
     if (this.#state.disputesIn(cluster.id) === null) await this.prepare(cluster, round);
     const merge = this.mergeIn(cluster, round);
     if (merge === null) return NOT_MERGING;
-    if (this.#state.handsOutAll && this.#takesChoices(round) && !merge.isPairChoice(person, choice.cell)) {
-      const conflict = merge
-        .openConflicts(this.#deps.resultIn(cluster, round))
-        .find(({ cell }) => cell === choice.cell);
-      return conflict === undefined
-        ? CELL_DECIDED
-        : merge.tasks.choose(person, conflict, { keep: choice.keep, node });
-    }
     // A refusal costs no write. It is checked again in the queue, where the pair may have been closed since.
     let refused = checkChoice(merge.disputes, person, choice, this.#takesChoices(round));
     if (refused !== null) return refused;

@@ -8,7 +8,7 @@ import type { Cluster } from '#server/clusters/cluster.ts';
 import { writeMerges } from '../../../write-merges.ts';
 
 /** A version to keep, and the node that should write it. */
-export type CellWrite = { readonly keep: string; readonly node: NodeId };
+type CellWrite = { readonly keep: string; readonly node: NodeId };
 
 /** The time for a merge to reach the other nodes, and the longest wait for its answer. Virtual milliseconds. */
 const SPREAD_MS = 300;
@@ -44,13 +44,9 @@ export class CellWriter {
       .flatMap((value) => (value === null ? [] : String(value)));
   }
 
-  countMerges(cell: number): number {
-    return this.#mergesOf(cell).length;
-  }
-
-  /** Each earlier merge of the cell gives these writes new request IDs, so a failed one can be retried. */
-  settle(cell: number, ...writes: CellWrite[]): Promise<boolean> {
-    return this.#write(cell, `${this.countMerges(cell)}-keep`, writes);
+  /** Each earlier merge of the cell gives this write a new request ID, so a failed one can be retried. */
+  settle(cell: number, write: CellWrite): Promise<boolean> {
+    return this.#write(cell, `${this.#mergesOf(cell).length}-keep`, [write]);
   }
 
   /** Writes several versions at the same moment. The request IDs are fixed, so a cell gets these writes once. */

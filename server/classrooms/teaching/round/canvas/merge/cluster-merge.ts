@@ -4,7 +4,6 @@ import {
   distinctChoices,
   hasAnyChoice,
   isDeciding,
-  pairOf,
   undecidedStudents,
   withFinalChoices,
 } from '#shared/boards/canvas/merge/choices.ts';
@@ -13,7 +12,7 @@ import type { Absence, Dispute, Rival, Ruling } from '#shared/boards/canvas/merg
 import { pairRivals, type Attendance } from '#shared/boards/canvas/merge/pairing.ts';
 import { isLeftToRule, winnerBy } from '#shared/boards/canvas/merge/rules.ts';
 import type { Picture } from '#shared/boards/canvas/picture.ts';
-import type { CellConflict, PictureResult } from '#shared/boards/canvas/results.ts';
+import type { PictureResult } from '#shared/boards/canvas/results.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import type { World } from '#shared/engine/api.ts';
 import type { Clock } from '#server/base/clock.ts';
@@ -21,7 +20,6 @@ import type { Cluster } from '#server/clusters/cluster.ts';
 import type { Roster } from '../../../../state/roster.ts';
 import { CellWriter } from './cell-writer.ts';
 import type { MergeState } from './merge-state.ts';
-import { MergeTasks } from './merge-tasks.ts';
 
 export interface ClusterMergeDeps {
   readonly state: MergeState;
@@ -29,13 +27,11 @@ export interface ClusterMergeDeps {
   readonly clock: Clock;
 }
 
-/** Who is asked to merge when a cluster's merge begins: pairs, pairs and then everybody, or nobody. */
-type MergeStart = 'pairs' | 'all-cells' | 'rule';
+/** Who is asked to merge when a cluster's merge begins: pairs, or nobody. */
+type MergeStart = 'pairs' | 'rule';
 
-/** The wait for a rival who is absent or, where all cells are handed out, for any rival. Real milliseconds. */
+/** The wait for a rival who is absent. Real milliseconds. */
 const PATIENCE_MS = 10_000;
-/** After the last pair, the teacher has this long to turn to a rule before more cells are handed out. Real milliseconds. */
-const HAND_OUT_PAUSE_MS = 5000;
 /** So many pairs' writes fit into one batch of the recording, which keeps each pair's writes concurrent. */
 const PAIRS_AT_ONCE = 32;
 /** The class sees its votes first, and then watches the rule work in at most so many steps. Real milliseconds. */
@@ -47,7 +43,6 @@ const RULE_PACE = { afterVoteMs: 2000, stepMs: 500, stepsMax: 15 };
  */
 export class ClusterMerge {
   readonly picture: Picture;
-  readonly tasks: MergeTasks;
   readonly #cluster: Cluster;
   readonly #deps: ClusterMergeDeps;
   /** By cell: since when its pair has been waiting only for absent students. */
@@ -55,17 +50,12 @@ export class ClusterMerge {
   /** The cells whose pairs disagreed, once their writes are recorded. */
   readonly #written = new Set<number>();
   #ruleDueAt: number | null = null;
-  /** When a pair was last seen deciding. */
-  #pairsActiveAt: number;
-  #isHandingOut = false;
   #isBusy = false;
 
   constructor(cluster: Cluster, picture: Picture, deps: ClusterMergeDeps) {
     this.#cluster = cluster;
     this.picture = picture;
     this.#deps = deps;
-    this.tasks = new MergeTasks(cluster, picture, deps.clock);
-    this.#pairsActiveAt = deps.clock.now();
   }
 
   get disputes(): readonly Dispute[] {
@@ -77,17 +67,6 @@ export class ClusterMerge {
     const attendance = this.#attendanceOf(painterOf(rival));
     if (attendance !== 'online') return attendance;
     return isRunning(this.#world, rival.node) ? null : 'node-down';
-  }
-
-  /** Whether a student's choice for a cell is their part in a pair, or a retry of it. */
-  isPairChoice(student: string, cell: number): boolean {
-    return pairOf(this.disputes, student)?.cell === cell && this.tasks.taskOf(student)?.cell !== cell;
-  }
-
-  /** The conflicts that no pair is about to settle. */
-  openConflicts({ conflicts }: PictureResult): CellConflict[] {
-    const deciding = new Set(this.disputes.filter(isDeciding).map(({ cell }) => cell));
-    return conflicts.filter(({ cell }) => !deciding.has(cell));
   }
 
   /** Stores the picture's conflicts, and the first time pairs their painters. One that appears later is left to the rule. */
@@ -107,7 +86,7 @@ export class ClusterMerge {
     if (stored === null) {
       const disputes =
         start === 'rule' ? missing : pairRivals(missing, (student) => this.#attendanceOf(student));
-      await state.begin(this.picture.number, this.#cluster.id, disputes, start === 'all-cells');
+      await state.begin(this.picture.number, this.#cluster.id, disputes);
     } else if (missing.length > 0) {
       await state.changeDisputes(this.picture.number, this.#cluster.id, (disputes) => [
         ...disputes,
@@ -122,10 +101,8 @@ export class ClusterMerge {
     this.#isBusy = true;
     try {
       const writer = new CellWriter(this.#cluster, this.picture);
-      const { ruling, handsOutAll } = this.#deps.state;
-      if (handsOutAll && takesChoices) this.#handOutCells(result);
+      const { ruling } = this.#deps.state;
       const work = [
-        ...(handsOutAll && ruling === null ? [this.#storeMergedCells(result, writer)] : []),
         this.#finalizeChoices(takesChoices),
         ...this.disputes
           .filter(({ stage, cell }) => stage === 'writing' && !writer.isSpreading(cell))
@@ -149,41 +126,6 @@ export class ClusterMerge {
     return this.#cluster.seats.has(student) ? 'online' : 'offline';
   }
 
-  /** Begins once the pairs have finished, or have ignored their cells for long enough. */
-  #handOutCells(result: PictureResult): void {
-    const now = this.#deps.clock.now();
-    if (this.disputes.some(isDeciding)) this.#pairsActiveAt = now;
-    const choosing = this.disputes.filter(({ stage }) => stage === 'choosing');
-    this.#isHandingOut ||=
-      now - this.#pairsActiveAt >= (choosing.length > 0 ? PATIENCE_MS : HAND_OUT_PAUSE_MS);
-    if (!this.#isHandingOut) return;
-    const busy = new Set(choosing.flatMap(undecidedStudents).map(painterOf));
-    const students: string[] = [];
-    this.#cluster.seats.notify(({ person, node }) => {
-      if (!busy.has(person) && isRunning(this.#world, node)) students.push(person);
-    });
-    this.tasks.assign(this.openConflicts(result), students);
-  }
-
-  /** Ends the disputes that a single student has merged, so that neither their pair nor the rule decides them again. */
-  async #storeMergedCells({ cells }: PictureResult, writer: CellWriter): Promise<void> {
-    const merged = this.disputes.filter(
-      ({ cell, stage, kept }) =>
-        kept === undefined &&
-        stage !== 'writing' &&
-        cells[cell]?.length === 1 &&
-        writer.countMerges(cell) > 0 &&
-        !writer.isSpreading(cell),
-    );
-    const endedAt = this.#world.now;
-    await this.#change(merged, (stored) => ({
-      ...stored,
-      stage: stored.stage === 'unpaired' ? 'unpaired' : 'settled',
-      kept: cells[stored.cell]?.[0],
-      endedAt,
-    }));
-  }
-
   async #finalizeChoices(takesChoices: boolean): Promise<void> {
     const now = this.#deps.clock.now();
     const waitingSince = new Map<number, number>();
@@ -191,7 +133,7 @@ export class ClusterMerge {
       if (dispute.stage !== 'choosing' || !hasAnyChoice(dispute)) return false;
       const absences = undecidedStudents(dispute).map((rival) => this.absenceOf(rival));
       if (!takesChoices || absences.every((absence) => absence === 'left')) return true;
-      if (absences.includes(null) && !this.#deps.state.handsOutAll) return false;
+      if (absences.includes(null)) return false;
       const since = this.#waitingSince.get(dispute.cell) ?? now;
       waitingSince.set(dispute.cell, since);
       return now - since >= PATIENCE_MS;
@@ -210,9 +152,7 @@ export class ClusterMerge {
     const writes = distinctChoices(dispute).map(({ keep, chooser }) => ({ keep, node: chooser.node }));
     const [first, second] = writes;
     const held = cells[cell] ?? [];
-    // A student who was handed the cell may have merged it just before the pair chose.
-    const isMerged = this.#deps.state.handsOutAll && held.length === 1;
-    if (second !== undefined && !this.#written.has(cell) && !isMerged) {
+    if (second !== undefined && !this.#written.has(cell)) {
       if (await writer.writeConcurrently(cell, writes)) this.#written.add(cell);
       return;
     }

@@ -18,15 +18,10 @@ export class MergeState {
     return mergeOf(this.#history.current).ruling ?? null;
   }
 
-  get handsOutAll(): boolean {
-    return mergeOf(this.#history.current).handsOutAll === true;
-  }
-
-  /** Stores a cluster's first disputes. The first cluster decides for the class whether all cells are handed out. */
-  begin(picture: number, cluster: string, disputes: Dispute[], handsOutAll: boolean): Promise<void> {
+  /** Stores a cluster's first disputes. */
+  begin(picture: number, cluster: string, disputes: Dispute[]): Promise<void> {
     return this.#change(picture, (merge) => ({
       ...merge,
-      ...(handsOutAll && Object.keys(merge.disputes).length === 0 && { handsOutAll }),
       disputes: { ...merge.disputes, [cluster]: lookUp(merge.disputes, cluster) ?? disputes },
     }));
   }

@@ -4,7 +4,7 @@ import { isBot, painterOf, rivalOf } from '#shared/boards/canvas/merge/disputes.
 import type { Dispute, MergeStep } from '#shared/boards/canvas/merge/model.ts';
 import { costOf, ruledCells } from '#shared/boards/canvas/merge/rules.ts';
 import { authorOf } from '#shared/boards/canvas/picture.ts';
-import { isRepeatConflict, lostStrokes } from '#shared/boards/canvas/results.ts';
+import { lostStrokes } from '#shared/boards/canvas/results.ts';
 import { isMerging, type CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { MergeBoard, MergeOverview, OwnMerge, PairView } from '#shared/wire/cell-merge.ts';
 import type { PaintingView } from '#shared/wire/painting.ts';
@@ -31,20 +31,13 @@ export function ownMergeView(
   const { canvas, round } = sources;
   const merge = isMerging(round.phase) ? canvas.merges.mergeIn(cluster, round) : null;
   if (merge === null) return { merge: null, cellMerge: null };
-  const { cells, conflicts } = canvas.pictureIn(cluster, round).result;
+  const { cells } = canvas.pictureIn(cluster, round).result;
   const own = disputesOf(person, merge.disputes);
   const pair = pairOf(own, person);
   const step = canvas.merges.stepOf(round);
   const isDue = step === 'pairs' && pair?.stage === 'choosing' && rivalOf(pair, person)?.choice === undefined;
-  const furtherTask = round.phase === 'merge' && step === 'pairs' ? merge.tasks.taskOf(person) : null;
   return {
-    merge: isDue
-      ? {
-          cell: pair.cell,
-          versions: pair.rivals.map(({ value }) => value).sort(),
-          isRepeat: conflicts.some((conflict) => conflict.cell === pair.cell && isRepeatConflict(conflict)),
-        }
-      : furtherTask,
+    merge: isDue ? { cell: pair.cell, versions: pair.rivals.map(({ value }) => value).sort() } : null,
     cellMerge: {
       step,
       ruling: canvas.merges.ruling,

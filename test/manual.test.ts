@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { manualFiles } from '#scripts/support/manual/pages.ts';
@@ -34,31 +33,10 @@ test('every page has the site’s header, and the files that it needs', () => {
   expect([...files.keys()]).toEqual(expect.arrayContaining(['inter.woff2', 'theme.js']));
 });
 
-test('a page that has moved keeps its former address', () => {
-  expect(files.get('teaching/claims.html')).toContain('Claims about the CAP theorem');
-});
-
-test('every released address and anchor still exists', () => {
-  // A line for each file of the last release: its address, and then its anchors.
-  const released = readFileSync(path.join(import.meta.dirname, 'fixtures/manual-addresses.txt'), 'utf8');
-  const missing = released
-    .trim()
-    .split('\n')
-    .flatMap((line) => {
-      const [address, ...anchors] = line.split(' ');
-      const content = files.get(address);
-      if (content === undefined) return [address];
-      return anchors
-        .filter((anchor) => !content.includes(` id="${anchor}"`))
-        .map((anchor) => `${address}#${anchor}`);
-    });
-  expect(missing).toEqual([]);
-});
-
 test('the sidebar marks the page that it is on', () => {
   const unmarked = pages.filter(([, html]) => !html.includes('aria-current="page"')).map(([file]) => file);
   // The lessons link to the claims. Any other page belongs in a list of docs/README.md.
-  expect(unmarked.sort()).toEqual(['index.html', 'reference/claims.html', 'teaching/claims.html']);
+  expect(unmarked.sort()).toEqual(['index.html', 'reference/claims.html']);
 });
 
 describe('the open group of the sidebar', () => {

@@ -70,9 +70,6 @@ test('a laptop’s first screen has the whole course, and the class that it star
   await request(origin, `PATCH /api/classes/${id}`, secret, { name: 'Week 3' });
   await page.goto(origin);
   await page.getByRole('link', { name: new RegExp(`^Week 3 ${code}`) }).waitFor();
-
-  await page.goto(`${origin}/#lessons`);
-  await page.getByRole('heading', { name: 'Lessons', exact: true }).waitFor();
 });
 
 test('an exported site says why nobody can join, and its editor shares a draft as homework', async () => {

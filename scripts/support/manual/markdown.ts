@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Marked, type Tokens } from 'marked';
 import { gfmHeadingId } from 'marked-gfm-heading-id';
-import { formerAnchorsOf } from './former-addresses.ts';
 import { escape, plainTextOf } from './html.ts';
 
 /** A Markdown file as HTML. Its `address` is from the manual's top folder. */
@@ -67,7 +66,6 @@ function render(address: string, markdown: string): string {
   return marked
     .parse(markdown, { async: false })
     .replace(/<(pre|table)>/g, '<$1 tabindex="0">')
-    .replace(/<h\d id="([^"]*)">/g, (heading, anchor: string) => heading + formerAnchorsOf(address, anchor))
     .replace(/<code\b/g, '<code translate="no"');
 }
 

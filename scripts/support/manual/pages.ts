@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { FORMER_ADDRESSES } from './former-addresses.ts';
 import { documentOf, frameFiles } from './frame.ts';
 import { filesIn, readPages } from './markdown.ts';
 import { Sidebar } from './sidebar.ts';
@@ -13,12 +12,6 @@ export function manualFiles(docs: string): ReadonlyMap<string, string | Buffer> 
   }
   const pages = readPages(docs);
   const sidebar = new Sidebar(pages);
-  for (const page of pages) {
-    files.set(page.address, documentOf(page, sidebar.htmlFor(page)));
-    const former = FORMER_ADDRESSES.get(page.address);
-    if (former === undefined) continue;
-    const copy = { ...page, address: former };
-    files.set(former, documentOf(copy, sidebar.htmlFor(copy)));
-  }
+  for (const page of pages) files.set(page.address, documentOf(page, sidebar.htmlFor(page)));
   return files;
 }

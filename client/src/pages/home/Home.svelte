@@ -9,7 +9,6 @@
   import Page from '#client/src/ui/Page.svelte';
   import { retryLoad } from '#client/src/ui/retry-load.ts';
   import { pathOf } from '#client/src/ui/router.ts';
-  import { router } from '#client/src/ui/router.svelte.ts';
   import { isStaticSite } from '#client/src/ui/site.ts';
   import ThemeSwitch from '#client/src/ui/ThemeSwitch.svelte';
   import CodeForm from './CodeForm.svelte';
@@ -27,16 +26,7 @@
 
   const classes = new TeacherClasses();
   onMount(() => void (isStaticSite || classes.load()));
-
-  /** Earlier releases listed the lessons on this page. */
-  function followFormerAnchor(): void {
-    if (location.hash === '#lessons') router.go(pathOf({ name: 'lessons' }), 'replace');
-  }
-
-  onMount(followFormerAnchor);
 </script>
-
-<svelte:window onhashchange={followFormerAnchor} />
 
 <Page title={PRODUCT_NAME} wide>
   {#snippet links()}{#if !isStaticSite}<CodeForm />{/if}{/snippet}

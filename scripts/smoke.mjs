@@ -106,7 +106,7 @@ async function openSession(url, code) {
 }
 
 function hello(token) {
-  return `40${JSON.stringify({ wire: 4, role: 'student', token, resume: null })}`;
+  return `40${JSON.stringify({ wire: 5, role: 'student', token, resume: null })}`;
 }
 
 async function join(url, code) {

@@ -14,7 +14,8 @@ import { StoreError, StoreUnavailable } from '#server/stores/store.ts';
 
 /** The decision on a new connection. */
 export type Admission =
-  | { readonly kind: 'refused'; readonly code: ConnectionRefusal }
+  /** `advice` is for the author of a program. A page words the code itself. */
+  | { readonly kind: 'refused'; readonly code: ConnectionRefusal; readonly advice?: string }
   /** Admitted only to be told that another server has, or will have, its class. */
   | { readonly kind: 'draining' }
   /** Admitted only to be told that it is blocked. */
@@ -33,7 +34,8 @@ export type Admission =
       readonly secret: string;
     };
 
-const Version = v.looseObject({ wire: v.number() });
+/** Pages name their engine, and programs do not. */
+const Version = v.object({ wire: v.number(), engine: v.optional(v.unknown()) });
 
 /** Authenticates a client before any state is allocated for it. Runs on every connection, including reconnections. */
 export async function admit(
@@ -45,13 +47,12 @@ export async function admit(
 ): Promise<Admission> {
   // A page of another version may send a different hello, so the version is parsed separately.
   const version = v.safeParse(Version, auth);
-  if (version.success && version.output.wire !== WIRE_VERSION) return refuse('reload');
+  if (version.success && version.output.wire !== WIRE_VERSION) return refuseVersion(version.output);
   const hello = v.safeParse(Hello, auth);
   if (!hello.success) return refuse('not-allowed');
   const classroom = await findClassroom(registry, guard, address, room, proofIn(hello.output));
   if (classroom === 'draining') return { kind: 'draining' };
   if (typeof classroom === 'string') return refuse(classroom);
-  // Programs and pages of version 0.1 send no engine. Those pages only join classes of their own version.
   if ((hello.output.engine ?? Infinity) < classroom.act.engine) return refuse('reload');
   switch (hello.output.role) {
     case 'screen':
@@ -108,6 +109,14 @@ function proofIn(hello: Hello): string | null {
 
 function refuse(code: ConnectionRefusal): Admission {
   return { kind: 'refused', code };
+}
+
+function refuseVersion({ wire, engine }: v.InferOutput<typeof Version>): Admission {
+  if (engine !== undefined) return refuse('reload');
+  const advice =
+    `this server speaks version ${WIRE_VERSION} of the socket protocol, but the program sent version ${wire}. ` +
+    `Check the program against /manual/reference/wire.html on this server, and then send "wire": ${WIRE_VERSION}.`;
+  return { kind: 'refused', code: 'reload', advice };
 }
 
 /**

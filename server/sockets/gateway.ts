@@ -1,4 +1,3 @@
-import type { ConnectionRefusal } from '#shared/wire/refusals.ts';
 import type { SignIn } from '#server/access/sign-in.ts';
 import { sleep } from '#server/base/clock.ts';
 import type { CodeGuessLimiter } from '#server/access/code-guess-limiter.ts';
@@ -73,10 +72,10 @@ export class Gateway {
   async admit(address: string, room: unknown, hello: unknown): Promise<Admission> {
     const { registry, guard, clock } = this.#deps;
     const admission = await admit(registry, guard, address, room, hello);
-    if (admission.kind === 'refused') return this.#refuse(admission.code);
+    if (admission.kind === 'refused') return this.#refuse(admission);
     if (this.#mayEnter(admission)) return admission;
     await sleep(clock, HELD_MS);
-    return this.#refuse('crowded');
+    return this.#refuse({ kind: 'refused', code: 'crowded' });
   }
 
   /** Null if the client was admitted only to be disconnected. */
@@ -133,8 +132,8 @@ export class Gateway {
       : this.#arrivals.enter(classroom, kind, now);
   }
 
-  #refuse(code: ConnectionRefusal): Admission {
-    this.#deps.gauge.refusedConnection(code);
-    return { kind: 'refused', code };
+  #refuse(refusal: Extract<Admission, { kind: 'refused' }>): Admission {
+    this.#deps.gauge.refusedConnection(refusal.code);
+    return refusal;
   }
 }

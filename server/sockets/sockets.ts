@@ -116,7 +116,10 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
     gateway
       .admit(address, query['room'], auth)
       .then((admission) => {
-        if (admission.kind === 'refused') return next(new Error(admission.code));
+        if (admission.kind === 'refused') {
+          const { code, advice } = admission;
+          return next(new Error(advice === undefined ? code : `${code}: ${advice}`));
+        }
         admissions.set(socket, admission);
         next();
       })

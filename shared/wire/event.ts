@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 
-/** The version of the socket contract. A page of another version is asked to reload. */
-export const WIRE_VERSION = 4;
+/** The version of the socket contract. It changes only when docs/reference/wire.md breaks a program. */
+export const WIRE_VERSION = 5;
 
 /** A connection's role. Permissions depend on this alone, never on a message's content. */
 export type Role = 'student' | 'instructor' | 'screen';

@@ -264,8 +264,15 @@ describe('a class', () => {
   test('a page of another version is asked to reload', async () => {
     const { url } = await startApp();
     const room = await openClass(url);
-    const old = new BrowserLine(url, room.code, { wire: 0, role: 'spectator' });
+    const old = new BrowserLine(url, room.code, { wire: 4, engine: 12, role: 'spectator' });
     expect(await old.refused()).toBe('reload');
+  });
+
+  test('a program of another version is told what to do', async () => {
+    const { url } = await startApp();
+    const room = await openClass(url);
+    const old = new BrowserLine(url, room.code, { wire: 4, role: 'student', token: null, resume: null });
+    expect(await old.refused()).toMatch(/^reload: .*version 5.*sent version 4.*reference\/wire\.html/);
   });
 
   test('a page whose engine is older than that of its class is asked to reload; a newer one and a program are not', async () => {

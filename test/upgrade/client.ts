@@ -3,10 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 
 /*
- * A client as a third party would have written it against a release: HTTP and socket contract 4. It imports
+ * A client as a third party would have written it against a release: HTTP and socket contract 5. It imports
  * nothing from the product, so it cannot follow a breaking change by accident.
  */
-const WIRE = 4;
+const WIRE = 5;
 const TIMEOUT_MS = 120_000;
 
 export const CUT = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false };

@@ -7,7 +7,6 @@ import { compileScript } from '#shared/simulate/compile.ts';
 import { parseScript } from '#shared/simulate/script.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { httpText } from '#scripts/support/http-text.ts';
-import { wireText } from '#scripts/support/wire-text.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const docs = path.join(root, 'docs');
@@ -15,10 +14,6 @@ const documents = readdirSync(docs, { recursive: true, encoding: 'utf8' }).filte
   file.endsWith('.md'),
 );
 const read = (file: string): string => readFileSync(file, 'utf8');
-
-test('docs/reference/wire.md is what the code says (npm run docs writes it)', () => {
-  expect(read(path.join(docs, 'reference/wire.md'))).toBe(wireText());
-});
 
 test('docs/reference/http.md is what the route table says (npm run docs writes it)', () => {
   expect(read(path.join(docs, 'reference/http.md'))).toBe(httpText());

@@ -70,8 +70,8 @@ describe('a teacher’s question', () => {
 
 test.each([
   ['POST /api/classrooms', 'reference/http.html#post-apiclassrooms'],
-  ['join event', 'reference/wire.html#join-student-1-per-second-burst-5'],
-  ['merge-cell', 'reference/wire.html#merge-cell-student-2-per-second-burst-10'],
+  ['join event', 'reference/wire.html#a-students-requests'],
+  ['ready-setup', 'reference/wire.html#the-canvas'],
   ['simulate command', 'reference/cli.html#simulate'],
   ['--share', 'reference/cli.html#quorum-call'],
   ['DATA_DIR', 'operating/configuration.html#storage'],

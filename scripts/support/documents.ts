@@ -11,7 +11,6 @@ import { SCENARIOS } from './scenarios/scenarios.ts';
 import { scenariosText } from './scenarios/scenarios-text.ts';
 import { SUBJECTS } from './scenarios/subjects.ts';
 import { systemText } from './system-text.ts';
-import { wireText } from './wire-text.ts';
 
 /**
  * The documents that are made from code, by their names below docs/reference/. Takes some 20 seconds, because every system is
@@ -30,7 +29,6 @@ export function documents(before: (name: string) => string): ReadonlyMap<string,
     ['benchmarks.md', benchmarksText(before('benchmarks.md'), readBenchOutputs())],
     ['http.md', httpText()],
     ['cli.md', cliText()],
-    ['wire.md', wireText()],
     ['scenarios.md', scenariosText()],
     ['systems.md', systemsText(played)],
     ['measured.md', measuredText(measurements, readKnownDifferences())],

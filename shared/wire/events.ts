@@ -30,7 +30,7 @@ export const Hello = v.variant('role', [
 ]);
 export type Hello = v.InferOutput<typeof Hello>;
 
-/** All events that a browser may send. docs/reference/wire.md is generated from this table and the next. */
+/** All events that a browser may send. docs/reference/wire.md describes those that programs can rely on. */
 export const CLIENT_EVENTS = {
   ...STUDENT_EVENTS.client,
   ...WATCHER_EVENTS.client,

@@ -12,6 +12,7 @@ const EARLIER_RELEASES = [
 
 const RELEASED_INTERFACES = [
   ...integration('server', 'access', 'class', 'commands', 'doors', 'http', 'lesson'),
+  'test/programs/',
   ...integration('teaching', 'private-notes'),
   ...integration('recording', 'programs'),
   ...integration('checker', 'check-program'),

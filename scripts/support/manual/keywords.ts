@@ -161,7 +161,10 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
   'operating/sharing.html': { '': 'tunnel, ngrok, public link, mobile data, different network, eduroam' },
   'operating/reverse-proxy.html': { '': 'HTTPS, SSL, TLS, certificate, domain' },
   'operating/backup.html': { backup: 'move to another computer, migrate' },
-  'reference/wire.html': { '': 'WebSocket protocol, Socket.IO' },
+  'reference/wire.html': {
+    '': 'WebSocket protocol, Socket.IO',
+    'a-students-requests': 'join event, answer event, operate event, paint event, leave event',
+  },
   'reference/systems.html': { '': 'simulated databases, supported databases, list' },
   'operating/upgrade.html': { '': 'update, new version, latest' },
 };

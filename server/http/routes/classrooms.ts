@@ -61,7 +61,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
         '|---|---|',
         "| Running | `{code, system, title, workload, open, locked, full, ended: false, recording: null, classroom, act, clusters}`. `open` says whether a student can join, and `classroom` is the classroom's ID. `act` counts its lessons and free-play rounds from 1. |",
         "| Ended | `{code, open: false, ended: true, recording, acts}`. `recording` is the ID of the last act's first recording, and `acts` has the write outcomes of each finished act. |",
-        '| Cannot resume | The same as for an ended class, with an [`obstacle`](wire.md#connecting) that says why. |',
+        '| Cannot resume | The same as for an ended class, with an `obstacle` whose `kind` says why: `damaged` (with the `line` of its recording), recorded by another `version`, `swapped` with another class’s file, `unwritable`, an unreadable `people` file, or `unplayable`. |',
       ].join('\n'),
       errors: '404 `no-room`',
     },
@@ -74,10 +74,10 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     bodyKind: 'lesson',
     doc: {
       request:
-        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course). The optional `language` and `unchecked` work as when a classroom opens. The optional `seen` works [as on the socket](wire.md#late-presses).',
+        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course). The optional `language` and `unchecked` work as when a classroom opens.',
       response: 'Returns 201 with `{"ok": true}`.',
       errors:
-        '400 `malformed`, 400 `refused` (an invalid lesson), 400 with another [refusal code](wire.md#refusals) if the class cannot start it, 403 `not-allowed` (a wrong secret or no such running class), 409 `stale-press` (the class has changed since `seen`), 503 `overloaded` (too many lesson files are being checked)',
+        '400 `malformed`, 400 `refused` (an invalid lesson), 400 with another [refusal code](wire.md#requests-and-refusals) if the class cannot start it, 403 `not-allowed` (a wrong secret or no such running class), 503 `overloaded` (too many lesson files are being checked)',
     },
     handle: startLesson,
   },

@@ -18,7 +18,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
       request:
         "Lists a class's questions. A question is left out while its vote is open, and a practice case until its answer has been shown.",
       response: [
-        'Returns `{questions}` in the form of `shared/wire/past-question.ts`. A question of a translated lesson is in that language, and has `language`, `names` (what the translation calls keys and values), possibly `lineDigests` (from which pages tell the language of each line) and, if it can be marked, the untranslated `sourceText`. The guide’s questions in free play have [`phrases`](wire.md#phrases-student-instructor-screen). A practice case is listed as a choice between its right answer and every other that was given, and has `practice`. A question that was asked again has `repeats`, the earlier one’s number.',
+        'Returns `{questions}` in the form of `shared/wire/past-question.ts`. A question of a translated lesson is in that language, and has `language`, `names` (what the translation calls keys and values), possibly `lineDigests` (from which pages tell the language of each line) and, if it can be marked, the untranslated `sourceText`. A practice case is listed as a choice between its right answer and every other that was given, and has `practice`. A question that was asked again has `repeats`, the earlier one’s number.',
         '',
         '| Caller | Gets |',
         '|---|---|',

@@ -2,8 +2,14 @@ import * as v from 'valibot';
 import { Header } from '#shared/engine/header.ts';
 import { Name } from '#shared/sim/operation.ts';
 
-/** Unvalidated settings: each system defines its own names and ranges. */
-const Settings = v.optional(v.record(v.string(), v.unknown()), {});
+/** No setting is a list or an object. A system would quote it in its refusal, and overflow the stack on a deep one. */
+const SettingValue = v.custom<unknown>(
+  (value) => typeof value !== 'object' || value === null,
+  'must be a number, a string, true or false',
+);
+
+/** Each system checks its own names and ranges. */
+const Settings = v.optional(v.record(v.string(), SettingValue), {});
 
 const IntegerFrom = (min: number) => v.pipe(v.number(), v.integer(), v.minValue(min));
 

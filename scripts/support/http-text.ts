@@ -5,6 +5,8 @@ import { ROUTE_SECTIONS } from '#server/http/routes/index.ts';
 const CALLERS: Readonly<Record<Access, string>> = {
   anyone: 'Anyone',
   'signed-in': 'Anyone, or only a signed-in instructor if the server has a password',
+  operator:
+    "[The server's own computer](../operating/access.md#the-servers-own-computer), or only a signed-in instructor if the server has a password",
   password: 'A signed-in instructor',
   member: 'Anyone, or only [members](#authorisation) if the server has a password',
   student: "The class's students",
@@ -45,7 +47,7 @@ An error has the form \`{"error": {"code": "no-room", "message": "…"}}\`. Matc
 |---|---|---|
 | 400, 413, 415 | \`malformed\` | The JSON or URL is invalid, the body is too large, or its encoding is unsupported. |
 | 401 | \`sign-in\` | The server has a password, and the request has no proof that this route accepts. |
-| 403 | \`not-allowed\` | The route needs the class's secret or is closed at a [shared address](../operating/sharing.md#who-can-do-what), or the \`Host\` header is not a name of this server ([set \`PUBLIC_URL\`](../operating/reverse-proxy.md)). |
+| 403 | \`not-allowed\` | The route needs the class's secret or the server's own computer, or is closed at a [shared address](../operating/sharing.md#who-can-do-what), or the \`Host\` header is not a name of this server ([set \`PUBLIC_URL\`](../operating/reverse-proxy.md)). |
 | 404 | \`not-found\` | There is no such route under \`/api\`. |
 | 429 | \`too-fast\` | This IP address sent too many wrong codes, secrets or passwords. See [rate limits](../operating/access.md#rate-limits). |
 | 500 | \`internal\` | A server bug. The log has the details. |

@@ -1,5 +1,6 @@
 import { unreachable } from '#shared/base/assert.ts';
 import { roleIn } from '#server/access/class-access.ts';
+import { expectsProxy } from '#server/access/request-source.ts';
 import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
 import type { ApiContext, ApiRoute } from './context.ts';
 import { noPassword, tooManyPasswords } from './errors.ts';
@@ -37,6 +38,14 @@ export async function authorize(
           'This shared address is only for joining a class. Do this on the computer that runs Quorum Call.',
         );
       return;
+    case 'operator':
+      if (signIn.isRequired) return requireSignIn('Sign in with the teacher password to do this.');
+      if (request.source === 'local' && !expectsProxy(context.config)) return;
+      throw new ApiError(
+        403,
+        'not-allowed',
+        "Only the server's own computer may list all classes, at localhost and on a server without a proxy. To list them from here, set INSTRUCTOR_PASSWORD and sign in.",
+      );
     case 'member':
       if (!signIn.isRequired && !isPublic) return;
       if (roleIn(await classById(registry, request.param), request.bearer) !== null) return;

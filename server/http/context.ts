@@ -18,7 +18,7 @@ import { StoryJourneys } from './stories/story-journeys.ts';
 
 /** What the monitoring routes report. */
 export interface Monitor {
-  health(): { readonly ok: boolean };
+  health(): { readonly ok: boolean; readonly reason?: string };
   readiness(): { readonly ready: boolean };
   metrics(): Promise<string>;
 }

@@ -43,6 +43,7 @@ export interface RouteRequest extends Pick<ApiRequest, 'address' | 'source' | 's
  * Who may call a route. The path's parameter names the class.
  *
  * - `signed-in`: anyone, unless INSTRUCTOR_PASSWORD is set or the request came through the tunnel.
+ * - `operator`: a signed-in instructor or, if no password is set, only the server's own computer.
  * - `password`: only a signed-in instructor, and so nobody if no password is set.
  * - `member`: like `signed-in`, and also the class's instructor and students.
  * - `instructor`: only the holder of the class's secret.
@@ -53,6 +54,7 @@ export interface RouteRequest extends Pick<ApiRequest, 'address' | 'source' | 's
 export type Access =
   | 'anyone'
   | 'signed-in'
+  | 'operator'
   | 'password'
   | 'member'
   | 'instructor'

@@ -33,7 +33,7 @@ export function banner({ addresses, port, where, hasPassword, isTerminal }: Star
     `Recordings are kept in ${where}`,
     hasPassword
       ? 'Opening classes, listing recordings and /metrics need the teacher password.'
-      : 'Anyone who can reach this server can open classes and read all recordings. Set INSTRUCTOR_PASSWORD to restrict that.',
+      : 'Anyone who can reach this server can open classes of their own. Set INSTRUCTOR_PASSWORD to restrict that.',
     `listening on ${port}`,
   ];
   if (addresses.every(isLoopback)) {

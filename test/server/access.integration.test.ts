@@ -114,8 +114,8 @@ describe('who can do what', () => {
       for (const [bearer, verdict] of callers) {
         now += 6000;
         const { status } = await request(edge, path, bearer, BODIES[route]);
-        const isAllowed =
-          verdict === 'yes' || (!isShared && (verdict === 'local' || (verdict === 'open' && !isLocked)));
+        const needsNoPassword = ['open', 'open, local'].includes(verdict) && !isLocked;
+        const isAllowed = verdict === 'yes' || (!isShared && (verdict === 'local' || needsNoPassword));
         const lacksInput = /^POST .+:code\/(?:lesson|challenge)$|-journey$/.test(route);
         const allowed = lacksInput ? [400] : [200, 201, 204];
         expect(isAllowed ? allowed : [401, 403], `${route} with ${bearer}`).toContain(status);

@@ -11,6 +11,12 @@ export function knownSecrets(): string[] {
   return [...new Set([...usedSecrets.values(), ...listStorage(PREFIX).map(({ text }) => text)])];
 }
 
+/** The room codes of the classes whose instructor secret this browser has. */
+export function codesWithSecret(): string[] {
+  const stored = listStorage(PREFIX).map(({ name }) => name.slice(PREFIX.length));
+  return [...new Set([...usedSecrets.keys(), ...stored])];
+}
+
 /** Removes every instructor secret from this browser. */
 export function forgetSecrets(): void {
   usedSecrets.clear();

@@ -22,7 +22,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
   {
     method: 'GET',
     path: '/api/classes',
-    access: 'signed-in',
+    access: 'operator',
     doc: {
       request: `Lists the stored classes, most recently used first, in [pages](#paging) of ${CLASSES_PER_PAGE}.`,
       response: 'Returns `{classes, next}`, with each class as in the next route.',

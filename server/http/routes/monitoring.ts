@@ -1,6 +1,9 @@
 import type { ApiContext, ApiRoute, Monitor } from '../context.ts';
 import { noSuchRoute } from '../errors.ts';
 
+/** A storage error can name a class's file. Its ID would let any caller read the class, so only the log has it. */
+const CLASS_ID = /\d{4}-\d\d-\d\d-[a-z2-9]{8}/g;
+
 export const MONITORING_ROUTES: readonly ApiRoute[] = [
   {
     method: 'GET',
@@ -9,11 +12,12 @@ export const MONITORING_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Says whether recordings can be written.',
       response:
-        'Returns `{"ok": true}`, or 503 with `{"ok": false, reason}`. With Redis, it also has the `server` name and the number of `classes` that it hosts.',
+        'Returns `{"ok": true}`, or 503 with `{"ok": false, reason}`. The reason names no class. With Redis, it also has the `server` name and the number of `classes` that it hosts.',
     },
     handle(context) {
-      const json = monitorOf(context).health();
-      return { status: json.ok ? 200 : 503, json };
+      const health = monitorOf(context).health();
+      const json = { ...health, reason: health.reason?.replace(CLASS_ID, 'ID') };
+      return { status: health.ok ? 200 : 503, json };
     },
   },
   {

@@ -13,7 +13,7 @@ export const RECORDING_ROUTES: readonly ApiRoute[] = [
   {
     method: 'GET',
     path: '/api/recordings',
-    access: 'signed-in',
+    access: 'operator',
     doc: {
       request:
         'Lists the recordings of all classes, most recently written first, in [pages](#paging) of 500.',

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { SAMPLE_CLASS } from '#shared/classroom/recording-id.ts';
-  import { fetchClass, listClasses } from '#client/src/net/classes.ts';
+  import { fetchClass } from '#client/src/net/classes.ts';
   import { HttpError } from '#client/src/net/reply.ts';
   import { askToSignIn, signInToken } from '#client/src/net/sign-in.ts';
   import { t as common } from '#client/src/text/messages.ts';
@@ -10,14 +10,16 @@
   import { isSolo, isStaticSite } from '#client/src/ui/site.ts';
   import DropFile from '../DropFile.svelte';
   import ClassCard from './ClassCard.svelte';
+  import { ClassSource } from './class-source.svelte.ts';
   import { t } from './messages.ts';
   import { PagedList } from './paged-list.svelte.ts';
   import ShowMore from './ShowMore.svelte';
   import SignOut from './SignOut.svelte';
 
-  /** The classes that this server has stored, the sample class, and the way to open a recording file. */
+  /** The stored classes that this browser may see, the sample class, and the way to open a recording file. */
   const hasStore = isSolo || !isStaticSite;
-  const list = new PagedList(listClasses);
+  const source = new ClassSource();
+  const list = new PagedList((after) => source.load(after));
   const sample = fetchClass(SAMPLE_CLASS).catch(() => null);
   onMount(() => void (hasStore && list.loadMore()));
 
@@ -41,6 +43,8 @@
     </div>
     {#if needsSignIn}
       <p class="h-stack h-wrap gap-3">{t('signedOut')} <Button onclick={signIn}>{t('signIn')}</Button></p>
+    {:else if source.isOwnOnly}
+      <p class="text-soft">{t('ownOnly')}</p>
     {:else if hasStore && !list.hasMore && list.items.length === 0}
       <p class="text-soft">{t('none')}</p>
     {/if}

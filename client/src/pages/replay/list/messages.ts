@@ -3,6 +3,8 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 /** The list of classes, and a class's page. */
 export const t = defineMessages({
   none: 'Classes that you teach on this server will appear here.',
+  ownOnly:
+    'This list has the classes that you have taught or joined in this browser. To add one, open its private link.',
   signedOut: 'Sign in to see the classes on this server.',
   signIn: 'Sign in',
   more: 'Show more',

@@ -22,8 +22,6 @@ export type Board<Data extends BoardData> = {
   /** In order. A later act skips `lobby`, unless its cue asks for one. */
   readonly phases: readonly [Phase, ...Phase[]];
   readonly State: v.GenericSchema<unknown, Data['state']>;
-  /** The votes that students can still change in a phase, each by person. */
-  openVotes?(phase: Phase, state: Data['state']): object[];
 };
 
 /** What code outside a board's folders may know of it. */

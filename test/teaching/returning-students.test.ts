@@ -9,6 +9,8 @@ import { CUT } from '../support/guided-run.ts';
 import { POLL, STAGED } from './example.ts';
 import { newRef, VirtualClass, Screen } from './virtual-class.ts';
 
+const ASKED = 'an offline student has this name or ID';
+
 const open = (nodes = 5) => VirtualClass.open({ form: { system: 'single-copy', nodes } });
 
 function seated({ classroom: { stored } }: VirtualClass): string[] {
@@ -21,11 +23,6 @@ const rowsOf = (room: VirtualClass) => gradebookOf(room.classroom.stored).studen
 describe('somebody who joins again', () => {
   test.each([
     ['the same name and ID', ['Ana', '7'], ['Ana', '007'], ['p2 Ana']],
-    ['the same name', ['Ana'], ['Ana'], ['p2 Ana']],
-    ['another spelling', ['Ana'], ['ana'], ['p1 Ana', 'p2 ana 2']],
-    ['a name without its number', ['Student 1'], ['Student'], ['p1 Student 1', 'p2 Student']],
-    ['an ID that they had not given', ['Ana'], ['Ana', '7'], ['p2 Ana']],
-    ['the same ID', ['Ana', '7'], ['Brave Otter', '7'], ['p2 Brave Otter']],
     ['another ID', ['Ana', '7'], ['Ana', '8'], ['p1 Ana', 'p2 Ana 2']],
     ['the same placeholder', ['Ana', '-'], ['Ben', '-'], ['p1 Ana', 'p2 Ben']],
     ['the same offered name', ['Brave Otter'], ['Brave Otter'], ['p1 Brave Otter', 'p2 Brave Otter 2']],
@@ -36,22 +33,39 @@ describe('somebody who joins again', () => {
     expect(seated(room)).toEqual(expected);
   });
 
+  test.each([
+    ['the same name', ['Ana'], ['Ana']],
+    ['another spelling', ['Ana'], ['ana']],
+    ['a name without its number', ['Student 1'], ['Student']],
+    ['an ID that they had not given', ['Ana'], ['Ana', '7']],
+    ['the same ID', ['Ana', '7'], ['Brave Otter', '7']],
+  ])('with %s is asked, and gets the seat only after a yes', async (_, [name, id], [nameAgain, idAgain]) => {
+    const room = await open();
+    (await room.join(name, id)).disconnect();
+    await expect(room.join(nameAgain, idAgain)).rejects.toThrow(ASKED);
+    expect(seated(room)).toEqual([`p1 ${name}`]);
+    await room.join(nameAgain, idAgain, true);
+    expect(seated(room)).toEqual([`p2 ${nameAgain}`]);
+  });
+
   test('gets into a full class, but frees no seat of a locked one', async () => {
     const room = await open(2);
     const [ana, ben] = [await room.join('Ana'), await room.join('Ben')];
     for (const student of [ana, ben]) student.disconnect();
-    await room.join('Ana');
+    await expect(room.join('Ana')).rejects.toThrow(ASKED);
+    await expect(room.join('Ana', undefined, false)).rejects.toThrow('all nodes are taken');
+    await room.join('Ana', undefined, true);
     await room.settle(
       room.teacher.send('command', { ref: newRef(), command: { kind: 'lock', locked: true } }),
     );
-    await expect(room.join('Ben')).rejects.toThrow('locked');
+    await expect(room.join('Ben', undefined, true)).rejects.toThrow('locked');
     expect(seated(room)).toEqual(['p2 Ben', 'p3 Ana']);
   });
 
   test('takes no connected student’s seat, until that connection turns out to be dead', async () => {
     const room = await open();
     const phone = await room.join('Ana');
-    await room.join('Ana');
+    await room.join('Ana', undefined, true);
     expect([seated(room), phone.connection.open]).toEqual([['p1 Ana', 'p2 Ana 2'], true]);
     await room.pass(30_000);
     phone.disconnect();
@@ -110,16 +124,14 @@ describe('somebody who joins again', () => {
 describe('namesakes', () => {
   const askToJoin = (room: VirtualClass, name: string, studentId?: string) =>
     room.settle(
-      new Screen('student')
-        .connect(room.classroom)
-        .send('join', { ref: newRef(), name, studentId, returning: 'ask' }),
+      new Screen('student').connect(room.classroom).send('join', { ref: newRef(), name, studentId }),
     );
 
   test('who join, vote and disconnect in turn each have a seat and a vote', async () => {
     const room = await open();
     await room.cue({ kind: 'ask', question: POLL });
     for (const choice of [0, 0, 1]) {
-      const bot = await room.join('Bot');
+      const bot = await room.join('Bot', undefined, false);
       await room.vote(bot, choice);
       bot.disconnect();
     }
@@ -128,11 +140,9 @@ describe('namesakes', () => {
     expect(tally(room)).toEqual([2, 1]);
   });
 
-  test('keep their seats if the first votes and falls asleep just after the second has joined', async () => {
+  test('keep their seats if the first falls asleep just after the second has joined', async () => {
     const room = await open();
     const [first] = [await room.join('Ana'), await room.join('Ana')];
-    await room.cue({ kind: 'ask', question: POLL });
-    await room.vote(first, 0);
     first.disconnect();
     await room.pass(300);
     expect(seated(room)).toEqual(['p1 Ana', 'p2 Ana 2']);
@@ -142,7 +152,9 @@ describe('namesakes', () => {
     const room = await open();
     const first = await room.join('Ana');
     first.disconnect();
-    const second = await room.join('Ana');
+    await room.settle(room.teacher.send('people', { kind: 'remove-offline' }));
+    const second = await room.join('Anita');
+    await room.settle(second.send('rename', { name: 'Ana' }));
     await room.later(hours);
     await room.comeBack(first);
     expect([seated(room).length, rowsOf(room).length]).toEqual([hours === 0 ? 2 : 1, 2]);
@@ -152,12 +164,8 @@ describe('namesakes', () => {
 
   test('are asked which offline student they are, and nothing changes until they answer', async () => {
     const room = await open();
-    const students = [
-      await room.join('Ana'),
-      await room.join('Ana', undefined, 'ask'),
-      await room.join('Ben', '7'),
-    ];
-    await room.join('Ana', undefined, 'ask');
+    const students = [await room.join('Ana'), await room.join('Ana'), await room.join('Ben', '7')];
+    await room.join('Ana');
     for (const student of students) student.disconnect();
     expect(await askToJoin(room, 'ana')).toMatchObject({
       reason: 'namesake',
@@ -188,7 +196,7 @@ test('a namesake whose phone slept keeps her name, seat and vote, and a row of h
   await room.cue({ kind: 'ask', question: POLL });
   await room.vote(first, 0);
   first.disconnect();
-  const second = await room.join('Ana');
+  const second = await room.join('Ana', undefined, false);
   await room.vote(second, 1);
   await room.pass(300);
   expect(room.wall.question.answered).toEqual({ count: 2, of: 2 });
@@ -198,14 +206,7 @@ test('a namesake whose phone slept keeps her name, seat and vote, and a row of h
   first.disconnect();
   await room.pass(300);
   expect(seated(room)).toEqual(['p1 Ana', 'p2 Ana 2']);
-
-  await room.later(7 * 24);
-  await room.join('Ana');
-  expect(gradebookOf(room.classroom.stored).students.map(({ name }) => name)).toEqual([
-    'Ana',
-    'Ana 2',
-    'Ana',
-  ]);
+  expect(rowsOf(room)).toEqual(['Ana', 'Ana 2']);
 });
 
 test('the teacher is told of a new address, and can free the seats of those who came back under other names', async () => {
@@ -258,7 +259,7 @@ describe.each(['leaves', 'loses their phone'])('someone who %s and votes again c
 });
 
 test.each([
-  ['a namesake', undefined, 3],
+  ['a namesake', false, 3],
   ['a returning student', true, 2],
 ])('no design is lost to %s', async (_, returning, students) => {
   const shop = await ShoppingClass.open(2, 5);

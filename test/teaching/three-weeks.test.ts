@@ -120,7 +120,9 @@ class Semester {
   async #joinAnew(name: string): Promise<void> {
     const givesId = name !== 'Ivo' && !(name === 'Hana' && this.#phones.has(name));
     this.#phones.get(name)?.disconnect();
-    this.#phones.set(name, await this.room.join(name, givesId ? `${700 + NAMES.indexOf(name)}` : undefined));
+    const studentId = givesId ? `${700 + NAMES.indexOf(name)}` : undefined;
+    const returning = this.#phones.has(name) && !givesId ? true : 'ask';
+    this.#phones.set(name, await this.room.join(name, studentId, returning));
   }
 
   #tookPart(part: string, name: string): void {

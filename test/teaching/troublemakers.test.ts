@@ -15,7 +15,7 @@ test('a name that the teacher set outlasts a restart and a new phone, until the 
   await room.restart('kill');
   expect(await rename(phone)).toMatchObject({ ok: false, reason: 'fixed-name' });
   phone.disconnect();
-  const laptop = await room.join('Rude', '7');
+  const laptop = await room.join('Rude', '7', true);
   expect([await rename(laptop), namesIn(room)]).toMatchObject([{ reason: 'fixed-name' }, ['Sam']]);
   await manage(room, { kind: 'rename', node: 'n1', name: 'Sam' });
   expect(await rename(laptop)).toEqual({ ok: true, name: 'Rude again' });

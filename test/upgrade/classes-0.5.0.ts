@@ -184,8 +184,7 @@ export function testClassesOf050(store: 'folder' | 'redis', serve: Serve): void 
 
     const returned = new Student(url, saved.code);
     onTestFinished(() => returned.close());
-    await returned.join('Barbara');
-    await returned.send('identify', { studentId: 'B-42' });
+    await returned.join('Barbara', { studentId: 'B-42' });
     await startRound(instructor, 'last-write-wins');
     await endClass(instructor);
     const rows = (await gradebook()).students.filter(({ studentId }) => studentId === 'B-42');

@@ -1,34 +1,22 @@
 import { withoutNumber } from '#shared/classroom/person-name.ts';
-import type { Returning } from '#shared/wire/student.ts';
 import type { Clock } from '#server/base/clock.ts';
 import { refusal } from '#server/clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '#server/clusters/seats/connection.ts';
 import { describeError, type Log } from '#server/monitoring/log.ts';
 import { StoreError } from '#server/stores/store.ts';
-import type { Lineage } from '../state/records.ts';
 import type { Lookalike } from '../state/namesakes.ts';
 import type { Arrival, Identity, Roster } from '../state/roster.ts';
 import type { Acts } from './acts.ts';
 import type { CurrentAct } from './current-act.ts';
 import { identityOf, type Applicant, type Joined, type JoinService } from './join-service.ts';
-import { maySucceed, recognise, type Candidate, type Evidence } from './recognition.ts';
+import { recognise, type Candidate } from './recognition.ts';
 
 const MINUTE_MS = 60_000;
 /** Longer than a phone sleeps during one lecture, and shorter than the time until the next. */
 const ABSENT_AFTER_MS = 180 * MINUTE_MS;
 const CHECK_EVERY_MS = 5 * MINUTE_MS;
-/** The server may take this long to notice that a phone has died. */
-const HALF_OPEN_MS = MINUTE_MS;
 /** How many namesakes a student is asked to choose from. */
 const NAMESAKES_MAX = 5;
-
-/** A student who joined while an earlier one, who they may be, still seemed to be connected. `until`: real milliseconds. */
-type Successor = {
-  readonly person: PersonId;
-  readonly earlier: Lookalike;
-  readonly evidence: Evidence;
-  readonly until: number;
-};
 
 export interface AttendanceDeps {
   readonly roster: Roster;
@@ -50,8 +38,8 @@ export class Attendance {
   readonly #arrived = new Set<PersonId>();
   /** Students whose seats are being freed for a lookalike. */
   readonly #replaced = new Set<PersonId>();
-  /** By the student whom they may be. */
-  readonly #successors = new Map<PersonId, Successor>();
+  /** For a student who still seemed to be connected: who joined as them meanwhile. */
+  readonly #successors = new Map<PersonId, PersonId>();
   readonly #cancel: () => void;
   #checking: Promise<void>;
 
@@ -65,51 +53,26 @@ export class Attendance {
 
   /** Seats a browser that has no token, in place of an offline student if it is theirs. Throws StoreError. */
   async join(connection: Connection, ref: string, applicant: Applicant): Promise<Joined> {
-    const { returning } = applicant;
+    const { roster, act, joinService } = this.#deps;
+    const { returning = 'ask' } = applicant;
     const identity = identityOf(applicant);
-    const joined = await this.#joinAsRecognised(connection, ref, identity, returning);
-    if (joined.ok || joined.code !== 'full' || returning !== undefined) return joined;
-    // A program that cannot be asked may be this student, and has no other way into the class.
-    const earlier = this.#deps.roster.lookalikesOf(identity).find((one) => this.#canMakeRoom(one));
-    if (earlier === undefined) return joined;
-    await this.#replace(earlier.person);
-    return this.#seat(connection, ref, this.#arrivalAfter(earlier.person, identity, 'guess'));
-  }
-
-  #seat(connection: Connection, ref: string, arrival: Arrival): Promise<Joined> {
-    return this.#deps.joinService.join(connection, ref, arrival);
-  }
-
-  async #joinAsRecognised(
-    connection: Connection,
-    ref: string,
-    identity: Identity,
-    returning: Returning | undefined,
-  ): Promise<Joined> {
-    const { roster, act, clock } = this.#deps;
+    const seat = (arrival: Arrival): Promise<Joined> => joinService.join(connection, ref, arrival);
     const isLocked = act.clusters.every(({ ended, sequencer }) => ended || sequencer.simulation.class.locked);
     const lookalikes = isLocked || roster.findJoin(ref) !== null ? [] : roster.lookalikesOf(identity);
-    const candidates = lookalikes.map((lookalike) => this.#candidateOf(lookalike, returning !== undefined));
+    const candidates = lookalikes.map((lookalike) => this.#candidateOf(lookalike));
     const recognition = recognise(candidates, returning);
     if (recognition.kind === 'unsure') return this.#askWhich(recognition.candidates, identity);
     if (recognition.kind === 'new')
-      return this.#seat(
-        connection,
-        ref,
-        returning === false ? { ...identity, isReturning: false } : identity,
-      );
+      return seat(returning === false ? { ...identity, isReturning: false } : identity);
 
-    const { earlier, evidence } = recognition;
+    const { earlier } = recognition;
     if (earlier.isOffline) {
       await this.#replace(earlier.person);
       // Their phone may have woken while the seat was being freed.
-      if (!roster.isPresent(earlier.person))
-        return this.#seat(connection, ref, this.#arrivalAfter(earlier.person, identity, evidence));
+      if (!roster.isPresent(earlier.person)) return seat(this.#arrivalAfter(earlier.person, identity));
     }
-    const joined = await this.#seat(connection, ref, identity);
-    const isByNameAlone = evidence === 'guess' && earlier.likeness !== 'id';
-    const until = isByNameAlone ? clock.now() + HALF_OPEN_MS : Infinity;
-    if (joined.ok) this.#successors.set(earlier.person, { person: joined.person, earlier, evidence, until });
+    const joined = await seat(identity);
+    if (joined.ok) this.#successors.set(earlier.person, joined.person);
     return joined;
   }
 
@@ -133,10 +96,8 @@ export class Attendance {
     const successor = this.#successors.get(person);
     if (successor === undefined || this.#isConnected(person)) return;
     this.#successors.delete(person);
-    const { roster, clock } = this.#deps;
-    const isSeated = this.#isConnected(successor.person) && !roster.isUnconfirmed(successor.person);
-    if (!isSeated || clock.now() > successor.until) return;
-    this.#handOver(successor).catch((error: unknown) => this.#warn(error));
+    if (!this.#isConnected(successor) || this.#deps.roster.isUnconfirmed(successor)) return;
+    this.#handOver(person, successor).catch((error: unknown) => this.#warn(error));
   }
 
   /** Frees the seat of everybody who is not connected. Throws StoreError. */
@@ -156,23 +117,18 @@ export class Attendance {
     this.#successors.clear();
   }
 
-  /** `canAnswer`: the joining student can say who they are. Without that, a seat that is not confirmed is left to time out. */
-  #candidateOf(lookalike: Lookalike, canAnswer: boolean): Candidate {
-    const { roster } = this.#deps;
+  #candidateOf(lookalike: Lookalike): Candidate {
     const { person } = lookalike;
-    const hasSeat = roster.isPresent(person);
-    const isFree =
-      this.#isOffline(person) && !this.#replaced.has(person) && (canAnswer || !roster.isUnconfirmed(person));
-    return { ...lookalike, hasSeat, isOffline: !hasSeat || isFree, hasOpenVote: roster.hasOpenVote(person) };
+    return {
+      ...lookalike,
+      hasSeat: this.#deps.roster.isPresent(person),
+      isOffline: this.#isReplaceable(person),
+    };
   }
 
-  /** Whether a student is offline, and freeing their seat would leave a node for someone who joins. */
-  #canMakeRoom(lookalike: Lookalike): boolean {
-    const { roster, act } = this.#deps;
-    const seat = act.seatOf(lookalike.person);
-    if (seat === null || !this.#candidateOf(lookalike, false).isOffline) return false;
-    const { id, ended, sequencer } = seat.seated.cluster;
-    return !ended && !sequencer.simulation.class.locked && roster.at(id, seat.node).length === 1;
+  /** Whether a student has no seat, or is offline and nobody is taking their seat yet. */
+  #isReplaceable(person: PersonId): boolean {
+    return !this.#deps.roster.isPresent(person) || (this.#isOffline(person) && !this.#replaced.has(person));
   }
 
   #askWhich(candidates: readonly Candidate[], { name }: Identity): Joined {
@@ -190,17 +146,11 @@ export class Attendance {
   }
 
   /** A name that the instructor has set passes on with the seat. */
-  #arrivalAfter(earlier: PersonId, identity: Identity, evidence: Evidence): Arrival {
+  #arrivalAfter(earlier: PersonId, identity: Identity): Arrival {
     const { roster } = this.#deps;
-    const arrival = { ...identity, ...this.#lineageAfter(earlier, evidence) };
+    const arrival = { ...identity, sameAs: roster.studentOf(earlier), isReturning: true };
     if (!roster.isNameFixed(earlier)) return arrival;
     return { ...arrival, name: roster.identityOf(earlier).name, isNameFixed: true };
-  }
-
-  #lineageAfter(earlier: PersonId, evidence: Evidence): Lineage {
-    if (evidence === 'guess') return {};
-    const sameAs = this.#deps.roster.studentOf(earlier);
-    return evidence === 'answer' ? { sameAs, isReturning: true } : { sameAs };
   }
 
   /** A student has one seat: that of the browser which connected last. */
@@ -211,7 +161,7 @@ export class Attendance {
       const isSame = likeness === 'id-and-name' && !answersOf(other).includes(false);
       const isLinked = roster.studentOf(other) === roster.studentOf(person);
       if (isSame && !isLinked && this.#isOffline(other))
-        await roster.link(person, this.#lineageAfter(other, 'id-and-name'));
+        await roster.link(person, { sameAs: roster.studentOf(other) });
     }
     for (const other of roster.recordsOf(person)) {
       if (other === person || !roster.isPresent(other)) continue;
@@ -231,16 +181,15 @@ export class Attendance {
     }
   }
 
-  async #handOver({ person, earlier, evidence }: Successor): Promise<void> {
+  async #handOver(earlier: PersonId, successor: PersonId): Promise<void> {
     const { roster } = this.#deps;
-    const candidate = this.#candidateOf(earlier, evidence === 'answer');
-    if (!candidate.isOffline || (evidence === 'guess' && !maySucceed(candidate))) return;
-    await this.#replace(earlier.person);
-    if (roster.isPresent(earlier.person)) return;
-    if (evidence !== 'guess') await roster.link(person, this.#lineageAfter(earlier.person, evidence));
+    if (!this.#isReplaceable(earlier)) return;
+    await this.#replace(earlier);
+    if (roster.isPresent(earlier)) return;
+    await roster.link(successor, { sameAs: roster.studentOf(earlier), isReturning: true });
     // The successor was numbered only because the name seemed to be in use.
-    const { name } = roster.identityOf(earlier.person);
-    if (withoutNumber(roster.identityOf(person).name) === name) await roster.rename(person, name);
+    const { name } = roster.identityOf(earlier);
+    if (withoutNumber(roster.identityOf(successor).name) === name) await roster.rename(successor, name);
   }
 
   /** The next act must not be dealt while seats are being freed. Whatever is skipped or fails is done by the next check. */

@@ -11,7 +11,6 @@ import { eraseStudent, withdrawStudent } from './departures.ts';
 import type { Identity } from './likeness.ts';
 import { sharesResult } from './meetings/goal-seats.ts';
 import { freeName, isUnrelated, lookalikesOf, type Lookalike } from './namesakes.ts';
-import { hasOpenVote } from './open-votes.ts';
 import { participantsOf } from './participants.ts';
 import { indexPlaces, type PlaceIndex } from './place-index.ts';
 import { hasSeat, presenceIn, votersOf } from './presence.ts';
@@ -122,11 +121,6 @@ export class Roster {
   /** The entries of a vote that speak for these students. */
   votersOf(students: readonly PersonId[], votes: Readonly<Table<unknown>>): PersonId[] {
     return votersOf(this.#file.state, students, votes);
-  }
-
-  /** Whether an open vote would lose an answer if this student lost their seat. */
-  hasOpenVote(person: PersonId): boolean {
-    return this.recordsOf(person).some((record) => hasOpenVote(this.#file.state, record));
   }
 
   lookalikesOf(identity: Identity): Lookalike[] {

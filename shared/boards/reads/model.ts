@@ -182,7 +182,6 @@ export type ReadsData = {
 export const readsBoard: Board<ReadsData> = {
   phases: ['lobby', 'warm-up', 'predict', 'paint', 'catch-up', 'reveal'],
   State,
-  openVotes: (phase, { predictions }) => (phase === 'predict' ? [predictions] : []),
 };
 
 /** The groups are on two continents. One-way delays in milliseconds. */

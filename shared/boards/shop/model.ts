@@ -179,7 +179,6 @@ export function isShopPhase(phase: Phase): phase is ShopPhase {
 export const shopBoard: Board<ShopData> = {
   phases: SHOP_PHASES,
   State: ShopState,
-  openVotes: (phase, { designs, drafts = {} }) => (phase === 'design' ? [designs, drafts] : []),
 };
 
 export const SHOP_SETUP = {

@@ -16,7 +16,7 @@ const INVALID_REQUEST =
   /^(40[04] |KeeperErrorCode = (NoNode|NodeExists)|WRONGTYPE|ValidationException|Plan executor|\{precondition|You do not own|Invalid operation|DoNotRetry|mutex: lock|the (document|key|lock|two) |token \d+ is stale)|is not (a whole number|an integer|an amount)/;
 
 /** A request that has waited this long is not being served. Virtual milliseconds. */
-const STALLED_MS = 3000;
+export const STALLED_MS = 3000;
 
 /** A result counts until a request that was sent this much later has one too. Virtual milliseconds. */
 const RECENT_MS = 10_000;

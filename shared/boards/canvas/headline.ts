@@ -1,7 +1,9 @@
 import { lookUp, type Table } from '#shared/base/table.ts';
 import type { Finding } from '#shared/analysis/review/model.ts';
-import { accountOf } from '#shared/analysis/network/account.ts';
+import { accountOf, type NetworkAccount } from '#shared/analysis/network/account.ts';
 import { isPartitioned, areSeparated, isOneWay } from '#shared/analysis/network/cuts.ts';
+import { groupServiceOf, recoveryOf, type Recovery } from '#shared/analysis/network/recovery.ts';
+import { STALLED_MS } from '#shared/analysis/network/request-results.ts';
 import { hubsIn, type Hubs } from '#shared/analysis/hubs.ts';
 import { namedSides } from '#shared/analysis/narrative/partition.ts';
 import { isRunning } from '#shared/analysis/network/sides.ts';
@@ -53,6 +55,7 @@ export type CanvasHeadline =
       readonly oneWay: OneWayCut | null;
     }
   | ({ readonly kind: 'failing' } & Unanswered)
+  | ({ readonly kind: 'recovered' } & Recovery)
   | { readonly kind: 'cut-again'; readonly isMerging: boolean }
   | ({ readonly kind: 'healed' } & CatchUp)
   /** `finding` is missing until the round's replays have ended. */
@@ -161,10 +164,31 @@ function duringPartition(
       oneWay,
     };
   }
-  // A system may serve plain writes on a side, or some of the cells, and still fail strokes there.
-  const errors = strokes.filter(hasError).length;
-  const waiting = strokes.filter((stroke) => stroke.answer === 'waiting' && isDelayed(stroke, now)).length;
-  return errors + waiting > 0 ? { kind: 'failing', errors, waiting } : { kind: 'partitioned', ...partition };
+  return failureOrRecovery(strokes, simulation, account) ?? { kind: 'partitioned', ...partition };
+}
+
+/**
+ * A system may serve some of a side's cells, and still fail other strokes there. A group's errors count only while
+ * its card does not say that it can paint. Null if no stroke has failed or stalled.
+ */
+function failureOrRecovery(
+  strokes: readonly Stroke[],
+  { world, now }: Simulation,
+  { groups }: NetworkAccount,
+): CanvasHeadline | null {
+  const byGroup = groups.map((group) => {
+    const members = new Set(group.nodes);
+    const own = strokes.filter(({ operation }) => members.has(operation.node));
+    const unserved = own.filter((stroke) => hasError(stroke) || stroke.waitedMs >= STALLED_MS);
+    const requests = unserved.map(({ operation }) => operation);
+    return { own, service: groupServiceOf(world, group, requests) };
+  });
+  const atRisk = byGroup.flatMap(({ own, service }) => (service.isServed ? [] : own));
+  const errors = atRisk.filter(hasError).length;
+  const waiting = atRisk.filter((stroke) => stroke.answer === 'waiting' && isDelayed(stroke, now)).length;
+  if (errors + waiting > 0) return { kind: 'failing', errors, waiting };
+  const recovery = recoveryOf(byGroup.map(({ service }) => service));
+  return recovery && { kind: 'recovered', ...recovery };
 }
 
 function oneWayCutBetween(sides: readonly Side[], world: World): OneWayCut | null {

@@ -1,4 +1,5 @@
 import type { NetworkAccount } from '#shared/analysis/network/account.ts';
+import { groupServiceOf, type GroupService } from '#shared/analysis/network/recovery.ts';
 import { senderGroupFinder, type Regrouping } from '#shared/analysis/regroupings.ts';
 import type { World } from '#shared/engine/api.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
@@ -24,6 +25,7 @@ export type ReadsSide = {
   readonly price: number | null;
   readonly bidsBehind: number;
   readonly lacksMajority: boolean;
+  readonly service: GroupService;
   readonly reads: Readonly<Record<Choice, ReadCounts>>;
 };
 
@@ -42,7 +44,8 @@ export function readsSidesOf(
   const judge = judgeOf(operations, now);
   const recent = operations.filter(({ invoked }) => invoked >= since);
   const senderGroupOf = senderGroupFinder(groups, regroupings);
-  return groups.map(({ name, nodes, down, obstacle }) => {
+  return groups.map((group) => {
+    const { name, nodes, down, obstacle } = group;
     const own = recent.filter((read) => senderGroupOf(read) === name);
     const count = (choice: Choice): ReadCounts =>
       countReads(
@@ -50,6 +53,9 @@ export function readsSidesOf(
         judge,
         now,
       );
+    const failed = own.filter(
+      (read) => choiceOf(read) === 'majority' && read.returned !== null && read.class !== 'ok',
+    );
     const witness = nodes.find((node) => !down.includes(node));
     const price = witness === undefined ? null : priceAt(world, witness);
     return {
@@ -57,6 +63,7 @@ export function readsSidesOf(
       price,
       bidsBehind: price === null || truth === null ? 0 : Math.max(0, Math.round((truth - price) / BID_STEP)),
       lacksMajority: obstacle === 'no-majority',
+      service: groupServiceOf(world, group, failed),
       reads: { own: count('own'), majority: count('majority') },
     };
   });

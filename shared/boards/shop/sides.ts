@@ -1,10 +1,11 @@
 import { accountOf } from '#shared/analysis/network/account.ts';
+import { groupServiceOf, type GroupService } from '#shared/analysis/network/recovery.ts';
 import { senderGroupFinder, type Regrouping } from '#shared/analysis/regroupings.ts';
 import { assess, type ClusterStatus } from '#shared/analysis/situation.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import { copyAt, hasMajority, witnessAmong, type Copy } from './copies.ts';
-import { byFeature, type ByFeature } from './design.ts';
+import { byFeature, FEATURES, type ByFeature } from './design.ts';
 import { answerTo, isError } from './errands.ts';
 import { countLeft, keyOf, priceOf, PURCHASE_COINS, STARS_MAX, type Product, type Trip } from './trip.ts';
 import { tripIndexOf, type TripIndex } from './trip-index.ts';
@@ -18,6 +19,10 @@ export type ShopSide = {
   readonly hasMajority: boolean;
   /** Otherwise its CP features give no answers, whatever its copy holds: it has no majority, or no route to the leader. */
   readonly isServed: boolean;
+  /** None of its nodes is running, so its AP features give no answers either. */
+  readonly isDown: boolean;
+  /** About its CP features, as its requests show it. */
+  readonly service: GroupService;
   readonly price: number;
   /** How many of its shoppers were shown the price that its copy holds now. */
   readonly sawPrice: number;
@@ -47,12 +52,15 @@ export function shopSidesOf(
   const index = tripIndexOf(simulation, trip);
   const { groups } = accountOf(simulation, status);
   const senderGroupOf = senderGroupFinder(groups, regroupings);
-  return groups.map(({ name, nodes, shares }) => {
+  return groups.map((group) => {
+    const { name, nodes, shares } = group;
     const members = new Set(nodes);
-    const own = byFeature((feature) =>
-      index.requests[feature].filter(
-        (request) => senderGroupOf(request) === name && !replaced.has(request.id),
-      ),
+    const sent = byFeature((feature) =>
+      index.requests[feature].filter((request) => senderGroupOf(request) === name),
+    );
+    const own = byFeature((feature) => sent[feature].filter(({ id }) => !replaced.has(id)));
+    const failed = FEATURES.filter((feature) => trip.design[feature] === 'cp').flatMap((feature) =>
+      sent[feature].filter((request) => isError(answerTo(request))),
     );
     const copy = copyAt(simulation, witnessAmong(simulation, nodes));
     const stars = [...index.reviewKeys].map(copy);
@@ -65,6 +73,8 @@ export function shopSidesOf(
       isServed:
         shares.some(({ expected }) => expected !== 'cannot') &&
         !shares.some(({ obstacle }) => obstacle === 'no-majority'),
+      isDown: shares.length === 0,
+      service: groupServiceOf(simulation.world, group, failed),
       price,
       sawPrice: own.price.filter((one) => answerTo(one) === 'ok' && priceOf(one.result?.value) === price)
         .length,

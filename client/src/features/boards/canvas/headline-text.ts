@@ -1,5 +1,7 @@
 import type { CanvasHeadline } from '#shared/boards/canvas/headline.ts';
+import { formatList } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
+import { recoveryText } from '../recovery/recovery-text.ts';
 import { t } from './messages.ts';
 import { t as resultText } from './verdict/messages.ts';
 import { verdictText } from './verdict/verdict-text.ts';
@@ -44,6 +46,11 @@ export function headlineText(fact: CanvasHeadline): HeadlineText {
         term: t('term.unavailable'),
         detail: t('failing.why'),
       };
+    case 'recovered':
+      return recoveryText(
+        fact.isWholeClass ? t('recovered.all') : t('recovered.some', { groups: formatList(fact.groups) }),
+        fact,
+      );
     case 'cut-again':
       return {
         text: t('cutAgain'),

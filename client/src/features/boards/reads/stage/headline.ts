@@ -1,8 +1,10 @@
+import { recoveryOf } from '#shared/analysis/network/recovery.ts';
 import { currentPrice } from '#shared/boards/reads/auction.ts';
 import type { ReadsSide } from '#shared/boards/reads/sides.ts';
 import type { RoundView } from '#shared/wire/round.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
-import { joinSentences } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
+import { recoveryText } from '../../recovery/recovery-text.ts';
 import { checkingCrashesHeadline } from '../../review/finding-text.ts';
 import { t as readsText } from '../messages.ts';
 import { priceText, resultHeadline } from '../texts.ts';
@@ -21,7 +23,8 @@ export function headlineOf(
       : { text: t('catch-up.headline'), detail: t('catch-up.detail'), tone: 'info' };
   if (phase === 'predict')
     return { text: readsText('predict.headline'), detail: readsText('predict.detail'), tone: 'info' };
-  const cutOff = sidesOf(live, countsSince(live, content), content.regroupings).find(hasSeenBothHarms);
+  const sides = sidesOf(live, countsSince(live, content), content.regroupings);
+  const cutOff = sides.find(hasSeenBothHarms);
   const price = live.simulation && currentPrice(live.simulation.world);
   const priceNow = price !== null && t('priceNow', { price: priceText(price) });
   if (phase === 'paint' && cutOff !== undefined) {
@@ -31,6 +34,14 @@ export function headlineOf(
       detail: joinSentences(priceNow, t('cutOff.detail', { side })),
       tone: 'fail',
     };
+  }
+  const recovery = phase === 'paint' ? recoveryOf(sides.map(({ service }) => service)) : null;
+  if (recovery !== null) {
+    const groups = formatList(recovery.groups);
+    return recoveryText(
+      recovery.isWholeClass ? t('recovered.all') : t('recovered.some', { groups }),
+      recovery,
+    );
   }
   const step = phase === 'paint' ? phase : 'warm-up';
   return {

@@ -21,6 +21,8 @@ export const t = defineMessages({
   'rule.majority': 'Majority: your node first checks with more than half of all nodes.',
   'cutOff.headline': '{side} gets an old price, or an error.',
   'cutOff.detail': 'No bid reaches {side}, and {side} reaches no majority.',
+  'recovered.all': 'Majority reads work again, despite the cut.',
+  'recovered.some': 'Majority reads work again in {groups}.',
   'paint.headline': 'The network is cut. What is the price now?',
   'paint.detail': 'Try both buttons. Does your phone agree with the wall?',
   'paint.detail.alone': 'Try both buttons. Does your node know the true price?',

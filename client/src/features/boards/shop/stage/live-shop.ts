@@ -8,6 +8,7 @@ import type { RoundView } from '#shared/wire/round.ts';
 import type { LiveCluster } from '#client/src/live/live-cluster.svelte.ts';
 import { formatList, joinSentences } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
+import { recoveryText } from '../../recovery/recovery-text.ts';
 import { t as shopText } from '../messages.ts';
 import { revealText } from '../reveal-text.ts';
 import { comparisonHeadline } from '../shop-text.ts';
@@ -75,7 +76,15 @@ export function shoppingHeadlineOf(sides: readonly ShopSide[], design: Design, p
       tone: 'fail',
       detail: blockedDetail(fact, design),
     };
-  const detail = t('errands', { count: fact.kind === 'serving' ? fact.errands : 0 });
+  if (fact.kind === 'down')
+    return { text: t('down', { sides: formatList(fact.down) }), tone: 'fail', detail: t('down.detail') };
+  if (fact.kind === 'recovered')
+    return recoveryText(
+      fact.isWholeClass ? t('recovered.all') : t('recovered.some', { sides: formatList(fact.groups) }),
+      fact,
+    );
+  const { errands, errors } = fact.kind === 'serving' ? fact : { errands: 0, errors: 0 };
+  const detail = errors > 0 ? t('failedEarlier', { count: errors }) : t('errands', { count: errands });
   if (phase === 'warm-up') return { text: t('open'), tone: 'ok', detail };
   return fact.kind === 'open' ? info(t('cut'), t('cut.detail')) : info(t('serving'), detail);
 }

@@ -70,7 +70,7 @@ export function contestedCells(strokes: readonly ToldStroke[], cells: Cells, pai
     .map(({ cell }) => cell);
 }
 
-/** Null before the first stroke. */
+/** An error or a wait is told only until a later answer comes. Null before the first stroke. */
 export function summarize(
   strokes: readonly ToldStroke[],
   contested: readonly number[],
@@ -84,12 +84,14 @@ export function summarize(
   };
   const isWaiting = ({ answer }: ToldStroke): boolean => answer === 'waiting';
   const isStuck = strokes.some((stroke) => isWaiting(stroke) && stroke.waitedMs > 0);
-  const latest = strokes.at(-1)?.answer === 'taken' ? 'taken' : 'yours';
+  const unanswered = summary(isStuck ? 'waiting' : 'sending', isWaiting);
+  const latest = [...strokes].sort((a, b) => (a.answeredAt ?? 0) - (b.answeredAt ?? 0)).at(-1);
+  if (unanswered !== null || latest === undefined) return unanswered;
+  if (hasError(latest)) return summary('error', hasError);
+  const kind = latest.answer === 'taken' ? 'taken' : 'yours';
   return (
-    summary(isStuck ? 'waiting' : 'sending', isWaiting) ??
-    summary('error', hasError) ??
     summary('contested', ({ cell }) => contested.includes(cell)) ??
-    summary('waited', ({ waitedMs }) => waitedMs > 0) ??
-    summary(latest, ({ answer }) => answer === latest)
+    summary('waited', (stroke) => stroke === latest && stroke.waitedMs > 0) ??
+    summary(kind, ({ answer }) => answer === kind)
   );
 }

@@ -10,6 +10,7 @@ import { describeError } from './monitoring/log.ts';
 import { openShared } from './owners/open-shared.ts';
 import { projectRoot } from './platform/project-root.ts';
 import { openFileStore } from './stores/file.ts';
+import { makePrivate } from './stores/private-folder.ts';
 import { checkRedis } from './stores/redis-settings.ts';
 import { describeRedis } from './stores/redis-url.ts';
 import { StoreError } from './stores/store.ts';
@@ -47,6 +48,8 @@ async function start(): Promise<void> {
     REDIS_URL === undefined
       ? { store: await openFileStore(folder) }
       : await openShared(REDIS_URL, config, realClock, log);
+  const warning = REDIS_URL === undefined ? await makePrivate(folder) : null;
+  if (warning !== null) log.warn(warning);
   const dev = process.argv.includes('--dev');
   const startThread = nodeThreads();
   const isTerminal = process.stdout.isTTY && process.env['TERM'] !== 'dumb';

@@ -1,8 +1,12 @@
-/** What file systems and file browsers put into a folder by themselves, besides hidden files. */
+/** What file systems and file browsers put into a folder by themselves. */
 const SYSTEM_FILES =
-  /^(?:lost\+found|thumbs\.db|desktop\.ini|\$recycle\.bin|system volume information|@eadir)$/i;
+  /^(?:\.ds_store|lost\+found|thumbs\.db|desktop\.ini|\$recycle\.bin|system volume information|@eadir)$/i;
+
+export function isSystemFile(name: string): boolean {
+  return SYSTEM_FILES.test(name);
+}
 
 /** Whether a folder with only such entries still counts as empty. */
 export function isHiddenOrSystemFile(name: string): boolean {
-  return name.startsWith('.') || SYSTEM_FILES.test(name);
+  return name.startsWith('.') || isSystemFile(name);
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { codeIn, isNewer, isTorn, parseClassroomFile } from '#server/classrooms/state/file-format.ts';
 import { ConfigError, readConfig } from '#server/config.ts';
+import { makePrivate } from '#server/stores/private-folder.ts';
 import { describeRedis, redisUrlFault } from '#server/stores/redis-url.ts';
 import { StoreError } from '#server/stores/store.ts';
 import { placeInFolder, type FolderAccess } from '#server/stores/transfer/folder-place.ts';
@@ -103,7 +104,11 @@ async function open(location: Location, { role, folderAccess, isUnchecked }: Use
   if ('folder' in location) {
     if (role === 'source' && !existsSync(location.folder))
       throw new ProgramError(2, `${location.folder}: no such folder`);
-    return placeInFolder(location.folder, folderAccess);
+    const place = await placeInFolder(location.folder, folderAccess);
+    const isWritten = role === 'target' && folderAccess !== 'read-only';
+    const warning = isWritten ? await makePrivate(location.folder) : null;
+    if (warning !== null) console.error(warning);
+    return place;
   }
   const mayLoseData = isUnchecked === true || process.env['REDIS_UNCHECKED'] === 'yes';
   try {

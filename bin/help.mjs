@@ -4,6 +4,7 @@ export const COMMANDS = {
   restore: 'restore classes from a backup, or bring back set-aside ones',
   move: 'migrate classes between a folder and Redis',
   'recover-link': 'issue a new private link for a class',
+  'delete-class': 'delete a class without its private link',
   'export-site': 'write a static site with lessons, homework and the editor',
   simulate: 'run a script with bots',
   replay: 'replay or verify a recording',

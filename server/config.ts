@@ -8,14 +8,19 @@ export class ConfigError extends Error {
 }
 
 /** An integer in an environment variable. `64 kb`, `1e3` or an empty string must not become a limit. */
-function Whole(fallback: number, min: number, max: number) {
+function WholeNumber(min: number, max: number) {
+  const message = `must be a whole number from ${min} to ${max}`;
   return v.pipe(
-    v.optional(v.string(), String(fallback)),
-    v.regex(/^\d{1,12}$/, `must be a whole number from ${min} to ${max}`),
+    v.string(),
+    v.regex(/^\d{1,12}$/, message),
     v.transform(Number),
-    v.minValue(min, `must be a whole number from ${min} to ${max}`),
-    v.maxValue(max, `must be a whole number from ${min} to ${max}`),
+    v.minValue(min, message),
+    v.maxValue(max, message),
   );
+}
+
+function Whole(fallback: number, min: number, max: number) {
+  return v.optional(WholeNumber(min, max), String(fallback));
 }
 
 const Address = v.pipe(
@@ -104,10 +109,10 @@ const Environment = v.object({
   FAILED_CODES_PER_MINUTE: Whole(30, 1, 1_000_000),
   /** No new classroom opens while the 99th percentile of event loop lag exceeds this. */
   LAG_MAX_MS: Whole(500, 50, 600_000),
-  /** How long recordings are kept; 0 deletes them when they are an hour old. */
-  RETENTION_DAYS: Whole(30, 0, 365),
+  /** How long a class is kept after its last use; 0 means one hour. `retentionOf` has the defaults of both. */
+  RETENTION_DAYS: v.optional(WholeNumber(0, 365)),
   /** The longest that an instructor may choose to keep a class. */
-  RETENTION_MAX_DAYS: Whole(180, 0, 3650),
+  RETENTION_MAX_DAYS: v.optional(WholeNumber(0, 3650)),
   /** Together with the timeout below, determines how soon a silent browser counts as disconnected. */
   PING_INTERVAL_MS: Whole(10_000, 50, 60_000),
   PING_TIMEOUT_MS: Whole(10_000, 50, 60_000),
@@ -137,8 +142,6 @@ export function readConfig(environment: Readonly<Record<string, string | undefin
     // `PORT=` in a file of settings means that it is not set.
     if (value !== undefined && value !== '') given[key] = value;
   }
-  // An operator who has chosen a retention period must opt in to longer ones.
-  if (given['RETENTION_DAYS'] !== undefined) given['RETENTION_MAX_DAYS'] ??= given['RETENTION_DAYS'];
   // Where it is set, MAX_NODES has always limited the whole class as well.
   if (given['MAX_NODES'] !== undefined) given['MAX_CLASS_NODES'] ??= given['MAX_NODES'];
   const result = v.safeParse(Environment, given);

@@ -5,7 +5,14 @@ import type { Act, ActLesson } from '#server/classrooms/state/classroom-state.ts
 import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
 import { partOfAct, sourceTitleOf } from '#server/classrooms/views/class-parts.ts';
 import { isoTime } from '#server/base/clock.ts';
-import { expiryOf, retentionDays, retentionOf, type ClassUsage } from '#server/retention/expiry.ts';
+import {
+  expiryOf,
+  retentionFactsIn,
+  retentionOf,
+  UNREADABLE_FACTS,
+  type ClassUsage,
+  type RetentionFacts,
+} from '#server/retention/expiry.ts';
 import { StoreError, type StoredRecording } from '#server/stores/store.ts';
 import type { ApiContext } from './context.ts';
 import { classById } from './find-class.ts';
@@ -49,17 +56,16 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
   const stored = await readableClass(context, id);
   const header = await headers.get(ids.includes(id) ? id : (ids.at(-1) ?? id));
   const playedActs = stored?.history.all.filter((act) => !isIdle(act)) ?? [];
-  const policy = retentionOf(config);
-  const { name = null, keepDays = null } = stored?.details.current ?? {};
+  const expiry = expiryOf(touched, await retentionFactsOf(context, id, stored), retentionOf(config));
   return {
     id,
-    name,
+    name: stored?.details.current.name ?? null,
     opened: header?.opened ?? null,
     touched: isoTime(touched),
-    expires: isoTime(expiryOf(touched, keepDays, policy)),
-    keepDays: retentionDays(keepDays, policy),
-    keepDaysMin: policy.days,
-    keepDaysMax: policy.maxDays,
+    expires: expiry === null ? null : isoTime(expiry.expires),
+    keepDays: expiry?.keepDays ?? null,
+    keepDaysMin: expiry?.period.days ?? null,
+    keepDaysMax: expiry?.period.maxDays ?? null,
     students: stored?.roster.headcount ?? 0,
     rounds: [...new Set(playedActs.flatMap((act) => partOfAct(act).setup ?? []))],
     lessons: titlesOf(stored?.history.all.flatMap(({ lesson }) => lesson ?? []) ?? []),
@@ -70,6 +76,21 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
     live: (await liveAmong(ids, registry, owners)).size > 0,
     damaged: ids.some((one) => registry.damaged.get(one) !== undefined),
   };
+}
+
+async function retentionFactsOf(
+  { registry }: ApiContext,
+  id: string,
+  stored: StoredClassroom | null,
+): Promise<RetentionFacts> {
+  if (stored !== null)
+    return { wasJoined: stored.details.wasJoined, keepDays: stored.details.current.keepDays ?? null };
+  try {
+    return retentionFactsIn(await registry.store.readSide(id), id);
+  } catch (error) {
+    if (error instanceof StoreError) return UNREADABLE_FACTS;
+    throw error;
+  }
 }
 
 /** The IDs of a class's recordings whose act ended without anything having happened. */

@@ -4,9 +4,8 @@ import { drawBelow } from '#server/base/secrets.ts';
 import type { Store, StoredRecording } from '#server/stores/store.ts';
 import type { Codes, Known } from '#server/owners/codes.ts';
 import { ClassroomFile } from '#server/classrooms/state/classroom-file.ts';
+import { codeIn } from '#server/classrooms/state/file-format.ts';
 
-/** How many side files are searched for codes, newest first, on a server that is never cleaned up. */
-const READ_MAX = 2000;
 const READ_AT_ONCE = 16;
 /** How many recordings without a code are examined. A folder may hold thousands that are only for replay. */
 const CODELESS_MAX = 20;
@@ -19,6 +18,8 @@ export class CodeIndex implements Codes {
   readonly #store: Store;
   readonly #onWithoutCode: (id: string) => Promise<unknown>;
   readonly #known = new Map<RoomCode, Known>();
+  /** The codes of set-aside and deleted classes, which may be restored. */
+  readonly #reserved = new Set<RoomCode>();
   #reading: Promise<void> | null = null;
   #isRead = false;
   /** Recordings whose list of people is missing or unreadable. An operator may restore it or fix its permissions. */
@@ -42,7 +43,11 @@ export class CodeIndex implements Codes {
 
   remove(id: string): void {
     this.#seen.delete(id);
-    for (const [code, known] of this.#known) if (known.id === id) this.#known.delete(code);
+    for (const [code, known] of this.#known) {
+      if (known.id !== id) continue;
+      this.#known.delete(code);
+      this.#reserved.add(code);
+    }
   }
 
   async find(code: RoomCode): Promise<Known | undefined> {
@@ -58,8 +63,9 @@ export class CodeIndex implements Codes {
 
   async take(id: string): Promise<RoomCode> {
     await this.read();
+    await (this.#rescan ??= this.#readNew());
     let code = drawRoomCode(drawBelow);
-    while (this.#known.has(code)) code = drawRoomCode(drawBelow);
+    while (this.#known.has(code) || this.#reserved.has(code)) code = drawRoomCode(drawBelow);
     this.add(code, id);
     return code;
   }
@@ -77,7 +83,18 @@ export class CodeIndex implements Codes {
     const withoutCode = await this.#readUnseen();
     for (const id of withoutCode) this.#seen.add(id);
     for (const id of withoutCode.slice(0, CODELESS_MAX)) await this.#onWithoutCode(id);
+    await this.#reserveSetAside();
     this.#isRead = true;
+  }
+
+  /** A set-aside folder that cannot be read must not keep new classes from opening. */
+  async #reserveSetAside(): Promise<void> {
+    const { aside } = this.#store;
+    const recordings = await aside.list().catch(() => []);
+    for (const id of new Set(recordings.map((recording) => classroomOf(recording.id)))) {
+      const code = codeIn((await aside.readSide(id).catch(() => undefined)) ?? '');
+      if (code !== null) this.#reserved.add(code);
+    }
   }
 
   /** Finds classes that were restored while the server ran. A store that cannot be listed has none to offer. */
@@ -89,11 +106,11 @@ export class CodeIndex implements Codes {
   /** Returns the classes that have no code. */
   async #readUnseen(): Promise<string[]> {
     const newest = new Map<string, StoredRecording>();
-    for (const recording of (await this.#store.list()).sort((a, b) => b.touched - a.touched)) {
+    for (const recording of await this.#store.list((id) => !this.#seen.has(classroomOf(id)))) {
       const id = classroomOf(recording.id);
       if (!newest.has(id) && !this.#seen.has(id)) newest.set(id, { ...recording, id });
     }
-    const queue = [...newest.values()].slice(0, READ_MAX).values();
+    const queue = newest.values();
     const withoutCode: string[] = [];
     // The readers share one queue.
     const readSome = async () => {

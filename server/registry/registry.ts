@@ -7,6 +7,7 @@ import { describeError } from '#server/monitoring/log.ts';
 import { drawBelow } from '#server/base/secrets.ts';
 import { alone } from '#server/owners/alone.ts';
 import type { Owners, Sharing } from '#server/owners/owners.ts';
+import { deleteClass } from '#server/stores/delete-class.ts';
 import { StoreError, StoreUnavailable, type Pause, type Store } from '#server/stores/store.ts';
 import { startClass, type ClassOptions } from '#server/classrooms/setup/start-class.ts';
 import { Classroom } from '#server/classrooms/classroom.ts';
@@ -206,15 +207,7 @@ export class Registry {
         this.#open.delete(classroom.code);
         await this.#close(classroom);
       }
-      const isOwn = (recording: { readonly id: string }): boolean => classroomOf(recording.id) === id;
-      for (const aside of (await this.store.aside.list()).filter(isOwn))
-        await this.store.aside.remove(aside.id);
-      const recordings = (await this.store.list()).filter(isOwn);
-      for (const recording of recordings) {
-        // The classroom file goes last, so that its secret can finish a deletion that failed halfway.
-        await this.store.remove(recording.id, recording === recordings.at(-1));
-        this.damaged.forget(recording.id);
-      }
+      for (const recording of await deleteClass(this.store, id)) this.damaged.forget(recording);
       this.#codes.remove(id);
     });
     this.#deps.log.info({ classroom: id }, 'deleted a class');

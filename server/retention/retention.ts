@@ -1,3 +1,4 @@
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { DateCheck } from './date-check.ts';
 import { ClassroomFile } from '#server/classrooms/state/classroom-file.ts';
 import type { ClassroomState } from '#server/classrooms/state/classroom-state.ts';
@@ -5,8 +6,16 @@ import { eraseAttendance } from '#server/classrooms/state/meetings/meeting-log.t
 import { Draining, ServedElsewhere } from '#server/registry/not-now.ts';
 import type { Registry } from '#server/registry/registry.ts';
 import type { Clock } from '#server/base/clock.ts';
-import { expiryOf, usageByClass, type ClassUsage, type RetentionPolicy } from './expiry.ts';
+import {
+  durationOf,
+  expiryOf,
+  retentionFactsIn,
+  usageByClass,
+  type ClassUsage,
+  type RetentionPolicy,
+} from './expiry.ts';
 import { describeError, type Log } from '#server/monitoring/log.ts';
+import { isId } from '#server/stores/recording-name.ts';
 import type { StoredRecording } from '#server/stores/store.ts';
 
 const DAY_MS = 24 * 3600 * 1000;
@@ -27,6 +36,8 @@ export interface RetentionDeps {
 export class Retention {
   readonly #deps: RetentionDeps;
   readonly #dateCheck: DateCheck;
+  /** The stamps of old classes that never expire, so that a sweep need not parse thousands of unchanged files again. */
+  readonly #permanent = new Map<string, string>();
   #warned = false;
 
   constructor(deps: RetentionDeps) {
@@ -36,7 +47,7 @@ export class Retention {
 
   async sweep(): Promise<void> {
     const { clock, registry, log, policy } = this.#deps;
-    const { days } = policy;
+    const { days } = policy.unjoined;
     const { store } = registry;
     const now = clock.wall();
     if (days === 0) {
@@ -69,8 +80,11 @@ export class Retention {
   async #takeExpired(now: number, take: (id: string, isLast: boolean) => Promise<void>): Promise<number> {
     const { registry, log } = this.#deps;
     let count = 0;
-    for (const usage of usageByClass(await registry.store.list())) {
-      if (!(await this.#hasExpired(usage, now))) continue;
+    const classes = usageByClass(await registry.store.list());
+    const ids = new Set(classes.map(({ id }) => id));
+    for (const id of this.#permanent.keys()) if (!ids.has(id)) this.#permanent.delete(id);
+    for (const usage of classes) {
+      if ((await this.#statusOf(usage, now)) !== 'expired') continue;
       for (const { id } of usage.recordings) {
         if ((registry.classroomOf(id)?.act.connected ?? 0) > 0) break;
         try {
@@ -88,19 +102,24 @@ export class Retention {
     return count;
   }
 
-  async #hasExpired({ id, touched }: ClassUsage, now: number): Promise<boolean> {
+  async #statusOf({ id, touched }: ClassUsage, now: number): Promise<'kept' | 'expired' | 'unknown'> {
     const { registry, policy, log } = this.#deps;
-    if (expiryOf(touched, null, policy) >= now) return false;
-    if (expiryOf(touched, policy.maxDays, policy) < now) return true;
+    const age = now - touched;
+    if (age <= durationOf(policy.unjoined.days)) return 'kept';
+    // Past the operator's limit, not even an unreadable file keeps a class.
+    if (policy.joined !== null && age > durationOf(policy.joined.maxDays)) return 'expired';
     try {
-      const file = await ClassroomFile.load(registry.store, id);
-      return expiryOf(touched, file?.state.keepDays ?? null, policy) < now;
+      const stamp = await registry.store.stamp(id);
+      if (this.#permanent.get(id) === stamp) return 'kept';
+      const expiry = expiryOf(touched, retentionFactsIn(await registry.store.readSide(id), id), policy);
+      if (expiry === null) this.#permanent.set(id, stamp);
+      return expiry !== null && expiry.expires < now ? 'expired' : 'kept';
     } catch (error) {
       log.error(
         { classroom: id, ...describeError(error) },
         'cannot read how long a class is to be kept; keeping it',
       );
-      return false;
+      return 'unknown';
     }
   }
 
@@ -128,20 +147,42 @@ export class Retention {
 
   async #tidySetAside(now: number): Promise<void> {
     const { registry, log } = this.#deps;
-    let [deleted, back] = [0, 0];
-    for (const { id, touched } of await registry.store.aside.list()) {
-      if (touched > now + DAY_MS) {
+    const { store } = registry;
+    const aside = await store.aside.list();
+    const ids = new Set(aside.map(({ id }) => classroomOf(id)));
+    const partlyActive = usageByClass(await store.list((id) => ids.has(classroomOf(id))));
+    let [deleted, misdated, kept] = [0, 0, 0];
+    for (const { id, touched } of aside) {
+      const rest = partlyActive.find((usage) => usage.id === classroomOf(id));
+      // A crash can leave a class partly set aside. If it has been used since, it needs all its recordings.
+      const isKept =
+        rest === undefined ? await this.#neverExpires(id) : (await this.#statusOf(rest, now)) === 'kept';
+      if (isKept) {
+        await store.aside.restore(id, now);
+        kept++;
+      } else if (touched > now + DAY_MS) {
         // A set-aside time in the future can only come from a wrong date.
-        await registry.store.aside.restore(id, now);
-        back++;
-      } else if (touched < now - SET_ASIDE_DAYS * DAY_MS) {
-        await registry.store.aside.remove(id);
+        await store.aside.restore(id, now);
+        misdated++;
+      } else if (rest === undefined && touched < now - SET_ASIDE_DAYS * DAY_MS) {
+        await store.aside.remove(id);
         deleted++;
       }
     }
-    if (back > 0)
-      log.warn({ recordings: back }, 'restored recordings that were set aside under a wrong system date');
+    if (kept > 0) log.warn({ recordings: kept }, 'restored recordings of classes that are no longer expired');
+    if (misdated > 0)
+      log.warn({ recordings: misdated }, 'restored recordings that were set aside under a wrong system date');
     if (deleted > 0) log.warn({ recordings: deleted }, 'deleted recordings that were set aside a week ago');
+  }
+
+  /** Whether a recording was set aside under a limit that no longer exists. */
+  async #neverExpires(recording: string): Promise<boolean> {
+    const { registry, policy } = this.#deps;
+    if (policy.joined !== null || !isId(recording)) return false;
+    const id = classroomOf(recording);
+    // The classroom file comes back with the first recording.
+    const file = (await registry.store.aside.readSide(id)) ?? (await registry.store.readSide(id));
+    return retentionFactsIn(file, id).wasJoined;
   }
 }
 

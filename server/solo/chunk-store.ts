@@ -64,6 +64,7 @@ const nothing = (): Promise<undefined> => Promise.resolve(undefined);
 
 const NOTHING_ASIDE: Aside = {
   list: () => Promise.resolve([]),
+  readSide: () => Promise.resolve(undefined),
   put: nothing,
   restore: nothing,
   remove: nothing,
@@ -84,7 +85,7 @@ export function chunkStore(files: ChunkFiles, clock: Clock): Store {
     close: nothing,
   });
   return {
-    list(newestMax) {
+    list(isWanted = () => true) {
       const names = files.names.filter((file) => file.startsWith(RECORDING)).reverse();
       // Listed as touched just now, so that retention never deletes somebody's homework.
       const touched = clock.wall();
@@ -93,7 +94,7 @@ export function chunkStore(files: ChunkFiles, clock: Clock): Store {
         bytes: files.size(file),
         touched,
       }));
-      return Promise.resolve(all.slice(0, newestMax));
+      return Promise.resolve(all.filter(({ id }) => isWanted(id)));
     },
     async create(id, lines) {
       await files.write(RECORDING + id, textOf(lines));

@@ -51,6 +51,9 @@ export async function openFileStore(
 /** A classroom file's text without its final newline, and the classroom's open recordings. */
 type CachedSideFile = { text: string | undefined; readonly recordings: Set<string> };
 
+/** How many files are examined concurrently for a list. More would delay the writes of running classes. */
+const STATS_AT_ONCE = 16;
+
 class FileStore implements Store {
   readonly aside: SetAside;
   readonly #folder: string;
@@ -76,20 +79,23 @@ class FileStore implements Store {
     this.#watch.onChange(listener);
   }
 
-  async list(newestMax: number | null = null): Promise<StoredRecording[]> {
+  async list(isWanted: (id: string) => boolean = () => true): Promise<StoredRecording[]> {
     const all = await this.#disk.readdir(this.#folder).catch((error: unknown) => {
       throw fileError('unreadable', this.#folder, 'be read', error);
     });
-    const names = all.filter((name) => name.endsWith('.jsonl'));
+    const ids = all
+      .filter((name) => name.endsWith('.jsonl'))
+      .map((name) => name.slice(0, -'.jsonl'.length))
+      .filter((id) => isId(id) && isWanted(id));
     const found: StoredRecording[] = [];
-    for (const name of names) {
-      const id = name.slice(0, -'.jsonl'.length);
-      if (!isId(id)) continue;
-      const stat = await this.#disk.stat(this.#recordingFile(id)).catch(() => undefined);
-      if (stat !== undefined) found.push({ id, bytes: stat.size, touched: stat.mtimeMs });
+    for (let from = 0; from < ids.length; from += STATS_AT_ONCE) {
+      const group = ids.slice(from, from + STATS_AT_ONCE).map(async (id) => {
+        const stat = await this.#disk.stat(this.#recordingFile(id)).catch(() => undefined);
+        return stat === undefined ? [] : [{ id, bytes: stat.size, touched: stat.mtimeMs }];
+      });
+      found.push(...(await Promise.all(group)).flat());
     }
-    found.sort((a, b) => b.touched - a.touched);
-    return newestMax === null ? found : found.slice(0, newestMax);
+    return found.sort((a, b) => b.touched - a.touched);
   }
 
   async create(id: string, lines: readonly string[]): Promise<RecordingLog> {

@@ -18,7 +18,12 @@ export class RedisAside implements Aside {
 
   async list(): Promise<{ id: string; touched: number }[]> {
     const { reader, clock } = this.#deps;
-    return readWithRetry(clock, 'the list of recordings set aside', () => reader.list('aside', null));
+    return readWithRetry(clock, 'the list of recordings set aside', () => reader.list('aside'));
+  }
+
+  async readSide(id: string): Promise<string | undefined> {
+    const { reader, clock } = this.#deps;
+    return (await readWithRetry(clock, id, () => reader.beside(id, 'peopleAside')))?.toString('utf8');
   }
 
   restore(id: string, now: number): Promise<void> {

@@ -14,15 +14,18 @@ export type RecordingBytes = {
   readonly text: Buffer;
 };
 
+/** The keys that are stored beside a recording. */
+type SideData = 'people' | 'peopleAside' | 'bookmark';
+
 /** Reads that need no lease. Methods throw RedisRefusal or RedisNoReply. */
 export interface RecordingReader {
-  /** Newest first. `max`: null for all. */
-  list(where: 'here' | 'aside', max: number | null): Promise<StoredRecording[]>;
+  /** Newest first. */
+  list(where: 'here' | 'aside'): Promise<StoredRecording[]>;
   /** `bytesMax`: how many bytes are needed from the start of the recording; null for all. */
   find(log: string, bytesMax: number | null): Promise<RecordingBytes | null>;
   /** The compressed bytes in `[from, to)`. They are append-only, so they can be read in several calls. */
   packed(log: string, from: number, to: number): Promise<Buffer>;
-  beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null>;
+  beside(log: string, what: SideData): Promise<Buffer | null>;
   /** The used fraction of `maxmemory`, from 0 to 1; 0 if there is no limit or INFO is denied. */
   fullness(): Promise<number>;
   /** A version string that changes whenever the recording or its classroom file does. */
@@ -40,10 +43,10 @@ return { size, call('STRLEN', packed), call('STRLEN', text), wanted > 0 and call
 
 const LIST = new RedisScript(`
 local call = redis.call
-local found = call('ZREVRANGE', KEYS[1], 0, ARGV[1], 'WITHSCORES')
+local found = call('ZREVRANGE', KEYS[1], 0, -1, 'WITHSCORES')
 local all = {}
 for i = 1, #found, 2 do
-  local size = tonumber(call('HGET', KEYS[2], found[i]) or 0) + call('STRLEN', ARGV[2] .. found[i])
+  local size = tonumber(call('HGET', KEYS[2], found[i]) or 0) + call('STRLEN', ARGV[1] .. found[i])
   all[#all + 1] = { found[i], found[i + 1], size }
 end
 return all
@@ -67,11 +70,9 @@ export class RedisRecordingReader implements RecordingReader {
     this.#redis = redis;
   }
 
-  async list(where: 'here' | 'aside', max: number | null): Promise<StoredRecording[]> {
-    if (max === 0) return [];
+  async list(where: 'here' | 'aside'): Promise<StoredRecording[]> {
     const keys = [where === 'aside' || this.#isAside ? ASIDE : TOUCHED, SIZES];
-    const last = max === null ? -1 : max - 1;
-    const found = await LIST.run(this.#redis, keys, [String(last), keysOf('').text]);
+    const found = await LIST.run(this.#redis, keys, [keysOf('').text]);
     return listOf(found).map((entry) => {
       const [id, touched, bytes] = listOf(entry);
       return { id: String(id), bytes: Number(bytes), touched: Number(String(touched)) };
@@ -101,7 +102,7 @@ export class RedisRecordingReader implements RecordingReader {
     return bytesOf(await this.#redis.send(['GETRANGE', keysOf(log).packed, ...range]));
   }
 
-  async beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
+  async beside(log: string, what: SideData): Promise<Buffer | null> {
     const key = keysOf(log)[what === 'people' && this.#isAside ? 'peopleAside' : what];
     const text = await READ_SIDE.run(this.#redis, [key], []);
     return text === null ? null : bytesOf(text);

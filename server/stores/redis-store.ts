@@ -51,8 +51,9 @@ export class RedisStore implements Store {
     this.#watch.onChange(listener);
   }
 
-  list(newestMax: number | null = null): Promise<StoredRecording[]> {
-    return this.#read('the list of recordings', () => this.#deps.reader.list('here', newestMax));
+  async list(isWanted: (id: string) => boolean = () => true): Promise<StoredRecording[]> {
+    const all = await this.#read('the list of recordings', () => this.#deps.reader.list('here'));
+    return all.filter(({ id }) => isWanted(id));
   }
 
   async create(id: string, lines: readonly string[]): Promise<RecordingLog> {

@@ -8,6 +8,11 @@ import { reasonOf, type Aside } from './store.ts';
 /** Named so that an operator who is looking for a missing class will find it. */
 export const SET_ASIDE_FOLDER = 'set-aside';
 const EXTENSION = '.jsonl';
+/**
+ * A file cannot be moved and dated in one step. Dated first, a crash would renew the class; moved first, it would lose
+ * its week. So an empty file with this extension holds the date until both are done.
+ */
+const MARKER_EXTENSION = '.moving';
 
 /** Set-aside recordings in a subfolder. A file's modification time is when it was set aside. */
 export class SetAside implements Aside {
@@ -28,6 +33,8 @@ export class SetAside implements Aside {
     await this.#verify();
     const [recording, people] = filesOf(id);
     await this.#disk.mkdir(this.#folder, { recursive: true });
+    await (await this.#disk.open(this.#markerOf(id), 'w')).close();
+    await this.#setModifiedTime(this.#markerOf(id), now);
     // Delete the restart snapshot: a restored class can open without it.
     await this.#disk.rm(path.join(this.#dataFolder, `${id}.bookmark`), { force: true });
     // The classroom file goes first, so that a crash cannot leave it behind without a recording.
@@ -36,12 +43,13 @@ export class SetAside implements Aside {
     else if (side === 'deleted') await this.#disk.rm(path.join(this.#dataFolder, people), { force: true });
     // A temporary file left by a crash may contain students' names.
     if (side !== 'stays') await this.#disk.rm(path.join(this.#dataFolder, `${people}.tmp`), { force: true });
-    await this.#setModifiedTime(path.join(this.#dataFolder, recording), now);
     await renameWithRetry(
       this.#disk,
       path.join(this.#dataFolder, recording),
       path.join(this.#folder, recording),
     );
+    await this.#setModifiedTime(path.join(this.#folder, recording), now);
+    await this.#disk.rm(this.#markerOf(id), { force: true });
   }
 
   async keep(name: string, bytes: Uint8Array): Promise<void> {
@@ -58,10 +66,20 @@ export class SetAside implements Aside {
     const names = await this.#disk.readdir(this.#folder).catch(unlessMissing<string[]>([]));
     const found = [];
     for (const name of names.filter((one) => one.endsWith(EXTENSION))) {
-      const stat = await this.#disk.stat(path.join(this.#folder, name)).catch(() => null);
-      if (stat !== null) found.push({ id: name.slice(0, -EXTENSION.length), touched: stat.mtimeMs });
+      const id = name.slice(0, -EXTENSION.length);
+      const dated = names.includes(id + MARKER_EXTENSION)
+        ? this.#markerOf(id)
+        : path.join(this.#folder, name);
+      const stat = await this.#disk.stat(dated).catch(() => null);
+      if (stat !== null) found.push({ id, touched: stat.mtimeMs });
     }
     return found;
+  }
+
+  async readSide(id: string): Promise<string | undefined> {
+    const [, people] = filesOf(id);
+    const bytes = await this.#disk.readFile(path.join(this.#folder, people)).catch(unlessMissing(undefined));
+    return bytes?.toString('utf8');
   }
 
   async restore(id: string, now: number): Promise<void> {
@@ -76,13 +94,13 @@ export class SetAside implements Aside {
         path.join(this.#dataFolder, file),
       ).catch(unlessMissing(undefined));
     }
-    await this.#removeEmpty();
+    await this.#cleanUp(id);
   }
 
   async remove(id: string): Promise<void> {
     await this.#verify();
     for (const file of filesOf(id)) await this.#disk.rm(path.join(this.#folder, file), { force: true });
-    await this.#removeEmpty();
+    await this.#cleanUp(id);
   }
 
   async renew(id: string, now: number): Promise<void> {
@@ -94,7 +112,13 @@ export class SetAside implements Aside {
     return this.#disk.utimes(file, now / 1000, now / 1000);
   }
 
-  async #removeEmpty(): Promise<void> {
+  #markerOf(id: string): string {
+    return path.join(this.#folder, id + MARKER_EXTENSION);
+  }
+
+  /** Removes a marker that a crash left, and the folder if it is empty. */
+  async #cleanUp(id: string): Promise<void> {
+    await this.#disk.rm(this.#markerOf(id), { force: true });
     await this.#disk.rmdir(this.#folder).catch(() => undefined);
   }
 }

@@ -13,8 +13,8 @@ import type { RecordingPosition, RecordingReadResult } from '#shared/recording/r
  * S7 Reading a recording from a later position still detects corruption before that position.
  */
 export interface Store {
-  /** The most recently written recordings, newest first; all of them if no limit is given. */
-  list(newestMax?: number): Promise<StoredRecording[]>;
+  /** The recordings, most recently written first. A store may hold many thousands, so pass `isWanted` if you can. */
+  list(isWanted?: (id: string) => boolean): Promise<StoredRecording[]>;
   /** Creates a recording. Resolves when its first lines are durable. */
   create(id: string, lines: readonly string[]): Promise<RecordingLog>;
   /** Opens a recording for appending; undefined if it does not exist. */
@@ -54,10 +54,15 @@ export interface Store {
  * are Unix milliseconds.
  */
 export interface Aside {
-  /** Sets a recording aside. `side`: what happens to the classroom file. */
+  /**
+   * Sets a recording aside. `side`: what happens to the classroom file. After a crash the recording is either active
+   * with its old modification time, or set aside as of `now`.
+   */
   put(id: string, side: 'with it' | 'deleted' | 'stays', now: number): Promise<void>;
   /** `touched` is when the recording was set aside. */
   list(): Promise<Pick<StoredRecording, 'id' | 'touched'>[]>;
+  /** The classroom file that was set aside with a class. */
+  readSide(id: string): Promise<string | undefined>;
   /** Makes a recording active again, with `now` as its modification time. */
   restore(id: string, now: number): Promise<void>;
   remove(id: string): Promise<void>;

@@ -10,10 +10,11 @@ export const ClassSummary = v.object({
   name: v.nullable(v.string()),
   opened: v.nullable(v.string()),
   touched: v.string(),
-  expires: v.string(),
-  keepDays: v.number(),
-  keepDaysMin: v.number(),
-  keepDaysMax: v.number(),
+  /** These four are null if the class is kept until it is deleted. */
+  expires: v.nullable(v.string()),
+  keepDays: v.nullable(v.number()),
+  keepDaysMin: v.nullable(v.number()),
+  keepDaysMax: v.nullable(v.number()),
   students: v.optional(v.number(), 0),
   /** The IDs of its ready set-ups. */
   rounds: v.optional(v.array(v.string()), []),

@@ -45,15 +45,12 @@ async function teachUntil(page: Page, students: WillingStudents, stop: RegExp): 
     else await stage.clock.request(() => button.click());
   }
   await stage.clock.request(() => fromMenu(page, 'Finish for today'));
-  // The first time, the class has neither a saved link nor a longer expiry. After that, nothing is offered.
+  // The first time, the class has no saved link. After that, nothing is offered.
   if (/meeting 2/.test(stop.source)) {
     const dialog = page.getByRole('dialog', { name: 'Before you go' });
     await dialog.waitFor();
     await photograph(page, 'before you go');
     await dialog.getByRole('button', { name: 'I have saved it' }).click();
-    await dialog.getByRole('button', { name: 'Keep longer' }).click();
-    await dialog.getByText(/^It is now kept until/).waitFor();
-    await photograph(page, 'kept longer');
     await dialog.getByRole('link', { name: 'Go to the class’s page' }).click();
   }
   await page.getByRole('heading', { name: 'Worth another look' }).waitFor();

@@ -9,10 +9,13 @@ import { CLASS_ID } from './story-fixture.ts';
 const SUMMARY = {
   ...JSON.parse(readFileSync('client/public/sample/class.json', 'utf8')),
   id: CLASS_ID,
+  expires: '2026-10-01T08:00:00.000Z',
   keepDays: 30,
   keepDaysMin: 30,
   keepDaysMax: 180,
 };
+
+const NO_EXPIRY = { expires: null, keepDays: null, keepDaysMin: null, keepDaysMax: null };
 
 afterEach(() => {
   cleanup();
@@ -50,7 +53,7 @@ test.each([
   expect([offers(), leave.mock.calls]).toEqual([expected, []]);
 });
 
-test.each([{ keepDays: 90 }, { keepDaysMax: 30 }, { students: 0 }])(
+test.each([{ keepDays: 90 }, { keepDaysMax: 30 }, { students: 0 }, NO_EXPIRY])(
   'with a saved link and %j, it goes to the class’s page at once',
   async (summary) => {
     const { leave } = finish({ isLinkSaved: true }, summary);

@@ -38,15 +38,22 @@ function command(name, args, settings = {}) {
   });
 }
 
+/** Without a limit, a server would bring set-aside classes back by itself. */
+const EXPIRING = { RETENTION_DAYS: '30' };
+
 /** A running server on an empty store. */
 const SERVERS = {
   async folder() {
-    const app = await startApp();
+    const app = await startApp({ env: EXPIRING });
     return { ...app, location: { folder: app.folder }, env: { DATA_DIR: app.folder } };
   },
   async Redis() {
     const { url } = await startRedis();
-    return { ...(await startAppOnRedis(url)), location: { redis: url }, env: { REDIS_URL: url } };
+    return {
+      ...(await startAppOnRedis(url, { env: EXPIRING })),
+      location: { redis: url },
+      env: { REDIS_URL: url },
+    };
   },
 };
 
@@ -254,7 +261,11 @@ test('a damaged or incomplete backup is refused, and a dry run writes nothing', 
   expect(await restore(backup, { folder }, true)).toMatchObject(outcome);
   expect(await readdir(folder)).toEqual([]);
   expect(await restore(backup, { folder })).toMatchObject(outcome);
-  expect((await readdir(folder)).sort()).toEqual([`${sound.id}.jsonl`, `${sound.id}.people.json`]);
+  expect((await readdir(folder)).sort()).toEqual([
+    '.gitignore',
+    `${sound.id}.jsonl`,
+    `${sound.id}.people.json`,
+  ]);
 
   const manifest = path.join(backup, 'backup.json');
   const text = await readFile(manifest, 'utf8');

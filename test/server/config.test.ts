@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { ConfigError, readConfig } from '#server/config.ts';
+import { retentionOf } from '#server/retention/expiry.ts';
 
 test('without any setting the defaults hold', () => {
   expect(readConfig({})).toMatchObject({
     PORT: 3000,
     DATA_DIR: './data',
-    RETENTION_DAYS: 30,
   });
   expect(readConfig({ PORT: '', LOG_LEVEL: '' })).toMatchObject({ PORT: 3000, LOG_LEVEL: 'warn' });
   expect(readConfig({ ALLOWED_ORIGINS: 'https://a.example, https://b.example/' }).ALLOWED_ORIGINS).toEqual([
@@ -14,10 +14,17 @@ test('without any setting the defaults hold', () => {
   ]);
 });
 
-test('instructors cannot exceed a retention period that the operator has set, unless that is allowed too', () => {
-  expect(readConfig({}).RETENTION_MAX_DAYS).toBe(180);
-  expect(readConfig({ RETENTION_DAYS: '7' }).RETENTION_MAX_DAYS).toBe(7);
-  expect(readConfig({ RETENTION_DAYS: '7', RETENTION_MAX_DAYS: '90' }).RETENTION_MAX_DAYS).toBe(90);
+test.each([
+  [{}, null, [30, 180]],
+  [{ RETENTION_DAYS: '', RETENTION_MAX_DAYS: '' }, null, [30, 180]],
+  [{ RETENTION_DAYS: '7' }, [7, 7], [7, 7]],
+  [{ RETENTION_DAYS: '7', RETENTION_MAX_DAYS: '90' }, [7, 90], [7, 90]],
+  [{ RETENTION_DAYS: '0', RETENTION_MAX_DAYS: '90' }, [0, 0], [0, 0]],
+  [{ RETENTION_MAX_DAYS: '90' }, [90, 90], [30, 90]],
+  [{ RETENTION_MAX_DAYS: '0' }, [30, 30], [30, 30]],
+])('with %j, joined classes are kept for %j days, and others for %j', (settings, joined, unjoined) => {
+  const period = (range) => range && { days: range[0], maxDays: range[1] };
+  expect(retentionOf(readConfig(settings))).toEqual({ joined: period(joined), unjoined: period(unjoined) });
 });
 
 const wrong: readonly (readonly [key: string, value: string])[] = [

@@ -364,7 +364,7 @@ describe('the commands', () => {
 
   test('verify a backup without creating a folder, and name files that are gone or unlisted', async () => {
     const { data, backup } = await copies();
-    const files = (await readdir(backup)).filter((name) => name !== 'backup.json');
+    const files = (await readdir(backup)).filter((name) => !['backup.json', '.gitignore'].includes(name));
     for (const name of files) await rm(path.join(backup, name));
     await writeFile(path.join(backup, 'extra.jsonl'), '');
     const { status, stderr } = await command('restore', backup, '--dry-run', '--data', `${data}-new`);

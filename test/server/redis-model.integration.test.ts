@@ -110,7 +110,7 @@ async function whole(
   owned: Pick<RedisFencedWriter, 'ownerOf'>,
   kept: Pick<RedisRecordingReader, 'list' | 'find' | 'beside' | 'packed'>,
 ) {
-  const lists = await Promise.all([kept.list('here', null), kept.list('aside', null)]);
+  const lists = await Promise.all([kept.list('here'), kept.list('aside')]);
   const logs = await Promise.all(
     LOGS.map(async (id) => {
       const found = [await kept.find(id, null), await kept.find(id, 3)];
@@ -118,6 +118,7 @@ async function whole(
         found: found.map((one) => one && { ...one, text: String(one.text) }),
         packed: (await kept.packed(id, 0, 1000)).toString('hex'),
         beside: [await kept.beside(id, 'people'), await kept.beside(id, 'bookmark')].map(String),
+        peopleAside: String(await kept.beside(id, 'peopleAside')),
       };
     }),
   );

@@ -51,7 +51,7 @@ async function folderOf(ages: readonly number[]) {
       .filter((name) => name.endsWith('.jsonl'))
       .map((name) => rooms.findIndex(({ id }) => name === `${id}.jsonl`))
       .sort();
-  const run = async (clock: FakeClock, env = {}) => {
+  const run = async (clock: FakeClock, env = { RETENTION_DAYS: '30' }) => {
     const app = await startApp({ folder, clock, env });
     const warned = async (text: string) => {
       // Whoever was in a class has come back by then.

@@ -7,6 +7,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { realClock } from '#server/base/clock.ts';
 import { createLog } from '#server/monitoring/create-log.ts';
 import { openShared } from '#server/owners/open-shared.ts';
+import { retentionOf } from '#server/retention/expiry.ts';
 import { Retention } from '#server/retention/retention.ts';
 import { readRecording } from '#shared/recording/read.ts';
 import { openSignedIn, PASSWORD, request } from '../support/api.ts';
@@ -68,7 +69,7 @@ async function sweep({ app }: TestApp, days: number, maxDays: number) {
     registry: app.registry,
     clock,
     log: createLog('silent'),
-    policy: { days: 30, maxDays },
+    policy: retentionOf({ RETENTION_DAYS: 30, RETENTION_MAX_DAYS: maxDays }),
   });
   passed = days * DAY;
   await retention.sweep();
@@ -97,7 +98,7 @@ describe.each(['a folder', 'Redis'])('in %s', (kind) => {
       name: '<b>CS 425</b> مساء',
       recordings: 3,
       live: true,
-      keepDays: 30,
+      keepDays: null,
     });
     expect((await request(url, `PATCH ${at}`, secret, { name: 'x'.repeat(81) })).status).toBe(400);
     expect((await request(url, `PATCH ${at}`, secret, { keepDays: 60 })).body.name).toBe(named.body.name);
@@ -150,7 +151,7 @@ describe.each(['a folder', 'Redis'])('in %s', (kind) => {
     await kept.teacher.request('everywhere', { ref: newRef(), command: { kind: 'end' } });
     await first.stop();
 
-    const server = await start();
+    const server = await start({ RETENTION_DAYS: '30', RETENTION_MAX_DAYS: '180' });
     const keep = (keepDays) => request(server.url, `PATCH ${kept.at}`, kept.secret, { keepDays });
     for (const wrong of [181, 29, 1.5, '90']) expect((await keep(wrong)).status, `${wrong}`).toBe(400);
     const { touched, expires } = (await keep(120)).body;

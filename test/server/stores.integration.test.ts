@@ -215,7 +215,7 @@ describe.each([
     expect(listed.map(({ id }) => id)).toEqual([LATER, ID]);
     expect(listed[1]?.bytes).toBe(Buffer.byteLength(linesOf(ID, 1).join('\n')) + 1);
     expect(Math.abs((listed[0]?.touched ?? 0) - Date.now())).toBeLessThan(60_000);
-    expect(await store.list(1)).toEqual(listed.slice(0, 1));
+    expect(await store.list((id) => id === ID)).toEqual(listed.slice(1));
     await store.writeSide(ID, '{}');
     await store.remove(LATER, false);
     expect(await store.readSide(ID)).toBe('{}\n');
@@ -243,6 +243,7 @@ describe.each([
       undefined,
     ]);
     expect(await store.aside.list()).toMatchObject([{ id: ID, touched: 2_000_000 }]);
+    expect(await store.aside.readSide(ID)).toBe('{}\n');
     await store.aside.restore(ID, 3_000_000);
     expect([await readText(store, ID), await store.readSide(ID)]).toEqual([whole(5), '{}\n']);
     await store.aside.put(ID, 'deleted', 4_000_000);

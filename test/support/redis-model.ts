@@ -50,14 +50,14 @@ export class RedisModel implements FencedWriter, RecordingReader {
     return Promise.resolve(this.#owner(classroom));
   }
 
-  list(where: 'here' | 'aside', max: number | null): Promise<StoredRecording[]> {
+  list(where: 'here' | 'aside'): Promise<StoredRecording[]> {
     const found = [...(where === 'here' ? this.#here : this.#aside)].map(([id, touched]) => {
       const { packedSize, text } = this.#recordings.get(id) ?? { packedSize: 0, text: EMPTY };
       return { id, touched, bytes: packedSize + text.length };
     });
     // Redis has those of the same time in the order of their names.
     found.sort((a, b) => b.touched - a.touched || (a.id < b.id ? 1 : -1));
-    return Promise.resolve(found.slice(0, max ?? found.length));
+    return Promise.resolve(found);
   }
 
   find(log: string, bytesMax: number | null): Promise<RecordingBytes | null> {
@@ -80,8 +80,9 @@ export class RedisModel implements FencedWriter, RecordingReader {
     return Promise.resolve((this.#recordings.get(log)?.packed ?? EMPTY).subarray(from, to));
   }
 
-  beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
-    const put = what === 'people' ? this.#people.get(classroomOf(log)) : this.#snapshots.get(log);
+  beside(log: string, what: 'people' | 'peopleAside' | 'bookmark'): Promise<Buffer | null> {
+    const people = what === 'people' ? this.#people : this.#peopleAside;
+    const put = what === 'bookmark' ? this.#snapshots.get(log) : people.get(classroomOf(log));
     return Promise.resolve(put?.text ?? null);
   }
 

@@ -1,5 +1,6 @@
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
+import { wasJoined } from './departures.ts';
 
 type Details = Pick<ClassroomState, 'name' | 'keepDays'>;
 
@@ -13,6 +14,10 @@ export class ClassDetails {
 
   get current(): Details {
     return this.#file.state;
+  }
+
+  get wasJoined(): boolean {
+    return wasJoined(this.#file.state);
   }
 
   set(changes: Details): Promise<void> {

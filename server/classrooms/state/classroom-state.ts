@@ -135,6 +135,8 @@ export type ClassroomState = {
   readonly name?: string | null | undefined;
   /** Days to keep the class after its last use, if the instructor has chosen. */
   readonly keepDays?: number | null | undefined;
+  /** Set when the last student's record is erased, because a class that was joined is kept longer. */
+  readonly hadStudents?: boolean;
   readonly namesShown: boolean;
   /** The address at which students join, if the instructor has chosen one. */
   readonly joinUrl: string | null;

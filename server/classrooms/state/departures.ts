@@ -39,12 +39,19 @@ export function withdrawStudent(state: ClassroomState, person: PersonId): Classr
 /** Erases a current or former student. Only the totals of closed votes still include them. */
 export function eraseStudent(state: ClassroomState, person: PersonId): ClassroomState {
   if (!state.students.has(person) && !state.former.has(person)) return state;
+  const isLastRecord = state.students.size + state.former.size === 1;
   return {
     ...eraseAttendance(state, (other) => other === person),
+    ...(isLastRecord && { hadStudents: true }),
     students: without(state.students, person),
     former: without(state.former, person),
     questions: { ...state.questions, asked: state.questions.asked.map((one) => eraseVotes(one, person)) },
   };
+}
+
+/** Whether a student has ever joined the class. */
+export function wasJoined({ students, former, hadStudents }: ClassroomState): boolean {
+  return students.size + former.size > 0 || hadStudents === true;
 }
 
 function tookPart(

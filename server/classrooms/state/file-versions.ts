@@ -137,6 +137,7 @@ const Version3 = v.strictObject({
   earlierGoals: v.optional(GoalSeats),
   name: v.optional(v.string()),
   keepDays: v.optional(Count),
+  hadStudents: v.optional(v.literal(true)),
   usedOrigin: v.optional(v.string()),
   language: v.optional(LanguageTag),
   lessonLanguage: v.optional(LanguageTag),

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
 import { CLASS_NAME_MAX, PROOFS_MAX, type Membership } from '#shared/wire/class-list.ts';
 import { Token } from '#shared/wire/event.ts';
@@ -43,8 +44,8 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
         '| Field | Meaning |',
         '|---|---|',
         '| `id`, `name` | Its ID, and the name that its instructor gave it or `null`. |',
-        '| `opened`, `touched`, `expires` | When it was opened and last used, and when it expires unless it is used again. |',
-        '| `keepDays`, `keepDaysMin`, `keepDaysMax` | How many days it is kept after its last use, and the range that this server allows. |',
+        '| `opened`, `touched`, `expires` | When it was opened and last used, and when it expires unless it is used again. `expires` is `null` if the class is [kept until it is deleted](../operating/backup.md#old-recordings). |',
+        '| `keepDays`, `keepDaysMin`, `keepDaysMax` | How many days it is kept after its last use, and the range that this server allows. They are `null` if `expires` is. |',
         '| `students`, `rounds` | How many students have taken part, and the IDs of the ready rounds that it played, such as `split-brain`. |',
         '| `lessons`, `system` | The titles of its lessons, and the system that it began with. |',
         '| `recordings`, `bytes`, `latest` | The number of its recordings, their total size, and the ID of the one written last. |',
@@ -82,7 +83,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
     path: '/api/classes/:id',
     access: 'instructor',
     doc: {
-      request: `Names a class, or changes how long it is kept. Send \`name\` (up to ${CLASS_NAME_MAX} characters), \`keepDays\` or both. \`null\` restores the default.`,
+      request: `Names a class, or changes how long it is kept. Send \`name\` (up to ${CLASS_NAME_MAX} characters), \`keepDays\` or both. \`null\` restores the default. \`keepDays\` has no effect on a class that does not expire.`,
       response: 'Returns the class.',
       errors: "400 `malformed`, 400 `refused` (`keepDays` is outside the server's range)",
     },
@@ -162,21 +163,23 @@ const Proofs = v.strictObject({ proofs: v.pipe(v.array(Token), v.maxLength(PROOF
 
 /** Throws ApiError if the class has no recordings. */
 async function usageOf({ registry }: ApiContext, id: string): Promise<ClassUsage> {
-  const usage = usageByClass(await registry.store.list()).find((one) => one.id === id);
+  const [usage] = usageByClass(await registry.store.list((recording) => classroomOf(recording) === id));
   if (usage === undefined) throw noSuchClass();
   return usage;
 }
 
 async function changeClass(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
   const changes = await readBody(request, Changes);
-  const { days, maxDays } = retentionOf(context.config);
+  const policy = retentionOf(context.config);
+  // This range contains that of joined classes, on which a choice outside their own has no effect.
+  const { days, maxDays } = policy.unjoined;
   const keepDays = changes.keepDays ?? days;
   if (keepDays < days || keepDays > maxDays) {
     const allowed =
-      maxDays > days
-        ? `keeps classes for ${days} to ${maxDays} days`
-        : 'does not allow keeping a class longer';
-    throw new ApiError(400, 'refused', `keepDays: this server ${allowed}.`);
+      maxDays > days ? `accepts ${days} to ${maxDays} days` : 'does not allow keeping a class longer';
+    const hint =
+      policy.joined === null ? ' A class that a student has joined is kept until you delete it.' : '';
+    throw new ApiError(400, 'refused', `keepDays: this server ${allowed}.${hint}`);
   }
   const usage = await usageOf(context, request.param);
   await context.registry.edit(usage.id, ({ details }) => details.set(changes));

@@ -74,7 +74,7 @@ export class Rival {
     });
     // After these, something is packed or unpacked in a thread.
     const reader: RecordingReader = {
-      list: (where, max) => model.list(where, max),
+      list: (where) => model.list(where),
       beside: (log, what) => model.beside(log, what),
       stamp: (log) => model.stamp(log),
       find: (log) => {

@@ -5,12 +5,12 @@
   import { classPath } from '#client/src/ui/router.ts';
   import Sentence from '#client/src/ui/Sentence.svelte';
   import { problemOf } from '../sign-in/problem.ts';
-  import { expiryDateText, keepChoicesOf } from './expiry.ts';
+  import { expiryDateText, keepChoicesOf, willExpire, type ExpiringClass } from './expiry.ts';
   import { t } from './messages.ts';
 
   /** Says when a class expires, and offers to keep it longer. `name`: where the page has several classes. */
   type Props = {
-    readonly summary: ClassSummary;
+    readonly summary: ExpiringClass;
     readonly secret: string;
     readonly name?: string;
     readonly isOver?: boolean;
@@ -36,7 +36,7 @@
 
 <form class={['callout v-stack contained gap-2', kept === null ? 'tint-info' : 'tint-ok']} onsubmit={keep}>
   <p class="break-anywhere" role="status">
-    {#if kept !== null}{t('kept', { date: expiryDateText(kept) })}
+    {#if kept !== null}{willExpire(kept) ? t('kept', { date: expiryDateText(kept) }) : t('kept.untilDeleted')}
     {:else if name === undefined}{t('expires', { date })}
     {:else}<Sentence parts={t.parts('expires.named', { name, date })} />{/if}
     {#if choices.length === 0}{t(isOver ? 'fixed.ended' : 'fixed')}{/if}

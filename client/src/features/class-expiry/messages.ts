@@ -10,4 +10,5 @@ export const t = defineMessages({
   until: 'Keep it until',
   keep: 'Keep longer',
   kept: 'It is now kept until {date}.',
+  'kept.untilDeleted': 'This class is kept until you delete it.',
 });

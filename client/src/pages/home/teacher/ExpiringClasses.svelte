@@ -1,7 +1,6 @@
 <script lang="ts">
   import { parseRoomCode } from '#shared/classroom/room-code.ts';
-  import type { ClassSummary } from '#shared/wire/class-list.ts';
-  import { expiresSoon } from '#client/src/features/class-expiry/expiry.ts';
+  import { expiresSoon, willExpire, type ExpiringClass } from '#client/src/features/class-expiry/expiry.ts';
   import KeepLonger from '#client/src/features/class-expiry/KeepLonger.svelte';
   import { ownClassName } from '#client/src/features/own-classes/class-text.ts';
   import type { FoundClass } from '#client/src/features/own-classes/own-classes.ts';
@@ -12,7 +11,7 @@
   /** Warns of each class with students that is about to expire, also one that has ended. */
   const { classes }: { readonly classes: TeacherClasses } = $props();
 
-  type Expiring = { readonly summary: ClassSummary; readonly secret: string };
+  type Expiring = { readonly summary: ExpiringClass; readonly secret: string };
 
   const taught = $derived(
     classes.all.filter((own): own is FoundClass => own.state === 'found' && own.progress.students > 0),
@@ -23,7 +22,8 @@
     const secret = new InstructorKey(parseRoomCode(code) ?? code).known;
     if (secret === null) return null;
     const summary = await fetchClass(progress.id, secret).catch(() => null);
-    return summary !== null && expiresSoon(summary, Date.now()) ? { summary, secret } : null;
+    if (summary === null || !willExpire(summary)) return null;
+    return expiresSoon(summary, Date.now()) ? { summary, secret } : null;
   }
 </script>
 

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { CLASS_NAME_MAX, type ClassSummary } from '#shared/wire/class-list.ts';
-  import { keepChoicesOf } from '#client/src/features/class-expiry/expiry.ts';
+  import { keepChoicesOf, willExpire } from '#client/src/features/class-expiry/expiry.ts';
+  import { t as expiryText } from '#client/src/features/class-expiry/messages.ts';
   import { problemOf } from '#client/src/features/sign-in/problem.ts';
   import { changeClass } from '#client/src/net/classes.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -20,12 +21,12 @@
   const id = $props.id();
   let name = $state(untrack(() => summary.name ?? ''));
   let keepDays = $state(untrack(() => summary.keepDays));
-  const choices = $derived(keepChoicesOf(summary));
+  const choices = $derived(willExpire(summary) ? keepChoicesOf(summary) : []);
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     try {
-      onchanged(await changeClass(summary.id, secret, { name, keepDays }));
+      onchanged(await changeClass(summary.id, secret, willExpire(summary) ? { name, keepDays } : { name }));
       toasts.show(t('settings.saved'), 'ok');
     } catch (error) {
       toasts.show(problemOf(error), 'fail');
@@ -34,7 +35,7 @@
 </script>
 
 <form class="card v-stack gap-3" onsubmit={save}>
-  <h2 class="text-l">{t('settings.title')}</h2>
+  <h2 class="text-l">{t(willExpire(summary) ? 'settings.title' : 'settings.name')}</h2>
   <Field
     label={t('settings.name')}
     hint={t('settings.nameHint')}
@@ -42,16 +43,16 @@
     dir="auto"
     bind:value={name}
   />
-  <div class="v-stack gap-1">
-    <label class="text-strong" for={id}>{t('settings.keep')}</label>
-    <select {id} aria-describedby="{id}-hint" disabled={choices.length === 1} bind:value={keepDays}>
-      {#each choices as days (days)}<option value={days}>{t('settings.days', { days })}</option>{/each}
-    </select>
-    <p class="text-s text-soft" id="{id}-hint">
-      {t('settings.keepHint')}
-      {#if choices.length === 1}{t('settings.keepFixed')}{/if}
-    </p>
-  </div>
+  {#if willExpire(summary)}<div class="v-stack gap-1">
+      <label class="text-strong" for={id}>{t('settings.keep')}</label>
+      <select {id} aria-describedby="{id}-hint" disabled={choices.length === 1} bind:value={keepDays}>
+        {#each choices as days (days)}<option value={days}>{t('settings.days', { days })}</option>{/each}
+      </select>
+      <p class="text-s text-soft" id="{id}-hint">
+        {t('settings.keepHint')}
+        {#if choices.length === 1}{t('settings.keepFixed')}{/if}
+      </p>
+    </div>{:else}<p class="text-s text-soft">{expiryText('kept.untilDeleted')}</p>{/if}
   <div><Button type="submit" tone="primary">{t('settings.save')}</Button></div>
 </form>
 

@@ -25,14 +25,14 @@ export function subjectText({ rounds, lessons, system }: ClassSummary): string {
   return all.length > TITLES_MAX ? t('andMore', { titles, count: all.length - TITLES_MAX }) : titles;
 }
 
-/** When a class was last used, how large it is, and how long it is kept. An unnamed class has a date in its title. */
+/** When a class was last used, how large it is, and when it expires, if it does. An unnamed class has a date in its title. */
 export function factsText({ id, name, live, touched, students, expires, keepDays }: ClassSummary): string {
   if (isSample(id)) return playerText('sample.text', { count: students });
   const when = live ? [t('live')] : name === null ? [] : [unbroken(dateText(touched, false))];
   return [
     ...when,
     unbroken(ownText('students', { count: students })),
-    t('keptUntil', { date: unbroken(dateText(expires, keepDays === 0)) }),
+    ...expiryFacts(expires, keepDays),
   ].join(' · ');
 }
 
@@ -45,8 +45,12 @@ export function ownFactsText(
   return [
     unbroken(ownText('students', { count: students })),
     isOver ? ownText('ended') : unbroken(t('code', { code })),
-    t('keptUntil', { date: unbroken(dateText(expires, keepDays === 0)) }),
+    ...expiryFacts(expires, keepDays),
   ].join(' · ');
+}
+
+function expiryFacts(expires: string | null, keepDays: number | null): string[] {
+  return expires === null ? [] : [t('keptUntil', { date: unbroken(dateText(expires, keepDays === 0)) })];
 }
 
 export function systemTitle(id: string): string {

@@ -1,7 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { ClassSummary } from '#shared/wire/class-list.ts';
-  import { hasDefaultExpiry } from '#client/src/features/class-expiry/expiry.ts';
+  import {
+    hasDefaultExpiry,
+    willExpire,
+    type ExpiringClass,
+  } from '#client/src/features/class-expiry/expiry.ts';
   import KeepLonger from '#client/src/features/class-expiry/KeepLonger.svelte';
   import { fetchClass } from '#client/src/net/classes.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -21,7 +24,7 @@
   const { classroom, classId, secret, isLinkSaved, privateLink }: Props = $props();
 
   /** `expiring`: the class, if it has students and could be kept longer. */
-  type Offers = { readonly offersLink: boolean; readonly expiring: ClassSummary | null };
+  type Offers = { readonly offersLink: boolean; readonly expiring: ExpiringClass | null };
 
   let offers = $state.raw<Offers | null>(null);
   const isFinishing = $derived(classroom.overlay === 'finish' && !classroom.isPresenting);
@@ -34,7 +37,8 @@
   async function findOffers(): Promise<void> {
     const summary = await fetchClass(classId, secret).catch(() => null);
     if (!isFinishing) return;
-    const canKeepLonger = summary !== null && summary.students > 0 && hasDefaultExpiry(summary);
+    const canKeepLonger =
+      summary !== null && summary.students > 0 && willExpire(summary) && hasDefaultExpiry(summary);
     if (isLinkSaved && !canKeepLonger) location.assign(classPath(classId));
     else offers = { offersLink: !isLinkSaved, expiring: canKeepLonger ? summary : null };
   }

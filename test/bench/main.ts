@@ -28,6 +28,7 @@ import { slideMotion } from './slide-motion.ts';
 import { slowMotion } from './slow-motion.ts';
 import { solo } from './solo.ts';
 import { spacetime } from './spacetime.ts';
+import { storedClasses } from './stored-classes.ts';
 import { story } from './story.ts';
 
 /** Every benchmark, in the order in which they run. A new one is a file of this folder and a name here. */
@@ -59,6 +60,7 @@ const BENCHES: readonly Bench[] = [
   restart,
   restartMany,
   onRedis,
+  storedClasses,
   picture,
   slideMotion,
   spacetime,

@@ -8,6 +8,9 @@ import type { End, Recorded } from './recorded.ts';
 import type { Room } from './room.ts';
 import { FOLDER, type Trouble } from './server.ts';
 
+/** More than the holidays between two lives, so only a recording that has expired can gain this much. */
+const RENEWED_BY_MS = 9 * 24 * 3600 * 1000;
+
 /**
  * What people can rely on, whatever happens to the server:
  *
@@ -25,6 +28,7 @@ import { FOLDER, type Trouble } from './server.ts';
  * P9 A recording played from its start agrees with all its checkpoints.
  * P10 Nobody who does not belong to a class learns or changes anything of it.
  * P11 Once a recording can be written, it has everybody who is connected as present, and other students as away.
+ * P12 A crash while an expired class is being set aside does not renew it.
  *
  * People and the world around them tell here what they see; the first promise that is not kept ends the run.
  */
@@ -32,8 +36,8 @@ export class Promises {
   readonly rooms: Room[] = [];
   readonly #machine: Machine;
   readonly #disk: SimulatedDisk;
-  /** Classes that a crash left partly set aside. Those recordings are rightly deleted a week later. */
-  readonly #expired = new Set<Room>();
+  /** Each active recording at the last audit, by ID. */
+  readonly #audited = new Map<string, { readonly bytes: Buffer; readonly touched: number }>();
   #broken: string | null = null;
 
   constructor(machine: Machine, disk: SimulatedDisk) {
@@ -73,7 +77,6 @@ export class Promises {
   /** Compares the disk with what people were told, while no server runs. */
   audit(end: End): void {
     for (const room of this.rooms) {
-      if (this.#expired.has(room)) continue;
       const files = this.#disk.recordingsOf(FOLDER, room.id);
       if (!files.has(room.id)) {
         // One that has ended gets old, and is deleted.
@@ -85,7 +88,22 @@ export class Promises {
       // An old class is set aside one recording at a time, so a crash can leave some of them in each folder.
       const setAside = room.mayHaveEnded ? [...this.#disk.recordingsOf(`${FOLDER}/set-aside`, room.id)] : [];
       this.#demand('P1', room.audit(new Map([...setAside, ...files]), end, lost));
-      if (setAside.length > 0) this.#expired.add(room);
+      if (setAside.length > 0) this.#machine.saw('a class partly set aside');
+    }
+    this.#auditDates();
+  }
+
+  /** A wrong date is corrected by dating recordings anew, and a failed write may change nothing but a file's date. */
+  #auditDates(): void {
+    const isExcused = this.#machine.seen.has('a start with a wrong date') || this.#disk.troubles.hasFailed;
+    for (const room of this.rooms.filter(({ mayHaveEnded }) => mayHaveEnded)) {
+      for (const [id, bytes] of this.#disk.recordingsOf(FOLDER, room.id)) {
+        const touched = this.#disk.touched(`${FOLDER}/${id}.jsonl`) ?? 0;
+        const before = this.#audited.get(id);
+        const isRenewed = before?.bytes.equals(bytes) === true && touched - before.touched > RENEWED_BY_MS;
+        if (isRenewed && !isExcused) this.break('P12', `${id} was not written to, but has a newer date`);
+        this.#audited.set(id, { bytes: Buffer.from(bytes), touched });
+      }
     }
   }
 

@@ -9,7 +9,7 @@ import type { OperationRecord } from '#shared/sim/operation.ts';
 import { startThread } from '#server/sandbox/start-thread.ts';
 import { superviseTest } from '#server/sandbox/supervise-test.ts';
 import { readSourceInput } from './support/input.ts';
-import { writeOutput } from './support/output.ts';
+import { refuseOverwriting, writeOutput } from './support/output.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 
 const MANUAL: CommandHelp = {
@@ -54,9 +54,7 @@ function readArguments(args: string[]): Arguments {
   if (challenge === undefined) {
     throw new ProgramError(2, `unknown challenge ${name}; choose from ${CHALLENGE_IDS.join(', ')}`);
   }
-  if (file !== undefined && record !== undefined && path.resolve(file) === path.resolve(record)) {
-    throw new ProgramError(2, `--record: ${record} is the program; choose another file`);
-  }
+  if (file !== undefined) refuseOverwriting(file, 'the program', { record });
   return { challenge, file, record };
 }
 

@@ -8,6 +8,7 @@ import { reportOf } from './support/run-report.ts';
 import { loadEngine } from '#server/platform/load-engine.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readRecordingInput } from './support/input.ts';
+import { refuseOverwriting } from './support/output.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 import type { ProgressListener } from './support/progress.ts';
 
@@ -59,6 +60,7 @@ function readArguments(args: string[]): Arguments {
     throw new ProgramError(2, `--at: ${values.at} is not a number of milliseconds\n${USAGE}`);
   }
   const { history, format } = values;
+  refuseOverwriting(file, 'the recording', { history });
   const at = values.at === undefined ? null : Number(values.at);
   return { file, at, verify: values.verify === true, history, format };
 }

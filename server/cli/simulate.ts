@@ -8,7 +8,7 @@ import { parseScript, ScriptError, type Script } from '#shared/simulate/script.t
 import { systemFor } from '#shared/systems/system.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readInput } from './support/input.ts';
-import { writeOutput } from './support/output.ts';
+import { refuseOverwriting, writeOutput } from './support/output.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 import type { ProgressListener } from './support/progress.ts';
 
@@ -59,6 +59,7 @@ function readArguments(args: string[]): Arguments {
       `--placement does not run the script, so it cannot be combined with --record or --history\n${USAGE}`,
     );
   }
+  refuseOverwriting(file, 'the script', { record, history });
   return { file, record, placement, history, format };
 }
 

@@ -15,7 +15,8 @@ export function roleIn(
 
 /**
  * Whether a client may be told what a room code stands for. A campus is often one IP address, so wrong codes from that
- * address never block a class in progress, or anyone with a valid secret or seat token. Throws StoreError.
+ * address do not block a class in progress. A search through the codes does, but only for codes that the address has
+ * not used yet, and never for anyone with a valid secret or seat token. Throws StoreError.
  */
 export async function mayLookUp(
   { registry, guard }: { readonly registry: Registry; readonly guard: CodeGuessLimiter },
@@ -23,8 +24,8 @@ export async function mayLookUp(
   code: RoomCode,
   proof: string | null,
 ): Promise<boolean> {
-  if (guard.allows(address, code)) return true;
-  if (registry.classrooms.some((one) => one.code === code && one.act.connected > 0)) return true;
+  const isInProgress = () => registry.classrooms.some((one) => one.code === code && one.act.connected > 0);
+  if (guard.tryCode(address, code) && (guard.allows(address, code) || isInProgress())) return true;
   if (proof === null || roleIn((await registry.storedOf(code))?.stored ?? null, proof) === null) return false;
   // The page's next requests about this class may carry no proof.
   guard.exempt(address, code);

@@ -4,6 +4,7 @@ import http from 'node:http';
 import net from 'node:net';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { realClock } from '#server/base/clock.ts';
 import { ROUTES } from '#server/http/routes/index.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { request } from '../support/api.ts';
@@ -12,6 +13,7 @@ import {
   BrowserLine,
   connectInstructor,
   connectStudent,
+  join,
   newRef,
   studentHello,
 } from '../support/browser-line.ts';
@@ -226,6 +228,27 @@ describe('a stranger without a code or key learns nothing about a class', () => 
       }
     }
   });
+});
+
+test('a search through the codes does not find a running class, and keeps nobody else out', async () => {
+  // Time stands still for the rate limits.
+  const server = await startApp({ clock: { ...realClock, now: () => 0 } });
+  const [attended, other] = [await openClass(server.url), await openClass(server.url)];
+  for (const { code, secret } of [attended, other]) await connectInstructor(server.url, code, secret);
+  const send = onWiFi(server);
+  const statusOf = async (code, route = '', bearer = null) =>
+    (await send('GET', `/api/classrooms/${code}${route}`, bearer)).status;
+  expect(await statusOf(attended.code)).toBe(200);
+
+  const letters = [...'ABCDEFGHJKMNPQRSTUVWXYZ234'];
+  for (const first of letters) for (const second of letters) await statusOf(`ZZZZ${first}${second}`);
+  expect(await statusOf(other.code)).toBe(429);
+  expect(await new BrowserLine(server.url, other.code, studentHello()).refused()).toBe('crowded');
+
+  // A class may share the searcher's address.
+  await join(server.url, attended.code);
+  expect(await statusOf(other.code, '/progress', other.secret)).toBe(200);
+  await join(server.url, other.code);
 });
 
 test('from another computer, a teacher opens and reads a class, a student joins, and a replay link opens', async () => {

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { parseKnownFields } from './known-fields.ts';
 
 const Failure = v.object({ error: v.object({ message: v.string(), code: v.optional(v.string()) }) });
 
@@ -24,8 +25,8 @@ export async function readReply<T>(
   schema: v.GenericSchema<unknown, T>,
 ): Promise<T> {
   const body: unknown = await request.then((response) => response.json()).catch(() => null);
-  const parsed = v.safeParse(schema, body);
-  if (parsed.success) return parsed.output;
+  const parsed = parseKnownFields(schema, body);
+  if (parsed.ok) return parsed.value;
   throw errorIn(body);
 }
 

@@ -100,7 +100,7 @@ test('a seat whose class cannot go on says so, and is there again when it can', 
   expect([student.phase, student.ended]).toEqual(['gone', false]);
   connection.become({ kind: 'online' });
   expect(student.phase).toBe('seated');
-  connection.become({ kind: 'refused', reason: 'reload' });
+  connection.become({ kind: 'refused', reason: 'no-room' });
   expect(student.phase).toBe('gone');
 });
 

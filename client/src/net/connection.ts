@@ -1,5 +1,3 @@
-import * as v from 'valibot';
-import { failInvariant } from '#shared/base/assert.ts';
 import { lookUp } from '#shared/base/table.ts';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import type { Contract } from '#shared/wire/event.ts';
@@ -11,6 +9,9 @@ import type {
   ServerEventName,
   ServerPayload,
 } from '#shared/wire/events.ts';
+import { Refusal } from '#shared/wire/refusals.ts';
+import { parseKnownFields } from './known-fields.ts';
+import { watchForUpgrade } from './outdated.ts';
 import type { ConnectionStatus } from './status.ts';
 import { ReconnectingSocket } from './socket.ts';
 import { localTransport, type ClassSocket, type LocalTransport } from './transport.ts';
@@ -29,6 +30,8 @@ export interface Connection {
   /** Reports when the connection stalls and recovers while its status stays `online`. Missing without a network. */
   onSlow?(handler: (isSlow: boolean) => void): () => void;
   request<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<RequestResult<E>>;
+  /** Keeps a request across a reload, until its `delivery` has ended. Only a student's page does that. */
+  keep?(event: ClientEventName, payload: unknown, delivery: Promise<unknown>): void;
   /** Reconnects immediately with a new hello, even after the server has sent `gone`. */
   reconnect(): void;
   close(): void;
@@ -58,13 +61,13 @@ export function openConnection(
       // Events that violate the contract are dropped. A missing frame is detected later and causes a resync.
       const definition = lookUp(contract.server, event);
       if (definition === undefined) return;
-      const parsed = v.safeParse(definition.schema, payload);
-      if (!parsed.success) {
-        console.error(`${event}: ${parsed.issues[0].message}`);
+      const parsed = parseKnownFields(definition.schema, payload);
+      if (!parsed.ok) {
+        console.error(`${event}: ${parsed.message}`);
         return;
       }
-      if (event === 'gone') socket.handleGone(parsed.output as ServerPayload<'gone'>);
-      for (const handler of handlers.get(event) ?? []) handler(parsed.output);
+      if (event === 'gone') socket.handleGone(parsed.value as ServerPayload<'gone'>);
+      for (const handler of handlers.get(event) ?? []) handler(parsed.value);
     },
   );
   socket.open();
@@ -88,7 +91,11 @@ export function openConnection(
 }
 
 function createSocket(...args: Parameters<LocalTransport['createSocket']>): ClassSocket {
-  return localTransport()?.createSocket(...args) ?? new ReconnectingSocket(...args);
+  const local = localTransport();
+  if (local !== null) return local.createSocket(...args);
+  const socket = new ReconnectingSocket(...args);
+  watchForUpgrade(socket);
+  return socket;
 }
 
 /** Sends once and never queues while offline: a partition that starts a minute late is worse than none. */
@@ -103,7 +110,7 @@ async function sendRequest<E extends ClientEventName>(
     return { ok: false, code: 'too-large' };
   }
   const reply = await socket.emit(event, payload);
-  const definition = lookUp(contract.client, event) ?? failInvariant(`this page does not say ${event}`);
-  const parsed = v.safeParse(definition.reply, reply);
-  return parsed.success ? (parsed.output as ClientReply<E>) : { ok: false, code: 'no-answer' };
+  // A request that an earlier build has stored may no longer exist, and the server then refuses it.
+  const parsed = parseKnownFields(lookUp(contract.client, event)?.reply ?? Refusal, reply);
+  return parsed.ok ? (parsed.value as ClientReply<E>) : { ok: false, code: 'no-answer' };
 }

@@ -114,7 +114,7 @@ class PortSocket implements ClassSocket {
 
   async #onRefusal(code: string): Promise<void> {
     const reason = CONNECTION_REFUSALS.find((known) => known === code) ?? 'crowded';
-    if (reason === 'crowded') return this.#retry(reason);
+    if (reason === 'crowded' || reason === 'reload') return this.#retry('crowded');
     const attempt = this.#attempt;
     const closed = reason === 'ended' ? await describeClosed(this.#room) : null;
     if (attempt === this.#attempt) this.#end({ kind: 'refused', reason, ...(closed && { closed }) });

@@ -1,5 +1,5 @@
-import type { ClientEventName } from '#shared/wire/events.ts';
-import type { RequestResult } from './connection.ts';
+import type { ClientEventName, ClientPayload } from '#shared/wire/events.ts';
+import type { Connection, RequestResult } from './connection.ts';
 import type { SyncState } from './sync-state.svelte.ts';
 
 const RETRY_DELAY_MS = 1000;
@@ -39,6 +39,18 @@ export async function sendWithRetry<Success extends { readonly ok: true }>(
     await (sync?.nextResync(delayMs) ?? new Promise((resolve) => setTimeout(resolve, delayMs)));
     if (shouldGiveUp(failure)) return failure;
   }
+}
+
+/** Sends one event with `sendWithRetry`, and lets the connection keep it across a reload meanwhile. */
+export function requestWithRetry<E extends ClientEventName>(
+  connection: Pick<Connection, 'request' | 'keep'>,
+  event: E,
+  payload: ClientPayload<E>,
+  options: RetryOptions,
+): Promise<{ readonly ok: true } | SendFailure> {
+  const delivery = sendWithRetry(() => connection.request<ClientEventName>(event, payload), options);
+  connection.keep?.(event, payload, delivery);
+  return delivery;
 }
 
 /** A page that is online again and only waits for the server's state is not offline: callers must keep trying. */

@@ -183,11 +183,12 @@ export class ReconnectingSocket implements ClassSocket {
       void this.#fetchClosedReason();
       return;
     }
-    if (reason !== 'crowded') {
+    if (reason !== 'crowded' && reason !== 'reload') {
       this.#setStatus({ kind: 'refused', reason });
       return;
     }
-    this.#setStatus({ kind: 'lost', because: 'crowded' });
+    // During an upgrade of several servers, the next attempt may reach one that has this page's version.
+    this.#setStatus({ kind: 'lost', because: reason === 'reload' ? 'outdated' : reason });
     this.#scheduleReconnect(CROWDED_RETRY_MS);
   }
 

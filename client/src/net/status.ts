@@ -13,7 +13,7 @@ export type ConnectionStatus =
   | { readonly kind: 'connecting'; readonly failed: boolean }
   | { readonly kind: 'online' }
   /** Disconnected and reconnecting automatically, with the server's reason if it gave one. */
-  | { readonly kind: 'lost'; readonly because: 'draining' | 'crowded' | null }
+  | { readonly kind: 'lost'; readonly because: 'draining' | 'crowded' | 'outdated' | null }
   /** The server refused the handshake, and an immediate retry would not help. */
   | { readonly kind: 'refused'; readonly reason: ConnectionRefusal; readonly closed?: ClosedClass }
   /** The server ended the session. Only the user can reconnect. */

@@ -7,7 +7,7 @@ const integration = (folder: string, ...names: string[]): string[] =>
 const EARLIER_RELEASES = [
   'test/upgrade/',
   'test/engines/',
-  ...browser('upgrade', 'upgrade-mid-course', 'upgrade-practice'),
+  ...browser('open-pages', 'upgrade', 'upgrade-mid-course', 'upgrade-practice'),
 ];
 
 const RELEASED_INTERFACES = [

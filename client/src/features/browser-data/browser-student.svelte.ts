@@ -12,7 +12,7 @@ const PROGRAMS = 'challenge:';
 /** A block is on the browser, so it outlasts its student. A blocked token opens nothing. */
 const BLOCKS = 'blocked:';
 /** What a tab keeps of a student's requests. */
-const TAB_ENTRIES = ['asks', 'sent', 'seen-losses', 'undelivered'];
+const TAB_ENTRIES = ['asks', 'sent', 'seen-losses', 'undelivered', 'waiting'];
 /** Gets a new value whenever a student leaves, so that even a tab that was asleep notices. */
 const DEPARTURE = 'departure';
 const NOBODY: Identity = { name: '', studentId: '' };

@@ -2,9 +2,9 @@ import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
 import { openConnection, type Connection } from '#client/src/net/connection.ts';
-import { watchForUpgrade } from '#client/src/net/outdated.ts';
 import { ConsoleClassroom } from './console-classroom.svelte.ts';
 import { ClusterConsole } from './cluster-console.svelte.ts';
+import { protectTypedText } from './typed-text.ts';
 
 /** Connects as the instructor. `secret` is called on each attempt, because the secret can be rotated. */
 export function connectConsole(code: string, secret: () => string): ConnectedConsole {
@@ -36,7 +36,7 @@ export class ConnectedConsole {
     this.#stops = [
       this.classroom.listen(connection),
       connection.on('recording', (payload) => this.#onRecording(payload)),
-      watchForUpgrade(connection),
+      protectTypedText(),
     ];
   }
 

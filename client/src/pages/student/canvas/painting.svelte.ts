@@ -1,9 +1,10 @@
 import * as v from 'valibot';
 import type { OwnComparison } from '#shared/boards/canvas/comparison.ts';
+import { planOf } from '#shared/boards/canvas/regions/plans.ts';
 import type { ClientEventName, ClientPayload, ServerPayload } from '#shared/wire/events.ts';
 import type { PaintingView } from '#shared/wire/painting.ts';
 import type { Connection } from '#client/src/net/connection.ts';
-import { sendWithRetry, type SendFailure } from '#client/src/net/send-with-retry.ts';
+import { requestWithRetry, type SendFailure } from '#client/src/net/send-with-retry.ts';
 import { SyncState } from '#client/src/net/sync-state.svelte.ts';
 import type { UndeliveredRequests } from '../state/undelivered-requests.svelte.ts';
 
@@ -48,9 +49,10 @@ export class Painting {
   get undelivered(): { readonly cells: readonly number[]; readonly hasPlan: boolean } {
     const arrived = new Set(this.view?.results?.map(({ cell }) => cell));
     const cells = this.#undelivered.of(this.#round, Stroke).map(({ cell }) => cell);
+    const lastPlan = this.#undelivered.of(this.#round, Plan).at(-1);
     return {
       cells: cells.filter((cell) => !arrived.has(cell)),
-      hasPlan: this.#undelivered.of(this.#round, Plan).length > 0,
+      hasPlan: lastPlan !== undefined && planOf(lastPlan.cuts) !== this.view?.regions?.plan,
     };
   }
 
@@ -78,9 +80,7 @@ export class Painting {
   /** Retries until the server has answered or the picture is over. Resolves to null if the request was accepted. */
   async send<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<SendFailure | null> {
     const picture = this.view?.picture.number;
-    const request = (): Promise<{ readonly ok: true } | SendFailure> =>
-      this.#connection.request<ClientEventName>(event, payload);
-    const reply = await sendWithRetry(request, {
+    const reply = await requestWithRetry(this.#connection, event, payload, {
       sync: this.#sync,
       shouldGiveUp: ({ code }) =>
         code === 'refused' || code === 'ended' || this.view?.picture.number !== picture,

@@ -1,6 +1,6 @@
 import type { Turn } from '#shared/teaching/decisions/decision-view.ts';
 import { newRequestId } from '#client/src/net/request-id.ts';
-import { sendWithRetry, type SendFailure } from '#client/src/net/send-with-retry.ts';
+import { requestWithRetry, type SendFailure } from '#client/src/net/send-with-retry.ts';
 import type { Turns } from './turns.svelte.ts';
 
 type Open = NonNullable<Turn['open']>;
@@ -55,8 +55,10 @@ export class DecisionSender {
     const { decision, option, ref } = tap;
     const { connection, sync, act } = this.#turns;
     const isObsolete = (): boolean => this.#tap?.ref !== ref || this.#turns.act !== act;
-    const reply = await sendWithRetry(
-      () => connection.request('decide', { ref, decision: decision.id, option }),
+    const reply = await requestWithRetry(
+      connection,
+      'decide',
+      { ref, decision: decision.id, option },
       {
         sync,
         shouldGiveUp: (failure) => isObsolete() || isTooLate(failure),

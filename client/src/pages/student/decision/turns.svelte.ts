@@ -10,10 +10,10 @@ export class Turns {
   receivedAt = $state(0);
   rounds: readonly OwnRound[] = $state.raw([]);
   act = $state(0);
-  readonly connection: Pick<Connection, 'request'>;
+  readonly connection: Pick<Connection, 'request' | 'keep'>;
   readonly sync: SyncState;
 
-  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>) {
+  constructor(connection: Pick<Connection, 'request' | 'keep' | 'on' | 'onStatus'>) {
     this.connection = connection;
     this.sync = new SyncState(connection, 'part');
     connection.on('part', ({ act }) => {

@@ -1,6 +1,6 @@
 import type { StudentLessonView } from '#shared/teaching/slide.ts';
 import type { Connection } from '#client/src/net/connection.ts';
-import { sendWithRetry } from '#client/src/net/send-with-retry.ts';
+import { requestWithRetry } from '#client/src/net/send-with-retry.ts';
 import { SyncState } from '#client/src/net/sync-state.svelte.ts';
 import type { LocalNode } from '../state/seat.svelte.ts';
 import type { LessonCard } from './focus.ts';
@@ -87,11 +87,16 @@ export class LessonActivity {
     const { ref, request } = tap.card;
     const isLatestTap = (): boolean => this.#tap?.card === tap.card;
     const shouldGiveUp = (): boolean => !isLatestTap() || this.progress === null;
-    const reply = await sendWithRetry(() => this.#connection.request('operate', { ref, request }), {
-      sync: this.#sync,
-      shouldGiveUp,
-      onRetry: () => (this.#tap = { ...tap, state: 'retrying' }),
-    });
+    const reply = await requestWithRetry(
+      this.#connection,
+      'operate',
+      { ref, request },
+      {
+        sync: this.#sync,
+        shouldGiveUp,
+        onRetry: () => (this.#tap = { ...tap, state: 'retrying' }),
+      },
+    );
     if (isLatestTap()) this.#tap = { ...tap, state: reply.ok ? 'accepted' : 'retrying' };
     // If an accepted card is still offered after a reconnection, a restarted server has lost the tap.
     await this.#sync.nextResync();

@@ -1,7 +1,7 @@
 import type { Value } from '#shared/sim/operation.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Connection, RequestResult } from '#client/src/net/connection.ts';
-import { sendWithRetry } from '#client/src/net/send-with-retry.ts';
+import { requestWithRetry } from '#client/src/net/send-with-retry.ts';
 import { SyncState } from '#client/src/net/sync-state.svelte.ts';
 
 export type OpenMerge = NonNullable<ServerPayload<'merging'>['open']>;
@@ -33,11 +33,16 @@ export class Merging {
   /** Retries until the server has answered or the merge is over. */
   propose(merge: number, keep: Value[]): Promise<RequestResult<'propose'>> {
     const act = this.#state?.act;
-    return sendWithRetry(() => this.#connection.request('propose', { merge, keep }), {
-      sync: this.#sync,
-      shouldGiveUp: ({ code }) =>
-        code === 'refused' || this.open?.number !== merge || this.#state?.act !== act,
-    });
+    return requestWithRetry(
+      this.#connection,
+      'propose',
+      { merge, keep },
+      {
+        sync: this.#sync,
+        shouldGiveUp: ({ code }) =>
+          code === 'refused' || this.open?.number !== merge || this.#state?.act !== act,
+      },
+    );
   }
 
   stop(): void {

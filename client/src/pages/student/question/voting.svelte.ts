@@ -106,7 +106,9 @@ export class Voting {
   /** A vote needs no request ID: the last one counts. A newer tap or the end of the round stops the retries. */
   async #deliver(vote: PendingVote): Promise<void> {
     const shouldGiveUp = (): boolean => this.#pending !== vote;
-    await sendWithRetry(() => this.#send(vote), { sync: this.#sync, shouldGiveUp });
+    const delivery = sendWithRetry(() => this.#send(vote), { sync: this.#sync, shouldGiveUp });
+    this.#connection.keep?.('answer', { question: vote.question, choice: vote.choice }, delivery);
+    await delivery;
     // If the view still lacks an accepted vote after a reconnection, a restarted server has lost it.
     await this.#sync.nextResync();
     if (!shouldGiveUp()) void this.#deliver(vote);

@@ -1,7 +1,7 @@
 import type { Answer } from '#shared/practice/skill.ts';
 import type { CaseView } from '#shared/wire/quiz.ts';
 import type { Connection } from '#client/src/net/connection.ts';
-import { sendWithRetry } from '#client/src/net/send-with-retry.ts';
+import { requestWithRetry } from '#client/src/net/send-with-retry.ts';
 
 /** The class's practice case and this student's answer, which is retried for as long as its vote is open. */
 export class CaseVoting {
@@ -26,7 +26,7 @@ export class CaseVoting {
     const payload = { question: this.shown.number, answer: [...answer] };
     this.pending = payload.answer;
     const isOver = (): boolean => this.pending !== payload.answer;
-    await sendWithRetry(() => this.#connection.request('answer-case', payload), {
+    await requestWithRetry(this.#connection, 'answer-case', payload, {
       shouldGiveUp: ({ code }) => isOver() || code === 'refused',
     });
     if (!isOver()) this.pending = null;

@@ -4,7 +4,7 @@ import { isRevealed } from '#shared/round/phases.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { OwnRoundView } from '#shared/wire/own-round.ts';
 import type { Connection } from '#client/src/net/connection.ts';
-import { sendWithRetry, type SendFailure } from '#client/src/net/send-with-retry.ts';
+import { requestWithRetry, type SendFailure } from '#client/src/net/send-with-retry.ts';
 import { SyncState } from '#client/src/net/sync-state.svelte.ts';
 import type { LocalNode } from './seat.svelte.ts';
 import type { UndeliveredRequests } from './undelivered-requests.svelte.ts';
@@ -65,7 +65,7 @@ export class OwnRound {
 
   async #send(request: object): Promise<SendFailure | null> {
     const payload = { act: this.#state?.act ?? 0, round: this.view?.number ?? 0, request };
-    const reply = await sendWithRetry(() => this.#connection.request('round-request', payload), {
+    const reply = await requestWithRetry(this.#connection, 'round-request', payload, {
       sync: this.#sync,
       shouldGiveUp: ({ code }) =>
         code === 'refused' || code === 'ended' || this.view?.number !== payload.round,

@@ -3,7 +3,7 @@ import type { RequestResult, Connection } from '#client/src/net/connection.ts';
 import { OperationSet } from './operation-set.svelte.ts';
 import { storeRequests, readStoredRequests } from './stored-requests.ts';
 import { newRequestId } from '#client/src/net/request-id.ts';
-import { sendWithRetry } from '#client/src/net/send-with-retry.ts';
+import { requestWithRetry } from '#client/src/net/send-with-retry.ts';
 import { SyncState } from '#client/src/net/sync-state.svelte.ts';
 
 /** A request that the node has not accepted yet, or that was refused. */
@@ -51,7 +51,7 @@ export class PendingRequests {
 
   constructor(connection: Connection) {
     this.#connection = connection;
-    // `part` names the act and comes first. Older servers do not send it.
+    // `part` names the act and comes first.
     this.#sync = new SyncState(connection, 'part', 'class', 'frame');
   }
 
@@ -153,11 +153,16 @@ export class PendingRequests {
     if (this.#sending.has(ref)) return;
     this.#sending.add(ref);
     const isUnconfirmed = (): boolean => this.#open.get(ref)?.operation === null;
-    const answer = await sendWithRetry(() => this.#connection.request('operate', { ref, request }), {
-      sync: this.#sync,
-      isResend,
-      shouldGiveUp: ({ code }) => code !== 'no-answer' || this.#isStopped || !isUnconfirmed(),
-    });
+    const answer = await requestWithRetry(
+      this.#connection,
+      'operate',
+      { ref, request },
+      {
+        sync: this.#sync,
+        isResend,
+        shouldGiveUp: ({ code }) => code !== 'no-answer' || this.#isStopped || !isUnconfirmed(),
+      },
+    );
     this.#sending.delete(ref);
     if (answer.ok) {
       // The operation's ID precedes the reply, unless the request is so old that the server has forgotten it.

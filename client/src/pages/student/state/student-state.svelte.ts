@@ -19,6 +19,7 @@ import { PastNodeView } from './past-node-view.svelte.ts';
 import { SeatTab } from './seat-tab.ts';
 import type { SeatToken } from './token.ts';
 import { UndeliveredRequests } from './undelivered-requests.svelte.ts';
+import { WaitingRequests } from './waiting-requests.ts';
 import { Merging } from '../merge/merging.svelte.ts';
 import { CaseVoting } from '../quiz/case-voting.svelte.ts';
 
@@ -56,6 +57,7 @@ export class StudentState {
   readonly #connection: Connection;
   readonly #token: Token;
   readonly #undelivered: UndeliveredRequests;
+  readonly #unsent: WaitingRequests;
   readonly #tab: SeatTab | null;
   /** Names what this page asks for when it joins: after a lost answer it is given the same seat. */
   readonly #ref = newRequestId();
@@ -92,6 +94,8 @@ export class StudentState {
         resume: token.value === null ? null : this.seat.resume,
       };
     });
+    this.#unsent = new WaitingRequests(code, this.#connection);
+    this.#connection.keep = (...request) => this.#unsent.keep(...request);
     this.connection = new ConnectionState(this.#connection);
     this.seat = new LocalNode(this.#connection);
     this.pastView = new PastNodeView(this.#connection);
@@ -253,12 +257,14 @@ export class StudentState {
   forget(): void {
     this.seat.pendingRequests.sent.clear();
     this.#undelivered.clear();
+    this.#unsent.clear();
     this.#token.value = null;
     this.#isJoining = true;
   }
 
   stop(): void {
     this.#stopped = true;
+    this.#unsent.stop();
     this.connection.stop();
     this.seat.stop();
     this.pastView.stop();

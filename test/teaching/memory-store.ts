@@ -70,7 +70,7 @@ export function openMemoryStore(medium: Medium): Store & { kill(): void } {
       write(() => (lines === null ? snapshots.delete(id) : snapshots.set(id, textOf(lines)))),
     stamp: async (id) => String(recordings.get(id)?.length),
     remove: (id) => write(() => recordings.delete(id)),
-    aside: undefined,
+    aside: { list: async () => [] },
     close: async () => undefined,
   };
 }

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { textOfFile } from '#shared/base/file-text.ts';
 import { parseScript, ScriptError, type Script } from '#shared/simulate/script.ts';
 import { readKnownDifferences } from './support/measured/folder.ts';
 import { MeasurementError, measurementText, parseMeasurement } from './support/measured/measurement.ts';
@@ -70,7 +71,7 @@ function readArguments() {
 function readScript(file: string): Script {
   let text;
   try {
-    text = readFileSync(file, 'utf8');
+    text = textOfFile(readFileSync(file));
   } catch (error) {
     throw new MeasurementError(`${file}: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { readInput } from '#server/cli/support/input.ts';
 import { languageTagOf, translatedLanguages } from '#server/platform/translations/translation-files.ts';
 import {
   describeCompleteness,
@@ -60,7 +61,7 @@ function importFile(file: string, languages: readonly Language[]): void {
     const names = languages.map((one) => `${one.tag}.json`).join(', ');
     throw new Error(`${file} is not named after a language. Use one of ${names}. Nothing was imported.`);
   }
-  const { imported, errors, warnings } = importWorksheet(language, readFileSync(file, 'utf8'));
+  const { imported, errors, warnings } = importWorksheet(language, readInput(file));
   for (const warning of warnings) console.warn(`${file}: warning: ${warning}`);
   for (const error of errors) console.error(`${file}: ${error}`);
   if (errors.length === 0) return console.log(`${file}: ${imported} imported`);

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { json, type ErrorRequestHandler, type Request, type RequestHandler, type Response } from 'express';
+import { raw, type ErrorRequestHandler, type Request, type RequestHandler, type Response } from 'express';
+import { FileTextError, textOfFile } from '#shared/base/file-text.ts';
 import { sourceOf } from '#server/access/request-source.ts';
 import { addressOf } from '#server/access/client-address.ts';
 import { BODY_LIMITS, type BodyKind } from '#server/base/body-limits.ts';
@@ -11,7 +12,10 @@ import { ApiError, type ApiResponse } from './route.ts';
 
 const API_PATHS = /^\/(api(\/|$)|(healthz|readyz|metrics)\/?$)/i;
 
-const JSON_PARSERS = { form: json({ limit: BODY_LIMITS.form }), lesson: json({ limit: BODY_LIMITS.lesson }) };
+const BODY_READERS = {
+  form: raw({ type: 'application/json', limit: BODY_LIMITS.form }),
+  lesson: raw({ type: 'application/json', limit: BODY_LIMITS.lesson }),
+};
 
 /** Serves the API from Express, and leaves other paths to the next handler. */
 export function mountApi(api: Api, trustedProxies: number): RequestHandler {
@@ -55,10 +59,28 @@ async function send(response: Response, answer: ApiResponse): Promise<void> {
   else response.send(answer.text);
 }
 
-function readJson(request: Request, response: Response, kind: BodyKind): Promise<unknown> {
+/** A body is often a file that somebody sends with curl, so it is decoded like one. Undefined if there is none. */
+async function readJson(request: Request, response: Response, kind: BodyKind): Promise<unknown> {
+  const bytes = await readBytes(request, response, kind);
+  if (bytes === undefined) return undefined;
+  const body = bytes.length === 0 ? {} : parseJson(bytes);
+  if (typeof body !== 'object' || body === null) throw malformed(400);
+  return body;
+}
+
+function parseJson(bytes: Buffer): unknown {
+  try {
+    return JSON.parse(textOfFile(bytes));
+  } catch (error) {
+    if (error instanceof FileTextError) throw new ApiError(415, 'malformed', `The request ${error.message}.`);
+    throw malformed(400);
+  }
+}
+
+function readBytes(request: Request, response: Response, kind: BodyKind): Promise<Buffer | undefined> {
   return new Promise((resolve, reject) => {
-    JSON_PARSERS[kind](request, response, (error?: unknown) => {
-      if (!(error instanceof Error)) return resolve(request.body);
+    BODY_READERS[kind](request, response, (error?: unknown) => {
+      if (!(error instanceof Error)) return resolve(request.body as Buffer | undefined);
       const fault = clientFault(error);
       reject(fault?.status === 413 ? tooLarge(kind) : (fault ?? error));
     });

@@ -14,7 +14,7 @@ export type ImportedRecording = RecordingReadResult & { readonly repairs: readon
  * whitespace. These changes are undone, and the hash chain proves that nothing else changed. Otherwise `damage` says
  * what did.
  */
-export function readImported({ text, isClean }: FileText): ImportedRecording {
+export function readImported({ text, invalidLine }: FileText): ImportedRecording {
   const repairs: Repair[] = [];
   let plain = text;
   if (plain.includes('\r')) {
@@ -38,12 +38,9 @@ export function readImported({ text, isClean }: FileText): ImportedRecording {
     const again = readRecording(respaced.join('\n'));
     if (again.damage === null) return { ...again, repairs: [...repairs, 'different whitespace'] };
   }
-  const message = isClean ? causeOf(damage, reading, lines) : ENCODING;
-  return {
-    ...reading,
-    damage: { ...damage, line: numbers?.[damage.line - 1] ?? damage.line, message },
-    repairs,
-  };
+  const line = numbers?.[damage.line - 1] ?? damage.line;
+  const message = line === invalidLine ? ENCODING : causeOf(damage, reading, lines);
+  return { ...reading, damage: { ...damage, line, message }, repairs };
 }
 
 const EMPTY_LINE = /(?:^|\n)[ \t]*\n|\n[ \t]+$/;

@@ -40,8 +40,6 @@ function innermost(issue: BaseIssue<unknown>): { readonly path: string; readonly
 
 /** Why a text is no JSON, with the line where that was noticed if the parser tells the place. */
 export function explainSyntax(error: unknown, text: string): string {
-  // A decoder puts this character where bytes are no UTF-8: PowerShell's `>` writes UTF-16.
-  if (text.startsWith('\uFFFD')) return 'it is not valid UTF-8: save it as UTF-8';
   if (text.startsWith('{"chain":')) return 'it is a recording: play it with `replay`';
   const message = error instanceof Error ? error.message : 'unreadable';
   const place = /at position (\d+)/.exec(message)?.[1];

@@ -164,8 +164,7 @@ export type Script = v.InferOutput<typeof Script>;
 export function parseScript(text: string): Script {
   let value: unknown;
   try {
-    // Some editors begin a file with a byte order mark.
-    value = JSON.parse(text.replace(/^\uFEFF/, ''));
+    value = JSON.parse(text);
   } catch (error) {
     throw new ScriptError(explainSyntax(error, text));
   }

@@ -57,6 +57,7 @@ test('a student’s ID takes their mark into the gradebook of a course site', as
   await page.getByRole('alert').getByText('its encoding is a guess').waitFor();
   await page.getByLabel('Column to fill').selectOption({ index: 1 });
   await page.getByLabel('Text encoding').selectOption('gb18030');
+  await page.getByText('Names in this encoding: 李四').waitFor();
   await page
     .getByRole('table', { name: /^Check this grade/ })
     .getByText('李四')

@@ -19,7 +19,10 @@ describe('a recording file in a browser', () => {
 
   test('one that an editor saved again is played, and says so', async () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
-    const saved = await open('saved.jsonl', Buffer.from(`\uFEFF${whole.replaceAll('\n', '\r\n')}\r\n`));
+    const saved = await open(
+      'saved.jsonl',
+      Buffer.from(`\uFEFF${whole.replaceAll('\n', '\r\n')}\r\n`, 'utf16le'),
+    );
     await saved.getByText('saved again with different line endings and blank lines').waitFor();
     await saved.getByText('All recorded digests match.').waitFor();
   });

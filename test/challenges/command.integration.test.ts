@@ -51,7 +51,7 @@ test('a failure exits with 1, shows its steps and requests, and saves recordings
   for (const name of ['run.jsonl', 'run-2.jsonl']) {
     const { recording } = readImported({
       text: readFileSync(path.join(folder, name), 'utf8'),
-      isClean: true,
+      invalidLine: null,
     });
     expect(verifyRecording(recording!)).toBeNull();
   }
@@ -86,7 +86,6 @@ test.each([
   ['CR', (text: string) => text.replaceAll('\n', '\r')],
   ['UTF-16 LE', (text: string) => utf16(`\uFEFF${text}`)],
   ['UTF-16 BE', (text: string) => utf16(`\uFEFF${text}`).swap16()],
-  ['UTF-16 without a BOM', utf16],
   ['Latin-1', (text: string) => Buffer.from(text.replace('≤', ''), 'latin1')],
 ])('a file in %s runs, and keeps its line numbers', async (_, encode) => {
   const { source } = solution('single-readline');
@@ -97,6 +96,12 @@ test.each([
     verdict: 'crashed',
     line: source.split('\n').length,
   });
+});
+
+test('a file in UTF-16 without a byte order mark is refused with the cause', () => {
+  expect(() => readSourceInput(save('saved.js', utf16('let a;')))).toThrow(
+    'UTF-16 without a byte order mark',
+  );
 });
 
 test('the library followed by a solution runs in Node.js itself', () => {

@@ -12,7 +12,7 @@ import { CORRECT, MISTAKES, solution, testHere } from './solutions.ts';
 
 /** The recording survives being saved, verifies without the program, and contains the requests that prove the failure. */
 function expectReplayable({ recording, failure }: Example): void {
-  const { recording: saved, damage } = readImported({ text: recordingText(recording), isClean: true });
+  const { recording: saved, damage } = readImported({ text: recordingText(recording), invalidLine: null });
   expect(damage).toBeNull();
   expect(verifyRecording(saved!)).toBeNull();
   const replay = new Replay(saved!);

@@ -119,9 +119,9 @@ test('a lesson with a key in Hindi is read, and a damaged copy is read or refuse
 
 test('a damaged recording keeps the entries before the damage, and no others', () => {
   const original = fixture('golden/etcd-6.jsonl').split('\n').slice(0, 12).join('\n') + '\n';
-  const { entries } = readImported({ text: original, isClean: true }).recording;
+  const { entries } = readImported({ text: original, invalidLine: null }).recording;
   for (const text of mutations(original)) {
-    const { recording, damage } = readImported({ text, isClean: true });
+    const { recording, damage } = readImported({ text, invalidLine: null });
     if (recording === null) expect(damage?.line).toBeGreaterThan(0);
     else expect(recording.entries).toEqual(entries.slice(0, recording.entries.length));
   }

@@ -1,14 +1,14 @@
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { expect, test, vi } from 'vitest';
 import FillGradebook from '#client/src/features/results/course-gradebook/FillGradebook.svelte';
-import { student } from '../support/course-gradebook.ts';
+import { encode, student } from '../support/course-gradebook.ts';
 
 const MARKS = {
   questions: [{ number: 1, lesson: 'Free play', text: 'What happens?' }],
   students: [student('María', '12345', '1')],
 };
 
-async function openFile(name: string, content: string): Promise<void> {
+async function openFile(name: string, content: string | Buffer): Promise<void> {
   render(FillGradebook, { marks: MARKS });
   const files = [new File([content], name)];
   await fireEvent.change(screen.getByLabelText('Exported gradebook'), { target: { files } });
@@ -29,6 +29,23 @@ const alerts = () => screen.queryAllByRole('alert').map(({ textContent }) => tex
 test('a workbook is refused by name', async () => {
   await openFile('grades.xlsx', 'PK\u0003\u0004');
   expect((await screen.findByRole('alert')).textContent).toContain('grades.xlsx is not a CSV file');
+});
+
+test('a file in a code page shows its names as they were read, and the teacher can correct the guess', async () => {
+  await openFile('older.csv', encode('Name,ID,CAP [5]\nMuñoz,12345,\nSmith,7,\n', 'windows-1252'));
+  await screen.findByText('Names in this encoding: Muñoz');
+  expect(alerts()).toContainEqual(expect.stringContaining('its encoding is a guess'));
+  await choose('Text encoding', /windows-1250/);
+  await screen.findByText('Names in this encoding: Muńoz');
+});
+
+test('a code page that hides the titles can be replaced by another', async () => {
+  await openFile('older.csv', encode('学号,姓名,CAP\n7,张三,\n8,李四,\n', 'gb18030'));
+  await choose('Text encoding', /windows-1252/);
+  expect(alerts()).toContainEqual(expect.stringContaining('older.csv has no column of IDs'));
+  await choose('Text encoding', /gb18030/);
+  await screen.findByText('Names in this encoding: 张三; 李四');
+  expect(alerts()).toHaveLength(1);
 });
 
 test('a column without a maximum cannot be saved until one is typed for it', async () => {

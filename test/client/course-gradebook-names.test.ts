@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
+import { guessCodePage } from '#client/src/features/results/course-gradebook/encoding.ts';
 import { combineRows } from '#server/classrooms/views/marks/combine-rows.ts';
 import { encode, fill, student } from '../support/course-gradebook.ts';
 import { sweepSize } from '../support/sweep.ts';
@@ -27,44 +27,41 @@ describe('encodings', () => {
   const fileOf = (names: string): string =>
     ['Name,ID,CAP', ...names.split(',').map((name, i) => `${name},70010${i},`)].join('\r\n');
 
-  test.each(COURSES)('%s is recognised by one name of the class, and written back', (encoding, names) => {
+  test.each(COURSES)('a file in %s is filled, and written back in it', (encoding, names) => {
     const [first] = names.split(',');
-    const { course, bytes } = fill(encode(fileOf(names), encoding), [student(first, '700100', '1111')]);
+    const { course, bytes } = fill(
+      encode(fileOf(names), encoding),
+      [student(first, '700100', '1111')],
+      {},
+      encoding,
+    );
     expect(course.students.map(({ name }) => name).join()).toBe(names);
     expect(bytes).toEqual(encode(fileOf(names).replace('700100,', '700100,10'), encoding));
   });
 
-  test.each(COURSES)(
-    'without such a name, %s is read correctly or the teacher is asked',
+  test.each(COURSES.filter(([encoding]) => /125[12]|shift_jis|euc-kr/.test(encoding)))(
+    '%s is guessed',
     (encoding, names) => {
-      const bytes = encode(fileOf(names), encoding);
-      const { students, encodingGuess } = readCourseGradebook(bytes, []);
-      const isRight = students.map(({ name }) => name).join() === names;
-      expect(isRight || encodingGuess?.isClear === false).toBe(true);
-      const offered = encodingGuess.candidates.map((codePage) => new TextDecoder(codePage).decode(bytes));
-      expect(offered).toContain(fileOf(names));
+      expect(guessCodePage(encode(fileOf(names), encoding))).toBe(encoding);
     },
   );
 
-  test('the teacher’s choice overrides the guess', () => {
-    const bytes = Buffer.from('Name,ID,CAP\nMu\xF1oz,7,', 'latin1');
-    expect(readCourseGradebook(bytes, []).encodingGuess?.isClear).toBe(false);
-    expect(readCourseGradebook(bytes, [], 'windows-1250').students[0].name).toBe('Muńoz');
-  });
+  test.each(COURSES)(
+    'whatever is guessed for %s, a mistyped ID is never taken as confirmed',
+    (encoding, names) => {
+      const [first] = names.split(',');
+      const { plan } = fill(encode(fileOf(names), encoding), [student(first, '700101', '1111')]);
+      expect(plan.filled.filter(({ isConfirmed }) => isConfirmed)).toEqual([]);
+    },
+  );
 
-  test('Chinese Excel’s titles alone reveal its encoding', () => {
-    const file =
-      '\xD1\xA7\xBA\xC5,\xD0\xD5\xC3\xFB,CAP\n2026010101,\xD5\xC5\xC8\xFD,\n2026010102,\xC0\xEE\xCB\xC4,';
-    const course = readCourseGradebook(Buffer.from(file, 'latin1'), []);
-    expect(course).toMatchObject({
-      students: [{ name: '张三' }, { name: '李四' }],
-      encodingGuess: { isClear: true },
-    });
+  test('a replacement character in UTF-8 does not make it a code page', () => {
+    expect(guessCodePage(Buffer.from(fileOf('Jo\uFFFDo')))).toBeNull();
   });
 
   test('a vertical bar inside a two-byte character separates no columns', () => {
     const file = 'Name|ID|CAP\nポール|7|\n花子|8|';
-    const { bytes } = fill(encode(file, 'shift_jis'), [student('ポール', '7', '1111')]);
+    const { bytes } = fill(encode(file, 'shift_jis'), [student('ポール', '7', '1111')], {}, 'shift_jis');
     expect(bytes).toEqual(encode(file.replace('7|', '7|10'), 'shift_jis'));
   });
 
@@ -209,6 +206,7 @@ test('nobody gets a classmate’s grade, in any script, encoding and order of co
         fileWith(() => ''),
         entries,
         { maximum: 4 },
+        codePage,
       );
       const claimsOn = (i: number) => attendances.filter((came, j) => came !== null && (came.id ?? j) === i);
       const isFilled = (i: number) => plan.filled.some(({ student: { ids } }) => ids.includes(`70010${i}`));

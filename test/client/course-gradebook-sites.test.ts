@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
 import { filledFile, planFill } from '#client/src/features/results/course-gradebook/fill.ts';
-import { withoutColumns } from '../support/course-gradebook.ts';
+import { readCourse, withoutColumns } from '../support/course-gradebook.ts';
 
 /** Ada has three of four right. Where the file states no maximum, the teacher enters 10. */
 function fill(bytes: Buffer, studentId = '700101') {
-  const course = readCourseGradebook(bytes, [{ name: 'Ada', studentId }]);
+  const course = readCourse(bytes, [{ name: 'Ada', studentId }]);
   const [{ index, maximum }] = course.columns;
   const marks = [true, true, true, false].map((final) => ({ first: null, final }));
   const questions = marks.map((_, i) => ({ number: i + 1, lesson: null, text: '?' }));
@@ -223,5 +222,5 @@ test.each([
   ['Username,CAP [Total Pts: 10 Percentage] |2\nada,', 'set it to Score'],
   ['Student ID CAP\nAda 7', 'separated by commas'],
 ])('%j is refused with the advice: %s', (text, advice) => {
-  expect(() => readCourseGradebook(Buffer.from(text), [])).toThrow(advice);
+  expect(() => readCourse(text, [])).toThrow(advice);
 });

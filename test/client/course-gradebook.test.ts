@@ -1,9 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
 import type { FillOptions } from '#client/src/features/results/course-gradebook/fill.ts';
 import type { Gradebook } from '#shared/wire/gradebook.ts';
-import { fill, student, withoutColumns } from '../support/course-gradebook.ts';
+import { fill, readCourse, student, withoutColumns } from '../support/course-gradebook.ts';
 import { sweepSize } from '../support/sweep.ts';
 
 /** `«before|after»` marks the cells that filling changes. */
@@ -88,7 +87,7 @@ const SAVED_AS: Record<string, (text: string) => Buffer> = {
   'UTF-8 with a byte order mark and CRLF': (text) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`),
   'Windows-1252 and CR': (text) => Buffer.from(text.replaceAll('\n', '\r'), 'latin1'),
   'UTF-16': (text) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
-  'big-endian UTF-16 without a byte order mark': (text) => Buffer.from(text, 'utf16le').swap16(),
+  'big-endian UTF-16': (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
 };
 
 describe.each(Object.entries(EXPORTS))('an export from %s', (site, template) => {
@@ -99,9 +98,9 @@ describe.each(Object.entries(EXPORTS))('an export from %s', (site, template) => 
 
   test.each(Object.entries(SAVED_AS))('changes only in the chosen column, in %s', (encoding, save) => {
     const { bytes, onlyInClass, onlyInFile, course } = fill(save(before(template)), CLASS);
-    const inUtf8 = { 'Windows-1252 and CR': expected.replaceAll('\n', '\r'), 'UTF-16': `\uFEFF${expected}` };
+    const inUtf8 = encoding.includes('UTF-16') ? `\uFEFF${expected}` : expected.replaceAll('\n', '\r');
     const isConverted = /Canvas|Moodle/.test(site) && !encoding.startsWith('UTF-8');
-    const written = isConverted ? Buffer.from(inUtf8[encoding] ?? expected) : save(expected);
+    const written = isConverted ? Buffer.from(inUtf8) : save(expected);
     expect(bytes.toString('latin1')).toBe(written.toString('latin1'));
     expect([onlyInClass, onlyInFile.length]).toEqual([['Guest: no-id'], 1]);
     expect(course.students[0]?.name).toContain('Fernández');
@@ -235,7 +234,7 @@ test.each(['"=""0048213"""', "'0048213", '48213.0', '4.8213E+04', '"48,213"'])(
 
 test('a grade that is locked in any of a student’s rows stays', () => {
   const file = 'Full name,ID number,Grade,Maximum Grade,Grade can be changed\nAda,7,,10,Yes\nAda,7,,10,No';
-  const course = readCourseGradebook(Buffer.from(file), []);
+  const course = readCourse(file, []);
   expect(course.students).toMatchObject([{ isLocked: true }]);
 });
 
@@ -413,11 +412,12 @@ test('IDs that a spreadsheet has rounded are reported', () => {
 test.each([
   ['', 'has no columns'],
   ['PK\u0003\u0004', 'is not a CSV file'],
+  ['I\0D\0,\0', 'UTF-16 without a byte order mark'],
   ['<html><table>', 'is not a CSV file'],
   ['Student,CAP\nAna,', 'has no column of IDs'],
   ['Student,ID,CAP\n', 'has no students'],
   ['Student,ID\nAna,1', 'has no grade column'],
   ['Student,ID,CAP\nAna,1,\n"Ben,2,\n"Cleo",3,', 'quotation mark on line 3'],
 ])('%j is refused: it %s', (text, message) => {
-  expect(() => readCourseGradebook(Buffer.from(text), [])).toThrow(message);
+  expect(() => readCourse(text, [])).toThrow(message);
 });

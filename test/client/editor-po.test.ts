@@ -53,7 +53,7 @@ test.each([
   ['as it was exported', exported],
   ['with a byte order mark and CRLF', `\uFEFF${exported.replaceAll('\n', '\r\n')}`],
   ['in UTF-16', utf16(`\uFEFF${exported}`)],
-  ['in big-endian UTF-16 without a mark', utf16(exported).swap16()],
+  ['in big-endian UTF-16', utf16(`\uFEFF${exported}`).swap16()],
   ['with decomposed accents', exported.normalize('NFD')],
   ['with a no-break space in an original', exported.replace('msgid "An error"', 'msgid "An\u00A0error"')],
   ['with folded lines', po.compile(po.parse(exported), { foldLength: 20 })],
@@ -147,8 +147,8 @@ test('of a file with several lessons, this one’s entries are read', () => {
 const withError = (line: string) => exported.replace('msgstr "Une erreur répétée"', line);
 
 test.each([
-  [/saved as Windows-1252 .*line \d+.*Save it as UTF-8/, Buffer.from(exported, 'latin1')],
-  [/saved as ISO-8859-15/, Buffer.from(exported.replace('UTF-8', 'ISO-8859-15'), 'latin1')],
+  [/is not valid UTF-8 \(see line \d+\)/, Buffer.from(exported, 'latin1')],
+  [/UTF-16 without a byte order mark/, utf16(exported).swap16()],
   [/line \d+ has garbled characters/, Buffer.from(exported).toString('latin1')],
   [/in German, not French/, exported.replace('Language: fr', 'Language: de')],
   [/belong to another lesson/, exportPo(draft({ red: 'rouge' }, 5), 'fr')],

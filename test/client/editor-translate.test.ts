@@ -170,7 +170,7 @@ test('a .po file is imported, or refused with its name', async () => {
     return fireEvent.change(screen.getByLabelText('Import .po'), { target: { files } });
   };
   await choose('latin1');
-  await screen.findByText(/^Couldn’t import fr.po: it seems to be saved as Windows-1252/);
+  await screen.findByText(/^Couldn’t import fr.po: it is not valid UTF-8 \(see line 2\)/);
   await choose('utf8');
   await screen.findByText('Imported 1 line from fr.po.');
   expect(fieldBeside('An error').value).toBe('Un échec');

@@ -38,11 +38,17 @@ describe('a result file', () => {
     ['as saved', text],
     ['with a BOM and CRLF', `\uFEFF${text.replaceAll('\n', '\r\n')}`],
     ['in UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
-    ['in UTF-16 without a BOM', Buffer.from(text, 'utf16le')],
     ['in big-endian UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
-    ['in Windows-1252', Buffer.from(text, 'latin1')],
   ])('is read %s', async (_, content) => {
     expect(await read(content, 'renamed.txt')).toEqual([{ file: 'renamed.txt', result: zoe }]);
+  });
+
+  test.each([
+    ['UTF-16 without a BOM', Buffer.from(text, 'utf16le'), 1],
+    ['Windows-1252', Buffer.from(text, 'latin1'), 4],
+  ])('is refused in %s, with the line', async (_, content, line) => {
+    const problem = expect.stringContaining(`not text in UTF-8 (see line ${line})`);
+    expect(await read(content)).toEqual([{ file: 'file.json', result: null, problem }]);
   });
 
   test('is found in a course site’s archive, beside other files', async () => {

@@ -12,6 +12,13 @@ test('a file with a BOM and CRLF reads like a clean one', async () => {
   expect(await readLessonFile(file('\uFEFF{\r\n  "id": "mine"\r\n}\r\n'))).toEqual({ id: 'mine' });
 });
 
+test('a file in UTF-16 reads like one in UTF-8, up to the same length', async () => {
+  const lesson = { id: 'Zoë', text: 'x'.repeat(250_000) };
+  expect(await readLessonFile(file(Buffer.from(`\uFEFF${JSON.stringify(lesson)}`, 'utf16le')))).toEqual(
+    lesson,
+  );
+});
+
 test.each([
   ['{\n "a": 1\n "b": 2\n}', 'Line 3, column 2: a comma is missing'],
   ['{\r\n "a": [1,\r\n ]\r\n}', 'Line 3, column 2: expected a value; check for an extra comma'],
@@ -22,7 +29,7 @@ test.each([
   ['['.repeat(60_000), 'mine.json is not'],
   ['"01-who-may-write"', 'must contain one JSON object'],
   [' \n', 'mine.json is empty'],
-  [new Uint8Array([0xff, 0xfe, 0x7b, 0, 0x7d, 0]), 'mine.json is encoded as UTF-16: save it as UTF-8'],
+  [Buffer.from('{\n"é":1}', 'latin1'), 'mine.json is not valid UTF-8 (see line 2): save it as UTF-8'],
   [`{"a":"${'x'.repeat(262_144)}"}`, 'it is 257 KiB, and the limit for a lesson file is 256 KiB'],
 ])('bad file %# is refused with its cause', async (content, message) => {
   await expect(readLessonFile(file(content))).rejects.toThrow(message);

@@ -14,6 +14,8 @@ const spaced = (line: string) => JSON.stringify(JSON.parse(line), null, 1).repla
 describe('a recording that an editor saved again', () => {
   test.each([
     ['with a byte order mark', `\uFEFF${text}`, []],
+    ['in UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le'), []],
+    ['in big-endian UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(), []],
     ['with the line ends of Windows', text.replaceAll('\n', '\r\n'), ['different line endings']],
     ['with an empty last line', `${text}\n`, ['blank lines']],
     ['with spaces after the last line', `${text}  `, ['blank lines']],
@@ -73,16 +75,33 @@ describe('a recording that an editor saved again', () => {
 describe('the bytes of a file', () => {
   test.each([
     [
-      'UTF-16 with its mark',
-      Buffer.from('\uFEFF{"a":1}', 'utf16le'),
-      'is encoded as UTF-16: save it as UTF-8',
+      'UTF-16 without a mark',
+      Buffer.from('{"a":1}', 'utf16le'),
+      'UTF-16 without a byte order mark (see line 1)',
     ],
-    ['UTF-16 without', Buffer.from('{"a":1}', 'utf16le'), 'is encoded as UTF-16: save it as UTF-8'],
+    ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0]), 'is binary'],
+    [
+      'UTF-16 that was cut short',
+      Buffer.from('\uFEFF\uFFFD\rab', 'utf16le').subarray(0, -1),
+      'is not valid UTF-16 (see line 2)',
+    ],
+    [
+      'an invalid byte after a real U+FFFD',
+      Buffer.concat([Buffer.from('\uFFFD\r\n½\r\n'), Buffer.of(0xfd)]),
+      'is not valid UTF-8 (see line 3)',
+    ],
     ['Windows-1252', Buffer.from('{\n"ë"}', 'latin1'), 'is not valid UTF-8 (see line 2)'],
     ['a packed file', Buffer.from([0x1f, 0x8b, 8, 0]), 'is compressed: extract it first'],
   ])('%s is named', (_, bytes, message) => {
     expect(() => textOfFile(bytes)).toThrow(message);
   });
+
+  test.each(['utf8', 'utf16le'] as const)(
+    'a U+FFFD that a file in %s really contains is no error',
+    (encoding) => {
+      expect(textOfFile(Buffer.from('\uFEFFa\uFFFD½ý😽', encoding))).toBe('a\uFFFD½ý😽');
+    },
+  );
 
   test('what is too large is refused before it is decoded', () => {
     const bytes = { length: FILE_BYTES_MAX + 1 } as Uint8Array;

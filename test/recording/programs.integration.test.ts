@@ -47,6 +47,25 @@ describe('simulate and replay', { timeout: 240_000 }, () => {
     });
   });
 
+  test('a script, its recording and its history give the same results in UTF-16', () => {
+    const inUtf16 = (name: string): string => {
+      writeFileSync(file(`wide-${name}`), `\uFEFF${readFileSync(file(name), 'utf8')}`, 'utf16le');
+      return file(`wide-${name}`);
+    };
+    const { stdout } = run(
+      'simulate',
+      file('good.json'),
+      '--record',
+      file('r.jsonl'),
+      '--history',
+      file('h.jsonl'),
+    );
+    expect(run('simulate', inUtf16('good.json'))).toMatchObject({ status: 0, stdout });
+    expect(run('replay', inUtf16('r.jsonl'))).toMatchObject({ status: 0, stdout });
+    const verdictOf = (history: string) => ({ ...JSON.parse(run('check', history).stdout), elapsedMs: 0 });
+    expect(verdictOf(inUtf16('h.jsonl'))).toEqual(verdictOf(file('h.jsonl')));
+  });
+
   test('a script that is wrong: status 2, the field named, nothing on standard output', () => {
     expect(run('simulate', file('bad.json'))).toMatchObject({
       status: 2,

@@ -325,12 +325,11 @@ describe('what is wrong is named', () => {
 
   test('what is no JSON is told with its line', () => {
     expect(() => parseScript('{\r\n  "seed": 1,\r\n}')).toThrow('it is not JSON in line 3: ');
-    expect(() => parseScript('\uFFFD\uFFFD{')).toThrow('it is not valid UTF-8');
   });
 
-  test('a byte order mark and the line ends of other machines do no harm', () => {
+  test('the line ends of other machines do no harm', () => {
     const text = JSON.stringify(base, null, 2).replaceAll('\n', '\r\n');
-    expect(parseScript(`\uFEFF${text}`)).toEqual(parseScript(JSON.stringify(base)));
+    expect(parseScript(text)).toEqual(parseScript(JSON.stringify(base)));
   });
 });
 

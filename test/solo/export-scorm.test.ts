@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-function lessonFile(content: string): string {
+function lessonFile(content: string | Buffer): string {
   writeFileSync(path.join(root, 'lesson.json'), content);
   return path.join(root, 'lesson.json');
 }
@@ -36,9 +36,10 @@ test('a package assigns the same homework as the link', () => {
   expect(assignedBy('05-both-said-yes')).toEqual({ kind: 'homework', lesson: '05-both-said-yes' });
   expect(assignedBy('live-class')).toEqual({ kind: 'homework', lesson: 'live-class' });
   const saved = `\uFEFF${JSON.stringify(SHORT_LESSON, null, 2).replaceAll('\n', '\r\n')}`;
-  expect(assignedBy(lessonFile(saved))).toEqual(
-    parseAddress(new URL(homeworkLink(SHORT_LESSON), 'http://host')),
-  );
+  for (const encoding of ['utf8', 'utf16le'] as const)
+    expect(assignedBy(lessonFile(Buffer.from(saved, encoding)))).toEqual(
+      parseAddress(new URL(homeworkLink(SHORT_LESSON), 'http://host')),
+    );
 });
 
 test('a package of skills assigns the same homework as their link, and refuses an unknown one', () => {

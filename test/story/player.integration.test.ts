@@ -84,7 +84,7 @@ test.each(sweepSeeds(12, 2))('the player shows at each reveal what the class saw
     // Inspect shows the recording in place of the stored result.
     const { recording } = readImported({
       text: room.medium.recordings.get(chapter.recording),
-      isClean: true,
+      invalidLine: null,
     });
     const replay = new Replay(recording);
     const sharing = chapters.filter((other) => other.recording === chapter.recording);

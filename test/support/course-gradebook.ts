@@ -1,4 +1,6 @@
 import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
+import { refuseWorkbook } from '#client/src/features/results/course-gradebook/delimited-file.ts';
+import { guessCodePage, type CodePage } from '#client/src/features/results/course-gradebook/encoding.ts';
 import {
   filledFile,
   planFill,
@@ -20,12 +22,21 @@ export function student(
 
 const QUESTIONS = ['One', 'One', 'Two', 'Two'].map((lesson, i) => ({ number: i + 1, lesson, text: '?' }));
 
+/** Reads a file as the page does. `codePage` is the teacher's choice, if they correct the guess. */
+export function readCourse(file: string | Buffer, students: Gradebook['students'], codePage?: CodePage) {
+  const bytes = Buffer.from(file);
+  refuseWorkbook(bytes);
+  const guessed = guessCodePage(bytes);
+  return readCourseGradebook(bytes, students, guessed === null ? null : (codePage ?? guessed));
+}
+
 export function fill(
   file: string | Buffer,
   students: Gradebook['students'],
   changes: Partial<FillOptions> = {},
+  codePage?: CodePage,
 ) {
-  const course = readCourseGradebook(Buffer.from(file), students);
+  const course = readCourse(file, students, codePage);
   const { index, maximum } = course.columns.find(({ title }) => title.includes('CAP'))!;
   const options: FillOptions = {
     column: index,
@@ -61,7 +72,8 @@ const encoders = new Map<string, Map<string, number[]>>();
 
 /** Saves text as a spreadsheet would. The platform has only decoders for the older code pages, so this inverts one. */
 export function encode(text: string, encoding: string): Buffer {
-  if (encoding === 'utf-8' || encoding === 'utf-16le') return Buffer.from(text, encoding);
+  if (encoding === 'utf-8') return Buffer.from(text);
+  if (encoding === 'utf-16le') return Buffer.from(`\uFEFF${text}`, encoding);
   const encoder = encoders.get(encoding) ?? invert(new TextDecoder(encoding));
   encoders.set(encoding, encoder);
   return Buffer.from(

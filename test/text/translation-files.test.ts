@@ -79,15 +79,16 @@ function savedAs(bytes: Buffer): string {
 }
 
 test.each([
-  ['Windows-1252', Buffer.from(withCharset('utf-8'), 'latin1')],
-  ['ISO-8859-15', Buffer.from(withCharset('ISO-8859-15'), 'latin1')],
-  ['UTF-16', Buffer.from(`\uFEFF${ACCENTED}`, 'utf16le')],
-  ['UTF-16', Buffer.from(ACCENTED, 'utf16le').swap16()],
-])('a file in %s is refused, and the error names its encoding', (encoding, bytes) => {
-  expect(() => readTranslation(savedAs(bytes))).toThrow(`de.po seems to be saved as ${encoding}`);
+  ['is not valid UTF-8 (see line 6)', Buffer.from(withCharset('ISO-8859-15'), 'latin1')],
+  ['is binary, or UTF-16 without a byte order mark', Buffer.from(ACCENTED, 'utf16le').swap16()],
+])('a file that %s is refused', (message, bytes) => {
+  expect(() => readTranslation(savedAs(bytes))).toThrow(`de.po ${message}`);
 });
 
-test('UTF-8 is read with a byte order mark, and whatever the header declares', () => {
-  const file = savedAs(Buffer.from(`\uFEFF${withCharset('ISO-8859-1')}`));
-  expect(entriesOf(readTranslation(file)).map(({ msgstr }) => msgstr)).toEqual([['Schließen']]);
-});
+test.each(['utf8', 'utf16le'] as const)(
+  '%s is read with a byte order mark, whatever the header declares',
+  (encoding) => {
+    const file = savedAs(Buffer.from(`\uFEFF${withCharset('ISO-8859-1')}`, encoding));
+    expect(entriesOf(readTranslation(file)).map(({ msgstr }) => msgstr)).toEqual([['Schließen']]);
+  },
+);

@@ -77,7 +77,7 @@ export function exportWorksheet(
 
 /** Puts a worksheet's translations into `language`. A row may be just its translation, and an empty one is skipped. */
 export function importWorksheet(language: Language, json: string): ImportReport {
-  const { answers, errors } = readAnswers(language, json.replace(/^\uFEFF/, ''));
+  const { answers, errors } = readAnswers(language, json);
   const lines = answers.filter(({ section }) => section.name === 'lessons');
   for (const { source, text } of answers.filter(({ section }) => section.name !== 'lessons'))
     errors.push(

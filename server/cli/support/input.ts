@@ -8,7 +8,7 @@ import {
 } from '#shared/base/file-text.ts';
 import { ProgramError, reasonOf } from './program.ts';
 
-/** A file named on the command line, as text. `-` is standard input. Throws ProgramError for one that is no UTF-8. */
+/** A file named on the command line, as text. `-` is standard input. Throws ProgramError if it cannot be read. */
 export function readInput(file: string): string {
   return read(file, textOfFile);
 }
@@ -18,18 +18,9 @@ export function readRecordingInput(file: string): FileText {
   return read(file, decodeFile);
 }
 
-/** A program's source, in UTF-8 or UTF-16. Other encodings of ASCII work too: only comments and messages suffer. */
+/** A program's source. An accented comment in another encoding does not keep it from running. */
 export function readSourceInput(file: string): string {
-  return read(file, (bytes) => {
-    const encoding = utf16Encoding(bytes);
-    return encoding === null ? decodeFile(bytes).text : new TextDecoder(encoding).decode(bytes);
-  });
-}
-
-/** Recognises UTF-16 by its byte order mark, or by the zero byte of a first character that is ASCII. */
-function utf16Encoding([first, second]: Uint8Array): 'utf-16le' | 'utf-16be' | null {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? 'utf-16be' : null;
+  return read(file, decodeFile).text;
 }
 
 function read<T>(file: string, decode: (bytes: Uint8Array) => T): T {

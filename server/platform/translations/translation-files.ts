@@ -1,7 +1,7 @@
-import { isUtf8 } from 'node:buffer';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { po, type GetTextTranslation, type GetTextTranslations } from 'gettext-parser';
+import { FileTextError, textOfFile } from '#shared/base/file-text.ts';
 import { folderOf, type Messages } from './catalogue-files.ts';
 
 /** A gettext PO file. An entry's context is `FOLDER:KEY`, and its ID is the English message. */
@@ -42,23 +42,13 @@ function filesByLanguage(client: string): Map<string, string> {
 
 export function readTranslation(file: string): TranslationFile {
   const bytes = readFileSync(file);
-  const encoding = otherEncodingOf(bytes);
-  if (encoding !== null) throw new Error(`${file} seems to be saved as ${encoding}. Save it as UTF-8.`);
   try {
-    return po.parse(bytes.toString('utf8').replace(/^\uFEFF/, ''), { validation: true });
+    return po.parse(textOfFile(bytes), { validation: true });
   } catch (cause) {
-    throw new Error(`${file} is not a valid PO file: ${String(cause)}`, { cause });
+    const problem =
+      cause instanceof FileTextError ? cause.message : `is not a valid PO file: ${String(cause)}`;
+    throw new Error(`${file} ${problem}`, { cause });
   }
-}
-
-/** Null for UTF-8. The header is only a hint, because an editor leaves it unchanged when it saves in another encoding. */
-function otherEncodingOf(bytes: Buffer): string | null {
-  if (bytes.includes(0)) return 'UTF-16';
-  if (isUtf8(bytes)) return null;
-  const declared = /charset=([\w-]+)/i.exec(bytes.toString('latin1'))?.[1];
-  return declared === undefined || /^(utf-?8|charset)$/i.test(declared)
-    ? 'Windows-1252, ISO-8859-1 or another legacy encoding'
-    : declared;
 }
 
 export function formatTranslation(translation: TranslationFile): string {

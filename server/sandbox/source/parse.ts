@@ -14,10 +14,7 @@ type ParseError = Error & {
 
 /** Parses a program as CommonJS or as an ES module. Its text always ends with a line break. */
 export function parseSource(source: string): ParsedSource | Crash {
-  const text = `${source.trimEnd()}\n`
-    .replace(/^\uFEFF/, '')
-    .replace(/\r\n?/g, '\n')
-    .replace(/^#!/, '//');
+  const text = `${source.trimEnd()}\n`.replace(/\r\n?/g, '\n').replace(/^#!/, '//');
   // Code in a Markdown fence parses, as a tagged template.
   const [blankLines] = /^\s*(?=```)/.exec(text) ?? [];
   if (blankLines !== undefined)

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import * as v from 'valibot';
+import { FileTextError, textOfFile } from '#shared/base/file-text.ts';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { isHiddenOrSystemFile } from '../foreign-files.ts';
 import { isId } from '../recording-name.ts';
@@ -115,13 +116,13 @@ export class BackupFolder {
   }
 
   async classes(): Promise<readonly ClassEntry[]> {
-    const text = await fs.readFile(path.join(this.#folder, MANIFEST), 'utf8').catch((error: unknown) => {
+    const bytes = await fs.readFile(path.join(this.#folder, MANIFEST)).catch((error: unknown) => {
       throw new StoreError(
         'unreadable',
         `${this.#folder} is not a complete backup: cannot read ${MANIFEST} (${reasonOf(error)}). To import a copy of a data folder, use move.`,
       );
     });
-    const json = parseJson(text);
+    const json = parseJson(path.join(this.#folder, MANIFEST), bytes);
     const manifest = v.safeParse(Manifest, json);
     if (manifest.success) {
       const { classes, failed } = manifest.output;
@@ -156,10 +157,11 @@ function checksumOf(bytes: Buffer): string {
   return createHash('sha256').update(bytes).digest('hex');
 }
 
-function parseJson(text: string): unknown {
+function parseJson(file: string, bytes: Buffer): unknown {
   try {
-    return JSON.parse(text.replace(/^\uFEFF/, ''));
-  } catch {
+    return JSON.parse(textOfFile(bytes));
+  } catch (error) {
+    if (error instanceof FileTextError) throw new StoreError('unreadable', `${file} ${error.message}`);
     return null;
   }
 }

@@ -13,13 +13,18 @@ export class LessonFileError extends Error {
 
 /** The JSON object in a lesson file; the server checks its fields. Throws LessonFileError. */
 export async function readLessonFile(file: File, kibMax = FILE_KIB_MAX): Promise<object> {
-  const kib = Math.ceil(file.size / 1024);
-  if (kib > kibMax) throw new LessonFileError(t('tooLarge', { file: file.name, kib, max: kibMax }));
+  const checkSize = (bytes: number): void => {
+    const kib = Math.ceil(bytes / 1024);
+    if (kib > kibMax) throw new LessonFileError(t('tooLarge', { file: file.name, kib, max: kibMax }));
+  };
+  // The limit applies to the text in UTF-8. In UTF-16, the same text takes up to twice as many bytes and a mark.
+  if (file.size > 2 * kibMax * 1024 + 2) checkSize(file.size);
   const text = await readFile(file).catch((error: unknown) => {
     throw error instanceof FileTextError
       ? new LessonFileError(t('unreadable', { file: file.name, reason: error.message }))
       : error;
   });
+  checkSize(new Blob([text]).size);
   if (text.trim() === '') throw new LessonFileError(t('empty', { file: file.name }));
   let value: unknown;
   try {

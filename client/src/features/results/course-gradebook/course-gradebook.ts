@@ -1,15 +1,9 @@
-import { FileTextError } from '#shared/base/file-text.ts';
+import { encodingOf, FileTextError } from '#shared/base/file-text.ts';
 import { PersonName } from '#shared/classroom/person-name.ts';
 import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
 import { readDelimitedFile, type DelimitedFile, type Row } from './delimited-file.ts';
-import {
-  guessCodePage,
-  isGarbled,
-  unicodeEncodingOf,
-  type CodePage,
-  type EncodingGuess,
-} from './encoding.ts';
-import { expectedWords, identityColumns, type Identity } from './identity-columns.ts';
+import { isGarbled, type CodePage } from './encoding.ts';
+import { identityColumns, type Identity } from './identity-columns.ts';
 import { blackboardLayout } from './sites/blackboard.ts';
 import { brightspaceLayout } from './sites/brightspace.ts';
 import { canvasLayout } from './sites/canvas.ts';
@@ -34,8 +28,6 @@ export type CourseGradebook = {
   readonly file: DelimitedFile;
   /** Null for a table from no known course site. */
   readonly site: Site | null;
-  /** Null for a file in Unicode. */
-  readonly encodingGuess: EncodingGuess | null;
   readonly columns: readonly GradeColumn[];
   /** The indexes of the columns that the course site's import would write back. */
   readonly importedColumns: readonly number[];
@@ -52,17 +44,15 @@ export type CourseGradebook = {
 };
 
 /**
- * `identities` are the class's own, which reveal the encoding and the columns of a file in any language. `codePage`
- * overrides the guess for a file that is not in Unicode. Throws FileTextError.
+ * `identities` are the class's own, which reveal the columns of a file in any language. `codePage` is null for a file
+ * in Unicode. Throws FileTextError.
  */
 export function readCourseGradebook(
   bytes: Uint8Array,
   identities: readonly Identity[],
-  codePage?: CodePage,
+  codePage: CodePage | null,
 ): CourseGradebook {
-  const unicode = unicodeEncodingOf(bytes);
-  const encodingGuess = unicode === null ? guessCodePage(bytes, expectedWords(identities)) : null;
-  const file = readDelimitedFile(bytes, unicode ?? codePage ?? encodingGuess?.candidates[0] ?? 'utf-8');
+  const file = readDelimitedFile(bytes, codePage ?? encodingOf(bytes));
   const table = tableOf(file.rows);
   const layout = layoutOf(table);
   const { idColumns, nameColumns } = identityColumns(
@@ -99,7 +89,6 @@ export function readCourseGradebook(
   return {
     file,
     site: layout.site ?? null,
-    encodingGuess,
     columns,
     importedColumns: imported.map(({ index }) => index).filter((index) => !identifying.has(index)),
     advice: layout.advice,

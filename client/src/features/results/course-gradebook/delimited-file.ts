@@ -30,8 +30,11 @@ const DELIMITERS = ['\t', ';', ',', ...RARE_DELIMITERS];
 const QUOTED = /^"[^"]*(?:""[^"]*)*"$/;
 /** Byte order marks as they appear in `raw`, and Excel's line that names the delimiter. */
 const PREAMBLE = /^(?:\uFEFF|\xEF\xBB\xBF)*(?:"?sep=.[^\r\n]*)?/i;
-/** The signatures of .xlsx and .ods, of .xls, and of XML, HTML and JSON. */
-const OTHER_FORMAT = /^(?:PK\p{Cc}|\xD0\xCF|(?:\xEF\xBB\xBF)?\s*[<{[])/u;
+/** The signatures of .xlsx and .ods, and of .xls. */
+const WORKBOOK = /^(?:PK\p{Cc}|\xD0\xCF)/u;
+/** The start of XML, HTML and JSON. */
+const MARKUP = /^(?:\xEF\xBB\xBF)?\s*[<{[]/;
+const NOT_CSV = 'is not a CSV file: export the gradebook as CSV or plain text';
 /** In these encodings, the second byte of a character can be that of a vertical bar. */
 const TWO_BYTES: Partial<Record<Encoding, RegExp>> = {
   shift_jis: /[\x81-\x9F\xE0-\xFC][@-\xFE]/g,
@@ -39,11 +42,15 @@ const TWO_BYTES: Partial<Record<Encoding, RegExp>> = {
   big5: /[\x81-\xFE][@-\xFE]/g,
 };
 
+/** Throws FileTextError for a spreadsheet's own format, which has no text encoding. */
+export function refuseWorkbook(bytes: Uint8Array): void {
+  if (WORKBOOK.test(String.fromCharCode(...bytes.subarray(0, 3)))) throw new FileTextError(NOT_CSV);
+}
+
 /** Throws FileTextError. */
 export function readDelimitedFile(bytes: Uint8Array, encoding: Encoding): DelimitedFile {
   const raw = rawOf(bytes, encoding);
-  if (OTHER_FORMAT.test(raw))
-    throw new FileTextError('is not a CSV file: export the gradebook as CSV or plain text');
+  if (MARKUP.test(raw)) throw new FileTextError(NOT_CSV);
   const twoBytes = TWO_BYTES[encoding];
   const masked = twoBytes === undefined ? raw : raw.replace(twoBytes, '__');
   const [best] = DELIMITERS.map((delimiter) => {

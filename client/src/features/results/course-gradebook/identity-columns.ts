@@ -16,15 +16,6 @@ const COURSE_TITLE = /^(?:child )?(?:course|section|group|team|term)s?[ _]?(?:id
 const OTHER_NAME_TITLE =
   /teacher|tutor|instructor|lecturer|advis[eo]r|supervisor|grader|marker|parent|guardian|class|course|program|school|department|project|file|dozent|kurs|curso|profes|教师|教師|导师|担当|家长|교수/i;
 
-/** Whether a word of the file is a known title, or belongs to the name of somebody in the class. */
-export function expectedWords(identities: readonly Identity[]): (word: string) => boolean {
-  const parts = new Set(identities.flatMap(({ name }) => [...new PersonName(name).parts]));
-  return (word) =>
-    ID_TITLE.test(word) ||
-    NAME_TITLE.test(word) ||
-    (/^[\p{L}\p{M}]+$/u.test(word) && [...new PersonName(word).parts].some((part) => parts.has(part)));
-}
-
 /** `columns`: all that are not about grades. Throws FileTextError if none has IDs. */
 export function identityColumns(
   columns: readonly Column[],

@@ -8,7 +8,8 @@ export const t = defineMessages({
   unreadable: 'cannot be read: choose it again',
   encoding: 'Text encoding',
   unclearEncoding:
-    'This file is not in UTF-8, and its encoding is a guess. If the names in the preview look wrong, choose another encoding, or save the file as “CSV UTF-8”.',
+    'This file is not in UTF-8, and its encoding is a guess. If the names look wrong, choose another encoding, or save the file as “CSV UTF-8”.',
+  namesAsRead: 'Names in this encoding: {names}',
   noNames:
     'Couldn’t find any names in this file, so IDs cannot be checked: a student who mistyped theirs would give a classmate the grade. Export the gradebook with names.',
   unreadableNames:

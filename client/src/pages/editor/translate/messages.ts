@@ -61,8 +61,6 @@ export const t = defineMessages({
   'po.compiled': 'it is a compiled .mo file. Choose the .po file, which is usually in the same folder',
   'po.lengthLimit': 'At most {max} characters.',
   'po.tooLarge': 'it is larger than {max} MiB',
-  'po.legacy': 'it seems to be saved as {encoding} (see line {line}). Save it as UTF-8',
-  'po.unknownEncoding': 'Windows-1252 or another legacy encoding',
   'po.garbled':
     'line {line} has garbled characters, as when UTF-8 and Windows-1252 are mixed up. Retype them, and save the file as UTF-8',
   'po.empty': 'it has no entries. Choose a .po file that was exported here',

@@ -39,21 +39,21 @@ export type OpenedRecording = {
 /** Opens what somebody dropped or chose. */
 export async function openFile(file: File): Promise<OpenedRecording> {
   try {
-    const { text, isClean } = await readRecordingFile(file);
-    return await openText(text, null, isClean);
+    const { text, invalidLine } = await readRecordingFile(file);
+    return await openText(text, null, invalidLine);
   } catch (error) {
     if (!(error instanceof FileTextError)) throw error;
     return { run: null, problem: { kind: 'unreadable', file: file.name, why: error.message } };
   }
 }
 
-/** Opens a recording's text, whatever it holds: files come from anywhere. `isClean`: all of it was UTF-8. */
+/** Opens a recording's text, whatever it holds: files come from anywhere. `invalidLine` is that of `FileText`. */
 export async function openText(
   text: string,
   lesson: RecordedLesson | null = null,
-  isClean = true,
+  invalidLine: number | null = null,
 ): Promise<OpenedRecording> {
-  const { recording, damage, repairs } = readImported({ text, isClean });
+  const { recording, damage, repairs } = readImported({ text, invalidLine });
   if (recording === null) return { run: null, problem: { kind: 'damaged', damage } };
   try {
     await loadEngine(recording.header);

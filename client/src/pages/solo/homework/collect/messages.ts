@@ -77,6 +77,8 @@ export const t = defineMessages({
     'It is an archive or a document inside an archive. Unpack it and drop the result file.',
   'unreadable.document':
     'It is a document, not a result file. Ask for the .json file from “Save result file”.',
+  'unreadable.encoding':
+    'It is not text in UTF-8 (see line {line}). Ask for the unchanged .json file from “Save result file”.',
   'unreadable.empty': 'It is empty. Ask the student to save it again.',
   'unreadable.damaged': 'This result file is incomplete or was edited. Ask the student to save it again.',
   'unreadable.lessonFile': 'It is a lesson file, not a result file.',

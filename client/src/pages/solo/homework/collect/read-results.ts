@@ -1,5 +1,6 @@
 import { unzipSync } from 'fflate';
 import * as v from 'valibot';
+import { decodeFile, FileTextError, type FileText } from '#shared/base/file-text.ts';
 import { RESULT_FORMAT, RESULT_VERSION, ResultFile } from '../result-file.ts';
 import { resultsInText } from '../result-text.ts';
 import { t } from './messages.ts';
@@ -110,10 +111,20 @@ function extract(zip: Uint8Array, entries: readonly Entry[]): Record<string, Uin
 function* readFile(file: string, bytes: Uint8Array): Generator<Submission, void, undefined> {
   if (bytes.length > RESULT_LIMITS.fileBytes) return yield refuse(file, t('unreadable.tooLarge'));
   if (isZip(bytes)) return yield refuse(file, t('unreadable.nestedZip'));
-  const text = decode(bytes).trim();
+  let decoded: FileText;
+  try {
+    decoded = decodeFile(bytes);
+  } catch (error) {
+    if (!(error instanceof FileTextError)) throw error;
+    return yield refuse(file, t('unreadable.encoding', { line: 1 }));
+  }
+  const text = decoded.text.trim();
   if (text === '') return yield refuse(file, t('unreadable.empty'));
   if (/^(?:\{\\rtf|%PDF)/.test(text)) return yield refuse(file, t('unreadable.document'));
   const value = parseJson(text);
+  // A copied result is packed into ASCII, so the encoding of the text around it does not matter.
+  if (value !== undefined && decoded.invalidLine !== null)
+    return yield refuse(file, t('unreadable.encoding', { line: decoded.invalidLine }));
   if (value !== undefined) return yield check(file, value);
   let count = 0;
   for (const copied of resultsInText(text, RESULT_LIMITS.fileBytes)) {
@@ -146,20 +157,6 @@ function check(file: string, value: unknown): Submission {
   if (v.is(Newer, value)) return refuse(file, t('unreadable.newer'));
   const parsed = v.safeParse(ResultFile, value);
   return parsed.success ? { file, result: parsed.output } : refuse(file, t('unreadable.damaged'));
-}
-
-/** A file that was opened and saved again in an editor may be in UTF-16 or Windows-1252. */
-function decode(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0))
-    return new TextDecoder('utf-16le').decode(bytes);
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0))
-    return new TextDecoder('utf-16be').decode(bytes);
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
-  }
 }
 
 function isZip([first, second, third = 0]: Uint8Array): boolean {

@@ -98,7 +98,7 @@ function wrongCounts(part: readonly Operation[]): Anomaly[] {
     const before = returned.upTo(read.call, false);
     const last = acknowledged.latestBefore(read.call);
     if (last !== undefined && shown < before.sum) {
-      const story = `${pastTense(read)}, although changes totalling ${before.sum} had been acknowledged, the last being ${nameOf(last)}’s at ${seconds(last.ret)}.`;
+      const story = `${pastTense(read)}, although changes totalling ${before.sum} had been acknowledged, the last being ${nameOf(last)}’s at ${seconds(last.ret, last)}.`;
       return [{ kind: 'stale read', operations: byCall([last, read]), story }];
     }
     const possible = called.upTo(read.ret, true);

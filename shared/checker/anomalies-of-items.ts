@@ -59,7 +59,7 @@ function missing(
       .get(item)
       ?.some(({ kind, call, ret }) => kind === 'remove' && call <= read.ret && ret >= since);
     if (mayBeRemoved === true) continue;
-    const story = `${nameOf(read)} read at ${seconds(read.ret)} and did not see ${show(put.line.value, put)}, which ${nameOf(put)} had added by ${seconds(put.ret)}.`;
+    const story = `${nameOf(read)} read at ${seconds(read.ret, read)} and did not see ${show(put.line.value, put)}, which ${nameOf(put)} had added by ${seconds(put.ret, put)}.`;
     return [{ kind: 'stale read', operations: byCall([put, read]), story }];
   }
   return [];
@@ -74,7 +74,7 @@ function resurrected(read: Operation, shown: ReadonlyMap<string, number>, change
     );
     const adds = updates.filter(({ kind, call }) => kind === 'add' && call <= read.ret);
     if (removal === undefined || adds.some(({ ret }) => ret >= removal.call)) continue;
-    const story = `${nameOf(read)} read at ${seconds(read.ret)} and saw ${show(removal.line.value, removal)}, which ${nameOf(removal)} had removed by ${seconds(removal.ret)}.`;
+    const story = `${nameOf(read)} read at ${seconds(read.ret, read)} and saw ${show(removal.line.value, removal)}, which ${nameOf(removal)} had removed by ${seconds(removal.ret, removal)}.`;
     return [{ kind: 'resurrected delete', operations: byCall([...adds, removal, read]), story }];
   }
   return [];
@@ -87,7 +87,7 @@ function repeated(read: Operation, shown: ReadonlyMap<string, number>, changes: 
     const isPut = ({ kind, call }: Operation) => (kind === 'add' || kind === 'append') && call <= read.ret;
     const possible = (changes.get(item) ?? []).filter(isPut);
     if (possible.length === 0 || count <= possible.length) continue;
-    const story = `${nameOf(read)} read ${item} ${count} times at ${seconds(read.ret)}; it was sent ${possible.length === 1 ? 'once' : `${possible.length} times`}.`;
+    const story = `${nameOf(read)} read ${item} ${count} times at ${seconds(read.ret, read)}; it was sent ${possible.length === 1 ? 'once' : `${possible.length} times`}.`;
     return [{ kind: 'done twice', operations: byCall([...possible, read]), story }];
   }
   return [];

@@ -22,7 +22,7 @@ export function twoHolders(part: readonly Operation[]): Anomaly[] {
       .slice(0, index)
       .find((hold) => hold.until > from && hold.acquire.client !== acquire.client);
     if (other === undefined) return [];
-    const story = `${pastTense(acquire)}, while ${nameOf(other.acquire)} had held it since ${seconds(other.from)}.`;
+    const story = `${pastTense(acquire)}, while ${nameOf(other.acquire)} had held it since ${seconds(other.from, acquire)}.`;
     return [{ kind: 'two lock holders', operations: [other.acquire, acquire], story }];
   });
 }

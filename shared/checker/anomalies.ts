@@ -96,7 +96,7 @@ function staleRead(read: Operation, overwrites: Overwrites, writers: Writers): A
   if (newer === undefined || !sources.every(({ ret }) => ret < newer.call)) return [];
   const isDeleted = valueShown(newer) === null;
   const what = isDeleted ? 'deletion' : `write of ${show(valueShown(newer), newer)}`;
-  const story = `${pastTense(read)}, after the ${what} by ${nameOf(newer)} was acknowledged at ${seconds(newer.ret)}.`;
+  const story = `${pastTense(read)}, after the ${what} by ${nameOf(newer)} was acknowledged at ${seconds(newer.ret, newer)}.`;
   const kind = isDeleted ? 'resurrected delete' : 'stale read';
   return [{ kind, operations: byCall([...sources, newer, read]), story }];
 }
@@ -157,7 +157,7 @@ function doubleClaims(part: readonly Operation[]): Anomaly[] {
       );
     if (other === undefined) return [];
     const isLock = claim.line.op === 'hold';
-    const story = `${pastTense(claim)}, while ${nameOf(other.claim)} had held it for ${show(other.claim.line.value, other.claim)} since ${seconds(other.claim.ret)}.`;
+    const story = `${pastTense(claim)}, while ${nameOf(other.claim)} had held it for ${show(other.claim.line.value, other.claim)} since ${seconds(other.claim.ret, other.claim)}.`;
     return [
       { kind: isLock ? 'two lock holders' : 'double booking', operations: [other.claim, claim], story },
     ];
@@ -199,7 +199,7 @@ function divergedReplicas(part: readonly Operation[]): Anomaly[] {
     (read) => canonicalText(comparableResult(read, part)) !== canonicalText(comparableResult(first, part)),
   );
   if (other === undefined) return [];
-  const story = `Nobody wrote after ${seconds(last)}, yet ${pastTense(first)} and ${pastTense(other)}.`;
+  const story = `Nobody wrote after ${seconds(last, first)}, yet ${pastTense(first)} and ${pastTense(other)}.`;
   return [{ kind: 'diverged replicas', operations: [first, other], story }];
 }
 

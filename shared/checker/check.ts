@@ -1,5 +1,6 @@
 // Entry point of the consistency checker. Start at `check`. The rest of the folder:
 // - Input: read-history.ts and formats/ parse files; prepare.ts and parts.ts build a `History` (history.ts).
+//   check-file.ts takes a file from its text to a verdict.
 // - Linearizability: linearizable.ts tries the polynomial algorithms (register-blocks.ts, text-blocks.ts,
 //   transaction-order.ts), then hint.ts, then search.ts over the sequential models in models/. live.ts checks
 //   incrementally.

@@ -55,7 +55,7 @@ function staleRead(witness: readonly Operation[]): Description | null {
     const sources = witness.filter((each) => isWrite(each) && canonicalText(valueWritten(each)) === value);
     const what = newer.kind === 'cas' ? 'change to' : 'write of';
     const write = valueShown(newer) === null ? 'deletion' : `${what} ${show(valueShown(newer), newer)}`;
-    const sentence = `${pastTense(read)}, after ${possessive(newer)} ${write} was acknowledged at ${seconds(newer.ret)}`;
+    const sentence = `${pastTense(read)}, after ${possessive(newer)} ${write} was acknowledged at ${seconds(newer.ret, newer)}`;
     const operations = [read, newer, ...sources];
     const isOlder = sources.length === 0 ? value === 'null' : sources.every(({ ret }) => ret < newer.call);
     if (isOlder) return { sentence, operations };

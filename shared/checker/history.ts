@@ -72,7 +72,11 @@ export type Operation = {
   readonly ret: number;
   /** Whether descriptions must quote string values or keys, because the history has lookalikes such as 1 and "1". */
   readonly alike?: { readonly values: boolean; readonly keys: boolean };
+  readonly timeFormat?: TimeFormat;
 };
+
+/** How descriptions print a time: in seconds since `origin`, which is in milliseconds. */
+export type TimeFormat = { readonly origin: number; readonly decimals: number };
 
 export type History = {
   readonly model: Model;

@@ -1,7 +1,7 @@
 // Phrases for describing operations in the checker's explanations.
 
 import type { Json } from '#shared/base/json.ts';
-import { hasReturned, canonicalText, type Label, type Operation } from './history.ts';
+import { hasReturned, canonicalText, type Label, type Operation, type TimeFormat } from './history.ts';
 import { accessesOf, type Access } from './models/transactions.ts';
 import type { Transfer } from './models/bank.ts';
 
@@ -18,8 +18,12 @@ export function nameOf({ line: { client } }: Operation): string {
   return typeof client === 'string' ? client : `client ${client}`;
 }
 
-export function seconds(time: number): string {
-  return `${(time / 1000).toFixed(2)} s`;
+export const DEFAULT_TIME_FORMAT: TimeFormat = { origin: 0, decimals: 2 };
+
+/** A time in milliseconds as seconds, in the format of an operation of the same history. */
+export function seconds(time: number, operation?: Pick<Operation, 'timeFormat'>): string {
+  const { origin, decimals } = operation?.timeFormat ?? DEFAULT_TIME_FORMAT;
+  return `${((time - origin) / 1000).toFixed(decimals)} s`;
 }
 
 /** Formats a value for a sentence. A non-empty string is quoted only if there are lookalikes, such as 1 and "1". */
@@ -37,8 +41,8 @@ export function pastTense(operation: Operation): string {
   const where = operation.alike?.keys === true && key !== null ? ` under the key ${canonicalText(key)}` : '';
   const name = nameOf(operation);
   const when = hasReturned(operation)
-    ? `at ${seconds(operation.ret)}`
-    : `at ${seconds(operation.call)}, with unknown outcome`;
+    ? `at ${seconds(operation.ret, operation)}`
+    : `at ${seconds(operation.call, operation)}, with unknown outcome`;
   return `${name} ${verb(operation)}${where} ${when}`;
 }
 

@@ -1,40 +1,42 @@
 import type { Json } from '#shared/base/json.ts';
 import { EdnReader } from './formats/edn.ts';
-import type { OrderBy, TimeDoubt } from './formats/event-order.ts';
-import { eventOf, linesOf } from './formats/events.ts';
+import { eventOf, linesOf, type EventLines } from './formats/events.ts';
 import type { Fields, HistoryEvent } from './formats/history-event.ts';
 import { readJson } from './formats/json-items.ts';
 import { isLog, readLog } from './formats/log.ts';
-import { parseNativeLine } from './formats/own-line.ts';
+import { parseNativeLines } from './formats/own-line.ts';
 import { HistoryError, type Unit } from './history.ts';
-import type { NumberedLine } from './prepare.ts';
 
-export type ReadHistory = {
-  readonly lines: readonly NumberedLine[];
+export type ReadHistory = EventLines & {
   /** What each operation's `at` counts. */
   readonly unit: Unit;
-  /** A warning if the file's times are incomplete or unusable, or contradict its indexes. */
-  readonly doubt: TimeDoubt | null;
 };
+
+/** Our own format requires times, and has no other order. */
+const NATIVE_TIMES = { hasDurations: true, doubt: null, otherOrders: [] } as const;
 
 /**
  * Reads a history in any format of docs/reference/formats.md, which it detects from the content: our own, or the events
  * of Jepsen, Knossos, Elle, Maelstrom and Porcupine as JSON, EDN or a log. Throws HistoryError with the faulty line, or
  * with what kind of file this is instead.
  */
-export function readHistory(file: string, orderBy: OrderBy = 'index'): ReadHistory {
+export function readHistory(file: string): ReadHistory {
   const text = file.includes('\r') ? file.replace(/\r\n?/g, '\n') : file;
-  if (text.trim() === '') return { lines: [], unit: 'line', doubt: null };
+  if (text.trim() === '') return { lines: [], unit: 'line', ...NATIVE_TIMES };
   // JSON starts with an object, or a list of objects, whose first key is quoted. EDN maps start with a keyword.
-  if (/^\s*(\{\s*["}]|\[\s*([{\]]\s*["}]|$))/.test(text)) return readItems(readJson(text), orderBy);
+  if (/^\s*(\{\s*["}]|\[\s*([{\]]\s*["}]|$))/.test(text)) return readItems(readJson(text));
   // A string in an EDN map may quote a log.
   if (!/^[\s[(]*(?:#[\w.]+\s*)?\{/.test(text) && isLog(text)) {
     const log = readLog(text);
-    const { lines, doubt } = linesOf(log.events, log.failures, orderBy);
-    return { lines, unit: 'line', doubt: doubt ?? log.doubt };
+    const read = linesOf(log.events, log.failures);
+    return { ...read, unit: 'line', doubt: log.doubt ?? read.doubt };
   }
-  if (/^\s*[;#[({]/.test(text)) return readItems(new EdnReader(text).values(), orderBy);
-  const firstObject = text.split('\n').findIndex((line) => /^\[?\{\s*[":]/.test(line));
+  const rows = text.split('\n');
+  const firstObject = rows.findIndex((line) => /^\[?\{\s*[":]/.test(line));
+  // A `#` begins EDN only as a tag, a set or a discard mark, and a `;` only if no JSON follows the comment.
+  const isCommentedJson = /^\s*;/.test(text) && /^\[?\{\s*"[^"]*"\s*:[^a-z]/.test(rows[firstObject] ?? '');
+  if (/^\s*(?:[;[({]|#[_{]|#[\w./:-]+[ \t]*[{[(])/.test(text) && !isCommentedJson)
+    return readItems(new EdnReader(text).values());
   if (firstObject > 0)
     throw new HistoryError(1, `is not JSON or EDN: remove the text before line ${firstObject + 1}`);
   throw new HistoryError(null, otherFile(text));
@@ -42,12 +44,12 @@ export function readHistory(file: string, orderBy: OrderBy = 'index'): ReadHisto
 
 type Item = { readonly line: number; readonly value: Json | Fields };
 
-function readItems(items: readonly Item[], orderBy: OrderBy): ReadHistory {
+function readItems(items: readonly Item[]): ReadHistory {
   // Errors cite line numbers, unless several items share a line, in which case they count items.
   const isByLine = items.every(({ line }, index) => index === 0 || line > (items[index - 1]?.line ?? 0));
   const unit = isByLine ? 'line' : 'item';
   const placed = items.map(({ line, value }, index) => ({ at: isByLine ? line : index + 1, value }));
-  return { ...withPositionUnit(unit, () => linesOfItems(placed, orderBy)), unit };
+  return { ...withPositionUnit(unit, () => linesOfItems(placed)), unit };
 }
 
 /** Runs `work`, and rewords a HistoryError to count in the file's unit. */
@@ -59,10 +61,7 @@ export function withPositionUnit<T>(unit: Unit, work: () => T): T {
   }
 }
 
-function linesOfItems(
-  items: readonly { readonly at: number; readonly value: Json | Fields }[],
-  orderBy: OrderBy,
-): Omit<ReadHistory, 'unit'> {
+function linesOfItems(items: readonly { readonly at: number; readonly value: Json | Fields }[]): EventLines {
   const all = items.map(({ at, value }) => {
     if (typeof value === 'object' && value !== null && !Array.isArray(value))
       return { at, fields: value as Fields };
@@ -74,14 +73,12 @@ function linesOfItems(
   // Our own lines name the operation `op`; events have a `type`, and most have an `f`.
   const { op, type, f } = first?.fields ?? {};
   const isOwn = op !== undefined || (type === undefined && f === undefined);
-  if (isOwn) {
-    return { lines: all.map(({ at, fields }) => ({ at, line: parseNativeLine(fields, at) })), doubt: null };
-  }
+  if (isOwn) return { lines: parseNativeLines(all), ...NATIVE_TIMES };
   const events = all.flatMap(({ at, fields }): HistoryEvent[] => {
     const event = eventOf(fields, at);
     return event === null ? [] : [event];
   });
-  return linesOf(events, 'by error', orderBy);
+  return linesOf(events, 'by error');
 }
 
 /** Advice for a file that is often mistaken for a history. */

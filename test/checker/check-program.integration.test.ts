@@ -51,7 +51,7 @@ test('a register that starts at 0 gets a hint, and a stale read does not', { tim
   expect(hintOf(write(1, 0), write(2, 10), read(1, 20))).toBeUndefined();
 });
 
-test('doubtful times get a hint, and only --strict-times refuses them', { timeout: 60_000 }, () => {
+test('doubtful times get a hint or no verdict, and --strict-times refuses them', { timeout: 60_000 }, () => {
   const history = (times: unknown[]) =>
     [
       [1, 'invoke', 'read', null],
@@ -60,25 +60,32 @@ test('doubtful times get a hint, and only --strict-times refuses them', { timeou
       [0, 'ok', 'write', 1],
     ].map((fields, index) => event(...fields, { index, time: times[index] }));
   const byIndex = check(history([30, 40, 10, 20]));
-  expect(byIndex.status).toBe(1);
-  expect(JSON.parse(byIndex.stdout).hint).toContain('in time order, the verdict would be ok');
+  expect(byIndex.status).toBe(3);
+  expect(JSON.parse(byIndex.stdout)).toMatchObject({
+    verdict: 'unknown',
+    reason: expect.stringContaining('line 3 is out of order by time'),
+    anomalies: [],
+  });
   const unreadable = history(['1ms', '2ms', '3ms', '4ms']);
   expect(JSON.parse(check(unreadable).stdout).hint).toContain('line 1: time must be');
   expect(check(unreadable, '--strict-times')).toMatchObject({ status: 2, stdout: '' });
   const refused = check(history([30, 40, 10, 20]), '--strict-times');
   expect([refused.status, refused.stdout]).toEqual([2, '']);
-  expect(refused.stderr).toMatch(/line 3: .*ok by time, but violated by index/);
+  expect(refused.stderr).toMatch(/line 3 is out of order by time.*remove the indexes/);
   const judged = JSON.parse(check(history([10, 20, 40, 30]), '--strict-times').stdout);
   expect(judged).toMatchObject({ verdict: 'violated', hint: expect.stringContaining('the time at line 4') });
 });
 
-test('times in seconds get a hint where their unit matters', { timeout: 60_000 }, () => {
+test('times in seconds get no verdict where their unit matters', { timeout: 60_000 }, () => {
   const lines = [
     ...[event(0, 'invoke', 'write', 1, { time: 0.5 }), event(0, 'ok', 'write', 1, { time: 1.5 })],
-    ...[event(1, 'invoke', 'read', null, { time: 60.5 }), event(1, 'ok', 'read', null)],
+    ...[event(1, 'invoke', 'read', null, { time: 60.5 }), event(1, 'ok', 'read', null, { time: 61.5 })],
   ];
-  const { hint } = JSON.parse(check(lines, '--consistency', 'bounded-staleness').stdout);
-  expect(hint).toMatch(/line 4 has no time.*time is read as nanoseconds/);
+  const { status, stdout } = check(lines, '--consistency', 'bounded-staleness');
+  expect([status, JSON.parse(stdout).reason]).toEqual([
+    3,
+    expect.stringContaining('time is read as nanoseconds'),
+  ]);
 });
 
 test('an invalid line is reported, and nothing goes to standard output', { timeout: 60_000 }, () => {

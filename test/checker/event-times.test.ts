@@ -66,8 +66,8 @@ describe.each([
     [['"3.5ms"', '"4ms"', '"1.5ms"', '"2ms"'], 'line 1: time must be'],
     [['"2026-12-30 10:00:01.5 +0000 UTC"', 4, 1, 2], 'line 1: time must be'],
     [['"3"', '"4"', '"2"', '"1"'], 'line 4: in time order, this process does not alternate'],
-  ])('%j are ignored, so the order of the file decides', (times, message) => {
-    expect(ignoring(format(times))).toEqual(['violated', expect.stringContaining(message)]);
+  ])('%j cannot be used, and contradict the file, so the verdict is unknown', (times, message) => {
+    expect(ignoring(format(times))).toEqual(['unknown', expect.stringContaining(message)]);
   });
 });
 
@@ -109,11 +109,11 @@ test('the index decides although the times are unreadable', () => {
 
 test('strings in index are ignored if they cannot number the events', () => {
   expect(judged(edn(['"2"', '"3"', '"0"', '"1"'], 'index')).verdict).toBe('ok');
-  expect(judged(edn(['"9"', '"3"', '"0"', '"1"'], 'index')).verdict).toBe('violated');
+  expect(judged(edn(['"9"', '"3"', '"0"', '"1"'], 'index')).verdict).toBe('unknown');
 });
 
 test('times under another name raise a doubt if they contradict the file', () => {
-  expect(ignoring(edn([0, 7, 0, 7], 'ts'))).toEqual(['violated', expect.stringContaining('order of ts')]);
+  expect(ignoring(edn([0, 7, 0, 7], 'ts'))).toEqual(['unknown', expect.stringContaining('order of ts')]);
   expect(readHistory(edn([1, 2, 3, 4], 'timestamp')).doubt).toBeNull();
   expect(judged(edn([1, 2, 3, 4], 'timestamp')).verdict).toBe('violated');
   expect(judged(edn([3, 4, 1, 2], 'timeout')).verdict).toBe('violated');

@@ -166,7 +166,7 @@ describe('history formats of other tools', () => {
       verdict: 'violated',
       story:
         'No order of these operations explains their results: client 0 read nothing under :x, appended 1 under :y in one ' +
-        'transaction at 0.00 s; client 1 read nothing under :y, appended 2 under :x in one transaction at 0.00 s.',
+        'transaction at 0.000000005 s; client 1 read nothing under :y, appended 2 under :x in one transaction at 0.000000006 s.',
     });
     expect(CONSISTENCIES.map((each) => judged(skew('[1]'), each).verdict)).toEqual(
       CONSISTENCIES.map(() => 'ok'),

@@ -5,10 +5,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { judge } from '#shared/analysis/judge.ts';
+import { checkFile } from '#shared/checker/check-file.ts';
 import { checkParts } from '#shared/checker/check.ts';
 import { CONSISTENCIES } from '#shared/checker/consistencies.ts';
-import { readHistory } from '#shared/checker/read-history.ts';
-import { partsOf } from '#shared/checker/parts.ts';
 import { heldBy } from '#shared/analysis/observation.ts';
 import { historyText } from '#shared/histories/history.ts';
 import { historyOf } from '#shared/histories/judgeable.ts';
@@ -51,7 +50,8 @@ function verdicts(script: Script) {
     { header, operations, intervals: [], groups: [], held: heldBy(simulation), fates: fatesOf(simulation) },
     NONE,
   );
-  const parts = partsOf(readHistory(historyText(historyOf({ header, operations }))).lines);
+  const text = historyText(historyOf({ header, operations }));
+  const { parts } = checkFile(text, { model: null, consistency: 'linearizable' });
   const ofFile = CONSISTENCIES.map(
     (consistency) => `${consistency} ${checkParts(parts, consistency).verdict}`,
   );

@@ -1,24 +1,14 @@
-import type { Consistency } from '#shared/checker/consistencies.ts';
-import type { TimeDoubt } from '#shared/checker/formats/event-order.ts';
-import { isReadOnly, type Operation, type Unit } from '#shared/checker/history.ts';
-import type { Judgement } from '#shared/checker/judgement.ts';
+import type { CheckedFile } from '#shared/checker/check-file.ts';
+import { isReadOnly, type Operation } from '#shared/checker/history.ts';
 import type { HistoryPart } from '#shared/checker/parts.ts';
 
-type Checked = {
-  readonly parts: readonly HistoryPart[];
-  readonly witness: readonly Operation[];
-  readonly consistency: Consistency;
-  readonly isModelGiven: boolean;
-  readonly doubt: TimeDoubt | null;
-  /** The verdict in time order, if it contradicts the one in index order. */
-  readonly verdictByTime: Judgement['verdict'] | null;
-  readonly unit: Unit;
-};
-
 /** Reasons why a verdict may be about how the file was written, and not about the system. */
-export function hintsFor(checked: Checked): string[] {
-  const { parts, witness, consistency, isModelGiven, doubt, verdictByTime, unit } = checked;
-  const measuresTime = consistency === 'bounded-staleness' || consistency === 'eventual';
+export function hintsFor(
+  { parts, judgement, doubt, unit, isWithheld }: CheckedFile,
+  isModelGiven: boolean,
+): string[] {
+  if (isWithheld) return [];
+  const { witness = [] } = judgement;
   return [
     !isModelGiven &&
       isUnwritten(witness[0], parts) &&
@@ -29,11 +19,7 @@ export function hintsFor(checked: Checked): string[] {
       `${unit} ${doubt.at} has no time, so events without one were placed right after the event before them`,
     doubt?.kind === 'against-index' &&
       `the time at ${unit} ${doubt.at} is earlier than that of the event before it; the times were not used to reorder the events`,
-    verdictByTime !== null && `in time order, the verdict would be ${verdictByTime}`,
     doubt?.kind === 'unusable' && `${unit} ${doubt.at}: ${doubt.reason}; these values were ignored`,
-    measuresTime &&
-      lastsUnderMillisecond(parts) &&
-      'the whole history lasts less than a millisecond; time is read as nanoseconds, and call and ret as milliseconds',
   ].filter((hint) => hint !== false);
 }
 
@@ -59,11 +45,4 @@ function seesStartingValue(operation: Operation, parts: readonly HistoryPart[]):
   return !part.history.operations.some(
     (other) => other.key === key && other.ret < call && !isReadOnly(other),
   );
-}
-
-function lastsUnderMillisecond(parts: readonly HistoryPart[]): boolean {
-  const calls = parts
-    .flatMap(({ history }) => history.operations.map(({ call }) => call))
-    .sort((a, b) => a - b);
-  return calls.length > 1 && (calls.at(-1) ?? 0) - (calls[0] ?? 0) < 1;
 }

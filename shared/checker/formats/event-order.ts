@@ -1,14 +1,10 @@
 // Puts the calls and returns of an imported Jepsen-style history in order and gives each a time. The checker infers "a
 // finished before b began" from those times alone, so they must preserve the order of the events.
 
-import { keysOf } from '#shared/base/table.ts';
 import { groupBy } from '#shared/base/group-by.ts';
-import { canonicalText } from '../history.ts';
+import { canonicalText, HistoryError } from '../history.ts';
 import type { HistoryEvent } from './history-event.ts';
 import { parseTimestamp, UNITS_PER_NANOSECOND, type Timestamp } from './timestamps.ts';
-
-/** Which field decides the order of events that have both an `index` and a `time`. */
-export type OrderBy = 'index' | 'time';
 
 /** A reason to doubt the order of a file's events. `at` is the first event that shows it. */
 export type TimeDoubt =
@@ -20,58 +16,77 @@ export type TimeDoubt =
 export type Timeline = {
   /** Every event in order, with its time in milliseconds. */
   readonly times: Map<HistoryEvent, number>;
+  readonly orderedBy: 'index' | 'time' | 'file';
+  /** False if the file has no usable times, so that line numbers stand in for them. */
+  readonly hasDurations: boolean;
   readonly doubt: TimeDoubt | null;
 };
 
 /** `time`: null if the event has none. */
-type Timed = { readonly event: HistoryEvent; readonly time: bigint | null };
+export type Timed = { readonly event: HistoryEvent; readonly time: bigint | null };
 
-/** Field names that suggest a time, such as `ts` or `timestamp`. */
-const OTHER_TIME_FIELD = /^(?:t|ts|date|clock)$|time(?:[-_]?(?:stamp|[nmu]?s|nanos?|millis))?$/i;
 /** About 11 days. A first time further from 0 is taken for a date, and all times are shown relative to it. */
 const UPTIME_MAX = 10n ** 15n * UNITS_PER_NANOSECOND;
 
-/** Orders events by `index` (if chosen and all have one), else by `time` (if usable), else as in the file. */
-export function timelineOf(events: readonly HistoryEvent[], orderBy: OrderBy): Timeline {
+/**
+ * Orders events by `index` (if all have one), else by `time` (if usable), else as in the file. Throws HistoryError if
+ * only repeated indexes give the order.
+ */
+export function timelineOf(events: readonly HistoryEvent[]): Timeline {
   const timed = withTimes(events);
-  if (!Array.isArray(timed)) return untimedTimeline(events, orderBy, timed);
+  if (!Array.isArray(timed)) return untimedTimeline(events, timed);
   const untimed = timed.find(({ time }) => time === null);
-  if (timed.every(({ time }) => time === null)) return untimedTimeline(events, orderBy, null);
-  const indexed = inIndexOrder(timed, orderBy);
+  if (timed.every(({ time }) => time === null)) return untimedTimeline(events, null);
+  const indexed = inIndexOrder(timed);
   const backwards = firstBackwards(indexed ?? timed);
   if (backwards === null) {
     const doubt: TimeDoubt | null = untimed === undefined ? null : { kind: 'missing', at: untimed.event.at };
-    return { times: millisecondsOf(indexed ?? timed, new Set()), doubt };
+    const times = millisecondsOf(indexed ?? timed, new Set());
+    return { times, orderedBy: indexed === null ? 'file' : 'index', hasDurations: true, doubt };
   }
-  if (indexed !== null)
-    return { times: millisecondsOf(indexed, new Set()), doubt: { kind: 'against-index', at: backwards.at } };
+  if (indexed !== null) {
+    const doubt: TimeDoubt = { kind: 'against-index', at: backwards.at };
+    return { times: millisecondsOf(indexed, new Set()), orderedBy: 'index', hasDurations: true, doubt };
+  }
 
   // No indexes are in use and the file is not in time order, so it has to be sorted by time.
   if (untimed !== undefined) {
     const reason = 'time is missing, and the other events are not in time order: give every event a time';
-    return untimedTimeline(events, orderBy, unusable(untimed.event, reason));
+    return untimedTimeline(events, unusable(untimed.event, reason));
   }
-  const sorted = timed.toSorted((a, b) => compare(a.time ?? 0n, b.time ?? 0n));
+  const sorted = timed.toSorted(byTime);
   const unpaired = isNumeric('time', timed) ? null : firstUnpaired(sorted);
   if (unpaired !== null) {
     const reason =
       'in time order, this process does not alternate between calls and returns: check its clock';
-    return untimedTimeline(events, orderBy, unusable(unpaired, reason));
+    return untimedTimeline(events, unusable(unpaired, reason));
   }
-  return { times: millisecondsOf(sorted, sharedTimes(sorted)), doubt: null };
+  return {
+    times: millisecondsOf(sorted, sharedTimes(sorted)),
+    orderedBy: 'time',
+    hasDurations: true,
+    doubt: null,
+  };
 }
 
-function untimedTimeline(
-  events: readonly HistoryEvent[],
-  orderBy: OrderBy,
-  doubt: TimeDoubt | null,
-): Timeline {
+function untimedTimeline(events: readonly HistoryEvent[], doubt: TimeDoubt | null): Timeline {
   const untimed = events.map((event): Timed => ({ event, time: null }));
-  const indexed = inIndexOrder(untimed, orderBy);
-  return {
-    times: millisecondsOf(indexed ?? untimed, new Set()),
-    doubt: doubt ?? (indexed === null ? otherTimeFieldDoubt(untimed) : null),
-  };
+  const indexed = inIndexOrder(untimed);
+  if (indexed?.some((timed, position) => timed !== untimed[position]) === true) refuseRepeatedIndex(indexed);
+  const times = millisecondsOf(indexed ?? untimed, new Set());
+  return { times, orderedBy: indexed === null ? 'file' : 'index', hasDurations: false, doubt };
+}
+
+/** In the concatenated files of clients that each count from 0, sorting by index would invent an order. */
+function refuseRepeatedIndex(sorted: readonly Timed[]): void {
+  for (const [position, { event }] of sorted.entries()) {
+    const previous = sorted[position - 1]?.event;
+    if (previous !== undefined && previous.fields['index'] === event.fields['index'])
+      throw new HistoryError(
+        event.at,
+        `has the same index as the event at ${previous.at}: number the events of all processes together, or give them times instead`,
+      );
+  }
 }
 
 function unusable({ at }: HistoryEvent, reason: string): TimeDoubt {
@@ -105,9 +120,9 @@ function withTimes(events: readonly HistoryEvent[]): Timed[] | TimeDoubt {
   return timed;
 }
 
-/** Null if the indexes are not chosen, or do not number the events. */
-function inIndexOrder(events: readonly Timed[], orderBy: OrderBy): Timed[] | null {
-  const sorted = orderBy === 'index' ? sortedBy('index', events) : null;
+/** Null if the indexes do not number the events. */
+function inIndexOrder(events: readonly Timed[]): Timed[] | null {
+  const sorted = sortedBy('index', events);
   return sorted !== null && (isNumeric('index', events) || firstUnpaired(sorted) === null) ? sorted : null;
 }
 
@@ -139,20 +154,8 @@ function sortedBy(field: string, events: readonly Timed[]): Timed[] | null {
   return ranked.sort((a, b) => compare(a.rank, b.rank)).map(({ timed }) => timed);
 }
 
-/** A doubt if a field such as `timestamp` contradicts the file's order. It may be a version, so it is not used. */
-function otherTimeFieldDoubt(events: readonly Timed[]): TimeDoubt | null {
-  for (const field of keysOf(events[0]?.event.fields ?? {}).filter((name) => OTHER_TIME_FIELD.test(name))) {
-    const moved = sortedBy(field, events)?.find((timed, position) => timed !== events[position]);
-    if (moved !== undefined)
-      return unusable(
-        moved.event,
-        `the events are not in the order of ${field}: if that field is the time, rename it to time`,
-      );
-  }
-  return null;
-}
-
-function firstBackwards(events: readonly Timed[]): HistoryEvent | null {
+/** The first event whose time is earlier than one before it. */
+export function firstBackwards(events: readonly Timed[]): HistoryEvent | null {
   let latest: bigint | null = null;
   for (const { event, time } of events) {
     if (time !== null && latest !== null && time < latest) return event;
@@ -162,7 +165,7 @@ function firstBackwards(events: readonly Timed[]): HistoryEvent | null {
 }
 
 /** The times at which several processes have events. In an unsorted file, nothing says which of those came first. */
-function sharedTimes(events: readonly Timed[]): Set<bigint | null> {
+export function sharedTimes(events: readonly Timed[]): Set<bigint | null> {
   const groups = [...groupBy(events, ({ time }) => time)];
   const shared = groups.filter(([, group]) => new Set(group.map(({ event }) => event.process)).size > 1);
   return new Set(shared.map(([time]) => time));
@@ -172,7 +175,7 @@ function sharedTimes(events: readonly Timed[]): Set<bigint | null> {
  * Converts the times to milliseconds. A call that follows a return gets a strictly later time, even if rounding or the
  * file made them equal, except at the `concurrent` times. Without any times, an event's position counts as seconds.
  */
-function millisecondsOf(
+export function millisecondsOf(
   events: readonly Timed[],
   concurrent: ReadonlySet<bigint | null>,
 ): Map<HistoryEvent, number> {
@@ -195,6 +198,10 @@ function millisecondsOf(
     previous = given;
   }
   return times;
+}
+
+export function byTime(a: Timed, b: Timed): number {
+  return compare(a.time ?? 0n, b.time ?? 0n);
 }
 
 function compare(a: bigint, b: bigint): number {

@@ -6,8 +6,9 @@ import type { Json } from '#shared/base/json.ts';
 import { HistoryError, canonicalText, type HistoryLine, type Label } from '../history.ts';
 import { hasSameSteps, isTransaction } from '../models/transactions.ts';
 import type { NumberedLine } from '../prepare.ts';
-import { timelineOf, type OrderBy, type TimeDoubt } from './event-order.ts';
+import { timelineOf, type TimeDoubt } from './event-order.ts';
 import type { Fields, HistoryEvent } from './history-event.ts';
+import { otherOrdersOf, type EventTimes, type OtherOrder } from './ignored-times.ts';
 
 /** How a file reports a compare-and-set that found another value. */
 export type Failures =
@@ -33,14 +34,41 @@ export function eventOf(fields: Fields, at: number): HistoryEvent | null {
   return { at, type: knownType, process: canonicalText(process), f: word(f), fields };
 }
 
+export type EventLines = {
+  readonly lines: readonly NumberedLine[];
+  /** False if the file has no usable times, so that line numbers stand in for them. */
+  readonly hasDurations: boolean;
+  /** A warning if the file's times are incomplete or unusable, or contradict its indexes. */
+  readonly doubt: TimeDoubt | null;
+  /** The same operations with the times of each ignored field that contradicts `lines`, built on demand. */
+  readonly otherOrders: readonly OtherOrder<() => readonly NumberedLine[]>[];
+};
+
 /** Pairs each call with its return. An operation has the line number of its call. Throws HistoryError. */
-export function linesOf(
-  events: readonly HistoryEvent[],
-  failures: Failures,
-  orderBy: OrderBy,
-): { readonly lines: NumberedLine[]; readonly doubt: TimeDoubt | null } {
-  const { times, doubt } = timelineOf(events, orderBy);
+export function linesOf(events: readonly HistoryEvent[], failures: Failures): EventLines {
+  const timeline = timelineOf(events);
+  const { times, hasDurations } = timeline;
   const ordered = [...times.keys()];
+  const linesAt = (other: EventTimes) => () => pairedLines(ordered, other, failures);
+  const otherOrders = otherOrdersOf(timeline).map(({ loosest, strictest, ...order }) => ({
+    ...order,
+    loosest: linesAt(loosest),
+    strictest: strictest === null ? null : linesAt(strictest),
+  }));
+  const doubt = timeline.doubt ?? otherFieldDoubt(otherOrders);
+  return { lines: pairedLines(ordered, times, failures), hasDurations, doubt, otherOrders };
+}
+
+function otherFieldDoubt([order]: readonly OtherOrder<unknown>[]): TimeDoubt | null {
+  if (order === undefined) return null;
+  return { kind: 'unusable', at: order.at, reason: `the events are not in the order of ${order.field}` };
+}
+
+function pairedLines(
+  ordered: readonly HistoryEvent[],
+  times: EventTimes,
+  failures: Failures,
+): NumberedLine[] {
   const hasCalls = ordered.some(({ type, f }) => type === 'invoke' || f !== 'txn');
   // `opening` marks the initial writes that our own export adds for Knossos (to-edn.ts), which are dropped again.
   const pairs = (hasCalls ? pair(ordered) : withEarliestCalls(ordered, times)).filter(
@@ -55,7 +83,7 @@ export function linesOf(
   };
   const lines = countersNamed(pairs.map((each) => ({ at: each.call.at, line: lineOf(each, times, view) })));
   for (const [index, { line }] of lines.entries()) checkReturn(pairs[index] as Pair, line, view);
-  return { lines, doubt };
+  return lines;
 }
 
 type Pair = { readonly call: HistoryEvent; readonly end: HistoryEvent | null };
@@ -197,6 +225,7 @@ function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   const { value: whole } = end.fields;
   if (view.isKeyed && end.f !== 'txn' && Array.isArray(whole) && !isPair(whole))
     throw new HistoryError(end.at, 'the value must be [key value]; put a value of several words in quotes');
+  checkResult(end, value, line);
   // `prepare` refuses a malformed transaction.
   const isWellFormed =
     line.op === 'txn' && isTransaction(line.value) && (line.out === null || isTransaction(line.out));
@@ -204,6 +233,29 @@ function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   // A value of another type is an acknowledgement, such as `true`.
   const isEcho = ECHOED_OPS.includes(line.op) && value !== null && typeof value === typeof line.value;
   if (isEcho && canonicalText(value) !== canonicalText(line.value)) throw mismatch('a different value');
+}
+
+/** Names under which other harnesses record a result. */
+const RESULT_FIELDS: readonly string[] = ['result', 'output', 'response', 'return', 'returned'];
+const COUNTING_OPS: readonly string[] = ['incr', 'inc', 'increment', 'decr', 'decrement', 'take'];
+
+/** Throws HistoryError if a successful return has a result that `line` leaves out. `value` is the return's own. */
+function checkResult({ at, f, fields }: HistoryEvent, value: Json, line: HistoryLine): void {
+  if (line.op === 'read' || line.op === 'get') {
+    if (value !== null && canonicalText(value) !== canonicalText(line.out))
+      throw new HistoryError(at, `value and out differ: put the result of ${f} in value, and remove out`);
+    const field =
+      line.out === null ? RESULT_FIELDS.find((name) => (fields[name] ?? null) !== null) : undefined;
+    if (field !== undefined)
+      throw new HistoryError(at, `${f} has no value: if ${field} is its result, rename it to value`);
+  } else if (line.out === null) {
+    if (value === false && line.value !== false && line.op !== 'cas')
+      throw new HistoryError(at, `${f} is ok, but returns false: use the type fail if it had no effect`);
+    // Jepsen's counters repeat the amount, so only another number can be a result.
+    const isNewCount = COUNTING_OPS.includes(f) && typeof value === 'number' && value !== (line.value ?? 1);
+    if (isNewCount)
+      throw new HistoryError(at, `${f} returns another value than its amount: put the new count in out`);
+  }
 }
 
 /** Operations that we know by another name. Maelstrom's `broadcast` adds a message to a set. */

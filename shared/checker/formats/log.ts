@@ -8,6 +8,7 @@ import { EdnReader } from './edn.ts';
 import type { TimeDoubt } from './event-order.ts';
 import { eventOf, type Failures } from './events.ts';
 import type { HistoryEvent } from './history-event.ts';
+import { LOG_COLUMN } from './ignored-times.ts';
 import { checkItemCount } from './limits.ts';
 
 /**
@@ -64,13 +65,23 @@ export function readLog(file: string): Log {
     // The nemesis injects faults. Its events are skipped, along with any lines on which they continue.
     isInError = true;
     if (process === 'nemesis') continue;
-    const { value, error, hasTimeColumn } = contentOf(text.slice(start.length), type, at);
-    if (hasTimeColumn) doubt ??= { kind: 'unusable', at, reason: TIME_COLUMN };
+    const { value, error, column } = contentOf(text.slice(start.length), type, at);
+    // A call has no error, so a number after its value is a column of times.
+    if (type === 'invoke' && column !== null) doubt ??= { kind: 'unusable', at, reason: TIME_COLUMN };
     isInError = error !== null;
     // Line order serves as the index. If all lines have the same time, that time is of no use.
     const timing = times.size > 1 ? { index: at, time } : {};
+    const columns = doubt === null ? {} : { [LOG_COLUMN]: column };
     const event = eventOf(
-      { type, f, process: /^\d+$/.test(process) ? Number(process) : process, value, error, ...timing },
+      {
+        type,
+        f,
+        process: /^\d+$/.test(process) ? Number(process) : process,
+        value,
+        error,
+        ...timing,
+        ...columns,
+      },
       at,
     );
     if (event !== null) checkItemCount(events.push(event));
@@ -86,16 +97,16 @@ function messageOf(line: string): Message {
   return { text: text.slice(logger.index + logger[0].length), isLogged: true, time };
 }
 
-type Content = { readonly value: Json; readonly error: Json; readonly hasTimeColumn: boolean };
+/** `column`: the last field after the value, if it begins with a digit. */
+type Content = { readonly value: Json; readonly error: Json; readonly column: string | null };
 
 /** The value and the error of an event. In a `fail` or `info` with no error, a keyword value is also the error. */
 function contentOf(rest: string, type: string, at: number): Content {
   const [value, error] = rest.startsWith('\t') ? splitAtTab(rest.slice(1)) : splitAtSpace(rest.trim(), type);
-  // A call has no error, so this is a column of times.
-  const hasTimeColumn = type === 'invoke' && /^\d/.test(error);
+  const column = /(?:^|\t)(\d[^\t]*)$/.exec(error)?.[1] ?? null;
   const isFailure = type === 'fail' || type === 'info';
   const reason = isFailure && error === '' && value.startsWith(':') ? value : error;
-  return { value: valueIn(value, at), error: reasonIn(reason), hasTimeColumn };
+  return { value: valueIn(value, at), error: reasonIn(reason), column };
 }
 
 function splitAtTab(text: string): [value: string, error: string] {

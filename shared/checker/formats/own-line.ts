@@ -1,6 +1,7 @@
 import type { Json } from '#shared/base/json.ts';
 import { keysOf, lookUp } from '#shared/base/table.ts';
 import { HistoryError, type HistoryLine, type Label } from '../history.ts';
+import type { NumberedLine } from '../prepare.ts';
 import { isLongNumber } from './numbers.ts';
 import type { Fields } from './history-event.ts';
 
@@ -9,11 +10,28 @@ const FIELDS: readonly string[] = [
   ...['order', 'version', 'siblings', 'judged'],
 ];
 
+/** Validates the objects of a file in our own history format. Throws HistoryError. */
+export function parseNativeLines(
+  items: readonly { readonly at: number; readonly fields: Fields }[],
+): NumberedLine[] {
+  const lines = items.map(({ at, fields }) => ({ at, line: parseNativeLine(fields, at) }));
+  const keyedOps = new Set(lines.flatMap(({ line }) => (line.key === null ? [] : line.op)));
+  // A read of a bank's balances has no key, even beside reads of other data types.
+  const isBalances = (out: Json = null): boolean =>
+    typeof out === 'object' && out !== null && !Array.isArray(out);
+  const keyless = items.find(
+    ({ fields }) => fields.key === undefined && keyedOps.has(fields.op as string) && !isBalances(fields.out),
+  );
+  if (keyless !== undefined)
+    throw new HistoryError(keyless.at, 'key is missing, although other lines with this op have one');
+  return lines;
+}
+
 /**
  * Validates one parsed JSON object in our own history format (docs/reference/formats.md). `HistoryLine` explains the
  * fields, and `at` is the line or item number for errors. Throws HistoryError, also for unknown fields.
  */
-export function parseNativeLine(fields: Fields, at: number): HistoryLine {
+function parseNativeLine(fields: Fields, at: number): HistoryLine {
   const unknownField = keysOf(fields).find((name) => !FIELDS.includes(name));
   if (unknownField !== undefined) {
     throw new HistoryError(at, `unknown field ${unknownField}; the fields are ${FIELDS.join(', ')}`);
@@ -30,6 +48,15 @@ export function parseNativeLine(fields: Fields, at: number): HistoryLine {
   if (status === 'ok' && fields.out === undefined && OPS_WITH_RESULT.includes(op)) {
     throw new HistoryError(at, `out is missing: what the ${op} returned`);
   }
+  if (fields.value === undefined && status !== 'fail' && OPS_WITH_VALUE.includes(op)) {
+    throw new HistoryError(at, `value is missing: the argument of the ${op}`);
+  }
+  if (ret === null && (fields.status ?? null) === null && (fields.out ?? null) !== null) {
+    throw new HistoryError(at, 'has an out, but ret is missing: the time of the answer');
+  }
+  for (const name of ['siblings', 'judged'])
+    if (typeof (fields[name] ?? false) !== 'boolean')
+      throw new HistoryError(at, `${name} must be true or false`);
   if (order !== undefined && order !== null && typeof order !== 'number') {
     throw new HistoryError(at, 'order is not a number');
   }
@@ -53,6 +80,7 @@ export function parseNativeLine(fields: Fields, at: number): HistoryLine {
 }
 
 const OPS_WITH_RESULT: readonly string[] = ['read', 'get', 'contains', 'txn'];
+const OPS_WITH_VALUE: readonly string[] = ['write', 'put', 'append', 'remove', 'contains', 'reserve', 'hold'];
 
 function labelOf(fields: Fields, name: string, at: number): Label {
   const label = fields[name] ?? null;

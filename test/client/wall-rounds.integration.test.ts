@@ -99,3 +99,14 @@ test('the wall looks back, keeps its result, compares a what-if with it, and say
   await room.cue({ kind: 'saved-notice', shown: true });
   await wallText(painting, 'The class is saved.');
 });
+
+test('the wall of a locked class invites nobody', async () => {
+  onTestFinished(keepStill());
+  const painting = await PaintingClass.open('etcd', 4, 5);
+  await wallText(painting, 'Join this class');
+  await painting.command({ kind: 'lock', locked: true });
+  expect(await wallText(painting, 'This class is locked')).not.toMatch(/Join this class|Join at/);
+  await painting.move('clear');
+  await painting.room.pass(4000);
+  await wallText(painting, 'Class locked');
+});

@@ -12,13 +12,17 @@
   <Fitted>
     <div class="typed">
       <p class="address">
-        {#if join.isNewAddress}<b>{t('newAddress')}</b>{/if}
-        <span translate="no">{typedAddress(join.url)}</span>
+        {#if join.isLocked}
+          {t('locked')}
+        {:else}
+          {#if join.isNewAddress}<b>{t('newAddress')}</b>{/if}
+          <span translate="no">{typedAddress(join.url)}</span>
+        {/if}
       </p>
       <p class="code" translate="no">{join.code}</p>
     </div>
   </Fitted>
-  {#if join.url !== ''}<div class="qr">
+  {#if join.url !== '' && !join.isLocked}<div class="qr">
       <QrCode text={join.url} label={t('qr', { url: join.url })} />
     </div>{/if}
 </div>

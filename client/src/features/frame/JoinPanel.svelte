@@ -18,7 +18,7 @@
     <Fitted>
       <div class="typed">
         <p class={['label', { new: join.isNewAddress }]}>
-          {join.isNewAddress ? t('newAddress') : t('joinAt')}
+          {join.isNewAddress ? t('newAddress') : t(join.isLocked ? 'returnAt' : 'joinAt')}
         </p>
         <p translate="no" class="address">{typedAddress(join.url)}</p>
         <p class="label">{t('roomCode')}</p>

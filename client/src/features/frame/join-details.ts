@@ -5,6 +5,8 @@ export type JoinDetails = {
   readonly url: string;
   /** The server's address changed a moment ago. */
   readonly isNewAddress: boolean;
+  /** Nobody new is admitted. Those who have joined may still need the address to come back. */
+  readonly isLocked: boolean;
 };
 
 /** The address as people type it: without the protocol and the room code. */

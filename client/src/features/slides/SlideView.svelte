@@ -39,10 +39,11 @@
     readonly code: string;
     readonly joinUrl: string;
     readonly isNewAddress?: boolean;
+    readonly isLocked?: boolean;
     /** A poll to show in the slide's place. */
     readonly poll?: QuestionView | null;
   };
-  const { slide, code, joinUrl, isNewAddress = false, poll = null }: Props = $props();
+  const { slide, code, joinUrl, isNewAddress = false, isLocked = false, poll = null }: Props = $props();
 
   const { content, lesson, fork, exercise } = $derived(slide);
   const display = $derived(displayOf(slide));
@@ -63,7 +64,7 @@
     const place = progressOf(slide);
     return place && { share: place.step / place.steps, label: t('progress', place) };
   });
-  const join = $derived({ code, url: joinUrl, isNewAddress });
+  const join = $derived({ code, url: joinUrl, isNewAddress, isLocked });
   const showing = $derived([lesson.id, slide.index, slide.repeats].join());
   const scene = $derived(mainSceneOf(display));
   provideMotionStep(() => slide.motionStep);
@@ -81,7 +82,7 @@
 {#if poll !== null}
   <PollView {poll} title={lesson.title} {join} />
 {:else if display.kind === 'lobby'}
-  {@const detail = t('joined', { count: display.content.students })}
+  {@const detail = t(isLocked ? 'joinedAndLocked' : 'joined', { count: display.content.students })}
   <Frame where={[section]} headline={{ text: lesson.title, detail }}><JoinPanel {join} /></Frame>
 {:else}
   {@const where = [section, lesson.title, runNameOf(display) ?? '']}

@@ -20,6 +20,8 @@ export const t = defineMessages({
   votes: '{count, plural, one {# vote} other {# votes}}',
   review: 'Looking back',
   progress: 'Step {step} of {steps}',
+  joinedAndLocked:
+    '{count, plural, =0 {Nobody has joined} one {# student has joined} other {# students have joined}}, and no new students are admitted.',
   joined:
     '{count, plural, =0 {Scan the QR code, or type the address.} one {# student has joined} other {# students have joined}}',
   waitingToTap: 'Paused: waiting for {who} to tap “{button}”',

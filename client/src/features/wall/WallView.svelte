@@ -48,7 +48,12 @@
   onDestroy(() => newAddress.close());
 
   const url = $derived(live.joinUrls[0] ?? location.origin + pathOf({ name: 'join', code: wall.code }));
-  const join = $derived({ code: formatRoomCode(wall.code), url, isNewAddress: newAddress.isNew });
+  const isLocked = $derived.by(() => {
+    // The simulation is mutated in place, so it is `entries` that announces the command.
+    void live.entries;
+    return live.simulation?.class.locked === true;
+  });
+  const join = $derived({ code: formatRoomCode(wall.code), url, isNewAddress: newAddress.isNew, isLocked });
   const origin = $derived(new URL(url).origin);
   /** A goal in free play stays in sight while the class tries to reach it. In a lesson, the slide shows it. */
   const goal = $derived(

@@ -4,6 +4,7 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   title: '{code} · Quorum Call',
   joinTitle: 'Join this class',
+  lockedTitle: 'This class is locked',
   newOwner: 'Server {name} took over this class from {before}.',
   newOwnerText:
     'The old server’s lease expired. A new fencing token blocks its writes, and the log restored the class.',

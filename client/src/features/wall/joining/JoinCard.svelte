@@ -21,7 +21,10 @@
   );
   const chips = $derived(names.length > CHIPS_MAX ? names.slice(0, CHIPS_MAX - 1) : names);
   const showsCluster = $derived(!wall.classroom.isMany && wall.classroom.slide === null);
-  const headline = $derived({ text: t('joinTitle'), detail: slideText('joined', { count: wall.students }) });
+  const headline = $derived({
+    text: t(join.isLocked ? 'lockedTitle' : 'joinTitle'),
+    detail: slideText(join.isLocked ? 'joinedAndLocked' : 'joined', { count: wall.students }),
+  });
 </script>
 
 <WallFrame {wall} join={null} {headline}>

@@ -28,5 +28,12 @@
     <Stage scene={content.scene} />
   </Frame>
 {:else}
-  <SlideView {slide} code={join.code} joinUrl={join.url} isNewAddress={join.isNewAddress} {poll} />
+  <SlideView
+    {slide}
+    code={join.code}
+    joinUrl={join.url}
+    isNewAddress={join.isNewAddress}
+    isLocked={join.isLocked}
+    {poll}
+  />
 {/if}

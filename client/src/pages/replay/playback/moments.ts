@@ -78,10 +78,15 @@ export function momentsOf({ steps, scope }: PlayerChapter, footage: Footage | nu
   const isNarrated = steps.some(({ figure }) => figure?.kind === 'moment' && figure.moment.kind === 'fact');
   const isStop = !steps.some(followsFootage);
   const sceneEnds = steps.length === 0 ? footage.sceneEnds : [];
+  // A round that is still in its cut has no step yet, but what the class has done since is worth a stop.
+  const latest = outages.at(-1);
+  const isStillBroken = latest?.until === null && ofSteps.every(({ at }) => at < latest.from);
   const events = [
     ...(isNarrated ? [] : outages.flatMap(eventsOf)).map((event) => ({ ...event, isStop })),
     ...sceneEnds.map((at) => ({ at, label: null, isStop: true })),
-    ...(steps.length === 0 ? [{ at: footage.until, label: t('moment.end'), isStop: true }] : []),
+    ...(steps.length === 0 || isStillBroken
+      ? [{ at: footage.until, label: t('moment.end'), isStop: true }]
+      : []),
   ].map((event): Moment => ({ ...event, step: null, holdMs: 0 }));
   return [...events, ...ofSteps].sort((a, b) => a.at - b.at);
 }

@@ -32,6 +32,11 @@ export function questionsOf(
     .map((one) => worded(one, own !== null && !mayHaveEarlierAnswer(one, own)));
 }
 
+/** Whether the teacher asked it, as a poll or a practice case, and not the round, its guide or a lesson. */
+export function isTeachersOwn({ lesson, prediction, about, phrases }: PastQuestion): boolean {
+  return lesson === null && prediction === undefined && about === undefined && phrases === undefined;
+}
+
 /** A student who leaves and joins again cannot see what they answered before, because names and IDs prove nothing. */
 export function mayHaveEarlierAnswer({ number, mine }: PastQuestion, own: OwnStory): boolean {
   return number <= own.questionsBefore && (mine ?? []).every((answer) => answer === null);

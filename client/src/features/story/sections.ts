@@ -9,7 +9,7 @@ import { roundTitle } from '../round/round-title.ts';
 import { pagesOf } from './boards/boards.ts';
 import { lessonSteps } from './lesson-steps.ts';
 import { t } from './messages.ts';
-import { questionsOf, scoreOf } from './questions.ts';
+import { isTeachersOwn, questionsOf, scoreOf } from './questions.ts';
 import { roundSteps } from './round-steps.ts';
 import { freePlaySteps } from './run-steps.ts';
 import { quotedScopeOf, plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
@@ -92,15 +92,30 @@ function stepsOf(
   own: OwnPart | null,
   questions: readonly Question[],
 ): Pick<Section, 'steps' | 'outcome'> {
+  if (chapter.kind === 'lesson') return lessonSteps(chapter, own, questions);
+  if (chapter.kind === 'free-play') return freePlaySteps(chapter, own, questions);
+  // The teacher's own questions are no part of a round's result, so they follow all of its steps.
+  const polls = questions.filter(isTeachersOwn);
+  const ofRound = questions.filter((question) => !isTeachersOwn(question));
+  const { steps, outcome } = playedSteps(chapter, own, ofRound);
+  if (polls.length === 0) return { steps, outcome };
+  const heading = t('lesson.questions');
+  return {
+    steps: [...steps, { key: 'questions', entrance: 'step', heading, notes: [], questions: polls }],
+    outcome,
+  };
+}
+
+function playedSteps(
+  chapter: Exclude<Chapter, { kind: 'lesson' | 'free-play' }>,
+  own: OwnPart | null,
+  questions: readonly Question[],
+): Pick<Section, 'steps' | 'outcome'> {
   switch (chapter.kind) {
     case 'round':
       return roundSteps(chapter, own, questions);
     case 'board':
       return pagesOf(chapter)?.steps(chapter, own, questions) ?? { steps: [], outcome: [] };
-    case 'lesson':
-      return lessonSteps(chapter, own, questions);
-    case 'free-play':
-      return freePlaySteps(chapter, own, questions);
     case 'comparison':
       return comparisonSteps(chapter, own, questions);
   }

@@ -97,7 +97,7 @@ function lessonChapter(
   };
 }
 
-/** A question about a picture goes to that picture's chapters, and any other to the act's first. */
+/** A question about a picture goes to that picture's chapters, the guide's to the act's first, and any other to its last. */
 function withQuestions(
   chapters: readonly Chapter[],
   questions: readonly PastQuestion[],
@@ -105,7 +105,8 @@ function withQuestions(
 ): Chapter[] {
   const belongsTo = (chapter: Chapter, { number, about }: PastQuestion): boolean => {
     const { topic } = stored.questions.current.asked[number - 1]?.question ?? {};
-    if (topic === undefined || !('picture' in topic)) return chapter === chapters[0];
+    if (topic === undefined) return chapter === chapters.at(-1);
+    if (!('picture' in topic)) return chapter === chapters[0];
     if (about === 'seats' || about === 'drawing')
       return chapter.kind === 'comparison' && chapter.comparison.picture.number === topic.picture;
     return chapter.kind === 'round' && (chapter.round?.picture.number ?? topic.picture) === topic.picture;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { MissedQuestion } from '#shared/wire/class-overview.ts';
-  import { worded } from '#client/src/features/story/questions.ts';
+  import { isTeachersOwn, worded } from '#client/src/features/story/questions.ts';
   import type { Section, StoryStep } from '#client/src/features/story/step.ts';
   import { storyPath } from '#client/src/features/story/story-path.ts';
   import { answerText, happenedIn } from '#client/src/text/questions.ts';
@@ -24,7 +24,10 @@
   const { answered, right, commonestWrong } = $derived(missed);
   const question = $derived(worded(missed.question, false));
   const section = $derived(sections.find(({ questions }) => questions.some(isThisQuestion)));
-  const partTitle = $derived(section?.title ?? question.lessonTitle);
+  const partTitle = $derived.by(() => {
+    if (!isTeachersOwn(question)) return section?.title ?? question.lessonTitle;
+    return t(question.practice === undefined ? 'missed.ownQuestion' : 'missed.case');
+  });
   const wrongAnswer = $derived.by(() => {
     const answer = answerText(question, commonestWrong.answer);
     return commonestWrong.hasRightChoice ? t('missed.withMistake', { answer }) : answer;

@@ -5,9 +5,11 @@ export const t = defineMessages({
   failed: 'Couldn’t load the class’s results. Check your connection and try again.',
 
   'missed.text':
-    '{count, plural, one {The question} other {The questions}} that most students got wrong at first, with the commonest wrong answer.',
+    '{count, plural, one {The question} other {The questions}} with the most wrong answers at first, and the commonest mistake.',
   'missed.noAnswers':
-    'Once your class has answered some questions, those that most students got wrong appear here.',
+    'Once your class has answered some questions, those with the most wrong answers appear here.',
+  'missed.ownQuestion': 'Your own question',
+  'missed.case': 'Practice case',
   'missed.none': 'Nearly everybody got every question right.',
   'missed.wrong': 'Commonest wrong answer:',
   'missed.right': 'Right answer:',

@@ -28,8 +28,6 @@ export type VisitorState = {
   readonly limits: () => PersonLimits;
   /** Whether this server still serves the class. */
   readonly isServed: () => boolean;
-  /** Whether refusals may carry `reason` and `values`, which released clients reject. */
-  readonly acceptsReasons: boolean;
 };
 
 /**
@@ -103,7 +101,7 @@ export class Dispatcher {
 
   #refuse(answer: Refusal): Refusal {
     this.#deps.gauge.refused(answer.code);
-    return this.#visitorState.acceptsReasons ? answer : refusal(answer.code, answer.message);
+    return answer;
   }
 }
 

@@ -25,8 +25,6 @@ export interface Client {
   readonly pageAddress: string | null;
   /** Whether it expects the `lesson` event, as clients written before slides do. */
   readonly usesLegacyLessons: boolean;
-  /** Whether it asked for the `reason` of refusals. */
-  readonly acceptsReasons: boolean;
   /** How long its connection may stall before it should say so. Missing where there is no network. */
   readonly slowAfterMs?: number;
 }
@@ -96,8 +94,7 @@ export class Gateway {
     const visitor: Visitor = { role, classroom, connection, person, slowAfterMs, signIn: this.#deps.signIn };
     const own = new PersonLimits(role === 'student' ? 'newcomer' : role);
     const limits = () => (visitor.person === null ? own : this.#seatLimits.of(classroom, visitor.person));
-    const { acceptsReasons } = client;
-    const dispatcher = new Dispatcher(visitor, { limits, isServed, acceptsReasons }, this.#deps);
+    const dispatcher = new Dispatcher(visitor, { limits, isServed }, this.#deps);
     this.#live.add(connection);
     gauge.connected(role);
     const { screenSessions, studentSessions, legacyLessons } = classroom;

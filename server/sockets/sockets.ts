@@ -141,7 +141,6 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
       // A class must not remember an address that ends with the tunnel.
       pageAddress: tunnelOf(socket.request) === undefined ? pageAddress(socket.request) : null,
       usesLegacyLessons: socket.handshake.query['lessons'] !== 'slides',
-      acceptsReasons: socket.handshake.query['refusals'] === 'reasons',
       slowAfterMs: config.SLOW_AFTER_MS,
     });
     if (session === null) return;

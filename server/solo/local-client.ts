@@ -33,7 +33,6 @@ export class LocalClient implements ClientConnection {
       connect: () => this,
       pageAddress: null,
       usesLegacyLessons: false,
-      acceptsReasons: true,
     });
     return null;
   }

@@ -36,10 +36,7 @@ export const Refusal = v.strictObject({
   code: RefusalCode,
   /** One sentence for logs and programs, in English. */
   message: v.string(),
-  /**
-   * Tells refusals with the same code apart, so that a page can word them: see `refusal-reasons.ts`. Released pages
-   * reject unknown fields, so it is sent only to a connection whose query has `refusals=reasons`.
-   */
+  /** Tells refusals with the same code apart, so that a page can word them: see `refusal-reasons.ts`. */
   reason: v.optional(v.string()),
   /** The values that the reason's sentence needs. */
   values: v.optional(v.record(v.string(), v.union([v.string(), v.number()]))),

@@ -1,25 +1,22 @@
-import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { instructorFailureText } from '#client/src/text/refusals/instructor/refusal-text.ts';
 import { failureText } from '#client/src/text/refusals/refusal-text.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor } from '../support/browser-line.ts';
 
-/** As release 0.5.0 parses a refusal. */
-const ReleasedRefusal = v.strictObject({ ok: v.literal(false), code: v.string(), message: v.string() });
-
-test('only a connection that asks for reasons gets them, and its page words them', async () => {
+test('a refusal has its reason and values, and the page words them', async () => {
   const { url } = await startApp();
   const { code, secret } = await openClass(url, { nodes: 3 });
-  const released = await connectInstructor(url, code, secret);
-  const current = await connectInstructor(url, code, secret, { query: { room: code, refusals: 'reasons' } });
-  const action = { kind: 'remove', node: 'n2' } as const;
-
-  const plain = v.parse(ReleasedRefusal, await released.request('people', action));
-  const detailed = await current.request('people', action);
-  expect(plain).toEqual({ ok: false, code: 'refused', message: 'node: there is no student at n2' });
-  expect(detailed).toEqual({ ...plain, reason: 'empty-node', values: { node: 'n2' } });
-  expect(!detailed.ok && instructorFailureText(detailed)).toBe('There is no student at n2.');
+  const teacher = await connectInstructor(url, code, secret);
+  const refusal = await teacher.request('people', { kind: 'remove', node: 'n2' });
+  expect(refusal).toEqual({
+    ok: false,
+    code: 'refused',
+    message: 'node: there is no student at n2',
+    reason: 'empty-node',
+    values: { node: 'n2' },
+  });
+  expect(instructorFailureText(refusal)).toBe('There is no student at n2.');
 });
 
 test.each([

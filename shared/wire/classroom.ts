@@ -49,8 +49,6 @@ export const Cue = v.variant('kind', [
     kind: v.literal('act'),
     forms: v.pipe(v.array(ClusterSetup), v.minLength(1), v.maxLength(FORMS_MAX)),
     overflow: Overflow,
-    /** Regroups the students if keeping their nodes would leave a group without any. */
-    spread: v.optional(v.boolean()),
   }),
   /** Like `act`, with a ready set-up in a cluster of the class's size. `lobby`: it waits for students first. */
   v.strictObject({

@@ -80,14 +80,13 @@ test('a small class that comes from one group is split, so that it has rivals', 
 });
 
 test.each([
-  ['is spread over the groups', { spread: true }, 3, 'ABC'],
-  ['keeps its nodes if every group has a student', { spread: true }, 1, 'AAA'],
-  ['keeps its nodes for a program that does not ask', {}, 3, 'AAA'],
-])('in free play after Three regions, a small class %s', async (_, fields, groups, expected) => {
+  ['is spread over the groups', 3, 'ABC'],
+  ['keeps its nodes if every group has a student', 1, 'AAA'],
+])('in free play after Three regions, a small class %s', async (_, groups, expected) => {
   const room = await VirtualClass.open({ form: setupForm(setupOf('regions'), 3) }, 3);
   const before = placesOf(room);
   const forms = [{ system: 'cassandra', workload: 'key-value', nodes: 12, groups }];
-  expect(await room.cue({ kind: 'act', forms, overflow: 'share', ...fields })).toEqual({ ok: true });
+  expect(await room.cue({ kind: 'act', forms, overflow: 'share' })).toEqual({ ok: true });
   await room.pass(500);
   expect(room.students.map(groupOf).sort().join('')).toBe(expected);
   if (expected === 'AAA') expect(placesOf(room)).toEqual(before);

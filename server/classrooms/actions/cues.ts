@@ -70,7 +70,7 @@ export class Cues {
     const { stored, act, acts, activities, screenSessions } = this.#deps;
     switch (cue.kind) {
       case 'act':
-        return acts.start(cue, ref);
+        return acts.start({ ...cue, fillsEmptyGroups: true }, ref);
       case 'ready-setup':
         return this.#startReadySetup(cue, ref);
       case 'groups':

@@ -69,7 +69,7 @@ export type NextAct = Omit<ClassOptions, 'overflow' | 'setup'> & {
   /** Spreads the students evenly over new groups. */
   readonly rebalances?: boolean;
   /** Does so only if keeping their nodes would leave a group without students. */
-  readonly spread?: boolean | undefined;
+  readonly fillsEmptyGroups?: boolean;
 } & Pick<Act, 'opensIn' | 'whatIf' | 'returnsTo'>;
 
 /**
@@ -308,7 +308,7 @@ export class Acts {
   #deal(
     guests: readonly Guest[],
     headers: readonly Header[],
-    { forms, lesson, keepsSeats, rebalances, spread }: NextAct,
+    { forms, lesson, keepsSeats, rebalances, fillsEmptyGroups }: NextAct,
   ): ReadonlyMap<PersonId, NodeAddress> {
     const before = this.#deps.seated().map(({ cluster }) => cluster.sequencer.simulation.header);
     const tables = headers.map((header): Table => {
@@ -332,7 +332,7 @@ export class Acts {
       dealt = dealInGroups(guests, tables, keepsNodes ? before.length : 0, !hasSameGroups);
     } else {
       dealt = deal(guests, tables, before.length);
-      if (spread === true && leavesGroupEmpty(dealt, tables))
+      if (fillsEmptyGroups === true && leavesGroupEmpty(dealt, tables))
         dealt = dealInGroups(guests, tables, before.length, true);
     }
     return new Map(

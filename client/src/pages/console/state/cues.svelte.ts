@@ -52,7 +52,7 @@ export class Cues extends ControlStatuses {
 
   /** Starts the next act with the same students and one cluster per form. */
   act(forms: ActCue['forms'], overflow: Overflow): Promise<boolean> {
-    return this.#send('act', { kind: 'act', forms, overflow, spread: true });
+    return this.#send('act', { kind: 'act', forms, overflow });
   }
 
   /** Starts the next act with a ready set-up. The server sizes its cluster. */

@@ -22,7 +22,6 @@ import { Participation } from './acts/participation.ts';
 import type { SeatedCluster } from './acts/seated-cluster.ts';
 import { Tallies } from './acts/tallies.ts';
 import type { ClassroomDeps } from './classroom-deps.ts';
-import { LegacyLessonAdapter } from './legacy/lesson-adapter.ts';
 import type { StoredClassroom } from './state/stored-classroom.ts';
 import { ClassChallenge } from './teaching/class-challenge.ts';
 import { Goals } from './teaching/goals.ts';
@@ -65,7 +64,6 @@ export class Classroom {
   readonly presses: PressLog;
   readonly challenge: ClassChallenge;
   readonly consoles: Consoles;
-  readonly legacyLessons: LegacyLessonAdapter;
   readonly #deps: ClassroomDeps;
   readonly #screenConnections = new ScreenConnections();
   readonly #closed = new AbortController();
@@ -139,13 +137,11 @@ export class Classroom {
       guide,
       lesson: () => lessons.driver,
     });
-    const legacyLessons = new LegacyLessonAdapter(lessons, roster);
     this.#lessons = lessons;
     const goals = new Goals({ questions, history, clusters, grader, clock });
-    this.legacyLessons = legacyLessons;
 
     const screenConnections = this.#screenConnections;
-    const screens = new Screens(() => this.#viewSources(), screenConnections, legacyLessons, clock);
+    const screens = new Screens(() => this.#viewSources(), screenConnections, clock);
     this.#screens = screens;
     const onChange = (): void => screens.classChanged();
     const meetings = new MeetingRecorder({ stored, clock, isHere: (person) => attendance.isHere(person) });
@@ -207,7 +203,6 @@ export class Classroom {
         whatIfs,
         challenge,
         lessons,
-        legacyLessons,
         wallClusters,
       },
       log,

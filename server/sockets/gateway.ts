@@ -23,8 +23,6 @@ export interface Client {
   connect(mayShow: () => boolean): ClientConnection;
   /** The address at which its page was opened, where known. */
   readonly pageAddress: string | null;
-  /** Whether it expects the `lesson` event, as clients written before slides do. */
-  readonly usesLegacyLessons: boolean;
   /** How long its connection may stall before it should say so. Missing where there is no network. */
   readonly slowAfterMs?: number;
 }
@@ -97,11 +95,10 @@ export class Gateway {
     const dispatcher = new Dispatcher(visitor, { limits, isServed }, this.#deps);
     this.#live.add(connection);
     gauge.connected(role);
-    const { screenSessions, studentSessions, legacyLessons } = classroom;
+    const { screenSessions, studentSessions } = classroom;
     if (admission.kind === 'screen') screenSessions.attachWall(connection, admission.cluster);
     else if (admission.kind === 'instructor') {
       const { secret, cluster } = admission;
-      if (client.usesLegacyLessons) legacyLessons.subscribe(connection);
       screenSessions.attachConsole(connection, { secret, cluster, address: client.pageAddress });
     } else if (person !== null) studentSessions.attach(person, connection, admission.resume);
     return {

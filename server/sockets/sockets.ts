@@ -140,7 +140,6 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
       connect: (mayShow) => new SocketConnection(socket, clock, deps.gauge, mayShow),
       // A class must not remember an address that ends with the tunnel.
       pageAddress: tunnelOf(socket.request) === undefined ? pageAddress(socket.request) : null,
-      usesLegacyLessons: socket.handshake.query['lessons'] !== 'slides',
       slowAfterMs: config.SLOW_AFTER_MS,
     });
     if (session === null) return;

@@ -32,7 +32,6 @@ export class LocalClient implements ClientConnection {
     this.#session = gateway.attach(admission, {
       connect: () => this,
       pageAddress: null,
-      usesLegacyLessons: false,
     });
     return null;
   }

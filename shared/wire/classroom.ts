@@ -17,7 +17,6 @@ import { MarkAnswersCue, UNMARKED_EVENT } from './marking.ts';
 import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
 import { Count, uncheckedSchema, type Contract } from './event.ts';
-import { LESSON_EVENT } from './lesson.ts';
 import { REVISION_EVENT } from './presses.ts';
 import { PHRASES_EVENT, PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { QUIZ_CUES } from './quiz-cues.ts';
@@ -81,8 +80,6 @@ export const Cue = v.variant('kind', [
   v.strictObject({ kind: v.literal('grade') }),
   /** Removes the question from the screens. */
   v.strictObject({ kind: v.literal('dismiss') }),
-  /** Advances the lesson to this point, counted from 0. During a point, bots send the requests that people have not. */
-  v.strictObject({ kind: v.literal('point'), point: Count }),
   SlideCue,
   WhatIfCue,
   LessonLanguageCue,
@@ -199,7 +196,6 @@ const CLASSROOM_EVENTS = {
     phrases: PHRASES_EVENT,
     quiz: QUIZ_EVENT,
     case: CASE_EVENT,
-    lesson: LESSON_EVENT,
     slide: SLIDE_EVENT,
     'lesson-languages': LESSON_LANGUAGES_EVENT,
     unmarked: UNMARKED_EVENT,

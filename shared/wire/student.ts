@@ -176,11 +176,6 @@ export const STUDENT_EVENTS = {
     phrases: PHRASES_EVENT,
     quiz: QUIZ_EVENT,
     case: CASE_EVENT,
-    card: {
-      roles: ['student'],
-      schema: v.strictObject({ request: v.nullable(Request) }),
-      text: 'The request that the lesson wants this student to send now, with an `operate` of exactly this request; null when there is none.',
-    },
     activity: ACTIVITY_EVENT,
     ...DECISION_EVENTS.server,
     fates: FATES_EVENT,

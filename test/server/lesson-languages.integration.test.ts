@@ -2,10 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { planOf } from '#shared/teaching/planning/plan.ts';
-import { pointsOf } from '#shared/teaching/planning/points.ts';
-import { BUILT_IN } from '../lessons/support.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { pressNext } from '../support/lesson-line.ts';
 import { startServerProcess } from '../support/server-process.ts';
 
 const LESSON = '37-nobody-has-both';
@@ -30,16 +28,13 @@ const latestSlide = (teacher) => teacher.all('slide').at(-1);
 
 /** The lesson's exercise, whose question the server words, and whose task a worker does. */
 async function exerciseIn(teacher) {
-  const send = (cue) => teacher.request('cue', { ref: newRef(), cue });
   // The lobby has its picture once a worker has rehearsed the lesson.
   await vi.waitFor(() => expect(latestSlide(teacher).slide.content.scene).not.toBeNull(), WAIT_MS);
-  // Going back from the prediction spares the wait for the scene before the exercise.
-  const points = pointsOf(planOf(BUILT_IN.find(({ id }) => id === LESSON)));
-  await send({ kind: 'point', point: points.findIndex(({ kind }) => kind === 'ask') });
+  await teacher.request('everywhere', { ref: newRef(), command: { kind: 'pace', perMille: 10_000 } });
   return vi.waitFor(async () => {
-    const { slide, notes } = latestSlide(teacher);
+    const { slide } = latestSlide(teacher);
     const isExercise = slide.exercise !== undefined && slide.content.kind === 'question';
-    if (!isExercise) await send({ kind: 'slide', move: 'back', act: notes.act, from: slide.index });
+    if (!isExercise) await pressNext(teacher);
     return [slide.content.question.choices[2], slide.exercise.display.task.choices[2]];
   }, WAIT_MS);
 }

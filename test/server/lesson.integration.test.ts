@@ -5,12 +5,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { SteppedClock } from '#scripts/support/storyboard/stepped-clock.ts';
 import { parseClassroomFile } from '#server/classrooms/state/file-format.ts';
 import { startApp, type TestAppOptions } from '../support/app.ts';
-import { connectInstructor, join, newRef, type BrowserLine } from '../support/browser-line.ts';
+import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
+import { advanceTo, playCards, pressNext } from '../support/lesson-line.ts';
 
 vi.setConfig({ testTimeout: 90_000 });
-
-const point = (number: number) => ({ ref: newRef(), cue: { kind: 'point', point: number } }) as const;
 
 async function open(url: string, body: object): Promise<{ status: number; body: Record<string, string> }> {
   const response = await fetch(`${url}/api/classrooms`, {
@@ -19,13 +18,6 @@ async function open(url: string, body: object): Promise<{ status: number; body: 
     body: JSON.stringify(body),
   });
   return { status: response.status, body: (await response.json()) as Record<string, string> };
-}
-
-/** A student who does what their card says. */
-function obey(line: BrowserLine): void {
-  line.socket.on('card', ({ request }: { request: object | null }) => {
-    if (request !== null) line.socket.emit('operate', { ref: newRef(), request }, () => undefined);
-  });
 }
 
 /** A class with its teacher, on a clock that runs only while the test waits. */
@@ -38,11 +30,8 @@ async function openOnSteppedClock(options: TestAppOptions = {}) {
   const { body: room } = await wait(open(url, { lesson: '05-both-said-yes' }));
   const [code, secret] = [room['code'] ?? '', room['secret'] ?? ''];
   const teacher = await wait(connectInstructor(url, code, secret));
-  const idle = (number: number) =>
-    clock.until(`point ${number} to be played`, () =>
-      teacher.all('lesson').some(({ lesson }) => lesson?.point === number && lesson.done === null),
-    );
-  return { url, folder, code, secret, teacher, wait, idle };
+  const playTo = (section: string) => wait(advanceTo(teacher, section));
+  return { url, folder, code, secret, teacher, wait, playTo };
 }
 
 // The one lesson that is played in real time.
@@ -52,30 +41,20 @@ test('a lesson is given by pressing one button: people act on their cards, bots 
   const [code, secret] = [room['code'] ?? '', room['secret'] ?? ''];
   const teacher = await connectInstructor(url, code, secret);
   const students = [await join(url, code, 'Ana'), await join(url, code, 'Ben'), await join(url, code, 'Cem')];
-  for (const { line } of students) obey(line);
-  const { lesson } = await teacher.next('lesson');
-  expect(lesson?.points.map(({ kind }) => kind)).toEqual(['before', 'ask', 'during', 'after', 'grade']);
-  const idle = (number: number) =>
-    teacher.next('lesson', (news) => news.lesson?.point === number && news.lesson.done === null);
+  for (const { line } of students) playCards(line);
 
-  expect(await teacher.request('cue', point(0))).toEqual({ ok: true });
-  await idle(0);
-  await teacher.request('cue', point(1));
+  await advanceTo(teacher, 'predict');
   const ana = students[0]?.line;
   await ana?.next('question', ({ question }) => question !== null);
   for (const [i, { line }] of students.entries())
     await line.request('answer', { question: 1, choice: i === 0 ? 3 : 0 });
-  await teacher.request('cue', point(2));
-  await idle(2);
-  await teacher.request('cue', point(3));
-  await idle(3);
-  await teacher.request('cue', point(4));
+  await advanceTo(teacher, 'result');
   const graded = await ana?.next('question', ({ question }) => question?.is === 'graded');
   expect(graded?.question).toMatchObject({ mine: 3, right: [0, 0, 0, 1] });
 });
 
 test('the same people are given one lesson after the other, and an act of the instructor’s own ends the lesson', async () => {
-  const { url, code, secret, teacher, wait, idle } = await openOnSteppedClock();
+  const { url, code, secret, teacher, wait, playTo } = await openOnSteppedClock();
   const give = async (body: object, proof = secret) => {
     const response = await fetch(`${url}/api/classrooms/${code}/lesson`, {
       method: 'POST',
@@ -85,10 +64,8 @@ test('the same people are given one lesson after the other, and an act of the in
     return { status: response.status, text: await response.text() };
   };
   const ana = await wait(join(url, code, 'Ana'));
-  obey(ana.line);
-  await wait(teacher.request('cue', point(0)));
-  await idle(0);
-  await wait(teacher.request('cue', point(1)));
+  playCards(ana.line);
+  await playTo('predict');
   expect(
     (await wait(ana.line.next('question', ({ question }) => question !== null))).question?.text,
   ).toContain('blue');
@@ -99,17 +76,17 @@ test('the same people are given one lesson after the other, and an act of the in
   const next = { lesson: '13-press-pay-again', ref: newRef() };
   expect((await wait(give(next))).status).toBe(201);
   expect((await wait(give(next))).status).toBe(201);
-  const { lesson } = await wait(teacher.next('lesson', (news) => news.lesson?.id === '13-press-pay-again'));
-  expect(lesson).toMatchObject({ point: -1, done: null });
+  const lobby = await wait(teacher.next('slide', ({ slide }) => slide?.lesson.id === '13-press-pay-again'));
+  expect(lobby.slide.index).toBe(0);
   await wait(ana.line.next('question', ({ question }) => question === null));
   const { act } = await wait(ana.line.next('part', (part) => part.act > 1));
   expect(act).toBe(2);
-  expect((await wait(teacher.request('cue', point(0)))).ok).toBe(true);
+  expect((await wait(pressNext(teacher))).ok).toBe(true);
 
   const form = { system: 'etcd', workload: 'key-value', nodes: 3, groups: 1 };
   const cue = { kind: 'act', forms: [form], overflow: 'refuse' } as never;
   expect((await wait(teacher.request('cue', { ref: newRef(), cue }))).ok).toBe(true);
-  await wait(teacher.next('lesson', (news) => news.lesson === null));
+  await wait(teacher.next('slide', ({ slide }) => slide === null));
 });
 
 test('a lesson that is none is refused with the place of the mistake', async () => {
@@ -124,23 +101,22 @@ test('a lesson that is none is refused with the place of the mistake', async () 
 
 test('a scene that is begun twice at once is played once, and a disk that fails meanwhile takes nobody along', async () => {
   const disk = new FaultyDisk();
-  const { folder, teacher, wait, idle } = await openOnSteppedClock({ disk: disk.disk });
-  const [first, second] = await wait(
-    Promise.all([teacher.request('cue', point(0)), teacher.request('cue', point(0))]),
-  );
-  expect([first, second]).toEqual([{ ok: true }, { ok: true }]);
-  await idle(0);
+  const { folder, teacher, wait, playTo } = await openOnSteppedClock({ disk: disk.disk });
+  await wait(teacher.next('slide'));
+  const replies = await wait(Promise.all([pressNext(teacher), pressNext(teacher)]));
+  expect(replies).toEqual([{ ok: true }, { ok: true }]);
+  expect((await wait(teacher.next('slide', ({ slide }) => slide.index > 0))).slide.index).toBe(1);
+  await playTo('predict');
   const [name = ''] = (await readdir(folder)).filter((one) => one.endsWith('.jsonl'));
   const writes = (await readFile(path.join(folder, name), 'utf8')).match(/"kind":"write"/g);
   expect(writes).toHaveLength(1);
 
-  await wait(teacher.request('cue', point(1)));
   const people = path.join(folder, name.replace('.jsonl', '.people.json'));
   const reached = () => parseClassroomFile(readFileSync(people, 'utf8'), name).lesson.reached;
   const asked = reached();
   disk.onCall = () => {
     if (reached() > asked) disk.failing.set('rename', 'ENOSPC');
   };
-  expect(await wait(teacher.request('cue', point(2)))).toEqual({ ok: true });
-  await idle(2);
+  expect(await wait(pressNext(teacher))).toEqual({ ok: true });
+  await wait(teacher.next('slide', ({ slide, notes }) => slide.index > asked && notes.next.does === 'slide'));
 });

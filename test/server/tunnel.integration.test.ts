@@ -12,9 +12,9 @@ import {
   connectScreen,
   connectStudent,
   join,
-  newRef,
   studentHello,
 } from '../support/browser-line.ts';
+import { advanceTo, playCards } from '../support/lesson-line.ts';
 import { LOG, SHARED_HOST, SHARED_URL, startEdge, startShareableApp } from '../support/tunnel.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -278,7 +278,7 @@ describe('the second port', () => {
   });
 
   test('carries a whole lesson for 30 students through HAProxy, and the class outlives it', async () => {
-    const { url, run, tunnel, clock, wait } = await startShared();
+    const { url, run, tunnel, wait } = await startShared();
     const edge = await startEdge(run.target);
     const { body: room } = await wait(
       request(url, 'POST /api/classrooms', null, { lesson: '05-both-said-yes' }),
@@ -295,23 +295,11 @@ describe('the second port', () => {
       connectStudent(edge, room.code, first.token, null, { transports: ['polling'] }),
     );
     const phones = [polling, ...students.slice(1).map(({ line }) => line)];
-    for (const { socket } of phones) {
-      socket.on('card', ({ request }) => {
-        if (request !== null) socket.emit('operate', { ref: newRef(), request }, () => undefined);
-      });
-    }
-    const { lesson } = await wait(teacher.next('lesson'));
-    for (const [point, { kind }] of lesson.points.entries()) {
-      await wait(teacher.request('cue', { ref: newRef(), cue: { kind: 'point', point } }));
-      if (kind === 'ask') {
-        await wait(polling.next('question', ({ question }) => question !== null));
-        await wait(Promise.all(phones.map((line) => line.request('answer', { question: 1, choice: 3 }))));
-      } else if (kind !== 'grade') {
-        await clock.until(kind, () =>
-          teacher.all('lesson').some((news) => news.lesson?.point === point && news.lesson.done === null),
-        );
-      }
-    }
+    phones.forEach(playCards);
+    await wait(advanceTo(teacher, 'predict'));
+    await wait(polling.next('question', ({ question }) => question !== null));
+    await wait(Promise.all(phones.map((line) => line.request('answer', { question: 1, choice: 3 }))));
+    await wait(advanceTo(teacher, 'result'));
     for (const line of phones) {
       const graded = await wait(line.next('question', ({ question }) => question?.is === 'graded'));
       expect(graded.question).toMatchObject({ mine: 3, right: [0, 0, 0, 1] });

@@ -46,8 +46,6 @@ export class Instructor extends Screen {
   readonly #nodes: readonly string[];
   #secret: string;
   #hasStarted = false;
-  /** The next point of the lesson that is given; null where there is none. */
-  #point: number | null = null;
   #slide: ServerPayload<'slide'> = { slide: null, notes: null };
   #canvas: CanvasView | null = null;
 
@@ -82,9 +80,6 @@ export class Instructor extends Screen {
     if (event === 'slide') this.#slide = JSON.parse(text) as ServerPayload<'slide'>;
     if (event === 'canvas') this.#canvas = (JSON.parse(text) as ServerPayload<'canvas'>).canvas;
     if (event === 'deciding') this.isByHand = true;
-    if (event !== 'lesson') return;
-    const { lesson } = JSON.parse(text) as ServerPayload<'lesson'>;
-    this.#point = lesson === null ? null : lesson.point + 1;
   }
 
   command(command: InstructorCommand): Promise<Answer | null> {
@@ -227,14 +222,8 @@ export class Instructor extends Screen {
     await this.request('ping', {});
     await (chance(2) === 0 ? this.request('look', { cluster: null }) : this.request('resync', {}));
     // As buttons offer it, but also when it is not its turn.
-    if (this.#point !== null && chance(3) !== 0) return chance(4) === 0 ? this.#press() : this.next();
+    if (this.#slide.notes !== null && chance(3) !== 0) return this.next();
     await this.request('cue', { ref: this.newRef(), cue: pick(CUES, chance) });
-  }
-
-  /** The one button of a lesson on an older console. */
-  async #press(): Promise<void> {
-    if (this.#point === null) return;
-    await this.request('cue', { ref: this.newRef(), cue: { kind: 'point', point: this.#point } });
   }
 
   async #moveSomebody(): Promise<void> {

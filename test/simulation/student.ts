@@ -1,3 +1,4 @@
+import type { OperationRequest } from '#shared/sim/operation.ts';
 import type { Hello, ServerPayload } from '#shared/wire/events.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { unflatten } from '#shared/wire/frame.ts';
@@ -24,7 +25,7 @@ export class Student extends Person {
   #running: { readonly run: string; readonly mirror: ReturnType<typeof nodeOf> } | null = null;
 
   /** What a lesson wants this student to ask. */
-  #card: ServerPayload<'card'>['request'] = null;
+  #card: OperationRequest | null = null;
 
   /** The node at which this student knows to sit. */
   get node(): string | null {
@@ -61,7 +62,8 @@ export class Student extends Person {
     if (event === 'case') void this.#answerCase(JSON.parse(text) as ServerPayload<'case'>);
     if (event === 'merging') void this.#propose(JSON.parse(text) as ServerPayload<'merging'>);
     if (event === 'painting') void this.#paint(JSON.parse(text) as ServerPayload<'painting'>);
-    if (event === 'card') this.#card = (JSON.parse(text) as ServerPayload<'card'>).request;
+    if (event === 'activity')
+      this.#card = (JSON.parse(text) as ServerPayload<'activity'>).activity?.card?.request ?? null;
     if (event === 'operation') {
       const { ref, id } = JSON.parse(text) as ServerPayload<'operation'>;
       this.world.promises.named(this.room, ref, this.#act, id);

@@ -71,9 +71,9 @@ test('a tap that arrives after a bot has played the card changes nothing', async
   expect(room.commands()[0]).toHaveLength(1);
 });
 
-test('a page of release 0.2 plays its card under a request ID of its own', async () => {
+test('a card that is recorded under another request ID, as in release 0.2, counts after a restart', async () => {
   const { room, student } = await withFirstCard();
-  await student.send('operate', { ref: newRef(), request: student.latest['card'].request });
+  await student.send('operate', { ref: newRef(), request: student.activity.card.request });
   await room.restart('kill');
   await room.until(() => room.teacher.notes.next.does === 'slide');
   expect(room.commands()[0]).toHaveLength(1);
@@ -85,7 +85,7 @@ test('a phone that was asleep comes back without the card that a bot has played'
   student.disconnect();
   await room.until(() => room.commands()[0].length === 1, 6000);
   student.connect(room.classroom);
-  expect([student.activity.card, student.latest['card'].request]).toEqual([null, null]);
+  expect(student.activity.card).toBeNull();
 });
 
 test('a slow student holds up their own cluster only', async () => {

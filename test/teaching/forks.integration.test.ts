@@ -140,13 +140,6 @@ describe('a class at a fork', () => {
       score: { right: 1, of: 1 },
     });
   });
-
-  test('is taken through the first branch by a console that jumps from point to point', async () => {
-    const room = await VirtualClass.open(forkedLesson(1), 1);
-    await room.cue({ kind: 'point', point: 0 });
-    expect(captionIn(room)).toBe('Three copies.');
-    await room.playTo('summary');
-  });
 });
 
 describe('a lesson file with a fork', () => {

@@ -53,13 +53,6 @@ test('a file’s lobby offers each of its translations, and a choice keeps the s
   expect(room.errors).toEqual([]);
 });
 
-test('a program that follows the `lesson` event gets the words in the chosen language', async () => {
-  const room = await VirtualClass.open(FILE, 1);
-  await together(room, choice('ja'));
-  await room.pass(500);
-  expect(room.teacher.latest['lesson'].lesson.words.title).toBe(FILE.translations.ja[title]);
-});
-
 test.each([
   ['fr', 'Est-ce que tout est clair ?', 'fr'],
   ['ja', 'Cassandra QUORUM は安全？', 'ja'],

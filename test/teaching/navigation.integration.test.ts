@@ -143,24 +143,6 @@ test('free play opens after the result, at the instructor’s pace', async () =>
   expect([state.pacePerMille, now > STAGED.script.until + 900]).toEqual([500, true]);
 });
 
-test('the points of socket contract 4 can be skipped and repeated', async () => {
-  const room = await VirtualClass.open(EXAMPLE, 1);
-  const lesson = () => room.teacher.latest['lesson'].lesson;
-  expect(lesson().points.map(({ kind, happenings }) => [kind, happenings.length])).toEqual([
-    ['before', 1],
-    ['ask', 0],
-    ['during', 4],
-    ['after', 1],
-    ['grade', 0],
-  ]);
-  for (const point of [1, 1, 0, 3, 3, 4]) {
-    expect(await room.cue({ kind: 'point', point })).toEqual({ ok: true });
-    await room.until(() => lesson().done === null);
-  }
-  expect(room.commands()[0]).toHaveLength(6);
-  expect(room.wall.question).toMatchObject({ is: 'graded', right: [0, 1, 0] });
-});
-
 test('what a console is sent grows no faster than the lesson', async () => {
   const file = JSON.parse(readFileSync(new URL('../lessons/files/big-load.json', import.meta.url), 'utf8'));
   const bytes = [];

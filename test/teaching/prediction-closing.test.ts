@@ -8,7 +8,6 @@ test.each<[string, (room: VirtualClass) => Promise<unknown>]>([
   ['Next', next],
   ['Next during the second vote', (room) => room.press('vote-again').then(() => next(room))],
   ['Next while a poll covers it', (room) => room.cue({ kind: 'ask', question: POLL }).then(() => next(room))],
-  ['the `point` cue', (room) => room.cue({ kind: 'point', point: 2 })],
 ])('the prediction closes when the run starts, by %s', async (_, startRun) => {
   const room = await VirtualClass.open(STAGED, 2);
   const [early, late] = room.students;

@@ -154,9 +154,9 @@ class UnrulyClass {
         : {}),
       vote: [25, student((one) => one.question !== null && this.#vote(one))],
       'tap a card': [15, () => holders().length > 0 && this.#twice(this.#tapOf(this.#pick(holders())))],
-      'tap a card on an older page': [
+      'send a card’s request under another ID': [
         3,
-        interfere(() => holders().some((one) => this.#operate(one, one.latest['card'].request))),
+        interfere(() => holders().some((one) => this.#operate(one, one.activity.card.request))),
       ],
       'tap anything': [6, interfere(student((one) => this.#operate(one, this.#anyRequest())))],
       sleep: [4, student((one) => one.disconnect())],
@@ -178,7 +178,16 @@ class UnrulyClass {
       ],
       poll: [2, () => cue({ kind: 'ask', question: POLL })],
       'question bar': [4, () => cue({ kind: this.#pick(['close', 'reveal', 'again', 'grade', 'dismiss']) })],
-      'point of an older console': [1, () => cue({ kind: 'point', point: this.#chance(6) })],
+      'next from an outdated console': [
+        1,
+        () =>
+          cue({
+            kind: 'slide',
+            move: 'next',
+            act: room.classroom.stored.history.number,
+            from: this.#chance(6),
+          }),
+      ],
       pause: [2, () => command({ kind: 'hold', held: this.#chance(2) === 0 })],
       pace: [1, () => command({ kind: 'pace', perMille: this.#pick([500, 1000, 10_000]) })],
       fault: [2, interfere(() => command(this.#anyFault(node())))],
@@ -318,9 +327,7 @@ class UnrulyClass {
     await room.pass(600);
     const screens = [room.teacher, room.wall, ...room.students.filter(({ connection }) => connection.open)];
     const viewOf = ({ latest }: Screen) =>
-      ['question', 'card', 'activity', 'slide', 'lesson', 'part', 'turn', 'moves'].map(
-        (event) => latest[event],
-      );
+      ['question', 'activity', 'slide', 'part', 'turn', 'moves'].map((event) => latest[event]);
     const before = screens.map(viewOf);
     expect(screens.map((screen) => viewOf(room.reload(screen)))).toEqual(before);
     await room.settle(

@@ -23,10 +23,8 @@ const VIEWS = [
   'phrases',
   'quiz',
   'case',
-  'card',
   'activity',
   'slide',
-  'lesson',
   'slow-motion',
   'part',
   'classroom',
@@ -77,8 +75,6 @@ export class Screen {
   onTurn: (turn) => void = nothing;
   /** Gets every event, including those of the node, which `latest` does not keep. */
   onEvent: (event: string, payload) => void = nothing;
-  /** For a console: whether it gets the `lesson` event. */
-  usesLegacyLessons = true;
 
   constructor(readonly role: 'student' | 'instructor' | 'screen') {}
 
@@ -125,7 +121,6 @@ export class Screen {
     [this.connection, this.classroom] = [connection, classroom];
     if (this.role === 'screen') classroom.screenSessions.attachWall(connection, null);
     if (this.role === 'instructor') {
-      if (this.usesLegacyLessons) classroom.legacyLessons.subscribe(connection);
       classroom.screenSessions.attachConsole(connection, { secret, cluster: null, address: null });
     }
     if (this.person !== null) classroom.studentSessions.attach(this.person, connection, null);

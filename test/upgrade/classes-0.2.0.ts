@@ -14,7 +14,7 @@ export function testClassesOf020(store: 'folder' | 'redis', serve: Serve): void 
 
   async function finishLesson(instructor: Instructor, students: Student[]) {
     await instructor.commandAll({ kind: 'pace', perMille: 10_000 });
-    await instructor.playThrough('grade');
+    await instructor.advanceTo('result');
     const graded = async (client: Client) =>
       (await client.waitFor('question', ({ question }) => question?.is === 'graded')).question;
     const grades = await Promise.all(students.map(graded));

@@ -6,7 +6,9 @@ import { io, type Socket } from 'socket.io-client';
  * A client as a third party would have written it against a release: HTTP and socket contract 5. It imports
  * nothing from the product, so it cannot follow a breaking change by accident.
  */
-const WIRE = 5;
+
+/** The writer of fixtures lowers it for an earlier release. */
+export const contract = { version: 5 };
 const TIMEOUT_MS = 120_000;
 
 export const CUT = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
@@ -21,7 +23,7 @@ export class Client {
 
   constructor(url: string, code: string, auth: object) {
     const options = { transports: ['websocket'], forceNew: true, reconnection: false };
-    this.socket = io(url, { ...options, query: { room: code }, auth: { wire: WIRE, ...auth } });
+    this.socket = io(url, { ...options, query: { room: code }, auth: { wire: contract.version, ...auth } });
     this.socket.onAny((event, payload) => (this.latest[event] = payload));
     this.socket.on('connect_error', (error) => (this.latest['connect_error'] = error.message));
   }
@@ -55,8 +57,6 @@ export class Client {
 }
 
 export class Student extends Client {
-  /** Whether the student sends the request on each card as soon as it arrives. */
-  playsCards = true;
   /** Chooses the option for each decision as it arrives. Null leaves the decision open. */
   chooseOption: (decision) => string | null = () => null;
   token: string | null;
@@ -67,8 +67,9 @@ export class Student extends Client {
   constructor(url: string, code: string, token: string | null = null) {
     super(url, code, { role: 'student', token, resume: null });
     this.token = token;
-    this.socket.on('card', ({ request }) => {
-      if (request !== null && this.playsCards) this.socket.emit('operate', { ref: randomUUID(), request });
+    this.socket.on('activity', ({ activity }) => {
+      const card = activity?.card;
+      if (card) this.socket.emit('operate', { ref: card.ref, request: card.request });
     });
     this.socket.on('turn', () => void this.decide());
   }
@@ -121,17 +122,6 @@ export class Instructor extends Client {
   async letTimePass(ms: number): Promise<void> {
     const { now } = await this.waitFor('clock');
     await this.waitFor('clock', (clock) => clock.now >= now + ms);
-  }
-
-  /** Plays the lesson's remaining points, up to and including the one of this kind. */
-  async playThrough(kind: 'before' | 'ask' | 'during' | 'after' | 'grade'): Promise<void> {
-    const { lesson } = await this.waitFor('lesson', ({ lesson }) => lesson?.done === null);
-    const last = lesson.points.findIndex((point) => point.kind === kind);
-    if (last < 0) throw new Error(`the lesson has no point "${kind}"`);
-    for (let point = lesson.point + 1; point <= last; point++) {
-      await this.cue({ kind: 'point', point });
-      await this.waitFor('lesson', ({ lesson }) => lesson.point === point && lesson.done === null);
-    }
   }
 
   /** Presses Next as soon as the current slide is over. */

@@ -38,7 +38,9 @@ test('lesson files downloaded from version 0.2.0 open a class with their own wor
   const { url } = await startApp();
   for (const file of sweepEvery(5, downloadsOf('0.2.0'))) {
     const instructor = await open(url, file);
-    expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id: file.id, words: file.words });
+    const { slide, notes } = await instructor.waitFor('slide');
+    expect(slide.lesson).toMatchObject({ id: file.id, title: file.words.title });
+    expect(notes.question).toMatchObject({ text: file.words.question, choices: file.words.choices });
     await instructor.commandAll({ kind: 'end' });
   }
 });
@@ -47,7 +49,7 @@ test('a teacher’s lesson file for version 0.2.0 plays to its grade', async () 
   const { url } = await startApp();
   const instructor = await open(url, readJson(fixturesOf('0.2.0'), 'teacher-lesson.json'));
   await instructor.commandAll({ kind: 'pace', perMille: 10_000 });
-  await instructor.playThrough('grade');
+  await instructor.advanceTo('result');
   const { question } = await instructor.waitFor('question', ({ question }) => question?.is === 'graded');
   expect(question.right).toEqual([0, 1, 0]);
 });

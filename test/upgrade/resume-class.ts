@@ -53,12 +53,12 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
   expect(await read('progress')).toMatchObject({ isOver: false, students: expect.any(Number) });
 
   if (saved.instructor.lesson !== null) {
-    const { id, words, points, point } = saved.instructor.lesson;
-    expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id, words, points, point });
+    const { id, words } = saved.instructor.lesson;
+    expect((await instructor.waitFor('slide')).slide.lesson).toMatchObject({ id, title: words.title });
   }
   const asked = saved.instructor.question;
   // A lesson in its lobby has asked nothing yet.
-  if (asked && (asked.is === 'open' || saved.instructor.lesson !== null)) {
+  if (asked && (asked.is === 'open' || (saved.instructor.lesson ?? saved.instructor.slide))) {
     const { text, choices, counts } = asked;
     // A week later, each vote counts again once its student is back, which the next update shows.
     await expect

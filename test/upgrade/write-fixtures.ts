@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { compressFixtures } from '../support/fixture-files.ts';
+import { contract } from './client.ts';
 import { readJson } from './fixtures.ts';
 import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browser-0.3.2.ts';
 import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
@@ -101,6 +102,7 @@ if (existsSync(path.join(folder, 'lessons')))
 
 const release = new Release(checkout, folder);
 if (!(release.version in WRITERS)) throw new Error(`Add version ${release.version} to WRITERS first`);
+if (release.version.localeCompare('1.2.0', 'en', { numeric: true }) <= 0) contract.version = 4;
 await writeLessons(release);
 await WRITERS[release.version](release);
 compressFixtures(folder);

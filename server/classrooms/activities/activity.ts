@@ -3,7 +3,6 @@ import type { Cue } from '#shared/wire/classroom.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import type { RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
-import type { LegacyLessonAdapter } from '../legacy/lesson-adapter.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { ClassChallenge } from '../teaching/class-challenge.ts';
 import type { Goals } from '../teaching/goals.ts';
@@ -63,7 +62,6 @@ export interface ActivityDeps {
   readonly whatIfs: WhatIfs;
   readonly challenge: ClassChallenge;
   readonly lessons: LessonControl;
-  readonly legacyLessons: LegacyLessonAdapter;
   /** The clusters that the instructor has chosen for the wall. */
   readonly wallClusters: () => readonly string[];
 }

@@ -8,16 +8,15 @@ import { decidingMessages, extraTimeMessage, turnMessages } from '../views/turn-
 import type { ActivityView, StudentViewer, Viewer } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
-const CUES = ['slide', 'what-if', 'point', 'lesson-language'] as const;
+const CUES = ['slide', 'what-if', 'lesson-language'] as const;
 type OwnCue = CueOf<(typeof CUES)[number]>;
 
 /** A lesson has an act to itself, so it starts with a clear screen and never gives way: a poll only covers it. */
 export function lessonActivity(deps: ActivityDeps): ClassActivity<OwnCue> {
-  const { lessons, legacyLessons } = deps;
+  const { lessons } = deps;
   return {
     cues: CUES,
     run(cue, ref) {
-      if (cue.kind === 'point') return legacyLessons.goToPoint(cue.point);
       if (cue.kind === 'lesson-language') return lessons.chooseLanguage(cue);
       return cue.kind === 'slide' ? lessons.press(cue, ref) : lessons.whatIf(cue);
     },

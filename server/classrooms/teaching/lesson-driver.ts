@@ -262,7 +262,7 @@ export class LessonDriver {
     await this.#releaseHolds();
     if (this.isPlaying || to === undefined) return;
     if (this.fork?.slide === shown) return this.playBranch(null);
-    await this.#advance(to, this.plan.slides[reached]?.stepsEnd ?? 0);
+    await this.#advance(to);
   }
 
   /** Without an `option`, the vote decides. */
@@ -289,11 +289,6 @@ export class LessonDriver {
 
   voteAgain(): Promise<void> {
     return this.#change((teaching, isPresent) => voteAgain(teaching, this.act, isPresent));
-  }
-
-  /** Jumps forwards or back. When it moves forwards, bots play the cards before step `firstCard`. */
-  goToSlide(slide: number, firstCard: number): Promise<void> {
-    return slide > this.#position.reached ? this.#advance(slide, firstCard) : this.#show(slide);
   }
 
   async gradesFor(kind: 'prediction' | 'apply'): Promise<Graded> {
@@ -348,9 +343,10 @@ export class LessonDriver {
     return this.#change((teaching, isPresent) => review(teaching, this.act, slide, isPresent));
   }
 
-  async #advance(to: number, firstCard: number): Promise<void> {
+  async #advance(to: number): Promise<void> {
     const { gradingSlide, resultSlide } = this.plan;
     const { reached } = this.#position;
+    const firstCard = this.plan.slides[reached]?.stepsEnd ?? 0;
     const graded = reached < gradingSlide && to >= gradingSlide ? await this.gradesFor('prediction') : null;
     const reveals = this.plan.slides.slice(reached, to).some(({ spec }) => spec.kind === 'exercise');
     const rehearsal = reveals ? await this.#rehearsal.latest : null;

@@ -88,7 +88,7 @@ function triedOptionsOf(driver: LessonDriver): PresenterNotes['triedOptions'] {
 }
 
 /** The cards that students have yet to play, in all clusters. */
-export function pendingCards({ players }: LessonDriver, roster: Roster): { name: string; card: Card }[] {
+function pendingCards({ players }: LessonDriver, roster: Roster): { name: string; card: Card }[] {
   return players.flatMap(({ cluster, cards }) =>
     cards.flatMap((card) => {
       const person = cluster.seats.whoIsAt(card.node) ?? roster.at(cluster.id, card.node)[0];

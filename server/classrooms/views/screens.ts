@@ -5,7 +5,7 @@ import type { Connection, PersonId } from '#server/clusters/seats/connection.ts'
 import type { SeatedStudent } from '#server/clusters/seats/seats.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ScreenConnections } from './screen-connections.ts';
-import { message, Publisher, type Message } from './publisher.ts';
+import { message, Publisher } from './publisher.ts';
 import { Snapshot, type ViewSources } from './snapshot.ts';
 
 /** Changes that are not urgent are collected for this long, in real milliseconds. */
@@ -19,17 +19,6 @@ const SLICE_MS = 30;
 /** Consoles and walls also show what changes without an event, such as a phone that has stopped answering. */
 const REFRESH_MS = 1000;
 
-/** Adapts views for clients of earlier releases, just before they are sent. */
-export interface ViewAdapter {
-  adaptStudentView(
-    view: readonly Message[],
-    seated: SeatedCluster,
-    person: PersonId,
-    node: NodeId,
-  ): readonly Message[];
-  adaptConsoleView(view: readonly Message[], connection: Connection): readonly Message[];
-}
-
 /**
  * Publishes views when their sources have changed. The `publish` methods do so at once. The others only note a change,
  * so that changes in quick succession become one update.
@@ -37,7 +26,6 @@ export interface ViewAdapter {
 export class Screens {
   readonly #sources: () => ViewSources;
   readonly #screenConnections: ScreenConnections;
-  readonly #adapter: ViewAdapter;
   readonly #clock: Clock;
   readonly #publisher = new Publisher();
   /** Clusters whose students' views may be out of date, oldest first. */
@@ -52,15 +40,9 @@ export class Screens {
   #studentsDueAt = -Infinity;
   #screensPublishedAt = -Infinity;
 
-  constructor(
-    sources: () => ViewSources,
-    screenConnections: ScreenConnections,
-    adapter: ViewAdapter,
-    clock: Clock,
-  ) {
+  constructor(sources: () => ViewSources, screenConnections: ScreenConnections, clock: Clock) {
     this.#sources = sources;
     this.#screenConnections = screenConnections;
-    this.#adapter = adapter;
     this.#clock = clock;
   }
 
@@ -130,7 +112,7 @@ export class Screens {
     snapshot = new Snapshot(this.#sources()),
   ): boolean {
     const view = snapshot.studentView(seated, person, node);
-    return this.#publisher.publish(connection, this.#adapter.adaptStudentView(view, seated, person, node));
+    return this.#publisher.publish(connection, view);
   }
 
   /** Publishes to consoles and walls, and returns the snapshot for the students. */
@@ -205,9 +187,7 @@ export class Screens {
     this.#screenConnections.notify((connection, role, seated) => {
       this.#publisher.publish(
         connection,
-        role === 'screen'
-          ? snapshot.wallView(seated)
-          : this.#adapter.adaptConsoleView(snapshot.consoleView(seated), connection),
+        role === 'screen' ? snapshot.wallView(seated) : snapshot.consoleView(seated),
       );
     });
   }

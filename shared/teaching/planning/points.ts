@@ -2,10 +2,10 @@ import type { LessonPlan } from './plan.ts';
 import { isOwnScene } from '../slides/builder.ts';
 
 /**
- * A stage of a lesson as socket contract 4 has it: the `point` cue moves from one to the next. Each covers one or more
- * slides, and the steps from `firstStep` to before `stepsEnd`.
+ * A stage of a lesson, by which release 0.2 stored how far a class had got. Each covers one or more slides, and the
+ * steps from `firstStep` to before `stepsEnd`.
  */
-export type Point = {
+type Point = {
   readonly kind: 'before' | 'ask' | 'during' | 'after' | 'grade';
   readonly lastSlide: number;
   readonly firstStep: number;
@@ -30,11 +30,4 @@ export function pointsOf({ slides, steps, questionSlide, resultSlide, recoveredA
   add('after', scenes.at(-1) ?? questionSlide);
   add('grade', resultSlide);
   return points;
-}
-
-/** The index of the point that a slide belongs to; -1 in the lobby. */
-export function pointAt(points: readonly Point[], slide: number): number {
-  if (slide === 0) return -1;
-  const index = points.findIndex(({ lastSlide }) => lastSlide >= slide);
-  return index === -1 ? points.length - 1 : index;
 }

@@ -127,7 +127,7 @@ export class Server {
     const instructor: Instructor = io(this.url, {
       transports: ['websocket'],
       forceNew: true,
-      query: { room: code, lessons: 'slides', classroom: 'deltas' },
+      query: { room: code, classroom: 'deltas' },
       auth: { wire: WIRE_VERSION, role: 'instructor', secret },
       ackTimeout: 30_000,
     });

@@ -5,8 +5,20 @@ import type { Scenario } from './classes.ts';
 
 const write = (key: string, value: string) => ({ kind: 'write', key, value });
 
+/** Plays the lesson's remaining points, up to and including the one of this kind. This release has no slides. */
+async function playThrough(instructor: Instructor, kind: 'ask' | 'during' | 'after'): Promise<void> {
+  const { lesson } = await instructor.waitFor('lesson', ({ lesson }) => lesson?.done === null);
+  const last = lesson.points.findIndex((point) => point.kind === kind);
+  for (let point = lesson.point + 1; point <= last; point++) {
+    await instructor.cue({ kind: 'point', point });
+    await instructor.waitFor('lesson', ({ lesson }) => lesson.point === point && lesson.done === null);
+  }
+}
+
 async function askAndVote(instructor: Instructor, students: Student[], votes: number[]) {
-  await instructor.playThrough('ask');
+  for (const student of students)
+    student.socket.on('card', ({ request }) => request !== null && void student.operate(request));
+  await playThrough(instructor, 'ask');
   for (const [i, choice] of votes.entries()) await students[i].vote(choice);
 }
 
@@ -53,7 +65,7 @@ export const SCENARIOS: Record<string, Scenario> = {
     signal: 'SIGKILL',
     async play(instructor: Instructor, students: Student[]) {
       await askAndVote(instructor, students, [3, 0, 1, 3, 2, 3, 0]);
-      for (const student of students) student.playsCards = false;
+      for (const student of students) student.socket.off('card');
       await instructor.cue({ kind: 'point', point: 2 });
       await instructor.waitFor('lesson', ({ lesson }) => lesson.waitsFor.length > 0);
     },
@@ -63,7 +75,7 @@ export const SCENARIOS: Record<string, Scenario> = {
     signal: 'SIGTERM',
     async play(instructor: Instructor, students: Student[]) {
       await askAndVote(instructor, students, [3, 0, 1, 3, 2, 3, 0]);
-      await instructor.playThrough('after');
+      await playThrough(instructor, 'after');
     },
   },
   'teacher-lesson': {
@@ -71,7 +83,7 @@ export const SCENARIOS: Record<string, Scenario> = {
     signal: 'SIGTERM',
     async play(instructor: Instructor, students: Student[]) {
       await askAndVote(instructor, students, [1, 0, 1, 2, 1, 1]);
-      await instructor.playThrough('during');
+      await playThrough(instructor, 'during');
     },
   },
 };

@@ -35,12 +35,15 @@ describe('below a path of another server', () => {
     await operate(ana, 'Write', 'green');
     await latestOperation(ana, /OK/);
 
-    const home = await opened.page('/recordings', { viewport: { width: 1280, height: 800 } });
-    await home.locator(`a[href="/quorum/replay/${room.id}"]`).first().click();
-    await home.waitForURL(`${url}/replay/${room.id}*`);
-    await home.getByRole('button', { name: 'Inspect' }).click();
-    await home.getByText('As seen by').waitFor();
-    // This proxy carries no WebSockets, so the pages poll.
-    expect(stage.networkErrors.filter((error) => !error.includes('WebSocket connection'))).toEqual([]);
+    // Behind a proxy, a browser lists only its own classes.
+    await teacher.goto(`${url}/recordings`);
+    await teacher.locator(`a[href="/quorum/replay/${room.id}"]`).first().click();
+    await teacher.waitForURL(`${url}/replay/${room.id}*`);
+    await teacher.getByRole('button', { name: 'Inspect' }).click();
+    await teacher.getByText('As seen by').waitFor();
+    // This proxy carries no WebSockets, so the pages poll. Only the list of all classes was refused.
+    expect(stage.networkErrors.filter((error) => !error.includes('WebSocket connection'))).toEqual([
+      expect.stringContaining('403'),
+    ]);
   });
 });

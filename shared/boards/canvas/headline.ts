@@ -10,6 +10,7 @@ import { isRunning } from '#shared/analysis/network/sides.ts';
 import type { ClusterStatus } from '#shared/analysis/situation.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
+import { downNodesOf } from '../down-nodes.ts';
 import { finalResultOf, type RevealedRound } from './final-result.ts';
 import { resultOf, roundCatchUpOf, type CatchUp } from './results.ts';
 import { isMerging, type CanvasRound } from './round.ts';
@@ -57,7 +58,7 @@ export type CanvasHeadline =
   | ({ readonly kind: 'failing' } & Unanswered)
   | ({ readonly kind: 'recovered' } & Recovery)
   | { readonly kind: 'cut-again'; readonly isMerging: boolean }
-  | ({ readonly kind: 'healed' } & CatchUp)
+  | ({ readonly kind: 'healed'; readonly down?: readonly NodeId[] } & CatchUp)
   /** `finding` is missing until the round's replays have ended. */
   | (RoundVerdict & { readonly finding?: Finding | undefined });
 
@@ -69,6 +70,8 @@ export function canvasHeadline(
 ): CanvasHeadline {
   const { phase, picture, findings } = round;
   const strokes = strokesIn(simulation.world.operations, picture);
+  if (situation.sides.length === 0 && (phase === 'paint' || phase === 'catch-up'))
+    return { kind: 'stopped', isAnyNodeRunning: false, members: null };
   if (isPartitioned(simulation.world))
     // If nobody has painted, the cut is about to open a new picture.
     return isRevealed(phase) && (finalResultOf(round, simulation)?.strokes ?? strokes).length > 0
@@ -80,8 +83,14 @@ export function canvasHeadline(
       finalResultOf(round, simulation)?.verdict ?? verdictOn(resultOf(simulation, picture), simulation);
     return { ...verdict, ...(finding && { finding }) };
   }
-  if (phase === 'catch-up' || (phase === 'paint' && strokes.length > 0))
-    return { kind: 'healed', ...roundCatchUpOf(simulation, situation, round) };
+  if (phase === 'catch-up' || (phase === 'paint' && strokes.length > 0)) {
+    const down = downNodesOf(simulation.world);
+    return {
+      kind: 'healed',
+      ...roundCatchUpOf(simulation, situation, round),
+      ...(down.length > 0 && { down }),
+    };
+  }
   if (phase === 'lobby') return { kind: 'lobby' };
   if (phase === 'predict' || phase === 'paint') return { kind: 'blank' };
   const hubs = hubsIn(simulation);

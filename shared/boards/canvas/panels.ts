@@ -7,7 +7,14 @@ import type { NodeId } from '#shared/sim/operation.ts';
 import type { RevealedResult } from './final-result.ts';
 import { harmOf, type CanvasHarm } from './harm.ts';
 import { cellsIn, type Cells, type Picture } from './picture.ts';
-import { hasFullCopies, resultOf, sampleOf, type JudgedStroke, type PictureResult } from './results.ts';
+import {
+  hasFullCopies,
+  resultNodesOf,
+  resultOf,
+  sampleOf,
+  type JudgedStroke,
+  type PictureResult,
+} from './results.ts';
 import { strokesIn, type Stroke } from './strokes.ts';
 
 /** One group's copy of the picture, and its strokes. */
@@ -48,8 +55,9 @@ export function panelsOf(
 ): Panels {
   const { world } = simulation;
   const common = strokesOf(simulation, picture, isRevealed, final);
-  const shared = isRevealed && world.faults.length === 0 ? copyAt(simulation, world.nodes, picture) : null;
   const hasOwnCopies = hasFullCopies(simulation, picture) || hubsIn(simulation) !== null;
+  const shared =
+    isRevealed && world.faults.length === 0 ? sharedCopyOf(simulation, picture, hasOwnCopies) : null;
   const sides = isPartitioned(world) ? findSides(world) : [world.nodes];
   // Where each node stores only some cells, a part sees those of all the nodes that it reaches.
   const partsOf = (nodes: readonly NodeId[]): { own: readonly NodeId[]; holders: readonly NodeId[] }[] => {
@@ -72,6 +80,17 @@ export function panelsOf(
     };
   });
   return { ...common, panels, isResult: shared !== null };
+}
+
+/** Null if the groups' own copies give a cell to different painters, which one picture would hide. */
+function sharedCopyOf(
+  simulation: Simulation,
+  picture: Picture,
+  hasOwnCopies: boolean,
+): Pick<Panel, 'cells' | 'sample'> | null {
+  const { cells, strokes, conflicts } = resultOf(simulation, picture);
+  const isUnsettled = conflicts.length === 0 && strokes.some(({ fate }) => fate === 'conflicting');
+  return hasOwnCopies && isUnsettled ? null : { cells, sample: resultNodesOf(simulation, picture) };
 }
 
 function strokesOf(

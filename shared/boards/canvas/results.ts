@@ -6,10 +6,13 @@ import type { ClusterStatus } from '#shared/analysis/situation.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { distinctData } from '#shared/engine/key-snapshot.ts';
 import { expectedReplicas } from '#shared/engine/replicas.ts';
+import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
 import { CATCH_UP_MAX_MS } from '#shared/round/network.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { hubsOf } from '#shared/systems/common/hubs/layout.ts';
+import { downNodesOf, runningNodesOf, type DownNodes } from '../down-nodes.ts';
 import { cellKey, cellOf, cellsIn, type Cells, type Picture } from './picture.ts';
+import { judgeByRunningNodes } from './running-fates.ts';
 import { strokesIn, type Stroke } from './strokes.ts';
 
 export type JudgedStroke = Stroke & { readonly fate: Fate };
@@ -20,11 +23,13 @@ export type CellConflict = {
   readonly versions: readonly string[];
 };
 
-/** What has become of a picture. Wall, phones, grades and the comparison all read this. */
+/** What has become of a picture on the running nodes. Wall, phones, grades and the comparison all read this. */
 export type PictureResult = {
   readonly cells: Cells;
   readonly strokes: readonly JudgedStroke[];
   readonly conflicts: readonly CellConflict[];
+  /** Missing if every node is running. */
+  readonly down?: DownNodes;
 };
 
 /** Where every node has every cell, this many stand for all. */
@@ -64,7 +69,7 @@ export function resultOf(
   fates: Fates = fatesOf(simulation),
 ): PictureResult {
   const { world } = simulation;
-  const views = sampleOf(simulation, world.nodes, picture).map((node) => world.view(node));
+  const views = resultNodesOf(simulation, picture).map((node) => world.view(node));
   const isSettled = world.operations.every(({ returned }) => returned !== null);
   const basis = [
     picture.number,
@@ -72,6 +77,7 @@ export function resultOf(
     world.operations.length,
     isSettled,
     fates,
+    downNodesOf(world).join(),
     ...distinctData(views),
   ];
   const last = lastResults.get(simulation);
@@ -82,8 +88,16 @@ export function resultOf(
   return result;
 }
 
-function judgePicture({ world }: Simulation, picture: Picture, cells: Cells, fates: Fates): PictureResult {
-  const strokes = strokesIn(world.operations, picture).map((stroke): JudgedStroke => {
+/** The running nodes from whose copies a result is read. After a crash they can differ for good, so a few do not suffice. */
+export function resultNodesOf(simulation: Simulation, picture: Picture): NodeId[] {
+  const { world } = simulation;
+  const running = runningNodesOf(world);
+  const isLargeAndHealthy = running.length > FULL_MEMBERS_MAX && running.length === world.nodes.length;
+  return isLargeAndHealthy ? sampleOf(simulation, running, picture) : running;
+}
+
+function judgePicture(simulation: Simulation, picture: Picture, cells: Cells, fates: Fates): PictureResult {
+  const strokes = strokesIn(simulation.world.operations, picture).map((stroke): JudgedStroke => {
     const { operation, cell, group, painter, answer, waitedMs } = stroke;
     const versions = cells[cell] ?? [];
     const value = String(operation.value);
@@ -96,14 +110,14 @@ function judgePicture({ world }: Simulation, picture: Picture, cells: Cells, fat
   const conflicts = cells.flatMap((versions, cell) =>
     versions.length > 1 ? [{ cell, versions: [...new Set(versions)] }] : [],
   );
-  return { cells, strokes, conflicts };
+  return { cells, conflicts, ...judgeByRunningNodes(simulation, strokes) };
 }
 
 export function lostStrokes({ strokes }: PictureResult): JudgedStroke[] {
   return strokes.filter(({ fate }) => fate === 'lost');
 }
 
-/** What is left to happen after a heal: cells whose copies differ, and strokes without an answer. */
+/** What is left to happen after a heal: cells whose copies differ, and strokes that a running node has yet to answer. */
 export type CatchUp = {
   readonly differing: number;
   readonly waiting: number;
@@ -118,7 +132,9 @@ export function catchUpOf(
   picture: Picture,
 ): CatchUp {
   const differing = divergedKeys.filter((key) => cellOf(key, picture) !== null).length;
-  const waiting = strokesIn(world.operations, picture).filter(({ answer }) => answer === 'waiting').length;
+  const waiting = strokesIn(world.operations, picture).filter(
+    ({ answer, operation }) => answer === 'waiting' && isRunning(world, operation.node),
+  ).length;
   if (differing + waiting === 0 && !isPartitioned(world)) return { differing, waiting, state: 'done' };
   return {
     differing,

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { Simulation } from '#shared/engine/api.ts';
+import { DownNodes } from '../down-nodes.ts';
 import { harmOf } from './harm.ts';
 import { authorOf } from './picture.ts';
 import type { PictureResult } from './results.ts';
@@ -18,18 +19,22 @@ export type Unanswered = v.InferOutput<typeof Unanswered>;
 /** Of the cells with several owners, those whose strokes crossed within one side. Missing if none is known to have. */
 const sameSide = v.optional(v.number());
 
+/** Missing if every node was running, and up to release 1.2.0. */
+const down = v.optional(DownNodes);
+
 /** The headline of a round's reveal. Classroom files store it. */
 export const RoundVerdict = v.variant('kind', [
-  v.strictObject({ kind: v.picklist(['nobody-painted', 'no-harm']) }),
-  v.strictObject({ kind: v.literal('disputed'), ...Rivalry.entries, ...Unanswered.entries, sameSide }),
+  v.strictObject({ kind: v.picklist(['nobody-painted', 'no-harm']), down }),
+  v.strictObject({ kind: v.literal('disputed'), ...Rivalry.entries, ...Unanswered.entries, sameSide, down }),
   v.strictObject({
     kind: v.literal('lost'),
     strokes: v.number(),
     promisedTwice: v.number(),
     ...Unanswered.entries,
     sameSide,
+    down,
   }),
-  v.strictObject({ kind: v.literal('unsettled'), cells: v.number() }),
+  v.strictObject({ kind: v.literal('unsettled'), cells: v.number(), down }),
   v.strictObject({
     kind: v.picklist(['errors', 'waited']),
     strokes: v.number(),
@@ -37,11 +42,16 @@ export const RoundVerdict = v.variant('kind', [
     tookEffect: v.number(),
     /** The system's rule, and not luck, kept a cell from being promised twice. */
     isGuaranteed: v.boolean(),
+    down,
   }),
 ]);
 export type RoundVerdict = v.InferOutput<typeof RoundVerdict>;
 
 export function verdictOn(result: PictureResult, simulation: Simulation): RoundVerdict {
+  return { ...verdictOnStrokes(result, simulation), ...(result.down && { down: result.down }) };
+}
+
+function verdictOnStrokes(result: PictureResult, simulation: Simulation): RoundVerdict {
   const { now, plan } = simulation;
   const { strokes, conflicts } = result;
   if (strokes.length === 0) return { kind: 'nobody-painted' };

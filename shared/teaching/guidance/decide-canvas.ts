@@ -7,7 +7,7 @@ import {
   type Premise,
   type Reason,
 } from '#shared/boards/canvas/prediction.ts';
-import { catchUpOf, resultOf, type JudgedStroke } from '#shared/boards/canvas/results.ts';
+import { catchUpOf, resultOf, type JudgedStroke, type PictureResult } from '#shared/boards/canvas/results.ts';
 import { areOnOneSide, hasGroup, sidesBetweenGroups, type GroupSide } from '#shared/boards/canvas/sides.ts';
 import { hasError, isDelayed, promisedTwice } from '#shared/boards/canvas/strokes.ts';
 import { groupBy } from '#shared/base/group-by.ts';
@@ -38,14 +38,14 @@ export function decideCanvas(simulation: Simulation, topic: CanvasTopic): Cluste
   const own = premiseOf(simulation);
   if (own === null || picture === null || picture.number < topic.picture) return null;
   if (catchUpOf(simulation, assess(simulation), picture).state === 'running') return null;
-  const { strokes } = resultOf(simulation, picture);
-  if (strokes.every(({ operation }) => operation.invoked > (world.wholeSince ?? 0))) return null;
+  const result = resultOf(simulation, picture);
+  if (result.strokes.every(({ operation }) => operation.invoked > (world.wholeSince ?? 0))) return null;
 
   const stated = topic.premise ?? own;
   const implied = impliedOutcome(stated);
   const { outcome, reason } = isAnotherRule(stated, own)
     ? { outcome: null, reason: { kind: 'other-rule' } as const }
-    : observe(simulation, strokes, stated);
+    : observe(simulation, result, stated);
   const right = outcome !== null && outcome === implied ? OUTCOMES.indexOf(outcome) : null;
   return { right, by: null, why: reasonText(reason), reason };
 }
@@ -55,7 +55,11 @@ function isAnotherRule(stated: Premise, own: Premise): boolean {
   return impliedOutcome(stated) !== impliedOutcome({ ...own, sides: stated.sides });
 }
 
-function observe(simulation: Simulation, strokes: Strokes, premise: Premise): Observation {
+function observe(
+  simulation: Simulation,
+  { strokes, conflicts }: PictureResult,
+  premise: Premise,
+): Observation {
   const expectsWaiting = impliedOutcome(premise) === 'unavailable';
   const twice = promisedTwice(strokes);
   const promises = strokes.filter(({ answer, cell }) => answer === 'yours' && twice.has(cell));
@@ -72,7 +76,7 @@ function observe(simulation: Simulation, strokes: Strokes, premise: Premise): Ob
       sides,
     ) ||
       rivals.some((rival) => heldUp.includes(rival)));
-  if (!contested.every(isIncidental)) return afterDoublePromises(contested);
+  if (!contested.every(isIncidental)) return afterDoublePromises(contested, conflicts);
   if (count === 0) return { outcome: null, reason: { kind: 'untested' } };
   const outcome = 'unavailable';
   if (!expectsWaiting) return { outcome, reason: { kind: 'held-up', count } };
@@ -84,13 +88,20 @@ function observe(simulation: Simulation, strokes: Strokes, premise: Premise): Ob
 }
 
 /** `contested`: for each cell, the strokes that were told “yours”. */
-function afterDoublePromises(contested: readonly Strokes[]): Observation {
-  const count = contested.length;
-  const fates = new Set(contested.flat().map(({ fate }) => fate));
-  if (fates.has('conflicting')) return { outcome: 'conflict', reason: { kind: 'both-kept', count } };
-  if (!fates.has('lost')) return { outcome: null, reason: { kind: 'unsettled', count } };
+function afterDoublePromises(
+  contested: readonly Strokes[],
+  conflicts: PictureResult['conflicts'],
+): Observation {
+  // Copies that merely differ have not kept both strokes: each has seen only one.
+  const withSiblings = new Set(conflicts.map(({ cell }) => cell));
+  const keptBoth = contested.filter((rivals) => rivals.some(({ cell }) => withSiblings.has(cell)));
+  if (keptBoth.length > 0)
+    return { outcome: 'conflict', reason: { kind: 'both-kept', count: keptBoth.length } };
+  const settled = contested.filter((rivals) => rivals.some(({ fate }) => fate === 'lost'));
+  const count = settled.length;
+  if (count === 0) return { outcome: null, reason: { kind: 'unsettled', count: contested.length } };
   // A clock that runs ahead, or a failover, can let the earlier stroke win.
-  const hasLaterWon = contested.every((rivals) => rivals.at(-1)?.fate === 'kept');
+  const hasLaterWon = settled.every((rivals) => rivals.at(-1)?.fate === 'kept');
   return { outcome: 'lost', reason: { kind: hasLaterWon ? 'later-won' : 'one-kept', count } };
 }
 

@@ -1,6 +1,7 @@
 import type { CanvasHeadline } from '#shared/boards/canvas/headline.ts';
-import { formatList } from '#shared/text/lists.ts';
+import { formatList, joinSentences } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
+import { downNodesText } from '../down-nodes/down-text.ts';
 import { recoveryText } from '../recovery/recovery-text.ts';
 import { t } from './messages.ts';
 import { t as resultText } from './verdict/messages.ts';
@@ -63,7 +64,7 @@ export function headlineText(fact: CanvasHeadline): HeadlineText {
         text: t(`healed.${fact.state}`),
         tone: 'info',
         term: t('term.healed'),
-        detail: catchUpText(fact),
+        detail: joinSentences(downNodesText(fact.down ?? []), catchUpText(fact)),
       };
     case 'nobody-painted':
     case 'no-harm':
@@ -128,9 +129,9 @@ function blockedText(fact: Fact<'blocked'>): HeadlineText {
   return { ...common, text, detail };
 }
 
-function catchUpText({ state, differing, waiting, awaitsTimedOut }: Fact<'healed'>): string {
+function catchUpText({ state, differing, waiting, awaitsTimedOut, down }: Fact<'healed'>): string {
   if (awaitsTimedOut === true) return t('catchUp.timedOut');
-  if (state === 'done') return t('catchUp.agree');
+  if (state === 'done') return t(down === undefined ? 'catchUp.agree' : 'catchUp.othersAgree');
   if (differing > 0) return t('catchUp.differing', { cells: differing });
   return waiting > 0 ? t('catchUp.waiting', { strokes: waiting }) : t('catchUp.crossing');
 }

@@ -62,6 +62,7 @@ export const t = defineMessages({
   'healed.running': 'The network is back. Nodes are catching up.',
   'healed.overdue': 'Some nodes have not caught up.',
   'catchUp.agree': 'The copies agree.',
+  'catchUp.othersAgree': 'The other copies agree.',
   'catchUp.crossing': 'The messages that waited at the cut are crossing now.',
   'catchUp.timedOut': 'A stroke that timed out may still take effect.',
   'catchUp.differing': 'The copies of {cells, plural, one {# cell} other {# cells}} still differ.',

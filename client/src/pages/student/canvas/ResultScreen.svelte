@@ -5,6 +5,7 @@
   import { byStatus, coloursOf, statusOf } from '#client/src/diagrams/canvas/marks.ts';
   import { statusText, verdictOn } from '#client/src/features/boards/canvas/own-result/result-text.ts';
   import { withAnswer } from '#client/src/features/boards/canvas/prediction/texts.ts';
+  import { downText } from '#client/src/features/boards/down-nodes/down-text.ts';
   import Why from '#client/src/features/boards/review/Why.svelte';
   import Sentence from '#client/src/ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
@@ -25,6 +26,7 @@
   const group = $derived(student.group ?? '');
   const { question } = $derived(student.voting);
   const verdict = $derived(verdictOn(results));
+  const down = $derived(view.conclusion?.verdict.down);
   const { undelivered } = $derived(student.painting);
   const hasNoneArrived = $derived(results.length === 0 && undelivered.cells.length > 0);
   const summary = $derived(hasNoneArrived ? roundText('undelivered.heading') : verdict.text);
@@ -70,6 +72,7 @@
     {#each legend as { status, strokes } (status)}
       <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
     {/each}
+    {#if down !== undefined}<p>{downText(down, 'strokes')}</p>{/if}
     {#if !hasNoneArrived}<Why reasons={view.reasons} />{/if}
     {#if question?.prediction?.whatIf !== undefined}
       <PredictionResult question={withAnswer(question, question.mine, view.whatIf?.answer ?? null)} />

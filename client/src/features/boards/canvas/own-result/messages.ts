@@ -10,6 +10,8 @@ export const t = defineMessages({
   'verdict.error.some': 'The system turned away {count, number} of your {total, number} strokes.',
   'verdict.waited': 'You waited {seconds, number} s for an answer.',
   'verdict.late': 'You got an error, but {count, plural, one {the stroke} other {# strokes}} took effect.',
+  'verdict.unclear':
+    'You were promised {promised, plural, one {# cell} other {# cells}}. {count, plural, one {# is} other {# are}} missing from the picture.',
   'verdict.kept':
     '{promised, plural, one {You were promised # cell. You kept it.} other {You were promised # cells. You kept them.}}',
   'verdict.taken': '{total, plural, one {Your cell was} other {Your # cells were}} already taken.',
@@ -19,11 +21,14 @@ export const t = defineMessages({
   'result.yours': '<b>{count, number} confirmed as yours.</b>',
   'result.kept': '<b>{count, number} kept.</b>',
   'result.kept.rivals': '<b>{count, number} kept.</b> Somebody in {groups} lost {rivals, number} to you.',
-  'result.lost': '<b>{count, number} lost.</b> No copy has {count, plural, one {it} other {them}} any more.',
+  'result.lost':
+    '<b>{count, number} lost.</b> No running node has {count, plural, one {it} other {them}} any more.',
   'result.lost.rivals': '<b>{count, number} lost.</b> Somebody in {groups} was told “yours” too, and won.',
   'result.conflicting': '<b>{count, number} disputed.</b> Several versions are stored.',
   'result.conflicting.rivals':
     '<b>{count, number} disputed.</b> Somebody in {groups} was told “yours” too. Both versions are stored.',
+  'result.unsettled':
+    '<b>{count, number} disputed.</b> The copies disagree on who keeps {count, plural, one {the cell} other {the cells}}.',
   'result.error': '<b>{count, number} got an error.</b> You were promised nothing.',
   'result.waited':
     '<b>{count, number} waited up to {seconds, number} s:</b> {kept, number} kept, {taken, number} already taken.',

@@ -13,7 +13,7 @@ export function verdictOn(strokes: readonly OwnStroke[]): StrokeSummary {
   const countOf = (status: Status): number => strokes.filter((stroke) => statusOf(stroke) === status).length;
   const total = strokes.length;
   const promised = strokes.filter(({ answer }) => answer === 'yours').length;
-  const harm = (['lost', 'conflicting', 'error', 'waited', 'late'] as const).find(
+  const harm = (['lost', 'conflicting', 'error', 'waited', 'late', 'unclear'] as const).find(
     (status) => countOf(status) > 0,
   );
   if (harm !== undefined) {
@@ -43,6 +43,9 @@ export function statusText(status: Status, strokes: readonly OwnStroke[]): Messa
       taken,
     });
   }
+  // Each copy holds one version, so nothing is stored side by side.
+  if (status === 'conflicting' && strokes.every(({ versions }) => versions.length < 2))
+    return t.parts('result.unsettled', { count });
   if (rivals.length > 0 && (status === 'kept' || status === 'lost' || status === 'conflicting')) {
     const groups = formatList([...new Set(rivals)], 'or');
     return t.parts(`result.${status}.rivals`, { count, groups, rivals: rivals.length });

@@ -11,6 +11,8 @@ export const t = defineMessages({
   'nobodyPainted.next': 'Cut again for another try.',
   noHarm: 'No harm this time.',
   'noHarm.why': 'Nobody was turned away, and no cell was promised twice.',
+  missing:
+    '{strokes, plural, one {# confirmed stroke is} other {# confirmed strokes are}} missing from the picture.',
   disputed: '{owners, plural, =2 {Both} other {All}} versions were kept.',
   'disputed.owners':
     '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners, so somebody must choose.',

@@ -2,6 +2,7 @@ import type { Finding } from '#shared/analysis/review/model.ts';
 import type { RoundVerdict } from '#shared/boards/canvas/verdict.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
 import { joinSentences } from '#shared/text/lists.ts';
+import { withDownNodes } from '../../down-nodes/down-text.ts';
 import { harmText, sparedText } from '../../review/finding-text.ts';
 import { t as reviewText } from '../../review/messages.ts';
 import { t } from './messages.ts';
@@ -10,6 +11,15 @@ type Fact<Kind> = RoundVerdict & { readonly kind: Kind };
 
 /** The headline of a round's reveal. `finding` is missing until the round's replays have ended. */
 export function verdictText(fact: RoundVerdict, finding: Finding | undefined): HeadlineText {
+  const { kind, down } = fact;
+  const isStrokeMissing = kind === 'no-harm' && down !== undefined && down.onlyThere > 0;
+  const headline: HeadlineText = isStrokeMissing
+    ? { text: t('missing', { strokes: down.onlyThere }), tone: 'fail', detail: '' }
+    : explainedText(fact, finding);
+  return withDownNodes(headline, down, 'strokes');
+}
+
+function explainedText(fact: RoundVerdict, finding: Finding | undefined): HeadlineText {
   const headline = factText(fact);
   if (finding === undefined || fact.kind === 'nobody-painted') return headline;
   const { term: _, ...blameless } = headline;

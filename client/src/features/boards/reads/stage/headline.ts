@@ -23,6 +23,8 @@ export function headlineOf(
       : { text: t('catch-up.headline'), detail: t('catch-up.detail'), tone: 'info' };
   if (phase === 'predict')
     return { text: readsText('predict.headline'), detail: readsText('predict.detail'), tone: 'info' };
+  if ((live.pastView ?? live).situation?.sides.length === 0)
+    return { text: t('stopped.headline'), detail: t('stopped.detail'), tone: 'fail' };
   const sides = sidesOf(live, countsSince(live, content), content.regroupings);
   const cutOff = sides.find(hasSeenBothHarms);
   const price = live.simulation && currentPrice(live.simulation.world);

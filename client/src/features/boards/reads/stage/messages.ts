@@ -26,6 +26,8 @@ export const t = defineMessages({
   'paint.headline': 'The network is cut. What is the price now?',
   'paint.detail': 'Try both buttons. Does your phone agree with the wall?',
   'paint.detail.alone': 'Try both buttons. Does your node know the true price?',
+  'stopped.headline': 'Nobody can read the price.',
+  'stopped.detail': 'No node is running.',
   'catch-up.headline': 'The network is healed',
   'catch-up.detail': 'The auction is over. Which of your answers were true?',
   predicted: 'The class predicted for the smaller side',

@@ -30,7 +30,7 @@ export function readsStepOf(clusterConsole: ClusterConsole): RoundStep {
     case 'heal':
       return networkStep(step, round.content.progress.majority.errors > 0 ? undefined : t('wait.hint'));
     case 'catching-up':
-      return { ...revealStep(clusterConsole, step), hint: t('catchingUp.hint') };
+      return revealStep(clusterConsole, step, t('catchingUp.hint'));
     case 'reveal':
       return revealStep(clusterConsole, step);
     case 'again':

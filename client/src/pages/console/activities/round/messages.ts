@@ -11,9 +11,15 @@ export const t = defineMessages({
   skipWait: 'Skip the wait',
   'skipWait.hint':
     'The nodes are exchanging what they missed. After a long partition, their next retry can be half a minute away. Skipping fast-forwards simulated time.',
+  'skipWait.down':
+    'The running nodes are catching up, but may be unable to finish by themselves. Skipping fast-forwards simulated time.',
+  bringBack: '{count, plural, one {Bring {node} back} other {Bring # nodes back}}',
   reveal: 'Reveal',
   revealAnyway: 'Reveal anyway',
-  'revealAnyway.hint': 'Some systems repair a copy only when somebody reads it.',
+  'revealAnyway.hint':
+    'Some systems repair a copy only when somebody reads it, and some never refill a wiped disk.',
+  'revealAnyway.down':
+    'The other copies still differ. In some systems, only the node that took a write sends it on.',
   again: 'Another round',
   comparing: 'Replaying…',
   retry: 'Try again',

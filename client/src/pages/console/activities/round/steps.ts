@@ -8,6 +8,7 @@ import type { Move } from '../../frame/activity.ts';
 import type { RoundStep } from './board.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
 import { startLabel } from '../../state/course-progress.svelte.ts';
+import { withDownNodesOffer } from './down-nodes.ts';
 import { t } from './messages.ts';
 import { sendMove } from '../../state/send-move.ts';
 import type { Action, CatchUpStep, Cut } from './sequence.ts';
@@ -24,18 +25,24 @@ export function loadingStep(): RoundStep {
   return { label: t('catchingUp'), hint: t('catchingUp.hint') };
 }
 
-export function revealStep(clusterConsole: ClusterConsole, step: CatchUpStep): RoundStep {
-  if (step.name === 'catching-up')
-    return clusterConsole.class?.held === true
-      ? loadingStep()
-      : {
-          label: t('skipWait'),
-          hint: t('skipWait.hint'),
-          press: () => clusterConsole.classroom.cues.skipWait(),
-        };
-  return step.isOverdue
-    ? { label: t('revealAnyway'), hint: t('revealAnyway.hint'), press: step.perform }
-    : { label: t('reveal'), press: step.perform };
+/** `waitHint`: what the class is waiting for while every node runs. */
+export function revealStep(
+  clusterConsole: ClusterConsole,
+  step: CatchUpStep,
+  waitHint = t('skipWait.hint'),
+): RoundStep {
+  if (step.name === 'catching-up') {
+    if (clusterConsole.class?.held === true) return loadingStep();
+    const skip = {
+      label: t('skipWait'),
+      hint: waitHint,
+      press: () => clusterConsole.classroom.cues.skipWait(),
+    };
+    return withDownNodesOffer(skip, clusterConsole, t('skipWait.down'));
+  }
+  if (!step.isOverdue) return { label: t('reveal'), press: step.perform };
+  const reveal = { label: t('revealAnyway'), hint: t('revealAnyway.hint'), press: step.perform };
+  return withDownNodesOffer(reveal, clusterConsole, t('revealAnyway.down'));
 }
 
 /** Crashes and slow links start no phase and need no heal, so their reveal is offered beside the large button. */

@@ -44,6 +44,8 @@ export type MergeBoard = {
   readonly cluster: string;
   /** Cells that still have several versions. */
   readonly cellsLeft: number;
+  /** Those cells cannot be merged: no node is running, or every attempt has failed. */
+  readonly isStalled: boolean;
   /** Confirmed strokes that have lost their cell. */
   readonly brokenPromises: number;
   readonly pairs: { readonly open: number; readonly settled: number; readonly conflicting: number };

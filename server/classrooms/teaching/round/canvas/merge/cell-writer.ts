@@ -1,6 +1,7 @@
 import { isRunning } from '#shared/analysis/network/sides.ts';
 import { lookUp } from '#shared/base/table.ts';
 import { cellKey, cellOf, type Picture } from '#shared/boards/canvas/picture.ts';
+import { runningNodesOf } from '#shared/boards/down-nodes.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import type { World } from '#shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
@@ -13,6 +14,9 @@ type CellWrite = { readonly keep: string; readonly node: NodeId };
 /** The time for a merge to reach the other nodes, and the longest wait for its answer. Virtual milliseconds. */
 const SPREAD_MS = 300;
 const ANSWER_MAX_MS = 15_000;
+/** A cell gets at most this many merge requests. After the first `QUICK_MERGES`, each has twice as long to spread. */
+const MERGES_MAX = 7;
+const QUICK_MERGES = 2;
 
 /** Sends the merge requests for a picture's cells. It knows those that were recorded when it was created. */
 export class CellWriter {
@@ -30,23 +34,35 @@ export class CellWriter {
 
   /** Whether a merge of the cell is so recent that the picture may not show its effect yet. */
   isSpreading(cell: number): boolean {
-    return this.#mergesOf(cell).some(
-      ({ invoked, returned }) => (returned ?? invoked + ANSWER_MAX_MS) + SPREAD_MS > this.#world.now,
-    );
+    const world = this.#world;
+    const merges = this.#mergesOf(cell);
+    const spreadMs = SPREAD_MS * 2 ** Math.max(0, Math.min(merges.length, MERGES_MAX) - QUICK_MERGES);
+    return merges.some(({ node, invoked, returned }) => {
+      const answerMs = isRunning(world, node) ? ANSWER_MAX_MS : 0;
+      return (returned ?? invoked + answerMs) + spreadMs > world.now;
+    });
+  }
+
+  hasAttemptsLeft(cell: number): boolean {
+    return this.#mergesOf(cell).length < MERGES_MAX;
   }
 
   /** What the nodes that merged a cell hold now. Concurrent versions show there first. */
   versionsAtWriters(cell: number): string[] {
-    const key = cellKey(this.#picture, cell);
     return this.#mergesOf(cell)
       .filter(({ node }) => isRunning(this.#world, node))
-      .flatMap(({ node }) => lookUp(this.#world.view(node).data, key)?.values ?? [])
-      .flatMap((value) => (value === null ? [] : String(value)));
+      .flatMap(({ node }) => this.#versionsAt(node, cell));
   }
 
-  /** Each earlier merge of the cell gives this write a new request ID, so a failed one can be retried. */
-  settle(cell: number, write: CellWrite): Promise<boolean> {
-    return this.#write(cell, `${this.#mergesOf(cell).length}-keep`, [write]);
+  /**
+   * A merge replaces only the versions that its node holds, so a node that has all `versionCount` stands in for one
+   * that missed some. Each earlier merge of the cell gives this write a new request ID, so a failed one can be retried.
+   */
+  settle(cell: number, { keep, node: preferred }: CellWrite, versionCount: number): Promise<boolean> {
+    const running = this.#runningNodes;
+    const candidates = running.includes(preferred) ? [preferred, ...running] : running;
+    const node = candidates.find((one) => this.#versionsAt(one, cell).length >= versionCount) ?? preferred;
+    return this.#write(cell, `${this.#mergesOf(cell).length}-keep`, [{ keep, node }]);
   }
 
   /** Writes several versions at the same moment. The request IDs are fixed, so a cell gets these writes once. */
@@ -58,6 +74,16 @@ export class CellWriter {
     return this.#cluster.sequencer.simulation.world;
   }
 
+  get #runningNodes(): readonly NodeId[] {
+    return (this.#running ??= runningNodesOf(this.#world));
+  }
+
+  #versionsAt(node: NodeId, cell: number): string[] {
+    const key = cellKey(this.#picture, cell);
+    const values = lookUp(this.#world.view(node, key).data, key)?.values ?? [];
+    return values.flatMap((value) => (value === null ? [] : String(value)));
+  }
+
   #mergesOf(cell: number): readonly OperationRecord[] {
     return this.#merges.get(cell) ?? [];
   }
@@ -66,7 +92,7 @@ export class CellWriter {
   async #write(cell: number, attempt: string, writes: readonly CellWrite[]): Promise<boolean> {
     const key = cellKey(this.#picture, cell);
     // One node would put two writes in order, so each needs its own. Another stands in for a node that is down.
-    const running = (this.#running ??= this.#world.nodes.filter((node) => isRunning(this.#world, node)));
+    const running = this.#runningNodes;
     const own = writes.map(({ node }, i) =>
       running.includes(node) && writes.findIndex((write) => write.node === node) === i ? node : undefined,
     );

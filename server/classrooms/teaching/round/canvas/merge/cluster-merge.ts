@@ -95,9 +95,17 @@ export class ClusterMerge {
     }
   }
 
+  /** Whether the cells that are left cannot be merged: no node is running, or every attempt has failed. */
+  isStalled({ conflicts }: PictureResult): boolean {
+    if (!this.#hasRunningNode) return true;
+    if (conflicts.length === 0) return false;
+    const writer = new CellWriter(this.#cluster, this.picture);
+    return conflicts.every(({ cell }) => !writer.hasAttemptsLeft(cell) && !writer.isSpreading(cell));
+  }
+
   /** Does the next piece of work. During a partition nothing is decided, because no write could reach both sides. */
   async advance(result: PictureResult, takesChoices: boolean): Promise<void> {
-    if (this.#isBusy || isPartitioned(this.#world)) return;
+    if (this.#isBusy || isPartitioned(this.#world) || !this.#hasRunningNode) return;
     this.#isBusy = true;
     try {
       const writer = new CellWriter(this.#cluster, this.picture);
@@ -119,6 +127,10 @@ export class ClusterMerge {
 
   get #world(): World {
     return this.#cluster.sequencer.simulation.world;
+  }
+
+  get #hasRunningNode(): boolean {
+    return this.#world.nodes.some((node) => isRunning(this.#world, node));
   }
 
   #attendanceOf(student: string): Attendance {
@@ -156,8 +168,10 @@ export class ClusterMerge {
       if (await writer.writeConcurrently(cell, writes)) this.#written.add(cell);
       return;
     }
-    if (first !== undefined && second === undefined && held.length > 1) {
-      await writer.settle(cell, first);
+    // If the chosen version's nodes have crashed, the cell has one version, but the wrong one.
+    const isChoiceStored = held.length === 1 && held[0] === first?.keep;
+    if (first !== undefined && second === undefined && !isChoiceStored && writer.hasAttemptsLeft(cell)) {
+      await writer.settle(cell, first, held.length);
       return;
     }
     const [kept, sibling] = new Set([
@@ -179,17 +193,22 @@ export class ClusterMerge {
     const ruled = this.disputes.filter((dispute) => !isDeciding(dispute));
     const perStep = Math.ceil(Math.max(1, ruled.filter(isLeftToRule).length) / RULE_PACE.stepsMax);
     return ruled
-      .filter(({ cell }) => (cells[cell]?.length ?? 0) > 1 && !writer.isSpreading(cell))
+      .filter(
+        ({ cell }) =>
+          (cells[cell]?.length ?? 0) > 1 && writer.hasAttemptsLeft(cell) && !writer.isSpreading(cell),
+      )
       .slice(0, perStep)
       .map((dispute) => {
         const { cell, rivals, kept } = dispute;
         const winner =
           rivals.find(({ value }) => value === kept) ?? winnerBy(rule, dispute, this.#world.groups);
+        const held = cells[cell] ?? [];
         // Versions that the teacher wrote have no painter.
-        return writer.settle(cell, {
-          keep: winner?.value ?? cells[cell]?.[0] ?? '',
-          node: winner?.node ?? '',
-        });
+        return writer.settle(
+          cell,
+          { keep: winner?.value ?? held[0] ?? '', node: winner?.node ?? '' },
+          held.length,
+        );
       });
   }
 

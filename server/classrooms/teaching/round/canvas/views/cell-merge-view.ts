@@ -107,6 +107,7 @@ function boardOf(sources: MergeViewSources, cluster: Cluster): MergeBoard | null
     cluster: cluster.id,
     // Between two concurrent writes, a cell can seem settled for an instant.
     cellsLeft: new Set([...result.conflicts, ...at('writing')].map(({ cell }) => cell)).size,
+    isStalled: merge.isStalled(result),
     brokenPromises: lostStrokes(result).length,
     pairs: {
       open: at('choosing').length + at('writing').length,

@@ -1,8 +1,11 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { downNodesOf } from '#shared/boards/down-nodes.ts';
 import type { Simulation } from '#shared/engine/api.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { MergeBoard } from '#shared/wire/cell-merge.ts';
 import type { HeadlineText } from '../../../../round/headline.ts';
+import { downNodesText } from '../../../down-nodes/down-text.ts';
 import { t as mergeText } from '../messages.ts';
 import { ruleVoteOf } from '../rule-vote.ts';
 import { t } from './messages.ts';
@@ -18,9 +21,16 @@ export function mergeHeadline(canvas: CanvasView, simulation: Simulation): Headl
   if (canvas.cellMerge === null || board === null || isPartitioned(simulation.world)) return null;
   const { step, ruling } = canvas.cellMerge;
   const { cellsLeft: cells, brokenPromises: promises, pairs } = board;
+  const down = downNodesText(downNodesOf(simulation.world));
   const common = { tone: 'info', term: t('term.merge') } as const;
+  if (board.isStalled)
+    return { ...common, text: t('stalled'), detail: joinSentences(t('stalled.why'), down) };
   if (cells === 0)
-    return { text: mergeText('merged', { promises }), tone: 'fail', detail: mergeText('merged.why') };
+    return {
+      text: mergeText('merged', { promises }),
+      tone: 'fail',
+      detail: joinSentences(mergeText('merged.why'), down),
+    };
   if (ruling !== null) return { ...common, text: mergeText(`ruling.${ruling.rule}`), detail: t('applying') };
   if (step === 'vote') {
     const detail = ruleVoteOf(canvas.votes)?.isOpen === true ? t('vote.how') : mergeText('vote.closed');

@@ -1,4 +1,5 @@
 import type { RoundStep } from '../../round/board.ts';
+import { withDownNodesOffer } from '../../round/down-nodes.ts';
 import type { CanvasContext, MergeStep } from '../sequence.ts';
 import { t } from './messages.ts';
 
@@ -6,6 +7,9 @@ import { t } from './messages.ts';
 export function mergeStepOf({ clusterConsole, canvas, cue }: CanvasContext, step: MergeStep): RoundStep {
   if (step.name === 'merging') {
     const compare = { label: t('skipRest'), press: cue('compare') };
+    const unfinished = canvas.cellMerge?.boards.filter(({ cellsLeft }) => cellsLeft > 0) ?? [];
+    if (unfinished.length > 0 && unfinished.every(({ isStalled }) => isStalled))
+      return withDownNodesOffer({ ...compare, hint: t('stalled.hint') }, clusterConsole, t('stalled.hint'));
     return { label: t('merging'), hint: t('merging.hint'), options: [compare] };
   }
   const { cellMerge, areNamesHidden = false } = canvas;

@@ -12,6 +12,7 @@ export const t = defineMessages({
   'skipVote.hint': 'Without students there are no pairs and no vote.',
   merging: 'Merging…',
   'merging.hint': 'The rule settles one cell after another.',
+  'stalled.hint': 'The merge has stopped, because its writes do not reach every copy.',
   skipRest: 'Skip to the comparison',
   hideNames: 'Hide rivals’ names',
   showNames: 'Show rivals’ names',

@@ -278,7 +278,7 @@ describe('an odd cut', () => {
       features: FEATURES,
     });
     expect(shop.sides.map(({ price }) => price)).toEqual([20, 20]);
-    expect(healDueAt(shop.simulation, shop.view.trip)).toBeLessThan(shop.simulation.now);
+    expect(healDueAt(shop.simulation, shop.view.trip, shop.view.retried)).toBeLessThan(shop.simulation.now);
     await shop.healAndReveal();
     expectAgreement(shop);
     expect(shop.view.comparison.price.cp.errors).toBe(4);

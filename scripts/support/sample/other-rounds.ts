@@ -73,7 +73,7 @@ export async function playShop(room: BotClass): Promise<void> {
   await room.clock.pass(8000);
   await room.clock.until(
     'the shopping',
-    () => room.simulation.world.now >= healDueAt(room.simulation, trip()),
+    () => room.simulation.world.now >= healDueAt(room.simulation, trip(), round().content.retried),
   );
   await room.command(HEAL);
   while (shopCatchUpOf(room.simulation, trip()).state === 'running') await room.clock.pass(500);

@@ -48,7 +48,7 @@ function tablesOf(views: readonly ReplicaView[], choice: Choice): Data[] {
   return distinctData(views.map((view) => storeView(view, choice)));
 }
 
-/** What is left to happen after a heal: keys whose copies differ, and requests without an answer. */
+/** What is left to happen after a heal: keys whose copies differ, and requests that a running node has yet to answer. */
 export function shopCatchUpOf({ world, now }: Simulation, trip: Trip): CatchUp {
   const requests = world.operations.filter(({ key }) => featureOfKey(key, trip) !== null);
   const views = world.nodes.filter((node) => isRunning(world, node)).map((node) => world.view(node));
@@ -57,7 +57,7 @@ export function shopCatchUpOf({ world, now }: Simulation, trip: Trip): CatchUp {
     const [first = {}, ...others] = tables[choiceOf(key)];
     return others.some((data) => numberAt(data, key) !== numberAt(first, key));
   }).length;
-  const waiting = requests.filter(({ returned }) => returned === null).length;
+  const waiting = requests.filter(({ returned, node }) => returned === null && isRunning(world, node)).length;
   if (differing + waiting === 0 && !isPartitioned(world)) return { differing, waiting, state: 'done' };
   const isOverdue = now - (world.wholeSince ?? now) >= CATCH_UP_MAX_MS;
   return { differing, waiting, state: isOverdue ? 'overdue' : 'running' };

@@ -2,12 +2,22 @@ import * as v from 'valibot';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import type { Simulation } from '#shared/engine/api.ts';
+import { DownNodes, downNodesWithLatestOf } from '../down-nodes.ts';
 import { copyAt, witnessAmong, type Copy } from './copies.ts';
 import { ShopHarm } from './costs.ts';
 import { byFeature, type Feature } from './design.ts';
 import { answerTo, ownErrandOf, type Errand } from './errands.ts';
 import { priceDroppedAt } from './price-drop.ts';
-import { CARD_COINS, countLeft, Order, PRODUCTS, PURCHASE_COINS, SALE_PRICE, type Trip } from './trip.ts';
+import {
+  CARD_COINS,
+  countLeft,
+  keyOf,
+  Order,
+  PRODUCTS,
+  PURCHASE_COINS,
+  SALE_PRICE,
+  type Trip,
+} from './trip.ts';
 import { isUnserved, VERDICTS, type Verdict } from './verdicts.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -48,6 +58,8 @@ export const ShopResult = v.strictObject({
   overdrawnCards: Whole,
   /** A CP price cannot drop while no side has a majority. */
   hasPriceDropped: v.boolean(),
+  /** Missing if every node was running, and up to release 1.2.0. */
+  down: v.optional(DownNodes),
 });
 export type ShopResult = v.InferOutput<typeof ShopResult>;
 
@@ -117,7 +129,10 @@ export function judgeErrands(
   const overdrawnCards = keysWith(({ feature }) => feature === 'card').filter(
     ({ excess }) => excess > 0,
   ).length;
-  return { result: { totals, products, overdrawnCards, hasPriceDropped: facts.droppedAt !== null }, judged };
+  const hasPriceDropped = facts.droppedAt !== null;
+  const usedKeys = new Set([keyOf(trip, 'price'), ...errands.map(({ operation }) => operation.key)]);
+  const down = downNodesWithLatestOf(world, [...usedKeys]);
+  return { result: { totals, products, overdrawnCards, hasPriceDropped, ...(down && { down }) }, judged };
 }
 
 function judgeKey(key: string, errands: readonly Errand[], facts: Facts): KeyResult {

@@ -1,5 +1,6 @@
 import type { Finding } from '#shared/analysis/review/model.ts';
 import { joinSentences } from '#shared/text/lists.ts';
+import { withDownNodes } from '../down-nodes/down-text.ts';
 import { harmlessCutHeadline, harmText } from '../review/finding-text.ts';
 import type { DesignHarms } from '#shared/boards/shop/costs.ts';
 import { FEATURES, type Design } from '#shared/boards/shop/design.ts';
@@ -11,12 +12,21 @@ import { ANOMALY_ORDER } from './receipt-text.ts';
 import { t } from './reveal/messages.ts';
 import { featureList } from './shop-text.ts';
 
-/** Leads with a wrong answer, which nobody could see during the cut. Without the replays, nothing is blamed on the cut. */
 export function revealText(
   result: ShopResult,
   design: Design,
   harms: DesignHarms | null,
   finding?: Finding,
+): HeadlineText {
+  return withDownNodes(harmHeadline(result, design, harms, finding), result.down, 'records');
+}
+
+/** Leads with a wrong answer, which nobody could see during the cut. Without the replays, nothing is blamed on the cut. */
+function harmHeadline(
+  result: ShopResult,
+  design: Design,
+  harms: DesignHarms | null,
+  finding: Finding | undefined,
 ): HeadlineText {
   const { totals } = result;
   const { kind, inconsistent, unavailable } = revealHeadline(result, design, harms);

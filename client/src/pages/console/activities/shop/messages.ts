@@ -10,6 +10,8 @@ export const t = defineMessages({
   done: 'Done',
   grow: 'Restart with a node for everybody',
   shopping: 'The class is shopping…',
+  'shopping.hint':
+    'The button waits until ten seconds after the last new errand, so that every errand has its answer. You can heal sooner.',
   'comparing.hint': 'The same errands run on the other choice, and again without the cut.',
   'again.hint': 'Give the class time to shop between the cut and the heal.',
   compare: 'Compare CP and AP',

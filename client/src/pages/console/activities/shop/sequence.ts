@@ -60,7 +60,7 @@ export function shopSequence(context: ShopContext): ShopStep {
   const { phase, content } = round;
   const { trip } = content;
   if (phase === 'paint') {
-    const isShopping = trip !== null && simulation.now < healDueAt(simulation, trip);
+    const isShopping = trip !== null && simulation.now < healDueAt(simulation, trip, content.retried);
     return isShopping ? { name: 'shopping' } : healAction(clusterConsole);
   }
   if (phase === 'lobby') return { name: 'design', perform: cue('design') };

@@ -37,7 +37,7 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
     case 'cut':
       return networkStep(step);
     case 'shopping':
-      return { label: t('shopping'), options: [heal] };
+      return { label: t('shopping'), hint: t('shopping.hint'), options: [heal] };
     case 'heal':
       return heal;
     case 'catching-up':

@@ -143,8 +143,15 @@ export function applyIfValid(simulation: Simulation, command: Command): void {
 }
 
 /** A played script that ends `tailMs` after the round's last request. Throws if the recording cannot be read. */
-export function requestsScript(round: RecordedRound, tailMs: number): RoundScript {
+export function requestsScript(
+  round: RecordedRound & { readonly control?: Control },
+  tailMs: number,
+): RoundScript {
   const recording = recordingOf(round) ?? failInvariant('a round’s recording can be read');
   const lastAt = Math.max(round.from, recording.entries.findLast(isRequest)?.at ?? 0);
-  return playedScript(recording, round.from, lastAt + tailMs);
+  // No repair brings a wiped disk back, so a control without crashes has to begin before the first wipe.
+  const undoesCrashes = round.control !== undefined && round.control !== 'no-cuts';
+  const wipe = recording.entries.find(({ command }) => command.kind === 'crash' && command.disk === 'lost');
+  const from = undoesCrashes ? Math.min(round.from, wipe?.at ?? Infinity) : round.from;
+  return playedScript(recording, from, lastAt + tailMs);
 }

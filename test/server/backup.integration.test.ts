@@ -68,7 +68,8 @@ async function backupOf(location, wrap = (place) => place) {
 
 function restore(folder, location, isDryRun = false) {
   const backup = new BackupFolder(folder);
-  return withPlace(location, TARGET, async (to) =>
+  const use = isDryRun ? { ...TARGET, folderAccess: 'read-only' } : TARGET;
+  return withPlace(location, use, async (to) =>
     restoreAll(
       await classesInBackup({ backup, to, reader: PEOPLE, replaces: false }, await backup.classes()),
       to,

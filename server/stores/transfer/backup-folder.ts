@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import { FileTextError, textOfFile } from '#shared/base/file-text.ts';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { isHiddenOrSystemFile } from '../foreign-files.ts';
+import { makePrivate } from '../private-folder.ts';
 import { isId } from '../recording-name.ts';
 import { putFile } from '../replace-file.ts';
 import { reasonOf, StoreError } from '../store.ts';
@@ -62,8 +63,8 @@ export class BackupFolder {
     this.#folder = folder;
   }
 
-  /** Creates the folder with owner-only access, because it will hold students' names. An empty one may exist. */
-  async create(): Promise<void> {
+  /** Creates a private folder, because it will hold students' names. An empty one may exist. Returns a warning, or null. */
+  async create(): Promise<string | null> {
     const names = await fs
       .mkdir(this.#folder, { recursive: true, mode: 0o700 })
       .then(() => fs.readdir(this.#folder))
@@ -72,6 +73,7 @@ export class BackupFolder {
       });
     if (!names.every(isHiddenOrSystemFile))
       throw new StoreError('unwritable', `${this.#folder} is not empty. Use a new folder for each backup.`);
+    return makePrivate(this.#folder);
   }
 
   /** Writes a file and reads it back. Returns the checksum. */

@@ -24,7 +24,8 @@ export async function backUp(
     ...(await listSetAside(from)),
   ]);
   result.warnings.push(...strays);
-  await backup.create();
+  const warning = await backup.create();
+  if (warning !== null) result.warnings.push(warning);
   const entries: ClassEntry[] = [];
   for (const [id, listed] of classes) {
     onProgress((entries.length + result.failed.length) / classes.size);

@@ -48,7 +48,8 @@ export class Stranger {
       onRefused: (reason) => {
         // A class that cannot be opened at the moment tells nobody more than that, and one that has ended gets old.
         const others = this.#room.mayHaveEnded ? ['crowded', 'ended', 'no-room'] : ['crowded', 'ended'];
-        if (reason !== refusal && !others.includes(reason))
+        const [code] = reason.split(':');
+        if (code !== refusal && !others.includes(reason))
           promises.break('P10', `a stranger who should hear ${refusal} heard ${reason}`);
       },
       onEvent: (event) => {

@@ -14,6 +14,9 @@ const DRAIN_MAX_MS = 9000;
 /** A page gives up on an answer. */
 const ANSWER_MS = 8000;
 
+/** Just before a server's first look for expired classes. */
+const BEFORE_SWEEP_MS = 9990;
+
 /** Moments at which a kill finds something half done. */
 const WEAK_MOMENTS = ['datasync', 'rename', 'truncate', 'sync', 'answer', 'rm'];
 
@@ -86,6 +89,7 @@ export class Lives {
         const least = this.#dateCheck.isTermBegin ? 11_000 : 300;
         const lasts = least + this.#fate(this.#fate(6) === 0 ? 20_000 : 2500);
         life.later(lasts, () => this.#endSoon(life));
+        if (this.#dateCheck.isTermBegin) this.#aimAtSweep(life);
       },
       (error: unknown) => {
         if (life.isAlive) promises.break('P8', `the server does not start: ${String(error)}`);
@@ -120,6 +124,16 @@ export class Lives {
     life.aim = this.#aim();
     // What it was to die at may never come.
     life.later(2000, () => life.end());
+  }
+
+  /** Setting a class aside takes a few milliseconds, which a kill at a random moment hardly ever hits. */
+  #aimAtSweep(life: Life): void {
+    const chance = chanceOf(this.#deps.seed, `sweep ${this.#deps.machine.events}`);
+    if (this.#isCalm || chance(2) === 0) return;
+    life.later(BEFORE_SWEEP_MS, () => {
+      this.#howItEnds = pick<End>(['kill', 'power'], chance);
+      life.aim = { kind: pick(['rename', 'utimes'], chance), left: 1 + chance(3) };
+    });
   }
 
   #aim(): Aim {

@@ -48,6 +48,8 @@ export type ChangeOutcome = {
   readonly changed: RunOutcome;
   /** A fault outlasted the chapter only in the changed run, and was ended before that was counted. */
   readonly wasRepaired: boolean;
+  /** The original ends in a partition. */
+  readonly wasLeftInCut: boolean;
 };
 
 export type Comparison = { readonly outcome: ChangeOutcome } | { readonly problem: Problem };
@@ -125,6 +127,7 @@ export class RunComparer {
         cuts: within(span, cutSpansOf({ header, entries: [...run.entries] })),
       },
       wasRepaired,
+      wasLeftInCut: !original.ending.isWhole,
     };
   }
 }

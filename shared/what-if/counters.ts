@@ -1,13 +1,14 @@
 import { runOf } from '#shared/analysis/analysed-run.ts';
 import { count as countRun, findIn, type RunAnomaly } from '#shared/analysis/judge.ts';
-import { unheardNodesOf } from '#shared/analysis/network/cuts.ts';
+import { isPartitioned, unheardNodesOf } from '#shared/analysis/network/cuts.ts';
 import { FaultLogger, wasCutOffUntilHeal } from '#shared/analysis/network/fault-log.ts';
 import { Observation } from '#shared/analysis/observation.ts';
 import { assess } from '#shared/analysis/situation.ts';
 import { NOTHING_PROMISED } from '#shared/analysis/targets.ts';
 import { unservedIn } from '#shared/analysis/trade-off.ts';
 import type { SystemRun } from '#shared/boards/canvas/comparison.ts';
-import type { Picture } from '#shared/boards/canvas/picture.ts';
+import { panelsOf } from '#shared/boards/canvas/panels.ts';
+import { authorOf, type Picture } from '#shared/boards/canvas/picture.ts';
 import { pictureRunOf } from '#shared/boards/canvas/replay-strokes.ts';
 import { nextBid, PRICE_KEY } from '#shared/boards/reads/auction.ts';
 import { readOfRef } from '#shared/boards/reads/read-ref.ts';
@@ -27,6 +28,7 @@ import type { RoundScope } from '#shared/story/round-scope.ts';
 const HARMS = [
   'doubleSales',
   'lostStrokes',
+  'promisedTwice',
   'lostWrites',
   'oversold',
   'overdrawn',
@@ -62,10 +64,21 @@ export function isHarm(figure: Figure): figure is HarmFigure {
   return HARMS.some((harm) => harm === figure);
 }
 
+/** The harms that only a heal decides. */
+export const HEAL_HARMS = ['lostStrokes', 'lostWrites', 'disputedCells'] as const;
+
+/** One group's copy of the picture: the groups whose strokes each cell holds. */
+export type GroupCopy = { readonly name: string; readonly colours: SystemRun['colours'] };
+
 export type Totals = {
+  /** A run that ends in a partition lacks the `HEAL_HARMS` that it has yet to suffer. */
   readonly figures: Readonly<Partial<Record<Figure, number>>>;
   /** On the canvas. */
-  readonly painting?: SystemRun & { readonly picture: Picture };
+  readonly painting?: SystemRun & {
+    readonly picture: Picture;
+    /** Only if the run ends in a partition, where no node has the picture of `colours`. */
+    readonly copies?: readonly GroupCopy[];
+  };
 };
 
 /** Counts one run as its board's reveal does. */
@@ -105,12 +118,19 @@ export function counterFor(
 
 function paintingTotals(simulation: Simulation, picture: Picture): Totals {
   const { run, strokes } = pictureRunOf(simulation, picture);
-  const { lost, errors, conflicts, delayed } = run.costs;
+  const { lost, errors, conflicts, delayed, promisedTwice } = run.costs;
   const taken = strokes.filter(({ outcome }) => outcome === 'taken').length;
-  return {
-    figures: { lostStrokes: lost, disputedCells: conflicts, errors, waited: delayed, taken },
-    painting: { ...run, picture },
-  };
+  const answers = { promisedTwice, errors, waited: delayed, taken };
+  if (!isPartitioned(simulation.world))
+    return {
+      figures: { lostStrokes: lost, disputedCells: conflicts, ...answers },
+      painting: { ...run, picture },
+    };
+  const copies = panelsOf(simulation, picture, false).panels.map(({ name, cells }) => ({
+    name,
+    colours: cells.map((versions) => versions.map((value) => authorOf(value).group)),
+  }));
+  return { figures: answers, painting: { ...run, picture, copies } };
 }
 
 function readsCounter(
@@ -214,10 +234,11 @@ function plainCounter(simulation: Simulation, since: number): Counter {
         return requests.filter(({ id }) => wanted.has(id)).length;
       };
       const unserved = unservedIn({ ...run, judgement: { ...counted, verdicts: [] } });
+      const lostWrites = among(counted.lost);
       const figures = {
         ...(simulation.plan.workload.id === 'seats' && { doubleSales: anomaliesOf('double booking') }),
         anomalies: anomaliesOf(...OTHER_ANOMALIES),
-        lostWrites: among(counted.lost),
+        ...((lostWrites > 0 || !isPartitioned(simulation.world)) && { lostWrites }),
         conflicts: counted.scorecard.conflicts.opened - (run.intervals[0]?.conflicts ?? 0),
         staleReads: among(counted.stale),
         errors: among(unserved),

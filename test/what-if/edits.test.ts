@@ -142,6 +142,25 @@ test('a run that was recorded to end in a partition is compared with one that do
   expect(replay.seek(replay.end).world.isCut('n1', 'n3')).toBe(true);
 });
 
+test('a round that was left in its cut keeps its two pictures, and has lost nothing yet', () => {
+  const left = { ...SPLIT, steps: SPLIT.steps.slice(0, -1) };
+  const { outcome } = compare(left, editsText([{ kind: 'heal', at: 12_000, link: null }]));
+  const { figures, painting } = outcome.original;
+  expect(figures).toEqual({ promisedTwice: 2, errors: 0, waited: 0, taken: 0 });
+  expect(painting.copies.map(({ colours }) => colours.flat())).toEqual([
+    ['A', 'A'],
+    ['B', 'B'],
+  ]);
+  expect(outcome.changed.painting.copies).toBeUndefined();
+  expect(headlineOf(outcome)).toEqual({
+    text: 'Healing the network loses 1 stroke.',
+    detail: 'The recorded run stopped before the heal. Students might have chosen differently.',
+  });
+  expect(headlineOf(compare(left, 'crash~8000~n3').outcome).text).toBe(
+    'Crashing n3 promises 1 cell twice instead of 2.',
+  );
+});
+
 test.each([
   ['omit~1', []],
   ['move~10000~1', [{ from: 10_000, until: 20_000 }]],

@@ -56,6 +56,15 @@
       {#if painting !== undefined}
         {#if hiddenPictures.includes(painting.picture.number)}
           <p class="picture hidden centered">{t('hidden')}</p>
+        {:else if painting.copies !== undefined}
+          <div class={['copies', { hasTwoRows: painting.copies.length > 2 }]}>
+            {#each painting.copies as { name, colours } (name)}
+              <figure>
+                <figcaption>{t('copyOf', { group: name })}</figcaption>
+                <CanvasGrid size={painting.picture.size} {colours} marks={[]} />
+              </figure>
+            {/each}
+          </div>
         {:else}
           <div class="picture" role="img" aria-label={pictureLabel}>
             <CanvasGrid
@@ -69,10 +78,11 @@
       {/if}
       <ul>
         {#each figures as figure (figure)}
-          {@const count = run.figures[figure] ?? 0}
-          <li class={{ 'text-fail': count > 0 && isHarm(figure) }}>
-            <b class="tabular">{count}</b>
-            <span>{figureLabel(figure, count)}</span>
+          {@const count = run.figures[figure]}
+          <li class={{ 'text-fail': (count ?? 0) > 0 && isHarm(figure) }}>
+            {#if count === undefined}<b class="text-soft" role="img" aria-label={t('undecided')}>?</b>
+            {:else}<b class="tabular">{count}</b>{/if}
+            <span>{figureLabel(figure, count ?? 0)}</span>
           </li>
         {/each}
       </ul>
@@ -127,6 +137,23 @@
   }
   .hasPicture {
     grid-template: 100% / min(100cqh, 62cqw) minmax(0, 1fr);
+  }
+  .copies {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 0.4em;
+  }
+  .hasTwoRows {
+    /* Two rows of captions must fit too. */
+    max-width: calc(100cqh - 2.4em);
+  }
+  figure {
+    margin: 0;
+  }
+  figcaption {
+    font-size: max(0.7em, 0.75rem);
+    font-weight: 650;
+    white-space: nowrap;
   }
   .hidden {
     aspect-ratio: 1;

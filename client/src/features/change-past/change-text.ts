@@ -1,6 +1,6 @@
 import type { Side } from '#shared/sim/command.ts';
 import type { ChangeOutcome, RunOutcome } from '#shared/what-if/compare-runs.ts';
-import { FIGURES, isHarm, type Figure, type HarmFigure } from '#shared/what-if/counters.ts';
+import { FIGURES, HEAL_HARMS, isHarm, type Figure, type HarmFigure } from '#shared/what-if/counters.ts';
 import type { Edit, Link, Problem } from '#shared/what-if/edit.ts';
 import { nodesLabel } from '#client/src/diagrams/stage/live/nodes-label.ts';
 import { capitalize } from '#client/src/text/format.ts';
@@ -45,33 +45,42 @@ export function figureLabel(figure: Figure, count: number): string {
   return isPlain ? t(`figure.${figure}`) : t(`figure.${figure}`, { count });
 }
 
-export function shownFigures({ original, changed }: ChangeOutcome): Figure[] {
+export function shownFigures({ original, changed, wasLeftInCut }: ChangeOutcome): Figure[] {
   return FIGURES.filter((figure) => {
-    const [before, after] = [original.figures[figure], changed.figures[figure] ?? 0];
-    return before !== undefined && (before + after > 0 || !RARE_FIGURES.includes(figure));
+    const [before, after] = [original.figures[figure], changed.figures[figure]];
+    if (before === undefined && after === undefined) return false;
+    // After a heal, the lost strokes and disputed cells say what became of those promises.
+    if (figure === 'promisedTwice') return wasLeftInCut;
+    return (before ?? 0) + (after ?? 0) > 0 || !RARE_FIGURES.includes(figure);
   });
 }
 
 /** Leads with the worst harm whose total differs. If another moves the opposite way, the next sentence says so. */
 export function headlineOf(outcome: ChangeOutcome): FrameHeadlineText {
   const change = changeName(outcome);
-  const harms = FIGURES.filter(isHarm).map((figure) => totalsOf(outcome, figure));
+  const { original, changed, wasLeftInCut } = outcome;
+  const harms = shownFigures(outcome)
+    .filter(isHarm)
+    .filter((figure) => original.figures[figure] !== undefined)
+    .map((figure) => totalsOf(outcome, figure));
   const [lead, ...others] = harms.filter(({ count, before }) => count !== before);
   const opposite = others.find(({ count, before }) => count > before !== (lead && lead.count > lead.before));
   const sentences = [
     opposite && t('tradeOff', { ...opposite, figure: figureLabel(opposite.figure, opposite.count) }),
+    wasLeftInCut && t('leftInCut'),
     outcome.wasRepaired && t('repaired'),
     outcome.recording === null && t('replaced'),
     t('caveat'),
   ];
+  const detail = joinSentences(...sentences);
+  for (const figure of HEAL_HARMS) {
+    const count = changed.figures[figure] ?? 0;
+    if (original.figures[figure] === undefined && count > 0)
+      return { text: t(`afterHeal.${figure}`, { change, count }), detail };
+  }
+  if (lead !== undefined) return { text: t(`effect.${lead.figure}`, { ...lead, change }), detail };
   const isHarmless = harms.every(({ before }) => before === 0);
-  return {
-    text:
-      lead === undefined
-        ? t(isHarmless ? 'effect.harmless' : 'effect.same', { change })
-        : t(`effect.${lead.figure}`, { ...lead, change }),
-    detail: joinSentences(...sentences),
-  };
+  return { text: t(isHarmless ? 'effect.harmless' : 'effect.same', { change }), detail };
 }
 
 function totalsOf({ original, changed }: ChangeOutcome, figure: HarmFigure) {

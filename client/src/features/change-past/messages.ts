@@ -18,6 +18,9 @@ export const t = defineMessages({
   sameRequests: 'The same requests, simulated again',
   caveat: 'Students might have chosen differently.',
   repaired: 'A fault that was left over ends before the count.',
+  leftInCut: 'The recorded run stopped before the heal.',
+  undecided: 'Not decided before the heal',
+  copyOf: 'Copy in {group}',
   replaced: 'Only the requests after the change of system are counted.',
   original: 'What happened',
   changed: 'Your version',
@@ -49,6 +52,8 @@ export const t = defineMessages({
 
   'effect.lostStrokes':
     '{change} loses {count, plural, one {# stroke} other {# strokes}} instead of {before}.',
+  'effect.promisedTwice':
+    '{change} promises {count, plural, one {# cell} other {# cells}} twice instead of {before}.',
   'effect.doubleSales':
     '{change} sells {count, plural, one {# seat} other {# seats}} twice instead of {before}.',
   'effect.anomalies':
@@ -71,9 +76,13 @@ export const t = defineMessages({
     '{change} makes {count, plural, one {# stroke} other {# strokes}} wait instead of {before}.',
   'effect.same': '{change} does the same harm.',
   'effect.harmless': '{change} does no harm either.',
+  'afterHeal.lostStrokes': '{change} loses {count, plural, one {# stroke} other {# strokes}}.',
+  'afterHeal.lostWrites': '{change} loses {count, plural, one {# write} other {# writes}}.',
+  'afterHeal.disputedCells': '{change} leaves {count, plural, one {# cell} other {# cells}} disputed.',
   tradeOff: 'In return: {count} {figure} instead of {before}.',
 
   'figure.lostStrokes': 'lost',
+  'figure.promisedTwice': '{count, plural, one {cell promised twice} other {cells promised twice}}',
   'figure.doubleSales': '{count, plural, one {seat sold twice} other {seats sold twice}}',
   'figure.anomalies': '{count, plural, one {other anomaly} other {other anomalies}}',
   'figure.lostWrites': '{count, plural, one {lost write} other {lost writes}}',

@@ -49,7 +49,7 @@ describe('three regions on the canvas, with n1 leading in A, n3 in B and n5 in C
       ['AB'],
       /^A \+ C can paint\. B cannot\. B cannot reach the leader/,
       /2 strokes were turned away\. Nodes in B had no route to the leader\.$/,
-      /reached 4 of 6 nodes, but not the leader, n1\. .* ignored its calls for votes\.$/,
+      /had links to 4 of 6 nodes, but not to the leader, n1\. .* calls for votes, so too few answered\.$/,
     ],
     [['AB', 'BC'], /B cannot\./, /Nodes in B reached no majority\.$/, /reached only 2 of 6 nodes/],
     [

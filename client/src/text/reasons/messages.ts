@@ -11,7 +11,7 @@ export const t = defineMessages({
     'Your request went to <name>{server}</name>, which reached only {here, number} of {of, number} {areAllNodes, select, true {nodes} other {voting nodes}}. Without a majority of {needed, number}, nothing could be confirmed there.',
   'own.no-majority': 'Your node could not reach a majority of the nodes that it needed.',
   'own.ignored-votes':
-    'Your node reached {here, number} of {of, number} nodes, but not the leader, <name>{leader}</name>. Those that still heard the leader ignored its calls for votes.',
+    'Your node had links to {here, number} of {of, number} nodes, but not to the leader, <name>{leader}</name>. Those that still heard the leader ignored your node’s calls for votes, so too few answered.',
   'own.leaderOutOfReach': 'Your node had no route to the leader, <name>{leader}</name>.',
   'own.no-route-to-leader': 'Your node could not reach any leader.',
   'own.no-route-to-owner': 'Your node could not reach a working owner of some of the data.',

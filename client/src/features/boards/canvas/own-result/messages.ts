@@ -29,7 +29,8 @@ export const t = defineMessages({
     '<b>{count, number} disputed.</b> Somebody in {groups} was told “yours” too. Both versions are stored.',
   'result.unsettled':
     '<b>{count, number} disputed.</b> The copies disagree on who keeps {count, plural, one {the cell} other {the cells}}.',
-  'result.error': '<b>{count, number} got an error.</b> You were promised nothing.',
+  'result.error':
+    '<b>{count, number} got an error.</b> {count, plural, one {That cell was} other {Those cells were}} not promised to you.',
   'result.waited':
     '<b>{count, number} waited up to {seconds, number} s:</b> {kept, number} kept, {taken, number} already taken.',
   'result.taken': '<b>{count, number} already taken.</b> Somebody else was first.',

@@ -32,6 +32,8 @@ export const BLANK_CELL = '.';
 export type PaintingView = Pick<CanvasRound, 'phase' | 'picture' | 'budget' | 'isHidden'> & {
   /** The end of the value of each of this student's strokes. */
   readonly painter: string;
+  /** The cells that they painted at another node, whose strokes this node does not know. They count towards `budget`. */
+  readonly paintedElsewhere?: readonly number[];
   /** Null until the reveal. */
   readonly results: readonly OwnStroke[] | null;
   /** After the reveal, once the round's replays have ended: why the strokes fared as they did. */

@@ -35,6 +35,8 @@ export const QUESTION_EVENT = {
         gradable: v.boolean(),
         /** The student's own answer: a choice's index from 0, or a number. */
         mine: v.nullable(Count),
+        /** The student has answered on another phone only. That answer counts, but is not shown. */
+        hasEarlierVote: v.optional(v.literal(true)),
         /** How many have answered, of how many; null for students. */
         answered: v.nullable(v.strictObject({ count: Count, of: Count })),
         /** The count for each choice in each vote. Null before the reveal, except for the instructor. */

@@ -127,3 +127,21 @@ test('inside the node, cells and messages have rows, columns and painters instea
   expect(text).toContain('From n6 Row 2, column 3, painted by a student in B.');
   expect(text).not.toMatch(/pic\d|\bp\d/);
 });
+
+test('a student who joins again as a new painter does not wait for the strokes of the earlier one', async () => {
+  const { cluster, phone } = await open('last-write-wins');
+  void phone.student.painting.paint({ picture: 1, cell: 3 });
+  cluster.paint('n1', 3);
+  cluster.pass(400);
+  expect(await pageText()).toContain('1 cell confirmed as yours.');
+  phone.show({ painter: 'p9' });
+  expect(await pageText()).not.toContain('on the way');
+});
+
+test('strokes that were sent through another node count towards the budget', async () => {
+  const { phone } = await open('last-write-wins');
+  void phone.student.painting.paint({ picture: 1, cell: 3 });
+  phone.show({ paintedElsewhere: [3, 9] });
+  expect(await pageText()).toContain('1 left');
+  expect(await pageText()).not.toContain('on the way');
+});

@@ -151,7 +151,7 @@ test.each(sweepCases([4, 30, 130], (size) => size < 130))(
     const stored = room.classroom.stored.history.current.round;
     expect(readsStory.chapters(stored)).toEqual([{ ...summary, plot: auction.round().content.plot }]);
     for (const student of room.students)
-      expect({ ...readsStory.ownPart(stored, 0, student.person, null), summary }).toEqual(
+      expect({ ...readsStory.ownPart(stored, 0, student.person, student.person), summary }).toEqual(
         ownOf(student).result,
       );
   },

@@ -51,7 +51,7 @@ function expectAgreement(shop: ShoppingClass): void {
   const chapters = shopStory.chapters(round);
   expect(chapters.at(-1)).toMatchObject({ trip, result, comparison });
   for (const student of students)
-    expect(shopStory.ownPart(round, chapters.length - 1, student.person, null).receipt).toEqual(
+    expect(shopStory.ownPart(round, chapters.length - 1, student.person, student.person).receipt).toEqual(
       viewOf(student).receipt,
     );
   expect(errors).toEqual([]);

@@ -39,6 +39,7 @@ export async function takeCanvasRequest(
   request: CanvasRequest,
 ): Promise<RequestResult<object>> {
   const rounds = current?.on(isCanvasBoard);
+  rounds?.noteAction();
   return rounds?.board.request?.(rounds.current, student, request) ?? WITHOUT_CANVAS[request.kind];
 }
 

@@ -43,6 +43,7 @@ export async function takeRoundRequest(
 ): Promise<RequestResult<object>> {
   const rounds = current?.on(isRoundBoard);
   if (rounds?.act !== act || rounds.current.number !== number) return OTHER_ROUND;
+  rounds.noteAction();
   const result = await (rounds.board.request?.(rounds.current, student, request) ?? OTHER_STEP);
   return result.ok ? { ok: true } : result;
 }

@@ -15,6 +15,7 @@ export function roundActivity({
   return {
     cues: ['canvas', 'round', 'skip-wait'],
     async run(cue, ref) {
+      rounds()?.noteAction();
       if (cue.kind === 'skip-wait') return skipper.start();
       return cue.kind === 'canvas' ? runCanvasCue(rounds(), cue, ref) : runRoundCue(rounds(), cue, ref);
     },

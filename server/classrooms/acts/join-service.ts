@@ -128,7 +128,7 @@ export class JoinService {
           "name: this name could be mistaken for the instructor's; choose another",
           'reserved-name',
         );
-      const free = findFree(open);
+      const free = this.#findEarlierSeat(wanted, open) ?? findFree(open);
       if (
         free === null &&
         this.#history.current.overflow === 'grow' &&
@@ -142,6 +142,14 @@ export class JoinService {
       const seat = free ?? this.#leastCrowded(open);
       return this.#acts.seat(() => this.#give(seat, connection, ref, wanted));
     }
+  }
+
+  /** A student on a new phone gets their node back if it is free, and with it their group and its requests. */
+  #findEarlierSeat({ sameAs }: Arrival, open: readonly SeatedCluster[]): Seat | null {
+    const records = sameAs === undefined ? [] : this.#roster.recordsOf(sameAs);
+    const place = records.flatMap((record) => this.#roster.placesOf(record)).at(-1);
+    const part = open.find(({ cluster }) => cluster.id === place?.cluster);
+    return part === undefined || place === undefined ? null : findOwn(part, place.node);
   }
 
   async #give(seat: Seat, connection: Connection, ref: string, wanted: Arrival): Promise<Joined> {

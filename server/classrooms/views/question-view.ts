@@ -16,6 +16,7 @@ import { markedQuestion, votedQuestion } from '#shared/teaching/questions/replac
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
+import { earlierVoteOf } from '../state/own-records.ts';
 import type { Roster } from '../state/roster.ts';
 import { turnout } from '../teaching/turnout.ts';
 import { sharedMessage, type Message } from './publisher.ts';
@@ -33,6 +34,14 @@ const revealedCounts = new WeakMap<AskedQuestion, number[][]>();
 
 /** Before the reveal, nothing in a student's view depends on others. */
 export function studentQuestion(shown: Shown, person: PersonId, roster: Roster): QuestionView {
+  const view = sharedStudentView(shown, person, roster);
+  const voted = votedQuestion(shown.asked);
+  // An answer to the first vote does not count in the second.
+  const earlier = earlierVoteOf(roster, person, (id) => id in (voted.votes.at(-1) ?? {}));
+  return earlier.hasEarlierVote === true && view.mine === null ? { ...view, ...earlier } : view;
+}
+
+function sharedStudentView(shown: Shown, person: PersonId, roster: Roster): QuestionView {
   const clusters = roster.clustersOf(person);
   const asked = markedQuestion(shown.asked, person, clusters);
   const own = gradeFor(asked, clusters);

@@ -164,6 +164,8 @@ export type OwnReadsView = {
   /** The operation IDs of the student's reads in this stage. The answers come from their node. */
   readonly sent: Readonly<Record<Choice, readonly string[]>>;
   readonly prediction: Prediction | null;
+  /** They have predicted on another phone only. That counts, but is not shown. */
+  readonly hasEarlierVote?: true;
   readonly result: (OwnResult & { readonly summary: Summary }) | null;
 };
 

@@ -166,6 +166,12 @@ export class ErrandLog {
       : canRetry(errand.operation, errand.attempts.length);
   }
 
+  /** The ID of the latest operation of each errand that was retried. */
+  get latestRetries(): string[] {
+    const errands = [...this.#attempts.values()].flatMap((own) => [...own.values()]);
+    return errands.flatMap((ids) => (ids.length > 1 ? ids.slice(-1) : []));
+  }
+
   get all(): Errand[] {
     return [...this.#attempts].flatMap(([shopper, own]) =>
       [...own.keys()].flatMap((feature) => this.find(shopper, feature) ?? []),

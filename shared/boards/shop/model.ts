@@ -94,6 +94,8 @@ export type ShopView = DesignVote & {
   readonly trip: Trip | null;
   /** The IDs of the operations that a retry has replaced. */
   readonly retried: readonly string[];
+  /** The ID of the latest operation of each errand that was retried. */
+  readonly latestRetries?: readonly string[];
   /** The nodes that have changed groups, so that a request counts for the group that sent it. Missing if none has. */
   readonly regroupings?: readonly Regrouping[];
   /** After the heal: replays are still running. A reveal that waits for them has its comparison at once. */
@@ -125,6 +127,8 @@ export type OwnShopView = {
   readonly design: Design | null;
   /** What they have chosen themselves. */
   readonly draft: Draft;
+  /** They have chosen on another phone only. That counts, but is not shown. */
+  readonly hasEarlierVote?: true;
   /** Null until the shop opens. It has the class's design. */
   readonly trip: Trip | null;
   /** The other nodes that hold the student's gift card. */

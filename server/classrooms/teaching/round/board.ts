@@ -14,7 +14,7 @@ import type { Jobs } from '#server/jobs/pool.ts';
 import type { Log } from '#server/monitoring/log.ts';
 import type { Store } from '#server/stores/store.ts';
 import type { CurrentAct } from '../../acts/current-act.ts';
-import type { Act, NodeAddress } from '../../state/classroom-state.ts';
+import type { Act } from '../../state/classroom-state.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import type { GuideQuestions } from '../guide-questions.ts';
 import type { Polls } from '../polls.ts';
@@ -65,6 +65,8 @@ export interface RoundControl<B extends BoardId> {
   /** Another act has begun, so every change is refused. */
   readonly isOver: boolean;
   readonly isCut: boolean;
+  /** The class has left the round, so the board sends no request of its own until somebody acts. */
+  readonly isIdle: boolean;
   /** The round that a teacher's move leads to. It stores nothing. */
   afterMove(round: Round<B>, move: PhaseMove): Round<B> | Refusal;
   /** `transition` runs inside the file's write queue, so whatever is acknowledged is also stored. */
@@ -137,8 +139,8 @@ export interface ServerBoard<B extends BoardId> {
 /** A board's chapters, from its stored round alone. They have nobody's name, and nothing that is not revealed yet. */
 export interface BoardStory<B extends RoundBoardId> {
   chapters(round: Round<B>): readonly Boards[B]['chapter'][];
-  /** `index`: among the chapters. */
-  ownPart(round: Round<B>, index: number, person: PersonId, place: NodeAddress): Boards[B]['ownChapter'];
+  /** `index`: among the chapters. `sender`: the ID of their requests, which may be that of an earlier phone. */
+  ownPart(round: Round<B>, index: number, person: PersonId, sender: PersonId): Boards[B]['ownChapter'];
   /** By person, the node that sent their requests in a chapter, if that was stored. */
   senderNodes(round: Round<B>, index: number): Readonly<Table<NodeId>> | undefined;
   /** Which requests a chapter tells, for its slow motions. Null if there is no such chapter. */

@@ -28,6 +28,9 @@ import {
 } from './refusals.ts';
 import { changesNetwork, StepLog, type RoundPosition } from './step-log.ts';
 
+/** Longer than a teacher talks about one step, and shorter than the time until an absent student's seat is freed. */
+const IDLE_AFTER_MS = 30 * 60_000;
+
 /** Hosts one act's board, and owns the phase of its round. Asynchronous methods throw StoreError. */
 export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
   /** The act's number. */
@@ -41,12 +44,15 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
   readonly #stepLog: StepLog;
   /** The round in which a cut blocked no link. It starts no phase, but programs have always been able to reveal it. */
   #emptyCutIn: number | null = null;
+  /** When a student or the teacher last acted, in real milliseconds. A restart forgets it. */
+  #actedAt: number;
 
   constructor(deps: BoardDeps, id: B, module: BoardModule<B>) {
     const { history, roster } = deps.stored;
     this.act = history.number;
     this.setup = history.current.setup ?? null;
     this.#deps = deps;
+    this.#actedAt = history.current.round === undefined ? deps.clock.wall() : -Infinity;
     this.#firstCluster = deps.act.first.cluster.id;
     this.#reconciliation = new BackgroundCheck(deps.clock);
     this.#stepLog = new StepLog(deps.act.first.cluster);
@@ -86,6 +92,10 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
     return this.#deps.act.clusters.some(({ sequencer }) => isPartitioned(sequencer.simulation.world));
   }
 
+  get isIdle(): boolean {
+    return this.#deps.clock.wall() - this.#actedAt > IDLE_AFTER_MS;
+  }
+
   /** Whether the class is waiting for the reveal after a heal. */
   get isCatchingUp(): boolean {
     const round = this.#afterNetwork(this.current);
@@ -104,10 +114,16 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
     if (!this.isOver) await this.board.reconciled?.(this.current);
   }
 
+  /** Call it for each of a student's requests and the teacher's cues. */
+  noteAction(): void {
+    this.#actedAt = this.#deps.clock.wall();
+  }
+
   /** Call it when entries have been applied to one of the act's clusters. */
   noteEntries(cluster: Cluster, entries: readonly Entry[]): void {
     const first = entries.find(changesNetwork);
     if (first === undefined) return;
+    this.noteAction();
     this.#stepLog.noteNetworkChange(cluster, first);
     this.board.networkChanged?.(cluster);
     if (!this.isCut && entries.some(({ command }) => isCutCommand(command)))

@@ -4,6 +4,7 @@ import { isRoundOn, type Round } from '#shared/boards/stored-round.ts';
 import type { Chapter } from '#shared/story/model.ts';
 import { chapterBase, freePlayChapter, unplayedRound } from '#shared/story/run-chapters.ts';
 import type { Act } from '../../state/classroom-state.ts';
+import { senderOf } from '../../state/own-records.ts';
 import type { ActStory } from './act-story.ts';
 import type { BoardStory } from './board.ts';
 
@@ -33,14 +34,17 @@ export function storedStory<B extends RoundBoardId>(board: B, story: BoardStory<
       return chapters.length === 0 && hasQuestions ? [freePlayChapter(first, null)] : chapters;
     },
     hasResults: (act) => contentsOf(act).length > 0,
-    ownParts({ act }, chapter, index) {
+    ownParts({ act, stored }, chapter, index) {
       if (chapter.kind !== 'board') return () => ({});
       const round = roundOf(act);
       const senderNodes = (round && story.senderNodes(round, index)) ?? {};
-      return (person, place) => ({
-        node: lookUp(senderNodes, person) ?? place.node,
-        content: round && story.ownPart(round, index, person, place),
-      });
+      return (person, place) => {
+        const sender = senderOf(stored.roster, person, (id) => id in senderNodes);
+        return {
+          node: lookUp(senderNodes, sender) ?? place.node,
+          content: round && story.ownPart(round, index, person, sender),
+        };
+      };
     },
   };
 }

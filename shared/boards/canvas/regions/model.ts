@@ -69,6 +69,8 @@ export type OwnRegionsView = SharedView & {
   /** Null while the class warms up or cuts freely. */
   readonly task: TaskProgress | null;
   readonly plan: number | null;
+  /** They have planned on another phone only. That counts, but is not shown. */
+  readonly hasEarlierVote?: true;
   /** After the reveal, if the class played one of the plans. */
   readonly playedPlan: number | null;
 };

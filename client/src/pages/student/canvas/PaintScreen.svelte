@@ -35,14 +35,16 @@
 
   const WARNING_MS = 3000;
 
-  const { phase, painter, budget } = $derived(view);
+  const { phase, painter, paintedElsewhere = [] } = $derived(view);
+  const budget = $derived(view.budget - paintedElsewhere.length);
   const { size, number } = $derived(view.picture);
   const group = $derived(student.group ?? '');
   const { role } = $derived(nodeView.work);
   const stencil = $derived(stencilOf(group));
   const outline = $derived(stencilCells(stencil, size));
   const isPast = $derived(student.pastView.shown !== null);
-  const strokes = $derived(ownStrokesOf(nodeView, view, isPast ? [] : student.painting.sent));
+  const sent = $derived(student.painting.sent.filter((cell) => !paintedElsewhere.includes(cell)));
+  const strokes = $derived(ownStrokesOf(nodeView, view, isPast ? [] : sent));
   const contested = $derived(contestedCells(strokes, cells, painter));
   const colours = $derived(coloursOf(cells));
   const isEarly = $derived(phase === 'lobby' || phase === 'predict');
@@ -102,7 +104,7 @@
   });
 
   function isOwn(cell: number): boolean {
-    return strokes.some((stroke) => stroke.cell === cell);
+    return paintedElsewhere.includes(cell) || strokes.some((stroke) => stroke.cell === cell);
   }
 
   function markOf(stroke: ToldStroke): MarkKind {

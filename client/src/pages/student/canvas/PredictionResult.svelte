@@ -3,6 +3,7 @@
   import { formatList } from '#shared/text/lists.ts';
   import type { QuestionView } from '#client/src/text/questions.ts';
   import Sentence from '#client/src/ui/Sentence.svelte';
+  import { t as voteText } from '../question/messages.ts';
   import { verdictOf } from '../question/result.ts';
   import { t } from './messages.ts';
 
@@ -22,6 +23,8 @@
 
 {#if mine !== undefined}
   <p class={verdict}><Sentence parts={t.parts(`prediction.${verdict}`, { mine, answer })} /></p>
+{:else if question.hasEarlierVote === true}
+  <p>{voteText('earlierVote')}</p>
 {/if}
 
 <style>

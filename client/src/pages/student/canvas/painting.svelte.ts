@@ -26,7 +26,9 @@ export class Painting {
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'class');
     connection.on('painting', (state) => {
-      if (state.painting.picture.number !== this.view?.picture.number) this.sent = [];
+      const { picture, painter } = state.painting;
+      // A student who was removed and has joined again may be a new painter.
+      if (picture.number !== this.view?.picture.number || painter !== this.view.painter) this.sent = [];
       this.#state = state;
     });
     connection.on('own-comparison', ({ comparison }) => (this.#comparison = comparison));

@@ -33,6 +33,8 @@
   });
   const status = $derived.by(() => {
     if (question.kind === 'goal') return t('goalOpen');
+    if (question.hasEarlierVote === true && mine === null && voting.progress === null)
+      return t(isOpen ? 'earlierVote.open' : 'earlierVote');
     if (!isOpen) return mine === null ? t('noAnswer') : t('final');
     if (voting.progress !== null) return t(voting.progress);
     if (mine !== null) return t('received');

@@ -19,6 +19,9 @@ export const t = defineMessages({
   final: 'Your answer is in. Look at the wall.',
   'final.alone': 'Your answer is in.',
   noAnswer: 'No vote since you joined. Look at the wall.',
+  earlierVote: 'What you chose on your other phone counts. It is private, so it is not shown here.',
+  'earlierVote.open':
+    'What you chose on your other phone counts, but is not shown here. You can choose again.',
   'lost.not-sent': 'Your answer was not sent before voting closed.',
   'lost.unconfirmed': 'The connection dropped as you voted. Your answer may not have been counted.',
   dismiss: 'Dismiss',

@@ -11,13 +11,15 @@
   type Props = {
     /** As the server has stored it. */
     readonly prediction: Prediction | null;
+    readonly hasEarlierVote?: boolean | undefined;
     readonly send: (request: ReadsRequest) => Promise<SendFailure | null>;
   };
-  const { prediction, send }: Props = $props();
+  const { prediction, hasEarlierVote = false, send }: Props = $props();
 
   let unsent = $state<Prediction | null>(null);
   let failure = $state<SendFailure | null>(null);
   const shown = $derived(unsent ?? prediction);
+  const invitation = $derived(hasEarlierVote ? 'earlierVote.open' : 'choose');
 
   /** One request at a time, so that a retry cannot overwrite a later answer. */
   async function answer(index: number): Promise<void> {
@@ -42,7 +44,7 @@
   />
   <p class="text-s text-soft" role="status">
     {failure === null
-      ? t(unsent !== null ? 'sending' : prediction === null ? 'choose' : 'received')
+      ? t(unsent !== null ? 'sending' : prediction === null ? invitation : 'received')
       : failureText(failure)}
   </p>
 </RoundFrame>

@@ -31,7 +31,7 @@
       {#if content.result !== null}
         <ResultScreen result={content.result} {undelivered} {inside} />
       {:else if phase === 'predict'}
-        <PredictScreen prediction={content.prediction} {send} />
+        <PredictScreen prediction={content.prediction} hasEarlierVote={content.hasEarlierVote} {send} />
       {:else}
         {@const left = READS_MAX - content.sent.own.length - content.sent.majority.length}
         {@const isOpen = takesRequests(phase)}

@@ -5,6 +5,7 @@
   import { t as shopText } from '#client/src/features/boards/shop/messages.ts';
   import type { SendFailure } from '#client/src/net/send-with-retry.ts';
   import { failureText } from '#client/src/text/refusals/refusal-text.ts';
+  import { t as voteText } from '../question/messages.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
   import { t } from './messages.ts';
 
@@ -12,9 +13,10 @@
   type Props = {
     /** The choices that the server has. */
     readonly stored: Draft;
+    readonly hasEarlierVote?: boolean | undefined;
     readonly send: (request: ShopRequest) => Promise<SendFailure | null>;
   };
-  const { stored, send }: Props = $props();
+  const { stored, hasEarlierVote = false, send }: Props = $props();
 
   let tapped = $state.raw<Draft>({});
   let isSending = $state(false);
@@ -58,6 +60,8 @@
   >
     {#if failure !== null && !isSending}
       <span class="text-fail">{failureText(failure)}</span>
+    {:else if hasEarlierVote && missing === FEATURES.length}
+      {voteText('earlierVote.open')}
     {:else if missing > 0}
       {t('design.missing', { count: missing })}
     {:else if isSending}

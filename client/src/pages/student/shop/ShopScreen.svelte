@@ -23,7 +23,7 @@
       {@const { phase, content } = view}
       {@const { trip } = content}
       {#if phase === 'design'}
-        <DesignScreen stored={content.draft} {send} />
+        <DesignScreen stored={content.draft} hasEarlierVote={content.hasEarlierVote} {send} />
       {:else if trip === null}
         <RoundFrame heading={t('lobby')} buttons={inside}>
           <p>{t('lobby.text')}</p>

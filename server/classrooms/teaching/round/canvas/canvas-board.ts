@@ -153,14 +153,15 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
     return result;
   }
 
-  request(round: StoredCanvas, student: Student, request: CanvasRequest): Promise<RequestResult<object>> {
+  request(stored: StoredCanvas, student: Student, request: CanvasRequest): Promise<RequestResult<object>> {
+    const round = toCanvasRound(stored);
     switch (request.kind) {
       case 'paint':
-        return this.#paint(toCanvasRound(round), student, request);
+        return this.#paint(round, this.#canvas.asPainter(student, round), request);
       case 'plan':
         return this.#canvas.tasks.plan(student.person, request);
       case 'merge-cell':
-        return this.#canvas.merges.choose(student, request);
+        return this.#canvas.merges.choose(this.#canvas.asPainter(student, round), request);
       case 'switch-node':
         return this.#canvas.dropOut.switchOwn(student.cluster, student.node, request.isOn);
     }
@@ -178,10 +179,7 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
     const round = toCanvasRound(stored);
     const work = [canvas.recorder, canvas.reviews, canvas.tasks].map((part) => part.update(cluster, round));
     if (round.needsRestart === true) work.push(canvas.dropOut.finish());
-    if (round.phase === 'drop-out')
-      work.push(canvas.dropOut.keepPainting(round, canvas.pictureIn(cluster, round).painters));
-    else if (takesRequests(round.phase) && round.hasBots && round.task?.isSettling !== true)
-      work.push(canvas.pictureIn(cluster, round).painters.paintWithBot(round));
+    if (!this.#context.rounds.isIdle) work.push(this.#paintWithBots(cluster, round));
     if (isRevealed(round.phase)) {
       work.push(this.#refresh(cluster, round));
       // After the last round, the replays run while the class looks at its results.
@@ -209,10 +207,19 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
 
   ownView(stored: StoredCanvas, student: Student): CanvasData['ownView'] {
     const round = toCanvasRound(stored);
+    const painter = this.#canvas.asPainter(student, round).person;
     return {
       painting: paintingView(this.#canvas, round, student),
-      comparison: ownComparisonOf(this.#context.stored.history.current, round, student.person),
+      comparison: ownComparisonOf(this.#context.stored.history.current, round, painter),
     };
+  }
+
+  async #paintWithBots(cluster: Cluster, round: CanvasRound): Promise<void> {
+    const canvas = this.#canvas;
+    if (round.phase === 'drop-out')
+      await canvas.dropOut.keepPainting(round, canvas.pictureIn(cluster, round).painters);
+    else if (takesRequests(round.phase) && round.hasBots && round.task?.isSettling !== true)
+      await canvas.pictureIn(cluster, round).painters.paintWithBot(round);
   }
 
   #runningCatchUps(round: StoredCanvas): CatchUp[] {

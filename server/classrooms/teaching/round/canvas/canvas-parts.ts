@@ -1,6 +1,8 @@
 import type { PictureResult } from '#shared/boards/canvas/results.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
+import { senderOf } from '../../../state/own-records.ts';
+import type { Student } from '../board.ts';
 import { CanvasRounds, type CanvasContext } from './canvas-rounds.ts';
 import { ClusterPicture } from './cluster-picture.ts';
 import { Comparisons } from './comparisons.ts';
@@ -34,6 +36,13 @@ export class CanvasParts {
     this.merges = new CellMerges(deps);
     this.tasks = new RegionTasks(deps);
     this.recorder = new RoundRecorder(deps);
+  }
+
+  /** A student under the ID that their strokes in this picture have, which may be that of an earlier phone. */
+  asPainter(student: Student, round: CanvasRound): Student {
+    const { painters } = this.pictureIn(student.cluster, round);
+    const person = senderOf(this.context.stored.roster, student.person, (id) => painters.hasStrokes(id));
+    return { ...student, person };
   }
 
   pictureIn(cluster: Cluster, round: CanvasRound): ClusterPicture {

@@ -27,8 +27,8 @@ export class Painters {
   readonly #cluster: Cluster;
   readonly #picture: Picture;
   readonly #budget: number;
-  /** By painter. Includes strokes that are still being recorded. */
-  readonly #cells = new Map<string, Set<number>>();
+  /** By painter and cell, the node that took the stroke. Includes strokes that are still being recorded. */
+  readonly #cells = new Map<string, Map<number, NodeId>>();
   #startedAt: number | null = null;
   #nextBotAt = 0;
 
@@ -36,8 +36,18 @@ export class Painters {
     this.#cluster = cluster;
     this.#picture = picture;
     this.#budget = budget;
-    for (const { painter, cell } of strokesIn(cluster.sequencer.simulation.world.operations, picture))
-      this.#cellsOf(painter).add(cell);
+    const { operations } = cluster.sequencer.simulation.world;
+    for (const { painter, cell, operation } of strokesIn(operations, picture))
+      this.#cellsOf(painter).set(cell, operation.node);
+  }
+
+  hasStrokes(painter: string): boolean {
+    return (this.#cells.get(painter)?.size ?? 0) > 0;
+  }
+
+  /** The cells that a painter has painted through other nodes than this one. */
+  cellsElsewhere(painter: string, node: NodeId): number[] {
+    return [...(this.#cells.get(painter) ?? [])].flatMap(([cell, at]) => (at === node ? [] : cell));
   }
 
   hasPainted(painter: string, cell: number): boolean {
@@ -63,8 +73,10 @@ export class Painters {
     if (now < Math.max(this.#nextBotAt, this.#startedAt + BOTS.delayMs)) return;
     const isPatient = wanted === null && now < this.#startedAt + BOTS.patienceMs;
     const allowance = isPatient ? this.#studentsPace() : this.#budget;
+    // A bot that takes over a student's node does not paint their share a second time.
+    const used = new Set(this.#byStudents().flatMap((cells) => [...cells.values()]));
     const bots = studentNodesOf(simulation.header).filter(
-      (node) => simulation.class.seats[node]?.by === 'bot' && isRunning(world, node),
+      (node) => simulation.class.seats[node]?.by === 'bot' && isRunning(world, node) && !used.has(node),
     );
     this.#nextBotAt = now + BOTS.durationMs / Math.max(1, bots.length * this.#budget);
     const ready = bots.filter((bot) => this.#cellsOf(bot).size < allowance);
@@ -102,7 +114,7 @@ export class Painters {
       value: strokeValue(group, painter),
     } as const;
     const ref = `${STROKE_REF_PREFIX}${this.#picture.number}-${cell}-${painter}`;
-    this.#cellsOf(painter).add(cell);
+    this.#cellsOf(painter).set(cell, node);
     const result = await this.#cluster.submit({ kind: 'operate', node, operation }, ref, false);
     if (!result.ok) this.#cellsOf(painter).delete(cell);
     return result.ok ? { ok: true } : result;
@@ -141,9 +153,15 @@ export class Painters {
 
   /** Bots wait for the fastest student. Otherwise students would always paint last, and so never lose a cell. */
   #studentsPace(): number {
-    const { seats } = this.#cluster;
-    if (seats.connected === 0) return this.#budget;
-    return Math.max(1, ...[...this.#cells].map(([painter, { size }]) => (seats.has(painter) ? size : 0)));
+    if (this.#cluster.seats.connected === 0) return this.#budget;
+    return Math.max(1, ...this.#byStudents().map(({ size }) => size));
+  }
+
+  /** Each student's strokes. A bot paints under its node's name. */
+  #byStudents(): ReadonlyMap<number, NodeId>[] {
+    return [...this.#cells].flatMap(([painter, cells]) =>
+      [...cells.values()].includes(painter) ? [] : [cells],
+    );
   }
 
   #check(painter: string, node: NodeId, cell: number): Refusal | null {
@@ -155,8 +173,8 @@ export class Painters {
     return null;
   }
 
-  #cellsOf(painter: string): Set<number> {
-    const cells = this.#cells.get(painter) ?? new Set();
+  #cellsOf(painter: string): Map<number, NodeId> {
+    const cells = this.#cells.get(painter) ?? new Map<number, NodeId>();
     this.#cells.set(painter, cells);
     return cells;
   }

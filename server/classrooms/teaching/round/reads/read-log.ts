@@ -59,6 +59,10 @@ export class ReadLog {
     return reads.filter((read) => read.stage === stage && read.choice === (choice ?? read.choice));
   }
 
+  hasReader(reader: string): boolean {
+    return (this.#byReader.get(reader)?.length ?? 0) > 0;
+  }
+
   hasSent({ reader, stage, choice, number }: ReadKey): boolean {
     return number <= this.readsOf(reader, stage, choice).length;
   }

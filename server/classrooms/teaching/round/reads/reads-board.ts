@@ -24,6 +24,7 @@ import type { Cluster } from '#server/clusters/cluster.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import { Cancelled } from '#server/jobs/errors.ts';
 import { describeError } from '#server/monitoring/log.ts';
+import { earlierVoteOf, senderOf } from '../../../state/own-records.ts';
 import type { BoardContext, BoardModule, BoardStory, Opening, ServerBoard, Student } from '../board.ts';
 import { RegroupingLog } from '../regrouping-log.ts';
 import { storedStory } from '../stored-story.ts';
@@ -42,7 +43,7 @@ const STARTUP_MS = 30_000;
 
 export const readsStory: BoardStory<'reads'> = {
   chapters: ({ state }) => state.results.map(({ summary, plot = null }) => ({ ...summary, plot })),
-  ownPart: ({ state }, index, person) => ownResultOf(state.results[index], person),
+  ownPart: ({ state }, index, person, reader) => ownResultOf(state.results[index], person, reader),
   senderNodes: ({ state }, index) => state.results[index]?.senderNodes,
   scopeOf({ state }, index) {
     const result = state.results[index];
@@ -127,7 +128,7 @@ class ReadsBoard implements ServerBoard<'reads'> {
     }
     const { log } = this.#partsOf(round, cluster);
     await this.#load(log);
-    const key = { ...output, reader: person };
+    const key = { ...output, reader: this.#readerOf(person, log) };
     // A retry gets its acknowledgement in any step.
     if (log.hasSent(key)) return log.send(key, node);
     if (!takesRequests(round.phase) || key.stage !== stageOf(round.phase)) return OTHER_STEP;
@@ -147,7 +148,7 @@ class ReadsBoard implements ServerBoard<'reads'> {
     const { log, bots } = this.#partsOf(round, cluster);
     await Promise.all([this.#load(log), this.#regroupings.update()]);
     if (round.phase === 'catch-up') await this.#prepare(round);
-    if (!takesRequests(round.phase)) return;
+    if (!takesRequests(round.phase) || this.#context.rounds.isIdle) return;
     await Promise.all([raisePrice(cluster), round.hasBots && bots.read(stageOf(round.phase))]);
   }
 
@@ -184,14 +185,21 @@ class ReadsBoard implements ServerBoard<'reads'> {
 
   ownView(round: ReadsRound, { cluster, person }: Student): OwnReadsView {
     const { log } = this.#partsOf(round, cluster);
+    const reader = this.#readerOf(person, log);
     const sent = (choice: Choice): string[] =>
-      log.readsOf(person, stageOf(round.phase), choice).flatMap(({ id }) => id ?? []);
+      log.readsOf(reader, stageOf(round.phase), choice).flatMap(({ id }) => id ?? []);
     const result = resultOf(round);
     return {
       sent: { own: sent('own'), majority: sent('majority') },
       prediction: round.state.predictions[person] ?? null,
-      result: result === undefined ? null : { ...ownResultOf(result, person), summary: result.summary },
+      ...earlierVoteOf(this.#context.stored.roster, person, (id) => id in round.state.predictions),
+      result:
+        result === undefined ? null : { ...ownResultOf(result, person, reader), summary: result.summary },
     };
+  }
+
+  #readerOf(person: string, log: ReadLog): string {
+    return senderOf(this.#context.stored.roster, person, (id) => log.hasReader(id));
   }
 
   #firstReadTimes(round: ReadsRound): ReadsView['firstReadAt'] {
@@ -286,11 +294,12 @@ function resultOf({ number, state }: ReadsRound): Result | undefined {
   return state.results.find(({ round }) => round === number);
 }
 
-function ownResultOf(result: Result | undefined, person: string): OwnResult {
-  const reasons = result?.reasons?.[person];
-  const lagging = result?.lagging?.[person];
+/** `reader`: the ID of the student's reads. */
+function ownResultOf(result: Result | undefined, person: string, reader: string): OwnResult {
+  const reasons = result?.reasons?.[reader];
+  const lagging = result?.lagging?.[reader];
   return {
-    reads: result?.reads[person] ?? [],
+    reads: result?.reads[reader] ?? [],
     prediction: result?.predictions[person] ?? null,
     ...(lagging && { lagging }),
     ...(reasons && { reasons }),

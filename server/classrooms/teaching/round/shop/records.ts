@@ -123,10 +123,11 @@ function explain(
   };
 }
 
-export function ownPartOf(record: ShopRecord, person: PersonId): OwnShopChapter {
+/** `shopper`: the ID of the student's errands. */
+export function ownPartOf(record: ShopRecord, person: PersonId, shopper: PersonId): OwnShopChapter {
   const { designs, drafts = {}, receipts, replays } = record;
-  const receipt = (lookUp(receipts, person) ?? []).map((line): OwnReceiptLine => {
-    const id = errandId({ shopper: person, feature: line.order.feature });
+  const receipt = (lookUp(receipts, shopper) ?? []).map((line): OwnReceiptLine => {
+    const id = errandId({ shopper, feature: line.order.feature });
     const truthWithoutCut = lookUp(replays?.truthsWithoutCut ?? {}, id);
     return {
       ...line,
@@ -135,7 +136,7 @@ export function ownPartOf(record: ShopRecord, person: PersonId): OwnShopChapter 
       ...(truthWithoutCut !== undefined && { truthWithoutCut }),
     };
   });
-  const reasons = replays?.review && { reasons: reasonsFor(replays.review, person, person) };
+  const reasons = replays?.review && { reasons: reasonsFor(replays.review, shopper, shopper) };
   const draft = lookUp(drafts, person);
   const design = DESIGNS[lookUp(designs, person) ?? -1] ?? null;
   return { design, ...(draft && { draft }), receipt, ...reasons };
@@ -152,9 +153,9 @@ export const shopStory: BoardStory<'shop'> = {
       ...(replays?.review && { finding: replays.review.finding }),
       costs,
     })),
-  ownPart({ state }, index, person) {
+  ownPart({ state }, index, person, shopper) {
     const record = state.records[index];
-    return record === undefined ? { design: null, receipt: [] } : ownPartOf(record, person);
+    return record === undefined ? { design: null, receipt: [] } : ownPartOf(record, person, shopper);
   },
   senderNodes: ({ state }, index) => state.records[index]?.senderNodes,
   scopeOf({ state }, index) {

@@ -7,6 +7,7 @@ import {
   byFeature,
   choosersOf,
   DESIGNS,
+  FEATURES,
   indexOfDesign,
   isComplete,
   tallyDesigns,
@@ -32,6 +33,7 @@ import { entriesOf } from '#server/clusters/cluster-recording.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import { paintingGroups } from '../../../seating/painting-groups.ts';
+import { earlierVoteOf, senderOf } from '../../../state/own-records.ts';
 import type { BoardContext, BoardModule, Opening, ServerBoard, Student } from '../board.ts';
 import { RegroupingLog } from '../regrouping-log.ts';
 import { storedStory } from '../stored-story.ts';
@@ -137,9 +139,10 @@ class ShopBoard implements ServerBoard<'shop'> {
     if (trip?.number !== request.trip) return SHOP_CLOSED;
     const { shoppers } = this.#partsOf(trip);
     await shoppers.load();
+    const shopper = this.#shopperOf(person, trip);
     // A resent message gets its acknowledgement even after the shop has closed.
-    if (shoppers.hasSent({ shopper: person, feature: order.feature, attempt })) return { ok: true };
-    return takesRequests(round.phase) ? shoppers.send(person, node, order, attempt) : SHOP_CLOSED;
+    if (shoppers.hasSent({ shopper, feature: order.feature, attempt })) return { ok: true };
+    return takesRequests(round.phase) ? shoppers.send(shopper, node, order, attempt) : SHOP_CLOSED;
   }
 
   refuseOperate(): Refusal {
@@ -181,10 +184,11 @@ class ShopBoard implements ServerBoard<'shop'> {
     this.#publishAnswers();
     const replays = this.#replaysOf(state, state.opened.trip);
     const isCut = phase === 'paint';
+    const { isIdle } = this.#context.rounds;
     if (takesRequests(phase))
       await Promise.all([
-        isCut && shoppers.dropPrice(),
-        hasBots && bots.shop(),
+        isCut && !isIdle && shoppers.dropPrice(),
+        hasBots && !isIdle && bots.shop(),
         isCut && replays.playAhead(),
       ]);
     else if (phase === 'catch-up') await replays.prepare();
@@ -218,6 +222,7 @@ class ShopBoard implements ServerBoard<'shop'> {
       ...(opened?.vote ?? this.#countDesigns(round)),
       trip: opened?.trip ?? null,
       retried: [...(parts?.shoppers.log.retried ?? [])],
+      latestRetries: parts?.shoppers.log.latestRetries ?? [],
       ...this.#regroupings.view,
       isReplaying,
       ...(isReplaying && !replays.design.isPending && { isOnlyComparing: true }),
@@ -234,17 +239,20 @@ class ShopBoard implements ServerBoard<'shop'> {
     const { holders, byNode } = cardsOf(header);
     const trip = state.opened?.trip ?? null;
     const record = currentRecord(state);
-    const own = record && ownPartOf(record, person);
+    const shopper = trip === null ? person : this.#shopperOf(person, trip);
+    const own = record && ownPartOf(record, person, shopper);
+    const hasChosen = (id: string): boolean => Object.keys(choicesOf(state, id)).length > 0;
     const harms = phase === 'compare' ? record?.replays?.comparison : undefined;
     return {
       design: designOf(state, person),
       draft: choicesOf(state, person),
+      ...earlierVoteOf(this.#context.stored.roster, person, hasChosen),
       trip,
       cardPartners: (holders[byNode.get(node) ?? -1] ?? []).filter(
         (other) => other !== node && (hasBots || seating.seats[other]?.by === 'student'),
       ),
       errands: byFeature((feature) => {
-        const errand = trip && this.#partsOf(trip).shoppers.log.find(person, feature);
+        const errand = trip && this.#partsOf(trip).shoppers.log.find(shopper, feature);
         return trip && errand && ownErrandOf(trip, feature, errand.operation, errand.attempts.length);
       }),
       receipt: own?.receipt ?? null,
@@ -252,6 +260,13 @@ class ShopBoard implements ServerBoard<'shop'> {
       comparison: harms === undefined ? null : { harms, costs: state.costs },
       ...(record && harms && { choosers: choosersOf(record.vote.tally, choicesOf(state, person)) }),
     };
+  }
+
+  #shopperOf(person: string, trip: Trip): string {
+    const { log } = this.#partsOf(trip).shoppers;
+    return senderOf(this.#context.stored.roster, person, (id) =>
+      FEATURES.some((feature) => log.countAttempts(id, feature) > 0),
+    );
   }
 
   #partsOf(trip: Trip): TripParts {

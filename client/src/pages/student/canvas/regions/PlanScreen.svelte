@@ -7,6 +7,7 @@
   import { planText, taskText } from '#client/src/features/boards/canvas/regions/plan-text.ts';
   import type { SendFailure } from '#client/src/net/send-with-retry.ts';
   import { failureText } from '#client/src/text/refusals/refusal-text.ts';
+  import { t as voteText } from '../../question/messages.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
   import { t } from './messages.ts';
@@ -27,6 +28,7 @@
     if (failure !== null) return failureText(failure);
     if (unsaved !== null) return t('sending');
     if (plan !== null) return t('saved', { plan: planText(plan) });
+    if (regions?.hasEarlierVote === true) return voteText('earlierVote.open');
     return t(cutsMaxIn(task) === 1 ? 'tap.one' : 'tap');
   });
 

@@ -133,9 +133,12 @@ export class ClusterMerge {
     return this.#world.nodes.some((node) => isRunning(this.#world, node));
   }
 
-  #attendanceOf(student: string): Attendance {
-    if (!this.#deps.roster.isPresent(student)) return 'left';
-    return this.#cluster.seats.has(student) ? 'online' : 'offline';
+  /** A painter may be on another phone by now. */
+  #attendanceOf(painter: string): Attendance {
+    const { roster } = this.#deps;
+    const seated = roster.recordsOf(painter).filter((person) => roster.isPresent(person));
+    if (seated.length === 0) return 'left';
+    return seated.some((person) => this.#cluster.seats.has(person)) ? 'online' : 'offline';
   }
 
   async #finalizeChoices(takesChoices: boolean): Promise<void> {

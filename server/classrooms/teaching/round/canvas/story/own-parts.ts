@@ -3,6 +3,7 @@ import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import type { Chapter, ComparisonChapter } from '#shared/story/model.ts';
 import { indexRound, type RoundSource } from '#shared/story/round.ts';
+import { senderOf } from '../../../../state/own-records.ts';
 import type { ActSources, OwnParts } from '../../act-story.ts';
 import { roundsIn } from './played-rounds.ts';
 
@@ -21,10 +22,12 @@ function roundParts(sources: ActSources, chapter: Chapter): OwnParts {
   if (round === undefined) return NO_PARTS;
   const partOf = indexRound(round);
   const { plans = {} } = recordOf(sources.act.tasks, round.record.picture.number) ?? {};
+  const painters = new Set(round.record.result.strokes.map(([, , , , , painter]) => painter));
   return (person, place) => {
-    const node = lookUp(round.record.senderNodes ?? {}, person) ?? place.node;
+    const painter = senderOf(sources.stored.roster, person, (id) => painters.has(id));
+    const node = lookUp(round.record.senderNodes ?? {}, painter) ?? place.node;
     const plan = lookUp(plans, person);
-    return { node, ...partOf(person, node), ...(plan !== undefined && { plan }) };
+    return { node, ...partOf(painter, node), ...(plan !== undefined && { plan }) };
   };
 }
 
@@ -35,9 +38,10 @@ function comparisonParts(sources: ActSources, chapter: ComparisonChapter): OwnPa
   const groups = new Map(strokes.toReversed().map(([, group, , , , painter]) => [painter, group]));
   const byPainter = groupBy(strokeOutcomes.strokes, ({ painter }) => painter);
   return (person) => {
-    const group = groups.get(person) ?? '';
+    const painter = senderOf(sources.stored.roster, person, (id) => byPainter.has(id));
+    const group = groups.get(painter) ?? '';
     return {
-      outcomes: (byPainter.get(person) ?? []).map(({ cell, outcomes }) => ({ cell, group, outcomes })),
+      outcomes: (byPainter.get(painter) ?? []).map(({ cell, outcomes }) => ({ cell, group, outcomes })),
     };
   };
 }

@@ -5,6 +5,7 @@ import { isRevealed } from '#shared/round/phases.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { PaintingView } from '#shared/wire/painting.ts';
+import { senderOf } from '../../../../state/own-records.ts';
 import type { CanvasParts } from '../canvas-parts.ts';
 import type { Student } from '../../board.ts';
 import { isPredictionShown } from '../canvas-rounds.ts';
@@ -37,6 +38,8 @@ export function canvasView(canvas: CanvasParts, round: CanvasRound): CanvasView 
 /** Before the reveal, a phone knows only what its node has told it. */
 export function paintingView(canvas: CanvasParts, round: CanvasRound, student: Student): PaintingView {
   const { cluster, person, node } = student;
+  const painter = canvas.asPainter(student, round);
+  const paintedElsewhere = canvas.pictureIn(cluster, round).painters.cellsElsewhere(painter.person, node);
   const { stored, act } = canvas.context;
   const sources = { canvas, round, stored };
   const regions = regionsViews(sources, act.first.cluster);
@@ -44,12 +47,13 @@ export function paintingView(canvas: CanvasParts, round: CanvasRound, student: S
   const parts = {
     ...(whatIf && { whatIf: { id: whatIf.id, answer: whatIf.result?.answer ?? null } }),
     votes: canvasVotes(stored, round.picture.number, person),
-    ...ownMergeView(sources, student),
+    ...ownMergeView(sources, painter),
+    ...(paintedElsewhere.length > 0 && { paintedElsewhere }),
     ...(regions && { regions: regions.forStudent(person) }),
   };
   const { phase, picture, isHidden, task } = round;
   const budget = task?.isSettling === true ? 0 : round.budget;
-  const view = { phase, picture, budget, isHidden, painter: person, results: null, ...parts };
+  const view = { phase, picture, budget, isHidden, painter: painter.person, results: null, ...parts };
   if (!isRevealed(phase)) return view;
   const final = canvas.recorder.finalRecordOf(cluster, round);
   const { verdict, strokes } = final
@@ -57,12 +61,14 @@ export function paintingView(canvas: CanvasParts, round: CanvasRound, student: S
     : liveOwnResults(canvas.pictureIn(cluster, round).result, cluster.sequencer.simulation);
   const review = final?.review ?? canvas.reviews.of(cluster.id, picture);
   const isReturned = final !== undefined && final.cluster !== cluster.id;
+  // After a what-if, the strokes are those of an earlier cluster.
+  const sender = senderOf(stored.roster, person, (id) => strokes.has(id));
   return {
     ...view,
     ...(phase === 'reveal' && { conclusion: { verdict, ...(review && { finding: review.finding }) } }),
-    ...(review && { reasons: reasonsFor(review, person, node) }),
+    ...(review && { reasons: reasonsFor(review, sender, node) }),
     ...(isReturned && { earlierPicture: earlierPictureOf(final.result) }),
-    results: strokes.get(person) ?? [],
+    results: strokes.get(sender) ?? [],
   };
 }
 

@@ -8,6 +8,7 @@ import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
+import { earlierVoteOf } from '../../../../state/own-records.ts';
 import type { StoredClassroom } from '../../../../state/stored-classroom.ts';
 import type { CanvasParts } from '../canvas-parts.ts';
 import { countPresent } from '../regions/task-rules.ts';
@@ -55,6 +56,7 @@ export function regionsViews(
       task,
       playedPlan,
       plan: lookUp(record?.plans ?? {}, person) ?? null,
+      ...earlierVoteOf(stored.roster, person, (id) => id in (record?.plans ?? {})),
     }),
   };
 }

@@ -61,5 +61,6 @@ test('a shop that is all CP marks no old price and no shared card, and names eve
   expect(shopDuringCut(all('cp')).detail).toBe(
     'Prices, Stock, and Gift cards are CP, and A has no majority.',
   );
-  expect(document.body.textContent).not.toMatch(/old price|out of date|the same/);
+  expect(document.body.textContent).not.toMatch(/old price|out of date|the same|Partly open/);
+  expect(document.body.textContent).toContain('Closed');
 });

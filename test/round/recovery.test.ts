@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
 import { headlineOf as readsHeadline } from '#client/src/features/boards/reads/stage/headline.ts';
+import { receiptHeadline } from '#client/src/features/boards/shop/receipt-text.ts';
 import { shoppingHeadlineOf } from '#client/src/features/boards/shop/stage/live-shop.ts';
 import { summarize } from '#client/src/pages/student/canvas/node/own-strokes.ts';
 import { accountOf } from '#shared/analysis/network/account.ts';
@@ -41,7 +42,7 @@ function cutFromLeader(workload: string) {
     headline: () => headlineText(canvasHeadline({ phase: 'paint', picture }, simulation, assess(simulation))),
     /** Only C's nodes still reach a majority, so one of them wins the election. */
     failOver() {
-      for (const node of ['n1', 'n2', 'n5', 'n6']) give({ kind: 'crash', node }, 0);
+      for (const node of ['n1', 'n2', 'n5', 'n6']) give({ kind: 'crash', node, disk: 'kept' }, 0);
       simulation.advance(simulation.now + 10_000);
       return simulation.world.leader;
     },
@@ -111,6 +112,28 @@ describe('in the shop', () => {
     shop.apply({ kind: 'isolate', node: 'n9' });
     shop.pass(30_000);
     expect(headlineOf(shop)).toMatchObject({ text: 'The shop is serving A again.', tone: 'ok' });
+    // One isolated node does not close the rows of its whole group.
+    expect(shopSidesOf(shop.simulation, shop.trip, [])[1].isServed).toBe(true);
+  });
+
+  test('a shopper whose retry is served counts once, as turned away at first', () => {
+    const shop = new ScriptedTrip(all('cp'), 10);
+    shop.apply(CUT);
+    shop.pass(8000);
+    shop.send('n1', { feature: 'card' });
+    shop.pass(8000);
+    shop.apply({ kind: 'heal', between: null });
+    shop.pass(30_000);
+    shop.send('n1', { feature: 'card' });
+    shop.pass(2000);
+    const { simulation, trip, log } = shop;
+    const [a] = shopSidesOf(simulation, trip, [...log.retried], undefined, undefined, log.latestRetries);
+    expect(a.errands.card).toMatchObject({ confirmed: 1, errors: 0, retried: 1 });
+    const { result, judged } = shop.judge();
+    expect(result.totals.card).toMatchObject({ errands: 1, errors: 0, retried: 1 });
+    expect(receiptHeadline([judged[0].line as never]).text).toBe(
+      'You were turned away at first, and retried.',
+    );
   });
 
   test('it does not look fine above a group that is closed', () => {
@@ -120,7 +143,7 @@ describe('in the shop', () => {
     shop.send('n10', { feature: 'price' });
     shop.pass(1000);
     expect(headlineOf(shop).text).toBe('The network is cut. Go shopping!');
-    for (const node of ['n1', 'n2', 'n3', 'n4']) shop.apply({ kind: 'crash', node });
+    for (const node of ['n1', 'n2', 'n3', 'n4']) shop.apply({ kind: 'crash', node, disk: 'kept' });
     expect(headlineOf(shop).text).toBe('The shop is closed in A.');
   });
 });

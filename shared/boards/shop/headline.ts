@@ -31,7 +31,7 @@ export function shoppingHeadline(sides: readonly ShopSide[], design: Design): Sh
   // While another side is served, saying it before they have tried would keep them from trying.
   const isNobodyServed = sides.every(({ isServed }) => !isServed);
   const isBlocked = ({ errands }: ShopSide, feature: Feature): boolean =>
-    isNobodyServed || errands[feature].errors + errands[feature].waiting > 0;
+    isNobodyServed || errands[feature].errors + errands[feature].waiting + errands[feature].retried > 0;
   const features = cpFeatures.filter((feature) => unserved.some((side) => isBlocked(side, feature)));
   if (features.length > 0) {
     const blocked = unserved.filter((side) => features.some((feature) => isBlocked(side, feature)));
@@ -54,7 +54,12 @@ export function shoppingHeadline(sides: readonly ShopSide[], design: Design): Sh
   const hasClosedFeature = cpFeatures.length > 0 && unserved.length > 0;
   return errands === 0 || hasClosedFeature
     ? { kind: 'open', sides: sides.length }
-    : { kind: 'serving', sides: sides.length, errands, errors: countErrands(sides, FEATURES, ['errors']) };
+    : {
+        kind: 'serving',
+        sides: sides.length,
+        errands,
+        errors: countErrands(sides, FEATURES, ['errors', 'retried']),
+      };
 }
 
 function countErrands(

@@ -46,6 +46,8 @@ const Totals = v.strictObject({
   refused: Whole,
   /** Those of the `errors` that took effect all the same. */
   tookEffect: Whole,
+  /** The errands that were turned away first, and got an answer at a retry. Only if there are any. */
+  retried: v.optional(Whole),
 });
 
 /** What became of a class's errands. */
@@ -112,7 +114,11 @@ export function judgeErrands(
     some.flatMap((key) => key.judged).filter(({ line }) => verdicts.includes(line.verdict)).length;
   const totals = byFeature((feature) => {
     const own = keysWith((order) => order.feature === feature);
+    const retried = own
+      .flatMap((key) => key.judged)
+      .filter(({ line }) => line.retries !== undefined && !isUnserved(line.verdict)).length;
     return {
+      ...(retried > 0 && { retried }),
       errands: count(own, ...VERDICTS),
       confirmed: count(own, 'correct', 'anomaly'),
       refused: count(own, 'refused'),

@@ -10,14 +10,17 @@ import { answerTo, isError } from './errands.ts';
 import { countLeft, keyOf, priceOf, PURCHASE_COINS, STARS_MAX, type Product, type Trip } from './trip.ts';
 import { tripIndexOf, type TripIndex } from './trip-index.ts';
 
-export type ErrandCounts = Readonly<Record<'waiting' | 'confirmed' | 'refused' | 'errors', number>>;
+/** `retried`: those of the waiting, confirmed and refused errands that were turned away first. */
+export type ErrandCounts = Readonly<
+  Record<'waiting' | 'confirmed' | 'refused' | 'errors' | 'retried', number>
+>;
 
 /** One group: its copy of the shop, and what its own shoppers were told. */
 export type ShopSide = {
   readonly name: string;
   readonly nodes: readonly NodeId[];
   readonly hasMajority: boolean;
-  /** Otherwise its CP features give no answers, whatever its copy holds: it has no majority, or no route to the leader. */
+  /** Otherwise its CP features give no answers, whatever its copy holds: none of its nodes reaches a leader with a majority. */
   readonly isServed: boolean;
   /** None of its nodes is running, so its AP features give no answers either. */
   readonly isDown: boolean;
@@ -40,15 +43,16 @@ export type ShopSide = {
   readonly errands: ByFeature<ErrandCounts>;
 };
 
-/** One for each group. `retried`: the IDs of the operations that a retry has replaced, so that an errand counts once. */
+/** One for each group. `retried` and `latestRetries` are as in an `ErrandLog`, so that an errand counts once. */
 export function shopSidesOf(
   simulation: Simulation,
   trip: Trip,
   retried: readonly string[],
   status: ClusterStatus = assess(simulation),
   regroupings?: readonly Regrouping[],
+  latestRetries: readonly string[] = [],
 ): ShopSide[] {
-  const replaced = new Set(retried);
+  const [replaced, retries] = [new Set(retried), new Set(latestRetries)];
   const index = tripIndexOf(simulation, trip);
   const { groups } = accountOf(simulation, status);
   const senderGroupOf = senderGroupFinder(groups, regroupings);
@@ -62,7 +66,11 @@ export function shopSidesOf(
     const failed = FEATURES.filter((feature) => trip.design[feature] === 'cp').flatMap((feature) =>
       sent[feature].filter((request) => isError(answerTo(request))),
     );
-    const copy = copyAt(simulation, witnessAmong(simulation, nodes));
+    const served = shares.find(
+      ({ expected, obstacle }) =>
+        expected !== 'cannot' && obstacle !== 'no-majority' && obstacle !== 'no-route-to-leader',
+    );
+    const copy = copyAt(simulation, witnessAmong(simulation, served?.nodes ?? nodes));
     const stars = [...index.reviewKeys].map(copy);
     const price = priceOf(copy(keyOf(trip, 'price')));
     const reached = status.sides.filter((side) => side.nodes.some((node) => members.has(node)));
@@ -70,9 +78,7 @@ export function shopSidesOf(
       name,
       nodes,
       hasMajority: reached.some((side) => hasMajority(simulation, side.nodes)),
-      isServed:
-        shares.some(({ expected }) => expected !== 'cannot') &&
-        !shares.some(({ obstacle }) => obstacle === 'no-majority'),
+      isServed: served !== undefined,
       isDown: shares.length === 0,
       service: groupServiceOf(simulation.world, group, failed),
       price,
@@ -80,7 +86,7 @@ export function shopSidesOf(
         .length,
       reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
       ...countersIn(copy, index, [...own.stock, ...own.card]),
-      errands: byFeature((feature) => countAnswers(own[feature])),
+      errands: byFeature((feature) => countAnswers(own[feature], retries)),
     };
   });
 }
@@ -107,12 +113,13 @@ function countersIn(
   };
 }
 
-function countAnswers(operations: readonly OperationRecord[]): ErrandCounts {
+function countAnswers(operations: readonly OperationRecord[], retries: ReadonlySet<string>): ErrandCounts {
   const answers = operations.map(answerTo);
   return {
     waiting: answers.filter((answer) => answer === 'waiting').length,
     confirmed: answers.filter((answer) => answer === 'ok').length,
     refused: answers.filter((answer) => answer === 'refused').length,
     errors: answers.filter(isError).length,
+    retried: operations.filter((one) => retries.has(one.id) && !isError(answerTo(one))).length,
   };
 }

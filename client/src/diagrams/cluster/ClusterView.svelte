@@ -12,7 +12,7 @@
   import { useLinkControls } from '../map/controls.ts';
   import Links from '../map/Links.svelte';
   import { mapViewOf } from '../map/map-view.ts';
-  import type { Service } from '../map/model.ts';
+  import type { LeastService, Service } from '../map/model.ts';
   import { RING_WIDTH } from '../map/ring.ts';
   import SmallMap from '../map/SmallMap.svelte';
   import type { GestureLayout } from '../base/gesture-layout.ts';
@@ -51,7 +51,7 @@
     /** The same for a group whose requests have shown nothing yet. */
     readonly unknownText?: string | null;
     /** The service that any running node gives on this board. */
-    readonly leastService?: Service;
+    readonly leastService?: LeastService;
     readonly copyShape: CopyShape;
     /** These take the group's index in the account. They also learn when the slowed-down messages will reach them. */
     readonly copy?: Snippet<[group: number, backlogArrivals: () => readonly number[]]>;

@@ -2,7 +2,7 @@ import type { GroupAccount, NetworkAccount } from '#shared/analysis/network/acco
 import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
 import { isBroken, type GroupLink } from '#shared/analysis/network/links.ts';
 import { isBrokenPromise, isServing, type Finding } from '#shared/analysis/review/model.ts';
-import type { MapGroup, MapLink, MapView, Service } from './model.ts';
+import type { LeastService, MapGroup, MapLink, MapView, Service } from './model.ts';
 
 const SERVICES = { can: 'yes', partly: 'partly', 'not yet': 'no', cannot: 'no' } as const;
 const READ_SERVICES = { all: 'yes', some: 'partly', none: 'no' } as const;
@@ -11,11 +11,12 @@ const READ_SERVICES = { all: 'yes', some: 'partly', none: 'no' } as const;
  * What the map draws of an account. `atLeast`: the service that any running node gives, on a board whose requests do
  * not all need what a write needs.
  */
-export function mapViewOf({ groups, links }: NetworkAccount, atLeast: Service = 'no'): MapView {
+export function mapViewOf({ groups, links }: NetworkAccount, atLeast: LeastService = 'no'): MapView {
   return {
     groups: groups.map((group) => {
       const { name, leaders, obstacle } = group;
-      return raised({ name, leaders, service: liveServiceOf(group), obstacle }, atLeast);
+      const isClosed = atLeast === 'leader-only' && group.shares.every(({ expected }) => expected !== 'can');
+      return raised({ name, leaders, service: isClosed ? 'no' : liveServiceOf(group), obstacle }, atLeast);
     }),
     links: links.map(mapLinkOf),
   };
@@ -29,7 +30,7 @@ function liveServiceOf({ ability, reads }: GroupAccount): Service | null {
 }
 
 /** The map of a round that is over. Null if no link was cut, or its clusters fared differently. */
-export function findingMapOf(finding: Finding | undefined, atLeast: Service = 'no'): MapView | null {
+export function findingMapOf(finding: Finding | undefined, atLeast: LeastService = 'no'): MapView | null {
   if (finding === undefined || finding.brokenLinks.length === 0 || finding.groups.length < 2) return null;
   const { groups, brokenLinks } = finding;
   return {
@@ -68,8 +69,8 @@ function serviceOf({
   return { service: wasOnlySlowed || harmed < requests ? 'partly' : 'no', obstacle };
 }
 
-function raised(group: MapGroup, atLeast: Service): MapGroup {
-  if (group.obstacle === 'down') return group;
+function raised(group: MapGroup, atLeast: LeastService): MapGroup {
+  if (group.obstacle === 'down' || atLeast === 'leader-only') return group;
   if (atLeast === 'yes') return { ...group, service: 'yes', obstacle: null };
   return group.service === 'no' ? { ...group, service: atLeast } : group;
 }

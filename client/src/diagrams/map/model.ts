@@ -2,6 +2,9 @@ import type { GroupAccount } from '#shared/analysis/network/account.ts';
 
 export type Service = 'yes' | 'partly' | 'no';
 
+/** What any running node gives. `leader-only`: nothing, although the cluster has another store that needs no leader. */
+export type LeastService = Service | 'leader-only';
+
 export type MapGroup = Pick<GroupAccount, 'name' | 'leaders' | 'obstacle'> & {
   /** Whether its clients are served. Null where that is not known. */
   readonly service: Service | null;

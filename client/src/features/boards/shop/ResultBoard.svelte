@@ -40,8 +40,9 @@
 <ul class={{ isWide }}>
   {#each FEATURES as feature (feature)}
     {@const total = totals[feature]}
-    {@const { anomalies, errors, confirmed } = total}
-    {@const tone = anomalies + errors === 0 ? 'ok' : feature === 'review' && errors === 0 ? 'info' : 'fail'}
+    {@const { anomalies, errors, confirmed, retried = 0 } = total}
+    {@const isMild = errors === 0 && (feature === 'review' || anomalies === 0)}
+    {@const tone = anomalies + errors + retried === 0 ? 'ok' : isMild ? 'info' : 'fail'}
     <li class={tone}>
       <div class="line">
         <p class="name"><FeatureTitle {feature} choice={design[feature]} /></p>
@@ -65,6 +66,7 @@
         {#if feature === 'card' && overdrawnCards > 0}
           <p>{resultText('result.cardsReused', { count: overdrawnCards, coins: CARD_COINS })}</p>
         {/if}
+        {#if retried > 0}<p><Sentence parts={t.parts('harm.retried', { count: retried })} /></p>{/if}
         {#if total.tookEffect > 0}<p>{resultText('result.tookEffect', { count: total.tookEffect })}</p>{/if}
       </div>
       <div class="picture">

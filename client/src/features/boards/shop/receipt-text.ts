@@ -50,6 +50,11 @@ export function truthText({ order: { feature }, verdict, truth = 0 }: OwnReceipt
   });
 }
 
+/** Only a retry got an answer. */
+export function wasTurnedAwayFirst({ retries = 0, verdict }: OwnReceiptLine): boolean {
+  return retries > 0 && !isUnserved(verdict);
+}
+
 /** The worst thing that happened to this shopper. */
 export function receiptHeadline(receipt: readonly OwnReceiptLine[]): Pick<HeadlineText, 'text' | 'tone'> {
   if (receipt.length === 0) return { text: t('receipt.empty'), tone: 'info' };
@@ -65,8 +70,9 @@ export function receiptHeadline(receipt: readonly OwnReceiptLine[]): Pick<Headli
     };
     return { text: t(`receipt.${wrong.order.feature}`, values), tone: 'fail' };
   }
-  return errors > 0
-    ? { text: t('receipt.errors', { count: errors }), tone: 'fail' }
+  if (errors > 0) return { text: t('receipt.errors', { count: errors }), tone: 'fail' };
+  return receipt.some(wasTurnedAwayFirst)
+    ? { text: t('receipt.retried'), tone: 'info' }
     : { text: t('receipt.true'), tone: 'ok' };
 }
 

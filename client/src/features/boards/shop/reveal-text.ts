@@ -34,6 +34,13 @@ function harmHeadline(
     return { text: t('reveal.nobody'), tone: 'info', detail: shopText('best.untested') };
   const errors = FEATURES.reduce((sum, feature) => sum + totals[feature].errors, 0);
   const wrong = ANOMALY_ORDER.filter((feature) => totals[feature].anomalies > 0);
+  const retried = FEATURES.reduce((sum, feature) => sum + (totals[feature].retried ?? 0), 0);
+  if (kind === 'unharmed' && retried > 0 && errors + wrong.length === 0)
+    return {
+      text: t('reveal.retried', { count: retried }),
+      tone: 'info',
+      detail: t('reveal.retried.detail'),
+    };
   if (kind === 'unharmed') {
     const harmless = harmlessCutHeadline(finding);
     if (harmless?.tone === 'fail') return harmless;

@@ -26,7 +26,13 @@
     const trip = isWarmUp ? { ...shop.trip, number: shop.trip.number - 1 } : shop.trip;
     const errands = new ErrandLog([]);
     errands.addRecorded(run.recording.entries, trip);
-    return { trip, tally: shop.tally, retried: [...errands.retried], regroupings };
+    return {
+      trip,
+      tally: shop.tally,
+      retried: [...errands.retried],
+      latestRetries: errands.latestRetries,
+      regroupings,
+    };
   });
   const live = $derived({ ...view, now: view.at, pastView: null, feed });
   const headline = $derived(

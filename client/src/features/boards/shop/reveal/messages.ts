@@ -18,6 +18,8 @@ export const t = defineMessages({
   'reveal.price': '{count, plural, one {# shopper was} other {# shoppers were}} shown an old price.',
   'reveal.review': '{count, plural, one {# review} other {# reviews}} appeared late.',
   'reveal.errors': 'The shop turned {count, plural, one {# request} other {# requests}} away.',
+  'reveal.retried': 'The shop turned {count, plural, one {# request} other {# requests}} away at first.',
+  'reveal.retried.detail': 'Every retry got an answer, and no answer was wrong.',
   'reveal.consistency': 'Gave up consistency: {features}.',
   'reveal.availability': 'Gave up availability: {features}.',
 });

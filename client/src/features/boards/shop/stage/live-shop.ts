@@ -23,7 +23,7 @@ export type ShownCluster = Pick<
 };
 
 /** And what it needs of the round. */
-export type Shopping = Pick<ShopView, 'trip' | 'retried' | 'tally' | 'regroupings'>;
+export type Shopping = Pick<ShopView, 'trip' | 'retried' | 'latestRetries' | 'tally' | 'regroupings'>;
 
 /** The headline and the picture share one pass over a class's requests. */
 const knownSides = new WeakMap<
@@ -41,7 +41,7 @@ export function sidesOf(live: ShownCluster, view: Shopping): readonly ShopSide[]
   const isFresh = known?.view === view && known.now === now;
   const sides = isFresh
     ? known.sides
-    : shopSidesOf(simulation, view.trip, view.retried, situation, view.regroupings);
+    : shopSidesOf(simulation, view.trip, view.retried, situation, view.regroupings, view.latestRetries);
   knownSides.set(situation, { view, now, sides });
   return sides;
 }

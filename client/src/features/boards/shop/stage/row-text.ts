@@ -49,7 +49,7 @@ export function toldIn(
   feature: Feature,
   isApart: boolean,
 ): Told[] {
-  const { confirmed, refused, errors, waiting } = side.errands[feature];
+  const { confirmed, refused, errors, waiting, retried } = side.errands[feature];
   const told: (Told | false)[] = [
     feature === 'price'
       ? priceTold(side, sides, isApart)
@@ -60,6 +60,11 @@ export function toldIn(
     },
     feature === 'card' && isApart && sharedCardsTold(side, sides),
     errors > 0 && { kind: 'errors', parts: shopText.parts('harm.errors', { count: errors }), tone: 'fail' },
+    retried > 0 && {
+      kind: 'retried',
+      parts: shopText.parts('harm.retried', { count: retried }),
+      tone: 'info',
+    },
     waiting > 0 && { kind: 'waiting', parts: t.parts('waiting', { count: waiting }), tone: 'info' },
   ];
   return told.filter((one) => one !== false);

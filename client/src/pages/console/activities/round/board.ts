@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { Service } from '#client/src/diagrams/map/model.ts';
+import type { LeastService } from '#client/src/diagrams/map/model.ts';
 import type { ConsoleProps, Move } from '../../frame/activity.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
 
@@ -22,6 +22,6 @@ export type ConsoleBoard = {
   /** Shown while `isBoardDialogOpen`. */
   readonly Dialog?: Component<ConsoleProps>;
   /** The service that any running node gives, if it depends on the round. */
-  readonly leastServiceOf?: (clusterConsole: ClusterConsole) => Service | undefined;
+  readonly leastServiceOf?: (clusterConsole: ClusterConsole) => LeastService | undefined;
   readonly playPlan?: (clusterConsole: ClusterConsole, plan: number) => unknown;
 };

@@ -1,4 +1,4 @@
-import type { Service } from '#client/src/diagrams/map/model.ts';
+import type { LeastService } from '#client/src/diagrams/map/model.ts';
 import { liveMapOf } from '#client/src/features/round/live-map.ts';
 import type { GestureControls, Network } from '../../frame/activity.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
@@ -8,7 +8,7 @@ import { t } from './messages.ts';
 /** The class's own cluster. A past moment can be seen, but not changed. */
 export function liveNetwork(
   clusterConsole: ClusterConsole,
-  leastService?: () => Service | undefined,
+  leastService?: () => LeastService | undefined,
 ): Network {
   const { classroom, live } = clusterConsole;
   const gestures: Pick<GestureControls, 'onselect' | 'oncommand'> = {

@@ -181,6 +181,7 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
   await status(editor, 'Ready to teach');
 
   await button(editor, 'Teach').click();
+  await button(editor, 'Teach anyway').click();
   await editor.waitForURL(/console/);
   await pressNextUntil(editor, /^Next: show the answer/);
   await editor.getByText('The write is not confirmed.').first().waitFor();

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import HomeworkLink from '#client/src/features/lesson-picker/HomeworkLink.svelte';
   import { lessonFileText } from '#client/src/features/lesson-picker/lesson-file.ts';
   import { deckLink, homeworkLink, inLanguage, soloLink } from '#client/src/features/lesson-picker/links.ts';
@@ -9,6 +10,7 @@
   import { saveText } from '#client/src/ui/download.ts';
   import { isStaticSite } from '#client/src/ui/site.ts';
   import { markDownloaded } from './drafts/draft-store.ts';
+  import { fileCopies } from './drafts/file-copy.svelte.ts';
   import Row from './fields/Row.svelte';
   import { englishName } from './languages.ts';
   import MarkedSlides from './MarkedSlides.svelte';
@@ -20,6 +22,11 @@
   const { draft, lesson, isReady, playedLanguage, marked } = $derived(session);
   let isSharing = $state(false);
   let isWarning = $state(false);
+  const needsFile = $derived(fileCopies.isNeeded(draft.id));
+
+  onMount(() => {
+    if (needsFile) fileCopies.askToKeepStorage();
+  });
 
   function save(): void {
     saveText(`${lesson.id === '' ? 'lesson' : lesson.id}.json`, 'application/json', lessonFileText(lesson));
@@ -31,6 +38,7 @@
   <TeachButton
     {label}
     {size}
+    tone={needsFile ? 'plain' : 'primary'}
     {lesson}
     title={lesson.words.title}
     language={playedLanguage ?? undefined}
@@ -39,25 +47,41 @@
   />
 {/snippet}
 
-<Button size="s" onclick={save}>{t('save')}</Button>
+{#snippet fileOffer()}
+  {#if needsFile}
+    <p>{t('fileText')}</p>
+    <Button tone="primary" onclick={save}>{t('save')}</Button>
+  {/if}
+{/snippet}
+
+<Button size="s" tone={needsFile ? 'primary' : 'plain'} onclick={save}>{t('save')}</Button>
 <Button size="s" disabled={!isReady} onclick={() => (isSharing = true)}>{t('share')}</Button>
-{#if !isStaticSite && marked.length === 0}
+{#if !isStaticSite && marked.length === 0 && !needsFile}
   {@render teach(t('teach'), 's')}
 {:else if !isStaticSite}
-  <Button size="s" tone="primary" disabled={!isReady} onclick={() => (isWarning = true)}>{t('teach')}</Button>
+  <Button
+    size="s"
+    tone={needsFile ? 'plain' : 'primary'}
+    disabled={!isReady}
+    onclick={() => (isWarning = true)}>{t('teach')}</Button
+  >
 {/if}
 
-<Dialog title={t('teachTitle')} bind:open={isWarning}>
-  <MarkedSlides onopen={() => (isWarning = false)} />
-  <p class="text-s">{t('teachNote')}</p>
+<Dialog title={t(marked.length > 0 ? 'teachTitle' : needsFile ? 'fileTitle' : 'teach')} bind:open={isWarning}>
+  {@render fileOffer()}
+  {#if marked.length > 0}
+    <MarkedSlides onopen={() => (isWarning = false)} />
+    <p class="text-s">{t('teachNote')}</p>
+  {/if}
   <Row>
-    {@render teach(t('teachAnyway'), 'm')}
+    {@render teach(t(marked.length > 0 || needsFile ? 'teachAnyway' : 'teach'), 'm')}
     <Button onclick={() => (isWarning = false)}>{t('keepEditing')}</Button>
   </Row>
 </Dialog>
 
 <Dialog title={t('share')} bind:open={isSharing}>
   <div class="v-stack contained gap-4">
+    {@render fileOffer()}
     {#if marked.length > 0}<MarkedSlides onopen={() => (isSharing = false)} />{/if}
     <Row>
       <Button href={inLanguage(soloLink(lesson), playedLanguage)} target="_blank"

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import Button from '#client/src/ui/Button.svelte';
+  import { fileCopies } from './drafts/file-copy.svelte.ts';
   import { focusPlace } from './fields/focus-place.ts';
   import { translationAt, type LocatedProblem } from './problems.ts';
   import Repairs from './Repairs.svelte';
@@ -52,7 +53,9 @@
     >
   {/if}
   <Untranslated />
-  {#if draft.failure === null && verdict !== 'wrong'}<span class="text-soft">{t('stored')}</span>{/if}
+  {#if draft.failure === null && verdict !== 'wrong'}<span class="text-soft"
+      >{t(fileCopies.isNeeded(draft.id) ? 'storedForNow' : 'stored')}</span
+    >{/if}
 </div>
 
 <style>

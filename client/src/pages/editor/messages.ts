@@ -77,6 +77,10 @@ export const t = defineMessages({
   share: 'Share',
   shareText: 'The link contains the whole lesson as it is now. After a change, share a new link.',
   stored: 'Saved in this browser',
+  storedForNow: 'Saved in this browser, but not as a file',
+  fileTitle: 'Save your lesson first',
+  fileText:
+    'Your changes are only in this browser, which may delete them. Safari can do so after seven days without a visit.',
   blocked:
     'This browser blocks storage, so the draft is kept only until you close or reload this tab. Save it as a file to keep it.',
   full: 'This browser’s storage is full, so your latest changes are kept only until you close or reload this tab. Save the draft as a file, or delete other drafts.',

@@ -1,6 +1,7 @@
 import { isNewerLesson } from '#shared/teaching/lesson-version.ts';
 import { DRAFT_PREFIX, storedDraftIds, storedJson } from '#client/src/features/browser-data/stored-drafts.ts';
 import { saveChecked } from './checked-facts.ts';
+import { fileCopies } from './file-copy.svelte.ts';
 import { saveShelved } from './shelved-answers.ts';
 
 /** Why a draft is only in this tab's memory. */
@@ -57,6 +58,7 @@ export function saveDraft(id: string, json: string): StorageFailure | null {
 /** The draft is safe in a file, so the page may close without a warning. */
 export function markDownloaded(id: string): void {
   atRisk.delete(id);
+  fileCopies.clear(id);
 }
 
 /** Forgets this tab's own version of a draft, and leaves the stored one. */
@@ -67,6 +69,7 @@ export function releaseDraft(id: string): void {
 
 export function deleteDraft(id: string): void {
   releaseDraft(id);
+  fileCopies.clear(id);
   saveShelved(id, {});
   saveChecked(id, {});
   if (storedJson(id) !== null) localStorage.removeItem(DRAFT_PREFIX + id);

@@ -15,6 +15,7 @@ import {
   saveDraft,
   type StorageFailure,
 } from './draft-store.ts';
+import { fileCopies } from './file-copy.svelte.ts';
 import { loadShelved, saveShelved, type ShelvedAnswers } from './shelved-answers.ts';
 
 const UNDO_MAX = 100;
@@ -205,6 +206,7 @@ export class Draft {
       this.#storedChecked = null;
       this.conflict = null;
     }
+    if (this.#committed.json !== stored) fileCopies.noteChange(this.id);
     this.failure = saveDraft(this.id, this.#committed.json);
     // The facts can be larger than the lesson, and typing does not change them.
     if (this.#checked !== this.#storedChecked) this.#saveChecked();

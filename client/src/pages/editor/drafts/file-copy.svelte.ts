@@ -1,0 +1,44 @@
+import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
+
+/** Marks a draft that has been changed since it was last saved as a file. */
+const CHANGED = 'changed-draft:';
+
+/** Knows which drafts need a file, because the browser may delete their only copy. Safari does after seven days. */
+class FileCopies {
+  #isStorageKept = $state(false);
+  #hasAsked = false;
+  /** Storage is not reactive, and may refuse a mark, so this tab's own marks are here too. */
+  #changed = $state<Record<string, boolean>>({});
+
+  isNeeded(id: string): boolean {
+    return !this.#isStorageKept && (this.#changed[id] ?? readStorage(CHANGED + id) !== null);
+  }
+
+  /** Firefox prompts the user, so the browser is asked only once there is something to lose. */
+  noteChange(id: string): void {
+    this.#mark(id, true);
+    this.askToKeepStorage();
+  }
+
+  /** The draft is in a file, or has been deleted. */
+  clear(id: string): void {
+    this.#mark(id, false);
+  }
+
+  askToKeepStorage(): void {
+    // A page on plain HTTP cannot ask, unless it is on localhost.
+    if (this.#hasAsked || !('storage' in navigator)) return;
+    this.#hasAsked = true;
+    navigator.storage.persist().then(
+      (isKept) => (this.#isStorageKept = isKept),
+      () => undefined,
+    );
+  }
+
+  #mark(id: string, isChanged: boolean): void {
+    this.#changed[id] = isChanged;
+    writeStorage(CHANGED + id, isChanged ? 'yes' : null);
+  }
+}
+
+export const fileCopies = new FileCopies();

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { browserStudent } from '#client/src/features/browser-data/browser-student.svelte.ts';
 import { learnerStorage } from '#client/src/features/browser-data/learner-storage.ts';
 import { deleteAllProgress, homeworkStorageName } from '#client/src/features/browser-data/progress-data.ts';
 import { newRequestId } from '#client/src/net/request-id.ts';
@@ -112,6 +113,8 @@ export class BrowserProgress implements Progress {
 
   /** Forgets this student, for the next one at a shared computer. Rejects if something is left. */
   async clear(): Promise<void> {
+    // This cannot fail, so the name and the seats go even if some homework stays.
+    browserStudent.giveUp();
     await deleteAllProgress();
     learnerStorage.forget();
     this.#forget();

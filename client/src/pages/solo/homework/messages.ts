@@ -53,7 +53,7 @@ export const t = defineMessages({
   clear: 'Shared computer? Delete my progress',
   clearTitle: 'Delete your progress?',
   clearText:
-    'This deletes your name, your student ID, all homework and everything that you have played alone on this website in this browser. Downloaded files stay. If you have homework, save its result file first.',
+    'This deletes your name, your student ID, your classes, your programs, all homework and everything that you have played alone on this website in this browser. Your teacher keeps the marks from class, and downloaded files stay. Save your homework’s result file and your classes first.',
   clearFailed: 'Some of your progress couldn’t be deleted. Reload the page and try again.',
   clearConfirm: 'Delete it',
   cancel: 'Cancel',

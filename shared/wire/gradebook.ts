@@ -91,6 +91,10 @@ export const StudentRecords = v.object({
       studentId: v.optional(v.string()),
       answers: Count,
       hasLeft: v.boolean(),
+      /** The index of the gradebook's row that has this record's marks. */
+      row: Count,
+      /** The student's seat, if they have one. */
+      seat: v.optional(v.object({ cluster: v.string(), node: v.string() })),
     }),
   ),
 });

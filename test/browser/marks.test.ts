@@ -67,7 +67,8 @@ test('students share a computer, the class ends early, and only a confirmation e
   // Erasing Ben's second seat leaves the answer from his first.
   await button(await openTab(page, 'Students'), /Actions for.*Ben/).click();
   await button(page, 'Erase').click();
-  await button(page, 'Erase the student').click();
+  await button(page, 'Erase 1 record').click();
+  await button(page, 'Done').click();
   await button(phone, 'Join again').waitFor();
   await fromMenu(page, 'Go to another part…');
   await page.getByRole('button', { name: 'Writing on both sides of a partition' }).click();
@@ -89,7 +90,7 @@ test('students share a computer, the class ends early, and only a confirmation e
   await button(page, 'Erase a student').click();
   await page.getByRole('dialog').getByRole('combobox').selectOption('Ada (ada), 1 answer, has left');
   await button(page, 'Erase').click();
-  await button(page, 'Erase the student').click();
+  await button(page, 'Erase 1 record').click();
   await expect.poll(() => rowsOf(opened)).toMatchObject([{ studentId: 'ben' }]);
 });
 

@@ -14,7 +14,7 @@ export const STUDENT_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Lists everyone whose name the class stores, once for each time that they joined.',
       response:
-        'Returns `{students: [{person, name, studentId?, answers, hasLeft}]}`. `answers` counts the questions that they answered.',
+        'Returns `{students: [{person, name, studentId?, answers, hasLeft, row, seat?}]}`. `answers` counts the questions that they answered. Records with the same `row` share a row of the gradebook. `seat` is `{cluster, node}`.',
       errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {
@@ -29,7 +29,7 @@ export const STUDENT_ROUTES: readonly ApiRoute[] = [
     access: 'instructor',
     doc: {
       request:
-        "Permanently erases one student's name, ID and marks, during or after the class, and frees their seat. Add `?person=` with their `person` from the list.",
+        'Permanently erases the name, ID and marks of one record, during or after the class, and frees its seat. Add `?person=` with its `person` from the list. To erase a student who joined several times, erase each of their records.',
       response: 'Returns 204, also if they were already erased.',
       errors: '400 `malformed`, 403 `not-allowed`',
     },

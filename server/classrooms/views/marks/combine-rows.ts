@@ -34,7 +34,7 @@ export function rankedMark(mark: Mark, { number, asked }: Attempt, person: Perso
  * mark or picks between two simultaneous answers: such rows stay apart for the instructor to judge.
  */
 export function combineRows(rows: readonly Row[]): Gradebook['students'] {
-  return groupByStudent(rows, agree).map((group) => {
+  return groupRows(rows).map((group) => {
     const { name, studentId, marks, unmarked = [], tookPart = [] } = group.reduce(combine);
     return {
       name,
@@ -49,7 +49,12 @@ export function combineRows(rows: readonly Row[]): Gradebook['students'] {
 
 /** The rows of `combineRows`, with the votes behind their marks. */
 export function rowPerStudent(rows: readonly Row[]): Row[] {
-  return groupByStudent(rows, agree).map(combinedRow);
+  return groupRows(rows).map(combinedRow);
+}
+
+/** The rows that `combineRows` combines, in its order. */
+export function groupRows<T extends Row>(rows: readonly T[]): (readonly T[])[] {
+  return groupByStudent(rows, agree);
 }
 
 /** One student's rows as one, whether or not their marks agree. */

@@ -1,10 +1,11 @@
+import { failInvariant } from '#shared/base/assert.ts';
 import { answerOf } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { Gradebook, GradebookScope, StudentRecord } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { Roster } from '../../state/roster.ts';
 import { partOfQuestion, sourceTitleOf } from '../class-parts.ts';
-import { combineRows, rankedMark, type RankedMark, type Row } from './combine-rows.ts';
+import { combineRows, groupRows, rankedMark, type RankedMark, type Row } from './combine-rows.ts';
 import { coverageOf, type Coverage } from './gradebook-scope.ts';
 import { countedAttempt, hasAnswered, isGraded, markOf, type Attempt } from './marks.ts';
 import type { ActTimes, MarkSources } from './occasions.ts';
@@ -56,14 +57,25 @@ export function gradebookOf(
 }
 
 /** One record for each time that somebody joined, so that erasing one leaves others with the same ID alone. */
-export function studentRecordsOf({ roster, questions }: MarkSources): StudentRecord[] {
-  return roster.withFormer.map((person) => ({
-    person,
-    ...roster.identityOf(person),
-    answers: questions.current.asked.filter((asked) => answerOf(votedQuestion(asked), person) !== null)
-      .length,
-    hasLeft: !roster.has(person),
-  }));
+export function studentRecordsOf(stored: MarkSources): StudentRecord[] {
+  const { roster, questions } = stored;
+  const columns = markedColumns(coverageOf(stored, {}, new Map()).questions, roster);
+  const groups = groupRows(
+    roster.withFormer.map((person) => ({ person, ...rowOf(person, columns, roster) })),
+  );
+  const rows = new Map(groups.flatMap((group, row) => group.map(({ person }) => [person, row] as const)));
+  return roster.withFormer.map((person) => {
+    const seat = roster.placeOf(person);
+    return {
+      person,
+      ...roster.identityOf(person),
+      answers: questions.current.asked.filter((asked) => answerOf(votedQuestion(asked), person) !== null)
+        .length,
+      hasLeft: !roster.has(person),
+      row: rows.get(person) ?? failInvariant('every record is in a row'),
+      ...(seat !== null && { seat: { cluster: seat.cluster, node: seat.node } }),
+    };
+  });
 }
 
 /** The gradebook's columns, in the order in which their questions were asked. */

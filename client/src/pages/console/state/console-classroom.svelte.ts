@@ -15,6 +15,7 @@ import { CourseProgress, type CoursePart } from './course-progress.svelte.ts';
 import { Cues } from './cues.svelte.ts';
 import { Drawer } from './drawer.svelte.ts';
 import { Presses } from './presses.svelte.ts';
+import type { SeatedStudent } from './roster.ts';
 import { LessonControls } from './lesson-controls.svelte.ts';
 import { fetchOverview } from '#client/src/net/overview.ts';
 
@@ -55,6 +56,8 @@ export class ConsoleClassroom extends ClassroomState {
   overlay: Overlay | null = $state(null);
   /** The skill with which the dialog for a practice case opens. Null leaves the choice to the dialog. */
   caseSkill: SkillId | null = null;
+  /** The student whom the teacher is about to erase. The dialog outlasts their row in the roster. */
+  erasing: SeatedStudent | null = $state.raw(null);
   readonly fetchOverview: () => Promise<ClassOverview>;
   /** Whether the teacher has opened the controls that most classes do not need. Played alone, they open the console. */
   showsAllControls = $state(alwaysShowsAllControls());

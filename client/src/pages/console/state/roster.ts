@@ -32,6 +32,14 @@ export type RosterRow = {
   readonly lastOutcome: OutcomeKind | null;
 };
 
+/** The student at a seat. `person` is known only where several share the node. */
+export type SeatedStudent = {
+  readonly cluster: string;
+  readonly node: NodeId;
+  readonly name: string | null;
+  readonly person?: string;
+};
+
 /** The server's list of people and the real time when it arrived, so that absence timers can keep running. */
 export type RosterSnapshot = {
   readonly people: readonly Person[];

@@ -22,6 +22,7 @@
   import { startConsoleEffects } from '../state/console-effects.svelte.ts';
   import { followRequest } from '../state/follow-request.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import EraseSeated from '../panels/people/EraseSeated.svelte';
   import AskDialog from '../panels/poll/AskDialog.svelte';
   import CaseDialog from '../panels/quiz/CaseDialog.svelte';
   import DiscardDialog from '../panels/menu/DiscardDialog.svelte';
@@ -92,6 +93,13 @@
 <EndDialog {clusterConsole} />
 <LinksDialog {clusterConsole} {onrotated} />
 <KillDialog {clusterConsole} />
+{#if classroom.erasing !== null}
+  <EraseSeated
+    room={{ code: classroom.code, secret }}
+    student={classroom.erasing}
+    onclose={() => (classroom.erasing = null)}
+  />
+{/if}
 <Dialog
   title={t('links.privateTitle')}
   bind:open={

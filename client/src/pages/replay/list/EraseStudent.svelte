@@ -1,10 +1,11 @@
 <script lang="ts">
   import type { StudentRecord } from '#shared/wire/gradebook.ts';
+  import EraseDialog from '#client/src/features/erase-student/EraseDialog.svelte';
+  import { t as eraseText } from '#client/src/features/erase-student/messages.ts';
+  import { recordText } from '#client/src/features/erase-student/record-text.ts';
   import { problemOf } from '#client/src/features/sign-in/problem.ts';
-  import { eraseStudent, fetchStudents } from '#client/src/net/students.ts';
-  import { eraseStudentWords } from '#client/src/text/erase-student.ts';
+  import { fetchStudents } from '#client/src/net/students.ts';
   import Button from '#client/src/ui/Button.svelte';
-  import ConfirmButton from '#client/src/ui/ConfirmButton.svelte';
   import Dialog from '#client/src/ui/Dialog.svelte';
   import { toasts } from '#client/src/ui/toast-list.svelte.ts';
   import { t } from './messages.ts';
@@ -13,6 +14,7 @@
   let { code, secret }: { readonly code: string; readonly secret: string } = $props();
 
   let isOpen = $state(false);
+  let isConfirming = $state(false);
   let students = $state.raw<readonly StudentRecord[]>([]);
   let chosen = $state.raw<StudentRecord | null>(null);
   const showError = (error: unknown): void => toasts.show(problemOf(error), 'fail');
@@ -24,14 +26,9 @@
     else isOpen = true;
   }
 
-  function entryText({ name, studentId = t('erase.noId'), answers, hasLeft }: StudentRecord): string {
-    return t(hasLeft ? 'erase.formerEntry' : 'erase.entry', { name, studentId, answers });
-  }
-
-  async function erase({ person, name }: StudentRecord): Promise<void> {
+  function confirm(): void {
     isOpen = false;
-    await eraseStudent(code, secret, person);
-    toasts.show(eraseStudentWords(name).done, 'plain', null, name);
+    isConfirming = true;
   }
 </script>
 
@@ -42,15 +39,12 @@
     <select bind:value={chosen}>
       <option value={null} disabled>{t('erase.choose')}</option>
       {#each students as student (student.person)}
-        <option value={student} translate="no">{entryText(student)}</option>
+        <option value={student} translate="no">{recordText(student)}</option>
       {/each}
     </select>
   </label>
-  {#if chosen !== null}
-    {@const student = chosen}
-    <ConfirmButton
-      words={eraseStudentWords(student.name)}
-      onconfirm={() => void erase(student).catch(showError)}
-    />
-  {/if}
+  <Button tone="danger" disabled={chosen === null} onclick={confirm}>{eraseText('open')}</Button>
 </Dialog>
+{#if isConfirming && chosen !== null}
+  <EraseDialog room={{ code, secret }} {chosen} {students} onclose={() => (isConfirming = false)} />
+{/if}

@@ -3,8 +3,7 @@
   import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
   import type { RosterRow } from '../../state/roster.ts';
   import Button from '#client/src/ui/Button.svelte';
-  import ConfirmButton from '#client/src/ui/ConfirmButton.svelte';
-  import { eraseStudentWords } from '#client/src/text/erase-student.ts';
+  import { t as eraseText } from '#client/src/features/erase-student/messages.ts';
   import { toasts } from '#client/src/ui/toast-list.svelte.ts';
   import MoveTo from '../groups/MoveTo.svelte';
 
@@ -25,7 +24,6 @@
   const who = $derived({ node: row.node, ...(sharer === null ? {} : { person: sharer.person }) });
   const ownName = $derived(sharer?.name ?? row.name);
   const removeText = $derived(sharer === null ? t('removeText') : t('removeOneText'));
-  const eraseWords = $derived(eraseStudentWords(ownName ?? row.node));
   let renaming = $state(false);
   let name = $state('');
 
@@ -76,10 +74,8 @@
     toasts.show(`${text} ${t('lockAdvice')}`, 'plain', lock, called);
   }
 
-  async function erase(): Promise<void> {
-    const { done, name: erased } = eraseWords;
-    if (!(await clusterConsole.commands.people(control, { kind: 'remove', ...who }))) return;
-    toasts.show(done, 'plain', null, erased);
+  function askToErase(): void {
+    clusterConsole.classroom.erasing = { cluster: clusterConsole.recording, ...who, name: ownName };
     onclose();
   }
 </script>
@@ -114,8 +110,8 @@
         <Button size="s" tone="danger" title={t('blockText')} onclick={() => send('block')}>
           {t('block')}
         </Button>
-        <!-- A confirmation must not pass to the next student who takes this seat. -->
-        {#key ownName}<ConfirmButton size="s" words={eraseWords} onconfirm={() => void erase()} />{/key}
+        <Button size="s" tone="danger" aria-haspopup="dialog" onclick={askToErase}>{eraseText('open')}</Button
+        >
       {/if}
     </div>
     {#if isPerson}

@@ -1,0 +1,23 @@
+import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
+import type { StudentRecord } from '#shared/wire/gradebook.ts';
+
+/** The chosen record, then the rest of its gradebook row, and any other record that has its name or ID. */
+export function relatedRecords(chosen: StudentRecord, all: readonly StudentRecord[]): StudentRecord[] {
+  const others = all.filter(({ person }) => person !== chosen.person);
+  const row = [chosen, ...others.filter((other) => other.row === chosen.row)];
+  const resemblesRow = (other: StudentRecord): boolean =>
+    row.some((own) => haveSameId(own, other) || own.name.toLowerCase() === other.name.toLowerCase());
+  return [...row, ...others.filter((other) => other.row !== chosen.row && resemblesRow(other))];
+}
+
+/** Whether erasing `chosen` includes `other` by default. A name alone may be a classmate's. */
+export function isSameStudent(chosen: StudentRecord, other: StudentRecord): boolean {
+  return other.person === chosen.person || (other.row === chosen.row && haveSameId(chosen, other));
+}
+
+function haveSameId(
+  { studentId: one = '' }: StudentRecord,
+  { studentId: other = '' }: StudentRecord,
+): boolean {
+  return !isPlaceholderId(one) && idKey(one) === idKey(other);
+}

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { isSameStudent, relatedRecords } from '#client/src/features/erase-student/records.ts';
+
+const RECORDS = [
+  { person: 'chosen', name: 'Ada', studentId: '0042', row: 0 },
+  { person: 'classmate', name: 'Ben', studentId: '43', row: 1 },
+  { person: 'contradicting answers', name: 'Ada', studentId: '0042', row: 2 },
+  { person: 'namesake', name: 'ada', studentId: '44', row: 3 },
+  { person: 'second phone', name: 'Ada L.', studentId: '42', row: 0 },
+  { person: 'name alone', name: 'Ada', row: 0 },
+  { person: 'no ID either', name: 'Cleo', row: 4 },
+].map((record) => ({ ...record, answers: 1, hasLeft: true }));
+
+test('records that may be the student’s are listed, and only those of their row with their ID are ticked', () => {
+  const [chosen] = RECORDS;
+  expect(relatedRecords(chosen, RECORDS).map((one) => [one.person, isSameStudent(chosen, one)])).toEqual([
+    ['chosen', true],
+    ['second phone', true],
+    ['name alone', false],
+    ['contradicting answers', false],
+    ['namesake', false],
+  ]);
+});

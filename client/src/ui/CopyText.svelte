@@ -57,6 +57,8 @@
   }
   input {
     flex: 1;
+    /* Without a percentage, its default width would push a dialog past the edge of a phone. */
+    width: 100%;
     min-width: 0;
     min-height: var(--target);
     padding: 0 var(--space-3);

@@ -5,6 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { join } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
+import { foundInBrowser } from '../support/leftovers.ts';
 
 const DESKTOP = { viewport: { width: 1366, height: 768 } };
 
@@ -29,6 +30,7 @@ describe('a server with a teacher password', () => {
     await storedClass.waitFor();
     await page.reload();
     await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByRole('button', { name: 'Forget the keys and sign out' }).click();
     await page.goto(`${opened.origin}/recordings`);
     await page.getByRole('button', { name: 'Sign in' }).click();
     await page.getByLabel('Teacher password').press('Escape');
@@ -36,23 +38,26 @@ describe('a server with a teacher password', () => {
     await expectNow(storedClass.count()).toBe(0);
   });
 
-  test('signing out offers to forget the private links, and signing in gets the console back', async () => {
+  test('signing out forgets the private links, and signing in gets the console back', async () => {
     const opened = await open();
     const { code, secret } = opened.room;
     const page = await opened.page(`/console/${code}#${secret}`, DESKTOP);
     await page.getByRole('button', { name: 'All controls' }).waitFor();
-    const hasLink = () => page.evaluate((text) => Object.values(localStorage).includes(text), secret);
-    for (const [choice, isKept] of [
-      ['Keep them', true],
-      ['Forget the private links', false],
+    await page.goto(`${opened.origin}/recordings`);
+    await page.getByRole('button', { name: 'Sign in' }).click();
+    await signIn(page);
+    await page
+      .getByRole('link', { name: /^Class of/ })
+      .first()
+      .waitFor();
+    const traces = [secret, 'quorum-call:sign-in'];
+    for (const [choice, kept] of [
+      ['Cancel', traces],
+      ['Forget the keys and sign out', []],
     ] as const) {
-      await page.goto(`${opened.origin}/recordings`);
-      await page.getByRole('button', { name: 'Sign in' }).click();
-      await signIn(page);
       await page.getByRole('button', { name: 'Sign out' }).click();
       await page.getByRole('button', { name: choice }).click();
-      await page.waitForURL(`${opened.origin}/`);
-      await expectNow(hasLink()).toBe(isKept);
+      await expectNow(foundInBrowser(page.context(), traces)).toEqual(kept);
     }
     await page.goto(`${opened.origin}/console/${code}`);
     await page.getByRole('button', { name: 'Recover the private link' }).click();

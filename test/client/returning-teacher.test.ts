@@ -76,11 +76,15 @@ test('the class with students comes first, before later trials and ended classes
 test('a class that is gone is named, and a new one is the main button', async () => {
   remember({ 'AAA-222': 'gone' });
   saveRecentClassroom({ code: 'AAA-222', name: 'Databases', students: 14 });
-  render(Home);
+  const { unmount } = render(Home);
   await within(yourClass()).findByText(/expired.*another server/);
   within(yourClass()).getByText('Databases');
   expect(document.querySelector('.button.primary').textContent.trim()).toBe('Start a new class');
   await press('Forget this class');
+  expect(recentClassrooms()).toHaveLength(1);
+  await press('Forget the class');
+  unmount();
+  render(Home);
   expect([screen.queryByText('Databases'), recentClassrooms()]).toEqual([null, []]);
 });
 

@@ -1,8 +1,10 @@
 <script lang="ts">
-  import type { Component } from 'svelte';
+  import { onMount, type Component } from 'svelte';
   import { unreachable } from '#shared/base/assert.ts';
   import { findLiveRound } from '#shared/lessons/courses.ts';
   import { browserStudent } from '#client/src/features/browser-data/browser-student.svelte.ts';
+  import { openWithKeys } from '#client/src/features/own-classes/keys/open-with-keys.ts';
+  import { keyLosses } from '#client/src/features/own-classes/keys/key-losses.svelte.ts';
   import SignIn from '#client/src/features/sign-in/SignIn.svelte';
   import { t as common } from '#client/src/text/messages.ts';
   import type { Route } from '#client/src/ui/router.ts';
@@ -35,10 +37,19 @@
 
   /** The pages that show a student's data. They start afresh when that student leaves. */
   const PERSONAL: ReadonlySet<Route['name']> = new Set(['home', 'join', 'replay', 'challenge']);
+  /** The pages that show a teacher's classes. They start afresh when a key is forgotten. */
+  const KEYED: ReadonlySet<Route['name']> = new Set(['home', 'lessons', 'recordings', 'replay']);
 
   const screen = $derived(open(router.route));
   const departures = $derived(PERSONAL.has(router.route.name) ? browserStudent.departures : 0);
+  const lostKeys = $derived.by(() => {
+    const { route } = router;
+    // Forgetting one class must not interrupt the console of another.
+    if (route.name === 'console') return keyLosses.countOf(route.code);
+    return KEYED.has(route.name) ? keyLosses.count : 0;
+  });
   $effect(() => browserStudent.follow());
+  onMount(() => keyLosses.follow());
 
   async function open(route: Route): Promise<Screen | null> {
     const [found] = await Promise.all([
@@ -149,6 +160,8 @@
   }
 </script>
 
+<svelte:window onclick={openWithKeys} onauxclick={openWithKeys} />
+
 {#await screen}
   <p class="loading">{common('loading')}</p>
 {:then found}
@@ -159,7 +172,7 @@
       <Button href={pathOf({ name: 'home' })} tone="primary">{common('toStart')}</Button>
     </Page>
   {:else}
-    {#key `${found.key} ${departures}`}<found.component {...found.props} />{/key}
+    {#key `${found.key} ${departures} ${lostKeys}`}<found.component {...found.props} />{/key}
   {/if}
 {:catch}
   <LoadFailed />

@@ -17,6 +17,13 @@ export function setSignInToken(token: string | null): void {
   fallbackToken = readStorage(STORAGE_KEY) === token ? null : token;
 }
 
+/** Whether this event says that another tab has signed out. */
+export function isSignOutEvent(event: Event): boolean {
+  return (
+    event instanceof StorageEvent && event.newValue === null && event.key?.endsWith(STORAGE_KEY) === true
+  );
+}
+
 /** Registers the page's sign-in form. `showForm` resolves to false if the user closes it. */
 export function setSignInPrompt(showForm: () => Promise<boolean>): void {
   prompt = showForm;

@@ -33,7 +33,7 @@ let pending: { readonly code: string | null; readonly request: ConsoleRequest } 
 export function goToNewClass({ id, code, consoleUrl }: OpenedClass, title: string): void {
   saveRecentClassroom({ id, code, title, openedAt: Date.now(), students: 0 });
   const [path = '', secret = ''] = consoleUrl.split('#');
-  const isStored = new InstructorKey(parseRoomCode(code) ?? code).store(secret);
+  const isStored = new InstructorKey(code).store(secret);
   router.go(serverPath(isStored ? path : consoleUrl));
 }
 

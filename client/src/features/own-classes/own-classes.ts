@@ -1,4 +1,3 @@
-import { parseRoomCode } from '#shared/classroom/room-code.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
 import { fetchProgress } from '#client/src/net/progress.ts';
@@ -29,7 +28,7 @@ export function canContinue(own: OwnClass): own is FoundClass {
 
 async function lookUp(recent: RecentClassroom): Promise<OwnClass> {
   const { code } = recent;
-  const secret = new InstructorKey(parseRoomCode(code) ?? code).known;
+  const secret = new InstructorKey(code).known;
   if (secret === null) return { ...recent, state: 'locked' };
   try {
     const progress = await fetchProgress(code, secret);

@@ -1,11 +1,10 @@
 <script lang="ts">
   import * as v from 'valibot';
-  import { parseRoomCode } from '#shared/classroom/room-code.ts';
   import { recoverLink } from '#client/src/net/classes.ts';
   import { fetchJson } from '#client/src/net/http.ts';
-  import { InstructorKey } from '#client/src/net/instructor-key.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Dialog from '#client/src/ui/Dialog.svelte';
+  import { teacherKeys } from '../own-classes/keys/teacher-keys.svelte.ts';
   import { problemOf } from './problem.ts';
   import { t } from './messages.ts';
 
@@ -26,7 +25,7 @@
     problem = null;
     try {
       const room = await recoverLink(await classId());
-      new InstructorKey(parseRoomCode(room.code) ?? room.code).store(room.secret);
+      teacherKeys.replace(room.code, room.secret);
       isAsking = false;
       onrecovered(room);
     } catch (error) {

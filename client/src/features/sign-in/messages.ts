@@ -8,13 +8,6 @@ export const t = defineMessages({
   password: 'Teacher password',
   signIn: 'Sign in',
   signOut: 'Sign out',
-  signedOut: 'You are signed out',
-  linksRemain:
-    'This browser still has private links. With them, anyone here can open those classes’ consoles, download their gradebooks and delete them.',
-  forgetAdvice:
-    'On a shared computer, forget them. The classes are kept: to return, use a link that you saved, or sign in and recover it.',
-  forgetLinks: 'Forget the private links',
-  keepLinks: 'Keep them',
   unreachable: 'Couldn’t reach the server. Check your connection and try again.',
 
   recover: 'Recover the private link',

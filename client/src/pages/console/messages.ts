@@ -61,7 +61,6 @@ export const t = defineMessages({
   'links.screen': 'For the wall',
   'links.manage': 'Name, keep or export this class',
   'links.privateTitle': 'Your private console link',
-  'links.shown': 'The link is shown only once in this browser. Change the key to get a new one.',
   'links.rotate': 'Change the teacher key',
   'links.rotateText': 'This creates a new private link. Other consoles will lose control of the class.',
 

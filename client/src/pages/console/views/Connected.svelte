@@ -2,10 +2,11 @@
   import { onDestroy, untrack } from 'svelte';
   import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { formatRoomCode, type RoomCode } from '#shared/classroom/room-code.ts';
+  import { teacherKeys } from '#client/src/features/own-classes/keys/teacher-keys.svelte.ts';
   import { noteUse } from '#client/src/features/own-classes/recent.ts';
   import { connectWall } from '#client/src/features/wall/state/connect-wall.svelte.ts';
   import { t } from '../messages.ts';
-  import type { InstructorKey } from '#client/src/net/instructor-key.ts';
+  import { removeKeyFromAddress, type InstructorKey } from '#client/src/net/instructor-key.ts';
   import { fetchQuestions } from '#client/src/net/questions.ts';
   import { connectConsole } from '../state/connect.svelte.ts';
   import { followClassLanguage } from '#client/src/live/class-language.svelte.ts';
@@ -73,26 +74,36 @@
   );
   const presentsEnding = $derived(isOver && connected.classroom.isPresenting);
 
+  let isAccepted = $state(false);
+  // Only the first connection stores the key, so that a reconnection cannot bring back one that was forgotten.
   $effect(() => {
-    if (status.kind === 'online') key.accept(secret, location);
+    if (isAccepted) return;
+    if (status.kind === 'online') accept(secret);
     if (status.kind === 'refused' && status.reason === 'ended') void acceptAfterClass(secret);
   });
 
   const present = $derived(connected.classroom.summary?.students ?? 0);
   // The start page offers the class that was used last, even if another browser opened it.
   $effect(() => {
-    if (classId !== null && !isSolo) noteUse(formatRoomCode(code), classId, present);
+    if (classId !== null && !isSolo && isAccepted && key.known !== null)
+      noteUse(formatRoomCode(code), classId, present);
   });
 
   /** An ended class refuses sockets, so the key is checked over HTTP. Its report and deleting it need the key. */
   async function acceptAfterClass(candidate: string): Promise<void> {
     const questions = await fetchQuestions(code, candidate).catch(() => null);
-    if (questions !== null) key.accept(candidate, location);
+    if (questions !== null) accept(candidate);
+  }
+
+  function accept(valid: string): void {
+    key.accept(valid, location);
+    isAccepted = true;
   }
 
   /** Reconnects with the new secret at once, because only that revokes the other consoles' access. */
   function onrotated(fresh: string): void {
-    key.accept(fresh, location);
+    teacherKeys.replace(code, fresh);
+    removeKeyFromAddress(location);
     secret = fresh;
     reconnect();
   }

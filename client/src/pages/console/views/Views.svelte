@@ -3,6 +3,8 @@
   import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { isTunnelUrl } from '#shared/wire/tunnel.ts';
   import { takeConsoleRequest } from '#client/src/features/own-classes/go-to-console.ts';
+  import KeyOnDevice from '#client/src/features/own-classes/keys/KeyOnDevice.svelte';
+  import { teacherKeys } from '#client/src/features/own-classes/keys/teacher-keys.svelte.ts';
   import type { Wall } from '#client/src/features/wall/state/wall-state.svelte.ts';
   import type { InstructorKey } from '#client/src/net/instructor-key.ts';
   import CopyText from '#client/src/ui/CopyText.svelte';
@@ -50,7 +52,7 @@
   const isLinkSaved = $derived(isSolo || savedSecret === secret || key.isSaved(secret));
 
   function markLinkSaved(): void {
-    key.markSaved(secret);
+    teacherKeys.markSaved(classroom.code, secret);
     savedSecret = secret;
     classroom.setOverlay('private-link', false);
   }
@@ -91,7 +93,7 @@
   <ConnectionHelp {clusterConsole} {secret} />
 {/if}
 <EndDialog {clusterConsole} />
-<LinksDialog {clusterConsole} {onrotated} />
+<LinksDialog {clusterConsole} {secret} {isLinkSaved} {privateLink} {onrotated} />
 <KillDialog {clusterConsole} />
 {#if classroom.erasing !== null}
   <EraseSeated
@@ -106,7 +108,7 @@
     () => classroom.overlay === 'private-link', (open: boolean) => classroom.setOverlay('private-link', open)
   }
 >
-  {@render privateLink()}
+  {@render linkAndDevice()}
 </Dialog>
 {#if !isSolo}
   <FinishDialog
@@ -114,9 +116,14 @@
     classId={classroomOf(clusterConsole.recording)}
     {secret}
     {isLinkSaved}
-    {privateLink}
+    privateLink={linkAndDevice}
   />
 {/if}
+
+{#snippet linkAndDevice()}
+  {@render privateLink()}
+  <KeyOnDevice code={classroom.code} {secret} />
+{/snippet}
 
 {#snippet privateLink()}
   <Recovery link={key.linkTo(secret, clusterConsole.origin)} onkept={markLinkSaved} />

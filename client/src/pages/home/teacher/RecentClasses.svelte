@@ -2,6 +2,7 @@
   import { currentLanguage } from '#shared/text/catalogue.ts';
   import { ownClassName, progressText } from '#client/src/features/own-classes/class-text.ts';
   import ContinueButton from '#client/src/features/own-classes/ContinueButton.svelte';
+  import ForgetDialog from '#client/src/features/own-classes/keys/ForgetDialog.svelte';
   import { canContinue, type OwnClass } from '#client/src/features/own-classes/own-classes.ts';
   import { mayHaveStudents } from '#client/src/features/own-classes/recent.ts';
   import Icon from '#client/src/ui/Icon.svelte';
@@ -14,6 +15,7 @@
   /** Every class whose console was opened here. One with students leads to its page, and a trial to its console. */
   const { classes }: { readonly classes: TeacherClasses } = $props();
 
+  let forgetting = $state<string | null>(null);
   const dates = $derived(
     new Intl.DateTimeFormat(currentLanguage(), { dateStyle: 'medium', timeStyle: 'short' }),
   );
@@ -57,7 +59,8 @@
             class="centered text-soft"
             type="button"
             aria-label={t('forget', { code })}
-            onclick={() => classes.forget(code)}
+            aria-haspopup="dialog"
+            onclick={() => (forgetting = code)}
           >
             <Icon path={x} size={18} />
           </button>
@@ -66,6 +69,11 @@
     </ul>
   </section>
 {/if}
+{#if forgetting !== null}<ForgetDialog
+    purpose="forget"
+    codes={[forgetting]}
+    onclose={() => (forgetting = null)}
+  />{/if}
 
 <style>
   section {

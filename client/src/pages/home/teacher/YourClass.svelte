@@ -1,6 +1,7 @@
 <script lang="ts">
   import { ownClassName, progressText } from '#client/src/features/own-classes/class-text.ts';
   import ContinueButton from '#client/src/features/own-classes/ContinueButton.svelte';
+  import ForgetDialog from '#client/src/features/own-classes/keys/ForgetDialog.svelte';
   import { t as ownText } from '#client/src/features/own-classes/messages.ts';
   import { t as common } from '#client/src/text/messages.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -12,6 +13,7 @@
   const { classes }: { readonly classes: TeacherClasses } = $props();
 
   const own = $derived(classes.main);
+  let isForgetting = $state(false);
 </script>
 
 {#if own !== null}
@@ -30,12 +32,17 @@
         <Button href={classPath(own.progress.id)}>{t('results')}</Button>
         <ContinueButton code={own.code} progress={own.progress} />
       {:else if own.state === 'gone'}
-        <Button onclick={() => classes.forget(own.code)}>{t('forgetGone')}</Button>
+        <Button aria-haspopup="dialog" onclick={() => (isForgetting = true)}>{t('forgetGone')}</Button>
       {:else if !classes.isLoading}
         <Button onclick={() => void classes.load()}>{common('tryAgain')}</Button>
       {/if}
     </div>
   </section>
+  {#if isForgetting}<ForgetDialog
+      purpose="forget"
+      codes={[own.code]}
+      onclose={() => (isForgetting = false)}
+    />{/if}
 {/if}
 
 <style>

@@ -1,9 +1,5 @@
 import { canContinue, loadOwnClasses, type OwnClass } from '#client/src/features/own-classes/own-classes.ts';
-import {
-  forgetClassroom,
-  mayHaveStudents,
-  recentClassrooms,
-} from '#client/src/features/own-classes/recent.ts';
+import { mayHaveStudents, recentClassrooms } from '#client/src/features/own-classes/recent.ts';
 
 /** The classes of this browser. It shows what the browser remembers at once, so that the page does not jump later. */
 export class TeacherClasses {
@@ -22,13 +18,7 @@ export class TeacherClasses {
 
   async load(): Promise<void> {
     this.isLoading = true;
-    const loaded = await loadOwnClasses();
-    this.all = loaded.filter(({ code }) => this.all.some((own) => own.code === code));
+    this.all = await loadOwnClasses();
     this.isLoading = false;
-  }
-
-  forget(code: string): void {
-    forgetClassroom(code);
-    this.all = this.all.filter((own) => own.code !== code);
   }
 }

@@ -3,7 +3,7 @@
   import { SAMPLE_CLASS } from '#shared/classroom/recording-id.ts';
   import { fetchClass } from '#client/src/net/classes.ts';
   import { HttpError } from '#client/src/net/reply.ts';
-  import { askToSignIn, signInToken } from '#client/src/net/sign-in.ts';
+  import { askToSignIn } from '#client/src/net/sign-in.ts';
   import { t as common } from '#client/src/text/messages.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Page from '#client/src/ui/Page.svelte';
@@ -25,7 +25,6 @@
 
   const error = $derived(list.failure?.error);
   const needsSignIn = $derived(error instanceof HttpError && error.code === 'sign-in');
-  const isSignedIn = $derived(!list.isLoading && !needsSignIn && signInToken() !== null);
   /** The classes come first, so the sample waits for them instead of being pushed away under a finger. */
   const isWaiting = $derived(list.isLoading && list.items.length === 0);
 
@@ -38,7 +37,7 @@
   <div class="v-stack contained gap-4">
     <div class="head h-stack h-wrap gap-3">
       <h1>{common('classes')}</h1>
-      {#if isSignedIn}<SignOut />{/if}
+      {#if !isStaticSite && !isSolo && !list.isLoading}<SignOut />{/if}
       <DropFile />
     </div>
     {#if needsSignIn}

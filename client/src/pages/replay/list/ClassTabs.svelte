@@ -2,10 +2,13 @@
   import { isSample } from '#shared/classroom/recording-id.ts';
   import type { ClassSummary } from '#shared/wire/class-list.ts';
   import type { ClassProgress } from '#shared/wire/class-progress.ts';
+  import { t as keyText } from '#client/src/features/own-classes/keys/messages.ts';
+  import { teacherKeys } from '#client/src/features/own-classes/keys/teacher-keys.svelte.ts';
   import RecoverLink from '#client/src/features/sign-in/RecoverLink.svelte';
   import { loadPublic, StoryLoader } from '#client/src/features/story/story-loader.svelte.ts';
   import { InstructorKey } from '#client/src/net/instructor-key.ts';
   import type { OwnRoom } from '#client/src/net/recordings.ts';
+  import Button from '#client/src/ui/Button.svelte';
   import CopyText from '#client/src/ui/CopyText.svelte';
   import { router } from '#client/src/ui/router.svelte.ts';
   import { CLASS_TABS, classPath, type ClassTab } from '#client/src/ui/router.ts';
@@ -37,6 +40,11 @@
     isRecovered = true;
   }
 
+  function markSaved({ code, secret }: OwnRoom): void {
+    teacherKeys.markSaved(code, secret);
+    isRecovered = false;
+  }
+
   function onchanged(changed: ClassSummary): void {
     summary = changed;
     loader.retry();
@@ -56,6 +64,7 @@
       label={t('privateLink')}
       secret
     />
+    <div><Button onclick={() => markSaved(room)}>{keyText('saved')}</Button></div>
   </div>
 {/if}
 {#if shown === 'overview'}

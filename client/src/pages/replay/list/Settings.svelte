@@ -1,8 +1,10 @@
 <script lang="ts">
   import type { ClassSummary } from '#shared/wire/class-list.ts';
+  import KeyOnDevice from '#client/src/features/own-classes/keys/KeyOnDevice.svelte';
   import type { OwnRoom } from '#client/src/net/recordings.ts';
   import Button from '#client/src/ui/Button.svelte';
   import { END_CLASS_PARAMETER, pathOf } from '#client/src/ui/router.ts';
+  import { isSolo } from '#client/src/ui/site.ts';
   import ConfirmDeletion from './ConfirmDeletion.svelte';
   import { classDeletion, type Deletion } from './deletions.ts';
   import EraseStudent from './EraseStudent.svelte';
@@ -34,6 +36,7 @@
         >
       </div>
     </section>
+    {#if !isSolo}<div class="card"><KeyOnDevice {...room} /></div>{/if}
     <div class="h-stack h-wrap">
       <Button href={consolePath}>{t('settings.console')}</Button>
       <Button href="{consolePath}?{END_CLASS_PARAMETER}">{t('settings.end')}</Button>

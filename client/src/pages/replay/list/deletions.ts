@@ -1,4 +1,5 @@
 import type { ClassSummary } from '#shared/wire/class-list.ts';
+import { teacherKeys } from '#client/src/features/own-classes/keys/teacher-keys.svelte.ts';
 import { deleteClass } from '#client/src/net/classes.ts';
 import { deleteRecording, type OwnRoom } from '#client/src/net/recordings.ts';
 import { router } from '#client/src/ui/router.svelte.ts';
@@ -10,7 +11,7 @@ import { t } from './messages.ts';
 /** What the instructor is asked, and what happens if they agree. */
 export type Deletion = { readonly title: string; readonly text: string; readonly run: () => Promise<void> };
 
-export function classDeletion(summary: ClassSummary, { secret }: OwnRoom): Deletion {
+export function classDeletion(summary: ClassSummary, { code, secret }: OwnRoom): Deletion {
   const text = t('delete.classText', { count: summary.recordings });
   return {
     title: t('delete.classTitle'),
@@ -19,6 +20,7 @@ export function classDeletion(summary: ClassSummary, { secret }: OwnRoom): Delet
       await deleteClass(summary.id, secret);
       toasts.show(t('delete.done', { name: className(summary) }), 'ok');
       router.go(pathOf({ name: 'recordings' }), 'replace');
+      teacherKeys.forget([code]);
     },
   };
 }

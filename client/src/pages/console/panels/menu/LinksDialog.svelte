@@ -1,5 +1,8 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { classroomOf } from '#shared/classroom/recording-id.ts';
+  import KeyOnDevice from '#client/src/features/own-classes/keys/KeyOnDevice.svelte';
+  import { t as keyText } from '#client/src/features/own-classes/keys/messages.ts';
   import { t } from '../../messages.ts';
   import Refused from '../../frame/Refused.svelte';
   import { classPath, pathOf } from '#client/src/ui/router.ts';
@@ -13,20 +16,25 @@
   /** The class's links and the instructor's key. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
+    readonly secret: string;
+    readonly isLinkSaved: boolean;
+    readonly privateLink: Snippet;
     /** Called with the new secret after a rotation. */
     readonly onrotated: (secret: string) => void;
   };
-  let { clusterConsole, onrotated }: Props = $props();
+  let { clusterConsole, secret, isLinkSaved, privateLink, onrotated }: Props = $props();
+
+  let wasRotated = $state(false);
 
   const screenUrl = $derived(
     clusterConsole.origin + pathOf({ name: 'screen', code: clusterConsole.classroom.code }),
   );
 
   async function rotate(): Promise<void> {
-    const secret = await clusterConsole.commands.rotate('rotate');
-    if (secret === null) return;
-    onrotated(secret);
-    clusterConsole.classroom.overlay = null;
+    const fresh = await clusterConsole.commands.rotate('rotate');
+    if (fresh === null) return;
+    onrotated(fresh);
+    wasRotated = true;
   }
 </script>
 
@@ -47,11 +55,17 @@
   </section>
   <section>
     <h3 class="text-s">{t('links.privateTitle')}</h3>
-    <p class="text-s text-soft">{t('links.shown')} {t('links.rotateText')}</p>
-    <Button tone="danger" onclick={rotate}>{t('links.rotate')}</Button>
+    {#if wasRotated && !isLinkSaved}
+      <p role="alert">{keyText('changed')}</p>
+      {@render privateLink()}
+    {:else}
+      <p class="text-s text-soft">{t('links.rotateText')}</p>
+      <Button tone="danger" onclick={rotate}>{t('links.rotate')}</Button>
+    {/if}
     <Refused commands={clusterConsole.commands} control="rotate" />
   </section>
-  {#if !isSolo}<section>
+  {#if !isSolo}<KeyOnDevice code={clusterConsole.classroom.code} {secret} />
+    <section>
       <Button href={classPath(classroomOf(clusterConsole.recording))} target="_blank"
         >{t('links.manage')}</Button
       >

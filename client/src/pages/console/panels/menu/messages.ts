@@ -21,7 +21,7 @@ export const t = defineMessages({
 
   'finish.title': 'Before you go',
   'finish.link':
-    'Only this browser can open your class, and it may forget the class before the next meeting.',
+    'This browser may forget your class before the next meeting. Then only the private link opens it.',
   'finish.linkSaved': 'Your private link opens this class in any browser.',
   'finish.keep': 'Will you need the marks at the end of term?',
   'finish.leave': 'Go to the class’s page',

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { InstructorKey } from '#client/src/net/instructor-key.ts';
+  import { setSignInToken, signInToken } from '#client/src/net/sign-in.ts';
+  import Button from '#client/src/ui/Button.svelte';
+  import CopyText from '#client/src/ui/CopyText.svelte';
+  import Dialog from '#client/src/ui/Dialog.svelte';
+  import { router } from '#client/src/ui/router.svelte.ts';
+  import { pathOf } from '#client/src/ui/router.ts';
+  import { guardTaps } from '#client/src/ui/tap-guard.ts';
+  import { displayCode, recentClassrooms } from '../recent.ts';
+  import { t } from './messages.ts';
+  import { teacherKeys } from './teacher-keys.svelte.ts';
+
+  /** Offers the private links of some classes, and then removes their keys from this browser. */
+  type Props = {
+    readonly purpose: 'forget' | 'signOut';
+    readonly codes: readonly string[];
+    readonly onclose: () => void;
+  };
+  const { purpose, codes, onclose }: Props = $props();
+
+  const links = $derived.by(() => {
+    const recent = recentClassrooms();
+    return codes.map(displayCode).flatMap((code) => {
+      const key = new InstructorKey(code);
+      const secret = key.known;
+      if (secret === null) return [];
+      const listed = recent.find((one) => one.code === code);
+      return {
+        code,
+        name: listed?.name ?? listed?.title ?? '',
+        url: key.linkTo(secret, location.origin),
+        mayBeOnlyCopy: key.lifetime !== 'tab' && !key.isSaved(secret),
+      };
+    });
+  });
+
+  function forget(): void {
+    // Anybody who is signed in could recover the key.
+    setSignInToken(null);
+    teacherKeys.forget(codes);
+    onclose();
+    if (router.route.name !== 'home') router.go(pathOf({ name: 'home' }), 'replace');
+  }
+</script>
+
+<Dialog open title={t(`${purpose}.title`)} {onclose}>
+  <p>
+    {t(`${purpose}.text`)}
+    {#if purpose === 'forget' && signInToken() !== null}{t('signsOut')}{/if}
+  </p>
+  {#if links.length > 0}<p><b>{t('saveFirst')}</b></p>{/if}
+  {#each links as { code, name, url, mayBeOnlyCopy } (code)}
+    <div class="v-stack contained gap-1">
+      <p class="text-s break-anywhere">
+        <span translate="no" class="mono">{code}</span>
+        <bdi>{name}</bdi>
+        {#if mayBeOnlyCopy}· <b class="text-fail">{t('notSaved')}</b>{/if}
+      </p>
+      <CopyText text={url} label={t('linkOf', { code })} secret />
+    </div>
+  {/each}
+  <div class="v-stack contained" use:guardTaps>
+    <Button tone="danger" wide onclick={forget}>{t(`${purpose}.confirm`)}</Button>
+    <Button wide onclick={onclose}>{t('cancel')}</Button>
+  </div>
+</Dialog>

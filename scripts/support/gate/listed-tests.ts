@@ -24,6 +24,7 @@ const STORED_DATA = [
   ...integration('recording', 'damage'),
   ...integration('teaching', 'absence', 'marks'),
   ...integration('client', 'homework'),
+  ...browser('erasing-students', 'forgetting-keys'),
 ];
 
 const MAIN_JOURNEYS = browser(

@@ -354,6 +354,8 @@ export type PresenterNotes = {
   readonly earlierTerms?: readonly TermId[];
   /** An earlier slide has shown a later moment of the run in this slide's picture. */
   readonly looksBack?: true;
+  /** The slide's picture is the class's own cluster as it is now, so a fault can be tried on a copy of it. */
+  readonly showsClassCluster: boolean;
   /** Only at the reveal of a trial: the run of each option, so that somebody who plays alone can try another. */
   readonly triedOptions?: readonly TriedOption[];
   /** The indexes of the slides whose words were not checked after the experiment changed, if any. */

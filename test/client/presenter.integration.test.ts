@@ -29,6 +29,7 @@ const SCENE: SlideContent = {
 };
 const NOTES: PresenterNotes = {
   act: 1,
+  showsClassCluster: true,
   say: 'Both sides accept writes.',
   faq: [{ question: 'Why is green lost?', answer: 'Its timestamp is older.' }],
   question: { text: 'Which survives?', choices: ['Green', 'Blue'], counts: [[3, 4]], expected: 'Blue' },
@@ -361,6 +362,15 @@ test('a cut on the lesson’s map, and “What if we cut here?”, play on a cop
     { cue: { kind: 'what-if', from: 3, steps: [{ kind: 'cut' }] } },
     { cue: { kind: 'what-if', from: 3, steps: [] } },
   ]);
+});
+
+test('a slide that shows another cluster offers no cut on a copy', () => {
+  const { live } = clusterConsole;
+  live.networkView = networkViewOf(live.simulation);
+  live.situation = assess(live.simulation);
+  show({}, { showsClassCluster: false });
+  expect(pageText()).toContain('Why is green lost?');
+  expect(pageText()).not.toMatch(/What if we cut here|on a copy/);
 });
 
 describe('a mirrored screen', () => {

@@ -1,6 +1,7 @@
 import { partsCitedBy } from '#shared/lessons/english/citing-notes.ts';
 import { explanationOf } from '#shared/teaching/explanation.ts';
 import type { Card } from '#shared/teaching/planning/plan.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import type { PresenterNotes } from '#shared/teaching/slide.ts';
 import { isUnexpectedResult } from '#shared/teaching/slide-text.ts';
 import { slideId } from '#shared/teaching/slide-spec.ts';
@@ -32,6 +33,7 @@ export function presenterNotes(driver: LessonDriver, stored: StoredClassroom): P
     ...(explanation && { explanation }),
     ...(earlierTerms.length > 0 && { earlierTerms }),
     ...(looksBack(driver) && { looksBack: true }),
+    showsClassCluster: showsClassCluster(driver),
     ...(triedOptions && { triedOptions }),
     say: noteForClass(driver, stored) ?? kind?.defaultNote?.(plan.lesson) ?? null,
     faq: own.faq ?? kind?.defaultFaq?.(plan.lesson) ?? [],
@@ -77,6 +79,12 @@ function looksBack({ plan: { slides }, position: { shown }, path }: LessonDriver
       ({ isPictured, run, pictureAt }) => isPictured && run === slide.run && pictureAt > slide.pictureAt,
     )
   );
+}
+
+function showsClassCluster({ plan, position: { shown, reached } }: LessonDriver): boolean {
+  const slide = plan.slides[shown];
+  const isOwnRun = slide?.isPictured === true && slide.run === MAIN_RUN;
+  return isOwnRun && shown === reached && slide.pictureAt >= slide.until;
 }
 
 function triedOptionsOf(driver: LessonDriver): PresenterNotes['triedOptions'] {

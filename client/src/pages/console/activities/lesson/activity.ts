@@ -33,7 +33,7 @@ export const startLesson: StartActivity = (clusterConsole) => {
     const lesson = { classroom, slide, notes };
     const buttons = lessonButtonsOf(lesson);
     const isLobby = slide.section === 'lobby';
-    const offersCopy = !isLobby && !slide.isReview;
+    const offersCopy = !isLobby && notes.showsClassCluster;
     const count = classroom.summary?.students ?? 0;
     const { minutes } = slide.lesson;
     return {
@@ -50,7 +50,7 @@ export const startLesson: StartActivity = (clusterConsole) => {
       Tools: LessonTools,
       Controls: LessonControls,
       Details: LessonDetails,
-      questions: isLobby ? [] : [whatIfQuestion(classroom), ...notes.faq],
+      questions: isLobby ? [] : [...(offersCopy ? [whatIfQuestion(classroom)] : []), ...notes.faq],
       // A real cut changes the lesson's run, so only “All controls” offers one.
       network: classroom.showsAllControls ? realNetwork : offersCopy ? copiedNetwork : null,
       hasClusterTools: true,

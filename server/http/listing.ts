@@ -17,6 +17,7 @@ import { StoreError, type StoredRecording } from '#server/stores/store.ts';
 import type { ApiContext } from './context.ts';
 import { classById } from './find-class.ts';
 import { liveAmong } from './live.ts';
+import { isClassOver } from './stories/stories.ts';
 
 /** Recordings as lists show them. One without a readable header is left out. `live`: the IDs of those still running. */
 export async function describeRecordings(
@@ -97,6 +98,12 @@ async function retentionFactsOf(
 export async function idleRecordings(context: ApiContext, id: string): Promise<Set<string>> {
   const acts = (await readableClass(context, id))?.history.all ?? [];
   return new Set(acts.filter(isIdle).flatMap(({ clusters }) => clusters));
+}
+
+/** The IDs of the recordings from which a class continues; none if it has ended. */
+export async function currentRecordings(context: ApiContext, id: string): Promise<readonly string[]> {
+  const stored = await readableClass(context, id);
+  return stored === null || isClassOver(context.registry, stored) ? [] : stored.history.current.clusters;
 }
 
 function isIdle({ results }: Act): boolean {

@@ -56,6 +56,8 @@ export const ListedRecording = v.object({
   damaged: v.nullable(v.string()),
   /** Its act ended without a request or fault. Only in the list of one class. */
   idle: v.optional(v.boolean()),
+  /** The class continues from it, also after a break. Only in the list of one class. */
+  isCurrent: v.optional(v.boolean()),
 });
 export type ListedRecording = v.InferOutput<typeof ListedRecording>;
 

@@ -1,7 +1,12 @@
 import * as v from 'valibot';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
-import { CLASS_NAME_MAX, PROOFS_MAX, type Membership } from '#shared/wire/class-list.ts';
+import {
+  CLASS_NAME_MAX,
+  PROOFS_MAX,
+  type ListedRecording,
+  type Membership,
+} from '#shared/wire/class-list.ts';
 import { Token } from '#shared/wire/event.ts';
 import { roleIn } from '#server/access/class-access.ts';
 import { issueConsoleLink } from '#server/access/console-link.ts';
@@ -10,7 +15,7 @@ import { classArchive } from '../class-archive.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { noSuchClass } from '../errors.ts';
 import { classById } from '../find-class.ts';
-import { describeClass, describeRecordings, idleRecordings } from '../listing.ts';
+import { currentRecordings, describeClass, describeRecordings, idleRecordings } from '../listing.ts';
 import { liveAmong } from '../live.ts';
 import { inPlayingOrder, newestFirst, pageOf } from '../paging.ts';
 import { readBody } from '../read-body.ts';
@@ -75,7 +80,13 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
       );
       const idle = await idleRecordings(context, param);
       const listed = await describeRecordings(context, items, live);
-      return ok({ recordings: listed.map((one) => ({ ...one, idle: idle.has(one.id) })), next });
+      const current = await currentRecordings(context, param);
+      const withActFacts = (one: ListedRecording): ListedRecording => ({
+        ...one,
+        idle: idle.has(one.id),
+        ...(current.includes(one.id) && { isCurrent: true }),
+      });
+      return ok({ recordings: listed.map(withActFacts), next });
     },
   },
   {

@@ -52,6 +52,11 @@
     return withWhatIf(title, chapter?.kind === 'round' ? chapter.whatIf?.id : undefined);
   }
 
+  /** Without its current recording, a class could never be continued. Its only one is deleted as the whole class. */
+  function isInUse({ live, isCurrent }: ListedRecording): boolean {
+    return live || (isCurrent === true && summary.recordings > 1);
+  }
+
   function askToDelete(id: string, own: OwnRoom): void {
     const ondeleted = async (): Promise<void> => {
       list.remove(id);
@@ -67,7 +72,7 @@
     <RecordingRow
       {recording}
       title={clusters.length > 1 ? t('recording.cluster', { title, cluster: recording.cluster }) : title}
-      ondelete={room === null || recording.live ? null : () => askToDelete(recording.id, room)}
+      ondelete={room === null || isInUse(recording) ? null : () => askToDelete(recording.id, room)}
     />
   {/each}
 {/snippet}

@@ -1,4 +1,4 @@
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { InstructorKey, readKey } from '#client/src/net/instructor-key.ts';
 
 const SECRET = 'u5fPfsTcIgajCFJ2H-uOa-6cOPg8HR40iYBLd7Vf9Pk';
@@ -73,6 +73,14 @@ test('a closed tab that is reopened has no key that was forgotten meanwhile', ()
   key.forget();
   for (const [name, text] of closed) sessionStorage.setItem(name, text);
   expect(key.known).toBeNull();
+});
+
+test('a frame of a solo class does not take its tab’s keys for forgotten', async () => {
+  key.accept(SECRET, NO_FRAGMENT);
+  vi.resetModules();
+  (await import('#client/src/ui/storage.ts')).keepInMemory('ABCDEF');
+  const { dropForgottenSecrets } = await import('#client/src/net/instructor-key.ts');
+  expect(dropForgottenSecrets()).toEqual([]);
 });
 
 test('a pasted link, fragment or key is read; anything else is not', () => {

@@ -176,7 +176,9 @@ export function readKey(text: string): string | null {
 }
 
 function codesOf(prefix: string, scope: 'browser' | 'tab' = 'browser'): string[] {
-  return listStorage(prefix, scope).map(({ name }) => name.slice(prefix.length));
+  // The frames of a solo class can list their tab's entries, but not read them.
+  const readable = listStorage(prefix, scope).filter(({ name }) => readStorage(name, scope) !== null);
+  return readable.map(({ name }) => name.slice(prefix.length));
 }
 
 function removeTabCopy(code: string): void {

@@ -61,10 +61,7 @@ export const SLOW_MOTION_EVENT = {
   text: 'Null unless a round with requests has been revealed. `shown` is the journey that the cue `slow-motion` has put on the wall. It changes no phase, and ends when the class moves on.',
 } as const satisfies ServerEvent;
 
-const JourneyRequest = v.strictObject({
-  request: v.optional(OperationId),
-  isOwnOnly: v.optional(v.boolean()),
-});
+const JourneyRequest = v.strictObject({ request: v.optional(OperationId) });
 export type JourneyRequest = v.InferOutput<typeof JourneyRequest>;
 
 export const JOURNEY_REQUEST = {
@@ -75,5 +72,5 @@ export const JOURNEY_REQUEST = {
     requests: uncheckedSchema<readonly OperationRecord[]>(),
   }),
   limit: { perSecond: 1, burst: 8 },
-  text: "After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists them, whichever node sent them. A student who sent none gets those of their node instead, and `request` may name any of the node's. `isOwnOnly` turns both off. Changes nothing. In each of a journey's `steps`, `isCut` says whether any partition is in force. `isolated` names the first node that is cut off from all others, unless it is the only node of its group. `links` lists the unhealthy links between groups, without counting such isolated nodes.",
+  text: "After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists them, whichever node sent them. Changes nothing. In each of a journey's `steps`, `isCut` says whether any partition is in force. `isolated` names the first node that is cut off from all others, unless it is the only node of its group. `links` lists the unhealthy links between groups, without counting such isolated nodes.",
 } as const satisfies ClientEvent;

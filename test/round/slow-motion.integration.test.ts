@@ -172,7 +172,7 @@ test('a latecomer gets none of their node’s strokes, and their painter gets th
   const latecomer = await room.join();
   await room.comeBack(painter);
   expect([faulty.nodeOf(latecomer), faulty.nodeOf(painter)]).toEqual(['n1', 'n6']);
-  expect(await room.settle(latecomer.send('journey', { isOwnOnly: true }))).toMatchObject({
+  expect(await room.settle(latecomer.send('journey', {}))).toMatchObject({
     reason: 'unknown-request',
   });
   const { requests } = await room.settle(painter.send('journey', {}));
@@ -195,13 +195,8 @@ test('in free play, a request stays its sender’s, also after a restart', async
   await faulty.reveal();
   expect([sender, latecomer].map((student) => faulty.viewOf(student).hasRequests)).toEqual([true, false]);
   await room.restart('kill');
-  expect(await room.settle(latecomer.send('journey', { isOwnOnly: true }))).toMatchObject({
-    reason: 'unknown-request',
-  });
-  // A program written for 0.9.0 still gets the node's requests.
   expect(await room.settle(latecomer.send('journey', {}))).toMatchObject({
-    journey: { requests: { own: { id: 'n1-1' } } },
-    requests: [{ id: 'n1-1' }],
+    reason: 'unknown-request',
   });
   expect((await room.settle(sender.send('journey', {}))).requests).toMatchObject([
     { id: 'n1-1', value: 'red' },

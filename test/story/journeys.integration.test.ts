@@ -274,8 +274,7 @@ test('in free play, a story offers what its student sent, whoever sits at that n
   await play.show('reveal');
 
   const served = await ServedClass.of(room);
-  const askFor = ({ token }: Screen, query: string) => ask(served, token, `chapter=1-1${query}`);
-  expect(idsOf((await askFor(sender, '&isOwnOnly=true')).body)).toEqual(['n1-1']);
-  expect(refusalOf(await askFor(latecomer, '&isOwnOnly=true'))).toBe('404 unknown-request');
-  expect(idsOf((await askFor(latecomer, '')).body)).toEqual(['n1-1']);
+  const askFor = ({ token }: Screen) => ask(served, token, 'chapter=1-1');
+  expect(idsOf((await askFor(sender)).body)).toEqual(['n1-1']);
+  expect(refusalOf(await askFor(latecomer))).toBe('404 unknown-request');
 });

@@ -82,7 +82,7 @@ export function testClassesOf0100(store: 'folder' | 'redis', serve: Serve): void
     expect(own).toMatchObject(saved.own);
     expect(JSON.stringify(saved.own)).toContain('"rule":');
     expect(saved.requests).toHaveLength(1);
-    expect((await writers[0].send('journey', { isOwnOnly: true })).requests).toMatchObject(saved.requests);
+    expect((await writers[0].send('journey', {})).requests).toMatchObject(saved.requests);
 
     // A message whose key is unknown would stay English.
     await loadLanguage('de');

@@ -43,8 +43,8 @@ export class ReconnectingSocket implements ClassSocket {
       autoConnect: false,
       // A socket that is closed and reopened must not reuse a cached manager.
       forceNew: true,
-      // Our pages need neither the `lesson` event, since they follow the slides, nor the whole `classroom` each time.
-      query: { room, lessons: 'slides', classroom: 'deltas', frames: 'compressed', refusals: 'reasons' },
+      // Our pages do not need the whole `classroom` each time.
+      query: { room, classroom: 'deltas', frames: 'compressed' },
       auth: (sendAuth) =>
         void Promise.resolve(hello()).then((greeting) =>
           greeting === null

@@ -59,7 +59,6 @@ export async function fetchJourney(
 ): ReturnType<JourneyLoader> {
   const query = new URLSearchParams({
     chapter,
-    isOwnOnly: 'true',
     ...(request !== undefined && { request }),
   }).toString();
   try {

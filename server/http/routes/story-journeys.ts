@@ -17,7 +17,7 @@ export const OWN_JOURNEY_ROUTE: ApiRoute = {
     request:
       "Returns one of a student's requests in slow motion, during or after the class. `?chapter=` is the ID of a revealed round or of free play in their story. `?request=` chooses one of `requests`, by default the first.",
     response:
-      "Returns `{journey, requests}`: the journey in the form of `shared/analysis/journey/model.ts`, and up to 12 of their requests in that chapter, the most telling first. In free play, which counts up to its last reveal while it goes on, only the last round's senders are stored: the student's own come first, and then their node's that nobody else is known to have sent. If that leaves none, they are the node's, unless the query has `isOwnOnly=true`. The reply waits for a replay, which can take seconds in a large class.",
+      "Returns `{journey, requests}`: the journey in the form of `shared/analysis/journey/model.ts`, and up to 12 of their requests in that chapter, the most telling first. In free play, which counts up to its last reveal while it goes on, only the last round's senders are stored: the student's own come first, and then their node's that nobody else is known to have sent. The reply waits for a replay, which can take seconds in a large class.",
     errors: `400 \`malformed\`, 403 \`not-allowed\`, 404 \`no-room\`, ${REFUSALS}`,
   },
   handle: journeyHandler(seatedReader),
@@ -72,8 +72,14 @@ async function queryOf(
   const scope = prepared.ownStories.scopeOf(part);
   if (scope === null) throw new ApiError(409, 'not-revealed', 'This chapter has no revealed round.');
   const sender = scope.board === 'plain' ? part.node : person;
-  const [request, isOwnOnly] = [query.get('request'), query.get('isOwnOnly') === 'true'];
-  return { recording, header, scope, sender, request, isOwnOnly, known: knownSenders(reader, recording) };
+  return {
+    recording,
+    header,
+    scope,
+    sender,
+    request: query.get('request'),
+    known: knownSenders(reader, recording),
+  };
 }
 
 /** Free play stores the senders of its last round only, from its reveal on. */

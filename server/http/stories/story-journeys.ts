@@ -23,7 +23,6 @@ export type JourneyQuery = {
   readonly request: string | null;
   /** In free play, `sender` is a node. These are the operation IDs whose senders are known. */
   readonly known: { readonly own: readonly string[]; readonly others: readonly string[] };
-  readonly isOwnOnly: boolean;
 };
 
 type Round = Pick<ListedRound, 'bySender'> & { readonly journeys: JourneyQueue };
@@ -63,12 +62,10 @@ export class StoryJourneys {
       const round = await this.#roundOf(query);
       if (round === null) throw cannotReplay();
       const own = ownRequestsIn(round, query);
-      // Programs written for 0.9.0 expect the node's requests, whoever sent them.
-      const ofNode = query.isOwnOnly ? [] : (round.bySender.get(query.sender) ?? []);
-      const request = [...own, ...ofNode].find(({ id }) => id === (query.request ?? id));
+      const request = own.find(({ id }) => id === (query.request ?? id));
       const journey = request && (await round.journeys.get(request, { isUrgent: false }));
       if (!journey) throw unknownRequest();
-      return { journey, requests: own.length > 0 ? own : ofNode };
+      return { journey, requests: own };
     } catch (error) {
       if (error instanceof ApiError || error instanceof StoreError) throw error;
       if (error instanceof QueueFull || error instanceof Cancelled) throw busy();

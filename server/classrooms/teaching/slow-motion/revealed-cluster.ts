@@ -2,7 +2,7 @@ import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { rankRequests, wasHeldUp, type RankedRequest } from '#shared/analysis/journey/choose.ts';
 import { lookUp } from '#shared/base/table.ts';
 import { groupBy } from '#shared/base/group-by.ts';
-import { dataOperations, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
+import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
 import type { RoundSpan } from '#shared/wire/slow-motion.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import type { Senders, Student } from '../round/board.ts';
@@ -56,11 +56,6 @@ export class RevealedCluster {
     const unattributed = this.#bySender.get(null)?.filter(({ request }) => request.node === node) ?? [];
     const own = [...(this.#bySender.get(person) ?? []), ...unattributed];
     return own.sort((a, b) => a.rank - b.rank).map(({ request }) => request);
-  }
-
-  /** A node's requests, whoever sent them, the most telling first. */
-  requestsAt(node: NodeId): OperationRecord[] {
-    return this.ranked.flatMap(({ request }) => (request.node === node ? request : []));
   }
 
   /** The most telling of the requests that match. A student's harm comes before a bot's. Throws StoreError. */

@@ -125,18 +125,15 @@ export class SlowMotions {
   /** One of a student's own journeys, and the requests that they can choose from. Throws StoreError. */
   async ownJourney(
     student: Student,
-    { request: id, isOwnOnly = false }: JourneyRequest,
+    { request: id }: JourneyRequest,
   ): Promise<RequestResult<{ journey: Journey; requests: OperationRecord[] }>> {
     const revealed = this.#currentReveal()?.clusters.find((one) => one.cluster === student.cluster);
     if (revealed === undefined) return NOT_REVEALED;
     const own = await revealed.requestsOf(student);
-    // Programs written for 0.9.0 expect the node's requests, whoever sent them.
-    const ofNode = isOwnOnly ? [] : revealed.requestsAt(student.node);
-    const request = [...own, ...ofNode].find((one) => id === undefined || one.id === id);
+    const request = own.find((one) => id === undefined || one.id === id);
     if (request === undefined) return UNKNOWN_REQUEST;
     const found = await this.#journeyOf(revealed, request, false);
-    const offered = own.length > 0 ? own : ofNode;
-    return found.ok ? { ...found, requests: offered.slice(0, OWN_REQUESTS_MAX) } : found;
+    return found.ok ? { ...found, requests: own.slice(0, OWN_REQUESTS_MAX) } : found;
   }
 
   #goTo(step: number | null, plays: boolean): RequestResult<object> {

@@ -229,10 +229,7 @@ export class StudentState {
   /** In a hall, a journey can take longer than an acknowledgement may. Asking again keeps its place in the queue. */
   async journey(request: string | undefined): Promise<RequestResult<'journey'>> {
     for (let tries = 1; ; tries++) {
-      const reply = await this.#connection.request('journey', {
-        ...(request !== undefined && { request }),
-        isOwnOnly: true,
-      });
+      const reply = await this.#connection.request('journey', request === undefined ? {} : { request });
       if (reply.ok || reply.code !== 'no-answer' || tries === JOURNEY_TRIES) return reply;
     }
   }

@@ -25,8 +25,6 @@ export const CanvasCue = v.strictObject({
     'add-bots',
     'remove-bots',
     'add-rival',
-    'skip-motion',
-    'play-motion',
     'drop-out',
     'switch-bot-off',
     'switch-bot-on',

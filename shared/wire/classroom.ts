@@ -217,11 +217,6 @@ const CLASSROOM_EVENTS = {
       schema: v.strictObject({ language: v.nullable(LanguageTag) }),
       text: 'The language that the instructor has chosen for the wall and console, or null.',
     },
-    'saved-notice': {
-      roles: ['screen'],
-      schema: v.strictObject({ shown: v.boolean() }),
-      text: 'Whether the wall says that the class is saved: see the cue of this name. A new connection assumes that it does not.',
-    },
     owner: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ name: v.string(), killable: v.boolean() }),

@@ -124,7 +124,10 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
   const skips = [
     [() => wall.emulateMedia({ reducedMotion: 'reduce' }), 'reduced motion'],
     [
-      () => wall.emulateMedia({ reducedMotion: 'no-preference' }).then(() => room.move('skip-motion')),
+      () =>
+        wall
+          .emulateMedia({ reducedMotion: 'no-preference' })
+          .then(() => room.cue({ kind: 'motion', skipped: true })),
       'the switch',
     ],
   ] as const;

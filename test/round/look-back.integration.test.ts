@@ -202,8 +202,8 @@ test('over sockets, Back, a what-if and the saved notice outlast a restart or en
   expect(Object.values(latest('canvas').canvas.finalResults)).toEqual(Object.values(finalResults));
 
   await cue({ kind: 'saved-notice', shown: true });
-  await reach('the notice', () => latest('saved-notice')?.shown);
+  await reach('the notice', () => latest('classroom').isFinishedForToday);
   await wait(connectInstructor(server.url, code, secret));
-  await reach('the next meeting', () => !latest('saved-notice').shown);
+  await reach('the next meeting', () => !latest('classroom').isFinishedForToday);
   expect(server.journal.filter((line) => /"level":[56]0/.test(line))).toEqual([]);
 });

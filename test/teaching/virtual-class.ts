@@ -46,7 +46,6 @@ const VIEWS = [
   'steps',
   'look-back',
   'what-ifs',
-  'saved-notice',
   'ending',
   'class',
 ];

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parseClassroomFile, serializeClassroomFile } from '#server/classrooms/state/file-format.ts';
 import { VirtualClass } from './virtual-class.ts';
 
 test('the teacher’s language reaches the wall, and outlasts the next act and a crash of the server', async () => {
@@ -21,6 +22,24 @@ test('the wall’s animations stay off in the next act and after a crash, until 
   await room.cue({ kind: 'motion', skipped: false });
   expect(room.wall.latest['classroom']).not.toHaveProperty('skipsMotion');
 });
+
+test.each([true, false])(
+  'a canvas that was stored with skipsMotion %s sets the class’s switch',
+  async (skipsMotion) => {
+    const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);
+    await room.cue({ kind: 'ready-setup', setup: 'split-brain' });
+    const { id } = room.classroom;
+    const { sides } = room.medium;
+    const file = JSON.parse(serializeClassroomFile(parseClassroomFile(sides.get(id), id)));
+    file.acts[1].canvas.skipsMotion = skipsMotion;
+    sides.set(id, JSON.stringify(file));
+    await room.restart('kill');
+    expect(room.wall.latest['classroom'].skipsMotion ?? false).toBe(skipsMotion);
+    await room.cue({ kind: 'motion', skipped: false });
+    await room.restart('kill');
+    expect(room.wall.latest['classroom']).not.toHaveProperty('skipsMotion');
+  },
+);
 
 test('a later set-up opens in the lobby only if its cue asks for that', async () => {
   const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);

@@ -98,10 +98,7 @@ export class ClassroomState {
     return named ?? (others.every((other) => other === first) ? (first?.id ?? null) : null);
   });
 
-  /** The canvas has moves of its own for this, which earlier releases stored with its round. */
-  readonly skipsMotion: boolean = $derived(
-    this.summary?.skipsMotion === true || this.canvas?.skipsMotion === true,
-  );
+  readonly skipsMotion: boolean = $derived(this.summary?.skipsMotion === true);
 
   /** The lesson's language, or English for a challenge. Null while the class's own language applies. */
   readonly textScope: TextScope | null = $derived.by(() => {

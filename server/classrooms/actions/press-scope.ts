@@ -30,8 +30,6 @@ const CANVAS_SETTINGS: Partial<Record<CanvasCue['move'], string>> = {
   'show-names': 'names',
   'add-bots': 'bots',
   'remove-bots': 'bots',
-  'skip-motion': 'motion',
-  'play-motion': 'motion',
 };
 const REPEATABLE_MOVES: readonly unknown[] = [
   ...['play-again', 'step-forward', 'step-back'],

@@ -26,7 +26,7 @@ export class ScreenSessions {
   readonly #deps: ScreenSessionsDeps;
   #wallClusters: readonly string[] = [];
   #isPodiumShown = false;
-  #isSavedNoticeShown: boolean | null = null;
+  #isSavedNoticeShown = false;
 
   constructor(deps: ScreenSessionsDeps) {
     this.#deps = deps;
@@ -42,8 +42,8 @@ export class ScreenSessions {
     return this.#isPodiumShown;
   }
 
-  /** The wall says that the class is saved. Not stored, because the next meeting must not begin with it. Null until it is first shown. */
-  get isSavedNoticeShown(): boolean | null {
+  /** The wall says that the class is saved. Not stored, because the next meeting must not begin with it. */
+  get isSavedNoticeShown(): boolean {
     return this.#isSavedNoticeShown;
   }
 
@@ -90,7 +90,7 @@ export class ScreenSessions {
   }
 
   setSavedNoticeShown(isShown: boolean): void {
-    if (isShown === (this.#isSavedNoticeShown ?? false)) return;
+    if (isShown === this.#isSavedNoticeShown) return;
     this.#isSavedNoticeShown = isShown;
     // The next meeting must not begin at a past moment.
     if (isShown) for (const { showing } of this.#deps.act.clusters) showing.end();

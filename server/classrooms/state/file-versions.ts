@@ -90,6 +90,12 @@ const ActLesson = v.strictObject({
   position: v.optional(v.pick(LessonPosition, ['lesson', 'reached'])),
 });
 
+const StoredCanvasRound = v.strictObject({
+  ...CanvasRound.entries,
+  /** Only releases up to 1.2.0 wrote it. It moves to the class at load. */
+  skipsMotion: v.optional(v.boolean()),
+});
+
 const STUDENT_DETAILS = {
   studentId: v.optional(v.string()),
   storyKey: v.optional(Hash),
@@ -118,7 +124,7 @@ const Version3 = v.strictObject({
         whatIf: v.optional(ActWhatIf),
         returnsTo: v.optional(RoundOrigin),
         merge: v.optional(MergeRound),
-        canvas: v.optional(CanvasRound),
+        canvas: v.optional(StoredCanvasRound),
         comparison: v.optional(Comparison),
         strokeOutcomes: v.optional(StrokeOutcomes),
         rounds: v.optional(v.array(RoundRecord)),

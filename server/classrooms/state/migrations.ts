@@ -7,7 +7,18 @@ import type { Version1, Version2, Version3 } from './file-versions.ts';
 /** `id`: the classroom's, which is that of its first recording. */
 export function migrate(file: Version1 | Version2 | Version3, id: string): Version3 {
   if (file.version === 1) return fromVersion2(fromVersion1(file, id));
-  return file.version === 2 ? fromVersion2(file) : file;
+  return file.version === 2 ? fromVersion2(file) : withMotionInClass(file);
+}
+
+/** The canvas had a switch of its own for the wall's animations, which each round passed on to the next. */
+function withMotionInClass(file: Version3): Version3 {
+  const lastCanvas = file.acts.findLast(({ canvas }) => canvas !== undefined)?.canvas;
+  const acts = file.acts.map((act) => {
+    if (act.canvas === undefined) return act;
+    const { skipsMotion: _, ...canvas } = act.canvas;
+    return { ...act, canvas };
+  });
+  return { ...file, acts, ...(lastCanvas?.skipsMotion === true && { skipsMotion: true }) };
 }
 
 function fromVersion1({ seats, ...rest }: Version1, id: string): Version2 {

@@ -23,8 +23,7 @@ export interface ViewSources {
   /** The clusters that the instructor has chosen for the wall. */
   readonly onWall: readonly string[];
   readonly isPodiumShown: boolean;
-  /** Null until it is first shown. */
-  readonly isSavedNoticeShown: boolean | null;
+  readonly isSavedNoticeShown: boolean;
   readonly revision: () => Revision;
   /** Students who have found no free node. */
   readonly waiting: () => number;
@@ -59,7 +58,7 @@ export class Snapshot {
         cluster: clusters.indexOf(id) + 1,
         clusters: clusters.length,
         sharing: Math.max(0, roster.at(id, node).length - 1),
-        ...(this.#sources.isSavedNoticeShown === true && { isFinishedForToday: true }),
+        ...(this.#sources.isSavedNoticeShown && { isFinishedForToday: true }),
       }),
       ...this.#activities({ role: 'student', cluster, person, node }),
       ...this.#sources.fateNotices.messages(cluster, node, history.number),
@@ -68,7 +67,7 @@ export class Snapshot {
   }
 
   wallView(seated: SeatedCluster): Message[] {
-    const { stored, joinUrls, isInstructorHere, isSavedNoticeShown } = this.#sources;
+    const { stored, joinUrls, isInstructorHere } = this.#sources;
     const people = stored.wall.current.namesShown ? seated.clusterRoster.persons() : [];
     const names = Object.fromEntries(
       people.flatMap(({ node, name }) => (name === null ? [] : [[node, name] as const])),
@@ -76,7 +75,6 @@ export class Snapshot {
     const payload = { names, joinUrls: joinUrls(), instructorHere: isInstructorHere() };
     return [
       message('names', payload, JSON.stringify([seated.cluster.id, payload])),
-      ...(isSavedNoticeShown === null ? [] : [message('saved-notice', { shown: isSavedNoticeShown })]),
       ...this.#watcherView(seated, 'screen'),
     ];
   }
@@ -134,7 +132,7 @@ export class Snapshot {
       clusters: act.seated.map((seated) => tallies.summaryOf(seated)),
       wall: [...onWall],
       ...(stored.wall.current.skipsMotion === true && { skipsMotion: true }),
-      ...(this.#sources.isSavedNoticeShown === true && { isFinishedForToday: true }),
+      ...(this.#sources.isSavedNoticeShown && { isFinishedForToday: true }),
       students: roster.size,
       waiting: waiting(),
       past: history.results.map((results) => [...results]),

@@ -25,8 +25,6 @@ export const CanvasRound = v.strictObject({
   hiddenPictures: v.optional(v.array(Whole)),
   /** Rivals in a merge know each other only by their nodes. */
   areNamesHidden: v.optional(v.boolean()),
-  /** The wall shows results at once. */
-  skipsMotion: v.optional(v.boolean()),
   /** A node was down during the warm-up, which can therefore be revealed without a cut. */
   hadCrash: v.optional(v.boolean()),
   /** The phase `drop-out` is over, but its nodes have yet to be switched on again. */

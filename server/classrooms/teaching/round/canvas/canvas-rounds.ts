@@ -187,7 +187,6 @@ export class CanvasRounds {
       picture,
       hasBots,
       hasRival = false,
-      skipsMotion = false,
       areNamesHidden = false,
     } = earlier.findLast((round) => round !== undefined) ?? LOBBY;
     const opening = this.#newPicture(
@@ -197,7 +196,6 @@ export class CanvasRounds {
         // In a large class, the empty nodes are only a reserve for latecomers.
         hasBots: hasBots && this.#context.stored.roster.size <= FULL_MEMBERS_MAX,
         ...(hasRival && { hasRival }),
-        ...(skipsMotion && { skipsMotion }),
         ...(areNamesHidden && { areNamesHidden }),
       },
       current.opensIn ?? whatIf?.opensIn ?? (hasPainted ? 'predict' : 'warm-up'),
@@ -235,9 +233,6 @@ export class CanvasRounds {
         return { ...round, hasBots: move === 'add-bots' };
       case 'add-rival':
         return changed({ hasRival: true });
-      case 'skip-motion':
-      case 'play-motion':
-        return changed({ skipsMotion: move === 'skip-motion' });
       case 'next-task': {
         const { setup: id, tasks = [] } = stored.history.current;
         const setup = findRegionsSetup(id);

@@ -24,14 +24,14 @@ export type MissedQuestion = v.InferOutput<typeof MissedQuestion>;
 export const QuestionScore = v.object({ number: Count, isGoal: v.boolean(), answered: Count, right: Count });
 export type QuestionScore = v.InferOutput<typeof QuestionScore>;
 
-/** What a class did on one day. A day that went on into another meeting of the core course has one for each. */
+/** What a class did in one meeting. If that went on into another meeting of the core course, there is one for each. */
 export const HeldMeeting = v.object({
   /** When it began, in milliseconds since 1970. Null if no recording says. */
   at: v.nullable(Count),
   /** Its number in the core course. Null if it had only other lessons or free play. */
   number: v.nullable(Count),
   acts: v.array(Count),
-  /** How many rows of the gradebook answered or played in it. */
+  /** How many students were there. */
   students: Count,
 });
 export type HeldMeeting = v.InferOutput<typeof HeldMeeting>;
@@ -40,21 +40,12 @@ export type HeldMeeting = v.InferOutput<typeof HeldMeeting>;
 export const UnsafeDesigns = v.object({ designs: Count, unsafe: Count, followUp: QuizCue });
 export type UnsafeDesigns = v.InferOutput<typeof UnsafeDesigns>;
 
-const ClassResults = v.object({
+/** What `GET /api/classrooms/CODE/overview` returns to the instructor. It has nobody's name, and counts each student once. */
+export const ClassOverview = v.object({
   missed: v.array(MissedQuestion),
   scores: v.array(QuestionScore),
   meetings: v.array(HeldMeeting),
-});
-export type ClassResults = v.InferOutput<typeof ClassResults>;
-
-/** What `GET /api/classrooms/CODE/overview` returns to the instructor. It has nobody's name. */
-export const ClassOverview = v.object({
-  ...ClassResults.entries,
-  /**
-   * The same for screens. A student counts once, even with two rows in the gradebook. Its `meetings` are divided by three
-   * hours without an answer instead of by days, and count everybody who was there.
-   */
-  byPerson: v.object({ ...ClassResults.entries, unsafeDesigns: v.optional(UnsafeDesigns) }),
+  unsafeDesigns: v.optional(UnsafeDesigns),
   /** False if the server has a password, so that only the class's own students can open its replay. */
   isReplayPublic: v.boolean(),
 });

@@ -8,7 +8,7 @@ import Recordings from '#client/src/pages/replay/list/Recordings.svelte';
 import { router } from '#client/src/ui/router.svelte.ts';
 import { classPath, type ClassTab } from '#client/src/ui/router.ts';
 import { MEETINGS } from '#shared/lessons/meetings.ts';
-import type { ClassResults } from '#shared/wire/class-overview.ts';
+import type { ClassOverview } from '#shared/wire/class-overview.ts';
 import type { Gradebook } from '#shared/wire/gradebook.ts';
 import { progressWith } from './progress-fixture.ts';
 import { CLASS_ID, freePlay, storyOf } from './story-fixture.ts';
@@ -53,7 +53,7 @@ const MARKS: Gradebook = {
 const SAMPLE_STORY = { ...JSON.parse(shipped('/sample/story.json')), id: CLASS_ID };
 const SPLIT_BRAIN = SAMPLE_STORY.chapters.find(({ setup }) => setup === 'split-brain');
 const [PREDICTION] = SPLIT_BRAIN.questions;
-const AFTER_MEETING: ClassResults = {
+const AFTER_MEETING: Omit<ClassOverview, 'isReplayPublic'> = {
   missed: [
     {
       question: PREDICTION,
@@ -76,11 +76,10 @@ const AFTER_MEETING: ClassResults = {
 
 /** The sample's story, as that of a class whose teacher this browser is. */
 function serveTaught(progress = {}, { isReplayPublic = true, ...results } = {}): string[] {
-  const byPerson = { ...AFTER_MEETING, ...results };
   return serve({
     [`GET ${CLASS}/story`]: () => Response.json(SAMPLE_STORY),
     [PROGRESS]: () => Response.json(progressWith(progress)),
-    [OVERVIEW]: () => Response.json({ missed: [], scores: [], meetings: [], byPerson, isReplayPublic }),
+    [OVERVIEW]: () => Response.json({ ...AFTER_MEETING, ...results, isReplayPublic }),
   });
 }
 
@@ -101,7 +100,7 @@ function serve(changes: Record<string, () => Response> = {}): string[] {
   vi.stubGlobal('fetch', async (path: string, { method = 'GET' }: RequestInit = {}) => {
     requests.push(`${method} ${path}`);
     if (path.startsWith('/sample/')) return new Response(shipped(path));
-    return routes[`${method} ${path.replace(/\?zone=.*/, '')}`]?.() ?? new Response(null, { status: 204 });
+    return routes[`${method} ${path}`]?.() ?? new Response(null, { status: 204 });
   });
   return requests;
 }

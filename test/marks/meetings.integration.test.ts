@@ -58,8 +58,7 @@ test('a goal that is graded a week later leaves the first day to those who were 
   expect(students.map(({ marks, tookPart = [] }) => [marks[0] !== null, tookPart.length])).toEqual(
     [1, 1, 1, 0, 0].map((wasThere) => [wasThere === 1, wasThere]),
   );
-  const { meetings, byPerson } = await overviewIn(stored);
-  expect([meetings, byPerson.meetings]).toMatchObject([[{ students: 3 }], [{ students: 3 }]]);
+  expect((await overviewIn(stored)).meetings).toMatchObject([{ students: 3 }]);
 });
 
 test('a goal of release 1.1.0 keeps its marks, and gives none to those who come after the upgrade', async () => {

@@ -4,10 +4,9 @@ import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.
 import type { ClassOverview } from '#shared/wire/class-overview.ts';
 import type { Gradebook } from '#shared/wire/gradebook.ts';
 
-/** The overview of a class without a server, in this process's time zone. */
+/** The overview of a class without a server. */
 export function overviewIn(stored: StoredClassroom): ReturnType<typeof overviewOf> {
-  const dayOf = (at: number) => new Date(at).toDateString();
-  return overviewOf(stored, { actTimes: new Map(), dayOf, pause: () => Promise.resolve() });
+  return overviewOf(stored, { actTimes: new Map(), pause: () => Promise.resolve() });
 }
 
 /** Counts the exported gradebook afresh, and compares every figure about a question with it. */

@@ -40,9 +40,9 @@ function answer(room: VirtualClass, student: Screen, items: readonly unknown[]) 
 }
 
 async function overview(room: VirtualClass) {
-  const options = { actTimes: new Map(), dayOf: () => 'day', pause: () => Promise.resolve() };
+  const options = { actTimes: new Map(), pause: () => Promise.resolve() };
   const found = await overviewOf(room.classroom.stored, options);
-  return v.parse(ClassOverview, { ...found, isReplayPublic: true }).byPerson;
+  return v.parse(ClassOverview, { ...found, isReplayPublic: true });
 }
 
 test('a case over a lesson sends a phone its activity again only when its score changes', async () => {

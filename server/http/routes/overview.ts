@@ -7,7 +7,7 @@ import type { ApiRoute } from '../context.ts';
 import { actTimesOf } from '../dated-gradebook.ts';
 import { noSuchRoom } from '../errors.ts';
 import { classByCode } from '../find-class.ts';
-import { ApiError, ok } from '../route.ts';
+import { ok } from '../route.ts';
 import { isClassOver } from '../stories/stories.ts';
 
 /** What a returning teacher's pages say about a class. */
@@ -35,19 +35,16 @@ export const OVERVIEW_ROUTES: readonly ApiRoute[] = [
     path: '/api/classrooms/:code/overview',
     access: 'instructor',
     doc: {
-      request:
-        'Summarises the gradebook without names. Days are those of `?zone=`, such as `Europe/Berlin`, and by default of UTC.',
+      request: 'Summarises the gradebook without names.',
       response:
-        'Returns `{missed, scores, meetings, byPerson, isReplayPublic}` in the form of `shared/wire/class-overview.ts`. `missed` has up to three questions that most students got wrong in their first vote, leaving out those that at least 85% got right. `scores` has the counts of every marked question, and `meetings` the acts and the attendance of each day. These count the gradebook’s rows. `byPerson` has the same three fields, but counts a student with two rows once, and lists [meetings](grade-files.md#meetings) instead of days, each with everybody who was there. It has `unsafeDesigns` if most students designed quorums that allow a stale read. That, and a missed question, can have `followUp`: the [cue](wire.md) that asks it again or asks a fresh case.',
-      errors: '400 `malformed` (an unknown `zone`), 403 `not-allowed`, 404 `no-room`',
+        'Returns `{missed, scores, meetings, isReplayPublic}` in the form of `shared/wire/class-overview.ts`. `missed` has up to three questions that most students got wrong in their first vote, leaving out those that at least 85% got right. `scores` has the counts of every marked question, and `meetings` the acts and the attendance of each [meeting](grade-files.md#meetings). A student with two rows in the gradebook counts once. The reply has `unsafeDesigns` if most students designed quorums that allow a stale read. That, and a missed question, can have `followUp`: the cue that asks it again or asks a fresh case.',
+      errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {
-      const days = dayFormatIn(request.query.get('zone') ?? 'UTC');
       const stored = await classByCode(context, request);
       if (stored === null) throw noSuchRoom();
       const overview = await overviewOf(stored, {
         actTimes: await actTimesOf(stored, context.headers),
-        dayOf: (at) => days.format(at),
         // Turns of the event loop pass in real time, even if the classes use another clock.
         pause: () => sleep(realClock, 0),
       });
@@ -55,11 +52,3 @@ export const OVERVIEW_ROUTES: readonly ApiRoute[] = [
     },
   },
 ];
-
-function dayFormatIn(timeZone: string): Intl.DateTimeFormat {
-  try {
-    return new Intl.DateTimeFormat('en', { timeZone });
-  } catch {
-    throw new ApiError(400, 'malformed', 'zone: give the name of a time zone, such as Europe/Berlin.');
-  }
-}

@@ -50,7 +50,7 @@ export function coverageOf(stored: MarkSources, scope: GradebookScope, actTimes:
 }
 
 /** The attempts that have such an occasion, with only the marks that were earned on those. */
-export function narrowed(
+function narrowed(
   questions: Coverage['questions'],
   isCovered: (occasion: Occasion) => boolean,
 ): Coverage['questions'] {

@@ -5,21 +5,21 @@ import { hasHadReveal, lessonOrRoundOf } from '../given-parts.ts';
 import type { Coverage } from '../marks/gradebook-scope.ts';
 import type { ActTimes, MarkSources, Occasion } from '../marks/occasions.ts';
 
-/** Students answered or played in an act. */
-type Activity = Pick<Occasion, 'act' | 'at'>;
+/** Students answered or played in an act. `at`: when the meeting began. */
+type Activity = Pick<Occasion, 'at' | 'people'> & { readonly act: Act | undefined };
 
-/** A meeting or a day, with everything that students answered or played in it. */
-type Period<A> = Omit<HeldMeeting, 'students'> & { readonly occasions: A[] };
+/** A meeting, with everything that students answered or played in it. */
+type Period = Omit<HeldMeeting, 'students'> & { readonly occasions: Activity[] };
 
 /** Something that happened in an act. `number`: of the core course's meeting to which the act belongs. */
-type Entry<A> = Pick<Occasion, 'at'> & {
-  readonly occasion: A | null;
+type Entry = Pick<Occasion, 'at'> & {
+  readonly occasion: Activity | null;
   readonly act: number;
   readonly number: number | null;
 };
 
 /** A class's meetings, each with the number of people who were there. */
-export function meetingsByStart(
+export function heldMeetings(
   { history, meetings, roster }: MarkSources,
   { occasions, meetingStartOf }: Coverage,
   actTimes: ActTimes,
@@ -32,7 +32,7 @@ export function meetingsByStart(
     ),
   ].map((activity) => ({ ...activity, at: activity.at === null ? null : meetingStartOf(activity.at) }));
   const actStarts = new Map([...actTimes].map(([recording, at]) => [recording, meetingStartOf(at)]));
-  return meetingsByDay(history.all, activities, actStarts, String).map(({ occasions: own, ...meeting }) => {
+  return periodsOf(history.all, activities, actStarts).map(({ occasions: own, ...meeting }) => {
     const there = new Set(own.flatMap(({ people }) => people));
     const students = roster.people.filter((records) => records.some((person) => there.has(person))).length;
     return { ...meeting, students };
@@ -40,21 +40,16 @@ export function meetingsByStart(
 }
 
 /**
- * Divides a class's acts by day, and again where a day goes on into another meeting of the core course. An act that
- * was continued on a later day belongs to both. `dayOf` names the day of a time.
+ * Divides a class's acts by the start of their meeting, and again where one goes on into another meeting of the core
+ * course. An act that was continued in a later meeting belongs to both.
  */
-export function meetingsByDay<A extends Activity>(
-  acts: readonly Act[],
-  occasions: readonly A[],
-  actTimes: ActTimes,
-  dayOf: (at: number) => string,
-): Period<A>[] {
-  const meetings: Period<A>[] = [];
+function periodsOf(acts: readonly Act[], occasions: readonly Activity[], actTimes: ActTimes): Period[] {
+  const meetings: Period[] = [];
   for (const { act, at, number, occasion } of entriesOf(acts, occasions, actTimes)) {
     let meeting = meetings.at(-1);
-    const isOtherDay = at !== null && meeting?.at != null && dayOf(at) !== dayOf(meeting.at);
-    const isOtherMeeting = number !== null && (meeting?.number ?? number) !== number;
-    if (meeting === undefined || isOtherDay || isOtherMeeting) {
+    const hasOtherStart = at !== null && meeting?.at != null && at !== meeting.at;
+    const hasOtherNumber = number !== null && (meeting?.number ?? number) !== number;
+    if (meeting === undefined || hasOtherStart || hasOtherNumber) {
       meeting = { at, number, acts: [], occasions: [] };
       meetings.push(meeting);
     }
@@ -67,12 +62,8 @@ export function meetingsByDay<A extends Activity>(
 }
 
 /** In the order of the acts, and within each by time. */
-function entriesOf<A extends Activity>(
-  acts: readonly Act[],
-  occasions: readonly A[],
-  actTimes: ActTimes,
-): Entry<A>[] {
-  return acts.flatMap((act, index): Entry<A>[] => {
+function entriesOf(acts: readonly Act[], occasions: readonly Activity[], actTimes: ActTimes): Entry[] {
+  return acts.flatMap((act, index): Entry[] => {
     const own = occasions.filter((occasion) => occasion.act === act);
     // A lobby that was left at once must not make other lessons a meeting of the core course.
     const wasTaught = own.length > 0 || hasHadReveal(act);

@@ -23,7 +23,7 @@
   >
 {/snippet}
 
-{#await classroom.fetchOverview() then { byPerson: { missed, unsafeDesigns } }}
+{#await classroom.fetchOverview() then { missed, unsafeDesigns }}
   {@const offered = missed.flatMap(({ followUp, ...rest }) =>
     followUp === undefined ? [] : { ...rest, followUp },
   )}

@@ -44,7 +44,7 @@
         >{/if}
     </div>
   </div>
-  <ChapterCards {classId} {sections} scores={overview.byPerson.scores} />
+  <ChapterCards {classId} {sections} scores={overview.scores} />
 </section>
 <Dialog title={t('held.send')} bind:open={isSending}>
   <SendMeeting {classId} {meeting} {replay} isReplayPublic={overview.isReplayPublic} />

@@ -11,7 +11,7 @@
     readonly classId: string;
     /** Null once the class has ended. */
     readonly code: string | null;
-    readonly results: ClassOverview['byPerson'];
+    readonly results: ClassOverview;
     readonly sections: readonly Section[];
   };
   const { classId, code, results, sections }: Props = $props();

@@ -47,7 +47,7 @@
   {:else if overview === null}
     <ChapterCards {classId} {sections} scores={null} />
   {:else}
-    {#each toldMeetings(overview.byPerson.meetings, sections, skipped) as meeting (meeting.index)}
+    {#each toldMeetings(overview.meetings, sections, skipped) as meeting (meeting.index)}
       <MeetingHeld {classId} {meeting} {overview} />
     {/each}
   {/if}
@@ -61,7 +61,7 @@
       <MissedQuestions
         {classId}
         code={progress?.isOver === false ? room.code : null}
-        results={overview.byPerson}
+        results={overview}
         {sections}
       />
       {#if progress !== null && !progress.isOver}<NextMeeting code={room.code} {progress} />{/if}

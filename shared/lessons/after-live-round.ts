@@ -1,4 +1,3 @@
-import { canonical } from '#shared/base/json.ts';
 import { lookUp } from '#shared/base/table.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { minutesOf } from '#shared/teaching/planning/minutes.ts';
@@ -28,9 +27,6 @@ const CHANGES: Readonly<Record<string, (full: Lesson) => Partial<Lesson>>> = {
   }),
 };
 
-/** Release 0.8.0 asked these lessons' predictions after a live round too, so programs may still answer them. */
-const ONCE_PREDICTED = ['34-quorums-by-hand', '35-merging-by-hand'];
-
 /** A built-in lesson as it is given after the live round that opens its class of the core course. */
 export function afterLiveRound(full: Lesson): Lesson {
   const lesson = { ...full, ...lookUp(CHANGES, full.id)?.(full) };
@@ -49,16 +45,4 @@ export function afterLiveRound(full: Lesson): Lesson {
       apply: apply && full.words.apply,
     },
   };
-}
-
-/** The built-in lesson whose prediction programs can still answer, if `given` has replaced it with a goal. */
-export function lessonWithReplacedPrediction(
-  { id, goal }: Lesson,
-  findFull: (id: string) => Promise<Lesson>,
-): Promise<Lesson | undefined> {
-  if (goal === undefined || !ONCE_PREDICTED.includes(id)) return Promise.resolve(undefined);
-  // A teacher's own copy has the same ID, but may have another goal.
-  return findFull(id).then((full) =>
-    canonical(goal) === canonical(afterLiveRound(full).goal) ? full : undefined,
-  );
 }

@@ -110,16 +110,6 @@ test('a lesson that is given in English and again in German is one lesson', asyn
   });
 });
 
-test('the prediction that a goal has replaced is in the lesson’s language', async () => {
-  const room = await VirtualClass.open('34-quorums-by-hand', 1, {
-    language: 'zh-Hans',
-    isAfterLiveRound: true,
-  });
-  await playLesson(room);
-  const { replaced } = room.classroom.stored.questions.current.asked.find((asked) => asked.replaced);
-  expect(replaced.question.text).toMatch(/\p{Script=Han}/u);
-});
-
 test('the guide’s question stays English, and has phrases for any language', async () => {
   await loadLanguage('de');
   const noisy = await NoisyClass.open('split-brain', 4, 1);

@@ -54,11 +54,14 @@ export function testClassesOf100(store: 'folder' | 'redis', serve: Serve): void 
 
   test('a class killed at a goal keeps its solution, and the answers to the prediction that it replaces', async () => {
     const { instructor, students, gradebook } = await resumeLater(fixture('replaced-prediction'), serve);
-    await students[2].vote(2);
+    const { number } = instructor.latest['question'].question;
+    await expect(students[2].send('answer', { question: number, choice: 2 })).rejects.toThrow(
+      'vote is closed',
+    );
     await instructor.commandAll(FAST);
     expect(await instructor.advanceTo('result')).toMatchObject({ solution: expect.any(String) });
     const finalMarks = marksIn(await gradebook()).map((marks) => marks.at(-1));
-    expect(finalMarks.slice(0, 3)).toEqual(['R', 'W', 'R']);
+    expect(finalMarks.slice(0, 3)).toEqual(['R', 'W', 'W']);
   });
 
   testAfterRounds('1.0.0', store, serve);

@@ -350,14 +350,13 @@ export class LessonDriver {
     const graded = reached < gradingSlide && to >= gradingSlide ? await this.gradesFor('prediction') : null;
     const reveals = this.plan.slides.slice(reached, to).some(({ spec }) => spec.kind === 'exercise');
     const rehearsal = reveals ? await this.#rehearsal.latest : null;
-    const replacedPrediction = await this.#deps.library.replacedPrediction(this.plan.lesson);
     const prepared = rehearsal?.stills.map(({ exercise }) => exercise) ?? [];
     const clusters = momentsOf(this.players.map(({ cluster }) => cluster));
     const free =
       reached < resultSlide
         ? this.players.filter(({ isFree }) => isFree).map(({ cluster }) => cluster.id)
         : [];
-    const move = { act: this.act, to, firstCard, clusters, free, graded, prepared, replacedPrediction };
+    const move = { act: this.act, to, firstCard, clusters, free, graded, prepared };
     await this.#change((teaching, isPresent) => advance(teaching, move, isPresent));
   }
 

@@ -1,5 +1,5 @@
 import { currentEngine } from '#shared/engine/engines.ts';
-import { afterLiveRound, lessonWithReplacedPrediction } from '#shared/lessons/after-live-round.ts';
+import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
 import { languagesOfBuiltIn } from '#shared/lessons/languages.ts';
 import { loadLessonFile } from '#shared/lessons/load.ts';
 import { inBuiltInTranslation } from '#shared/lessons/translated.ts';
@@ -7,8 +7,6 @@ import { parseLesson, validateLesson } from '#shared/teaching/checks/check-lesso
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { limitError } from '#shared/teaching/checks/limit-error.ts';
-import { predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
-import type { Question } from '#shared/teaching/questions/question.ts';
 import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
 import { linesOf } from '#shared/teaching/translation/lines.ts';
 import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
@@ -74,12 +72,6 @@ export class LessonLibrary {
     const isCopy =
       hasEveryLine(await this.#find(source.id)) || hasEveryLine(await this.afterLiveRound(source.id));
     return isCopy ? languages : [];
-  }
-
-  /** The prediction that a lesson's goal has replaced, if programs can still answer it. */
-  async replacedPrediction(lesson: Lesson): Promise<Question | undefined> {
-    const full = await lessonWithReplacedPrediction(lesson, (id) => this.#find(id));
-    return full && predictionOf(await this.#translate(full, lesson.language));
   }
 
   /** The lesson as bots play it on an engine; null if they cannot. Throws what `Jobs.run` throws. */

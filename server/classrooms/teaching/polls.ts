@@ -7,7 +7,6 @@ import { hasActiveFault } from '#shared/teaching/grading/grading.ts';
 import { isFault, isRepair } from '#shared/describe/fault-kinds.ts';
 import { latestOfLesson } from '#shared/teaching/questions/question-events.ts';
 import { isGradable, type Question } from '#shared/teaching/questions/question.ts';
-import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { Clock } from '#server/base/clock.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
@@ -158,7 +157,7 @@ export class Polls {
   async #closePredictions(): Promise<void> {
     const { questions } = this.#deps;
     const open = [...questions.current.asked.entries()].filter(([, asked]) => {
-      const { is, role, question, key } = votedQuestion(asked);
+      const { is, role, question, key } = asked;
       if (key !== undefined) return false;
       return (
         is === 'open' && (role === null ? question.topic?.kind !== 'canvas-vote' : role.kind === 'prediction')

@@ -10,7 +10,6 @@ import {
   type IsPresent,
   type QuestionEvent,
 } from '../questions/question-events.ts';
-import { votedQuestion } from '../questions/replaced-prediction.ts';
 import { SlideIds } from '../slide-spec.ts';
 import { closeQuestion } from '../slides/events.ts';
 import type { SlideEntry } from '../slides/kind.ts';
@@ -45,7 +44,7 @@ export type LessonPosition = v.InferOutput<typeof LessonPosition>;
 export type Teaching = { readonly position: LessonPosition; readonly questions: Questions };
 
 /** A move to a slide that the class has not reached yet. */
-export type Advance = Pick<SlideEntry, 'act' | 'clusters' | 'graded' | 'prepared' | 'replacedPrediction'> & {
+export type Advance = Pick<SlideEntry, 'act' | 'clusters' | 'graded' | 'prepared'> & {
   readonly to: number;
   readonly firstCard: number;
   /** The clusters whose time runs freely at this moment. */
@@ -163,8 +162,7 @@ function allowsSecondVote(position: LessonPosition, asked: AskedQuestion): boole
 export function voteAgain(teaching: Teaching, act: number, isPresent: IsPresent): Teaching {
   const index = latestOfLesson(teaching.questions, act);
   const asked = teaching.questions.asked[index ?? -1];
-  if (index === null || asked === undefined || !allowsSecondVote(teaching.position, votedQuestion(asked)))
-    return teaching;
+  if (index === null || asked === undefined || !allowsSecondVote(teaching.position, asked)) return teaching;
   const closed = apply(teaching.questions, { kind: 'close', index }, isPresent);
   const questions = apply(closed, { kind: 'again', index }, isPresent);
   return review({ ...teaching, questions }, act, teaching.position.reached, isPresent);

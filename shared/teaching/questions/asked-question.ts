@@ -95,7 +95,7 @@ export const AskedQuestion = v.strictObject({
   is: VOTING.is,
   votes: VOTING.votes,
   untallied: VOTING.untallied,
-  /** For a goal: the prediction that it has replaced, which programs can still answer. */
+  /** Only releases up to 1.2.0 wrote it: the prediction that a goal has replaced, which programs could answer. */
   replaced: v.optional(v.strictObject(VOTING)),
   /** When people voted, and how many: a vote can stay open from one week to the next. Missing up to release 0.7.0. */
   sittings: v.optional(v.array(VoteSitting)),

@@ -11,7 +11,6 @@ import type {
 } from './asked-question.ts';
 import { countAnswers } from '../exercises/answer.ts';
 import { topicOf } from '../guidance/topic.ts';
-import type { Question } from './question.ts';
 import { votedQuestion, withReplaced } from './replaced-prediction.ts';
 import { currentSitting, updateSitting } from './sittings.ts';
 
@@ -24,7 +23,7 @@ export type Vote = { readonly person: string; readonly answer: number; readonly 
 
 /** `index` names a question. Events without one concern the question on the screens. */
 export type QuestionEvent =
-  | ({ readonly kind: 'ask'; readonly replaces?: Question | undefined; readonly quiz?: Quiz } & Pick<
+  | ({ readonly kind: 'ask'; readonly quiz?: Quiz } & Pick<
       AskedQuestion,
       'question' | 'ref' | 'role' | 'askedAt' | 'fork' | 'exercise' | 'covers'
     >)
@@ -78,14 +77,14 @@ export function applyQuestionEvent(
   if (event.kind === 'show') return showQuestion(questions, event.index, isPresent);
   const asked = questions.asked[event.index];
   if (asked === undefined) return NO_SUCH_QUESTION;
-  const next = (asked.replaced === undefined ? change : changeWithReplaced)(asked, event, isPresent);
+  const next = change(asked, event, isPresent);
   return 'refusal' in next ? next : replace(questions, event.index, next);
 }
 
 /** Why a question does not accept this answer; null if it does. */
 export function checkVote(asked: AskedQuestion | undefined, answer: number): Refused | null {
   if (asked === undefined) return NO_SUCH_QUESTION;
-  const { question, exercise, is } = votedQuestion(asked);
+  const { question, exercise, is } = asked;
   if (is !== 'open') return { refusal: 'question: the vote is closed', reason: 'vote-closed' };
   const isValid = exercise === undefined ? isAnswer(question, answer) : answer < countAnswers(exercise.sizes);
   return isValid ? null : { refusal: 'choice: there is no such choice' };
@@ -136,17 +135,7 @@ export function votesOfPresent<T>(byPerson: Readonly<Table<T>>, isPresent: IsPre
 
 function ask(
   questions: Questions,
-  {
-    question,
-    ref,
-    role,
-    askedAt,
-    fork,
-    exercise,
-    replaces,
-    covers,
-    quiz,
-  }: Extract<QuestionEvent, { kind: 'ask' }>,
+  { question, ref, role, askedAt, fork, exercise, covers, quiz }: Extract<QuestionEvent, { kind: 'ask' }>,
   isPresent: IsPresent,
 ): Questions | Refused {
   if (questions.asked.some((asked) => asked.ref === ref)) return questions;
@@ -162,7 +151,6 @@ function ask(
   // Nobody votes on a goal.
   const is = question.goal === undefined ? 'open' : 'closed';
   const added: AskedQuestion = { question, ref, role, is, votes: [{}], askedAt, grades: {}, changed: [] };
-  const replaced: AskedQuestion['replaced'] = replaces && { question: replaces, is: 'open', votes: [{}] };
   return {
     asked: [
       ...asked,
@@ -172,7 +160,6 @@ function ask(
         ...(covers && { covers }),
         ...(fork && { fork }),
         ...(exercise && { exercise }),
-        ...(replaced && { replaced }),
       },
     ],
     shown: asked.length,
@@ -192,19 +179,6 @@ function closeAt(questions: Questions, index: number | null, isPresent: IsPresen
   return index === null || asked === undefined
     ? questions
     : replace(questions, index, close(asked, isPresent));
-}
-
-/** A cluster's success changes only the goal, grading changes both, and any other event only the prediction. */
-function changeWithReplaced(
-  asked: AskedQuestion,
-  event: ChangeEvent,
-  isPresent: IsPresent,
-): AskedQuestion | Refused {
-  if (event.kind === 'reach') return change(asked, event, isPresent);
-  const prediction = change(votedQuestion(asked), event, isPresent);
-  if ('refusal' in prediction) return prediction;
-  const goal = event.kind === 'grade' ? change(asked, event, isPresent) : asked;
-  return 'refusal' in goal ? goal : withReplaced(goal, prediction);
 }
 
 function change(asked: AskedQuestion, event: ChangeEvent, isPresent: IsPresent): AskedQuestion | Refused {
@@ -230,13 +204,18 @@ function change(asked: AskedQuestion, event: ChangeEvent, isPresent: IsPresent):
       if (asked.votes.length > 1)
         return { refusal: 'there has already been a second vote', reason: 'second-vote-taken' };
       return { ...asked, is: 'open', votes: [...asked.votes, {}] };
-    case 'grade':
-      return {
-        ...close(asked, isPresent),
+    case 'grade': {
+      const closed = close(asked, isPresent);
+      const graded: AskedQuestion = {
+        ...closed,
         is: 'graded',
         grades: event.grades,
         changed: [...event.changed],
       };
+      return closed.replaced === undefined
+        ? graded
+        : { ...graded, replaced: { ...closed.replaced, is: 'graded' } };
+    }
     case 'mark': {
       if (asked.exercise === undefined) return asked;
       const exercise = { ...asked.exercise, rightVotes: [...event.rightVotes], mistakes: event.mistakes };

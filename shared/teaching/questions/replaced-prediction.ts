@@ -3,14 +3,14 @@ import type { AskedQuestion } from './asked-question.ts';
 import { allAnswers, allGrades, answerOf, gradeFor } from './question-results.ts';
 
 /*
- * Two built-in lessons set a goal where release 0.8.0 asked for a prediction. Programs can still answer that
- * prediction under the goal's number. Pages do not offer it.
+ * Up to release 1.2.0, programs could answer the prediction that the goal of two built-in lessons had replaced. Nobody
+ * can any more, but the votes that were stored keep their marks.
  */
 
 /** Views are cached by their question, so each stored goal must always give the same object. */
 const predictions = new WeakMap<AskedQuestion, AskedQuestion>();
 
-/** The question that a vote under this one's number answers: itself, or the prediction that its goal has replaced. */
+/** The question that has the votes stored under this one's number: itself, or the prediction that its goal has replaced. */
 export function votedQuestion(asked: AskedQuestion): AskedQuestion {
   if (asked.replaced === undefined) return asked;
   const prediction = predictions.get(asked) ?? predictionIn(asked, asked.replaced);

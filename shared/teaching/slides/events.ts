@@ -6,11 +6,10 @@ export function askQuestion(
   { act, clusters }: SlideEntry,
   kind: 'prediction' | 'apply',
   question: Question | null,
-  replaces?: Question,
 ): QuestionEvent[] {
   if (question === null) return [];
   const ref = `lesson-${act}-${kind}`;
-  return [{ kind: 'ask', question, replaces, ref, role: { act, kind }, askedAt: clusters }];
+  return [{ kind: 'ask', question, ref, role: { act, kind }, askedAt: clusters }];
 }
 
 export function closeQuestion(

@@ -3,7 +3,6 @@ import type { ClusterGrade, ClusterMoment } from '../questions/asked-question.ts
 import type { GivenLesson } from '../planning/forks.ts';
 import type { PlannedSlide } from '../planning/lesson-plan.ts';
 import type { Lesson } from '../lesson.ts';
-import type { Question } from '../questions/question.ts';
 import type { QuestionEvent } from '../questions/question-events.ts';
 import type { Excerpt, SlideOf, SlideSpec, SlideWords } from '../slide-spec.ts';
 import type { SlideContent } from '../slide.ts';
@@ -30,8 +29,6 @@ export type SlideEntry = GivenLesson & {
   readonly graded: Graded | null;
   /** By slide: what the rehearsal has prepared for an exercise. Needed at its reveal. */
   readonly prepared?: readonly unknown[];
-  /** The prediction that the lesson's goal has replaced. Needed at the slide that sets the goal. */
-  readonly replacedPrediction?: Question | undefined;
 };
 
 /** The author's text on a slide, and the most words that it should have. */

@@ -31,8 +31,7 @@ export const question: SlideKind<SlideOf<'question'>> = {
     if (builder.lesson.goal !== undefined && spec.until !== undefined) builder.playFaults(spec.until);
     return { ...builder.withQuestionPicture(builder.slide(spec, spec.about?.run), spec), section: 'predict' };
   },
-  onEnter: (entry) =>
-    askQuestion(entry, 'prediction', predictionOf(entry.plan.lesson), entry.replacedPrediction),
+  onEnter: (entry) => askQuestion(entry, 'prediction', predictionOf(entry.plan.lesson)),
   text: ({ given }, _, { words }) => ({
     texts: [words.question, given, ...words.choices],
     max: BESIDE_PICTURE_WORDS_MAX,

@@ -21,12 +21,14 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
   // As a page does. Loading the old engine can take longer than a socket may wait to be admitted.
   await get(`${url}/api/classrooms/${saved.code}`, saved.secret);
   const instructor = closedAfterTest(new Instructor(url, saved));
+  // Up to 1.2.0, a goal could take votes from programs. They keep their marks, but are no longer shown.
+  const isAtGoal = saved.instructor.question?.kind === 'goal';
   const students: Student[] = [];
   for (const { token, name, part, vote, rounds } of saved.students) {
     const student = closedAfterTest(new Student(url, saved.code, token));
     expect((await student.waitFor('seat')).class.name).toBe(name);
     expect(await student.waitFor('part')).toMatchObject(part);
-    if (vote !== null) expect((await student.waitFor('question')).question.mine).toBe(vote);
+    if (vote !== null && !isAtGoal) expect((await student.waitFor('question')).question.mine).toBe(vote);
     if (rounds) {
       const moves = await student.waitFor('moves', (sent) => sent.rounds.length > 0);
       expect(moves.rounds).toMatchObject(rounds);
@@ -63,7 +65,7 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
     // A week later, each vote counts again once its student is back, which the next update shows.
     await expect
       .poll(async () => (await instructor.waitFor('question')).question, { timeout: 60_000 })
-      .toMatchObject({ text, choices, counts });
+      .toMatchObject({ text, choices, ...(!isAtGoal && { counts }) });
   }
   if (saved.instructor.slide) {
     const { lesson, index, count } = saved.instructor.slide;

@@ -1,6 +1,5 @@
 import type { AskedQuestion, ClusterGrade } from '#shared/teaching/questions/asked-question.ts';
 import {
-  allAnswers,
   allGrades,
   answerOf,
   countsOf,
@@ -12,7 +11,7 @@ import {
   predictionFacts,
 } from '#shared/teaching/questions/question-results.ts';
 import { predictedPictureOf } from '#shared/teaching/questions/question.ts';
-import { markedQuestion, votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
+import { markedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
@@ -35,9 +34,8 @@ const revealedCounts = new WeakMap<AskedQuestion, number[][]>();
 /** Before the reveal, nothing in a student's view depends on others. */
 export function studentQuestion(shown: Shown, person: PersonId, roster: Roster): QuestionView {
   const view = sharedStudentView(shown, person, roster);
-  const voted = votedQuestion(shown.asked);
   // An answer to the first vote does not count in the second.
-  const earlier = earlierVoteOf(roster, person, (id) => id in (voted.votes.at(-1) ?? {}));
+  const earlier = earlierVoteOf(roster, person, (id) => id in (shown.asked.votes.at(-1) ?? {}));
   return earlier.hasEarlierVote === true && view.mine === null ? { ...view, ...earlier } : view;
 }
 
@@ -47,8 +45,7 @@ function sharedStudentView(shown: Shown, person: PersonId, roster: Roster): Ques
   const own = gradeFor(asked, clusters);
   // A cluster that has reached the goal need not wait for the others to hear it.
   const is = asked.question.goal !== undefined && (own?.right ?? null) !== null ? 'graded' : asked.is;
-  const voted = is === 'graded' ? asked : votedQuestion(asked);
-  const mine = answerOf(voted, person);
+  const mine = answerOf(asked, person);
   const byGrade =
     studentViews.get(asked) ?? new Map<ClusterGrade | undefined, Map<number | null, QuestionView>>();
   const byAnswer = byGrade.get(own) ?? new Map<number | null, QuestionView>();
@@ -56,20 +53,13 @@ function sharedStudentView(shown: Shown, person: PersonId, roster: Roster): Ques
   if (known !== undefined) return known;
   const view = {
     ...commonPart({ ...shown, asked: { ...asked, is } }, [own]),
-    ...(voted !== asked && votingPart(voted)),
     mine,
     isRight: is === 'graded' ? isAnswerRight(asked, mine, clusters) : null,
     answered: null,
-    counts: isRevealed(voted) ? sharedCounts(voted) : null,
+    counts: isRevealed(asked) ? sharedCounts(asked) : null,
   };
   studentViews.set(asked, byGrade.set(own, byAnswer.set(mine, view)));
   return view;
-}
-
-/** What a program needs in order to answer the prediction that a goal has replaced. */
-function votingPart(prediction: AskedQuestion): Pick<QuestionView, 'is' | 'vote' | 'choices'> {
-  const { is, votes } = prediction;
-  return { is, vote: votes.length === 1 ? 1 : 2, choices: describeQuestion(prediction).choices };
 }
 
 /** Counted once, or a lecture that reconnects would count every vote for every student. */
@@ -90,16 +80,13 @@ export function watcherQuestion(
   const isGoal = asked.question.goal !== undefined;
   // A wall shows a goal large until somebody begins to try.
   const isNew = !isInstructor && isGoal && asked.is === 'closed' && !hasStarted(asked, clusters);
-  const prediction = votedQuestion(asked);
-  const hasAnswers = asked.replaced !== undefined && allAnswers(prediction).length > 0;
-  const voted = hasAnswers ? prediction : asked;
-  const { votes, count, of } = turnout(voted, roster);
+  const { votes, count, of } = turnout(asked, roster);
   return {
     ...commonPart(isNew ? { ...shown, asked: { ...asked, is: 'open' } } : shown, allGrades(asked)),
     mine: null,
     isRight: null,
-    answered: isGoal && !hasAnswers ? null : { count, of },
-    counts: isInstructor || isRevealed(voted) ? countsOf(voted.question, votes) : null,
+    answered: isGoal ? null : { count, of },
+    counts: isInstructor || isRevealed(asked) ? countsOf(asked.question, votes) : null,
   };
 }
 

@@ -31,12 +31,12 @@ const WHO = { node: Name, person: v.optional(PersonId) };
 
 /** An instructor's actions on people; none of them is in the recording. */
 export const PeopleAction = v.variant('kind', [
-  /** With `isFixed`, the student cannot change the name again. */
+  /** The student cannot change the name again, unless `isFixed` is false, as it is when the teacher undoes a rename. */
   v.strictObject({ kind: v.literal('rename'), ...WHO, name: PersonName, isFixed: v.optional(v.boolean()) }),
   /** The student loses the seat, a bot takes it; the student may join again. */
-  v.strictObject({ kind: v.literal('remove'), ...WHO, keepMarks: v.optional(v.boolean()) }),
+  v.strictObject({ kind: v.literal('remove'), ...WHO }),
   /** As remove, and that browser cannot join again. */
-  v.strictObject({ kind: v.literal('block'), ...WHO, keepMarks: v.optional(v.boolean()) }),
+  v.strictObject({ kind: v.literal('block'), ...WHO }),
   /** Frees the seats of all offline students, in every cluster. */
   v.strictObject({ kind: v.literal('remove-offline') }),
   /** Unblocks all blocked browsers. */
@@ -90,7 +90,7 @@ export const WATCH_EVENTS = {
       schema: PeopleAction,
       reply: Reply({}),
       limit: INSTRUCTOR,
-      text: 'Renames, removes or blocks a student; lets blocked browsers join again; shows or hides names on the wall; chooses the address at which students join. `remove` and `block` erase the name, student ID and marks, unless `keepMarks` is true. `remove-offline` frees the seats of all offline students, in every cluster; they keep their marks, and get a seat when their token connects again. After a `rename` with `isFixed`, which the console sends, the student cannot change the name.',
+      text: 'Renames, removes or blocks a student; lets blocked browsers join again; shows or hides names on the wall; chooses the address at which students join. `remove` and `block` keep the marks. `remove-offline` frees the seats of all offline students, in every cluster; they keep their marks, and get a seat when their token connects again. After a `rename`, the student cannot change the name, unless `isFixed` is false.',
     },
     bots: {
       roles: ['instructor'],

@@ -188,9 +188,7 @@ describe('people', () => {
     render(Roster, { clusterConsole: clusterConsole.state });
     await fireEvent.click(button('Actions for Ana'));
     await fireEvent.click(button('Remove'));
-    await vi.waitFor(() =>
-      expect(clusterConsole.actions).toEqual([{ kind: 'remove', node: 'n1', keepMarks: true }]),
-    );
+    await vi.waitFor(() => expect(clusterConsole.actions).toEqual([{ kind: 'remove', node: 'n1' }]));
   });
 });
 

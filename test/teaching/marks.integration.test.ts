@@ -52,7 +52,7 @@ async function depart(
     student.disconnect();
     await room.pass(31_000);
   } else if (how === 'leave') await room.settle(student.send('leave', options));
-  else await room.settle(room.teacher.send('people', { kind: how, node, ...options }));
+  else await room.settle(room.teacher.send('people', { kind: how, node }));
 }
 
 async function acceptOffer(room: VirtualClass): Promise<void> {
@@ -85,9 +85,9 @@ describe('when a seat goes', () => {
     expect(room.errors).toEqual([]);
   });
 
-  test.each(['leave', 'remove', 'block'])('%s without keepMarks erases', async (how) => {
+  test('leaving without keepMarks erases', async () => {
     const { room, ada } = await adaPredicts();
-    await depart(room, ada, how, {});
+    await depart(room, ada, 'leave', {});
     await room.playTo('result');
     expect(rowsOf(room)).toEqual([]);
     expect(JSON.stringify(room.classroom.stored.questions.current)).not.toContain('"p1"');

@@ -11,13 +11,13 @@ test('a name that the teacher set outlasts a restart and a new phone, until the 
   const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 1 } });
   const rename = (student: Screen) => room.settle(student.send('rename', { name: 'Rude again' }));
   const phone = await room.join('Rude', '7');
-  await manage(room, { kind: 'rename', node: 'n1', name: 'Sam', isFixed: true });
+  await manage(room, { kind: 'rename', node: 'n1', name: 'Sam' });
   await room.restart('kill');
   expect(await rename(phone)).toMatchObject({ ok: false, reason: 'fixed-name' });
   phone.disconnect();
   const laptop = await room.join('Rude', '7', true);
   expect([await rename(laptop), namesIn(room)]).toMatchObject([{ reason: 'fixed-name' }, ['Sam']]);
-  await manage(room, { kind: 'rename', node: 'n1', name: 'Sam' });
+  await manage(room, { kind: 'rename', node: 'n1', name: 'Sam', isFixed: false });
   expect(await rename(laptop)).toEqual({ ok: true, name: 'Rude again' });
 });
 

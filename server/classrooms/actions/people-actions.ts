@@ -52,14 +52,14 @@ async function actOnStudent(
   }
   switch (action.kind) {
     case 'rename': {
-      const by = action.isFixed === true ? 'instructor' : 'instructor-for-student';
+      const by = action.isFixed === false ? 'instructor-for-student' : 'instructor';
       const renamed = await clusterRoster.rename(person, action.name, by);
       return renamed.ok ? { ok: true } : renamed;
     }
     case 'remove':
-      return clusterRoster.vacate(person, { keepsMarks: action.keepMarks === true }, 'removed');
+      return clusterRoster.vacate(person, { keepsMarks: true }, 'removed');
     case 'block':
-      return clusterRoster.vacate(person, { keepsMarks: action.keepMarks === true, blocks: true }, 'blocked');
+      return clusterRoster.vacate(person, { keepsMarks: true, blocks: true }, 'blocked');
     default:
       return unreachable(action);
   }

@@ -35,8 +35,7 @@
   async function rename(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const [before, person] = [ownName, who];
-    if (!(await clusterConsole.commands.people(control, { kind: 'rename', ...person, name, isFixed: true })))
-      return;
+    if (!(await clusterConsole.commands.people(control, { kind: 'rename', ...person, name }))) return;
     renaming = false;
     const back =
       before === null
@@ -48,6 +47,7 @@
                 kind: 'rename',
                 ...person,
                 name: before,
+                isFixed: false,
               }),
           };
     toasts.show(t('renamed', { name }), 'plain', back, name);
@@ -56,7 +56,7 @@
 
   async function send(kind: 'remove' | 'block'): Promise<void> {
     const [called, isShared] = [ownName ?? row.node, sharer !== null];
-    if (!(await clusterConsole.commands.people(control, { kind, ...who, keepMarks: true }))) return;
+    if (!(await clusterConsole.commands.people(control, { kind, ...who }))) return;
     const removed = t(isShared ? 'removedOne' : 'removed', { name: called });
     if (kind === 'remove') toasts.show(removed, 'plain', null, called);
     else reportBlock(called);

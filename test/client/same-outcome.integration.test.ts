@@ -204,18 +204,6 @@ function showOnStage(request: object) {
   return show(Requests, props as never, '.outcome b', '.request');
 }
 
-test('slides from an older server, which lack `outcomeKind`, are still drawn', () => {
-  const { record, simulation } = samples.find((sample) => expectedKind(sample.record) === 'unknown')!;
-  const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
-  const [request] = requestsOf(new SceneContext(alone, PLAIN), {}).get(record.node)!;
-  expect(showOnStage({ ...request, outcomeKind: undefined }).mark).toBe('info');
-  const lines = [{ ...evidenceLine(lessonPlan, 'main', record), outcomeKind: undefined }];
-  expect(show(Evidence, { lines } as never, 'bdi + b', 'svg')).toEqual({
-    text: 'outcome unknown',
-    mark: 'info',
-  });
-});
-
 test('the CSV export keeps its released names for outcomes', () => {
   const operations = samples.map(({ record }) => record);
   const [, ...rows] = operationRows(operations, NO_FINDINGS, null);

@@ -27,7 +27,7 @@ type Owner = { readonly name: string; readonly killable: boolean; readonly befor
 
 /** Classroom-wide state, beyond the one cluster that this screen replays: clusters, acts and waiting students. */
 export class ClassroomState {
-  /** Null until the server sends one. Older servers never do. */
+  /** Null until the server sends one. */
   summary: ServerPayload<'classroom'> | null = $state.raw(null);
   #receivedQuestion: QuestionView | null = $state.raw(null);
   /** The current question. */

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { OUTCOME_MARKS } from '#shared/describe/outcome.ts';
   import { outcomePhrase } from '#shared/describe/outcomes/outcome-text.ts';
-  import { storedOutcomeKind } from '#shared/teaching/questions/deciding-request.ts';
   import type { EvidenceLine } from '#shared/teaching/slide.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
   import OutcomeMark from '#client/src/ui/OutcomeMark.svelte';
@@ -15,9 +14,7 @@
 </script>
 
 <ul>
-  {#each shown as { run, who, action, outcome, outcomeKind, got, error, waited }, index (index)}
-    <!-- During an upgrade, the class can belong to an older server, which sends no `outcomeKind`. -->
-    {@const kind = outcomeKind ?? storedOutcomeKind({ class: outcome })}
+  {#each shown as { run, who, action, outcomeKind: kind, got, error, waited }, index (index)}
     {@const mark = OUTCOME_MARKS[kind]}
     {#if run !== null && run !== shown[index - 1]?.run}<li class="run">
         <LessonText text={run} inline />

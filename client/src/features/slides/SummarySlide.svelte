@@ -11,8 +11,7 @@
   /** A summary that has no picture, or none yet: the explanation or the term, and how many were right. */
   const { content }: { readonly content: ContentOf<'summary'> } = $props();
 
-  // During an upgrade, the class can belong to an older server, which sends no `takeaway`.
-  const { takeaway = null, term } = $derived(content);
+  const { takeaway, term } = $derived(content);
   const shares = $derived(sharesOf(content.prediction, content.apply));
 </script>
 

@@ -71,8 +71,7 @@ export function textHeadline({ caption, textOnly }: ContentOf<'scene'>): FrameHe
 }
 
 export function questionHeadline({ question, given }: ContentOf<'question'>): FrameHeadlineText {
-  // During an upgrade, the class can belong to an older server, which sends no `given`.
-  const stress = given == null ? '' : `${t('given')} ${given}`;
+  const stress = given === null ? '' : `${t('given')} ${given}`;
   return { ...askedHeadline(question.text, { isGoal: question.kind === 'goal' }), stress };
 }
 
@@ -90,8 +89,7 @@ export function compareHeadline({ caption, outcome }: ContentOf<'compare'>): Fra
 }
 
 export function summaryHeadline(content: ContentOf<'summary'>): FrameHeadlineText {
-  // During an upgrade, the class can belong to an older server, which sends neither `takeaway` nor `scene`.
-  const { takeaway = null, scene = null, headline, explanation } = content;
+  const { takeaway, scene, headline, explanation } = content;
   if (takeaway !== null) return captionHeadline(takeaway);
   return answerHeadline(headline, scene === null ? '' : reasonFrom(explanation));
 }

@@ -11,17 +11,9 @@ const OUTCOME_STYLES: Readonly<Record<OutcomeClass, OutcomeStyle>> = {
   fail: { icon: 'refused', tone: 'bad' },
   info: { icon: 'unanswered', tone: 'warning' },
 };
-/** For older servers during an upgrade, which send no `outcomeKind`. */
-const FATE_MARKS = {
-  planned: 'open',
-  waiting: 'open',
-  ok: 'ok',
-  refused: 'fail',
-  unanswered: 'info',
-} as const;
 
-export function outcomeStyleOf({ outcomeKind, fate }: SceneRequest): OutcomeStyle {
-  return OUTCOME_STYLES[outcomeKind == null ? FATE_MARKS[fate] : OUTCOME_MARKS[outcomeKind]];
+export function outcomeStyleOf({ outcomeKind }: SceneRequest): OutcomeStyle {
+  return OUTCOME_STYLES[outcomeKind === null ? 'open' : OUTCOME_MARKS[outcomeKind]];
 }
 
 /** Acknowledgements are grey, because green is a verdict on the whole request. */

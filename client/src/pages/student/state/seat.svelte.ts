@@ -97,7 +97,7 @@ export class LocalNode {
     return this.#summary;
   }
 
-  /** Where this seat is in what the classroom plays; null until the server has said so. Older ones never do. */
+  /** Where this seat is in what the classroom plays; null until the server has said so. */
   get part(): Part | null {
     return this.#part;
   }

@@ -9,7 +9,7 @@
   import { t } from './messages.ts';
 
   type Props = AnswerProps & {
-    /** An older server sends none. */
+    /** Missing until the exercise has its task. */
     readonly values: Values | undefined;
     readonly outcome: { readonly design: Design | null } | null;
   };

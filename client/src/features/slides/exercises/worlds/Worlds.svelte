@@ -10,7 +10,6 @@
   /** Both worlds: side by side, or one above the other in a narrow box. */
   type Props = {
     readonly outcome: WorldsOutcome;
-    /** An older server sends none. */
     readonly values: Values | undefined;
     /** Both are as low as they can be, so that they fit a phone together with their text. */
     readonly isCompact?: boolean;

@@ -9,7 +9,7 @@ import { shortenAmong } from '#shared/text/shorten.ts';
 import { keysOfWorkload } from '#shared/workloads/workload.ts';
 import { fatesOf } from './fates/fates.ts';
 import { idsWith } from './fates/model.ts';
-import { assess, type Headline, type ClusterStatus } from './situation.ts';
+import { assess, type Headline } from './situation.ts';
 
 /**
  * How the writes of a run have ended. `lost`: how many of the confirmed ones have that fate. A correct refusal is
@@ -33,8 +33,6 @@ export type SideSummary = {
 /** A cluster in so few words that a wall has room for thirty. */
 export type ClusterSummary = {
   readonly headline: Headline;
-  /** For programs that read the socket contract. Pages word the other fields. */
-  readonly text: string;
   readonly conflicts: number;
   readonly sides: readonly SideSummary[];
   readonly writes: Writes;
@@ -45,14 +43,12 @@ const SHOWN_MAX = 16;
 
 /** `lost`: the number of lost writes, where it is known. Finding it takes far longer than the rest. */
 export function summarize(simulation: Simulation, lost = countLost(simulation)): ClusterSummary {
-  const situation = assess(simulation);
-  const { headline, conflicts, sides, rivals } = accountOf(simulation, situation);
+  const { headline, conflicts, sides } = accountOf(simulation, assess(simulation));
   const key = keysOfWorkload(simulation.plan.workload)[0];
   const held = sides.map(({ nodes }) => (key === undefined ? null : heldAt(simulation, nodes, key)));
   const texts = held.filter((text) => text !== null);
   return {
     headline,
-    text: englishText({ ...situation, headline, rivals }),
     conflicts,
     sides: sides.map(({ groups, nodes, state }, side) => {
       const text = held[side] ?? null;
@@ -65,15 +61,6 @@ export function summarize(simulation: Simulation, lost = countLost(simulation)):
     }),
     writes: { ...endsOf(simulation), lost },
   };
-}
-
-function englishText({ headline, sides, rivals, conflicts, diverged }: ClusterStatus): string {
-  if (headline === 'split-brain') return `${rivals} sides accept writes and cannot reach each other.`;
-  if (headline === 'healing')
-    return `The links are up, but replicas still differ on ${diverged} ${diverged === 1 ? 'key' : 'keys'}.`;
-  if (headline === 'conflicts')
-    return `${conflicts} ${conflicts === 1 ? 'key holds' : 'keys hold'} conflicting values from concurrent writes.`;
-  return sides.find((side) => side.state === headline)?.text ?? 'No node is running.';
 }
 
 function endsOf({ world }: Simulation): Omit<Writes, 'lost'> {

@@ -127,7 +127,6 @@ const ActClusterSummary = v.strictObject({
   summary: v.nullable(
     v.strictObject({
       headline: v.picklist(HEADLINES),
-      text: v.string(),
       conflicts: Count,
       sides: v.array(
         v.strictObject({

@@ -29,7 +29,7 @@ afterEach(() => {
 
 function cluster(number: number, summary: Partial<Summary> | null = {}, act = 1): ActClusterSummary {
   const side = { groups: ['A', 'B'], nodes: 3, state: 'quorum', holds: 'red' } as const;
-  const quiet = { headline: 'quorum', text: '', conflicts: 0, sides: [side], writes: writes({}) } as const;
+  const quiet = { headline: 'quorum', conflicts: 0, sides: [side], writes: writes({}) } as const;
   return {
     id: act === 1 && number === 1 ? ID : `${ID}-${act}-${number}`,
     system: 'etcd',

@@ -57,7 +57,6 @@ export const QUESTION_EVENT = {
   text: 'The current question, sent in full on every change; null when there is none.',
 } as const satisfies ServerEvent;
 
-/** Released pages refuse new fields in `question`, but ignore new events. */
 export const PREDICTION_EVENT = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({ question: Count, prediction: Prediction }),

@@ -380,7 +380,6 @@ class UnrulyClass {
       room
         .commands()
         .map((entries) => entries.filter(({ ref, command }) => ref !== null && command['kind'] !== 'hold'));
-    // An older console may have jumped to the result while the clusters were still on their way.
     await room.until(
       () =>
         room.students.every(({ activity }) => !activity.isPaused) &&

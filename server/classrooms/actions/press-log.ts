@@ -21,7 +21,7 @@ export const STALE_PRESS = refusal(
 type Result = RequestResult<object>;
 
 type LoggedPress = {
-  /** Released programs send none. */
+  /** Scripts need not send it. */
   readonly seen: Seen | undefined;
   readonly ref: string | null;
   /** A digest of the request without its ID. */

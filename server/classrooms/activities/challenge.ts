@@ -18,7 +18,7 @@ export function challengeActivity({ stored, act, challenge }: ActivityDeps): Cla
 
     view: () => (viewer) => {
       if (stored.history.all.every((one) => one.challenge === undefined)) return [];
-      // In socket contract 4, these events are null during a poll.
+      // A poll covers the challenge.
       const isShown = !act.ended && stored.questions.shown === null;
       return [
         viewer.role === 'student'

@@ -44,7 +44,7 @@ export class ActHistory {
     return this.all.length;
   }
 
-  /** The results of the acts that are over, without the field that released clients would refuse. */
+  /** The results of the acts that are over, without the field that only the server reads. */
   get results(): (readonly ActResult[])[] {
     return this.all.flatMap(({ results }) =>
       results === null ? [] : [results.map(({ isIdle: _, ...published }) => published)],

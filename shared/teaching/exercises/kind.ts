@@ -6,7 +6,7 @@ import type { Answer } from './answer.ts';
 
 /** What an answer consists of. */
 export type Form = {
-  /** Two to six. Reports count answers by their choice, and it is all that an older client can send. */
+  /** Two to six. Reports count answers by their choice, and it is all that a bot needs to send. */
   readonly choices: readonly string[];
   /** How many values each further part has. Each counts from 0, which is also its default. */
   readonly details: readonly number[];

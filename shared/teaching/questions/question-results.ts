@@ -155,7 +155,7 @@ function playedText({ question, fork }: AskedQuestion): string | null {
   return sentences.length === 0 ? null : sentences.join(' ');
 }
 
-/** Says before the explanation when the past was graded. Released clients refuse a field of its own for that. */
+/** Says before the explanation when the past was graded. */
 function withScope(explanation: string | null, grades: readonly ClusterGrade[]): string | null {
   const count = grades.filter(({ isPast }) => isPast).length;
   if (count === 0) return explanation;

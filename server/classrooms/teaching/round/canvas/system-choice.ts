@@ -9,7 +9,7 @@ const QUESTIONS: Readonly<Record<Use, string>> = {
   drawing: 'Which system would you use for a shared drawing?',
 };
 
-/** A closing vote as it is stored. Its English text is for exports and older pages; today's pages word the topic. */
+/** A closing vote as it is stored. Its English text is for exports; pages word the topic. */
 export function systemChoiceQuestion(about: Use, picture: number): Question {
   return {
     text: QUESTIONS[about],

@@ -5,7 +5,7 @@ import type { RequestResult } from '#server/clusters/recording/request-result.ts
 import type { QuestionLog } from '../../../../state/question-log.ts';
 import type { Polls } from '../../../polls.ts';
 
-/** The stored English text is for exports and older pages. Today's pages word the topic. */
+/** The stored English text is for exports. Pages word the topic. */
 const QUESTION = 'Who keeps each cell that is still disputed?';
 const CHOICES: Readonly<Record<MergeRule, string>> = {
   'first-painter': 'The first painter',

@@ -45,7 +45,13 @@ const { votes } = resultContent();
 const goal = { text: 'Make two nodes return different values.', reached: 2, clusters: 6 };
 const range = { min: 0, max: 60, unit: 'seconds' };
 const systems = times(19, (i) => runOf(`Database ${i + 1}`, [i % 2 === 0, i % 3 === 0]));
-const summary = { kind: 'summary', prediction: votes, apply: votes.slice(1) } as const;
+const summary = {
+  kind: 'summary',
+  takeaway: null,
+  scene: null,
+  prediction: votes,
+  apply: votes.slice(1),
+} as const;
 
 const picture = { run: null, caption: null, outcome: null };
 
@@ -77,12 +83,26 @@ const USUAL: Record<string, Shown> = {
       }),
     ),
   },
-  question: { slide: slideOf({ kind: 'question', question: questionOf({ round: 2 }), scene, goal: null }) },
+  question: {
+    slide: slideOf({ kind: 'question', question: questionOf({ round: 2 }), given: null, scene, goal: null }),
+  },
   number: {
-    slide: slideOf({ kind: 'question', question: questionOf({ kind: 'number', range }), scene, goal: null }),
+    slide: slideOf({
+      kind: 'question',
+      question: questionOf({ kind: 'number', range }),
+      given: null,
+      scene,
+      goal: null,
+    }),
   },
   goal: {
-    slide: slideOf({ kind: 'question', question: questionOf({ kind: 'goal', choices: [] }), scene, goal }),
+    slide: slideOf({
+      kind: 'question',
+      question: questionOf({ kind: 'goal', choices: [] }),
+      given: null,
+      scene,
+      goal,
+    }),
   },
   result: { slide: slideOf(resultContent({ scene })) },
   'result with a long error': {
@@ -194,7 +214,9 @@ const LONGEST: Record<string, Shown> = {
       { lesson },
     ),
   },
-  question: { slide: slideOf({ kind: 'question', question: questionOf(long), scene, goal: null }) },
+  question: {
+    slide: slideOf({ kind: 'question', question: questionOf(long), given: null, scene, goal: null }),
+  },
   result: {
     slide: slideOf(
       resultContent({ headline: text(120), question: questionOf(long), evidence, scene, term, changed: 2 }),

@@ -69,7 +69,11 @@ function voting(changes: Partial<SlideQuestion>): Partial<Slide> {
     students: 8,
     ...changes,
   };
-  return { index: 2, section: 'predict', content: { kind: 'question', question, scene: null, goal: null } };
+  return {
+    index: 2,
+    section: 'predict',
+    content: { kind: 'question', question, given: null, scene: null, goal: null },
+  };
 }
 
 let connection: FakeConnection;

@@ -65,7 +65,9 @@ test.each([
   [{ round: 2, isOpen: false }, 'Voting is closed.'],
 ] as const)('choices are numbered and stay visible: %o', (state, instruction) => {
   const question = questionOf({ choices: ['Red', 'Blue'], ...state });
-  expect(show({ kind: 'question', question, scene: null, goal: null })).toContain('24 of 30 answered');
+  expect(show({ kind: 'question', question, given: null, scene: null, goal: null })).toContain(
+    '24 of 30 answered',
+  );
   expect(items()).toEqual(['1 Red', '2 Blue']);
   expect(textOf(screen.getByRole('status'))).toBe(instruction);
 });
@@ -73,7 +75,9 @@ test.each([
 test('a number question hides the ranges in which answers are counted', () => {
   const range = { min: 0, max: 20, unit: 'writes' };
   const question = questionOf({ kind: 'number', choices: ['0–9', '10–20'], range });
-  expect(show({ kind: 'question', question, scene: null, goal: null })).toContain('from 0 to 20 (writes)');
+  expect(show({ kind: 'question', question, given: null, scene: null, goal: null })).toContain(
+    'from 0 to 20 (writes)',
+  );
   expect(items()).toEqual([]);
 });
 
@@ -155,6 +159,8 @@ test('a summary leaves out a vote in which nobody took part', () => {
   const apply = [{ counts: [], right: 4, voters: 5 }];
   const text = show({
     kind: 'summary',
+    takeaway: null,
+    scene: null,
     headline: 'So.',
     explanation: 'Because.',
     term: null,

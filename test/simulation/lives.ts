@@ -129,10 +129,10 @@ export class Lives {
   /** Setting a class aside takes a few milliseconds, which a kill at a random moment hardly ever hits. */
   #aimAtSweep(life: Life): void {
     const chance = chanceOf(this.#deps.seed, `sweep ${this.#deps.machine.events}`);
-    if (this.#isCalm || chance(2) === 0) return;
+    if (this.#isCalm || chance(4) === 0) return;
     life.later(BEFORE_SWEEP_MS, () => {
       this.#howItEnds = pick<End>(['kill', 'power'], chance);
-      life.aim = { kind: pick(['rename', 'utimes'], chance), left: 1 + chance(3) };
+      life.aim = { kind: pick(['rename', 'rename', 'utimes'], chance), left: 1 + chance(3) };
     });
   }
 

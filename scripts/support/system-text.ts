@@ -8,7 +8,7 @@ const SETTINGS = '## Settings';
 
 /**
  * docs/reference/systems/NAME.md: settings, operations and errors out of the system's code, and what it did in every scenario.
- * `isMeasured`: its answers are held against the real system's. `before`: the page as it stands. The part above the settings, which people wrote, is kept.
+ * `isMeasured`: its answers are compared with the real system's. `before`: the page as it stands. The part above the settings, which people wrote, is kept.
  */
 export function systemText(
   system: System,
@@ -17,15 +17,16 @@ export function systemText(
   before: string,
 ): string {
   const { id, title, summary, label, pacelc } = system;
+  const comparison = isMeasured
+    ? '[Compared with real servers](../measured.md)'
+    : '[Never compared with a real server](../measured.md#never-compared)';
   return [
     `# ${title}`,
     `${summary} CAP label: ${label}. PACELC: ${sentence(pacelc)}`,
-    `[All systems](../systems.md) · ID: \`${id}\` · \`npm run docs\` generates this page from “Settings” on.`,
-    isMeasured
-      ? 'Its answers are [compared with those of real servers](../measured.md).'
-      : 'This model has [never been compared with a real server](../measured.md#never-compared).',
+    `[All systems](../systems.md) · ID: \`${id}\` · ${comparison}`,
     ...byHand(before),
     SETTINGS,
+    '<!-- Generated from here on by `npm run docs`. -->',
     settingsText(system),
     '## Operations',
     ...operationsText(system),
@@ -72,11 +73,17 @@ function operationsText({ kinds, options }: System): string[] {
   return [names, markdownTable(['option', 'operations', 'default', 'range', 'effect'], options.map(rowOf))];
 }
 
+/** One row for each error text, so that a reader who looks up an error finds all of its causes together. */
 function errorsText({ errors }: System): string {
-  return markdownTable(
-    ['error', 'outcome', 'cause'],
-    errors.map((entry) => [`\`${entry.error}\``, entry.class, entry.when]),
-  );
+  const rows = [...new Set(errors.map(({ error }) => error))].map((text) => {
+    const entries = errors.filter(({ error }) => error === text);
+    const outcomes = [...new Set(entries.map((entry) => entry.class))];
+    const causes = entries.map((entry) =>
+      outcomes.length > 1 ? `(${entry.class}) ${entry.when}` : entry.when,
+    );
+    return [`\`${text}\``, outcomes.join(' or '), causes.join('<br>')];
+  });
+  return markdownTable(['error', 'outcome', 'cause'], rows);
 }
 
 /** Default and range of a setting. */

@@ -108,11 +108,11 @@ export function nameOfDifference(
 
 /** Describes the simulated and the real answers. */
 export function describeBoth({ measured, simulated }: ComparedStep): string {
-  return `simulated: ${describeAnswer(simulated)}; real: ${describeReal(measured.answers, ', or ')}`;
+  return `simulated: ${describeAnswer(simulated)}; real: ${describeReal(measured.answers)}`;
 }
 
 /** Describes the answers of all real runs. Those that differ only in timing are listed once. */
-export function describeReal(answers: readonly Answer[], between: string): string {
+function describeReal(answers: readonly Answer[]): string {
   const times = new Map<string, number[]>();
   for (const answer of answers) {
     const rest = describeRest(answer);
@@ -123,11 +123,11 @@ export function describeReal(answers: readonly Answer[], between: string): strin
       const [least, most] = [seconds(Math.min(...took)), seconds(Math.max(...took))];
       return `${least === most ? '' : `${least} to `}${most} s: ${rest}`;
     })
-    .join(between);
+    .join(', or ');
 }
 
 /** An answer in a few words: `0.2 s: ok, "red"`. */
-export function describeAnswer(answer: Answer | null): string {
+function describeAnswer(answer: Answer | null): string {
   return answer === null ? 'no answer' : `${seconds(answer.took)} s: ${describeRest(answer)}`;
 }
 

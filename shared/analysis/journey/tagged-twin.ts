@@ -32,11 +32,15 @@ export function keysWithRepeats(simulation: Simulation, steps: readonly Step[]):
 }
 
 /**
- * Tells equal values apart. It plays the round a second time with a unique tag in place of each written value. A store
- * passes values on without looking at them, so each tag goes wherever its write goes in the real run.
+ * Tells equal values apart. It plays the round a second time with a unique tag in place of each written value. A
+ * store passes values on without looking at them, so each tag goes wherever its write goes in the real run.
  *
  * MongoDB does look: it skips a write that changes nothing. Once the two runs send different messages, the twin stops
  * and names no more writers.
+ *
+ * It is needed because students choose among a few values, and most databases do not record who wrote one. It about
+ * doubles the time to trace a round, so it runs only if a followed key's values repeat. It does not tag the items of
+ * lists and sets, and supplies nothing but the writers: all else in a journey comes from the real run.
  */
 export class TaggedTwin {
   readonly #keys: ReadonlySet<string>;

@@ -59,7 +59,12 @@ function isConfirmedOn(key: string, transfer: OperationRecord): boolean {
   return isDebited || (transfer.class === 'ok' && transfer.returned !== null);
 }
 
-/** Whether every copy ends with the opening balance plus the confirmed transfers, which are then all kept. */
+/**
+ * Whether every copy ends with the opening balance plus the confirmed transfers, which are then all kept.
+ *
+ * The balances also add up if two losses cancel out. Those transfers are then called kept, unless the sequence of
+ * balances shows the loss.
+ */
 function addsUp(account: Account): boolean {
   const { key, knobs } = account.probe;
   if (account.writes.some(({ kind }) => kind !== 'transfer')) return false;

@@ -8,7 +8,12 @@ import { JourneySource } from './journey-source.ts';
 
 type Deps = Pick<BoardDeps, 'act' | 'store' | 'jobs' | 'clock'>;
 
-/** Traces a large class's round from the heal on, and frees that trace when the class moves on. */
+/**
+ * Traces a large class's round from the heal on, and frees that trace when the class moves on.
+ *
+ * The trace cannot start before all requests are known, because it watches a node only for the keys that the node
+ * will ask for. Its journeys equal those of a replay for one request.
+ */
 export class RoundTrace {
   readonly #deps: Deps;
   /** The source that has a session, and the ID of its round. */

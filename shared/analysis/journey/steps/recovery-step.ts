@@ -74,8 +74,10 @@ function isNewValue(observed: Observations, { after, transfer }: Change, repaire
 }
 
 /**
- * The repair that followed the request, with the messages by which the copies then changed. `requests`: the steps of the
- * requests, whose own changes are not the repair's.
+ * The repair that followed the request, with the messages by which the copies then changed. `requests`: the steps of
+ * the requests, whose own changes are not the repair's.
+ *
+ * A repair is shown if the request was still waiting, if it moves the write, or if the write is in a conflict.
  */
 export function recoveryStep(
   observed: Observations,

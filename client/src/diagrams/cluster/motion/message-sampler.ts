@@ -63,6 +63,11 @@ const PAUSE_MS = { request: 700, election: 700, other: 500, upkeep: 2000 };
 const LABELS_PER_FRAME = 150;
 const BACKLOG = { everyMs: 80, hopsMax: 22 };
 
+/**
+ * Chooses the messages that are drawn in motion. A real message takes milliseconds, so each one is slowed down, and
+ * starts when its cause has arrived. A copy should not change before the slowed message reaches it, so a followed
+ * stroke and its group's counts appear up to about two seconds late.
+ */
 export class MessageSampler {
   chains: Chain[] = [];
   readonly #header: Header;

@@ -21,7 +21,12 @@ export function holdLastFrame(isHeld: () => boolean): void {
   provideMotionStep(() => (isHeld() ? LAST_FRAME : inherited?.()));
 }
 
-/** Plays the one step of a motion that the teacher has chosen, and holds it. Create it while a component initialises. */
+/**
+ * Plays the one step of a motion that the teacher has chosen, and holds it. Create it while a component initialises.
+ *
+ * The server only counts the teacher's presses (`motionStep`). Each picture interprets that count, so stages and
+ * sequence charts follow the same keys.
+ */
 export class Stepper {
   readonly #readStep = getContext<MotionStep | undefined>(CONTEXT);
   readonly #step = $derived(this.#readStep?.());

@@ -13,7 +13,11 @@ import { peersOf } from './peers.ts';
 /** How many keys a picture has if the lesson names none. */
 const UNNAMED_KEYS_MAX = 3;
 
-/** What a node knows during the lesson's current step. It uses nothing that the node itself could not know. */
+/**
+ * What a node knows during the lesson's current step. It uses nothing that the node itself could not know.
+ *
+ * A phone that has reconnected may lack messages. It then counts no replies, and does not say that nothing arrived.
+ */
 export function knowledgeOf(source: KnowledgeSource): Knowledge {
   const { step } = source.activity;
   const latest = latestRequest(source);

@@ -73,6 +73,7 @@ test.each([
   ['join event', 'reference/wire.html#a-students-requests'],
   ['ready-setup', 'reference/wire.html#the-canvas'],
   ['simulate command', 'reference/cli.html#simulate'],
+  ['history checker', 'reference/cli.html#check'],
   ['--share', 'reference/cli.html#quorum-call'],
   ['DATA_DIR', 'operating/configuration.html#storage'],
   ['MongoDB rollback', 'reference/systems/mongodb.html#rollback'],

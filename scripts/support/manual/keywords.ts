@@ -165,6 +165,7 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     '': 'WebSocket protocol, Socket.IO',
     'a-students-requests': 'join event, answer event, operate event, paint event, leave event',
   },
+  'reference/cli.html': { check: 'history checker, linearizability checker' },
   'reference/systems.html': { '': 'simulated databases, supported databases, list' },
   'operating/upgrade.html': { '': 'update, new version, latest' },
 };

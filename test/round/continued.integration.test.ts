@@ -73,6 +73,7 @@ describe('a student who confirms who they are on another phone', () => {
     await painting.healAndReveal();
     await room.pass(1000);
     expect(viewOf(student).results).toHaveLength(budget);
+    expect((await room.settle(student.send('journey', {}))).requests).toHaveLength(budget);
     await painting.move('merge');
     await room.pass(1000);
     const { cell, versions } = viewOf(student).merge;

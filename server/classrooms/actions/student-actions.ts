@@ -1,3 +1,4 @@
+import { isRevealed } from '#shared/round/phases.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import type { Answer } from '#shared/practice/skill.ts';
 import type { OperationRequest, Value } from '#shared/sim/operation.ts';
@@ -11,6 +12,7 @@ import { takeRoundRequest } from '../activities/round-protocol.ts';
 import type { MeetingRecorder } from '../acts/meeting-recorder.ts';
 import type { Participation } from '../acts/participation.ts';
 import { cleanStudentId } from '../state/names.ts';
+import { senderOf } from '../state/own-records.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
@@ -98,8 +100,18 @@ export class StudentActions {
     return takesPart ? this.#takePart(seat, result) : this.#attend(seat, result);
   }
 
-  journey(seat: Seat, request: JourneyRequest): ReturnType<SlowMotions['ownJourney']> {
-    return this.#deps.slowMotions.ownJourney(studentAt(seat), request);
+  async journey(seat: Seat, request: JourneyRequest): ReturnType<SlowMotions['ownJourney']> {
+    return this.#deps.slowMotions.ownJourney(await this.#asSender(studentAt(seat)), request);
+  }
+
+  /** A student who has changed phones, under the ID that their requests in the revealed round have. */
+  async #asSender(student: Student): Promise<Student> {
+    const { roster } = this.#deps;
+    const rounds = this.#deps.rounds();
+    const hasChangedPhones = roster.recordsOf(student.person).length > 1;
+    if (rounds === null || !hasChangedPhones || !isRevealed(rounds.current.phase)) return student;
+    const senders = new Set((await rounds.board.sendersOf(rounds.current, student.cluster)).values());
+    return { ...student, person: senderOf(roster, student.person, (id) => senders.has(id)) };
   }
 
   rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {

@@ -63,10 +63,11 @@ function harmFactsOf({ trip, result, comparison, designHarms }: ShopView): ShopF
   if (trip === null || result === null) return {};
   const harms = comparison === null || comparison === 'failed' ? (designHarms ?? null) : comparison;
   const { kind, unavailable, inconsistent } = revealHeadline(result, trip.design, harms);
+  const wasAnyRetried = Object.values(result.totals).some(({ retried }) => retried !== undefined);
   return {
     gaveErrors: unavailable.length > 0,
     gaveWrongAnswers: inconsistent.length > 0,
-    wasUnharmed: kind === 'unharmed' || kind === 'no-errands',
+    wasUnharmed: (kind === 'unharmed' && !wasAnyRetried) || kind === 'no-errands',
   };
 }
 

@@ -29,7 +29,12 @@
     {#if view !== null}
       {@const { phase, number, content } = view}
       {#if content.result !== null}
-        <ResultScreen result={content.result} {undelivered} {inside} />
+        <ResultScreen
+          result={content.result}
+          hasEarlierVote={content.hasEarlierVote}
+          {undelivered}
+          {inside}
+        />
       {:else if phase === 'predict'}
         <PredictScreen prediction={content.prediction} hasEarlierVote={content.hasEarlierVote} {send} />
       {:else}

@@ -5,6 +5,7 @@
   import OwnReads from '#client/src/features/boards/reads/OwnReads.svelte';
   import { ownHeadline, resultHeadline } from '#client/src/features/boards/reads/texts.ts';
   import Why from '#client/src/features/boards/review/Why.svelte';
+  import { t as voteText } from '../question/messages.ts';
   import { t as roundText } from '../round/messages.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
   import UndeliveredNotice from '../round/UndeliveredNotice.svelte';
@@ -13,9 +14,10 @@
   type Props = {
     readonly result: NonNullable<OwnReadsView['result']>;
     readonly undelivered?: readonly ReadsRequest[];
+    readonly hasEarlierVote?: boolean | undefined;
     readonly inside: Snippet;
   };
-  const { result, undelivered = [], inside }: Props = $props();
+  const { result, undelivered = [], hasEarlierVote = false, inside }: Props = $props();
 
   const own = $derived(ownHeadline(result));
   const right = $derived(rightPredictionOf(result.summary));
@@ -38,6 +40,8 @@
   <UndeliveredNotice requests={undelivered.map(nameOf)} />
   {#if right !== null && result.prediction !== null}
     <p class="text-s text-strong">{t(result.prediction === right ? 'own.right' : 'own.wrong')}</p>
+  {:else if hasEarlierVote}
+    <p class="text-s">{voteText('earlierVote')}</p>
   {/if}
   {#if result.reads.length > 0}<OwnReads {result} summary={result.summary} />{/if}
   {#if !hasNoneArrived}<div class="text-s"><Why reasons={result.reasons} /></div>{/if}

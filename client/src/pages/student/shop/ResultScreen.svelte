@@ -12,6 +12,7 @@
   import Button from '#client/src/ui/Button.svelte';
   import { narrate } from '#client/src/ui/narration.ts';
   import { t as studentText } from '../messages.ts';
+  import { t as voteText } from '../question/messages.ts';
   import { t as roundText } from '../round/messages.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
   import UndeliveredNotice from '../round/UndeliveredNotice.svelte';
@@ -44,7 +45,8 @@
 
 {#if comparison !== null}
   {@const { harms, costs } = comparison}
-  {@const { text, tone, detail } = ownScoreText(scoresOf(harms, costs), design, trip.design)}
+  {@const { text: score, tone, detail } = ownScoreText(scoresOf(harms, costs), design, trip.design)}
+  {@const text = content.hasEarlierVote === true ? voteText('earlierVote') : score}
   {@const change = changeHeadline(harms, costs)}
   <RoundFrame
     isResult

@@ -13,6 +13,7 @@
   import { loadForSeat } from '#client/src/features/story/story-loader.svelte.ts';
   import VoteChart from '#client/src/ui/VoteChart.svelte';
   import { vibrate } from '../../state/attention.ts';
+  import { t as voteText } from '../../question/messages.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
   import { t } from './messages.ts';
@@ -37,7 +38,8 @@
   const note = $derived.by(() => {
     if (vote !== null) {
       const system = comparison?.runs[voting.mine ?? -1]?.system;
-      if (system === undefined) return t('choose');
+      if (system === undefined)
+        return voting.openQuestion?.hasEarlierVote === true ? voteText('earlierVote.open') : t('choose');
       return voting.progress === null ? t('chosen', { system: policyName(system) ?? system }) : t('sending');
     }
     const latest = choices.at(-1);

@@ -2,6 +2,7 @@
   import { MERGE_RULES } from '#shared/boards/canvas/merge/model.ts';
   import { t as mergeText } from '#client/src/features/boards/canvas/merge/messages.ts';
   import { ruleVoteOf } from '#client/src/features/boards/canvas/merge/rule-vote.ts';
+  import { t as voteText } from '../../question/messages.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';
   import type { MergeProps } from './merge-props.ts';
   import { t } from './messages.ts';
@@ -16,6 +17,7 @@
   const mine = $derived(isOpen ? voting.mine : (vote?.mine ?? null));
   const status = $derived.by(() => {
     if (!isOpen) return t(voting.lost === null ? 'vote.closed' : 'vote.lost');
+    if (mine === null && voting.openQuestion?.hasEarlierVote === true) return voteText('earlierVote.open');
     if (mine === null) return t('vote.stake', { count: merge.cost.open });
     return t(voting.progress === null ? 'vote.saved' : 'status.sending');
   });

@@ -41,7 +41,8 @@ function innermost(issue: BaseIssue<unknown>): { readonly path: string; readonly
 /** Why a text is no JSON, with the line where that was noticed if the parser tells the place. */
 export function explainSyntax(error: unknown, text: string): string {
   if (text.startsWith('{"chain":')) return 'it is a recording: play it with `replay`';
-  const message = error instanceof Error ? error.message : 'unreadable';
+  // The parser may quote several lines of the text.
+  const message = error instanceof Error ? error.message.replace(/\s+/g, ' ') : 'unreadable';
   const place = /at position (\d+)/.exec(message)?.[1];
   const line = place === undefined ? '' : ` in line ${text.slice(0, Number(place)).split('\n').length}`;
   return `it is not JSON${line}: ${message}`;

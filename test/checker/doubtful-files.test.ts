@@ -181,6 +181,13 @@ describe('what is ambiguous is refused with its line', () => {
     expect(() => judged(jsonLines(events))).toThrow(`line 2: ${message}`);
   });
 
+  test('a field that is given twice, which colons and quotes in a string are not', () => {
+    const read = (fields: string) =>
+      `${jsonLines([first])}\n{"op":"read","key":"x","call":2,"ret":3,${fields}}`;
+    expect(() => judged(read('"out":2,"out":1'))).toThrow('line 2: has two fields with the same name');
+    expect(judged(read(`"out":${JSON.stringify([{ 'a":': '\\' }, ':'])}`)).verdict).toBe('violated');
+  });
+
   test('but a repeated result, an acknowledgement and an unknown outcome are not ambiguous', () => {
     const lines = [
       { ...first, out: 'OK' },

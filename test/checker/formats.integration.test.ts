@@ -32,10 +32,7 @@ describe('distinct values stay distinct', () => {
     ['"Key":"x"', 'line 2: unknown field Key; the fields are client, op, key, '],
     ['"return":4', 'line 2: unknown field return'],
     ['"__proto__":4', 'line 2: unknown field __proto__'],
-    [
-      '"call":1766520000123456789',
-      'line 2: call: 1766520000123456789 has too many digits to compare exactly',
-    ],
+    ['"ret":1766520000123456789', 'line 2: ret: 1766520000123456789 has too many digits to compare exactly'],
     [`"value":${'['.repeat(101)}${']'.repeat(101)}`, 'line 2: is nested more than 100 levels deep'],
     [`"value":${'['.repeat(100_000)}${']'.repeat(100_000)}`, 'line 2: is nested more than 100 levels deep'],
   ])('an invalid line is rejected with its number (%#)', (field, message) => {

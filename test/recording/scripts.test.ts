@@ -325,6 +325,7 @@ describe('what is wrong is named', () => {
 
   test('what is no JSON is told with its line', () => {
     expect(() => parseScript('{\r\n  "seed": 1,\r\n}')).toThrow('it is not JSON in line 3: ');
+    expect(() => parseScript('{\n  "seed": NaN,\n  "nodes": 3\n}')).toThrow(/^it is not JSON.*NaN.*$/);
   });
 
   test('the line ends of other machines do no harm', () => {

@@ -54,7 +54,7 @@ test('a lesson that students could not play is refused', () => {
   const write = (subject: string) => () => exportScorm(built, subject, root);
   expect(write('05-both-said')).toThrow('no such course, lesson or file');
   expect(write('constructor')).toThrow('no such course, lesson or file');
-  expect(write(lessonFile('{'))).toThrow('is not valid JSON');
+  expect(write(lessonFile('{\n"a": 1,\n}'))).toThrow('it is not JSON in line 3');
   expect(write(lessonFile(JSON.stringify({ ...SHORT_LESSON, expected: 1 })))).toThrow(
     'lesson.json: lesson.expected',
   );

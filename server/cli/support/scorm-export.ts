@@ -18,6 +18,7 @@ import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
 import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { inScope } from '#shared/text/scope.ts';
 import { builtInLanguages } from '#translations';
+import { explainSyntax } from '#shared/simulate/explain.ts';
 import { readInput } from './input.ts';
 import { ProgramError, reasonOf } from './program.ts';
 
@@ -117,8 +118,9 @@ function homeworkOf(subject: string, language: string | undefined): Homework {
 
 /** A lesson that cannot be played is refused here, before any student opens it. */
 function ownHomework(file: string, language: string | undefined): Homework {
+  const text = readInput(file);
   try {
-    const given: unknown = JSON.parse(readInput(file));
+    const given: unknown = JSON.parse(text);
     const lesson = parseLesson(given);
     checkLesson(lesson);
     const json = JSON.stringify(withVersion(withoutNotes(given as object)));
@@ -127,8 +129,7 @@ function ownHomework(file: string, language: string | undefined): Homework {
     const languages = [lesson.language ?? SOURCE_LANGUAGE, ...Object.keys(lesson.translations ?? {})];
     return { id: lesson.id, title, assignment: `file=${data}`, languages };
   } catch (error) {
-    if (error instanceof SyntaxError)
-      throw new ProgramError(2, `${file}: is not valid JSON: ${error.message}`);
+    if (error instanceof SyntaxError) throw new ProgramError(2, `${file}: ${explainSyntax(error, text)}`);
     throw error instanceof LessonError ? new ProgramError(2, `${file}: ${error.message}`) : error;
   }
 }

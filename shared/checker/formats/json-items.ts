@@ -1,4 +1,5 @@
 import { isDeeper, type Json } from '#shared/base/json.ts';
+import { keysOf } from '#shared/base/table.ts';
 import { HistoryError } from '../history.ts';
 import type { Fields } from './history-event.ts';
 import { DEPTH_MAX, checkItemCount } from './limits.ts';
@@ -43,7 +44,28 @@ function itemOf(json: string, line: number): Item {
   }
   if (isDeeper(value, DEPTH_MAX))
     throw new HistoryError(line, `is nested more than ${DEPTH_MAX} levels deep`);
+  // `JSON.parse` silently keeps the last of two fields with one name.
+  if (fieldsWritten(json) > fieldsIn(value))
+    throw new HistoryError(line, 'has two fields with the same name');
   return { line, value: value as Fields };
+}
+
+/** In valid JSON, each colon outside a string follows the name of a field. */
+function fieldsWritten(json: string): number {
+  let count = 0;
+  for (let position = 0; position < json.length; position++) {
+    if (json[position] === '"') position = endOfString(json, position) - 1;
+    else if (json[position] === ':') count++;
+  }
+  return count;
+}
+
+function fieldsIn(value: Json | undefined): number {
+  if (typeof value !== 'object' || value === null) return 0;
+  if (Array.isArray(value))
+    return (value as readonly Json[]).reduce((count: number, item) => count + fieldsIn(item), 0);
+  const fields = value as Fields;
+  return keysOf(fields).reduce((count, name) => count + 1 + fieldsIn(fields[name]), 0);
 }
 
 /**

@@ -3,9 +3,7 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   'connection.no-room': 'There is no class with this code.',
   'connection.not-allowed': 'This link or device doesn’t have access.',
-  'connection.reload': 'There is a newer version of this page. Please reload.',
   'connection.ended': 'This class has ended.',
-  'connection.crowded': 'The server is full at the moment. Trying again…',
 
   'gone.superseded': 'You opened this class in another tab or device.',
   'gone.removed': 'Your teacher removed you from this class.',

@@ -25,7 +25,7 @@ export function withoutField(message: string): string {
 }
 
 type RefusedConnection = {
-  readonly reason: ConnectionRefusal;
+  readonly reason: Exclude<ConnectionRefusal, 'crowded' | 'reload'>;
   readonly closed?: { readonly obstacle: ResumeError | null };
 };
 

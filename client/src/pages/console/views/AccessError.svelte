@@ -19,7 +19,7 @@
 
   /** Explains why the console cannot be opened, and what to do. */
   type Props = {
-    readonly why: 'no-room' | 'no-key' | 'wrong-key' | 'ended' | 'reload';
+    readonly why: 'no-room' | 'no-key' | 'wrong-key' | 'ended';
     readonly code: string;
     /** Called with the key that the user enters. */
     readonly onkey?: (secret: string) => void;
@@ -37,7 +37,6 @@
       'no-key': t('accessError.noSecretTitle'),
       'wrong-key': t('accessError.wrongTitle'),
       ended: resumeError === null ? t('accessError.endedTitle') : refusalText('cannotResume'),
-      reload: t('accessError.reloadTitle'),
     }[why],
   );
   const text = $derived(
@@ -49,7 +48,6 @@
         resumeError === null
           ? t('accessError.ended')
           : `${resumeErrorText(resumeError)} ${t(`accessError.remedy.${resumeError.kind}`, { id: closed?.recording ?? 'ID' })}`,
-      reload: t('accessError.reload'),
     }[why],
   );
   const asksKey = $derived(why === 'no-key' || why === 'wrong-key');
@@ -86,9 +84,6 @@
       </form>
       <RecoverLink classId={() => classIdOf(code)} onrecovered={({ secret }) => onkey(secret)} />
     {/if}
-    {#if why === 'reload'}<Button tone="primary" wide onclick={() => location.reload()}
-        >{t('accessError.reloadButton')}</Button
-      >{/if}
     {#if replay !== null}
       <Button href={storyPath(classroomOf(replay))} tone="primary" wide>{t('accessError.replay')}</Button>
       {#if !isSolo}<Button href={classPath(classroomOf(replay))} wide>{t('accessError.manage')}</Button>{/if}

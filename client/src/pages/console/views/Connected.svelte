@@ -117,7 +117,7 @@
   {:else if status.kind === 'refused'}
     {#if status.reason === 'not-allowed'}
       <AccessError why="wrong-key" {code} {onkey} />
-    {:else if status.reason === 'no-room' || status.reason === 'ended' || status.reason === 'reload'}
+    {:else}
       <AccessError
         why={status.reason}
         {code}

@@ -1,6 +1,5 @@
 <script lang="ts">
   import NotMeButton from '#client/src/features/shared-browser/NotMeButton.svelte';
-  import { t as common } from '#client/src/text/messages.ts';
   import { PRODUCT_NAME } from '#client/src/text/product.ts';
   import { goneText } from '#client/src/text/refusals/refusal-text.ts';
   import { t } from '../messages.ts';
@@ -33,8 +32,6 @@
       <Button tone="primary" size="l" wide onclick={() => student.useHere()}>{t('gone.comeBack')}</Button>
     {:else if reason === 'removed' || reason === 'not-allowed'}
       <Button tone="primary" size="l" wide onclick={joinAgain}>{t('gone.joinAgain')}</Button>
-    {:else if reason === 'reload'}
-      <Button tone="primary" size="l" wide onclick={() => location.reload()}>{common('reload')}</Button>
     {:else if reason === 'ended'}
       {#await myClass() then { default: MyClass }}
         <MyClass code={student.code} isOver />

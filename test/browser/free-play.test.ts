@@ -212,3 +212,14 @@ test('on Cassandra, the wall names a stale read and a failed QUORUM read for as 
   await wall.getByRole('heading', { name: 'The QUORUM read at n1 failed.' }).waitFor();
   await expectAccessible(phone);
 });
+
+test('Free play in the live class’s menu starts free play, and not the round again', async () => {
+  const opened = await stage.open({ system: 'etcd', workload: 'canvas', nodes: 5 });
+  const ana = await join(opened.origin, opened.room.code, 'Ana');
+  const teacher = await opened.page(opened.room.consoleUrl, LAPTOP);
+  await fromMenu(teacher, 'Free play');
+  const dialog = teacher.getByRole('dialog', { name: 'Free play' });
+  await stage.clock.request(() => dialog.getByRole('button', { name: 'Start free play' }).click());
+  await stage.clock.until('the next act', () => ana.line.all('part').at(-1).act === 2);
+  expect(ana.line.all('seat').at(-1)).toMatchObject({ system: 'etcd', workload: 'key-value' });
+});

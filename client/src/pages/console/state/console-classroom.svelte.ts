@@ -29,6 +29,7 @@ export type Overlay =
   | 'links'
   | 'keys'
   | 'act'
+  | 'free-play'
   | 'ask'
   | 'case'
   | 'extra-time'

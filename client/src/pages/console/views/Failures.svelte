@@ -25,7 +25,7 @@
 <Refused commands={cues} control="merge" />
 <Refused commands={cues} control="round" />
 <Refused commands={classroom.course} control={NEXT_LESSON} />
-{#if classroom.overlay !== 'act' && classroom.overlay !== 'groups'}<Refused
+{#if classroom.overlay !== 'act' && classroom.overlay !== 'free-play' && classroom.overlay !== 'groups'}<Refused
     commands={cues}
     control="act"
   />{/if}

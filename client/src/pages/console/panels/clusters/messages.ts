@@ -4,6 +4,7 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   next: 'Change system',
   start: 'Start this system',
+  startFreePlay: 'Start free play',
   ready: 'Or start a ready round',
   starting: 'Starting…',
   text: 'The class moves to a new cluster; nobody has to rejoin. This run’s recording is kept.',

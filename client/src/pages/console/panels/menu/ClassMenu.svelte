@@ -69,7 +69,7 @@
       {@render opens('ask', t('menu.ask'))}
       <Button onclick={() => classroom.chooseCase(null)}>{quizText('askCase')}</Button>
       {#if lesson === null}
-        {@render opens('act', frameText('freePlay'))}
+        {@render opens('free-play', frameText('freePlay'))}
         {#if canRegroup}{@render opens('groups', groupsMove(clusterConsole).label)}{/if}
         {#if !isSolo && !hasChallenge}<Button onclick={startChallenge}>{t('menu.challenge')}</Button>{/if}
       {:else}

@@ -2,7 +2,6 @@ import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { latestOperation, nodeOf, operate, PHONE, Stage, type BrowserClass } from '../support/browser.ts';
-import { openSinceBefore } from '../support/earlier-pages.ts';
 import { leaveOpen } from '../support/left-open.ts';
 
 /** The engine of version 0.1. */
@@ -13,11 +12,11 @@ describe('a class of version 0.1 that is open while the server is updated', () =
   const left = leaveOpen('etcd', stage.server.dataDir);
 
   /** The phone of somebody who has a seat. */
-  function phoneOf(lesson: BrowserClass, name: string, prepare?: typeof openSinceBefore): Promise<Page> {
+  function phoneOf(lesson: BrowserClass, name: string): Promise<Page> {
     const token = left.students.find((student) => student.name === name)?.token ?? '';
     const seat = { name: `quorum-call:seat:${left.code.replace('-', '')}`, value: token };
     const storageState = { cookies: [], origins: [{ origin: lesson.origin, localStorage: [seat] }] };
-    return lesson.page(lesson.room.joinUrl, { ...PHONE, storageState }, prepare);
+    return lesson.page(lesson.room.joinUrl, { ...PHONE, storageState });
   }
 
   const holds = (page: Page, value: string): Promise<void> =>
@@ -27,12 +26,9 @@ describe('a class of version 0.1 that is open while the server is updated', () =
       .first()
       .waitFor();
 
-  test('asks its pages of that version to reload, and goes on at the new ones', async () => {
+  test('goes on at its students’ phones, at new ones, on the console and on the wall', async () => {
     const lesson = stage.enter(left);
-    const ada = await phoneOf(lesson, 'Ada', openSinceBefore);
-    await ada.getByText('A newer version of this page is on the server.').waitFor();
-    await ada.context().unrouteAll();
-    await ada.reload();
+    const ada = await phoneOf(lesson, 'Ada');
     await expect.poll(() => nodeOf(ada)).toBe(left.students.find(({ name }) => name === 'Ada').node);
 
     const grace = await phoneOf(lesson, 'Grace');

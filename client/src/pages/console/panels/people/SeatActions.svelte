@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { joinSentences } from '#shared/text/lists.ts';
   import { t } from './messages.ts';
   import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
   import type { RosterRow } from '../../state/roster.ts';
@@ -23,9 +24,13 @@
   const sharer = $derived(sharers.find(({ person }) => person === chosen) ?? sharers[0] ?? null);
   const who = $derived({ node: row.node, ...(sharer === null ? {} : { person: sharer.person }) });
   const ownName = $derived(sharer?.name ?? row.name);
-  const removeText = $derived(sharer === null ? t('removeText') : t('removeOneText'));
+  const removeText = $derived(withLockNotice(sharer === null ? t('removeText') : t('removeOneText')));
   let renaming = $state(false);
   let name = $state('');
+
+  function withLockNotice(text: string): string {
+    return clusterConsole.class?.locked === true ? joinSentences(text, t('unlockFirst')) : text;
+  }
 
   function startRenaming(): void {
     name = ownName ?? '';
@@ -57,7 +62,7 @@
   async function send(kind: 'remove' | 'block'): Promise<void> {
     const [called, isShared] = [ownName ?? row.node, sharer !== null];
     if (!(await clusterConsole.commands.people(control, { kind, ...who }))) return;
-    const removed = t(isShared ? 'removedOne' : 'removed', { name: called });
+    const removed = withLockNotice(t(isShared ? 'removedOne' : 'removed', { name: called }));
     if (kind === 'remove') toasts.show(removed, 'plain', null, called);
     else reportBlock(called);
     onclose();

@@ -50,6 +50,7 @@ export const t = defineMessages({
   removeOneText: 'The other students keep the node. The student keeps their marks and can join again.',
   removed: '{name} was removed and can join again. A bot has taken over the node.',
   removedOne: '{name} was removed and can join again. The other students keep the node.',
+  unlockFirst: 'The class is locked, so you must unlock it before they can join.',
   block: 'Block',
   blockText: 'Removes the student and keeps this browser out until you unblock it. Their marks are kept.',
   blocked: '{name} was blocked in this browser.',

@@ -246,7 +246,7 @@ test('the private link of an ended class gives another browser its key', async (
   await consolePage.getByRole('heading', { name: 'The class has ended' }).waitFor();
   const other = await opened.page(opened.room.consoleUrl, LAPTOP);
   await other.waitForURL((url) => url.hash === '');
-  await expect
-    .poll(() => other.evaluate(() => Object.values(localStorage) as string[]))
-    .toContain(opened.room.secret);
+  await other.getByRole('link', { name: 'Marks and downloads' }).click();
+  await other.getByRole('link', { name: 'Settings' }).click();
+  await button(other, 'Delete class').waitFor();
 });

@@ -60,8 +60,13 @@ export type CanvasView = CanvasRound & {
   readonly regions?: RegionsView;
 };
 
+/**
+ * In an act with the canvas: the round's phase, picture and budget, the class's votes about it, the progress of its
+ * merge, and at its end the same strokes on three systems. In Three regions, also the task, the votes for each plan,
+ * and what each plan does. After the reveal, `finalResults` has the stored result as soon as the recording no longer
+ * shows it. In a what-if, `whatIf.result` compares the round with the earlier one.
+ */
 export const CANVAS_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({ act: Count, canvas: uncheckedSchema<CanvasView>() }),
-  text: "In an act with the canvas: the round's phase, picture and budget, the class's votes about it, the progress of its merge, and at its end the same strokes on three systems. In Three regions, also the task, the votes for each plan, and what each plan does. After the reveal, `finalResults` has the stored result as soon as the recording no longer shows it. In a what-if, `whatIf.result` compares the round with the earlier one.",
 } as const satisfies ServerEvent;

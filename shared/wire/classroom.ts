@@ -146,13 +146,17 @@ export type ActClusterSummary = v.InferOutput<typeof ActClusterSummary>;
 /** Events about all of a classroom's clusters. */
 const CLASSROOM_EVENTS = {
   client: {
+    /** An instruction for the whole class: its acts, questions, lesson, decisions or wall. */
     cue: {
       roles: ['instructor'],
       schema: v.strictObject({ ref: RequestId, cue: Cue }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: 'An instruction for the whole class: its acts, questions, lesson, decisions or wall.',
     },
+    /**
+     * Sends a command to every cluster of the act. Refused if none of them accepts it. `undo` identifies a fault by its
+     * number within one cluster, so it works only with `command`.
+     */
     everywhere: {
       roles: ['instructor'],
       schema: v.strictObject({ ref: RequestId, command: InstructorCommand }),
@@ -165,28 +169,36 @@ const CLASSROOM_EVENTS = {
         Refusal,
       ]),
       limit: { perSecond: 10, burst: 30 },
-      text: 'Sends a command to every cluster of the act. Refused if none of them accepts it. `undo` identifies a fault by its number within one cluster, so it works only with `command`.',
     },
+    /**
+     * Switches to another cluster of the act or, with null, to the first one on the wall. That cluster's `recording`
+     * follows.
+     */
     look: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ cluster: v.nullable(RecordingId) }),
       reply: Reply({}),
       limit: { perSecond: 5, burst: 10 },
-      text: "Switches to another cluster of the act or, with null, to the first one on the wall. That cluster's `recording` follows.",
     },
+    /**
+     * Asks for a new `recording` that starts from the present state, for a page that has fallen behind or whose replay
+     * differs. The connection stays open.
+     */
     resync: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({}),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 3 },
-      text: 'Asks for a new `recording` that starts from the present state, for a page that has fallen behind or whose replay differs. The connection stays open.',
     },
+    /**
+     * Stops `entries` and `clock` until the next `recording`, which `resync` asks for. It is for a page that already
+     * replays the same cluster from another connection.
+     */
     mute: {
       roles: ['screen'],
       schema: v.strictObject({}),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 3 },
-      text: 'Stops `entries` and `clock` until the next `recording`, which `resync` asks for. It is for a page that already replays the same cluster from another connection.',
     },
   },
   server: {
@@ -211,16 +223,23 @@ const CLASSROOM_EVENTS = {
     'slow-motion': SLOW_MOTION_EVENT,
     ending: ENDING_EVENT,
     revision: REVISION_EVENT,
+    /** The language that the instructor has chosen for the wall and console, or null. */
     language: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ language: v.nullable(LanguageTag) }),
-      text: 'The language that the instructor has chosen for the wall and console, or null.',
     },
+    /**
+     * The server that owns the class, when several servers share classes, and whether instructors may `kill` it. A new
+     * name means that the class has failed over.
+     */
     owner: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ name: v.string(), killable: v.boolean() }),
-      text: 'The server that owns the class, when several servers share classes, and whether instructors may `kill` it. A new name means that the class has failed over.',
     },
+    /**
+     * The full state of the classroom's acts and clusters, at most four times a second. A connection whose query has
+     * `classroom=deltas` gets it once, and `classroom-delta` from then on.
+     */
     classroom: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({
@@ -247,12 +266,14 @@ const CLASSROOM_EVENTS = {
         past: v.array(v.array(ActResult)),
         ended: v.boolean(),
       }),
-      text: "The full state of the classroom's acts and clusters, at most four times a second. A connection whose query has `classroom=deltas` gets it once, and `classroom-delta` from then on.",
     },
+    /**
+     * What has changed in `classroom` since this connection last got either event. Sent only if the query has
+     * `classroom=deltas`. `patch` in `shared/base/delta.ts` applies it.
+     */
     'classroom-delta': {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ delta: uncheckedSchema<Delta>() }),
-      text: 'What has changed in `classroom` since this connection last got either event. Sent only if the query has `classroom=deltas`. `patch` in `shared/base/delta.ts` applies it.',
     },
   },
 } as const satisfies Contract;

@@ -22,6 +22,10 @@ export const DECISION_CUES = [
 
 const Students = v.array(v.strictObject({ name: v.string(), node: Name }));
 
+/**
+ * The time limit for decisions by hand, who has one open, and who has been replaced by the rule. Sent only in acts with
+ * such decisions.
+ */
 export const DECIDING_EVENT = {
   roles: ['instructor'],
   schema: v.strictObject({
@@ -30,13 +34,15 @@ export const DECIDING_EVENT = {
     waitingFor: Students,
     sittingOut: Students,
   }),
-  text: 'The time limit for decisions by hand, who has one open, and who has been replaced by the rule. Sent only in acts with such decisions.',
 } as const satisfies ServerEvent;
 
+/**
+ * Every student who is present, and whether they have been given extra time. Sent only in lessons and in acts with
+ * decisions by hand.
+ */
 export const EXTRA_TIME_EVENT = {
   roles: ['instructor'],
   schema: v.strictObject({
     students: v.array(v.strictObject({ person: PersonId, name: v.string(), isGiven: v.boolean() })),
   }),
-  text: 'Every student who is present, and whether they have been given extra time. Sent only in lessons and in acts with decisions by hand.',
 } as const satisfies ServerEvent;

@@ -9,31 +9,34 @@ import { Reply } from './refusals.ts';
 /** Students' events in a cluster whose decisions are made by hand. */
 export const DECISION_EVENTS = {
   client: {
+    /** Makes the open decision of the student's node. Refused if it is over, already made, or has no such option. */
     decide: {
       roles: ['student'],
       schema: v.strictObject({ ref: RequestId, decision: DecisionId, option: Name }),
       reply: Reply({}),
       limit: { perSecond: 5, burst: 15 },
-      text: "Makes the open decision of the student's node. Refused if it is over, already made, or has no such option.",
     },
+    /** Lets the student decide again, after they missed two decisions in a row and the rule took over. */
     rejoin: {
       roles: ['student'],
       schema: v.strictObject({}),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 5 },
-      text: 'Lets the student decide again, after they missed two decisions in a row and the rule took over.',
     },
   },
   server: {
+    /**
+     * The open decision of the student's node, whole whenever it changes. Sent only in acts with decisions by hand. The
+     * type is in `shared/teaching/decisions/decision-view.ts`.
+     */
     turn: {
       roles: ['student'],
       schema: v.strictObject({ act: Count, turn: uncheckedSchema<Turn>() }),
-      text: "The open decision of the student's node, whole whenever it changes. Sent only in acts with decisions by hand. The type is in `shared/teaching/decisions/decision-view.ts`.",
     },
+    /** The decisions of the student's node and what came of them, for each round that the lesson has debriefed. */
     moves: {
       roles: ['student'],
       schema: v.strictObject({ rounds: uncheckedSchema<readonly OwnRound[]>() }),
-      text: "The decisions of the student's node and what came of them, for each round that the lesson has debriefed.",
     },
   },
 } as const satisfies Contract;

@@ -41,8 +41,11 @@ export const Ending = v.object({
 });
 export type Ending = v.InferOutput<typeof Ending>;
 
+/**
+ * What the class learned, lesson by lesson. Sent once the class has ended, and again when the podium is switched on or
+ * off. `GET /api/classrooms/CODE/ending` has the same, always without the podium.
+ */
 export const ENDING_EVENT = {
   roles: ['instructor', 'screen'],
   schema: Ending,
-  text: 'What the class learned, lesson by lesson. Sent once the class has ended, and again when the podium is switched on or off. `GET /api/classrooms/CODE/ending` has the same, always without the podium.',
 } as const satisfies ServerEvent;

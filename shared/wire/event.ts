@@ -15,14 +15,12 @@ export interface ClientEvent {
   readonly schema: v.GenericSchema;
   readonly reply: v.GenericSchema;
   readonly limit: Limit;
-  readonly text: string;
 }
 
 /** One event from the server to a browser. */
 export interface ServerEvent {
   readonly roles: readonly Role[];
   readonly schema: v.GenericSchema;
-  readonly text: string;
 }
 
 /** The events that one kind of page sends and receives. A page loads only its own contract's schemas. */
@@ -43,12 +41,11 @@ export const StudentId = v.pipe(v.string(), v.maxLength(STUDENT_ID_MAX));
 export const uncheckedSchema = <T>(): v.GenericSchema<unknown, T> =>
   v.custom<T>((value) => typeof value === 'object' && value !== null);
 
-/** The last event that any page receives. */
+/** The last event on a socket, with the reason. A page reconnects automatically only after `draining`. */
 export const GONE = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({
     reason: v.picklist(['superseded', 'removed', 'blocked', 'ended', 'draining', 'rotated', 'flooding']),
     retryAfterMs: v.nullable(Count),
   }),
-  text: 'The last event on a socket, with the reason. A page reconnects automatically only after `draining`.',
 } as const satisfies ServerEvent;

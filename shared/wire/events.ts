@@ -34,12 +34,15 @@ export type Hello = v.InferOutput<typeof Hello>;
 export const CLIENT_EVENTS = {
   ...STUDENT_EVENTS.client,
   ...WATCHER_EVENTS.client,
+  /**
+   * Changes nothing and is answered at once, so that a page can tell a stalled connection from a quiet class or a slow
+   * request. `slowAfterMs` is the setting `SLOW_AFTER_MS`.
+   */
   ping: {
     roles: ['student', 'instructor', 'screen'],
     schema: v.strictObject({}),
     reply: Reply({ slowAfterMs: Count }),
     limit: { perSecond: 5, burst: 20 },
-    text: 'Changes nothing and is answered at once, so that a page can tell a stalled connection from a quiet class or a slow request. `slowAfterMs` is the setting `SLOW_AFTER_MS`.',
   },
 } as const satisfies Record<string, ClientEvent>;
 

@@ -11,8 +11,11 @@ const FateNotice = v.strictObject({
 });
 export type FateNotice = v.InferOutput<typeof FateNotice>;
 
+/**
+ * In free play, what became of the node's last writes before the latest heal, and of those that were lost; oldest
+ * first. It is not sent before there is one, and does not change during a partition.
+ */
 export const FATES_EVENT = {
   roles: ['student'],
   schema: v.strictObject({ act: Count, writes: v.array(FateNotice) }),
-  text: "In free play, what became of the node's last writes before the latest heal, and of those that were lost; oldest first. It is not sent before there is one, and does not change during a partition.",
 } as const satisfies ServerEvent;

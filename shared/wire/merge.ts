@@ -50,8 +50,11 @@ export type MergeView = { readonly number: number; readonly cluster: string; rea
     })
 );
 
+/**
+ * The class's merge: the tally of its proposals, what was written, or what the system has discarded. Sent only in acts
+ * that have had one.
+ */
 export const MERGE_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({ act: Count, merge: v.nullable(uncheckedSchema<MergeView>()) }),
-  text: "The class's merge: the tally of its proposals, what was written, or what the system has discarded. Sent only in acts that have had one.",
 } as const satisfies ServerEvent;

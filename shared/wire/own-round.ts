@@ -19,19 +19,19 @@ export type OwnRoundView<B extends RoundBoardId = RoundBoardId> = RoundInfo<B> &
 /** A student's part in a round on any board but the canvas. */
 export const OWN_ROUND_EVENTS = {
   client: {
+    /** A request that the round's board defines. Repeating it has no effect. */
     'round-request': {
       roles: ['student'],
       schema: v.strictObject({ act: Count, round: Count, request: uncheckedSchema<object>() }),
       reply: Reply({}),
       limit: { perSecond: 10, burst: 30 },
-      text: "A request that the round's board defines. Repeating it has no effect.",
     },
   },
   server: {
+    /** Like `round`, with the student's own part. */
     'own-round': {
       roles: ['student'],
       schema: v.strictObject({ act: Count, round: uncheckedSchema<OwnRoundView>() }),
-      text: "Like `round`, with the student's own part.",
     },
   },
 } as const satisfies Contract;

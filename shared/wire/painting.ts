@@ -56,20 +56,30 @@ export type PaintingView = Pick<CanvasRound, 'phase' | 'picture' | 'budget' | 'i
 /** A student's part in the shared canvas. */
 export const PAINTING_EVENTS = {
   client: {
+    /**
+     * Sends a `reserve` of a cell to the student's node. Cells count from 0, row by row. Repeating it has no effect.
+     * Refused outside the grid, the round or the student's budget.
+     */
     paint: {
       roles: ['student'],
       schema: v.strictObject({ picture: Count, cell: Count }),
       reply: Reply({}),
       limit: { perSecond: 10, burst: 30 },
-      text: "Sends a `reserve` of a cell to the student's node. Cells count from 0, row by row. Repeating it has no effect. Refused outside the grid, the round or the student's budget.",
     },
+    /**
+     * Chooses a version of the cell in `painting.merge`. The choice is stored, and can be changed until both have
+     * chosen. Equal choices settle the cell, and different ones are written concurrently.
+     */
     'merge-cell': {
       roles: ['student'],
       schema: v.strictObject({ picture: Count, cell: Count, keep: v.string() }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: 'Chooses a version of the cell in `painting.merge`. The choice is stored, and can be changed until both have chosen. Equal choices settle the cell, and different ones are written concurrently.',
     },
+    /**
+     * In Three regions: the links that the student would cut. It replaces their earlier plan for this picture, and is
+     * refused outside the phase `predict`. The first task allows one cut.
+     */
     plan: {
       roles: ['student'],
       schema: v.strictObject({
@@ -78,26 +88,34 @@ export const PAINTING_EVENTS = {
       }),
       reply: Reply({}),
       limit: { perSecond: 5, burst: 15 },
-      text: 'In Three regions: the links that the student would cut. It replaces their earlier plan for this picture, and is refused outside the phase `predict`. The first task allows one cut.',
     },
+    /**
+     * Crashes or restarts the student's own node, in the phase `drop-out`. Repeating it has no effect. A node can be
+     * switched once in three seconds.
+     */
     'switch-node': {
       roles: ['student'],
       schema: v.strictObject({ isOn: v.boolean() }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: "Crashes or restarts the student's own node, in the phase `drop-out`. Repeating it has no effect. A node can be switched once in three seconds.",
     },
   },
   server: {
+    /**
+     * In the canvas's phase `compare`, once its replays have ended: the picture on three systems, and what each did
+     * with the student's own strokes.
+     */
     'own-comparison': {
       roles: ['student'],
       schema: v.strictObject({ comparison: uncheckedSchema<OwnComparison>() }),
-      text: "In the canvas's phase `compare`, once its replays have ended: the picture on three systems, and what each did with the student's own strokes.",
     },
+    /**
+     * In an act with the canvas: the round, after the reveal the fates of the student's own strokes and the class's
+     * `conclusion`, and in a merge their rival, the cell to choose for, and what the class's rule cost them.
+     */
     painting: {
       roles: ['student'],
       schema: v.strictObject({ act: Count, painting: uncheckedSchema<PaintingView>() }),
-      text: "In an act with the canvas: the round, after the reveal the fates of the student's own strokes and the class's `conclusion`, and in a merge their rival, the cell to choose for, and what the class's rule cost them.",
     },
   },
 } as const satisfies Contract;

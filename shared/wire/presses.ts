@@ -34,8 +34,11 @@ export const Seen = v.strictObject({
 });
 export type Seen = v.InferOutput<typeof Seen>;
 
+/**
+ * Counts the presses that the class has accepted from all consoles. Send it back in `seen`, so that a late press is
+ * refused.
+ */
 export const REVISION_EVENT = {
   roles: ['instructor'],
   schema: Revision,
-  text: 'Counts the presses that the class has accepted from all consoles. Send it back in `seen`, so that a late press is refused.',
 } as const satisfies ServerEvent;

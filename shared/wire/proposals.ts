@@ -6,15 +6,19 @@ import { Reply } from './refusals.ts';
 /** A student's part in a merge. */
 export const PROPOSAL_EVENTS = {
   client: {
+    /** Proposes the items, or the one value, that the merge with that number should keep. The last proposal counts. */
     propose: {
       roles: ['student'],
       schema: v.strictObject({ merge: Count, keep: Items }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: 'Proposes the items, or the one value, that the merge with that number should keep. The last proposal counts.',
     },
   },
   server: {
+    /**
+     * The open merge and the student's own proposal. `stakes` has the IDs of their node's writes that the merge could
+     * lose. The conflicting versions are not sent: students read them through their nodes.
+     */
     merging: {
       roles: ['student'],
       schema: v.strictObject({
@@ -25,7 +29,6 @@ export const PROPOSAL_EVENTS = {
           v.strictObject({ number: Count, key: Name, mine: v.nullable(Items), stakes: v.array(v.string()) }),
         ),
       }),
-      text: "The open merge and the student's own proposal. `stakes` has the IDs of their node's writes that the merge could lose. The conflicting versions are not sent: students read them through their nodes.",
     },
   },
 } as const satisfies Contract;

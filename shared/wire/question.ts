@@ -15,7 +15,10 @@ export const NumberView = v.strictObject({
   found: v.nullable(v.number()),
 });
 
-/** The current question, in full. Before the reveal, nothing in it depends on other students' answers. */
+/**
+ * The current question, sent in full on every change; null when there is none. Before the reveal, nothing in it depends
+ * on other students' answers.
+ */
 export const QUESTION_EVENT = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({
@@ -54,17 +57,23 @@ export const QUESTION_EVENT = {
       }),
     ),
   }),
-  text: 'The current question, sent in full on every change; null when there is none.',
 } as const satisfies ServerEvent;
 
+/**
+ * The rule and, once it is graded, the reason of a canvas prediction as facts. Sent just before the `question` with
+ * that number.
+ */
 export const PREDICTION_EVENT = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({ question: Count, prediction: Prediction }),
-  text: 'The rule and, once it is graded, the reason of a canvas prediction as facts. Sent just before the `question` with that number.',
 } as const satisfies ServerEvent;
 
+/**
+ * The `text`, `choices` and `why` of one of the guide's questions in free play, as message keys with their arguments.
+ * Pages word them in their own language, while `question` stays English. Sent just before the `question` with that
+ * number.
+ */
 export const PHRASES_EVENT = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({ question: Count, phrases: QuestionPhrases }),
-  text: 'The `text`, `choices` and `why` of one of the guide’s questions in free play, as message keys with their arguments. Pages word them in their own language, while `question` stays English. Sent just before the `question` with that number.',
 } as const satisfies ServerEvent;

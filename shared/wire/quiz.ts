@@ -53,22 +53,32 @@ export type QuizView = {
 const ITEMS_MAX = 16;
 const Item = v.union([v.pipe(v.string(), v.maxLength(40)), Count]);
 
+/**
+ * Answers the `case` with that number by the chosen items, in any order. An empty list means “none of them”. The last
+ * answer of each vote counts.
+ */
 export const ANSWER_CASE = {
   roles: ['student'],
   schema: v.strictObject({ question: Count, answer: v.pipe(v.array(Item), v.maxLength(ITEMS_MAX)) }),
   reply: Reply({}),
   limit: { perSecond: 2, burst: 10 },
-  text: 'Answers the `case` with that number by the chosen items, in any order. An empty list means “none of them”. The last answer of each vote counts.',
 } as const satisfies ClientEvent;
 
+/**
+ * The practice case on the screens, or null. While there is one, `question` is null. Only the instructor gets its `key`
+ * and `tallies` before it is graded. Not sent before the first case.
+ */
 export const CASE_EVENT = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({ case: v.nullable(uncheckedSchema<CaseView>()) }),
-  text: 'The practice case on the screens, or null. While there is one, `question` is null. Only the instructor gets its `key` and `tallies` before it is graded. Not sent before the first case.',
 } as const satisfies ServerEvent;
 
+/**
+ * Says that the `question` with that number has a known right answer, because it was asked with a `key` or by
+ * `ask-again`. Only the instructor gets the `key`, and a repeated question's earlier votes, before it is graded. Sent
+ * before that `question`, and again when a picture is ready.
+ */
 export const QUIZ_EVENT = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({ question: Count, quiz: uncheckedSchema<QuizView>() }),
-  text: 'Says that the `question` with that number has a known right answer, because it was asked with a `key` or by `ask-again`. Only the instructor gets the `key`, and a repeated question’s earlier votes, before it is graded. Sent before that `question`, and again when a picture is ready.',
 } as const satisfies ServerEvent;

@@ -16,10 +16,13 @@ export const LookBackCue = v.strictObject({
 });
 export type LookBackCue = v.InferOutput<typeof LookBackCue>;
 
+/**
+ * Outside a lesson: `all` of the round's named steps, the `current` one, the `earlier` ones that the cue `look-back`
+ * can show, and the one that is `shown`. Null in the lobby.
+ */
 export const STEPS_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({ act: Count, steps: v.nullable(uncheckedSchema<RoundSteps>()) }),
-  text: "Outside a lesson: `all` of the round's named steps, the `current` one, the `earlier` ones that the cue `look-back` can show, and the one that is `shown`. Null in the lobby.",
 } as const satisfies ServerEvent;
 
 /** What the event `canvas` or `round` says of a round. */
@@ -41,8 +44,12 @@ export type PastStep = {
   readonly now: number;
 };
 
+/**
+ * The step that the cue `look-back` has put on the wall, as it was when it ended: the board's `view`, the prediction,
+ * and the first cluster as a delta from its initial state. Null while the wall shows the present. All other events keep
+ * describing the present.
+ */
 export const LOOK_BACK_EVENT = {
   roles: ['screen'],
   schema: v.strictObject({ act: Count, past: v.nullable(uncheckedSchema<PastStep>()) }),
-  text: "The step that the cue `look-back` has put on the wall, as it was when it ended: the board's `view`, the prediction, and the first cluster as a delta from its initial state. Null while the wall shows the present. All other events keep describing the present.",
 } as const satisfies ServerEvent;

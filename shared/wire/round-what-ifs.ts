@@ -11,6 +11,10 @@ export const ROUND_WHAT_IF_CUES = [
 ] as const;
 export type RoundWhatIfCue = v.InferOutput<(typeof ROUND_WHAT_IF_CUES)[number]>;
 
+/**
+ * Outside a lesson: the what-ifs that `try-what-if` accepts now, the one that this act is `playing`, and whether
+ * `end-what-if` can return from it.
+ */
 export const WHAT_IFS_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({
@@ -19,5 +23,4 @@ export const WHAT_IFS_EVENT = {
     playing: v.nullable(WhatIfId),
     canReturn: v.boolean(),
   }),
-  text: 'Outside a lesson: the what-ifs that `try-what-if` accepts now, the one that this act is `playing`, and whether `end-what-if` can return from it.',
 } as const satisfies ServerEvent;

@@ -23,8 +23,11 @@ export type RoundView<B extends RoundBoardId = RoundBoardId> = RoundInfo<B> & {
   readonly content: Boards[B]['view'];
 };
 
+/**
+ * In an act without a lesson or the canvas: the round's board, number and phase, and the board's `content`, whose types
+ * are in `shared/boards`.
+ */
 export const ROUND_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({ act: Count, round: uncheckedSchema<RoundView>() }),
-  text: "In an act without a lesson or the canvas: the round's board, number and phase, and the board's `content`, whose types are in `shared/boards`.",
 } as const satisfies ServerEvent;

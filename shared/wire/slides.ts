@@ -50,12 +50,20 @@ export const LessonLanguageCue = v.strictObject({
 });
 export type LessonLanguageCue = v.InferOutput<typeof LessonLanguageCue>;
 
+/**
+ * `offered` has the languages of the current lesson, beginning with the one that it was written in, and is empty
+ * without a lesson. `chosen` is that of the latest cue `language` or `lesson-language`. The console asks for it when it
+ * starts or restarts a lesson; the server never applies it by itself.
+ */
 export const LESSON_LANGUAGES_EVENT = {
   roles: ['instructor'],
   schema: v.strictObject({ offered: v.array(LanguageTag), chosen: v.nullable(LanguageTag) }),
-  text: '`offered` has the languages of the current lesson, beginning with the one that it was written in, and is empty without a lesson. `chosen` is that of the latest cue `language` or `lesson-language`. The console asks for it when it starts or restarts a lesson; the server never applies it by itself.',
 } as const satisfies ServerEvent;
 
+/**
+ * The slide that the wall shows, sent in full on every change; null without a lesson. The types are in
+ * `shared/teaching/slide.ts`.
+ */
 export const SLIDE_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({
@@ -63,11 +71,10 @@ export const SLIDE_EVENT = {
     /** Null for a wall. */
     notes: v.nullable(uncheckedSchema<PresenterNotes>()),
   }),
-  text: 'The slide that the wall shows, sent in full on every change; null without a lesson. The types are in `shared/teaching/slide.ts`.',
 } as const satisfies ServerEvent;
 
+/** What the lesson currently asks of this student, sent in full on every change; null without a lesson. */
 export const ACTIVITY_EVENT = {
   roles: ['student'],
   schema: v.strictObject({ activity: v.nullable(uncheckedSchema<StudentLessonView>()) }),
-  text: 'What the lesson currently asks of this student, sent in full on every change; null without a lesson.',
 } as const satisfies ServerEvent;

@@ -55,15 +55,24 @@ export type SlowMotionView = {
   readonly shown: ShownJourney | null;
 };
 
+/**
+ * Null unless a round with requests has been revealed. `shown` is the journey that the cue `slow-motion` has put on the
+ * wall. It changes no phase, and ends when the class moves on.
+ */
 export const SLOW_MOTION_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({ act: Count, slowMotion: v.nullable(uncheckedSchema<SlowMotionView>()) }),
-  text: 'Null unless a round with requests has been revealed. `shown` is the journey that the cue `slow-motion` has put on the wall. It changes no phase, and ends when the class moves on.',
 } as const satisfies ServerEvent;
 
 const JourneyRequest = v.strictObject({ request: v.optional(OperationId) });
 export type JourneyRequest = v.InferOutput<typeof JourneyRequest>;
 
+/**
+ * After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists
+ * them, whichever node sent them. Changes nothing. In each of a journey's `steps`, `isCut` says whether any partition
+ * is in force. `isolated` names the first node that is cut off from all others, unless it is the only node of its
+ * group. `links` lists the unhealthy links between groups, without counting such isolated nodes.
+ */
 export const JOURNEY_REQUEST = {
   roles: ['student'],
   schema: JourneyRequest,
@@ -72,5 +81,4 @@ export const JOURNEY_REQUEST = {
     requests: uncheckedSchema<readonly OperationRecord[]>(),
   }),
   limit: { perSecond: 1, burst: 8 },
-  text: "After a reveal: the journey of one of the student's own requests, by default the most telling one. `requests` lists them, whichever node sent them. Changes nothing. In each of a journey's `steps`, `isCut` says whether any partition is in force. `isolated` names the first node that is cut off from all others, unless it is the only node of its group. `links` lists the unhealthy links between groups, without counting such isolated nodes.",
 } as const satisfies ClientEvent;

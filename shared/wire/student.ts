@@ -43,6 +43,11 @@ const StudentClassSummary = v.strictObject({
 /** Events of students' pages. */
 export const STUDENT_EVENTS = {
   client: {
+    /**
+     * Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with
+     * the same reference to get the same seat. The optional `studentId` appears only in the instructor's gradebook;
+     * without one, a name that is an email address is used. `returning` decides whether this is an earlier student.
+     */
     join: {
       roles: ['student'],
       schema: v.strictObject({
@@ -53,70 +58,82 @@ export const STUDENT_EVENTS = {
       }),
       reply: Reply({ token: Token, node: Name, name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
-      text: "Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with the same reference to get the same seat. The optional `studentId` appears only in the instructor's gradebook; without one, a name that is an email address is used. `returning` decides whether this is [an earlier student](#returning-students-and-namesakes).",
     },
+    /** Confirms that the token is stored. Until then, a disconnected browser keeps its seat for only 30 seconds. */
     confirm: {
       roles: ['student'],
       schema: v.strictObject({}),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 5 },
-      text: 'Confirms that the token is stored. Until then, a disconnected browser keeps its seat for only 30 seconds.',
     },
+    /**
+     * Sends a request to the student's own node. An `operation` event with its id precedes the reply; the outcome
+     * arrives with the node's inputs. `seq` is always 0, so that students cannot see how many requests the class sends.
+     */
     operate: {
       roles: ['student'],
       schema: v.strictObject({ ref: RequestId, request: Request }),
       reply: Recorded,
       limit: STUDENT,
-      text: "Sends a request to the student's own node. An `operation` event with its id precedes the reply; the outcome arrives with the node's inputs. `seq` is always 0, so that students cannot see how many requests the class sends.",
     },
     ...DECISION_EVENTS.client,
     ...PROPOSAL_EVENTS.client,
     ...PAINTING_EVENTS.client,
     ...OWN_ROUND_EVENTS.client,
     journey: JOURNEY_REQUEST,
+    /** Answers the question with that number, by the zero-based index of the choice. The last answer counts. */
     answer: {
       roles: ['student'],
       schema: v.strictObject({ question: Count, choice: Count }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: 'Answers the question with that number, by the zero-based index of the choice. The last answer counts.',
     },
     'answer-case': ANSWER_CASE,
+    /** Changes the student's own name, unless the instructor has fixed it. */
     rename: {
       roles: ['student'],
       schema: v.strictObject({ name: PersonName }),
       reply: Reply({ name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
-      text: "Changes the student's own name, unless the instructor has fixed it.",
     },
+    /** Returns the student's own student ID, after changing it if `studentId` is given. An empty text means no ID. */
     identify: {
       roles: ['student'],
       schema: v.strictObject({ studentId: v.optional(StudentId) }),
       reply: Reply({ studentId: v.string() }),
       limit: { perSecond: 1, burst: 5 },
-      text: "Returns the student's own student ID, after changing it if `studentId` is given. An empty text means no ID.",
     },
+    /**
+     * Gives up the student's seat permanently. A bot takes over. The name, student ID and marks of this seat are
+     * erased, unless `keepMarks` is true.
+     */
     leave: {
       roles: ['student'],
       schema: v.strictObject({ keepMarks: v.optional(v.boolean()) }),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 5 },
-      text: "Gives up the student's seat permanently. A bot takes over. The name, student ID and marks of this seat are erased, unless `keepMarks` is true.",
     },
+    /**
+     * Reports the node's digest as computed by this browser, after a frame that requested it. If the server's digest
+     * differs, it resends the seat.
+     */
     digest: {
       roles: ['student'],
       schema: v.strictObject({ inputs: Count, digest: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)) }),
       reply: Reply({ agrees: v.boolean() }),
       limit: STUDENT,
-      text: "Reports the node's digest as computed by this browser, after a frame that requested it. If the server's digest differs, it resends the seat.",
     },
   },
   server: {
+    /**
+     * The engine for the `seat` that follows, as named in a recording's header. A page with a different engine loads
+     * this one.
+     */
     engine: {
       roles: ['student'],
       schema: v.strictObject({ engine: Count }),
-      text: "The engine for the `seat` that follows, as named in a recording's header. A page with a different engine loads this one.",
     },
+    /** The full state of the student's own node. Replaces whatever the browser had. */
     seat: {
       roles: ['student'],
       schema: v.strictObject({
@@ -131,8 +148,12 @@ export const STUDENT_EVENTS = {
         mirror: uncheckedSchema<PackedSeat>(),
         class: StudentClassSummary,
       }),
-      text: "The full state of the student's own node. Replaces whatever the browser had.",
     },
+    /**
+     * The inputs of the student's own node since the last frame, in the flat encoding (see below). If the connection's
+     * query has `frames=compressed`, the payload is a string instead, which `frameDecompressor` in
+     * `shared/wire/compressed-frames.ts` turns into this object's JSON.
+     */
     frame: {
       roles: ['student'],
       schema: v.strictObject({
@@ -145,18 +166,24 @@ export const STUDENT_EVENTS = {
         /** Asks for a `digest` after these inputs. */
         report: v.boolean(),
       }),
-      text: "The inputs of the student's own node since the last frame, in the flat encoding (see below). If the connection's query has `frames=compressed`, the payload is a string instead, which `frameDecompressor` in `shared/wire/compressed-frames.ts` turns into this object's JSON.",
     },
+    /**
+     * Identifies the operation that an `operate` started at the student's node. A paused node receives it when it
+     * resumes.
+     */
     operation: {
       roles: ['student'],
       schema: v.strictObject({ ref: RequestId, id: v.string() }),
-      text: "Identifies the operation that an `operate` started at the student's node. A paused node receives it when it resumes.",
     },
+    /**
+     * The past moment that the instructor is showing: only the student's own node, as it was then. Null returns to the
+     * present.
+     */
     moment: {
       roles: ['student'],
       schema: v.strictObject({ at: v.nullable(Count), mirror: v.nullable(uncheckedSchema<PackedSeat>()) }),
-      text: "The past moment that the instructor is showing: only the student's own node, as it was then. Null returns to the present.",
     },
+    /** The student's place in the current act. For a new act, it is sent before `seat`. */
     part: {
       roles: ['student'],
       schema: v.strictObject({
@@ -169,7 +196,6 @@ export const STUDENT_EVENTS = {
         /** The teacher has finished for today: see the cue `saved-notice`. */
         isFinishedForToday: v.optional(v.literal(true)),
       }),
-      text: "The student's place in the current act. For a new act, it is sent before `seat`.",
     },
     question: QUESTION_EVENT,
     prediction: PREDICTION_EVENT,
@@ -182,12 +208,13 @@ export const STUDENT_EVENTS = {
     ...PROPOSAL_EVENTS.server,
     ...PAINTING_EVENTS.server,
     ...OWN_ROUND_EVENTS.server,
+    /** Like `challenge-plot`, with only the student's own score. */
     challenge: {
       roles: ['student'],
       schema: v.strictObject({ result: v.nullable(uncheckedSchema<OwnResult>()) }),
-      text: "Like `challenge-plot`, with only the student's own score.",
     },
-    class: { roles: ['student'], schema: StudentClassSummary, text: 'The full state of the class.' },
+    /** The full state of the class. */
+    class: { roles: ['student'], schema: StudentClassSummary },
     gone: GONE,
   },
 } as const satisfies Contract;

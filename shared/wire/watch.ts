@@ -71,58 +71,81 @@ export type Person = v.InferOutput<typeof Person>;
 /** Events of consoles and walls about the cluster that they show. */
 export const WATCH_EVENTS = {
   client: {
+    /** Sends a command to the cluster or the class. */
     command: {
       roles: ['instructor'],
       schema: v.strictObject({ ref: RequestId, command: InstructorCommand }),
       reply: Recorded,
       limit: INSTRUCTOR,
-      text: 'Sends a command to the cluster or the class.',
     },
+    /** While time is paused, advances to the next event, or by 100 virtual milliseconds. */
     step: {
       roles: ['instructor'],
       schema: v.strictObject({ by: v.picklist(['event', 'frame']) }),
       reply: Reply({ now: Count }),
       limit: INSTRUCTOR,
-      text: 'While time is paused, advances to the next event, or by 100 virtual milliseconds.',
     },
+    /**
+     * Renames, removes or blocks a student; lets blocked browsers join again; shows or hides names on the wall; chooses
+     * the address at which students join. `remove` and `block` keep the marks. `remove-offline` frees the seats of all
+     * offline students, in every cluster; they keep their marks, and get a seat when their token connects again. After
+     * a `rename`, the student cannot change the name, unless `isFixed` is false.
+     */
     people: {
       roles: ['instructor'],
       schema: PeopleAction,
       reply: Reply({}),
       limit: INSTRUCTOR,
-      text: 'Renames, removes or blocks a student; lets blocked browsers join again; shows or hides names on the wall; chooses the address at which students join. `remove` and `block` keep the marks. `remove-offline` frees the seats of all offline students, in every cluster; they keep their marks, and get a seat when their token connects again. After a `rename`, the student cannot change the name, unless `isFixed` is false.',
     },
+    /**
+     * Sets how often the bots read and write. Each operation is recorded as `operate`; the setting itself is not
+     * recorded.
+     */
     bots: {
       roles: ['instructor'],
       schema: v.strictObject({ load: BotLoad }),
       reply: Reply({}),
       limit: INSTRUCTOR,
-      text: 'Sets how often the bots read and write. Each operation is recorded as `operate`; the setting itself is not recorded.',
     },
+    /**
+     * While time is paused or after the class has ended, shows everybody a past moment; null returns to the present. It
+     * ends when time resumes, and is not recorded. With `screensOnly`, only walls and consoles see it: time need not be
+     * paused, and the class plays on.
+     */
     show: {
       roles: ['instructor'],
       schema: v.strictObject({ at: v.nullable(Count), screensOnly: v.optional(v.boolean()) }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 6 },
-      text: 'While time is paused or after the class has ended, shows everybody a past moment; null returns to the present. It ends when time resumes, and is not recorded. With `screensOnly`, only walls and consoles see it: time need not be paused, and the class plays on.',
     },
+    /**
+     * Creates a new instructor secret. The old one stays valid until somebody connects with the new one; consoles
+     * without the new one then lose control of the class.
+     */
     rotate: {
       roles: ['instructor'],
       schema: v.strictObject({}),
       reply: Reply({ secret: Token }),
       limit: { perSecond: 1, burst: 3 },
-      text: 'Creates a new instructor secret. The old one stays valid until somebody connects with the new one; consoles without the new one then lose control of the class.',
     },
+    /**
+     * Kills the server that owns the class, as a crash would. Refused unless `owner` reported `killable`. There is no
+     * reply on success: the connection drops and another server takes over the class. If the server has
+     * `INSTRUCTOR_PASSWORD`, `signIn` must be a token from `POST /api/sign-in`.
+     */
     kill: {
       roles: ['instructor'],
       schema: v.strictObject({ signIn: v.optional(v.pipe(v.string(), v.maxLength(100))) }),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 1 },
-      text: 'Kills the server that owns the class, as a crash would. Refused unless `owner` reported `killable`. There is no reply on success: the connection drops and another server takes over the class. If the server has `INSTRUCTOR_PASSWORD`, `signIn` must be a token from `POST /api/sign-in`.',
     },
   },
   server: {
     gone: GONE,
+    /**
+     * The recording so far: a state, as a delta from the initial state, and the entries after it. Replay them up to
+     * `now`.
+     */
     recording: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({
@@ -133,23 +156,26 @@ export const WATCH_EVENTS = {
         entries: v.array(Entry),
         now: Count,
       }),
-      text: 'The recording so far: a state, as a delta from the initial state, and the entries after it. Replay them up to `now`.',
     },
+    /** Newly recorded entries. */
     entries: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ entries: v.array(Entry) }),
-      text: 'Newly recorded entries.',
     },
+    /** The virtual time up to which the client may replay, periodically with the expected digest at that time. */
     clock: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ now: Count, digest: v.nullable(v.string()) }),
-      text: 'The virtual time up to which the client may replay, periodically with the expected digest at that time.',
     },
+    /**
+     * The past moment that the instructor is showing: the whole class as it was then, as a delta from the initial
+     * state. Null returns to the present.
+     */
     scene: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ at: v.nullable(Count), state: v.nullable(uncheckedSchema<Delta>()) }),
-      text: 'The past moment that the instructor is showing: the whole class as it was then, as a delta from the initial state. Null returns to the present.',
     },
+    /** The full list of students and their seats, sent on every change. */
     people: {
       roles: ['instructor'],
       schema: v.strictObject({
@@ -161,8 +187,8 @@ export const WATCH_EVENTS = {
         /** Why nothing can be recorded at present; null when all is well. */
         trouble: v.nullable(v.string()),
       }),
-      text: 'The full list of students and their seats, sent on every change.',
     },
+    /** The readiness of students' browsers, sent after every `people`. */
     readiness: {
       roles: ['instructor'],
       schema: v.strictObject({
@@ -175,8 +201,8 @@ export const WATCH_EVENTS = {
         /** How many browsers are blocked. */
         blocked: Count,
       }),
-      text: 'The readiness of students’ browsers, sent after every `people`.',
     },
+    /** Names by node (empty unless the instructor shows them), and how to join. */
     names: {
       roles: ['screen'],
       schema: v.strictObject({
@@ -184,7 +210,6 @@ export const WATCH_EVENTS = {
         joinUrls: v.array(v.string()),
         instructorHere: v.boolean(),
       }),
-      text: 'Names by node (empty unless the instructor shows them), and how to join.',
     },
   },
 } as const satisfies Contract;

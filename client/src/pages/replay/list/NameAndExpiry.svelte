@@ -35,7 +35,7 @@
 </script>
 
 <form class="card v-stack gap-3" onsubmit={save}>
-  <h2 class="text-l">{t(willExpire(summary) ? 'settings.title' : 'settings.name')}</h2>
+  {#if willExpire(summary)}<h2 class="text-l">{t('settings.title')}</h2>{/if}
   <Field
     label={t('settings.name')}
     hint={t('settings.nameHint')}

@@ -13,16 +13,19 @@ const RECORDINGS = 3;
 const ROUNDS = 3;
 const FORM = { system: 'single-copy', nodes: STUDENTS };
 
+/** All classes share the secret. */
+type Taught = { readonly classes: readonly StoredCopy[]; readonly secret: string };
+
 export const storedClasses: Bench = {
   name: 'stored-classes',
   text: `A server with ${CLASSES} stored classes, each of ${STUDENTS} students and ${RECORDINGS} recordings; median of ${ROUNDS} starts, with the files in the system's cache`,
   async run() {
-    const classes = await teachClasses();
-    return [...(await measureFolder(classes)), ...(await measureRedis(classes))];
+    const taught = await teachClasses();
+    return [...(await measureFolder(taught)), ...(await measureRedis(taught))];
   },
 };
 
-function teachClasses(): Promise<StoredCopy[]> {
+function teachClasses(): Promise<Taught> {
   return withServer({}, async (server, crowd) => {
     const room = await server.openClass(FORM);
     const instructor = await server.openConsole(room);
@@ -30,47 +33,46 @@ function teachClasses(): Promise<StoredCopy[]> {
     for (let act = 2; act <= RECORDINGS; act++)
       await cue(instructor, { kind: 'act', forms: [FORM], overflow: 'share' });
     await server.kill();
-    return multiplyClass(server.folder, CLASSES);
+    return { classes: multiplyClass(server.folder, CLASSES), secret: room.secret };
   });
 }
 
-function measureFolder(classes: readonly StoredCopy[]): Promise<Row[]> {
+function measureFolder(taught: Taught): Promise<Row[]> {
   const server = new Server({});
-  storeInFolder(server.folder, classes);
-  return measure('folder', server, classes);
+  storeInFolder(server.folder, taught.classes);
+  return measure('folder', server, taught);
 }
 
-async function measureRedis(classes: readonly StoredCopy[]): Promise<Row[]> {
+async function measureRedis(taught: Taught): Promise<Row[]> {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-call-bench-redis-'));
   const redis = await startRedisIn(folder);
   try {
-    await storeInRedis(redis.url, classes);
-    return await measure('Redis', new Server({ REDIS_URL: redis.url }), classes);
+    await storeInRedis(redis.url, taught.classes);
+    return await measure('Redis', new Server({ REDIS_URL: redis.url }), taught);
   } finally {
     await redis.signal('SIGTERM');
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-async function measure(store: string, server: Server, classes: readonly StoredCopy[]): Promise<Row[]> {
+async function measure(store: string, server: Server, { classes, secret }: Taught): Promise<Row[]> {
   const samples = new Map<string, number[]>();
   const note = (figure: string, since: number): void => {
     samples.set(figure, [...(samples.get(figure) ?? []), performance.now() - since]);
   };
-  const get = async (route: string): Promise<void> => {
-    const response = await fetch(server.url + route);
+  const get = async (route: string, headers = {}): Promise<void> => {
+    const response = await fetch(server.url + route, { headers });
     const text = await response.text();
     if (!response.ok) throw new Error(`GET ${route}: ${response.status} ${text}`);
   };
   try {
     for (let round = 0; round < ROUNDS; round++) {
-      // Looking a class up must not make the next round's class a recent one.
-      const { id, code } = classes[1 + round] ?? { id: '', code: '' };
+      const { id, code } = classes[0] ?? { id: '', code: '' };
       const startedAt = performance.now();
       await server.start();
       note('listening after', startedAt);
-      await get(`/api/classrooms/${code}/questions`);
-      note('one of the oldest classes answers to its code after', startedAt);
+      await get(`/api/classrooms/${code}/gradebook`, { authorization: `Bearer ${secret}` });
+      note("the oldest class's marks arrive, by its code, after", startedAt);
       for (const [figure, route] of [
         ['a page of the list of classes', '/api/classes'],
         ['one class, by its ID', `/api/classes/${id}`],

@@ -58,10 +58,11 @@ export class SlowRoom {
     return { connected, classroom: connected.classroom, line };
   }
 
-  async pass(ms: number): Promise<void> {
-    for (let passed = 0; passed < ms; passed += STEP_MS) {
-      await this.tab.clock.pass(STEP_MS);
-      await vi.advanceTimersByTimeAsync(STEP_MS);
+  /** The server and the pages take turns of `stepMs`. Longer turns are cheaper. */
+  async pass(ms: number, stepMs = STEP_MS): Promise<void> {
+    for (let passed = 0; passed < ms; passed += stepMs) {
+      await this.tab.clock.pass(stepMs);
+      await vi.advanceTimersByTimeAsync(stepMs);
       flushSync();
       // Loading a part of a page takes real time, which must not count as time in the class.
       await vi.dynamicImportSettled();

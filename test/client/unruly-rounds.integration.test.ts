@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { sweepSeeds } from '../support/sweep.ts';
+import { contradictionsOnWall, falsehoodsInResult, headlineOf } from './unruly-round-checks.ts';
+import { ROUNDS, STEP_MS, UnrulyRound } from './unruly-round.ts';
+
+/** A slow motion takes one press for each of its steps. */
+const PRESSES_MAX = 40;
+/** The longest time for which the large button may be disabled. */
+const WAIT_MAX_MS = 30_000;
+/** Longer than any request's timeout. */
+const QUIET_MS = 16_000;
+/** How long the class gets for a phase, and how often the teacher may misbehave in it. */
+const PHASES = {
+  design: { ms: 3000, mishaps: 0 },
+  'warm-up': { ms: 4000, mishaps: 1 },
+  predict: { ms: 3000, mishaps: 1 },
+  paint: { ms: 14_000, mishaps: 4 },
+  'catch-up': { ms: 1000, mishaps: 1 },
+  reveal: { ms: 1000, mishaps: 1 },
+  merge: { ms: 4000, mishaps: 2 },
+  'auto-merge': { ms: 2000, mishaps: 1 },
+};
+
+/** The large button offers to leave the round, or to play it again. */
+function isOver({ activity, classroom }: UnrulyRound): boolean {
+  const leaves =
+    /^(Next: (?!predict)|Another round|Vote: |Choose a lesson|Start lesson|Lesson|Change a cost)/;
+  return (
+    ['reveal', 'merge', 'auto-merge', 'compare'].includes(classroom.phase) &&
+    leaves.test(activity.buttons.main.label)
+  );
+}
+
+/** Plays the round to its end, and returns everything that was wrong. */
+async function faultsOf(round: UnrulyRound): Promise<string[]> {
+  const faults = new Set<string>();
+  const report = (fault: string): void => {
+    if (!faults.has(fault)) round.note(`${fault}: ${JSON.stringify(headlineOf(round))}`);
+    faults.add(fault);
+  };
+  // The server's views and its recording reach a screen at different times, so a contradiction must last to count.
+  let earlier: string[][] = [[], []];
+  round.onStep = () => {
+    const found = contradictionsOnWall(round);
+    for (const fault of found) if (earlier.every((some) => some.includes(fault))) report(fault);
+    earlier = [earlier[1], found];
+  };
+
+  const played = new Set<string>();
+  for (let presses = 0; ; presses++) {
+    const { phase } = round.classroom;
+    if (phase in PHASES && !played.has(phase)) {
+      played.add(phase);
+      if (phase === 'reveal') {
+        await round.play(2000);
+        round.note(`result: ${JSON.stringify(headlineOf(round))}`);
+        falsehoodsInResult(round).forEach(report);
+      }
+      const { ms, mishaps } = PHASES[phase];
+      const count = round.below(mishaps + 1);
+      for (let part = 0; part <= count; part++) {
+        if (part > 0) await round.misbehave();
+        await round.play(ms / (count + 1));
+      }
+    }
+    for (let waited = 0; round.activity.buttons.main.press === undefined; waited += STEP_MS) {
+      if (waited > WAIT_MAX_MS) return [...faults, `stuck at “${round.activity.buttons.main.label}”`];
+      await round.play(STEP_MS);
+    }
+    if (isOver(round)) break;
+    if (presses === PRESSES_MAX) return [...faults, `no end at “${round.activity.buttons.main.label}”`];
+    await round.press();
+  }
+
+  const sent = round.world.operations.length;
+  await round.room.pass(QUIET_MS, 2000);
+  if (round.world.operations.length > sent) report('requests are recorded after the end');
+  return [...faults, ...round.room.tab.errors];
+}
+
+test.each(sweepSeeds(300, 5))('seed %i: an unruly round ends, and every screen is true', async (seed) => {
+  const round = await UnrulyRound.open(ROUNDS[seed % ROUNDS.length], seed);
+  const faults = await faultsOf(round);
+  expect(faults, round.log.join('\n')).toEqual([]);
+});

@@ -4,6 +4,7 @@ import { SenderNodes } from '#shared/round/sender-nodes.ts';
 import { Finding, Reason } from '#shared/analysis/review/model.ts';
 import type { Phase } from '#shared/round/phases.ts';
 import type { Board, Setup } from '../board.ts';
+import { DownNodes } from '../down-nodes.ts';
 
 /** Whom a read asks: the node's own copy (`serializable`), or a majority (`linearizable`). */
 export const CHOICES = ['own', 'majority'] as const;
@@ -76,6 +77,8 @@ const Summary = v.strictObject({
   blamed: ReadsHarm,
   /** Missing if the replays failed. Release 0.7.0 did not store it. */
   finding: v.optional(Finding),
+  /** Missing if every node was running at the reveal, and up to release 1.2.0. */
+  down: v.optional(DownNodes),
   /** By prediction. */
   votes: v.array(Count),
 });

@@ -1,4 +1,5 @@
 import { joinSentences } from '#shared/text/lists.ts';
+import { withDownNodes } from '../down-nodes/down-text.ts';
 import { harmlessCutHeadline, harmText } from '../review/finding-text.ts';
 import {
   hasWaitedForHeal,
@@ -38,6 +39,10 @@ export function predictionTexts(): string[] {
 }
 
 export function resultHeadline(summary: Summary): HeadlineText {
+  return withDownNodes(harmHeadline(summary), summary.down, 'price');
+}
+
+function harmHeadline(summary: Summary): HeadlineText {
   const { cut, control, blamed, finding } = summary;
   const harmless = harmlessCutHeadline(finding);
   if (harmless !== null && (harmless.tone === 'fail' || finding?.partition !== 'complete')) return harmless;

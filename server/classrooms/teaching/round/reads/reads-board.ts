@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { formatIssues } from '#shared/base/format-issues.ts';
-import { currentPrice } from '#shared/boards/reads/auction.ts';
+import { downNodesWithLatestOf } from '#shared/boards/down-nodes.ts';
+import { currentPrice, PRICE_KEY } from '#shared/boards/reads/auction.ts';
 import {
   ReadsRequest,
   stageOf,
@@ -88,7 +89,12 @@ class ReadsBoard implements ServerBoard<'reads'> {
     }
     const judged = round.phase === 'reveal' ? this.#preparedFor(round) : null;
     if (judged === null) return state;
-    const results = [...state.results, { ...judged.result, plot: this.#plotOf(round, judged) }];
+    // A node may have crashed since the reads were judged.
+    const down = downNodesWithLatestOf(this.#context.act.first.cluster.sequencer.simulation.world, [
+      PRICE_KEY,
+    ]);
+    const summary = { ...judged.result.summary, ...(down && { down }) };
+    const results = [...state.results, { ...judged.result, summary, plot: this.#plotOf(round, judged) }];
     return { ...state, results: results.slice(-RESULTS_MAX) };
   }
 

@@ -186,7 +186,7 @@ function canvasChecks(round: UnrulyRound, headline: string): Checks {
     'the wall calls settled cells unsettled':
       /not settled/.test(headline) && id !== 'merge' && settled.length > 0,
     'the wall miscounts what only down nodes hold':
-      countIn(/holds? (\d+) strokes?/) !== onlyOnDownNodes.length,
+      countIn(/(\d+) strokes? exists? only/) !== onlyOnDownNodes.length,
     'the wall sees no harm':
       /No harm/.test(headline) && heldUp.length + promisedTwice.length + gone.length > 0,
     'the wall denies a double promise':
@@ -259,4 +259,12 @@ function shopChecks({ world, classroom, students }: UnrulyRound, headline: strin
       !/without the cut too/.test(headline) &&
       errands.some(hasFailed),
   };
+}
+
+/** What the phones say about their strokes. Empty on the other boards. */
+export function strokeSentencesOf({ students }: UnrulyRound): string {
+  const parts = students.flatMap(({ painting }) =>
+    byStatus(painting?.results ?? []).flatMap(({ status, strokes }) => statusText(status, strokes)),
+  );
+  return parts.map(({ text }) => text).join('');
 }

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { sweepSeeds } from '../support/sweep.ts';
-import { contradictionsOnWall, falsehoodsInResult, headlineOf } from './unruly-round-checks.ts';
+import {
+  contradictionsOnWall,
+  falsehoodsInResult,
+  headlineOf,
+  strokeSentencesOf,
+} from './unruly-round-checks.ts';
 import { ROUNDS, STEP_MS, UnrulyRound } from './unruly-round.ts';
 
 /** A slow motion takes one press for each of its steps. */
@@ -56,12 +61,16 @@ async function faultsOf(round: UnrulyRound): Promise<string[]> {
         round.note(`result: ${JSON.stringify(headlineOf(round))}`);
         falsehoodsInResult(round).forEach(report);
       }
+      const revealed = phase === 'reveal' ? strokeSentencesOf(round) : null;
       const { ms, mishaps } = PHASES[phase];
       const count = round.below(mishaps + 1);
       for (let part = 0; part <= count; part++) {
         if (part > 0) await round.misbehave();
         await round.play(ms / (count + 1));
       }
+      const isStillShown = revealed !== null && round.classroom.phase === 'reveal';
+      if (isStillShown && strokeSentencesOf(round) !== revealed)
+        report('a phone’s result changes after the reveal');
     }
     for (let waited = 0; round.activity.buttons.main.press === undefined; waited += STEP_MS) {
       if (waited > WAIT_MAX_MS) return [...faults, `stuck at “${round.activity.buttons.main.label}”`];
@@ -78,8 +87,14 @@ async function faultsOf(round: UnrulyRound): Promise<string[]> {
   return [...faults, ...round.room.tab.errors];
 }
 
-test.each(sweepSeeds(300, 5))('seed %i: an unruly round ends, and every screen is true', async (seed) => {
-  const round = await UnrulyRound.open(ROUNDS[seed % ROUNDS.length], seed);
-  const faults = await faultsOf(round);
-  expect(faults, round.log.join('\n')).toEqual([]);
-});
+/** In these, retries kept postponing the shop's heal, and errors after a wipe were blamed on nothing. */
+const PINNED = [4, 150];
+
+test.each([...new Set([...sweepSeeds(300, 5), ...PINNED])])(
+  'seed %i: an unruly round ends, and every screen is true',
+  async (seed) => {
+    const round = await UnrulyRound.open(ROUNDS[seed % ROUNDS.length], seed);
+    const faults = await faultsOf(round);
+    expect(faults, round.log.join('\n')).toEqual([]);
+  },
+);

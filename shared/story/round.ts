@@ -3,7 +3,7 @@ import type { PublicStroke } from '#shared/boards/canvas/final-result.ts';
 import { pairOf } from '#shared/boards/canvas/merge/choices.ts';
 import { painterOf } from '#shared/boards/canvas/merge/disputes.ts';
 import type { CellMerge, Dispute } from '#shared/boards/canvas/merge/model.ts';
-import { authorOf } from '#shared/boards/canvas/picture.ts';
+import { authorOf, strokeValue } from '#shared/boards/canvas/picture.ts';
 import type { RecordedStroke, RoundResult } from '#shared/boards/canvas/round-record.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import { lookUp } from '#shared/base/table.ts';
@@ -68,7 +68,10 @@ export function indexRound(
     const strokes = (strokesBy.get(painter) ?? []).map(({ index, cell, answer, fate, waitedMs }) => {
       const rivals = (promises.get(cell) ?? []).filter((other) => other.painter !== painter);
       const rival = (rivals.find((other) => other.fate === 'kept') ?? rivals[0])?.group ?? null;
-      return { index, cell, answer, fate, waitedMs, rival, versions: [] };
+      // A story names no painter, and needs a version only to tell copies that differ from siblings.
+      const colours = fate === 'conflicting' ? (result.colours[cell] ?? []) : [];
+      const versions = colours.length === 1 ? colours.map((group) => strokeValue(group, '')) : [];
+      return { index, cell, answer, fate, waitedMs, rival, versions };
     });
     if (merge === undefined) return { strokes, ...explained };
     const cost = { kept: 0, lost: 0, open: 0 };

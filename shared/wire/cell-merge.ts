@@ -32,6 +32,8 @@ export type OwnMerge = {
   readonly ruling: Ruling | null;
   /** The network is cut again, so nothing is written until it heals. */
   readonly isCut: boolean;
+  /** As in `MergeBoard`. */
+  readonly isStalled: boolean;
   readonly pair: PairView | null;
   /** For a student without a pair: how many pairs there are, and how many agreed, which is null until all have ended. */
   readonly otherPairs?: { readonly count: number; readonly agreed: number | null };

@@ -37,7 +37,7 @@ describe('last write wins', () => {
     await painting.healAndReveal();
     await room.pass(1000);
     expect(painting.headline.text).toBe('1 stroke was confirmed, then lost.');
-    expect(painting.headline.detail).toContain(`${node} is down. Only that node holds 1 stroke.`);
+    expect(painting.headline.detail).toContain(`${node} is down. 1 stroke exists only on that node.`);
     expect([...fatesOf(a, b), markedOn(painting)]).toEqual(['lost', 'kept', 'lost']);
 
     // The stored result says the same once the node is back.
@@ -60,6 +60,11 @@ describe('last write wins', () => {
     expect(markedOn(painting)).toBeUndefined();
     const { panels } = panelsOf(painting.simulation, painting.round.picture, true);
     expect(panels.map(({ cells }) => cells[CELL])).toEqual([[`A ${a.person}`], [`B ${b.person}`]]);
+
+    // Once the node is back, phones read the stored result.
+    await painting.command({ kind: 'restart', node: nodeOf(painting, b) });
+    await room.pass(1000);
+    expect(textOf(statusText('conflicting', viewOf(a).results))).toContain('The copies disagree');
   });
 
   test('a stroke that no running node has seen is missing, and neither kept nor lost', async () => {
@@ -104,7 +109,7 @@ describe('a merge', () => {
 
   test('gives up after seven writes that do not spread, and says so', async () => {
     const painting = await PaintingClass.inPartition('vector-clock', 12);
-    await painting.paintOnBothSides(CELL);
+    const [a] = await painting.paintOnBothSides(CELL);
     await startMerge(painting);
     const all = { nodes: painting.simulation.world.nodes };
     await painting.command({ kind: 'link', from: all, to: all, oneWay: false, delay: 60_000 });
@@ -112,6 +117,7 @@ describe('a merge', () => {
     await painting.room.pass(25_000);
     expect(mergeRequests(painting)).toHaveLength(7);
     expect(boardOf(painting)).toMatchObject({ cellsLeft: 1, isStalled: true });
+    expect(viewOf(a).cellMerge.isStalled).toBe(true);
     expect(mergeHeadline(painting.round, painting.simulation).text).toBe('The merge has stopped.');
   });
 });

@@ -261,6 +261,17 @@ describe('an odd cut', () => {
     await shop.room.pass(11_000);
   }
 
+  test('that ends with a whole group down says what only that group holds', async () => {
+    const shop = await ShoppingClass.small(all('ap'));
+    await shop.cut();
+    await shop.errand(shop.on('A')[0], LAMP);
+    await shop.room.pass(500);
+    const nodes = shop.simulation.world.groups['A'];
+    for (const node of nodes) await shop.command({ kind: 'crash', node, disk: 'kept' });
+    await shop.healAndReveal();
+    expect(shop.view.result.down).toEqual({ nodes, onlyThere: 1 });
+  });
+
   test('of one node harms only its student', async () => {
     const shop = await ShoppingClass.small(all('cp'));
     await shopDuring(shop, { kind: 'isolate', node: 'n1' });

@@ -5,8 +5,8 @@ export const t = defineMessages({
   named: '{nodes} {count, plural, one {is} other {are}} down.',
   counted: '{count, number} nodes are down.',
   'only.strokes':
-    '{count, plural, one {Only that node holds} other {Only those nodes hold}} {held, plural, one {# stroke} other {# strokes}}.',
-  'only.price': '{count, plural, one {Only that node holds} other {Only those nodes hold}} the latest price.',
+    '{held, plural, one {# stroke exists} other {# strokes exist}} only on {count, plural, one {that node} other {those nodes}}.',
+  'only.price': 'The latest price exists only on {count, plural, one {that node} other {those nodes}}.',
   'only.records':
-    '{count, plural, one {Only that node holds} other {Only those nodes hold}} the latest version of {held, plural, one {# record} other {# records}}.',
+    'The latest version of {held, plural, one {# record} other {# records}} exists only on {count, plural, one {that node} other {those nodes}}.',
 });

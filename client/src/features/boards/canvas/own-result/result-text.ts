@@ -44,7 +44,7 @@ export function statusText(status: Status, strokes: readonly OwnStroke[]): Messa
     });
   }
   // Each copy holds one version, so nothing is stored side by side.
-  if (status === 'conflicting' && strokes.every(({ versions }) => versions.length < 2))
+  if (status === 'conflicting' && strokes.every(({ versions }) => versions.length === 1))
     return t.parts('result.unsettled', { count });
   if (rivals.length > 0 && (status === 'kept' || status === 'lost' || status === 'conflicting')) {
     const groups = formatList([...new Set(rivals)], 'or');

@@ -13,7 +13,7 @@
 
   const { kept, lost, open } = $derived(merge.cost);
   const verdict = $derived.by(() => {
-    if (open > 0) return { heading: t('cost.open') };
+    if (open > 0) return { heading: t(merge.isStalled ? 'cost.stalled' : 'cost.open') };
     if (lost > 0) return { heading: t('cost.lost', { count: lost }), tone: 'fail' as const };
     return kept > 0 ? { heading: t('cost.kept'), tone: 'ok' as const } : { heading: t('cost.none') };
   });

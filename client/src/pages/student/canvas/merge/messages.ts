@@ -72,6 +72,7 @@ export const t = defineMessages({
   'vote.lost': 'Your last vote did not arrive in time.',
 
   'cost.open': 'The rule is deciding your cells…',
+  'cost.stalled': 'The merge stopped before it had decided your cells',
   'cost.lost': 'The rule cost you {count, plural, one {# cell} other {# cells}}',
   'cost.kept': 'The rule cost you nothing',
   'cost.none': 'The rule did not touch your cells',

@@ -12,7 +12,7 @@ import type { Absence, Dispute, Rival, Ruling } from '#shared/boards/canvas/merg
 import { pairRivals, type Attendance } from '#shared/boards/canvas/merge/pairing.ts';
 import { isLeftToRule, winnerBy } from '#shared/boards/canvas/merge/rules.ts';
 import type { Picture } from '#shared/boards/canvas/picture.ts';
-import type { PictureResult } from '#shared/boards/canvas/results.ts';
+import type { CellConflict, PictureResult } from '#shared/boards/canvas/results.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import type { World } from '#shared/engine/api.ts';
 import type { Clock } from '#server/base/clock.ts';
@@ -51,6 +51,7 @@ export class ClusterMerge {
   readonly #written = new Set<number>();
   #ruleDueAt: number | null = null;
   #isBusy = false;
+  #isStalled = false;
 
   constructor(cluster: Cluster, picture: Picture, deps: ClusterMergeDeps) {
     this.#cluster = cluster;
@@ -60,6 +61,11 @@ export class ClusterMerge {
 
   get disputes(): readonly Dispute[] {
     return this.#deps.state.disputesIn(this.#cluster.id) ?? [];
+  }
+
+  /** The cells that are left cannot be merged: no node is running, or every attempt has failed. */
+  get isStalled(): boolean {
+    return this.#isStalled;
   }
 
   /** Why a student cannot be waited for; null if they can. */
@@ -95,20 +101,17 @@ export class ClusterMerge {
     }
   }
 
-  /** Whether the cells that are left cannot be merged: no node is running, or every attempt has failed. */
-  isStalled({ conflicts }: PictureResult): boolean {
-    if (!this.#hasRunningNode) return true;
-    if (conflicts.length === 0) return false;
-    const writer = new CellWriter(this.#cluster, this.picture);
-    return conflicts.every(({ cell }) => !writer.hasAttemptsLeft(cell) && !writer.isSpreading(cell));
-  }
-
   /** Does the next piece of work. During a partition nothing is decided, because no write could reach both sides. */
   async advance(result: PictureResult, takesChoices: boolean): Promise<void> {
-    if (this.#isBusy || isPartitioned(this.#world) || !this.#hasRunningNode) return;
+    if (this.#isBusy || isPartitioned(this.#world)) return;
+    const writer = new CellWriter(this.#cluster, this.picture);
+    const hasRunningNode = this.#world.nodes.some((node) => isRunning(this.#world, node));
+    const isGivenUp = ({ cell }: CellConflict): boolean =>
+      !writer.hasAttemptsLeft(cell) && !writer.isSpreading(cell);
+    this.#isStalled = !hasRunningNode || (result.conflicts.length > 0 && result.conflicts.every(isGivenUp));
+    if (!hasRunningNode) return;
     this.#isBusy = true;
     try {
-      const writer = new CellWriter(this.#cluster, this.picture);
       const { ruling } = this.#deps.state;
       const work = [
         this.#finalizeChoices(takesChoices),
@@ -127,10 +130,6 @@ export class ClusterMerge {
 
   get #world(): World {
     return this.#cluster.sequencer.simulation.world;
-  }
-
-  get #hasRunningNode(): boolean {
-    return this.#world.nodes.some((node) => isRunning(this.#world, node));
   }
 
   /** A painter may be on another phone by now. */

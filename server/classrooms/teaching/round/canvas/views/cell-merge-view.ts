@@ -41,6 +41,7 @@ export function ownMergeView(
     cellMerge: {
       step,
       ruling: canvas.merges.ruling,
+      isStalled: merge.isStalled,
       isCut: isPartitioned(cluster.sequencer.simulation.world),
       pair: pair === undefined ? null : pairView(sources, merge, pair, person),
       ...(pair === undefined && { otherPairs: otherPairsOf(merge.disputes, step) }),
@@ -107,7 +108,7 @@ function boardOf(sources: MergeViewSources, cluster: Cluster): MergeBoard | null
     cluster: cluster.id,
     // Between two concurrent writes, a cell can seem settled for an instant.
     cellsLeft: new Set([...result.conflicts, ...at('writing')].map(({ cell }) => cell)).size,
-    isStalled: merge.isStalled(result),
+    isStalled: merge.isStalled,
     brokenPromises: lostStrokes(result).length,
     pairs: {
       open: at('choosing').length + at('writing').length,

@@ -36,7 +36,8 @@ function cellsOf({ strokes, colours }: RoundResult): Cells {
   const cells = colours.map((): string[] => []);
   for (const [cell, group, , fate, , painter] of strokes)
     if (fate === 'kept' || fate === 'conflicting') cells[cell]?.push(strokeValue(group, painter));
-  return cells.map((versions) => versions.sort());
+  // Where the copies differed, both strokes are in conflict, but each copy held only one.
+  return cells.map((versions, cell) => versions.sort().slice(0, colours[cell]?.length));
 }
 
 function ownResultsOf({ verdict, strokes: recorded }: RoundResult, cells: Cells): OwnResults {

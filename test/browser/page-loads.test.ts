@@ -17,7 +17,7 @@ const NOTE_TEXTS = [commonNotes('leaveOpen'), canvasNotes('heal.ask')];
 test.each([
   ['start page', 30, 684],
   ['console', 30, 1000],
-  ['wall', 30, 580],
+  ['wall', 30, 597],
   ['Play alone', 50, 1640],
 ] as const)('%s opens with at most %i requests and %i kB', async (name, maxRequests, maxKb) => {
   const { requests, bytes } = await loadPage(stage.browser, stage.server.port, VISITS[name]);

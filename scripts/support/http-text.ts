@@ -1,25 +1,23 @@
+import { failInvariant } from '#shared/base/assert.ts';
 import type { ApiRoute } from '#server/http/context.ts';
 import type { Access } from '#server/http/route.ts';
 import { ROUTE_SECTIONS } from '#server/http/routes/index.ts';
 
-const CALLERS: Readonly<Record<Access, string>> = {
+const CALLERS: Readonly<Partial<Record<Access, string>>> = {
   anyone: 'Anyone',
   'signed-in': 'Anyone, or only a signed-in instructor if the server has a password',
   operator:
     "[The server's own computer](../operating/access.md#the-servers-own-computer), or only a signed-in instructor if the server has a password",
   password: 'A signed-in instructor',
   member: 'Anyone, or only [members](#authorisation) if the server has a password',
-  student: "The class's students",
-  'story-link': "Whoever has the link to a student's story",
   instructor: "The class's instructor",
-  'local-instructor': "The class's instructor, connected directly from the server's own computer",
 };
 
 const INTRODUCTION = `# HTTP API
 
 <!-- Generated from server/http/routes by \`npm run docs\`. -->
 
-The HTTP API opens classrooms and returns results and recordings. A live class runs over [the socket protocol](wire.md). Both [stay stable](stability.md) from release to release.
+The HTTP API opens classrooms and returns results and recordings. A live class runs over [the socket protocol](wire.md). The routes on this page are [promised to programs](stability.md). The server has others for its own pages, which can change in any release.
 
 Requests and replies are JSON unless noted. Send bodies as \`application/json\` in UTF-8, up to 64 KiB, or 256 KiB on the two routes that take a lesson file. \`:code\` is a room code such as \`K7M-2QD\`; case and the hyphen do not matter.
 
@@ -31,7 +29,6 @@ There are no accounts. A caller proves who they are with \`Authorization: Bearer
 |---|---|
 | Anyone | None, apart from the room code if the path has one. |
 | Student | The token from the socket's \`join\` reply. |
-| Reader of one student's story | The key from [\`POST /api/classrooms/:code/story-link\`](#post-apiclassroomscodestory-link). No other route or socket accepts it. |
 | The class's instructor | The secret that is returned when the classroom is opened. It is the part after \`#\` in the private console link. |
 | Signed-in instructor | A token from [\`POST /api/sign-in\`](#post-apisign-in), or \`INSTRUCTOR_PASSWORD\` itself if it is ASCII. |
 
@@ -54,6 +51,56 @@ An error has the form \`{"error": {"code": "no-room", "message": "…"}}\`. Matc
 | 503 | \`cannot-record\` | The disk or Redis failed. |
 | 503 | \`draining\` | The server is stopping, or the class is moving to another server. Retry. |`;
 
+const EXAMPLE = `## An example
+
+This script calls every route: it opens a class, starts a lesson, exports the class, and deletes it again. On a server that has a teacher password, run it as \`SERVER=http://localhost:3000 PASSWORD=… node tour.mjs\`.
+
+\`\`\`js
+// tour.mjs
+import { randomUUID } from 'node:crypto';
+
+async function call(method, path, proof, body) {
+  const response = await fetch(process.env.SERVER + path, {
+    method,
+    headers: { 'content-type': 'application/json', ...(proof && { authorization: \`Bearer \${proof}\` }) },
+    body: body && JSON.stringify(body),
+  });
+  if (!response.ok) throw new Error(\`\${method} \${path}: \${await response.text()}\`);
+  console.log(method, path);
+  const isJson = response.headers.get('content-type')?.startsWith('application/json');
+  return isJson ? response.json() : response.arrayBuffer();
+}
+
+// Check the server, and sign in.
+for (const path of ['/healthz', '/readyz', '/api/sign-in']) await call('GET', path);
+const { token } = await call('POST', '/api/sign-in', null, { password: process.env.PASSWORD });
+await call('GET', '/metrics', token);
+
+// Open a class for free play, name it, and start a lesson from its file.
+const { systems } = await call('GET', '/api/systems');
+const { code, id, secret } = await call('POST', '/api/classrooms', token, { system: systems[0].id });
+await call('PATCH', \`/api/classes/\${id}\`, secret, { name: 'Databases, Tuesday' });
+const { lessons } = await call('GET', '/api/lessons');
+const lesson = await call('GET', \`/api/lessons/\${lessons[0].id}\`);
+await call('POST', \`/api/classrooms/\${code}/lesson\`, secret, { lesson, ref: randomUUID() });
+await call('GET', \`/api/classrooms/\${code}\`);
+
+// Export its marks, its recordings, or all of it.
+for (const part of ['gradebook', 'questions', 'students']) await call('GET', \`/api/classrooms/\${code}/\${part}\`, secret);
+const { recordings } = await call('GET', \`/api/classes/\${id}/recordings\`, secret);
+await call('GET', \`/api/recordings/\${recordings[0].id}\`, secret);
+await call('GET', \`/api/classes/\${id}/export\`, secret);
+
+// As the operator, list everything, and recover the class's private link.
+for (const path of ['/api/classes', '/api/recordings', \`/api/classes/\${id}\`]) await call('GET', path, token);
+const recovered = await call('POST', \`/api/classes/\${id}/link\`, token);
+
+// Erase a student, delete a recording, and delete the class.
+await call('DELETE', \`/api/classrooms/\${code}/students?person=p1\`, recovered.secret);
+await call('DELETE', \`/api/recordings/\${recordings[0].id}\`, recovered.secret);
+await call('DELETE', \`/api/classes/\${id}\`, recovered.secret);
+\`\`\``;
+
 /** docs/reference/http.md */
 export function httpText(): string {
   const sections = ROUTE_SECTIONS.flatMap(({ title, intro, routes }) => [
@@ -61,13 +108,14 @@ export function httpText(): string {
     ...(intro === undefined ? [] : [intro]),
     ...routes.flatMap(paragraphsOf),
   ]);
-  return `${[INTRODUCTION, ...sections].join('\n\n')}\n`;
+  return `${[INTRODUCTION, EXAMPLE, ...sections].join('\n\n')}\n`;
 }
 
 function paragraphsOf({ method, path, access, doc }: ApiRoute): string[] {
+  if (doc === undefined) return [];
   return [
     `### \`${method} ${path}\``,
-    `Caller: ${CALLERS[access]}.`,
+    `Caller: ${CALLERS[access] ?? failInvariant(`the manual has no words for the access ${access}`)}.`,
     doc.request,
     doc.response,
     ...(doc.errors === undefined ? [] : [`Errors: ${doc.errors}.`]),

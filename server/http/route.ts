@@ -70,8 +70,8 @@ export interface Route<Context> {
   readonly isPaced?: boolean;
   /** Chooses the size limit of its body. Default: `form`. */
   readonly bodyKind?: BodyKind;
-  /** Markdown for the HTTP API reference. */
-  readonly doc: { readonly request: string; readonly response: string; readonly errors?: string };
+  /** Markdown for the HTTP API reference, which promises the route to programs. One that only pages use has none. */
+  readonly doc?: { readonly request: string; readonly response: string; readonly errors?: string };
   /** Throws ApiError to refuse the request. */
   handle(context: Context, request: RouteRequest): ApiResponse | Promise<ApiResponse>;
 }

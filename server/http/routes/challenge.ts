@@ -13,17 +13,14 @@ const Submission = v.strictObject({
 });
 
 export const CHALLENGE_ROUTES: readonly ApiRoute[] = [
+  /**
+   * Puts a student's run on the plot of the class's challenge, in place of their last. The score follows in the
+   * `challenge` event.
+   */
   {
     method: 'POST',
     path: '/api/classrooms/:code/challenge',
     access: 'student',
-    doc: {
-      request:
-        "Puts a student's run on the plot of the class's [challenge](challenges.md#in-class), in place of their last. Send `{seed, transcript}`, with the seed of the round in the `challenge` event. `shared/challenges/class/transcript.ts` defines the transcript.",
-      response: 'Returns `{"ok": true}`. The score follows in the `challenge` event.',
-      errors:
-        '400 `malformed`, 400 `refused` (not the current round), 403 `not-allowed`, 404 `no-room`, 429 `too-fast`',
-    },
     async handle(context, request) {
       const { seed, transcript } = await readBody(request, Submission);
       const { stored, challenge } = await runningClass(context, request);
@@ -34,16 +31,11 @@ export const CHALLENGE_ROUTES: readonly ApiRoute[] = [
       throw new ApiError(reply.code === 'too-fast' ? 429 : 400, reply.code, reply.message);
     },
   },
+  /** The transcript behind a point of the plot, or null if the run is not on it. */
   {
     method: 'GET',
     path: '/api/classrooms/:code/challenge',
     access: 'anyone',
-    doc: {
-      request:
-        'Returns the run behind a point of the plot. Add `?run=` with its `run` from the `challenge-plot` event.',
-      response: 'The reply is `{transcript}`, which is null if the run is not on the plot.',
-      errors: '404 `no-room`',
-    },
     async handle(context, request) {
       const { challenge } = await runningClass(context, request);
       return ok({ transcript: challenge.transcriptOf(request.query.get('run') ?? '') });

@@ -67,7 +67,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: `Lists a class's recordings by act and cluster, in [pages](#paging) of ${RECORDINGS_PER_PAGE}.`,
       response:
-        'Returns `{recordings, next}`, as [`GET /api/recordings`](#get-apirecordings) does. Each also has `idle`, which is true if its act ended without a request or fault.',
+        'Returns `{recordings, next}`, as [`GET /api/recordings`](#get-apirecordings) does. Each also has `idle`, which is true if its act ended without a request or fault. Those from which the class will continue have `isCurrent: true`.',
       errors: '404 `not-found`',
     },
     async handle(context, { param, query }) {
@@ -145,15 +145,14 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
       return { status: 201, json: link };
     },
   },
+  /**
+   * Finds out which of a browser's secrets and seat tokens belongs to a class. An unknown class looks like one that
+   * none of them matches.
+   */
   {
     method: 'POST',
     path: '/api/classes/:id/membership',
     access: 'anyone',
-    doc: {
-      request: `Finds out which of a client's secrets and seat tokens belongs to a class. Send \`{proofs}\`, a list of up to ${PROOFS_MAX}.`,
-      response:
-        'Returns `{membership: {role, proof, code}}`, where `role` is `instructor` or `student`. `membership` is `null` if none matches or the class does not exist.',
-    },
     handle: findMembership,
   },
 ];

@@ -19,7 +19,7 @@ import { LINKED_JOURNEY_ROUTE, OWN_JOURNEY_ROUTE } from './story-journeys.ts';
 import { STUDENT_ROUTES } from './students.ts';
 import { TUNNEL_ROUTES } from './tunnel.ts';
 
-/** The routes as docs/reference/http.md groups them. */
+/** The routes as docs/reference/http.md groups them. It leaves out those without a `doc`. */
 export const ROUTE_SECTIONS: readonly {
   readonly title: string;
   readonly intro?: string;
@@ -29,38 +29,18 @@ export const ROUTE_SECTIONS: readonly {
   { title: 'Catalogue', routes: CATALOGUE_ROUTES },
   {
     title: 'Classrooms',
-    routes: [
-      ...CLASSROOM_ROUTES,
-      ...RESULT_ROUTES,
-      ...OVERVIEW_ROUTES,
-      ...OWN_STORY_ROUTES,
-      OWN_JOURNEY_ROUTE,
-      ...STUDENT_ROUTES,
-      ...CHALLENGE_ROUTES,
-    ],
+    routes: [...CLASSROOM_ROUTES, ...RESULT_ROUTES, ...STUDENT_ROUTES],
   },
   {
     title: 'Stored classes',
     intro:
       "Here `:id` is the `id` that opening the classroom returned. It is also the ID of the class's first recording.",
-    routes: [
-      ...CLASS_ROUTES,
-      CLASS_COVER_ROUTE,
-      CLASS_STORY_ROUTE,
-      LINKED_STORY_ROUTE,
-      LINKED_JOURNEY_ROUTE,
-      REVOKE_LINK_ROUTE,
-    ],
+    routes: CLASS_ROUTES,
   },
   {
     title: 'Recordings',
     intro: "Each cluster in each act has its own recording. Recordings do not include students' names.",
     routes: RECORDING_ROUTES,
-  },
-  {
-    title: 'Sharing',
-    intro: 'One tunnel [shares the whole server](../operating/sharing.md), whichever class starts it.',
-    routes: TUNNEL_ROUTES,
   },
   {
     title: 'Monitoring',
@@ -70,4 +50,16 @@ export const ROUTE_SECTIONS: readonly {
 ];
 
 /** Every HTTP route apart from the pages. */
-export const ROUTES: readonly ApiRoute[] = ROUTE_SECTIONS.flatMap(({ routes }) => routes);
+export const ROUTES: readonly ApiRoute[] = [
+  ...ROUTE_SECTIONS.flatMap(({ routes }) => routes),
+  ...OVERVIEW_ROUTES,
+  ...OWN_STORY_ROUTES,
+  OWN_JOURNEY_ROUTE,
+  ...CHALLENGE_ROUTES,
+  CLASS_COVER_ROUTE,
+  CLASS_STORY_ROUTE,
+  LINKED_STORY_ROUTE,
+  LINKED_JOURNEY_ROUTE,
+  REVOKE_LINK_ROUTE,
+  ...TUNNEL_ROUTES,
+];

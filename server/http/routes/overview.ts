@@ -12,16 +12,14 @@ import { isClassOver } from '../stories/stories.ts';
 
 /** What a returning teacher's pages say about a class. */
 export const OVERVIEW_ROUTES: readonly ApiRoute[] = [
+  /**
+   * Says how far a class has come, without resuming it. `lastTaught` is when students last answered or played, and
+   * `lastMeeting` when their latest meeting began.
+   */
   {
     method: 'GET',
     path: '/api/classrooms/:code/progress',
     access: 'instructor',
-    doc: {
-      request: 'Says how far a class has come, without resuming it.',
-      response:
-        'Returns `{id, name, opened, lastTaught, lastMeeting, students, isOver, given, furthest, current}`. `lastTaught` is when students last answered or played, and `lastMeeting` when their latest [meeting](grade-files.md#meetings) began; both can be `null`. `given` and `furthest` are [as above](#get-apiclassroomscodegiven). `current` is `{part, isFinished}` for the lesson or live round on the wall, and `null` in free play.',
-      errors: '403 `not-allowed`, 404 `no-room`',
-    },
     async handle(context, request) {
       const stored = await classByCode(context, request);
       if (stored === null) throw noSuchRoom();
@@ -30,16 +28,11 @@ export const OVERVIEW_ROUTES: readonly ApiRoute[] = [
       return ok({ ...progressOf(stored), opened, isOver } satisfies ClassProgress);
     },
   },
+  /** Summarises the gradebook without names. A student with two rows in it counts once. */
   {
     method: 'GET',
     path: '/api/classrooms/:code/overview',
     access: 'instructor',
-    doc: {
-      request: 'Summarises the gradebook without names.',
-      response:
-        'Returns `{missed, scores, meetings, isReplayPublic}` in the form of `shared/wire/class-overview.ts`. `missed` has up to three questions that most students got wrong in their first vote, leaving out those that at least 85% got right. `scores` has the counts of every marked question, and `meetings` the acts and the attendance of each [meeting](grade-files.md#meetings). A student with two rows in the gradebook counts once. The reply has `unsafeDesigns` if most students designed quorums that allow a stale read. That, and a missed question, can have `followUp`: the cue that asks it again or asks a fresh case.',
-      errors: '403 `not-allowed`, 404 `no-room`',
-    },
     async handle(context, request) {
       const stored = await classByCode(context, request);
       if (stored === null) throw noSuchRoom();

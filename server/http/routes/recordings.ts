@@ -34,15 +34,11 @@ export const RECORDING_ROUTES: readonly ApiRoute[] = [
     },
     handle: downloadRecording,
   },
+  /** The lesson that a recording belongs to, with its captions. It is null for free play or an unknown ID. */
   {
     method: 'GET',
     path: '/api/recordings/:id/lesson',
     access: 'member',
-    doc: {
-      request: 'Says which lesson a recording belongs to.',
-      response:
-        'Returns `{lesson: {id, title, captions}}`. `captions` is `null` if none were stored, and has `textScope: {language, names}` for a translated lesson. `lesson` is `null` for free play or an unknown ID.',
-    },
     handle: describeLesson,
   },
   {
@@ -51,7 +47,7 @@ export const RECORDING_ROUTES: readonly ApiRoute[] = [
     access: 'instructor',
     doc: {
       request:
-        "Deletes a recording permanently, and stops its cluster if it is running. Deleting a classroom's last recording also deletes its names and votes.",
+        "Deletes a recording permanently, and stops its cluster if it is running. A class ends for good once all its recordings with `isCurrent` are deleted. Deleting a classroom's last recording also deletes its names and votes.",
       response: 'Returns 204.',
       errors: '403 `not-allowed` (a wrong secret or no such classroom)',
     },

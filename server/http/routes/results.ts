@@ -1,4 +1,3 @@
-import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
 import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
 import { endingView } from '#server/classrooms/views/ending-view.ts';
 import { furthestPartOf, givenParts } from '#server/classrooms/views/given-parts.ts';
@@ -55,31 +54,28 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
       return ok(warnings.length === 0 ? gradebook : { ...gradebook, warnings });
     },
   },
+  /**
+   * The lessons that have closed a vote and the live rounds that were revealed, oldest first, and the part of the core
+   * course from which the class continues.
+   */
   {
     method: 'GET',
     path: '/api/classrooms/:code/given',
     access: 'instructor',
-    doc: {
-      request: 'Lists the lessons and live rounds that a class has played.',
-      response: `Returns \`{given, furthest}\`. \`given\` has the IDs of its lessons that closed a vote, and of its revealed live rounds (${LIVE_ROUNDS.map(({ id }) => `\`${id}\``).join(', ')}), oldest first. \`furthest\` is the part of the core course from which it continues, or \`null\`.`,
-      errors: '403 `not-allowed`, 404 `no-room`',
-    },
     async handle(context, request) {
       const stored = await classByCode(context, request);
       if (stored === null) return ok({ given: [], furthest: null });
       return ok({ given: givenParts(stored), furthest: furthestPartOf(stored) });
     },
   },
+  /**
+   * What a class has learned, as in the event `ending`. Anybody with the code may ask, so it has no names and no
+   * podium.
+   */
   {
     method: 'GET',
     path: '/api/classrooms/:code/ending',
     access: 'anyone',
-    doc: {
-      request: 'Summarises a class. The summary contains no names.',
-      response:
-        "Returns `{lessons, podium: null}`: each lesson that reached its result, with `title`, `takeaway` (or null), `term`, the prediction's `question` and `answer`, and the class's scores in `prediction` and `apply`. After a live class, it can also have `comparison` and `choices`, as in the socket's `ending` event.",
-      errors: '404 `no-room`',
-    },
     async handle(context, request) {
       const stored = await classByCode(context, request);
       return ok(stored === null ? { lessons: [], podium: null } : endingView(stored, false));

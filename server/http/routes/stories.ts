@@ -12,17 +12,15 @@ import { isClassOver, type PreparedStory } from '../stories/stories.ts';
 
 export type Reader = { readonly stored: StoredClassroom; readonly person: PersonId };
 
+/**
+ * What a class has done so far, without any student's name or answers. While a chapter is `preparing`, the page asks
+ * again.
+ */
 export const CLASS_STORY_ROUTE: ApiRoute = {
   method: 'GET',
   path: '/api/classes/:id/story',
   access: 'member',
   isPaced: true,
-  doc: {
-    request: 'Describes what a class has done so far: its rounds, lessons, free play and comparisons.',
-    response:
-      "Returns `{id, name, students, opened, isOver, chapters}` in the form of `shared/story/model.ts`, without any student's name or answers. `students` is a count, and `name` is missing unless the class has one. The chapter of a translated lesson has `language`, `names` and the untranslated `sourceTitle`. A round that the class left before the heal has `isLeftInCut`, and its `round`, if any, is not a final result. While a chapter's `state` is `preparing`, ask again in a second.",
-    errors: '404 `not-found`, 503 `overloaded`',
-  },
   async handle({ registry, stories }, { param }) {
     const stored = await classById(registry, param);
     if (stored === null) throw noSuchClass();
@@ -30,17 +28,15 @@ export const CLASS_STORY_ROUTE: ApiRoute = {
   },
 };
 
+/**
+ * The class's latest revealed picture, for a list of classes. It replays nothing, and skips hidden pictures and deleted
+ * recordings.
+ */
 export const CLASS_COVER_ROUTE: ApiRoute = {
   method: 'GET',
   path: '/api/classes/:id/cover',
   access: 'member',
   isPaced: true,
-  doc: {
-    request: 'Returns a picture for a list of classes, without replaying anything.',
-    response:
-      "Returns `{round}`: the class's latest revealed round on the canvas, as its story has it, or `null`. Hidden pictures and deleted recordings are skipped.",
-    errors: '404 `not-found`, 503 `overloaded`',
-  },
   async handle({ registry }, { param }) {
     const stored = await classById(registry, param);
     if (stored === null) throw noSuchClass();
@@ -50,17 +46,12 @@ export const CLASS_COVER_ROUTE: ApiRoute = {
   },
 };
 
+/** Opens the link to a student's story, which leaves out the class's name. */
 export const LINKED_STORY_ROUTE: ApiRoute = {
   method: 'GET',
   path: '/api/classes/:id/linked-story',
   access: 'story-link',
   isPaced: true,
-  doc: {
-    request: "Opens the link to a student's story.",
-    response:
-      "Returns `{story, own}`, as the routes `story` and `own-story` do, but without the class's name.",
-    errors: '403 `not-allowed`, 503 `overloaded`',
-  },
   async handle(context, request) {
     const reader = await linkedReader(context, request);
     const prepared = await context.stories.of(reader.stored);
@@ -68,15 +59,11 @@ export const LINKED_STORY_ROUTE: ApiRoute = {
   },
 };
 
+/** Revokes the link to a student's story, with that link's key. */
 export const REVOKE_LINK_ROUTE: ApiRoute = {
   method: 'DELETE',
   path: '/api/classes/:id/linked-story',
   access: 'story-link',
-  doc: {
-    request: "Revokes the link to a student's story, with that link's key.",
-    response: 'Returns 204.',
-    errors: '403 `not-allowed`',
-  },
   async handle(context, request) {
     const { stored, person } = await linkedReader(context, request);
     await context.registry.edit(stored.id, ({ roster }) => roster.storyKeys.revoke(person));
@@ -85,16 +72,12 @@ export const REVOKE_LINK_ROUTE: ApiRoute = {
 };
 
 export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
+  /** Says which class a seat token belongs to, without replaying anything. */
   {
     method: 'GET',
     path: '/api/classrooms/:code/own-class',
     access: 'student',
     isPaced: true,
-    doc: {
-      request: 'Says which class a seat token belongs to, without replaying anything.',
-      response: 'Returns `{id, name, opened, isOver, studentName}`.',
-      errors: '403 `not-allowed`, 404 `no-room`',
-    },
     async handle(context, request) {
       const { stored, person } = await seatedReader(context, request);
       return ok({
@@ -106,33 +89,28 @@ export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
       } satisfies OwnClass);
     },
   },
+  /**
+   * A student's answers and marks, and their seat and strokes in each chapter. While `isPreparing` is true, the page
+   * asks again.
+   */
   {
     method: 'GET',
     path: '/api/classrooms/:code/own-story',
     access: 'student',
     isPaced: true,
-    doc: {
-      request: "Returns a student's own part in their class's story.",
-      response:
-        "Returns `{id, name, painter, questions, questionsBefore, parts, classSize, isPreparing}` in the form of `shared/story/model.ts`: the class's ID, their answers and marks, and their seat and strokes in each chapter. If a lesson or free play shows another cluster, the part has their own in `cluster`. While `isPreparing` is true, ask again in a second.",
-      errors: '403 `not-allowed`, 404 `no-room`, 503 `overloaded`',
-    },
     async handle(context, request) {
       const reader = await seatedReader(context, request);
       return jsonResponse(await ownStoryIn(await context.stories.of(reader.stored), reader));
     },
   },
+  /**
+   * Creates the link to a student's story, which is the same each time. It outlasts their seat, and stops working when
+   * it is revoked, they are erased or the class's names expire.
+   */
   {
     method: 'POST',
     path: '/api/classrooms/:code/story-link',
     access: 'student',
-    doc: {
-      request:
-        "Creates the link to a student's story, during or after the class. It outlasts their seat, and stops working when it is revoked, they are erased or the class's names expire.",
-      response:
-        'Returns `{id, key}`, the same each time until it is revoked. The link is `/replay/ID#story=KEY`.',
-      errors: '403 `not-allowed`',
-    },
     async handle(context, request) {
       const { id } = (await seatedReader(context, request)).stored;
       const key = await context.registry.edit(id, ({ roster }) =>

@@ -9,29 +9,23 @@ import { linkedReader, ownStoryIn, seatedReader, type Reader } from './stories.t
 const REFUSALS =
   '404 `unknown-chapter`, 404 `unknown-request`, 409 `not-revealed`, 409 `cannot-replay`, 410 `recording-gone`, 503 `overloaded`';
 
+/**
+ * One of a student's requests in slow motion, during or after the class. Free play stores only the last round's
+ * senders, so there the student's own requests are followed by those of their node that nobody else is known to have
+ * sent. The reply waits for a replay, which can take seconds in a large class.
+ */
 export const OWN_JOURNEY_ROUTE: ApiRoute = {
   method: 'GET',
   path: '/api/classrooms/:code/own-journey',
   access: 'student',
-  doc: {
-    request:
-      "Returns one of a student's requests in slow motion, during or after the class. `?chapter=` is the ID of a revealed round or of free play in their story. `?request=` chooses one of `requests`, by default the first.",
-    response:
-      "Returns `{journey, requests}`: the journey in the form of `shared/analysis/journey/model.ts`, and up to 12 of their requests in that chapter, the most telling first. In free play, which counts up to its last reveal while it goes on, only the last round's senders are stored: the student's own come first, and then their node's that nobody else is known to have sent. The reply waits for a replay, which can take seconds in a large class.",
-    errors: `400 \`malformed\`, 403 \`not-allowed\`, 404 \`no-room\`, ${REFUSALS}`,
-  },
   handle: journeyHandler(seatedReader),
 };
 
+/** The same for the link to a student's story. */
 export const LINKED_JOURNEY_ROUTE: ApiRoute = {
   method: 'GET',
   path: '/api/classes/:id/linked-journey',
   access: 'story-link',
-  doc: {
-    request: "Returns a slow motion for the link to a student's story. It takes the query of `own-journey`.",
-    response: 'Returns `{journey, requests}`, as that route does.',
-    errors: `400 \`malformed\`, 403 \`not-allowed\`, ${REFUSALS}`,
-  },
   handle: journeyHandler(linkedReader),
 };
 

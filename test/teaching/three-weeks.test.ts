@@ -3,7 +3,6 @@ import { gradebookCsv } from '#client/src/features/report/gradebook.ts';
 import { daysOf } from '#client/src/features/report/scope/scopes.ts';
 import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
 import { planFill } from '#client/src/features/results/course-gradebook/fill.ts';
-import { partOfAct } from '#server/classrooms/views/class-parts.ts';
 import { gradebookOf } from '#server/classrooms/views/marks/gradebook.ts';
 import { randomAt, randomBelow } from '#shared/base/random.ts';
 import { OUTCOMES } from '#shared/boards/canvas/prediction.ts';
@@ -29,6 +28,8 @@ const newCount = (): Count => ({ marks: new Map(), parts: new Map() });
 class Semester {
   readonly weeks: Count[] = [];
   readonly whole = newCount();
+  /** How many students came in each week. */
+  readonly attendance: number[] = [];
   readonly #phones = new Map<string, Screen>();
   #here: string[] = [];
   #draws = 0;
@@ -43,6 +44,7 @@ class Semester {
     this.weeks.push(newCount());
     const absent = [this.#below(NAMES.length), this.#below(NAMES.length)];
     this.#here = NAMES.filter((_, i) => !absent.includes(i));
+    this.attendance.push(this.#here.length);
     for (const name of this.#here) {
       const phone = this.#phones.get(name);
       if (phone === undefined || isNewAddress || this.#below(4) === 0) await this.#joinAnew(name);
@@ -223,11 +225,9 @@ test.each(sweepSeeds(12, 1))(
 
     const overview = await overviewIn(stored);
     expectSameCounts(overview, whole);
-    for (const { at, acts, students } of overview.meetings) {
-      const day = byTime.find(({ from, until }) => at >= from && at < until);
-      const parts = acts.map((act) => partOfAct(stored.history.all[act - 1]).id);
-      const rows = gradebookOf(stored, { ...day, parts }).students;
-      expect(students).toBe(rows.filter(({ tookPart }) => tookPart !== undefined).length);
+    for (const { at, students } of overview.meetings) {
+      const week = byTime.findIndex(({ from, until }) => at >= from && at < until);
+      expect(students).toBe(semester.attendance[week]);
     }
     // The second and the third week each go on into a round of the first meeting.
     expect(overview.meetings.map(({ number }) => number)).toEqual([1, 2, 1, 3, 1]);

@@ -264,12 +264,12 @@ describe('an odd cut', () => {
   test('that ends with a whole group down says what only that group holds', async () => {
     const shop = await ShoppingClass.small(all('ap'));
     await shop.cut();
-    await shop.errand(shop.on('A')[0], LAMP);
+    for (const order of [LAMP, CARD]) await shop.errand(shop.on('A')[0], order);
     await shop.room.pass(500);
     const nodes = shop.simulation.world.groups['A'];
     for (const node of nodes) await shop.command({ kind: 'crash', node, disk: 'kept' });
     await shop.healAndReveal();
-    expect(shop.view.result.down).toEqual({ nodes, onlyThere: 1 });
+    expect(shop.view.result.down).toEqual({ nodes, onlyThere: 2 });
   });
 
   test('of one node harms only its student', async () => {

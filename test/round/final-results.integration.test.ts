@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { Rounds } from '#server/classrooms/teaching/round/rounds.ts';
 import { accountOf } from '#shared/analysis/network/account.ts';
 import { panelsOf } from '#shared/boards/canvas/panels.ts';
 import { READS_SETUP } from '#shared/boards/reads/model.ts';
@@ -101,6 +102,8 @@ const firstCellOf = ({ simulation, strokes: [{ key }] }: PaintingClass) =>
 test('the reveal waits for a stroke that timed out, a wait that can be skipped, and counts it as kept', async () => {
   const painting = await healedAfterTimeout();
   expect(painting.headline.detail).toBe('A stroke that timed out may still take effect.');
+  const reveal = { kind: 'canvas', move: 'reveal', picture: painting.round.picture.number };
+  expect(await painting.room.cue(reveal)).toMatchObject({ reason: 'catching-up' });
   expect(await painting.room.cue({ kind: 'skip-wait' })).toEqual({ ok: true });
   expect(painting.room.classroom.act.first.cluster.isFastForwarding).toBe(true);
   await painting.room.until(() => painting.headline.detail === 'The copies agree.');
@@ -122,11 +125,18 @@ async function fatesSeenBy(painting: PaintingClass) {
 const UNKNOWN = { fates: ['unknown', 'unknown', 'unknown'], tookEffect: [0, 0, 0] };
 const KEPT = { fates: ['kept', 'kept', 'kept'], tookEffect: [1, 1, 1] };
 
+/** Up to 1.2.0, a program could reveal without waiting, and such a class may still be stored. */
+async function revealEarly(painting: PaintingClass): Promise<void> {
+  const afterMove = vi.spyOn(Rounds.prototype, 'afterMove');
+  afterMove.mockImplementation((round) => ({ ...round, phase: 'reveal' }));
+  await painting.move('reveal').finally(() => afterMove.mockRestore());
+}
+
 test.each(['without', 'with'])(
-  'a program may reveal at once, and the result then follows the stroke that timed out, %s a restart',
+  'a result that was revealed early follows the stroke that timed out, %s a restart',
   async (restart) => {
     const painting = await healedAfterTimeout();
-    await painting.move('reveal');
+    await revealEarly(painting);
     expect(await fatesSeenBy(painting)).toEqual(UNKNOWN);
     if (restart === 'with') await painting.room.restart('kill');
     await painting.room.pass(35_000);
@@ -138,7 +148,7 @@ test.each(['without', 'with'])(
 
 test('a fault after an early reveal leaves the result as it was, also after a restart', async () => {
   const painting = await healedAfterTimeout();
-  await painting.move('reveal');
+  await revealEarly(painting);
   await painting.command(CUT);
   await painting.command(HEAL);
   await painting.room.restart('kill');

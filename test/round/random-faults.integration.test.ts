@@ -136,7 +136,7 @@ function drawCut(groups: readonly string[], nodes: readonly string[], below: Bel
   );
 }
 
-/** In this round, a stroke that has timed out takes effect after the reveal. */
+/** In this round, a stroke that has timed out takes effect after the copies agree. */
 const LATE_EFFECT = 157;
 
 test.each([...sweepSeeds(156, 8), LATE_EFFECT])(

@@ -112,8 +112,6 @@ export interface ServerBoard<B extends BoardId> {
   readonly revealsSlowLinks?: boolean;
   /** Holds the reveal back after a heal. */
   isCatchingUp(round: Round<B>): boolean;
-  /** Whether the console still waits, if it waits longer than `isCatchingUp` obliges a program to. */
-  isSettling?(round: Round<B>): boolean;
   /** When the revealed round was played in a cluster, in virtual milliseconds. Without `until`, it lasts until now. */
   spanOf(round: Round<B>, cluster: Cluster): { readonly from: number; readonly until?: number | undefined };
   /** Who sent the revealed round's requests. Throws StoreError. */

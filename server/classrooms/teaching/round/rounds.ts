@@ -99,7 +99,7 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
   /** Whether the class is waiting for the reveal after a heal. */
   get isCatchingUp(): boolean {
     const round = this.#afterNetwork(this.current);
-    return round.phase === 'catch-up' && (this.board.isSettling?.(round) ?? this.board.isCatchingUp(round));
+    return round.phase === 'catch-up' && this.board.isCatchingUp(round);
   }
 
   /** This host, if its board is one of those that `isOne` accepts. */

@@ -2,7 +2,7 @@ import { assess } from '#shared/analysis/situation.ts';
 import type { CanvasBoardId } from '#shared/boards/boards.ts';
 import { authorOf } from '#shared/boards/canvas/picture.ts';
 import { findRegionsSetup, TASK_IDS } from '#shared/boards/canvas/regions/setups.ts';
-import { roundCatchUpOf, type CatchUp } from '#shared/boards/canvas/results.ts';
+import { roundCatchUpOf } from '#shared/boards/canvas/results.ts';
 import {
   isMerging,
   type CanvasPhase,
@@ -116,12 +116,10 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
   }
 
   isCatchingUp(round: StoredCanvas): boolean {
-    const isWhatIf = this.#context.stored.history.current.whatIf !== undefined;
-    return this.#runningCatchUps(round).some(({ awaitsTimedOut }) => isWhatIf || awaitsTimedOut !== true);
-  }
-
-  isSettling(round: StoredCanvas): boolean {
-    return this.#runningCatchUps(round).length > 0;
+    return this.#context.act.clusters.some(
+      ({ sequencer: { simulation } }) =>
+        roundCatchUpOf(simulation, assess(simulation), toCanvasRound(round)).state === 'running',
+    );
   }
 
   /** Throws StoreError and OutcomeUnknown. */
@@ -220,14 +218,6 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
       await canvas.dropOut.keepPainting(round, canvas.pictureIn(cluster, round).painters);
     else if (takesRequests(round.phase) && round.hasBots && round.task?.isSettling !== true)
       await canvas.pictureIn(cluster, round).painters.paintWithBot(round);
-  }
-
-  #runningCatchUps(round: StoredCanvas): CatchUp[] {
-    return this.#context.act.clusters
-      .map(({ sequencer: { simulation } }) =>
-        roundCatchUpOf(simulation, assess(simulation), toCanvasRound(round)),
-      )
-      .filter(({ state }) => state === 'running');
   }
 
   async #paint(

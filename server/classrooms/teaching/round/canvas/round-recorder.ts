@@ -121,7 +121,7 @@ export class RoundRecorder {
       const { state } = roundCatchUpOf(simulation, assess(simulation), round);
       return { ...withResult(stored, result, simulation), ...(state !== 'done' && { mayChange: true }) };
     }
-    // A program may reveal before a stroke that timed out has taken effect.
+    // After Reveal anyway, or in a stored class that a program revealed early, a stroke can still take effect.
     if (this.#isFollowing(cluster, stored) && !isUpToDate(stored.result, result))
       return withResult(stored, result, simulation);
     if (phase === 'reveal') return null;

@@ -6,7 +6,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** Loads the editor's modules anew, in a browser that answers so, or that cannot be asked. */
+/** Reloads the editor's modules, in a browser that answers so, or that cannot be asked. */
 async function loadPage(keepsStorage: boolean | null) {
   vi.resetModules();
   const persist = vi.fn(async () => keepsStorage);

@@ -231,7 +231,7 @@ describe('a stranger without a code or key learns nothing about a class', () => 
 });
 
 test('a search through the codes does not find a running class, and keeps nobody else out', async () => {
-  // Time stands still for the rate limits.
+  // The clock of the rate limits is paused.
   const server = await startApp({ clock: { ...realClock, now: () => 0 } });
   const [attended, other] = [await openClass(server.url), await openClass(server.url)];
   for (const { code, secret } of [attended, other]) await connectInstructor(server.url, code, secret);

@@ -93,7 +93,7 @@ export class Promises {
     this.#auditDates();
   }
 
-  /** A wrong date is corrected by dating recordings anew, and a failed write may change nothing but a file's date. */
+  /** A wrong date is corrected by redating recordings, and a failed write may change nothing but a file's date. */
   #auditDates(): void {
     const isExcused = this.#machine.seen.has('a start with a wrong date') || this.#disk.troubles.hasFailed;
     for (const room of this.rooms.filter(({ mayHaveEnded }) => mayHaveEnded)) {

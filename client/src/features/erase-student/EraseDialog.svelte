@@ -45,7 +45,7 @@
 
   /** The student may have joined again while the dialog was open. */
   function report(current: readonly StudentRecord[]): void {
-    // Rows are numbered anew in each reply, so the chosen record has none in this one.
+    // Each reply numbers its rows from the start, so the chosen record has none in this one.
     const alike = relatedRecords({ ...chosen, row: -1 }, current).slice(1);
     const left = current.filter(
       (record) => alike.includes(record) || records.some(({ person }) => person === record.person),

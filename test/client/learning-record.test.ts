@@ -70,7 +70,8 @@ describe('the learning record', () => {
     finish('a');
     localStorage.setItem('quorum-call:finished@/:b', 'yes');
     await new BrowserProgress().clear();
-    expect(Object.keys(localStorage)).toEqual([]);
+    // This random token tells the other tabs that the student has left.
+    expect(Object.keys(localStorage)).toEqual(['quorum-call:departure']);
   });
 });
 

@@ -127,7 +127,8 @@ describe('a skill', () => {
     recordAttempt({ task: 'stop-one', isSolved: false });
     expect(hasProgress()).toBe(true);
     await new BrowserProgress().clear();
-    expect(Object.keys(localStorage)).toEqual([]);
+    // This random token tells the other tabs that the student has left.
+    expect(Object.keys(localStorage)).toEqual(['quorum-call:departure']);
   });
 
   test.each([

@@ -2,6 +2,7 @@
 import type { Page } from 'playwright-core';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
+import type { LessonId } from '#shared/lessons/records.ts';
 import { LAPTOP, PhotoSession, saveImage, SETTLE_MS, WALL } from './support/photo-session.ts';
 import { isOver } from './support/storyboard/give-lesson.ts';
 import { SimulatedClass } from './support/storyboard/simulated-class.ts';
@@ -41,7 +42,7 @@ async function saveTeaching(): Promise<void> {
 
 /** The lesson's exercise comes first, and is a question too. */
 function isPredicting({ view: { slide } }: SimulatedClass): boolean {
-  return slide.content.kind === 'question' && slide.content.question.text === english[FIRST_LESSON]?.question;
+  return slide.content.kind === 'question' && slide.content.question.text === english[FIRST_LESSON].question;
 }
 
 /** The console of the live class while it paints, with the cable that can be cut. */
@@ -120,7 +121,7 @@ async function saveEditor(): Promise<void> {
   saveImage('editor', await session.shoot(editor));
 }
 
-function openLesson(id: string): Promise<SimulatedClass> {
+function openLesson(id: LessonId): Promise<SimulatedClass> {
   return SimulatedClass.open(server, { ...LESSONS.find((lesson) => lesson.id === id), words: english[id] });
 }
 

@@ -13,7 +13,6 @@ const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
 
 export const whoMayWrite: LessonDefinition = {
-  id: '01-who-may-write',
   claims: ['D4', 'D6', 'D7', 'D8', 'D12', 'T1', 'C2', 'R1', 'R2'],
   script: {
     seed: 1,

@@ -29,7 +29,6 @@ const splitAndWrite: Steps = [
 ];
 
 export const fourthServer: LessonDefinition = {
-  id: '02-fourth-server',
   claims: ['D15', 'D17', 'D8', 'DP1', 'C3'],
   script: {
     seed: 1,

@@ -19,7 +19,6 @@ const sideAFailsFast: RunPredicate = {
 const readsSucceed: RunPredicate = { ops: { kind: 'read' }, are: { class: 'ok' } };
 
 export const everythingIsUp: LessonDefinition = {
-  id: '03-everything-is-up',
   claims: ['D3', 'D11', 'D12', 'T6', 'M8', 'A7', 'DS3'],
   script: {
     seed: 1,

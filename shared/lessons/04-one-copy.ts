@@ -8,7 +8,6 @@ const sideBFails: RunPredicate = { ops: { kind: 'read', at: 'B' }, are: { class:
 const balance: View = { kind: 'copies', keys: ['balance'] };
 
 export const oneCopy: LessonDefinition = {
-  id: '04-one-copy',
   claims: ['D1', 'M1', 'M2', 'M7', 'RF1', 'RF6'],
   script: {
     seed: 1,

@@ -30,7 +30,6 @@ const cluster: SlideSpec = {
 };
 
 export const bothSaidYes: LessonDefinition = {
-  id: '05-both-said-yes',
   claims: ['A1', 'A2', 'A3', 'T2', 'D9'],
   script: {
     seed: 1,

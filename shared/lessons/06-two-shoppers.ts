@@ -17,7 +17,6 @@ const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [30, 45], n4: [
 const shoppers = sequence(['n1', 'n4'], ['ok']);
 
 export const twoShoppers: LessonDefinition = {
-  id: '06-two-shoppers',
   claims: ['Q3', 'A8', 'DP4', 'R8', 'DS4'],
   script: {
     seed: 1,

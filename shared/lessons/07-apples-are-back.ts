@@ -22,7 +22,6 @@ const conflict: LessonDefinition['script']['steps'] = [
 ];
 
 export const applesAreBack: LessonDefinition = {
-  id: '07-apples-are-back',
   claims: ['A2', 'A5', 'T5', 'R8', 'DP4'],
   script: {
     seed: 1,

@@ -25,7 +25,6 @@ const conflict: LessonDefinition['script']['steps'] = [
 ];
 
 export const whoDecides: LessonDefinition = {
-  id: '08-who-decides',
   claims: ['A4', 'A5', 'Q3'],
   script: {
     seed: 1,

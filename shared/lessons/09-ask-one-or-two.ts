@@ -15,7 +15,6 @@ const overlapping: View = { ...quorum, sets: true };
 const places: View['places'] = { n1: [32, 76], n2: [58, 26], n3: [82, 26], n4: [58, 76], n5: [82, 76] };
 
 export const askOneOrTwo: LessonDefinition = {
-  id: '09-ask-one-or-two',
   claims: ['QF', 'C4', 'D2', 'DP2'],
   script: {
     seed: 1,

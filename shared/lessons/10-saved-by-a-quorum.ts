@@ -10,7 +10,6 @@ const timeline: View = { kind: 'timeline', nodes: ['n1', 'n2', 'n3'], timestamps
 const clocks: View = { kind: 'clocks', keys: ['colour'] };
 
 export const savedByAQuorum: LessonDefinition = {
-  id: '10-saved-by-a-quorum',
   claims: ['QF', 'A3', 'T3', 'C4'],
   script: {
     seed: 1,

@@ -16,7 +16,6 @@ const bothSets: View = { ...without(copies, 'handoff'), sets: true };
 const homes = ['n2', 'n4', 'n6'];
 
 export const twoQuorums: LessonDefinition = {
-  id: '11-two-quorums',
   claims: ['QF', 'D17', 'A1'],
   script: {
     seed: 1,

@@ -12,7 +12,6 @@ const three = (...hide: string[]): View => ({ ...counter, nodes: ['n1', 'n2', 'n
 const tills: View = { kind: 'timeline', keys: ['stock'], nodes: ['t1', 't2'] };
 
 export const pressLikeTogether: LessonDefinition = {
-  id: '12-press-like-together',
   claims: ['QF', 'A6', 'DS4'],
   script: {
     seed: 1,

@@ -49,7 +49,6 @@ const undecidable: RunPredicate = { all: [total(20, 'none-arrive'), total(40, 'o
 const exchange = sequence(['n2', 'n1']);
 
 export const pressPayAgain: LessonDefinition = {
-  id: '13-press-pay-again',
   claims: ['C5', 'D16'],
   script: {
     seed: 1,

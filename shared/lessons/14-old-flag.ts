@@ -23,7 +23,6 @@ const photo = quiet(
 );
 
 export const oldFlag: LessonDefinition = {
-  id: '14-old-flag',
   claims: ['C6z', 'D13', 'T3', 'C8', 'IM2'],
   script: {
     seed: 1,

@@ -22,7 +22,6 @@ const timeline = (...nodes: string[]): View => ({ kind: 'timeline', nodes, from:
 const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
 
 export const mongoSaidOk: LessonDefinition = {
-  id: '15-mongo-said-ok',
   claims: ['D5', 'C1', 'C6m', 'IM4', 'DP2', 'M5', 'T3', 'DP3'],
   script: {
     seed: 1,

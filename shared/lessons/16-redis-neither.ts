@@ -20,7 +20,6 @@ const pair = sequence(
 );
 
 export const redisNeither: LessonDefinition = {
-  id: '16-redis-neither',
   claims: ['D5', 'C1', 'C6r', 'PP1', 'IM2'],
   script: {
     seed: 1,

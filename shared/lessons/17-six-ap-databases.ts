@@ -42,7 +42,6 @@ const items: View = {
 };
 
 export const sixApDatabases: LessonDefinition = {
-  id: '17-six-ap-databases',
   claims: ['A5', 'A5d', 'A5c', 'D5', 'T5'],
   script: {
     seed: 1,

@@ -29,7 +29,6 @@ const neverWritten = (key: string): RunPredicate => ({
 });
 
 export const oneServerDies: LessonDefinition = {
-  id: '18-one-server-dies',
   claims: ['C6h', 'C6e', 'T1', 'D11', 'DS3'],
   script: {
     seed: 1,

@@ -23,7 +23,6 @@ const payBob: ScriptStep = { at: 9000, do: 'transfer', node: 'n1', key: 'alice',
 const payCarol: ScriptStep = { at: 12300, do: 'transfer', node: 'n2', key: 'alice', to: 'carol', value: 100 };
 
 export const spendItTwice: LessonDefinition = {
-  id: '19-spend-it-twice',
   claims: ['D10', 'D18', 'C7', 'C8', 'R3', 'A9', 'DS1'],
   script: {
     seed: 1,

@@ -36,7 +36,6 @@ const later: ScriptStep[] = [
 ];
 
 export const coordinatorDies: LessonDefinition = {
-  id: '20-coordinator-dies',
   claims: ['C5', 'S1', 'C7'],
   script: {
     seed: 1,

@@ -21,7 +21,6 @@ const password: View = {
 };
 
 export const onlyLooking: LessonDefinition = {
-  id: '21-only-looking',
   claims: ['PP4', 'S1r', 'A8', 'D10', 'D13'],
   script: {
     seed: 1,

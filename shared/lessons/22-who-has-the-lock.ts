@@ -22,7 +22,6 @@ const lateWrite: ScriptStep[] = [
 const saves = sequence(['n3', 'n2', 'n4'], ['value', 'ok'], { keys: ['page'] });
 
 export const whoHasTheLock: LessonDefinition = {
-  id: '22-who-has-the-lock',
   claims: ['C8l'],
   script: {
     seed: 1,

@@ -181,7 +181,6 @@ const steps: ScriptStep[] = [
 ];
 
 export const oneShopTwoStores: LessonDefinition = {
-  id: '23-one-shop-two-stores',
   claims: ['S3', 'R5', 'M4', 'PP2', 'RF2', 'RF4', 'Q2', 'DS1', 'DS2', 'D18', 'R10', 'A8', 'A9'],
   script: {
     seed: 1,

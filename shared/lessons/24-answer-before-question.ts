@@ -16,7 +16,6 @@ const chat: View = { kind: 'copies', keys: ['room'], messages: { hide: ['ok'] } 
 const phones = sequence(['n1', 'n2', 'n3'], ['ok']);
 
 export const answerBeforeQuestion: LessonDefinition = {
-  id: '24-answer-before-question',
   claims: ['D15', 'CL', 'PP3', 'S2', 'FR'],
   script: {
     seed: 1,

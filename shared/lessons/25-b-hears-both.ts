@@ -29,7 +29,6 @@ const star: View = {
 };
 
 export const bHearsBoth: LessonDefinition = {
-  id: '25-b-hears-both',
   claims: ['D15', 'T1'],
   script: {
     seed: 1,

@@ -31,7 +31,6 @@ const delayedBy = (delay: number): ScriptStep[] =>
 const roundTrip = sequence(['n1', 'n4'], ['heartbeat', 'ok', 'commit', 'pre-vote'], { durations: true });
 
 export const noCableIsCut: LessonDefinition = {
-  id: '26-no-cable-is-cut',
   claims: ['D16', 'M6', 'RF5', 'IM3', 'DP3', 'D4', 'R1'],
   script: {
     seed: 1,

@@ -23,7 +23,6 @@ const timedChart = (nodes: string[], ...hide: string[]): View =>
   sequence(nodes, ['commit', 'heartbeat', ...hide], { durations: true });
 
 export const acrossTheWorld: LessonDefinition = {
-  id: '27-across-the-world',
   claims: ['M3', 'RF3', 'T4', 'DP5', 'R4', 'FR', 'C9'],
   script: {
     seed: 1,

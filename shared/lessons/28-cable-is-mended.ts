@@ -20,7 +20,6 @@ const twoKeys: View = { kind: 'copies', keys: ['colour', 'shape'] };
 const allBlue: RunPredicate = { held: 'colour', is: 'blue' };
 
 export const cableIsMended: LessonDefinition = {
-  id: '28-cable-is-mended',
   claims: ['DP6', 'R9', 'C2', 'A2', 'M3', 'T3', 'RF3'],
   script: {
     seed: 1,

@@ -20,7 +20,6 @@ const partition: ScriptStep[] = [
 ];
 
 export const breakThePromise: LessonDefinition = {
-  id: '29-break-the-promise',
   claims: ['R6', 'R7', 'DP3', 'DS3', 'C9'],
   script: {
     seed: 1,

@@ -89,7 +89,6 @@ const copies = (...hide: string[]): View => ({
 const inOrder = (from: number, ...nodes: string[]): View => ({ kind: 'timeline', from, nodes });
 
 export const allThree: LessonDefinition = {
-  id: '30-all-three',
   claims: ['D1', 'M1', 'RF1', 'R2', 'D6', 'Q1'],
   script: {
     seed: 1,

@@ -97,7 +97,6 @@ const firstCustomers = { from: CONCERT, until: CONCERT + 1500 };
 const BOTS = ['consistency', 'availability', 'patience'];
 
 export const boxOffice: LessonDefinition = {
-  id: '31-box-office',
   script: {
     seed: 1,
     system: 'box-office',

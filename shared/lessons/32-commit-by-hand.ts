@@ -87,7 +87,6 @@ const wrongGuess = {
 const transferChart = sequence(['n2', 'n1', 'n3'], ['ok', 'decision?'], { keys: [ACCOUNTS.n2, ACCOUNTS.n3] });
 
 export const commitByHand: LessonDefinition = {
-  id: '32-commit-by-hand',
   claims: ['C5', 'C7', 'S1'],
   script: {
     seed: 1,

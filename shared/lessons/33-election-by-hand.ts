@@ -71,7 +71,6 @@ const places: View['places'] = { n1: [14, 30], n2: [32, 78], n3: [50, 22], n4: [
 const twoLeaders = (run: string): RunPredicate => ({ mishap: 'two leaders', run });
 
 export const electionByHand: LessonDefinition = {
-  id: '33-election-by-hand',
   script: {
     seed: 1,
     system: 'etcd',

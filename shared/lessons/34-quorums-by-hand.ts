@@ -16,7 +16,6 @@ const onlyWriteWorks: RunPredicate = { all: [writeWorks, { not: readWorks }] };
 const majorities = attackScript({ written: ['n1', 'n2', 'n3'], read: ['n5', 'n4', 'n3'] }, values);
 
 export const quorumsByHand: LessonDefinition = {
-  id: '34-quorums-by-hand',
   claims: ['QF'],
   script: {
     ...majorities,

@@ -82,7 +82,6 @@ const healed = (id: string, run: string, when: RunPredicate, view: View): SlideS
 });
 
 export const mergingByHand: LessonDefinition = {
-  id: '35-merging-by-hand',
   claims: ['A2', 'A4', 'Q3'],
   // Replaying changes to numbered items is an observed-remove set whose tags the class can see.
   script: {

@@ -28,7 +28,6 @@ const puzzle = (id: string, run = id): SlideSpec[] => [
 ];
 
 export const couldOneCopy: LessonDefinition = {
-  id: '36-could-one-copy',
   claims: ['D2'],
   script: {
     seed: 1,

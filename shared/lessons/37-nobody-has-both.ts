@@ -41,7 +41,6 @@ const sides: View = {
 };
 
 export const nobodyHasBoth: LessonDefinition = {
-  id: '37-nobody-has-both',
   claims: ['D1', 'D3', 'D6', 'M1', 'D16', 'R6'],
   script: {
     seed: 1,

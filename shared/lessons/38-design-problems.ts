@@ -222,7 +222,6 @@ const postsInAsia = servesAsia('post');
 const readsInAsia: RunPredicate = { ops: { phase: 'during', at: ASIA, kind: 'read' }, last: { class: 'ok' } };
 
 export const designProblems: LessonDefinition = {
-  id: '38-design-problems',
   claims: ['D10', 'PP1', 'PP2', 'PP3', 'PP4', 'D13', 'S2'],
   script: {
     seed: 1,

@@ -8,9 +8,10 @@ import { failedReadGoal } from './34-quorums-by-hand.ts';
 import { survivingAddGoal } from './35-merging-by-hand.ts';
 import { withOwnPuzzle } from './36-could-one-copy.ts';
 import { wordsAfterLiveRound } from './english/after-live-round.ts';
+import type { LessonId } from './records.ts';
 
 /** The votes that each round replaces. The full lessons keep them, because homework and slide links need them. */
-const CHANGES: Readonly<Record<string, (full: Lesson) => Partial<Lesson>>> = {
+const CHANGES: Readonly<Partial<Record<LessonId, (full: Lesson) => Partial<Lesson>>>> = {
   // The class has already lost a majority, by switching nodes off.
   '01-who-may-write': () => ({ apply: undefined }),
   // It has counted its stale reads.

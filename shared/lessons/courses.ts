@@ -1,9 +1,11 @@
+import type { LessonId } from './records.ts';
+
 /** The lessons of the core course, as three classes of at most 50 minutes. A live round opens each. */
 export const CORE_CLASSES = [
   ['01-who-may-write', '37-nobody-has-both'],
   ['36-could-one-copy', '34-quorums-by-hand', '05-both-said-yes'],
   ['35-merging-by-hand', '23-one-shop-two-stores'],
-] as const;
+] as const satisfies readonly (readonly LessonId[])[];
 
 /**
  * The round that opens each of `CORE_CLASSES`, with the ready set-up that starts it. Links, courses and homework
@@ -22,7 +24,7 @@ export const REGIONS_ROUND = {
   setup: 'regions',
   minutes: 10,
   minutesAlone: 5,
-  replaces: '01-who-may-write',
+  replaces: '01-who-may-write' satisfies LessonId,
   studentsMax: 100,
 } as const;
 
@@ -30,10 +32,12 @@ export const REGIONS_ROUND = {
 export const LIVE_ROUNDS = [OPENING_ROUNDS[0], REGIONS_ROUND, OPENING_ROUNDS[1], OPENING_ROUNDS[2]] as const;
 export type LiveRound = (typeof LIVE_ROUNDS)[number];
 
+type PartId = LessonId | LiveRound['id'];
+
 export const JOINING_MINUTES = 5;
 
 /** The opening rounds and the lessons of the core course, in order. */
-const CORE_PARTS: readonly string[] = OPENING_ROUNDS.flatMap(({ id }, index) => [
+const CORE_PARTS: readonly PartId[] = OPENING_ROUNDS.flatMap(({ id }, index) => [
   id,
   ...(CORE_CLASSES[index] ?? []),
 ]);
@@ -82,7 +86,7 @@ export const UNITS = {
   ],
   transactions: ['13-press-pay-again', '32-commit-by-hand', '22-who-has-the-lock'],
   failover: ['33-election-by-hand', '16-redis-neither', '18-one-server-dies', '15-mongo-said-ok'],
-} as const satisfies Record<string, readonly string[]>;
+} as const satisfies Record<string, readonly LessonId[]>;
 
 export type UnitId = keyof typeof UNITS;
 
@@ -96,12 +100,17 @@ export const UNIT_IDS: readonly UnitId[] = [
   'failover',
 ];
 
-/** The course `ten-weeks`, week by week. Issued links and SCORM scores depend on it, so later lessons stay outside. */
-export const SEMESTER: readonly (readonly string[])[] = [
-  ...CORE_CLASSES,
-  UNITS.practice,
-  UNITS.partitions,
-  UNITS.conflicts,
+/**
+ * The course `ten-weeks`, week by week. Issued links and SCORM scores depend on it, so it does not follow `UNITS`, and
+ * later lessons stay outside.
+ */
+export const SEMESTER: readonly (readonly LessonId[])[] = [
+  ['01-who-may-write', '37-nobody-has-both'],
+  ['36-could-one-copy', '34-quorums-by-hand', '05-both-said-yes'],
+  ['35-merging-by-hand', '23-one-shop-two-stores'],
+  ['38-design-problems', '31-box-office'],
+  ['02-fourth-server', '04-one-copy', '03-everything-is-up'],
+  ['17-six-ap-databases', '28-cable-is-mended', '12-press-like-together'],
   ['10-saved-by-a-quorum', '11-two-quorums', '14-old-flag'],
   ['24-answer-before-question', '27-across-the-world', '13-press-pay-again'],
   ['32-commit-by-hand', '22-who-has-the-lock'],
@@ -109,7 +118,7 @@ export const SEMESTER: readonly (readonly string[])[] = [
 ];
 
 /** Homework has both the round that replaces a lesson in class, and that lesson. */
-function homeworkOfClass(index: 0 | 1 | 2): string[] {
+function homeworkOfClass(index: 0 | 1 | 2): PartId[] {
   const lessons = CORE_CLASSES[index].flatMap((id) =>
     id === REGIONS_ROUND.replaces ? [REGIONS_ROUND.id, id] : id,
   );
@@ -215,7 +224,7 @@ export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
     '15-mongo-said-ok',
     '23-one-shop-two-stores',
   ],
-};
+} satisfies Record<CourseId, readonly PartId[]>;
 
 export type LessonPosition = {
   readonly unit: UnitId;

@@ -1,4 +1,3 @@
-import { lookUp } from '#shared/base/table.ts';
 import type { LessonWords } from '#shared/teaching/lesson.ts';
 import { english } from './english/index.ts';
 import { LESSONS } from './index.ts';
@@ -11,6 +10,5 @@ export type BuiltInFile = (typeof LESSONS)[number] & { readonly words: LessonWor
  */
 export function loadLessonFile(id: string): Promise<BuiltInFile | undefined> {
   const facts = LESSONS.find((lesson) => lesson.id === id);
-  const words = lookUp(english, id);
-  return Promise.resolve(facts && words && { ...facts, words });
+  return Promise.resolve(facts && { ...facts, words: english[facts.id] });
 }

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { lookUp } from '#shared/base/table.ts';
 import { Lesson } from '#shared/teaching/lesson.ts';
 import { afterLiveRound } from './after-live-round.ts';
 import { roundBefore } from './courses.ts';
@@ -20,12 +19,12 @@ export type LessonSummary = {
  */
 export const LESSON_SUMMARIES: readonly LessonSummary[] = LESSONS.map((lesson) => {
   const { id, minutes } = lesson;
-  const words = lookUp(english, id);
+  const words = english[id];
   const isCore = roundBefore(id) !== null;
   const shortened = isCore ? afterLiveRound(v.parse(Lesson, { ...lesson, words })).minutes : minutes;
   return {
     id,
-    title: words?.title ?? id,
+    title: words.title,
     minutes,
     ...(shortened < minutes && { minutesAfterRound: shortened }),
   };

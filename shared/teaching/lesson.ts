@@ -69,8 +69,11 @@ const WORDS = {
 };
 
 export const LessonDefinition = v.strictObject(FACTS);
-/** A built-in lesson, whose minutes are computed. */
-export type LessonDefinition = Omit<v.InferInput<typeof LessonDefinition>, 'minutes' | 'slides' | 'apply'> &
+/** A built-in lesson, whose ID comes from its record, and whose minutes are computed. */
+export type LessonDefinition = Omit<
+  v.InferInput<typeof LessonDefinition>,
+  'id' | 'minutes' | 'slides' | 'apply'
+> &
   Pick<Lesson, 'slides' | 'apply'>;
 export type LessonWords = v.InferInput<ReturnType<typeof wordsSchema>>;
 

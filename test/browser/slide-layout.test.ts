@@ -38,7 +38,8 @@ const text = (length: number) => SENTENCE.repeat(13).slice(0, length);
 const times = <T>(count: number, make: (index: number) => T) =>
   Array.from({ length: count }, (_, i) => make(i));
 
-const plan = planOf(v.parse(Lesson, { ...whoMayWrite, minutes: 1, words: english[whoMayWrite.id] }));
+const LESSON = '01-who-may-write';
+const plan = planOf(v.parse(Lesson, { ...whoMayWrite, id: LESSON, minutes: 1, words: english[LESSON] }));
 const lessonScenes = rehearse(plan).stills.map(({ scenes }) => scenes.get('main'));
 const scene = lessonScenes[plan.questionSlide] as Scene;
 const { votes } = resultContent();

@@ -40,8 +40,8 @@ test.each(['topic', 'semester'] as const)('the list by %s begins with the three 
 });
 
 test('no lesson comes before one that it builds on', () => {
-  const early = LISTED.flatMap(({ id, guide }, index) =>
-    (guide?.after ?? [])
+  const early = LISTED.flatMap(({ id, after }, index) =>
+    after
       .filter((earlier) => !COURSES['ten-weeks'].slice(0, index).includes(earlier))
       .map((earlier) => `${id} needs ${earlier}`),
   );
@@ -66,6 +66,9 @@ test('the courses that earlier releases handed out keep their lessons', () => {
   expect(numbers(COURSES.core)).toEqual([31, 1, 36, 37, 34, 5, 35, 23]);
   expect(numbers(COURSES.evening)).toEqual([31, 1, 3, 4, 5, 6, 10, 13, 15, 23, 30]);
   expect(numbers(COURSES.seminar)).toEqual([31, 1, 5, 6, 10, 15, 23]);
+  expect(numbers(COURSES['ten-weeks'])).toEqual([
+    1, 37, 36, 34, 5, 35, 23, 38, 31, 2, 4, 3, 17, 28, 12, 10, 11, 14, 24, 27, 13, 32, 22, 33, 16, 18,
+  ]);
   expect(numbers(COURSES.semester)).toEqual([
     1, 37, 36, 34, 5, 35, 23, 38, 31, 2, 4, 3, 25, 26, 29, 6, 8, 7, 17, 19, 28, 9, 10, 11, 12, 14, 21, 24, 27,
     13, 20, 32, 22, 33, 15, 16, 18, 30,

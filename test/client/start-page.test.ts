@@ -3,7 +3,6 @@ import { DemoCluster, PICTURE } from '#client/src/pages/home/demo-cluster.ts';
 import { panelsOf } from '#shared/boards/canvas/panels.ts';
 import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
 import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
-import { GUIDES } from '#client/src/features/lesson-picker/guides.ts';
 import { searchLessons } from '#client/src/features/lesson-picker/search.ts';
 import { sketchOf } from '#client/src/features/lesson-picker/sketch.ts';
 
@@ -46,12 +45,6 @@ test.each([
 ])('a search for “%s” finds lesson %i and not lesson %i', (query, found, other) => {
   const numbers = searchLessons(CATALOGUE, query).map(({ id }) => Number.parseInt(id, 10));
   expect([numbers.includes(found), numbers.includes(other)]).toEqual([true, false]);
-});
-
-test('guides and their prerequisites name lessons that exist', () => {
-  expect(CATALOGUE.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(GUIDES)));
-  const prerequisites = Object.values(GUIDES).flatMap((guide) => guide?.after ?? []);
-  expect(CATALOGUE.map(({ id }) => id)).toEqual(expect.arrayContaining(prerequisites));
 });
 
 test('a card’s picture shows the partition and the first request on each side', () => {

@@ -37,7 +37,7 @@ const SLIDE_FIELDS = [
 export function versionsOf(id: string): Lesson[] {
   const facts = LESSONS.find((lesson) => lesson.id === id);
   if (facts === undefined) return [];
-  const parsed = v.safeParse(Lesson, { ...facts, words: english[id] });
+  const parsed = v.safeParse(Lesson, { ...facts, words: english[facts.id] });
   if (!parsed.success) throw new Error(`${id}: ${explain(parsed.issues[0])}`);
   return [parsed.output, afterLiveRound(parsed.output)];
 }

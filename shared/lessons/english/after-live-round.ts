@@ -1,9 +1,10 @@
 import type { LessonWords } from '#shared/teaching/lesson.ts';
 import { paragraphs } from '../paragraphs.ts';
+import type { LessonId } from '../records.ts';
 import { RETRY_AFTER_TIMEOUT } from './common-questions.ts';
 
 /** By lesson: what reads differently when the class has just played a live round. Slides keep the fields not named here. */
-export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>> = {
+export const wordsAfterLiveRound: Readonly<Partial<Record<LessonId, Partial<LessonWords>>>> = {
   '36-could-one-copy': {
     slides: {
       orange: {

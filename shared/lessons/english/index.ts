@@ -37,9 +37,10 @@ import type { LessonWords } from '#shared/teaching/lesson.ts';
 import { couldOneCopy } from './36-could-one-copy.ts';
 import { nobodyHasBoth } from './37-nobody-has-both.ts';
 import { designProblems } from './38-design-problems.ts';
+import type { LessonId } from '../records.ts';
 
 /** The lessons in English, by their names. A translation is another such folder. */
-export const english: Readonly<Record<string, LessonWords>> = {
+export const english: Readonly<Record<LessonId, LessonWords>> = {
   '01-who-may-write': whoMayWrite,
   '02-fourth-server': fourthServer,
   '03-everything-is-up': everythingIsUp,

@@ -31,7 +31,7 @@
     minutesAfterRound: afterRound,
     file,
     systemTitle: about,
-    guide,
+    concepts,
   } = $derived(lesson);
   const needs = $derived(
     afterRound === minutes
@@ -48,7 +48,7 @@
   isFinished={hasLinks && learningRecord.isFinished(id)}
   details={needs + progress}
   note={translationNote(id)}
-  concepts={guide?.concepts ?? []}
+  {concepts}
 >
   {#snippet picture()}<LessonSketch lesson={file} />{/snippet}
   {#if onteach !== null}

@@ -34,7 +34,8 @@ const TIMES = [
   [16, 35],
 ] as const;
 
-const isBeyondSemester = (id: string): boolean => positionOf(id) !== null && !SEMESTER.flat().includes(id);
+const isBeyondSemester = (id: string): boolean =>
+  positionOf(id) !== null && !SEMESTER.flat().some((lesson) => lesson === id);
 
 /** Groups lessons, which are in teaching order, and leaves out empty headings. */
 export function sectionsOf<Lesson extends Listed>(

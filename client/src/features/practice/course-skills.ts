@@ -1,11 +1,12 @@
 import { REGIONS_ROUND } from '#shared/lessons/courses.ts';
+import type { LessonId } from '#shared/lessons/records.ts';
 import { SKILL_IDS, type SkillId } from '#shared/practice/skill-ids.ts';
 
 /** About how long a skill takes. */
 export const SKILL_MINUTES = 3;
 
 /** The lesson that explains each skill's rule. */
-export const LESSON_OF_SKILL: Readonly<Record<SkillId, string>> = {
+export const LESSON_OF_SKILL: Readonly<Record<SkillId, LessonId>> = {
   'who-can-write': '01-who-may-write',
   history: '36-could-one-copy',
   'quorum-size': '34-quorums-by-hand',

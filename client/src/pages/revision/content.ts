@@ -1,6 +1,8 @@
 /* What the revision page says. It must fit on three sides of A4 or Letter, which a browser test checks. */
 
-type LessonSlide = { readonly lesson: string; readonly slide: string };
+import type { LessonId } from '#shared/lessons/records.ts';
+
+type LessonSlide = { readonly lesson: LessonId; readonly slide: string };
 
 /** A slide of a built-in lesson, or a system's results in the manual. */
 export type Evidence = LessonSlide | { readonly system: string };

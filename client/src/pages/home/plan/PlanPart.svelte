@@ -25,9 +25,9 @@
   const loadFullRows = () => retryLoad(() => import('./FullLessonRows.svelte'));
 
   const round = $derived(findLiveRound(id));
-  const file = $derived(CATALOGUE.find((entry) => entry.id === id)?.file);
+  const entry = $derived(CATALOGUE.find((lesson) => lesson.id === id));
   const goal = $derived(
-    round === null ? previewText('goalText', { goal: goalText.lookUp(id) ?? '' }) : t(`goal.${round.id}`),
+    round === null ? entry && previewText('goalText', { goal: goalText(entry.id) }) : t(`goal.${round.id}`),
   );
 </script>
 
@@ -56,8 +56,8 @@
       <h3 class="text-accent">{t('questions')}</h3>
       <QuestionList questions={roundQuestions(round)} />
     {/if}
-  {:else if file !== undefined}
-    {#await lessonInMeeting(file, language.chosen)}
+  {:else if entry !== undefined}
+    {#await lessonInMeeting(entry.file, language.chosen)}
       {@render loading()}
     {:then lesson}
       <div lang={lesson.language ?? SOURCE_LANGUAGE}>

@@ -36,7 +36,7 @@
     () => language.chosen,
   );
   const lesson = $derived(CATALOGUE.find((entry) => entry.id === id));
-  const earlier = $derived(CATALOGUE.filter((entry) => lesson?.guide?.after.includes(entry.id)));
+  const earlier = $derived(CATALOGUE.filter((entry) => lesson?.after.includes(entry.id)));
   const place = $derived(positionOf(id));
   const slides = $derived(played.result?.played?.slides ?? []);
   const setup = $derived(slides.find(({ kind }) => kind === 'question')?.scene ?? null);
@@ -59,7 +59,7 @@
     <h1>{t('unknown')}</h1>
     <p>{t('unknownText')}</p>
   {:else}
-    {@const { guide, minutes, systemTitle } = lesson}
+    {@const { minutes, systemTitle } = lesson}
     {@const file = played.file ?? lesson.file}
     {@const scope = { language: file.language ?? SOURCE_LANGUAGE }}
     {@const note = translationNote(id)}
@@ -91,21 +91,19 @@
         <HomeworkLink label={pickerText('share.lesson')} link={homeworkLink(id)} />
       </div>
       <article>
-        {#if guide !== null}
-          <h2>{t('goal')}</h2>
-          <p>{t('goalText', { goal: goalText.lookUp(id) ?? '' })}</p>
-          <h2>{t('prerequisites')}</h2>
-          {#each earlier as entry (entry.id)}
-            <p>
-              <a href={pathOf({ name: 'lesson', id: entry.id })}>{entry.title}</a>
-              {#if entry.id === REGIONS_ROUND.replaces}
-                {t('orRound', { title: liveRoundTitle(REGIONS_ROUND.id) })}
-              {/if}
-            </p>
-          {:else}
-            <p>{t('noPrerequisites')}</p>
-          {/each}
-        {/if}
+        <h2>{t('goal')}</h2>
+        <p>{t('goalText', { goal: goalText(lesson.id) })}</p>
+        <h2>{t('prerequisites')}</h2>
+        {#each earlier as entry (entry.id)}
+          <p>
+            <a href={pathOf({ name: 'lesson', id: entry.id })}>{entry.title}</a>
+            {#if entry.id === REGIONS_ROUND.replaces}
+              {t('orRound', { title: liveRoundTitle(REGIONS_ROUND.id) })}
+            {/if}
+          </p>
+        {:else}
+          <p>{t('noPrerequisites')}</p>
+        {/each}
         <h2>{t('question')}</h2>
         <p class="question"><LessonText text={words.question} {scope} /></p>
         {#if given !== undefined}<p><LessonText text={given} {scope} /></p>{/if}

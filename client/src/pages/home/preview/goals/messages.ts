@@ -1,6 +1,6 @@
 import { defineMessages } from '#shared/text/define-messages.ts';
 
-/** By lesson ID. Each completes “Afterwards, students can …”, and none gives the answer away. */
+/** By `LessonId`. Each completes “Afterwards, students can …”, and none gives the answer away. */
 export const t = defineMessages({
   '31-box-office':
     'explain from their own decisions what a node can and cannot know during a network partition',

@@ -71,12 +71,13 @@ test('docs/reference/claims.md says of each claim which lessons try it, as the l
     .map(cellsOf)
     .filter(([name = '']) => /^[A-Z]/.test(name));
   const claimsOf = (id: string) => lessonOf(id)?.claims ?? [];
+  const inOrder = [...new Set([...COURSES.semester, ...LESSONS.map(({ id }) => id)])];
   const listed = rows.flatMap(([cell]) => cell.split(', '));
   expect(listed).toEqual([...new Set(listed)]);
   for (const [cell, , , lessons] of rows) {
     const names = cell.split(', ');
-    const trying = COURSES.semester.filter((id) => claimsOf(id).some((name) => names.includes(name)));
+    const trying = inOrder.filter((id) => claimsOf(id).some((name) => names.includes(name)));
     expect([cell, lessons]).toEqual([cell, titlesOf(trying)]);
   }
-  expect(COURSES.semester.flatMap(claimsOf).filter((name) => !listed.includes(name))).toEqual([]);
+  expect(inOrder.flatMap(claimsOf).filter((name) => !listed.includes(name))).toEqual([]);
 });

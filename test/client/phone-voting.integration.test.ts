@@ -7,6 +7,8 @@ import { freePlay, ownStoryOf, serveStory, storyOf } from './story-fixture.ts';
 afterEach(() => {
   vi.useRealTimers();
   vi.unstubAllGlobals();
+  // The next test's phone would send a vote that is still waiting, as a reloaded page does.
+  sessionStorage.clear();
 });
 
 const tap = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));

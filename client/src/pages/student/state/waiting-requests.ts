@@ -102,6 +102,8 @@ function scopeEventOf(request: string): ScopeEvent {
   return request === 'answer-case' ? 'case' : 'part';
 }
 
-function voteOf(question: { readonly number: number; readonly vote: number } | null): string {
-  return question === null ? '' : `${question.number}.${question.vote}`;
+function voteOf(
+  question: { readonly number: number; readonly vote: number; readonly is: string } | null,
+): string {
+  return question?.is === 'open' ? `${question.number}.${question.vote}` : 'none';
 }

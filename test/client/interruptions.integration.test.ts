@@ -88,6 +88,7 @@ async function cutInLesson(taught: InterruptedClass): Promise<void> {
     clusterConsole.faultGuard.answer(false);
   }
   if (classroom.slide.section === 'lobby') return;
+  if (!classroom.lesson.notes.showsClassCluster) return expect(taught.activity.network).toBeNull();
   taught.activity.network.links.ontap(liveMapOf(clusterConsole.live).links[0], 'cut');
   await room.pass(600);
   expect(taught.describe()).toMatchObject({ wall: 'what-if', button: 'Back to the lesson' });

@@ -6,9 +6,6 @@ import { ApiError, type RouteRequest } from '../route.ts';
 import type { JourneyQuery } from '../stories/story-journeys.ts';
 import { linkedReader, ownStoryIn, seatedReader, type Reader } from './stories.ts';
 
-const REFUSALS =
-  '404 `unknown-chapter`, 404 `unknown-request`, 409 `not-revealed`, 409 `cannot-replay`, 410 `recording-gone`, 503 `overloaded`';
-
 /**
  * One of a student's requests in slow motion, during or after the class. Free play stores only the last round's
  * senders, so there the student's own requests are followed by those of their node that nobody else is known to have

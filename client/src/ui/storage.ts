@@ -1,6 +1,6 @@
 const PREFIX = 'quorum-call:';
 
-const memory = new Map<string, string | null>();
+const memory = { browser: new Map<string, string | null>(), tab: new Map<string, string | null>() };
 let soloCode: string | null = null;
 
 /**
@@ -13,7 +13,7 @@ export function keepInMemory(code: string): void {
 
 /** The stored text, or null if there is none or storage is forbidden. */
 export function readStorage(name: string, scope: 'browser' | 'tab' = 'browser'): string | null {
-  if (isInMemory(name, scope)) return memory.get(name) ?? null;
+  if (isInMemory(name, scope)) return memory[scope].get(name) ?? null;
   try {
     return area(scope).getItem(PREFIX + name);
   } catch {
@@ -26,7 +26,7 @@ export function readStorage(name: string, scope: 'browser' | 'tab' = 'browser'):
  * until it is closed.
  */
 export function writeStorage(name: string, text: string | null, scope: 'browser' | 'tab' = 'browser'): void {
-  if (isInMemory(name, scope)) return void memory.set(name, text);
+  if (isInMemory(name, scope)) return void memory[scope].set(name, text);
   try {
     if (text === null) area(scope).removeItem(PREFIX + name);
     else area(scope).setItem(PREFIX + name, text);

@@ -20,6 +20,7 @@ import type { SlideExplanation } from '#shared/teaching/explanation.ts';
 import type { TextScope } from '#shared/text/scope.ts';
 import type { ActResult } from '#shared/wire/act-result.ts';
 import type { LearnedLesson } from '#shared/wire/ending.ts';
+import type { OwnMarks } from '#shared/wire/marks.ts';
 import type { OwnStroke } from '#shared/wire/painting.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { RoundScope } from './round-scope.ts';
@@ -197,6 +198,8 @@ export type OwnStory = {
   readonly painter: string;
   /** With their answers and marks. */
   readonly questions: readonly PastQuestion[];
+  /** Their row of the class's marks. */
+  readonly marks?: OwnMarks;
   /** How many questions had been asked when they last joined. They may have answered those before they left. */
   readonly questionsBefore: number;
   /** One for each chapter in which they had a seat. */

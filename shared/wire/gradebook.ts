@@ -12,7 +12,7 @@ const Mark = v.object({
 export type Mark = v.InferOutput<typeof Mark>;
 
 /** A lesson or a round, however often it was given, or the instructor's own questions. Practice cases are `polls` with the ID `cases`. */
-const ClassPart = v.object({
+export const ClassPart = v.object({
   id: v.string(),
   kind: v.picklist(['lesson', 'round', 'polls']),
   /** A lesson has a title, a ready round a set-up, and free play a system and a workload. */

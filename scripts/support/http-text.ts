@@ -44,7 +44,7 @@ An error has the form \`{"error": {"code": "no-room", "message": "…"}}\`. Matc
 |---|---|---|
 | 400, 413, 415 | \`malformed\` | The JSON or URL is invalid, the body is too large, or its encoding is unsupported. |
 | 401 | \`sign-in\` | The server has a password, and the request has no proof that this route accepts. |
-| 403 | \`not-allowed\` | The route needs the class's secret or the server's own computer, or is closed at a [shared address](../operating/sharing.md#who-can-do-what), or the \`Host\` header is not a name of this server ([set \`PUBLIC_URL\`](../operating/reverse-proxy.md)). |
+| 403 | \`not-allowed\` | The route needs the class's secret or the server's own computer, or is closed at a [shared address](../operating/access.md#sharing-over-the-internet), or the \`Host\` header is not a name of this server ([set \`PUBLIC_URL\`](../operating/access.md#reverse-proxy)). |
 | 404 | \`not-found\` | There is no such route under \`/api\`. |
 | 429 | \`too-fast\` | This IP address sent too many wrong codes, secrets or passwords. See [rate limits](../operating/access.md#rate-limits). |
 | 500 | \`internal\` | A server bug. The log has the details. |

@@ -153,13 +153,13 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   'operating/access.html': {
     '': 'teacher password, set password, lost password, reset, sign in, account, security, protect, restrict, strangers, SSO',
+    'sharing-over-the-internet': 'tunnel, ngrok, public link, mobile data, different network, eduroam',
+    'reverse-proxy': 'HTTPS, SSL, TLS, certificate, domain',
   },
   'operating/configuration.html': {
     '': 'settings, environment variables, change port, port in use',
     limits: 'several classes at the same time, parallel sections',
   },
-  'operating/sharing.html': { '': 'tunnel, ngrok, public link, mobile data, different network, eduroam' },
-  'operating/reverse-proxy.html': { '': 'HTTPS, SSL, TLS, certificate, domain' },
   'operating/backup.html': { backup: 'move to another computer, migrate' },
   'reference/wire.html': {
     '': 'WebSocket protocol, Socket.IO',

@@ -2,7 +2,7 @@ import type { NodeId } from '#shared/sim/operation.ts';
 import type { Scene, SceneNode, SceneRegion, SceneValue } from './model.ts';
 import type { Network } from './message-sequence/model.ts';
 
-/** A value as readers see it. */
+/** A value as readers see it. Its `text` is the same in every language, because colours and logic depend on it. */
 export function shownText({ text, label = text }: Pick<SceneValue, 'text' | 'label'>): string {
   return label;
 }

@@ -27,6 +27,7 @@ const UNKNOWN_RIGHT_TO_LEFT: Writing = { lang: undefined, dir: 'rtl' };
 /**
  * Finds the languages in a text: a lesson's line, which may lack its translation, or one of the product's sentences,
  * which may quote such a line or a translated name. The text as a whole takes the writing of most of its clauses.
+ * `dir="auto"` would not do, because it follows the first letter, and many lines begin with a name such as n4.
  */
 export function markText(text: string, scope: Scope): MarkedText {
   const clauses = clausesOf(text).map((clause) => (hasWord(clause) ? markClause(clause, scope) : clause));

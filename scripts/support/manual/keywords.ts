@@ -1,6 +1,8 @@
 /**
  * By page and anchor: what a section is about, in the words that readers search for. The empty anchor is the text under
- * the title. A word that means the same everywhere, such as "pupil", belongs in `client/manual/synonyms.ts` instead.
+ * the title. A word that means the same everywhere, such as "pupil", belongs in `client/manual/synonyms.ts` instead. If
+ * the search misses a question, first try the reader's words in the heading or the text, and add the question to
+ * `test/manual-search.test.ts`.
  */
 export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'teaching/first-class.html': {

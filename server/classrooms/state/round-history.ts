@@ -6,7 +6,10 @@ import { RecordingId } from '#shared/wire/act-result.ts';
 import { Count, uncheckedSchema } from '#shared/wire/event.ts';
 import type { BoardView } from '#shared/wire/round-steps.ts';
 
-/** How a step of a round ended: the first cluster's last entry and virtual time, and what the screens were told. */
+/**
+ * How a step of a round ended: the first cluster's last entry and virtual time, and what the screens were told. The
+ * stored views have the shape of the events `canvas` and `round`, so a field that is added to those must be optional.
+ */
 export const StepEnd = v.strictObject({
   step: StepId,
   cluster: RecordingId,

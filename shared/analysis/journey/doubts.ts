@@ -6,7 +6,11 @@ import type { Doubt } from './model.ts';
 import type { Observations } from './observations.ts';
 import { isRetriedAfterRollback, locate, mayBeAnothersItem } from './write-trail.ts';
 
-/** The one test of certainty. A request with any doubt gets the plain form. */
+/**
+ * The one test of certainty. A request with any doubt gets the plain form. That keeps its faults, rule, answer, copies
+ * and fate, and leaves out the details that would be guesses. If a detail turns out to be wrong for an uncertain
+ * request, void it by a doubt instead of adding a special case.
+ */
 export function doubtsOf(observed: Observations): Doubt[] {
   return [
     ...(hasSeveralAttempts(observed) ? (['attempts'] as const) : []),

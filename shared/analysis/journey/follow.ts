@@ -28,7 +28,20 @@ export type JourneyFinder = (requests: readonly RequestToFollow[]) => Table<Jour
 
 const NOT_A_READ: JudgedRead = { verdict: 'unchecked', missed: undefined };
 
-/** The journeys of some of a round's requests, by ID, from one replay. Throws if the recording cannot be read. */
+/**
+ * The journeys of some of a round's requests, by ID, from one replay. Throws if the recording cannot be read.
+ *
+ * `RequestTracer` attributes messages to requests, and `CopyHistory` records each change of the key's copies.
+ * `planSteps` then picks at most seven steps, `REMARKS` fills their optional fields, and `drawJourney` lists their
+ * nodes, copies and messages. These are the limits of that inference:
+ *
+ * - A copy is looked at every 5 ms of virtual time, and every 50 ms from 40 nodes on. A write that is overwritten
+ *   between two looks is never drawn.
+ * - Where several transfers fit the balances, or an account has more than 300, a journey may say only that a transfer
+ *   took effect, and the reveal may blame another one. Two lost transfers that cancel out may be called kept.
+ * - Under heavy load the engine does not note each write's side of a partition, so the fate of a single sale can be
+ *   wrong. `sales` rests on the confirmations and the winning count instead.
+ */
 export function followRequests(
   round: RecordedRound & { readonly requests: readonly RequestToFollow[] },
 ): Table<Journey> {

@@ -49,7 +49,11 @@ export type NetworkAccount = Omit<ClusterStatus, 'sides'> & {
 
 const accounts = new WeakMap<ClusterStatus, NetworkAccount>();
 
-/** Pass the moment's `status` if you have it: assessing reads every replica, and the rest costs little. */
+/**
+ * Pass the moment's `status` if you have it: assessing reads every replica, and the rest costs little. A simulation
+ * does not store when a node crashed, so call this after each fault: the log of requests begins again whenever it
+ * notices a change.
+ */
 export function accountOf(
   simulation: Simulation,
   status: ClusterStatus = assess(simulation),

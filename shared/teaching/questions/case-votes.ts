@@ -68,7 +68,10 @@ export type ListedCase = { readonly asked: AskedQuestion; readonly votes: readon
 /** Each student's story lists the same cases. */
 const listedCases = new WeakMap<AskedQuestion, ListedCase>();
 
-/** A case as a multiple-choice question. Its choices are the right answer and then every other that was given. */
+/**
+ * A case as a multiple-choice question. Its choices are the right answer and then every other that was given. The
+ * story, the overview and the report use this form, because an answer's stored bits stay on the server.
+ */
 export function listedCase(stored: AskedQuestion): ListedCase | null {
   const { practice, key, question, untallied } = stored;
   if (practice === undefined || key === undefined) return null;

@@ -11,6 +11,10 @@ export type Entry<Fact extends string> = { readonly when: readonly Fact[] } & (
 /**
  * A board's notes for each of its steps. Of several entries of one kind, or several answers to one student's question,
  * the first that holds is shown. So the entries for special cases come before the general one.
+ *
+ * Notes are read aloud, and quote no number or name from a run. If a sentence assumes anything, such as a complete
+ * partition, list that fact, and add a run without it to `test/teaching-notes`. The facts of a result come from the
+ * stored finding, so a later fault cannot change its notes.
  */
 export type NoteTable<Step extends string, Fact extends string> = Readonly<
   Record<Step, () => readonly Entry<Fact>[]>

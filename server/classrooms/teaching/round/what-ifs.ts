@@ -41,7 +41,8 @@ export interface WhatIfsDeps {
 
 /**
  * Starts and ends what-ifs. Each is an act of its own, so the earlier round is out of its reach, and a restart finds it
- * like any other act. Another act returns to that round's result.
+ * like any other act. Another act returns to that round's result. A what-if needs a fresh cluster, because an even
+ * split may take one more node, and the old cluster still has retransmissions from the last cut.
  */
 export class WhatIfs {
   readonly #deps: WhatIfsDeps;

@@ -7,7 +7,16 @@ import { pollCover } from './poll.ts';
 import { caseCover, quizCover } from './quiz.ts';
 import { savedNoticeCover } from './saved-notice.ts';
 
-/** In the wall's order of precedence, the topmost first. */
+/**
+ * In the wall's order of precedence, the topmost first. A cover has the wall for a while, and then owns the buttons,
+ * the clicker and the notes in every activity. To add one:
+ *
+ * 1. Keep it on the server, beside the state of the round or lesson, which it must not change. A reload or a second
+ *    console then finds it. Make the claim `cover`, so that other activities wait beneath it.
+ * 2. Give it the wall and the phones, with a place in `foregroundOf`.
+ * 3. Write its `FindCover`, whose last step ends it, and list that here.
+ * 4. Add it to `test/client/interruptions.integration.test.ts`, which tries each cover at every step.
+ */
 const COVERS: readonly FindCover[] = [
   savedNoticeCover,
   earlierStepCover,

@@ -12,5 +12,5 @@ function before(name: string): string {
 
 for (const [name, text] of documents(before)) {
   writeFileSync(path.join(folder, name), text);
-  process.stdout.write(`docs/reference/${name}\n`);
+  process.stdout.write(`${path.posix.join('docs/reference', name)}\n`);
 }

@@ -14,7 +14,11 @@ test(
     const written = documents(read);
     for (const [name, text] of written) expect(read(name), `docs/reference/${name}`).toBe(text);
     // A system that is gone, or has another id, leaves no page behind.
-    const pages = readdirSync(path.join(docs, 'systems')).map((file) => `systems/${file}`);
+    const pages = ['systems', '../../test/scenario-results'].flatMap((folder) =>
+      readdirSync(path.join(docs, folder))
+        .filter((file) => file !== 'README.md')
+        .map((file) => `${folder}/${file}`),
+    );
     expect(pages.filter((page) => !written.has(page))).toEqual([]);
   },
 );

@@ -1,4 +1,4 @@
-// Fills the tables of docs/reference/benchmarks.md from the stored output of `npm run bench -- NAME --json`.
+// Fills the table of docs/reference/benchmarks.md from the stored output of `npm run bench -- NAME --json`.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,29 +8,34 @@ import { markdownTable } from './markdown.ts';
 export type BenchOutput = { readonly machine: Omit<Machine, 'load'>; readonly benches: readonly Measured[] };
 
 const FOLDER = path.join(import.meta.dirname, '../../test/bench/figures');
-/** A part's table, from its headings to its last row. */
-const OWN_TABLE = /^\| `([\w-]+)` \| Measured \| Note \|(?:\n\|.*)*/gm;
-const OTHER_PARTS_TABLE = /^\| Part \|.*(?:\n\|.*)*/m;
+const TABLE = /^\| Part \|.*(?:\n\|.*)*/m;
 const MACHINE_LINE = /^The figures were measured on .*$/m;
 
-const LIVE_ROUND =
-  /have joined$| nodes$|pace during the partition|on the wall|^ {2}(server CPU|wall)$|memory|can go on/;
+/** For each part, a pattern for each figure to show. An indented figure needs the one that it belongs to. */
+type Selection = Readonly<Record<string, readonly RegExp[]>>;
 
-/** The figures that the page shows of each part with long output. It shows all figures of the other parts. */
-const SHOWN_FIGURES: Readonly<Record<string, RegExp>> = {
-  arrivals: /p99$/,
-  canvas: LIVE_ROUND,
-  checker: /^(class in a partition|long history), \d+ operations$/,
-  checkpoints: /^300 nodes: the class/,
-  classroom: /^(etcd|dynamo).*(joined|p99|per student)$/,
-  'hand-ins': /table shown/,
-  kernel: /^(etcd|redis-cluster), (5|100) nodes/,
-  lecture: /^(everybody|a question|simultaneous|grades|server memory|99%)|compared|CPU during/,
-  'lesson-files': /p99|memory/,
-  practice: /^(history|quorum-size)$/,
-  recording: /^etcd: (size|open|seek, p99)/,
+const LIVE_ROUND = [/ nodes$/, /on the wall, p99$/, /^ {2}server CPU$/];
+
+/** The parts that the page shows, in its order. */
+const SHOWN_FIGURES: Selection = {
+  lecture: [/^everybody/, /^a question/, /^simultaneous/, /memory per student, peak/, /^99%/, /compared/],
+  canvas: [/have joined$/, /memory per student, peak/, ...LIVE_ROUND],
   shop: LIVE_ROUND,
-  'slow-motion': /^(?! +before:)/,
+  'slow-motion': [/on the wall after$/, /on the phones, median$/],
+  screens: [/^(canvas|shop), .*(wall|console)$/],
+  restart: [/are back$/],
+  'restart-many': [/^20 .* are back$/],
+  classes: [/server CPU$/],
+  classroom: [/^etcd.*joined$/, /^etcd.*a partition/],
+  'stored-classes': [/listening after$/],
+  redis: [/joined$/, /^a pause/],
+  pages: [/usable after$/],
+  player: [/^1000 students/, /^30 students/, /on screen$/, /a seek/, /what-if/],
+  solo: [/interactive after$/, /downloaded$/],
+  challenges: [/median$/, /slowest$/],
+  'hand-ins': [/^2000 files: table shown/],
+  checker: [/^long history, \d+ operations$/],
+  kernel: [/^etcd, (5|100) nodes$/],
 };
 
 export function readBenchOutputs(): BenchOutput[] {
@@ -38,30 +43,24 @@ export function readBenchOutputs(): BenchOutput[] {
   return files.sort().map((file) => JSON.parse(readFileSync(path.join(FOLDER, file), 'utf8')) as BenchOutput);
 }
 
-/** `page` is the current document, whose prose is kept. A part without a table of its own is an "other part". */
-export function benchmarksText(page: string, outputs: readonly BenchOutput[]): string {
-  const benches = outputs.flatMap((output) => output.benches).map(withShownFigures);
-  const placed = [...page.matchAll(OWN_TABLE)].map(([, name]) => name);
-  const otherLines = benches
-    .filter(({ name }) => !placed.includes(name))
-    .flatMap(({ name, rows }) =>
-      rows.map((row, index) => [index === 0 ? `\`${name}\`` : '', ...cellsOf(row)]),
-    );
+/** `page` is the current document, whose prose is kept. Throws if a selected figure is not stored. */
+export function benchmarksText(
+  page: string,
+  outputs: readonly BenchOutput[],
+  selection: Selection = SHOWN_FIGURES,
+): string {
+  const benches = outputs.flatMap((output) => output.benches);
+  const lines = Object.entries(selection).flatMap(([part, patterns]) => {
+    const stored = benches.find(({ name }) => name === part)?.rows ?? [];
+    const missing = patterns.find((pattern) => !stored.some(({ figure }) => pattern.test(figure)));
+    if (missing !== undefined) throw new Error(`No stored figure of ${part} matches ${String(missing)}.`);
+    return stored
+      .filter(({ figure }) => patterns.some((pattern) => pattern.test(figure)))
+      .map((row, index) => [index === 0 ? `\`${part}\`` : '', ...cellsOf(row)]);
+  });
   return page
     .replace(MACHINE_LINE, () => machineLine(outputs))
-    .replace(OTHER_PARTS_TABLE, () => markdownTable(['Part', 'Figure', 'Measured', 'Note'], otherLines))
-    .replace(OWN_TABLE, (_, name: string) => {
-      const rows = benches.find((bench) => bench.name === name)?.rows ?? [];
-      const lines = rows.length > 0 ? rows.map(cellsOf) : [['not measured yet', '', '']];
-      return markdownTable([`\`${name}\``, 'Measured', 'Note'], lines);
-    });
-}
-
-function withShownFigures(bench: Measured): Measured {
-  const shown = SHOWN_FIGURES[bench.name];
-  return shown === undefined
-    ? bench
-    : { ...bench, rows: bench.rows.filter(({ figure }) => shown.test(figure)) };
+    .replace(TABLE, () => markdownTable(['Part', 'Figure', 'Measured', 'Note'], lines));
 }
 
 function machineLine(outputs: readonly BenchOutput[]): string {

@@ -2,18 +2,18 @@ import { SYSTEMS } from '#shared/systems/index.ts';
 import { benchmarksText, readBenchOutputs } from './benchmarks-text.ts';
 import { cliText } from './cli-text.ts';
 import { httpText } from './http-text.ts';
-import { readKnownDifferences, readMeasurements } from './measured/folder.ts';
+import { readMeasurements } from './measured/folder.ts';
 import { measuredText } from './measured/measured-text.ts';
 import { systemsText } from './overview-text.ts';
 import { play } from './scenarios/play.ts';
-import type { PlayedSystem } from './scenarios/scenario-table.ts';
+import { scenarioResultsText, type PlayedSystem } from './scenarios/scenario-table.ts';
 import { SCENARIOS } from './scenarios/scenarios.ts';
 import { scenariosText } from './scenarios/scenarios-text.ts';
 import { SUBJECTS } from './scenarios/subjects.ts';
 import { systemText } from './system-text.ts';
 
 /**
- * The documents that are made from code, by their names below docs/reference/. Takes some 20 seconds, because every system is
+ * The documents that are made from code, by their paths from docs/reference/. Takes some 20 seconds, because every system is
  * played in every scenario. `before`: a document as it stands, or '' where there is none; what people wrote is kept.
  */
 export function documents(before: (name: string) => string): ReadonlyMap<string, string> {
@@ -31,11 +31,14 @@ export function documents(before: (name: string) => string): ReadonlyMap<string,
     ['cli.md', cliText()],
     ['scenarios.md', scenariosText()],
     ['systems.md', systemsText(played)],
-    ['measured.md', measuredText(measurements, readKnownDifferences())],
-    ...SYSTEMS.map((system): [string, string] => {
+    ['measured.md', measuredText(measurements)],
+    ...SYSTEMS.flatMap((system): [string, string][] => {
       const name = `systems/${system.id}.md`;
       const own = played.filter(({ subject }) => subject.system === system);
-      return [name, systemText(system, own, measured.has(system.id), before(name))];
+      return [
+        [name, systemText(system, own, measured.has(system.id), before(name))],
+        [`../../test/scenario-results/${system.id}.md`, scenarioResultsText(system.title, own)],
+      ];
     }),
   ]);
 }

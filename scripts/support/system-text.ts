@@ -6,8 +6,11 @@ import { scenarioTables, type PlayedSystem } from './scenarios/scenario-table.ts
 /** The heading that ends the part of a page which people write; that part begins with the page's first heading. */
 const SETTINGS = '## Settings';
 
+/** The scenarios that a page shows in detail. test/scenario-results has all of them. */
+const SHOWN_SCENARIOS = ['S1', 'S2'];
+
 /**
- * docs/reference/systems/NAME.md: settings, operations and errors out of the system's code, and what it did in every scenario.
+ * docs/reference/systems/NAME.md: settings, operations and errors out of the system's code, and what it did in a partition.
  * `isMeasured`: its answers are compared with the real system's. `before`: the page as it stands. The part above the settings, which people wrote, is kept.
  */
 export function systemText(
@@ -20,6 +23,10 @@ export function systemText(
   const comparison = isMeasured
     ? '[Compared with real servers](../measured.md)'
     : '[Never compared with a real server](../measured.md#never-compared)';
+  const shown = played.map(({ subject, scenarios }) => ({
+    subject,
+    scenarios: scenarios.filter((scenario) => SHOWN_SCENARIOS.includes(scenario.id)),
+  }));
   return [
     `# ${title}`,
     `${summary} CAP label: ${label}. PACELC: ${sentence(pacelc)}`,
@@ -33,8 +40,8 @@ export function systemText(
     '## Errors',
     errorsText(system),
     '## Behaviour under faults',
-    '[Fault scenarios](../scenarios.md) explains the notation.',
-    ...scenarioTables(played),
+    'The cluster was partitioned with the leader or owner on the larger side (S1), or on the smaller (S2). See the [notation](../scenarios.md#how-to-read-a-table), and [other faults](../systems.md#at-a-glance).',
+    ...scenarioTables(shown),
     '',
   ]
     .join('\n\n')

@@ -11,7 +11,7 @@ import { mainThreadMeter } from './support/page.ts';
 import { PROFILE_FOLDER, profilePage } from './support/profile.ts';
 import { command, cue, withServer } from './support/server.ts';
 
-/** Environment variables that narrow a run. docs/reference/benchmarks.md describes them. */
+/** Environment variables that narrow a run. test/bench/README.md describes them. */
 const {
   STUDENTS = '30,60,100',
   BOARDS = 'canvas,shop,reads,free',

@@ -6,11 +6,9 @@ const PAGE = `The figures were measured on something else.
 
 Prose stays.
 
-| \`story\` | Measured | Note |
-|---|---|---|
-| an old figure | 1 s | |
-
 | Part | Figure | Measured | Note |
+|---|---|---|---|
+| \`story\` | an old figure | 1 s | |
 `;
 
 function output(name: string, processor = 'Xeon'): BenchOutput {
@@ -26,53 +24,32 @@ test('docs/reference/benchmarks.md has the stored figures (npm run docs writes t
   expect(page).toBe(benchmarksText(page, readBenchOutputs()));
 });
 
-test('every stored part has a figure on the page, so a renamed figure does not vanish unnoticed', () => {
-  for (const stored of readBenchOutputs()) {
-    const otherParts = benchmarksText('| Part |', [stored]);
-    for (const { name } of stored.benches) expect(otherParts).toContain(`| \`${name}\` |`);
-  }
-});
-
-test('a part fills its own table, or else that of the other parts', () => {
-  expect(benchmarksText(PAGE, [output('story'), output('acts')])).toBe(
+test('the table has the selected figures of the selected parts, in the order of the selection', () => {
+  const outputs = [output('acts'), output('redis'), output('story')];
+  expect(benchmarksText(PAGE, outputs, { story: [/joined/, /CPU/], acts: [/joined/] })).toBe(
     `The figures were measured on 2 cores (Xeon) with Node.js 20.20.
 
 Prose stays.
 
-| \`story\` | Measured | Note |
-| --- | --- | --- |
-| joined | 5,300 ms | a \\| b |
-| &emsp;server CPU | 98% |  |
-
 | Part | Figure | Measured | Note |
 | --- | --- | --- | --- |
-| \`acts\` | joined | 5,300 ms | a \\| b |
+| \`story\` | joined | 5,300 ms | a \\| b |
 |  | &emsp;server CPU | 98% |  |
+| \`acts\` | joined | 5,300 ms | a \\| b |
 `,
   );
 });
 
-test('a part without stored output says so, instead of keeping old figures', () => {
-  const text = benchmarksText(PAGE, [output('acts')]);
-  expect(text).toContain('| not measured yet |');
-  expect(text).not.toContain('an old figure');
+test('a renamed figure or part does not vanish unnoticed', () => {
+  expect(() => benchmarksText(PAGE, [output('acts')], { acts: [/joined/, /memory/] })).toThrow(
+    'No stored figure of acts matches /memory/.',
+  );
+  expect(() => benchmarksText(PAGE, [output('acts')], { story: [/joined/] })).toThrow('story');
 });
 
 test('a part from another machine is named', () => {
-  const text = benchmarksText(PAGE, [output('acts', 'Epyc'), output('story'), output('redis')]);
+  const text = benchmarksText(PAGE, [output('acts', 'Epyc'), output('story'), output('redis')], {});
   expect(text).toContain(
     '2 cores (Xeon) with Node.js 20.20, but `acts` on 2 cores (Epyc) with Node.js 20.20.',
   );
-});
-
-test('a part with long output shows only its main figures', () => {
-  const rows = ['etcd, 5 nodes', 'etcd, 25 nodes'].map((figure) => ({
-    figure,
-    value: 1,
-    unit: '',
-    note: '',
-  }));
-  const text = benchmarksText(PAGE, [{ ...output('kernel'), benches: [{ name: 'kernel', text: '', rows }] }]);
-  expect(text).toContain('etcd, 5 nodes');
-  expect(text).not.toContain('etcd, 25 nodes');
 });

@@ -9,7 +9,7 @@ import type { PhoneFigures } from './phone.ts';
 import { playRegions } from './regions.ts';
 import { playShop } from './shop.ts';
 
-/** Environment variables that narrow or extend a run. docs/reference/benchmarks.md describes them. */
+/** Environment variables that narrow or extend a run. test/bench/README.md describes them. */
 const {
   STUDENTS = '100,300,1000',
   ROUNDS = '1,2,3',

@@ -74,10 +74,12 @@ test('docs/reference/claims.md says of each claim which lessons try it, as the l
   const inOrder = [...new Set([...COURSES.semester, ...LESSONS.map(({ id }) => id)])];
   const listed = rows.flatMap(([cell]) => cell.split(', '));
   expect(listed).toEqual([...new Set(listed)]);
-  for (const [cell, , , lessons] of rows) {
+  for (const [cell, , lessons, remark] of rows) {
     const names = cell.split(', ');
     const trying = inOrder.filter((id) => claimsOf(id).some((name) => names.includes(name)));
-    expect([cell, lessons]).toEqual([cell, titlesOf(trying)]);
+    // A true claim has no remark, and names only its first lesson.
+    const named = remark === undefined ? trying.slice(0, 1) : trying;
+    expect([cell, lessons]).toEqual([cell, titlesOf(named)]);
   }
   expect(inOrder.flatMap(claimsOf).filter((name) => !listed.includes(name))).toEqual([]);
 });

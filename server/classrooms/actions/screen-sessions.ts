@@ -5,6 +5,7 @@ import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Consoles } from '../views/consoles.ts';
 import type { ScreenRole, ScreenConnections } from '../views/screen-connections.ts';
 import type { Screens } from '../views/screens.ts';
+import type { WallDisplay } from '../views/wall-display.ts';
 
 export type ConsoleHello = {
   readonly secret: string;
@@ -18,33 +19,16 @@ export interface ScreenSessionsDeps {
   readonly act: CurrentAct;
   readonly screenConnections: ScreenConnections;
   readonly consoles: Consoles;
+  readonly wallDisplay: WallDisplay;
   readonly screens: Screens;
 }
 
 /** Connects consoles and walls, and decides what each of them shows. */
 export class ScreenSessions {
   readonly #deps: ScreenSessionsDeps;
-  #wallClusters: readonly string[] = [];
-  #isPodiumShown = false;
-  #isSavedNoticeShown = false;
 
   constructor(deps: ScreenSessionsDeps) {
     this.#deps = deps;
-  }
-
-  /** The recording IDs of the clusters that the instructor has put on the wall; empty for all of them. */
-  get wallClusters(): readonly string[] {
-    return this.#wallClusters;
-  }
-
-  /** Not stored, so that students' names stop being public when the class is unloaded. */
-  get isPodiumShown(): boolean {
-    return this.#isPodiumShown;
-  }
-
-  /** The wall says that the class is saved. Not stored, because the next meeting must not begin with it. */
-  get isSavedNoticeShown(): boolean {
-    return this.#isSavedNoticeShown;
   }
 
   /** `cluster`: the recording ID of the cluster to show; null for the instructor's choice. */
@@ -81,17 +65,17 @@ export class ScreenSessions {
 
   /** Also switches every screen that has not selected a cluster of the current act. */
   setWallClusters(clusters: readonly string[]): void {
-    this.#wallClusters = clusters;
+    this.#deps.wallDisplay.clusters = clusters;
     this.#deps.screenConnections.lead((selected) => this.#resolve(selected));
   }
 
   setPodiumShown(isShown: boolean): void {
-    this.#isPodiumShown = isShown;
+    this.#deps.wallDisplay.isPodiumShown = isShown;
   }
 
   setSavedNoticeShown(isShown: boolean): void {
-    if (isShown === this.#isSavedNoticeShown) return;
-    this.#isSavedNoticeShown = isShown;
+    if (isShown === this.#deps.wallDisplay.isSavedNoticeShown) return;
+    this.#deps.wallDisplay.isSavedNoticeShown = isShown;
     // The next meeting must not begin at a past moment.
     if (isShown) for (const { showing } of this.#deps.act.clusters) showing.end();
     this.#deps.screens.classChanged();
@@ -105,7 +89,7 @@ export class ScreenSessions {
   }
 
   #resolve(selected: string | null): SeatedCluster {
-    const { act } = this.#deps;
-    return act.find(selected) ?? act.find(this.#wallClusters[0]) ?? act.first;
+    const { act, wallDisplay } = this.#deps;
+    return act.find(selected) ?? act.find(wallDisplay.clusters[0]) ?? act.first;
   }
 }

@@ -17,7 +17,16 @@ type Update = {
   readonly narrate: () => void;
 };
 
-/** The parts of an update that follow its picture: the narrative, the values on groups' cards, and the console's advice. */
+/**
+ * The parts of an update that follow its picture: the narrative, the values on groups' cards, and the console's advice.
+ *
+ * A small cluster gets them in the picture's own frame, by `publishAll`. For a large one that is too much work:
+ *
+ * 1. In the picture's frame, `enqueue` lists the parts.
+ * 2. Each following frame begins with `publishNext`, which publishes one of them.
+ * 3. A frame that has published a part does not advance the replay. So all parts describe the picture's moment, and the
+ *    nodes are read only once.
+ */
 export class LaterParts {
   /** Changes whenever the values are worth describing again. */
   readonly valuesRevision = new Deferred<string>();
@@ -28,7 +37,12 @@ export class LaterParts {
     values: new CostThrottle(SHARE, GAP_MAX_MS),
     advice: new CostThrottle(SHARE, GAP_MAX_MS),
   };
+  readonly #clock: () => number;
   #queue: Part[] = [];
+
+  constructor(clock: () => number) {
+    this.#clock = clock;
+  }
 
   /** Forgets the previous cluster. */
   clear(): void {
@@ -66,12 +80,12 @@ export class LaterParts {
   }
 
   /** Publishes the next part, if any, and says whether it has. Values that are overdue do not wait for an update. */
-  publishNext(simulation: Simulation, realNow: number, clock: () => number): boolean {
+  publishNext(simulation: Simulation, realNow: number): boolean {
     const { values } = this.#throttles;
     if (this.#queue.length === 0 && this.valuesRevision.isOnScreen && values.isDue(realNow, GAP_MAX_MS))
       this.#queue.push({ throttle: values, publish: () => this.#publishValues(simulation) });
     const part = this.#queue.shift();
-    part?.throttle.run(realNow, clock, part.publish);
+    part?.throttle.run(realNow, this.#clock, part.publish);
     return part !== undefined;
   }
 

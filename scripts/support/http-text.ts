@@ -1,5 +1,6 @@
 import { failInvariant } from '#shared/base/assert.ts';
 import type { ApiRoute } from '#server/http/context.ts';
+import { RECENT_MAX } from '#server/http/paging.ts';
 import type { Access } from '#server/http/route.ts';
 import { ROUTE_SECTIONS } from '#server/http/routes/index.ts';
 
@@ -34,7 +35,9 @@ There are no accounts. A caller proves who they are with \`Authorization: Bearer
 
 ## Paging
 
-A list that has more items returns a cursor in \`next\`, and otherwise \`null\`. Pass the cursor as \`?after=\` for the next page. \`?limit=\` makes pages smaller.
+A list that has more items returns a cursor in \`next\`, and otherwise \`null\`. Pass the cursor as \`?after=\` for the next page. \`?limit=\` makes pages smaller. Anything else in \`after\` gets a 400.
+
+The pages contain everything that existed at the first page exactly once, unless it is deleted meanwhile. For that, the first page fixes the order. Only the ${RECENT_MAX} most recently used are sorted by their last use; the others follow by the day on which their class was opened, newest first.
 
 ## Errors
 

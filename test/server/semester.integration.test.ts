@@ -84,6 +84,33 @@ async function recoverLink(args: string[], env = {}) {
 }
 
 describe.each(['a folder', 'Redis'])('in %s', (kind) => {
+  test.each(['classes', 'recordings'])('pages list all %s once while they are being taught', async (list) => {
+    const { start } = await storage(kind);
+    const owner = await start();
+    const urls = [owner.url, kind === 'Redis' ? (await start()).url : owner.url];
+    const [ids, teachers] = [[], []];
+    for (let i = 0; i < 5; i++) {
+      const room = await openSignedIn(owner.url);
+      ids.push(room.id);
+      teachers.push(await connectInstructor(owner.url, room.code, room.secret));
+    }
+
+    const found = [];
+    for (let page = 0, after = ''; after !== null; page++) {
+      const { body } = await request(urls[page % 2], `GET /api/${list}?limit=2&after=${after}`, PASSWORD);
+      found.push(...body[list].map(({ id }) => id));
+      after = body.next;
+      // Those that were listed and those that were not both become the most recently used.
+      for (const teacher of teachers) {
+        const command = { kind: 'hold', held: page % 2 === 0 };
+        expect(await teacher.request('command', { ref: newRef(), command })).toMatchObject({ ok: true });
+      }
+    }
+    expect(found.sort()).toEqual(ids.sort());
+    const invented = await request(owner.url, `GET /api/${list}?after=${ids[0]}`, PASSWORD);
+    expect([invented.status, invented.body.error.code]).toEqual([400, 'malformed']);
+  });
+
   test('a class is named, listed in pages, exported and deleted as a whole', async () => {
     const { start } = await storage(kind);
     const owner = await start();
@@ -103,13 +130,9 @@ describe.each(['a folder', 'Redis'])('in %s', (kind) => {
     expect((await request(url, `PATCH ${at}`, secret, { name: 'x'.repeat(81) })).status).toBe(400);
     expect((await request(url, `PATCH ${at}`, secret, { keepDays: 60 })).body.name).toBe(named.body.name);
 
-    // These classes are running. One that is written between two pages moves ahead of the cursor, and is missed.
-    let classes = [];
-    await vi.waitFor(async () => {
-      classes = await allPages(url, '/api/classes', 'classes', 2);
-      expect(classes.map((one) => one.id).sort()).toEqual([id, ...others.map((one) => one.id)].sort());
-      expect(await allPages(url, '/api/recordings', 'recordings', 2)).toHaveLength(5);
-    }, 15_000);
+    const classes = await allPages(url, '/api/classes', 'classes', 2);
+    expect(classes.map((one) => one.id).sort()).toEqual([id, ...others.map((one) => one.id)].sort());
+    expect(await allPages(url, '/api/recordings', 'recordings', 2)).toHaveLength(5);
     expect(JSON.stringify(classes)).not.toMatch(new RegExp(`Ana|${code.replace('-', '-?')}`));
     const ids = [id, `${id}-2-1`, `${id}-2-2`];
     expect((await allPages(url, `${at}/recordings`, 'recordings', 2)).map((one) => one.id)).toEqual(ids);

@@ -17,7 +17,7 @@ import { noSuchClass } from '../errors.ts';
 import { classById } from '../find-class.ts';
 import { currentRecordings, describeClass, describeRecordings, idleRecordings } from '../listing.ts';
 import { liveAmong } from '../live.ts';
-import { inPlayingOrder, newestFirst, pageOf } from '../paging.ts';
+import { IN_PLAYING_ORDER, NEWEST_FIRST, pageOf } from '../paging.ts';
 import { readBody } from '../read-body.ts';
 import { ApiError, ok, type ApiResponse, type RouteRequest } from '../route.ts';
 
@@ -35,7 +35,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
     },
     async handle(context, { query }) {
       const all = usageByClass(await context.registry.store.list());
-      const { items, next } = pageOf(all, newestFirst, query, CLASSES_PER_PAGE);
+      const { items, next } = pageOf(all, NEWEST_FIRST, query, CLASSES_PER_PAGE);
       return ok({ classes: await Promise.all(items.map((usage) => describeClass(context, usage))), next });
     },
   },
@@ -72,7 +72,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
     },
     async handle(context, { param, query }) {
       const { recordings } = await usageOf(context, param);
-      const { items, next } = pageOf(recordings, inPlayingOrder, query, RECORDINGS_PER_PAGE);
+      const { items, next } = pageOf(recordings, IN_PLAYING_ORDER, query, RECORDINGS_PER_PAGE);
       const live = await liveAmong(
         recordings.map(({ id }) => id),
         context.registry,

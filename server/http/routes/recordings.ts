@@ -4,7 +4,7 @@ import type { ApiContext, ApiRoute } from '../context.ts';
 import { classById } from '../find-class.ts';
 import { describeRecordings } from '../listing.ts';
 import { liveAmong } from '../live.ts';
-import { newestFirst, pageOf } from '../paging.ts';
+import { NEWEST_FIRST, pageOf } from '../paging.ts';
 import { ApiError, ok, type ApiResponse, type RouteRequest } from '../route.ts';
 
 const PAGE_SIZE = 500;
@@ -57,7 +57,7 @@ export const RECORDING_ROUTES: readonly ApiRoute[] = [
 
 async function listRecordings(context: ApiContext, { query }: RouteRequest): Promise<ApiResponse> {
   const { registry, owners } = context;
-  const { items, next } = pageOf(await registry.store.list(), newestFirst, query, PAGE_SIZE);
+  const { items, next } = pageOf(await registry.store.list(), NEWEST_FIRST, query, PAGE_SIZE);
   const live = await liveAmong(
     items.map(({ id }) => id),
     registry,

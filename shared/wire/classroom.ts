@@ -13,7 +13,6 @@ import { ActResult, RecordingId, Writes } from './act-result.ts';
 import { CANVAS_EVENT, CanvasCue } from './canvas.ts';
 import { CHALLENGE_CUES, CHALLENGE_PLOT_EVENT } from './challenge.ts';
 import { AcceptAddressCue, ADDRESS_CHANGE_EVENT } from './address-change.ts';
-import { MarkAnswersCue, UNMARKED_EVENT } from './marking.ts';
 import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
 import { Count, uncheckedSchema, type Contract } from './event.ts';
@@ -83,7 +82,6 @@ export const Cue = v.variant('kind', [
   SlideCue,
   WhatIfCue,
   LessonLanguageCue,
-  MarkAnswersCue,
   AcceptAddressCue,
   ...DECISION_CUES,
   ...MERGE_CUES,
@@ -209,7 +207,6 @@ const CLASSROOM_EVENTS = {
     case: CASE_EVENT,
     slide: SLIDE_EVENT,
     'lesson-languages': LESSON_LANGUAGES_EVENT,
-    unmarked: UNMARKED_EVENT,
     'address-change': ADDRESS_CHANGE_EVENT,
     deciding: DECIDING_EVENT,
     'extra-time': EXTRA_TIME_EVENT,

@@ -5,7 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, join as joinBySocket, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { join, PHONE, type BrowserClass } from '../support/browser.ts';
-import { askToEndClass, fromMenu, openTab } from '../support/dashboard.ts';
+import { askToEndClass, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 const button = (root: Page | Locator, name: string | RegExp) =>
@@ -70,20 +70,16 @@ test('students share a computer, the class ends early, and only a confirmation e
   await button(page, 'Erase 1 record').click();
   await button(page, 'Done').click();
   await button(phone, 'Join again').waitFor();
-  await fromMenu(page, 'Go to another part…');
-  await page.getByRole('button', { name: 'Writing on both sides of a partition' }).click();
-  await button(page.getByRole('dialog', { name: 'Leave this question?' }), 'Cancel').click();
-  await page.keyboard.press('Escape');
   await askToEndClass(page);
-  await page.getByLabel('Mark these answers').waitFor();
+  await button(page, 'End the class').waitFor();
   await expectAccessible(page);
   await button(page, 'End the class').click();
   await page.getByRole('dialog').waitFor({ state: 'hidden' });
   await expect
     .poll(() => rowsOf(opened))
     .toMatchObject([
-      { studentId: 'ada', marks: [{ final: true }] },
-      { studentId: 'ben', marks: [{ final: false }] },
+      { studentId: 'ada', unmarked: [1] },
+      { studentId: 'ben', unmarked: [1] },
     ]);
 
   await page.goto(`${opened.origin}/recordings?class=${opened.room.id}&tab=settings`);

@@ -100,7 +100,7 @@ describe('the oldest browsers that the build is for', () => {
     await page.getByRole('heading', { name: 'Your class is the database.' }).waitFor();
 
     const laptop = await lesson.page(lesson.room.consoleUrl, { viewport: { width: 1440, height: 900 } }, age);
-    await laptop.getByText('1 of 3 here').waitFor();
+    await laptop.getByText('1 of 1 here').waitFor();
     await laptop.goto(`${lesson.origin}/replay/${lesson.room.id}?tools`);
     await laptop.getByRole('slider').first().waitFor();
   });

@@ -71,7 +71,7 @@ describe('a reload', () => {
     await shows(wall, /[2-9A-Z]{3}-[2-9A-Z]{3}/);
     const ada = await lesson.student('Ada');
     const node = await nodeOf(ada);
-    await consolePage.getByText('1 of 3 here').waitFor();
+    await consolePage.getByText('1 of 1 here').waitFor();
     // With the first operation the class has begun, and the wall is no longer for joining.
     await operate(ada, 'Write', 'red');
     await latestOperation(ada, /write colour = red.*OK/s);
@@ -85,7 +85,7 @@ describe('a reload', () => {
       await expect.poll(() => nodeOf(ada), { message: name }).toBe(node);
       await shows(ada, student);
       await consolePage.getByRole('region', { name: 'Cluster status' }).waitFor();
-      await consolePage.getByText('1 of 3 here').waitFor();
+      await consolePage.getByText('1 of 1 here').waitFor();
       await shows(wall, onWall);
     }
     await give(line, [{ kind: 'end' }]);

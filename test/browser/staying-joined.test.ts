@@ -46,7 +46,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     await consolePage.getByRole('button', { name: 'Change the teacher key' }).click();
     await other.getByText(/key was changed on another console/).waitFor();
     await consolePage.reload();
-    await consolePage.getByText('0 of 3 here').waitFor();
+    await consolePage.getByText(/^0 students ·/).waitFor();
   });
 
   test('a second tab takes the seat only by a tap; the first says so and can take it back', async () => {
@@ -124,7 +124,7 @@ describe('staying joined in real time', () => {
     const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
     const lost = page.getByText(/Connection lost/).first();
-    const present = (count: number) => consolePage.getByText(`${count} of 3 here`).waitFor();
+    const present = (count: number) => consolePage.getByText(`${count} of 1 here`).waitFor();
     await operate(page, 'Write', 'red');
     await latestOperation(page, /red.*OK/s);
 

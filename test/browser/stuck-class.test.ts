@@ -41,7 +41,7 @@ describe('a class that cannot go on', () => {
     writeFileSync(file, whole);
     await phone.getByRole('region', { name: /^Your (copy|node)$/ }).waitFor();
     await latestOperation(phone, /red.*OK/s);
-    await consolePage.getByText('1 of 3 here').waitFor();
+    await consolePage.getByText('1 of 1 here').waitFor();
     await wall.getByRole('heading', { name: 'Everybody can write.' }).waitFor();
   });
 });

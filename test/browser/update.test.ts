@@ -40,7 +40,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     await holds(ada, 'green');
     const consolePage = await lesson.console();
     const wall = await lesson.wall();
-    await consolePage.getByText('3 of 5 here').waitFor();
+    await consolePage.getByText('3 of 3 here').waitFor();
     await consolePage.keyboard.press('p');
     await wall.getByText('Eyes up').waitFor();
     await grace.getByRole('heading', { name: 'Paused: eyes up' }).waitFor();

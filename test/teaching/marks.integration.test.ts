@@ -55,14 +55,6 @@ async function depart(
   else await room.settle(room.teacher.send('people', { kind: how, node }));
 }
 
-async function acceptOffer(room: VirtualClass): Promise<void> {
-  await room.pass(500);
-  const questions = room.teacher.latest['unmarked'].questions.map(({ number }) => number);
-  const replies = await Promise.all([1, 2].map(() => room.cue({ kind: 'mark-answers', questions })));
-  expect(replies).toEqual([{ ok: true }, { ok: true }]);
-  expect(room.teacher.latest['unmarked'].questions).toEqual([]);
-}
-
 describe('when a seat goes', () => {
   test.each(
     ['leave', 'remove', 'block', 'time-out'].flatMap((how, row) =>
@@ -207,7 +199,7 @@ describe('in a repeated lesson', () => {
     ]);
   });
 
-  test('a goal stays reached, also if it was marked early', async () => {
+  test('a goal stays reached, also by somebody who has left', async () => {
     const { choices: _, expected: __, ...rest } = EXAMPLE;
     const room = await VirtualClass.open(
       { ...rest, goal: { mishap: 'stale read' }, words: { ...EXAMPLE.words, choices: [] } },
@@ -223,45 +215,10 @@ describe('in a repeated lesson', () => {
     );
     await room.until(() => room.wall.slide.content.goal.reached === 1, 5000);
     await depart(room, room.students[0]);
-    await acceptOffer(room);
+    await room.playTo('result');
     await room.press('restart');
     await room.playTo('result');
     expect(rowsOf(room)).toEqual(['Student 1 11', 'Student 2 11', 'Student 3 11', 'Student 4 00']);
-  });
-});
-
-describe('ending early offers to mark', () => {
-  test.each(['predict', 'run'])('a prediction at "%s"', async (section) => {
-    const { room } = await adaPredicts();
-    await room.playTo(section);
-    await room.restart('kill');
-    await acceptOffer(room);
-    await room.settle(room.teacher.send('everywhere', { ref: newRef(), command: { kind: 'end' } }));
-    expect(rowsOf(room)).toEqual(['Ada 1']);
-  });
-
-  test('the closing question and a gradable poll that covers it, once they have answers', async () => {
-    const { room, ada } = await adaPredicts();
-    await room.playTo('apply', 'question');
-    expect(room.teacher.latest['unmarked'].questions).toEqual([]);
-    await room.vote(ada, APPLY_RIGHT);
-    const choices = [false, true].map((split) => ({ text: String(split), when: { split } }));
-    await room.cue({ kind: 'ask', question: { text: 'Was there a split brain?', choices } });
-    await room.vote(ada, 0);
-    await acceptOffer(room);
-    await room.give(EXAMPLE);
-    expect(rowsOf(room)).toEqual(['Ada 110']);
-  });
-
-  test('an exercise, even if its only right answer is from someone who has left', async () => {
-    const room = await VirtualClass.open(releasedLesson('34-quorums-by-hand'), 2);
-    const [first, second] = room.students;
-    while (!(first.activity.exercise && first.question?.gradable)) await room.press('next');
-    await room.vote(first, 2);
-    await room.vote(second, 0);
-    await depart(room, first);
-    await acceptOffer(room);
-    expect(rowsOf(room)).toEqual(['Student 1 1', 'Student 2 0']);
   });
 });
 
@@ -278,5 +235,4 @@ test('a poll that somebody answered counts only under “Any answer”, for the 
   expect(scores({})).toEqual([1, 0]);
   expect(scores({ counts: 'answered' })).toEqual([0.5, 0.5]);
   expect(scores({ counts: 'answered' }, [LESSON])).toEqual([1, 0]);
-  expect(room.teacher.latest['unmarked'].questions).toEqual([]);
 });

@@ -31,7 +31,6 @@ const VIEWS = [
   'turn',
   'moves',
   'deciding',
-  'unmarked',
   'address-change',
   'language',
   'lesson-languages',

@@ -52,7 +52,6 @@ export class ClassroomState {
   extraTime: ServerPayload<'extra-time'>['students'] = $state.raw([]);
   /** Answered questions that have no marks yet. Only consoles are told. */
   addressChange: ServerPayload<'address-change'>['change'] = $state.raw(null);
-  unmarked: ServerPayload<'unmarked'>['questions'] = $state.raw([]);
   #deciding: ServerPayload<'deciding'> | null = $state.raw(null);
   /** Sent to consoles only; null unless this act has decisions by hand. */
   readonly deciding: ServerPayload<'deciding'> | null = $derived(
@@ -169,7 +168,6 @@ export class ClassroomState {
       connection.on('lesson-languages', (languages) => (this.lessonLanguages = languages)),
       connection.on('extra-time', ({ students }) => (this.extraTime = students)),
       connection.on('address-change', ({ change }) => (this.addressChange = change)),
-      connection.on('unmarked', ({ questions }) => (this.unmarked = questions)),
       connection.on('deciding', (deciding) => (this.#deciding = deciding)),
       connection.on('challenge-plot', ({ plot }) => (this.challengePlot = plot)),
       connection.on('case', (payload) => (this.shownCase = payload.case)),

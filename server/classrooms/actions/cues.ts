@@ -25,7 +25,7 @@ const FIXED_GROUPS = refusal(
 );
 
 export interface CuesDeps {
-  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'decisionLimit' | 'wall'>;
+  readonly stored: Pick<StoredClassroom, 'history' | 'questions' | 'roster' | 'decisionLimit' | 'wall'>;
   readonly act: CurrentAct;
   readonly acts: Acts;
   readonly joinService: Pick<JoinService, 'waiting'>;
@@ -91,6 +91,7 @@ export class Cues {
         screenSessions.setPodiumShown(cue.shown);
         return { ok: true };
       case 'saved-notice':
+        if (cue.shown) await stored.questions.apply({ kind: 'close-answered' });
         screenSessions.setSavedNoticeShown(cue.shown);
         return { ok: true };
       case 'decision-limit':

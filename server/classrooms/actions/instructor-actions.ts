@@ -57,7 +57,9 @@ export class InstructorActions {
     const { polls, screenSessions } = this.#deps;
     screenSessions.setSavedNoticeShown(false);
     await polls.beforeCommand(command);
-    return screenSessions.selectedCluster(connection).cluster.submit(command, ref, true);
+    const result = await screenSessions.selectedCluster(connection).cluster.submit(command, ref, true);
+    await polls.afterCommand();
+    return result;
   }
 
   /** Sends a command to every cluster. It is refused only if all of them refuse it. Throws StoreError and OutcomeUnknown. */
@@ -70,6 +72,7 @@ export class InstructorActions {
     await polls.beforeCommand(command);
     const { clusters } = act;
     const results = await Promise.all(clusters.map((cluster) => cluster.submit(command, ref, true)));
+    await polls.afterCommand();
     const refused = results.flatMap((result, i) => {
       return result.ok ? [] : [{ cluster: clusters[i]?.id ?? '', message: result.message }];
     });

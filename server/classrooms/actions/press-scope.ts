@@ -68,7 +68,6 @@ function scopeOfCue(cue: Cue): PressScope {
     case 'decision-limit':
     case 'slow-motion-pace':
     case 'accept-address':
-    case 'mark-answers':
       return changing(cue.kind);
     case 'lesson-language':
       return { changes: 'language', reliesOn: ['language', STEP] };

@@ -11,7 +11,6 @@ import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 import { challengeActivity } from './challenge.ts';
 import { lessonActivity } from './lesson.ts';
 import { lookBackActivity } from './look-back.ts';
-import { markingActivity } from './marking.ts';
 import { mergeActivity } from './merge.ts';
 import { pollActivity } from './poll.ts';
 import { quizActivity } from './quiz.ts';
@@ -33,7 +32,6 @@ const MODULES = [
   quizActivity,
   pollActivity,
   lessonActivity,
-  markingActivity,
 ] as const;
 
 type ActivityCue = CueOf<ReturnType<(typeof MODULES)[number]>['cues'][number]>;

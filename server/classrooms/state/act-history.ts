@@ -5,7 +5,7 @@ import { startOf, type LessonPosition } from '#shared/teaching/progress/lesson-p
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { planOf, rolesOf } from '#shared/teaching/planning/plan.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
-import { outlastsAct, showQuestion } from '#shared/teaching/questions/question-events.ts';
+import { enterAct, outlastsAct } from '#shared/teaching/questions/question-events.ts';
 import { sourceQuestionOf } from '#shared/teaching/questions/source-question.ts';
 import { pageScopeOf } from '#shared/teaching/translation/page-scope.ts';
 import type { TextScope } from '#shared/text/scope.ts';
@@ -13,7 +13,7 @@ import type { ActResult } from '#shared/wire/act-result.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { Act, ActLesson, ClassroomState, NodeAddress, Student } from './classroom-state.ts';
-import { presenceIn } from './presence.ts';
+import { talliedIn } from './presence.ts';
 import type { RoundOrigin } from './round-history.ts';
 import type { StoredResult } from './stored-result.ts';
 
@@ -108,7 +108,7 @@ export class ActHistory {
       return {
         ...state,
         acts: [...earlier, { ...act, ...(stepEnds && { stepEnds }), results: null, lesson: label }],
-        questions: showQuestion(state.questions, question, presenceIn(state)),
+        questions: enterAct(state.questions, question, talliedIn(state)),
         lesson: position,
         students: new Map(students),
       };

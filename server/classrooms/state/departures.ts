@@ -1,4 +1,5 @@
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { answerOf } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion, withReplaced } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { ClassroomState, Student } from './classroom-state.ts';
@@ -54,14 +55,10 @@ export function wasJoined({ students, former, hadStudents }: ClassroomState): bo
   return students.size + former.size > 0 || hadStudents === true;
 }
 
-function tookPart(
-  { question, votes, askedAt, grades }: AskedQuestion,
-  person: PersonId,
-  { places }: Student,
-): boolean {
-  return question.goal === undefined
-    ? votes.some((round) => person in round)
-    : places.some(({ cluster }) => cluster in askedAt || cluster in grades);
+function tookPart(asked: AskedQuestion, person: PersonId, { places }: Student): boolean {
+  if (answerOf(votedQuestion(asked), person) !== null) return true;
+  const { question, askedAt, grades } = asked;
+  return question.goal !== undefined && places.some(({ cluster }) => cluster in askedAt || cluster in grades);
 }
 
 function eraseVotes(asked: AskedQuestion, person: PersonId): AskedQuestion {

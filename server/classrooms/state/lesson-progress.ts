@@ -1,7 +1,7 @@
 import type { LessonPosition, Teaching } from '#shared/teaching/progress/lesson-progress.ts';
 import type { IsPresent } from '#shared/teaching/questions/question-events.ts';
 import type { ClassroomFile } from './classroom-file.ts';
-import { presenceIn } from './presence.ts';
+import { talliedIn } from './presence.ts';
 
 /** Where the class is in its lesson. */
 export class LessonProgress {
@@ -21,7 +21,7 @@ export class LessonProgress {
     return this.#file.append((state) => {
       if (state.lesson === null || state.acts.length !== act) return state;
       const before = { position: state.lesson, questions: state.questions };
-      const { position, questions } = change(before, presenceIn(state));
+      const { position, questions } = change(before, talliedIn(state));
       return { ...state, lesson: position, questions };
     });
   }

@@ -2,7 +2,6 @@ import type { AskedQuestion, Questions } from '#shared/teaching/questions/asked-
 import {
   applyQuestionEvent,
   checkVote,
-  POLLS_MAX,
   type QuestionEvent,
   type Refused,
   type Vote,
@@ -10,7 +9,7 @@ import {
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { Change, ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
-import { presenceIn } from './presence.ts';
+import { talliedIn } from './presence.ts';
 
 /** A vote in the write queue. `refused` is set when its batch is applied. */
 type QueuedVote = Vote & { refused: Refused | null };
@@ -77,14 +76,14 @@ function createBatch(index: number): VoteBatch {
 }
 
 function reduce(state: ClassroomState, event: QuestionEvent): ClassroomState | Refused {
-  const questions = applyQuestionEvent(state.questions, event, presenceIn(state));
+  const questions = applyQuestionEvent(state.questions, event, talliedIn(state));
   if ('refusal' in questions) return questions;
   return questions === state.questions ? state : { ...state, questions };
 }
 
 function toReply(refused: Refused | null): RequestResult<object> {
   if (refused === null) return { ok: true };
-  const { refusal: message, reason } = refused;
-  if (reason === 'too-many-questions') return refusal('refused', message, reason, { max: POLLS_MAX });
+  const { refusal: message, reason, max } = refused;
+  if (max !== undefined) return refusal('refused', message, 'too-many-questions', { max });
   return reason === undefined ? refusal('refused', message) : refusal('refused', message, reason);
 }

@@ -13,7 +13,7 @@ import { sharesResult } from './meetings/goal-seats.ts';
 import { freeName, isUnrelated, lookalikesOf, type Lookalike } from './namesakes.ts';
 import { participantsOf } from './participants.ts';
 import { indexPlaces, type PlaceIndex } from './place-index.ts';
-import { hasSeat, presenceIn, votersOf } from './presence.ts';
+import { hasSeat, presenceIn, talliedIn, votersOf, withOneIdPerStudent } from './presence.ts';
 import { numberOf, recordIn, studentOf, withLineage, type Lineage, type People } from './records.ts';
 import { groupByStudent, type IdentityClaim } from './same-student.ts';
 import { StoryKeys } from './story-keys.ts';
@@ -113,9 +113,10 @@ export class Roster {
     return votesOfPresent(byPerson, presenceIn(this.#file.state));
   }
 
-  /** The votes of a question that count, round by round. */
+  /** The votes of a question that count, round by round, with one ID for each student. */
   countedVotes(asked: AskedQuestion): AskedQuestion['votes'] {
-    return countedVotes(asked, presenceIn(this.#file.state));
+    const { state } = this.#file;
+    return withOneIdPerStudent(state, countedVotes(asked, talliedIn(state)));
   }
 
   /** The entries of a vote that speak for these students. */

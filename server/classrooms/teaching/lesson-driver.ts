@@ -3,7 +3,7 @@ import type { Entry } from '#shared/engine/command.ts';
 import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import type { ClusterCommand } from '#shared/sim/command.ts';
 import type { AskedQuestion, QuestionRole } from '#shared/teaching/questions/asked-question.ts';
-import { askedExercise, revealExercise, type AskedExercise } from '#shared/teaching/exercises/exercise.ts';
+import { askedExercise, type AskedExercise } from '#shared/teaching/exercises/exercise.ts';
 import {
   forkAround,
   forkQuestionIndex,
@@ -26,11 +26,9 @@ import { applyGrades } from '#shared/teaching/slides/apply.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import type { Graded } from '#shared/teaching/slides/kind.ts';
 import { isVotingSlide } from '#shared/teaching/slides/outline.ts';
-import { inLessonLanguage } from '#shared/teaching/translation/lesson-scope.ts';
 import type { Clock } from '#server/base/clock.ts';
 import { engineOf, entriesOf } from '#server/clusters/cluster-recording.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
-import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { Jobs } from '#server/jobs/pool.ts';
 import { Retries } from '#server/jobs/retries.ts';
 import type { OtherRuns } from '#server/jobs/tasks/grade.ts';
@@ -300,31 +298,6 @@ export class LessonDriver {
       rehearsal: this.#rehearsal,
       grader: this.#grader,
     });
-  }
-
-  /** Grades one of the lesson's questions without moving to its result. */
-  async markEarly(index: number): Promise<RequestResult<object>> {
-    const { questions } = this.#deps;
-    const { role, exercise } = questions.current.asked[index] ?? {};
-    if (role?.act !== this.act) return refusal('refused', 'questions: that lesson is already over');
-    // An unfinished run cannot stand in for the rehearsal.
-    const rehearsal = await this.#rehearsal.latest;
-    if (rehearsal === null && role.kind !== 'apply')
-      return refusal(
-        'refused',
-        'the right answer is not known yet: try again, or play the lesson to its result',
-      );
-    if (role.kind === 'prediction' || role.kind === 'apply')
-      return questions.apply({ kind: 'grade', index, ...(await this.gradesFor(role.kind)) });
-    // Closed first, so that no answer arrives after the right ones have been listed.
-    const closed = await questions.apply({ kind: 'close', index });
-    const answered = exercise === undefined ? null : this.exerciseAt(exercise.slide);
-    if (answered === null) return closed;
-    const prepared = rehearsal?.stills[answered.slide]?.exercise;
-    const clusters = [...this.#players.keys()];
-    return questions.apply(
-      inLessonLanguage(this.plan.lesson, () => revealExercise(answered, prepared, clusters)),
-    );
   }
 
   stop(): void {

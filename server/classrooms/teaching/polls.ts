@@ -5,7 +5,7 @@ import type { Answer } from '#shared/practice/skill.ts';
 import { voteFor } from '#shared/teaching/questions/case-votes.ts';
 import { hasActiveFault } from '#shared/teaching/grading/grading.ts';
 import { isFault, isRepair } from '#shared/describe/fault-kinds.ts';
-import { latestOfLesson } from '#shared/teaching/questions/question-events.ts';
+import { isAboutPicture, latestOfLesson } from '#shared/teaching/questions/question-events.ts';
 import { isGradable, type Question } from '#shared/teaching/questions/question.ts';
 import type { Clock } from '#server/base/clock.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
@@ -98,8 +98,9 @@ export class Polls {
   #questionBeneath({ covers }: AskedQuestion): number | null {
     const { questions, history } = this.#deps;
     if (covers?.act !== history.number) return latestOfLesson(questions.current, history.number);
-    const isAboutPicture = 'picture' in (questions.current.asked[covers.index]?.question.topic ?? {});
-    return isAboutPicture && covers.round !== history.current.round?.number ? null : covers.index;
+    const covered = questions.current.asked[covers.index];
+    const isOfRound = covered !== undefined && isAboutPicture(covered.question);
+    return isOfRound && covers.round !== history.current.round?.number ? null : covers.index;
   }
 
   /** `number`: of the question, from 1. */
@@ -164,6 +165,12 @@ export class Polls {
       );
     });
     await Promise.all(open.map(([index]) => questions.apply({ kind: 'close', index })));
+  }
+
+  /** Called after each of the teacher's commands. The votes of a class that has ended could never be closed later. */
+  async afterCommand(): Promise<void> {
+    const { questions, clusters } = this.#deps;
+    if (clusters().every(({ ended }) => ended)) await questions.apply({ kind: 'close-answered' });
   }
 
   async reveal(): Promise<RequestResult<object>> {

@@ -56,15 +56,15 @@ function sharedStudentView(shown: Shown, person: PersonId, roster: Roster): Ques
     mine,
     isRight: is === 'graded' ? isAnswerRight(asked, mine, clusters) : null,
     answered: null,
-    counts: isRevealed(asked) ? sharedCounts(asked) : null,
+    counts: isRevealed(asked) ? sharedCounts(asked, roster) : null,
   };
   studentViews.set(asked, byGrade.set(own, byAnswer.set(mine, view)));
   return view;
 }
 
 /** Counted once, or a lecture that reconnects would count every vote for every student. */
-function sharedCounts(asked: AskedQuestion): number[][] {
-  const counts = revealedCounts.get(asked) ?? countsOf(asked.question, asked.votes);
+function sharedCounts(asked: AskedQuestion, roster: Roster): number[][] {
+  const counts = revealedCounts.get(asked) ?? countsOf(asked.question, roster.countedVotes(asked));
   revealedCounts.set(asked, counts);
   return counts;
 }

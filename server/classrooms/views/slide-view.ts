@@ -198,7 +198,7 @@ function answerExplanation(asked: AskedQuestion): string {
 
 function votesOf(asked: AskedQuestion | null, roster: Roster): VoteResult[] {
   if (asked === null || asked.question.goal !== undefined) return [];
-  return voteResults(asked, (person) => roster.clustersOf(person));
+  return voteResults({ ...asked, votes: roster.countedVotes(asked) }, (person) => roster.clustersOf(person));
 }
 
 function slideQuestion(asked: AskedQuestion, roster: Roster): SlideQuestion {

@@ -11,11 +11,14 @@ import type {
 } from './asked-question.ts';
 import { countAnswers } from '../exercises/answer.ts';
 import { topicOf } from '../guidance/topic.ts';
+import { allAnswers } from './question-results.ts';
 import { votedQuestion, withReplaced } from './replaced-prediction.ts';
 import { currentSitting, updateSitting } from './sittings.ts';
 
-/** Polls in one class. The questions of lessons are bounded by the number of acts. */
-export const POLLS_MAX = 100;
+/** The teacher's polls and cases in one class. The questions of lessons are bounded by the number of acts. */
+const POLLS_MAX = 100;
+/** Rounds ask by themselves, so they have a limit of their own, which a term does not reach. */
+const ROUND_QUESTIONS_MAX = 1000;
 const NO_SUCH_QUESTION = { refusal: 'question: there is no such question' };
 
 /** `at`: milliseconds since 1970. */
@@ -54,17 +57,21 @@ export type QuestionEvent =
       readonly grade: ClusterGrade;
       readonly clusters: readonly string[];
     }
+  /** Closes every open vote that has answers, whether or not it is on the screens. */
+  | { readonly kind: 'close-answered' }
   /** Shows another question, or none. The one that leaves the screens takes no more answers. */
   | { readonly kind: 'show'; readonly index: number | null };
 
-type ChangeEvent = Exclude<QuestionEvent, { kind: 'ask' | 'show' }>;
+type ChangeEvent = Exclude<QuestionEvent, { kind: 'ask' | 'show' | 'close-answered' }>;
 
 export type Refused = {
   readonly refusal: string;
   /** For the refusals that a page can meet. */
-  readonly reason?: 'vote-closed' | 'vote-open' | 'second-vote-taken' | 'too-many-questions';
+  readonly reason?: 'vote-closed' | 'vote-open' | 'second-vote-taken';
+  /** The limit on questions that the class has reached. */
+  readonly max?: number;
 };
-/** Whether a person's entry in `votes` is that of a student who is present, perhaps in another browser by now. */
+/** Whether a person's entry in `votes` speaks for a student of the class, who may be in another browser by now. */
 export type IsPresent = (person: string, votes: Readonly<Table<unknown>>) => boolean;
 
 /** The only way in which questions change. Returns the same object if nothing does. */
@@ -75,6 +82,8 @@ export function applyQuestionEvent(
 ): Questions | Refused {
   if (event.kind === 'ask') return ask(questions, event, isPresent);
   if (event.kind === 'show') return showQuestion(questions, event.index, isPresent);
+  if (event.kind === 'close-answered')
+    return closeVotes(questions, (asked) => allAnswers(asked).length > 0, isPresent);
   const asked = questions.asked[event.index];
   if (asked === undefined) return NO_SUCH_QUESTION;
   const next = change(asked, event, isPresent);
@@ -125,7 +134,7 @@ export function countedVotes({ is, votes }: AskedQuestion, isPresent: IsPresent)
   return is === 'open' ? votes.map((round) => votesOfPresent(round, isPresent)) : votes;
 }
 
-/** What any open vote counts. Someone who has left or is absent may have joined again, and must not count twice. */
+/** What any open vote counts. Someone who has left may have joined again, and must not count twice. */
 export function votesOfPresent<T>(byPerson: Readonly<Table<T>>, isPresent: IsPresent): Table<T> {
   const counted: Table<T> = {};
   for (const person of keysOf(byPerson))
@@ -139,12 +148,8 @@ function ask(
   isPresent: IsPresent,
 ): Questions | Refused {
   if (questions.asked.some((asked) => asked.ref === ref)) return questions;
-  if (role === null && questions.asked.filter((asked) => asked.role === null).length >= POLLS_MAX) {
-    return {
-      refusal: `a classroom has at most ${POLLS_MAX} questions: open a new one`,
-      reason: 'too-many-questions',
-    };
-  }
+  const refused = role === null ? checkLimit(questions, question) : null;
+  if (refused !== null) return refused;
   // The vote on a covered question continues afterwards. A poll always covers a lesson's question.
   const coversLesson = role === null && questions.asked[questions.shown ?? -1]?.role !== null;
   const { asked } = coversLesson ? questions : showQuestion(questions, covers?.index ?? null, isPresent);
@@ -166,7 +171,37 @@ function ask(
   };
 }
 
-export function showQuestion(questions: Questions, index: number | null, isPresent: IsPresent): Questions {
+function checkLimit({ asked }: Questions, question: AskedQuestion['question']): Refused | null {
+  const isOfRound = isAboutPicture(question);
+  const max = isOfRound ? ROUND_QUESTIONS_MAX : POLLS_MAX;
+  const others = asked.filter((other) => other.role === null && isAboutPicture(other.question) === isOfRound);
+  return others.length < max
+    ? null
+    : { refusal: `a classroom has at most ${max} questions: open a new one`, max };
+}
+
+/** Whether a question is a round's prediction or vote. */
+export function isAboutPicture({ topic }: AskedQuestion['question']): boolean {
+  return topic !== undefined && 'picture' in topic;
+}
+
+/** The questions as the next act begins. No vote stays open but that of the question on the screens. */
+export function enterAct(questions: Questions, shown: number | null, isPresent: IsPresent): Questions {
+  return { ...closeVotes(questions, (_, index) => index !== shown, isPresent), shown };
+}
+
+function closeVotes(
+  questions: Questions,
+  shouldClose: (asked: AskedQuestion, index: number) => boolean,
+  isPresent: IsPresent,
+): Questions {
+  return questions.asked.reduce(
+    (next, asked, index) => (shouldClose(asked, index) ? closeAt(next, index, isPresent) : next),
+    questions,
+  );
+}
+
+function showQuestion(questions: Questions, index: number | null, isPresent: IsPresent): Questions {
   const { shown } = questions;
   if (shown === index) return questions;
   const covered = questions.asked[shown ?? -1]?.covers?.index ?? null;

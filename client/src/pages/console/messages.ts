@@ -87,11 +87,6 @@ export const t = defineMessages({
   'end.confirm': 'End the class',
   'end.cancel': 'Cancel',
 
-  'marking.unmarked': 'Answered, but not marked yet:',
-  'marking.mark': 'Mark these answers',
-  'marking.ifMarked': 'If the right answer is known, they count in the gradebook and students can see it.',
-  'marking.ifNotMarked': 'They will get no marks, and you cannot mark them later.',
-
   language: 'Language of the wall and console',
   'podium.title': 'Podium',
   'podium.hidden': 'The wall shows what the class learned, without names.',

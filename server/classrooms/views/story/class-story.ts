@@ -51,11 +51,11 @@ function lessonChapter(
   const { asked } = stored.questions.current;
   const graded = (kind: 'prediction' | 'apply'): AskedQuestion | undefined =>
     asked.find(({ role, is }) => role?.act === act && role.kind === kind && is === 'graded');
-  const scoresOf = (question: AskedQuestion): LearnedLesson['prediction'] =>
-    voteResults(question, (person) => stored.roster.clustersOf(person)).map(({ right, voters }) => ({
-      right,
-      voters,
-    }));
+  const scoresOf = (question: AskedQuestion): LearnedLesson['prediction'] => {
+    const counted = { ...question, votes: stored.roster.countedVotes(question) };
+    const results = voteResults(counted, (person) => stored.roster.clustersOf(person));
+    return results.map(({ right, voters }) => ({ right, voters }));
+  };
   const [prediction, apply] = [graded('prediction'), graded('apply')];
   const textScope = stored.history.textScopeOf(act);
   const { id, title, sourceTitle, term = null, definition = null, takeaway = null } = lesson;

@@ -133,7 +133,7 @@ export class ClusterConsole {
     }),
   );
   /** Not counted from the roster, which changes with every request and is read only while a drawer shows it. */
-  readonly attendance = $derived.by(() => countHere(this.live.simulation, this.live.people));
+  readonly attendance = $derived.by(() => countHere(this.live.people));
   readonly leader: NodeId | null = $derived.by(() => leaderAmong(this.live.networkView?.nodes ?? []));
   readonly system: System | null = $derived.by(() => this.live.simulation?.plan.system ?? null);
   readonly workload: Workload | null = $derived.by(() => this.live.simulation?.plan.workload ?? null);

@@ -169,11 +169,6 @@ export class Cues extends ControlStatuses {
     return this.#send('merge', cue);
   }
 
-  /** `questions`: their numbers. */
-  markAnswers(questions: number[]): Promise<boolean> {
-    return this.#send('mark', { kind: 'mark-answers', questions });
-  }
-
   acceptAddress(): Promise<boolean> {
     return this.#send('address', { kind: 'accept-address' });
   }

@@ -1,7 +1,6 @@
 import type { ClusterCommand } from '#shared/sim/command.ts';
 import type { Foreground } from '#shared/teaching/foreground.ts';
 import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
-import type { UnmarkedQuestion } from '#shared/wire/marking.ts';
 import type { SlideCue } from '#shared/wire/slides.ts';
 import { hasMotion, hasSteps } from '#client/src/features/slides/content.ts';
 import type { ClassroomState } from '#client/src/live/classroom.svelte.ts';
@@ -154,14 +153,9 @@ export class LessonControls {
     if (await this.confirmDiscard(move)) this.#move(move);
   }
 
-  /** The answered questions that can no longer be marked after this move. */
-  unmarkedBefore(kind: Discard): UnmarkedQuestion[] {
-    return this.#classroom.unmarked.filter(({ outlastsAct }) => kind !== 'free-play' || !outlastsAct);
-  }
-
-  /** Resolves to true at once if there is nothing to lose. */
+  /** Resolves to true at once unless a lesson is in progress. */
   confirmDiscard(kind: Discard): Promise<boolean> {
-    if (!this.isInProgress && this.unmarkedBefore(kind).length === 0) return Promise.resolve(true);
+    if (!this.isInProgress) return Promise.resolve(true);
     this.answerDiscard(false);
     return new Promise((resolve) => (this.discarding = { kind, resolve }));
   }

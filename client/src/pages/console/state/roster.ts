@@ -98,13 +98,8 @@ function isSame(a: RosterRow, b: RosterRow): boolean {
   return (Object.keys(b) as (keyof RosterRow)[]).every((field) => a[field] === b[field]);
 }
 
-export function countHere(
-  simulation: Simulation | null,
-  people: readonly Person[],
-): { here: number; away: number; seats: number } {
-  if (simulation === null) return { here: 0, away: 0, seats: 0 };
+export function countHere(people: readonly Person[]): { here: number; away: number } {
   const here = people.filter(({ presence }) => presence === 'here').length;
   const away = people.filter(({ presence }) => presence === 'away').length;
-  // With hubs, the empty nodes are a reserve for latecomers, and nobody is missing from them.
-  return { here, away, seats: hubsIn(simulation) === null ? simulation.header.nodes.length : here + away };
+  return { here, away };
 }

@@ -26,6 +26,8 @@
   const { practiceCase, key, mine, is, vote } = $derived(shown);
   const skill = $derived(SKILLS[practiceCase.skill]);
   const question = $derived(skill.pose(practiceCase.case));
+  /** A set takes several taps. A single answer counts at once, as in every other vote. */
+  const needsSend = $derived(skill.form === 'set');
   const sent = $derived(voting.pending ?? mine);
   const chosen = $derived.by(() => {
     if (is !== 'open') return mine;
@@ -38,14 +40,16 @@
   const status = $derived.by(() => {
     if (is === 'closed') return 'closed';
     if (is === 'graded') return mine === null ? 'noAnswer' : vote === 2 ? 'firstMarked' : 'marked';
-    if (!isSent) return chosen === null ? 'choose' : 'unsent';
+    if (chosen === null) return needsSend ? 'choose' : 'tap';
+    if (!isSent) return 'unsent';
     if (voting.pending === null) return 'received';
     return isOnline ? 'sending' : 'offline';
   });
 
   function ontap(item: Item | null): void {
     if (key !== null) tapped = item;
-    else draft = toggled(skill.form, chosen, item);
+    else if (needsSend) draft = toggled(skill.form, chosen, item);
+    else void voting.send(item === null ? [] : [item]);
   }
 
   function send(): void {
@@ -88,7 +92,7 @@
     >
       {t(`status.${status}`)}
     </p>
-    {#if is === 'open'}
+    {#if is === 'open' && needsSend}
       <Button tone="primary" disabled={chosen === null || isSent} onclick={send}>{t('send')}</Button>
     {/if}
   {/snippet}

@@ -6,6 +6,7 @@ export const t = defineMessages({
   secondVote: 'Discuss it with a neighbour, and answer again',
   send: 'Send',
   'status.choose': 'Choose, and press Send.',
+  'status.tap': 'Tap an answer.',
   'status.unsent': 'Not sent yet.',
   'status.sending': 'Sending…',
   'status.offline': 'No connection. Trying again…',

@@ -14,10 +14,13 @@ export function setupNamesOf({ system, workload, classroom }: ClusterConsole): s
 export function factsOf(clusterConsole: ClusterConsole): string {
   const { classroom, recording, attendance } = clusterConsole;
   const { clusters = [], students = 0, sharing = [], ended = false } = classroom.summary ?? {};
+  const { here, away } = attendance;
   const hasOwnNodes = !classroom.isMany && sharing.length === 0 && !ended;
   const { pacePerMille = 1000, locked = false } = clusterConsole.class ?? {};
   return [
-    hasOwnNodes ? t('attendance', attendance) : t('students', { count: students }),
+    hasOwnNodes && here + away > 0
+      ? t('attendance', { here, students: here + away })
+      : t('students', { count: students }),
     classroom.isMany &&
       t('cluster', { number: clusters.findIndex(({ id }) => id === recording) + 1, count: clusters.length }),
     !isSolo && formatRoomCode(classroom.code),

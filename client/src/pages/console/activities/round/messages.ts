@@ -32,7 +32,7 @@ export const t = defineMessages({
   server: 'on {name}',
   pace: 'pace {pace}',
   locked: 'locked',
-  attendance: '{here} of {seats} here',
+  attendance: '{here} of {students} here',
   cutAfterReveal:
     'The network is cut again. That changes nothing in the result, which is final. Heal the network to go on.',
   paused: 'Time is paused. Resume it to continue.',

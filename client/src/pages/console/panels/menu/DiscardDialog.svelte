@@ -5,37 +5,22 @@
   import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
   import { t } from './messages.ts';
 
-  /** Asks before a lesson in progress or an unmarked poll is abandoned. */
+  /** Asks before a lesson in progress is abandoned. */
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
   const controls = $derived(classroom.lessonControls);
   const kind = $derived(controls.discarding?.kind ?? 'restart');
-  const labels = $derived(
-    controls.isInProgress
-      ? {
-          title: t(`discard.title.${kind}`),
-          cancel: t('discard.cancel'),
-          confirm: t(`discard.confirm.${kind}`),
-        }
-      : {
-          title: t('discard.poll.title'),
-          cancel: t('discard.poll.cancel'),
-          confirm: t('discard.poll.confirm'),
-        },
-  );
 </script>
 
 <Dialog
-  title={labels.title}
+  title={t(`discard.title.${kind}`)}
   bind:open={() => controls.discarding !== null, () => controls.answerDiscard(false)}
 >
-  {#if controls.isInProgress}<p>
-      <LessonText text={t('discard.text', { title: classroom.slide?.lesson.title ?? '' })} inline />
-    </p>{/if}
+  <p>
+    <LessonText text={t('discard.text', { title: classroom.slide?.lesson.title ?? '' })} inline />
+  </p>
   <ConfirmEnding
-    cues={classroom.cues}
-    unmarked={controls.unmarkedBefore(kind)}
-    {labels}
+    labels={{ cancel: t('discard.cancel'), confirm: t(`discard.confirm.${kind}`) }}
     oncancel={() => controls.answerDiscard(false)}
     onconfirm={() => controls.answerDiscard(true)}
   />

@@ -23,8 +23,6 @@
   <p>{t('end.text')}</p>
   <Refused commands={clusterConsole.commands} control="end" />
   <ConfirmEnding
-    cues={clusterConsole.classroom.cues}
-    unmarked={clusterConsole.classroom.unmarked}
     labels={{ cancel: t('end.cancel'), confirm: t('end.confirm') }}
     oncancel={() => (clusterConsole.classroom.overlay = null)}
     onconfirm={() => void end()}

@@ -49,12 +49,9 @@ export const t = defineMessages({
   'discard.title.another': 'Switch to another lesson?',
   'discard.title.free-play': 'Leave the lesson for free play?',
   'discard.text':
-    '“{title}” is not finished, and you can’t return to this step. Students stay in the class and keep the grades they already have.',
+    '“{title}” is not finished, and you can’t return to this step. Students stay in the class, and their answers are kept under “Marks”.',
   'discard.confirm.restart': 'Restart',
   'discard.confirm.another': 'Switch lesson',
   'discard.confirm.free-play': 'Start free play',
   'discard.cancel': 'Continue the lesson',
-  'discard.poll.title': 'Leave this question?',
-  'discard.poll.cancel': 'Cancel',
-  'discard.poll.confirm': 'Continue',
 });

@@ -51,14 +51,15 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     'teaching-plan': 'learning objectives, outcomes, discussion questions, debrief, misconceptions, minutes',
     'class-size':
       'how many students, number of students, maximum, minimum, limit, capacity, few, small class, large class, bots',
+    'more-options': 'hide picture, clear picture, skip animations',
   },
   'teaching/lessons.html': {
     '': 'list, topics, catalogue, level, audience, suitable, age, high school, undergraduate',
-    'core-course': 'lesson plan, order, teach first, schedule, how long, minutes, hour, exam revision',
+    'core-course':
+      'lesson plan, order, teach first, schedule, how long a lesson takes, time, minutes, hour, exam revision',
     'a-semester':
       'syllabus, curriculum, all lessons, list, topics, advanced, eventual consistency, consensus, replication',
     'prepare-a-lesson': 'preview, rehearse, practise, answer key',
-    'how-long-a-lesson-takes': 'time, minutes',
   },
   'teaching/homework.html': {
     '': 'self-study, self-paced',
@@ -89,15 +90,14 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
   'teaching/presenting.html': {
     'your-notes': 'speaker notes, teacher notes, talking points, script, what to say',
     'the-projector-and-your-screen':
-      'wall, second screen, one screen, mirror, extend, no projector, dark mode, theme',
-    'two-consoles': 'co-teacher, teaching assistant, TA, second teacher, control from phone',
+      'wall, second screen, one screen, mirror, extend, no projector, dark mode, theme, two consoles, co-teacher, teaching assistant, TA, second teacher, control from phone',
     'votes-and-turns':
       'timer, countdown, time limit, extra time, show right answer, change answer, close vote',
     'leaving-the-script': 'go back, previous step, restart, switch lesson, skip, own question, add a poll',
     'keyboard-shortcuts-and-clickers': 'keys, full screen, sound off, next slide',
   },
-  'teaching/canvas-rules.html': {
-    'taking-control': 'hide picture, clear picture, skip animations',
+  'teaching/rounds.html': {
+    'slow-motion': 'lost stroke, explain, step by step',
     groups: 'number of groups, assign students, divide, sides',
     'large-classes': 'lecture hall, auditorium, hundreds of students, scale',
   },
@@ -105,22 +105,22 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     '': 'sandbox, experiment, choose a database, change system',
     'the-dashboard': 'pause, resume, undo, crash a node, speed',
   },
-  'teaching/phones.html': {
-    '': 'student view, phone screen',
-    'after-class': 'students review, own results, share replay',
+  'teaching/room.html': {
+    'what-students-see': 'student view, phone screen',
+    symbols: 'legend, key, meaning, icons, colours, red, crown',
+    languages: 'change language, translation, Spanish, German, Chinese, English, international',
+    accessibility:
+      'disability, inclusive, special needs, ADA, WCAG, colour-blind, blind, screen reader, deaf, dyslexia, motor impairment, extra time, accommodation, ADHD, flashing, epilepsy, reduced motion',
   },
-  'teaching/player.html': {
-    '': 'recordings, watch again, past classes, old classes, previous class, last week',
-    watch: 'share replay, link',
-    'change-the-past': 'what if, alternative',
-  },
-  'teaching/slow-motion.html': { '': 'lost stroke, explain, step by step' },
-  'teaching/symbols.html': { '': 'legend, key, meaning, icons, colours, red, crown' },
   'teaching/semester.html': {
     '': 'continue next week, reuse a class, several sessions',
     'absent-students': 'missed class, sick, catch up',
     'another-device-or-another-address': 'new phone, switch phones, rejoin, joined twice',
     'the-classs-page': 'recordings, rename class, delete class, delete a recording, settings',
+    'the-classs-story': 'students review, own results',
+    'replaying-a-class':
+      'recordings, watch again, past classes, old classes, previous class, last week, share replay',
+    'change-the-past-and-inspect': 'what if, alternative',
   },
   'teaching/reusing-slides.html': {
     'one-moving-slide': 'embed, iframe, website, PowerPoint, Keynote, Google Slides',
@@ -135,13 +135,6 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     'where-drafts-are-kept': 'lost lesson, save lesson',
   },
   'teaching/write-the-node.html': { '': 'coding challenge, programming exercise, lab, JavaScript, Python' },
-  'teaching/languages.html': {
-    '': 'change language, translation, Spanish, German, Chinese, English, international',
-  },
-  'teaching/accessibility.html': {
-    'helping-a-student': 'extra time, accommodation, ADHD, flashing, epilepsy, reduced motion',
-    '': 'disability, inclusive, special needs, ADA, WCAG, colour-blind, blind, screen reader, deaf, dyslexia, motor impairment',
-  },
   'teaching/student-data.html': {
     '': 'GDPR, DSGVO, FERPA, COPPA, data protection, personal data, consent, anonymous, names stored, collected, sent, third parties, tracking, telemetry, safe',
     retention: 'how long kept, results expire, delete class, delete recordings, delete data',

@@ -1,4 +1,4 @@
-// What must be translated. docs/teaching/languages.md says the same for teachers.
+// What must be translated. docs/teaching/room.md#languages says the same for teachers.
 
 import { UNITS } from '#shared/lessons/courses.ts';
 

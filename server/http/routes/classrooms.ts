@@ -27,7 +27,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     bodyKind: 'lesson',
     doc: {
       request: [
-        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. With `"language": "zh-Hans"`, the lesson runs in [that language](../teaching/languages.md) if it has such a translation, and otherwise in English, or as it was written if it has no English. It also becomes the language of the wall and console, if they have it. The optional `unchecked` lists the IDs of slides whose words may be outdated, and the console’s notes name them. For free play, send these fields:',
+        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. With `"language": "zh-Hans"`, the lesson runs in [that language](../teaching/room.md#languages) if it has such a translation, and otherwise in English, or as it was written if it has no English. It also becomes the language of the wall and console, if they have it. The optional `unchecked` lists the IDs of slides whose words may be outdated, and the console’s notes name them. For free play, send these fields:',
         '',
         '| Field | Default | Meaning |',
         '|---|---|---|',

@@ -11,7 +11,10 @@ import { textScopeOf } from './lesson-scope.ts';
 import { lineKey, linesOf, SCRIPT_PLACE } from './lines.ts';
 import { sourceOf } from './translate.ts';
 
-/** A lesson's scope for a page that shows its text, with digests of the lines that are not in that page's language. */
+/**
+ * A lesson's scope for a page that shows its text, with digests of the lines that are not in that page's language. The
+ * lines themselves would give answers away.
+ */
 export const pageScopeOf = memoizeEach((lesson: Lesson): TextScope => {
   const { language = SOURCE_LANGUAGE, source } = lesson;
   if (source === undefined && isWorded(language)) return textScopeOf(lesson);

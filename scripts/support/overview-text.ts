@@ -5,7 +5,7 @@ import { SCENARIOS } from './scenarios/scenarios.ts';
 
 const HUBS = `## Hubs
 
-In a [large class](../teaching/canvas-rules.md#large-classes), the setting \`hubs\` makes the first nodes [etcd's members](systems/etcd.md#members-and-caches) or [relays](systems/last-write-wins.md#relays), and attaches every other node to one of them.
+In a [large class](../teaching/rounds.md#large-classes), the setting \`hubs\` makes the first nodes [etcd's members](systems/etcd.md#members-and-caches) or [relays](systems/last-write-wins.md#relays), and attaches every other node to one of them.
 
 A hub sends its nodes the changes in one batch every 200 ms, or a heartbeat every second. After a lost batch or a restart, a node resumes from its last position. If its hub crashes or is silent for 2 to 3 s, it tries the others in turn, and moves back once its first hub can serve it again.`;
 

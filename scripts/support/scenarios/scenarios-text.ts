@@ -45,4 +45,4 @@ A read is **stale** if it missed a write that had been acknowledged before it be
 | *happened*, *unseen* | A write with the outcome *info* took effect, or was never read. |
 | – | It failed and was never read. |
 
-[A class](../teaching/symbols.md#what-became-of-a-write) sees fewer fates: *overwritten* is “replaced” there, **in conflict** is “conflicting”, **dropped** counts as “lost”, and *unseen* is “not applied” or “unknown”.`;
+[A class](../teaching/room.md#what-became-of-a-write) sees fewer fates: *overwritten* is “replaced” there, **in conflict** is “conflicting”, **dropped** counts as “lost”, and *unseen* is “not applied” or “unknown”.`;

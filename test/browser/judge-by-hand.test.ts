@@ -7,14 +7,13 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 const stage = new SteppedStage();
 
 test('one press leads from a finding to what the node saw, and What if leaves the choice out', async () => {
-  const until = 5000;
   const run = compileScript({
     system: 'box-office',
     workload: 'seats',
     knobs: { byHand: true },
     seed: 1,
     nodes: 3,
-    until,
+    until: 5000,
     steps: [
       { at: 0, do: 'isolate', node: 'n1' },
       { at: 1000, do: 'reserve', node: 'n1', key: '2A', value: 'Ada' },
@@ -26,7 +25,7 @@ test('one press leads from a finding to what the node saw, and What if leaves th
   const page = await stage.newPage({ viewport: { width: 1440, height: 900 } });
 
   await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
-  const buffer = Buffer.from(recordingText({ ...run, until }));
+  const buffer = Buffer.from(recordingText(run));
   await page
     .locator('input[type=file]')
     .setInputFiles({ name: 'run.jsonl', mimeType: 'application/x-ndjson', buffer });

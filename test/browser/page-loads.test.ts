@@ -11,7 +11,7 @@ import { loadPage, VISITS } from '../support/page-loads.ts';
 
 const stage = new Stage();
 
-const NOTE_TEXTS = [commonNotes('leaveOpen'), canvasNotes('heal.ask')];
+const NOTE_TEXTS = [commonNotes('unplanned'), canvasNotes('heal.ask')];
 
 // scripts/support/build/page-chunks.ts decides which files a page needs.
 test.each([

@@ -3,7 +3,7 @@ import { compare, compareIgnoringFaults, differenceOf } from '#scripts/support/m
 import { measurementText, parseMeasurement } from '#scripts/support/measured/measurement.ts';
 import { readMeasurements } from '#scripts/support/measured/folder.ts';
 
-const ok = (took, value) => ({ ok: true, took, ...(value === undefined ? {} : { value }) });
+const ok = (took, value?) => ({ ok: true, took, ...(value === undefined ? {} : { value }) });
 const no = (took, error) => ({ ok: false, took, error });
 
 test('an answer is equal if some real run agrees in outcome, value, error and time', () => {

@@ -43,7 +43,7 @@ test('a link that comes and goes is cut and healed each time', () => {
 });
 
 test('what only the simulator can play is refused with its place', () => {
-  const refusal = (step, more) => () => scheduleOf(script([step], more));
+  const refusal = (step, more?) => () => scheduleOf(script([step], more));
   expect(refusal({ do: 'skew', at: 1, node: 'n1', offset: 5 })).toThrow(
     /^steps\[0\]: slow links and clock skew/,
   );

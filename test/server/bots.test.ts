@@ -43,7 +43,7 @@ class Small {
       health: { kind: 'well' },
       submit: ask,
     };
-    this.bots = new Bots(sequencer, this.clock, () => undefined);
+    this.bots = new Bots(sequencer, this.clock);
   }
 
   give(command: Command): void {

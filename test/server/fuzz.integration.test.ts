@@ -134,7 +134,7 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
     disconnectWith: () => undefined,
   };
   const visitors = (['student', 'student', 'instructor', 'screen'] as const).map((role): Visitor => {
-    return { role, classroom, connection: line as SocketConnection, node: null, slowAfterMs: 2000 };
+    return { role, classroom, connection: line as SocketConnection, person: null, slowAfterMs: 2000 };
   });
   const events = Object.keys(CLIENT_EVENTS) as ClientEventName[];
   const said = fc.constantFrom(...events).chain((event) =>
@@ -159,7 +159,7 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
         const limits = new PersonLimits(visitor.role);
         const dispatcher = new Dispatcher(
           visitor,
-          { limits: () => limits, isServed: () => true, acceptsReasons: true },
+          { limits: () => limits, isServed: () => true },
           {
             handlers: HANDLERS,
             clock: realClock,

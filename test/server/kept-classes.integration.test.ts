@@ -28,7 +28,8 @@ const CODE_ALPHABET = '23456789ABCDEFGHJKMNPQRSTUVWXYZ';
 async function storage(kind: string) {
   const place = kind === 'Redis' ? (await startRedis()).url : await temporaryFolder();
   const start = async (env = {}, clock = realClock) => {
-    const store = kind === 'Redis' ? await openShared(place, {}, clock) : { folder: place };
+    const store =
+      kind === 'Redis' ? await openShared(place, {}, clock, createLog('silent')) : { folder: place };
     return startApp({ env, clock, ...store });
   };
   return { place, start, options: [kind === 'Redis' ? '--redis' : '--data', place] };

@@ -31,7 +31,7 @@ async function storage(kind: string) {
     return startApp({
       env,
       clock,
-      ...(kind === 'Redis' ? await openShared(place, {}, clock) : { folder: place }),
+      ...(kind === 'Redis' ? await openShared(place, {}, clock, createLog('silent')) : { folder: place }),
     });
   };
   return { place, start };

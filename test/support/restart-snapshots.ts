@@ -1,6 +1,6 @@
 import type { Command } from '#shared/engine/command.ts';
 import type { Header } from '#shared/engine/header.ts';
-import type { Disk } from '#server/stores/file.ts';
+import type { Disk } from '#server/stores/disk.ts';
 import { SnapshotWriter } from '#server/clusters/recording/snapshot-writer.ts';
 import { loadSnapshot } from '#server/clusters/recording/restart-snapshot.ts';
 import { noteHeard } from '#server/clusters/seats/feeds.ts';

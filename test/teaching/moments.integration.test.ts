@@ -13,7 +13,10 @@ import { BUILT_IN, check } from '../lessons/support.ts';
 
 const file = BUILT_IN.find(({ id }) => id === '36-could-one-copy');
 const { lesson, rehearsal } = check(file);
-const prepare = (run: string, runs = rehearsal.runs) => moments.prepare({ run }, { lesson, runs });
+const formOf = (run: string) => moments.form({ run }, {}, lesson);
+const prepare = (run: string, runs = rehearsal.runs) =>
+  moments.prepare({ run }, { lesson, runs }, formOf(run));
+const closed = { entries: [], earlier: new Map() };
 const isRight = (prepared, answer) => moments.marking.isRight(prepared, answer);
 
 function allPlacements([span, ...rest]): number[][] {
@@ -50,20 +53,24 @@ describe.each([
   });
 
   test('does not give its answer away', () => {
-    expect(JSON.stringify(moments.task(prepared))).not.toMatch(/possible|isExplained/i);
+    expect(JSON.stringify(moments.task(prepared, null, closed.earlier))).not.toMatch(/possible|isExplained/i);
   });
 });
 
 test('moments outside their bars, or on top of each other, are wrong', () => {
   const prepared = prepare('overlap');
-  const [red, green, early, late] = moments.outcome(prepared, { answer: null }).solution;
+  const [red, green, early, late] = moments.outcome(prepared, { answer: null }, closed).solution;
   const answers = [
     [red, green, early, late],
     [red, green, early, 60],
     [red, early, early, late],
   ].map(answerOf);
   const entries = [...answers, [IMPOSSIBLE], null].map((answer) => ({ answer }));
-  expect(moments.results(prepared, { entries }).counts).toEqual({ solved: 1, misplaced: 2, impossible: 1 });
+  expect(moments.results(prepared, { ...closed, entries }, null).counts).toEqual({
+    solved: 1,
+    misplaced: 2,
+    impossible: 1,
+  });
 });
 
 test('every linearizable history has a solution on the grid, and no other has', () => {
@@ -85,7 +92,7 @@ test('every linearizable history has a solution on the grid, and no other has', 
       };
     });
     const prepared = prepare('main', { main: { operations } });
-    const { isPossible, solution } = moments.outcome(prepared, { answer: null });
+    const { isPossible, solution } = moments.outcome(prepared, { answer: null }, closed);
     expect(isRight(prepared, answerOf(solution)), `seed ${seed}`).toBe(isPossible);
     verdicts.add(isPossible);
   }
@@ -93,7 +100,7 @@ test('every linearizable history has a solution on the grid, and no other has', 
 });
 
 test('the widest grid fits in an answer', () => {
-  const { details } = moments.form();
+  const { details } = formOf('main');
   const ends = onGrid(details.map(() => ({ from: 0, until: 1 }))).map(({ until }) => until);
   expect(Math.max(...answerOf(ends))).toBeLessThan(details[0]);
 });

@@ -166,7 +166,7 @@ function expectExport(
   count: Count,
   names: readonly string[],
 ): void {
-  const course = readCourseGradebook(Buffer.from(COURSE), gradebook.students);
+  const course = readCourseGradebook(Buffer.from(COURSE), gradebook.students, null);
   const rows = gradebookCsv(gradebook)
     .replaceAll('"', '')
     .split('\r\n')

@@ -5,12 +5,13 @@ import { playWorld, REPLIES, type Reply } from '#shared/teaching/exercises/world
 import { judgeWorld, worlds } from '#shared/teaching/exercises/worlds.ts';
 
 const engine = currentEngine.number;
-const prepared = worlds.prepare({}, { engine });
+const prepared = worlds.prepare({}, { engine }, { choices: [], details: [] });
+const closed = { entries: [], earlier: new Map() };
 const play = (reply: Reply, isPartitioned: boolean) =>
   [false, true].map((hasNewWrite) =>
     playWorld({ engine, values: ['red', 'green'], reply, isPartitioned, hasNewWrite }),
   );
-const outcomeOf = (answer: number[] | null) => worlds.outcome(prepared, { answer });
+const outcomeOf = (answer: number[] | null) => worlds.outcome(prepared, { answer }, closed);
 
 test.each(REPLIES)('only the partition keeps n2 from telling the worlds apart: %s', (reply) => {
   const [first, second] = play(reply, true);
@@ -47,7 +48,7 @@ test('an old value is called stale, and a guess is not', () => {
 });
 
 test('the student sees only what reached n2', () => {
-  const { inputs, scene } = worlds.task(prepared);
+  const { inputs, scene } = worlds.task(prepared, null, closed.earlier);
   expect(inputs).toMatchObject([{ from: 'n1', value: 'red' }, { kind: 'read' }]);
   expect(JSON.stringify(scene)).not.toMatch(/green|partition|n1/);
 });

@@ -28,7 +28,7 @@ describe('active time', () => {
 describe('a chapter’s track', () => {
   const entries = entriesOf([50_000, CUT], [52_000, WRITE], [55_000, WRITE], [56_000, WRITE], [70_000, HEAL]);
   const footage = { from: 0, until: 90_000, entries, sceneEnds: [] };
-  const step = (key, entrance, figure) => ({ key, entrance, figure, heading: key, notes: [] });
+  const step = (key, entrance, figure?) => ({ key, entrance, figure, heading: key, notes: [] });
   const round = {
     ...plainChapter('run', 'Round'),
     scope: { board: 'plain', revealedAt: 85_000 },

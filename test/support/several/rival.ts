@@ -79,7 +79,7 @@ export class Rival {
       stamp: (log) => model.stamp(log),
       find: (log) => {
         this.#isPacking = this.#isClosing;
-        return model.find(log);
+        return model.find(log, null);
       },
       packed: (log, from, to) => {
         this.#isPacking = true;

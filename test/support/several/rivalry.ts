@@ -98,7 +98,7 @@ async function playRivalry(seed: number): Promise<Rivalry> {
   await clock.pass(5000, breathe);
   await Promise.all(working);
 
-  const found = await model.find(ID);
+  const found = await model.find(ID, null);
   const packed = await model.packed(ID, 0, found?.packedLength ?? 0);
   const text = (packed.length === 0 ? '' : gunzipSync(packed).toString()) + (found?.text.toString() ?? '');
   const { damage, recording } = readRecording(text);

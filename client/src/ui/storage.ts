@@ -11,6 +11,10 @@ export function keepInMemory(code: string): void {
   soloCode = code;
 }
 
+export function isKeptInMemory(code: string): boolean {
+  return code === soloCode;
+}
+
 /** The stored text, or null if there is none or storage is forbidden. */
 export function readStorage(name: string, scope: 'browser' | 'tab' = 'browser'): string | null {
   if (isInMemory(name, scope)) return memory[scope].get(name) ?? null;

@@ -16,7 +16,7 @@
   let { host, index }: { readonly host: PaneHost; readonly index: number } = $props();
 
   const student = untrack(() => {
-    const token = new SeatToken(host.keys.code, '?seat=new');
+    const token = new SeatToken(host.keys.code, location.search);
     token.value = host.keys.tokens[index] ?? null;
     return new StudentState(host.keys.code, token);
   });

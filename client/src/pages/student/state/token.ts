@@ -1,6 +1,6 @@
 import { browserStudent } from '#client/src/features/browser-data/browser-student.svelte.ts';
 import { rememberLatestSeat } from '#client/src/net/seat-tokens.ts';
-import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
+import { isKeptInMemory, readStorage, writeStorage } from '#client/src/ui/storage.ts';
 
 /** Tokens that the browser refused to store. They still let this page reconnect. */
 const unstored = new Map<string, string>();
@@ -12,13 +12,14 @@ export class SeatToken {
   readonly #name: string;
   readonly #scope: 'browser' | 'tab';
 
-  /** `?seat=new` in the address opens one more seat in this tab: for rehearsals with many tabs. */
+  /** `?seat=new` in the address opens one more seat in this tab, for rehearsals. So does each frame of a solo class. */
   constructor(code: string, search: string) {
     browserStudent.checkTab();
     browserStudent.onDeparture(forgetUnstored);
     this.#code = code;
     this.#name = `seat:${code}`;
-    this.#scope = new URLSearchParams(search).get('seat') === 'new' ? 'tab' : 'browser';
+    const isExtraSeat = new URLSearchParams(search).get('seat') === 'new' || isKeptInMemory(code);
+    this.#scope = isExtraSeat ? 'tab' : 'browser';
   }
 
   /** True if other tabs of this browser find the same seat. */

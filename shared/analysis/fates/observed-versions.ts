@@ -4,7 +4,7 @@ import { areSeparated, isConfirmedAt, isSameSide, precedes, type Write } from '.
 import { heldTimelineOf, type HeldTimeline, type Period, type SeenWrite } from './held-timeline.ts';
 import type { Fate, WriteFate } from './model.ts';
 
-/** Judges a key's writes by the versions that its witness has seen. docs/reference/formats.md has the rule. */
+/** Judges a key's writes by the versions that its witness has seen. README.md in this folder has the rule. */
 export function judgeByVersions(writes: readonly Write[], observed: KeyVersions): [string, WriteFate][] {
   chargeBudget(writes.length + observed.moments.length);
   const timeline = heldTimelineOf(writes, observed);

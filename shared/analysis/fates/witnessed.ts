@@ -38,7 +38,7 @@ const NOT_UNDONE: Undoing = { by: null, isConfirmed: false };
 const PARTIAL: readonly Request['action'][] = ['add', 'remove', 'append', 'transfer'];
 const RELATIVE: readonly Request['action'][] = [...PARTIAL, 'increment', 'take'];
 
-/** Judges the writes of one store by the histories that its witness has seen. docs/reference/formats.md has the rule. */
+/** Judges the writes of one store by the histories that its witness has seen. README.md in this folder has the rule. */
 export class WitnessedFates {
   readonly #tree: ChangeTree;
   readonly #requests: ReadonlyMap<string, Request>;

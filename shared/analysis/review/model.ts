@@ -6,14 +6,21 @@ import { Rule } from '../rules/model.ts';
 
 const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** Why a request was not served, beyond the account's obstacles. docs/reference/formats.md explains each kind. */
+/** Why a request was not served, beyond the account's obstacles. */
 const DELAY_REASONS = [
+  // Its node reached a majority, which still heard a leader and so ignored candidates.
   'ignored-votes',
+  // It went to a leader that had been replaced.
   'old-leader',
+  // It was not forwarded to a reachable leader.
   'leader-not-found',
+  // A slot of Redis Cluster had no master.
   'uncovered-slots',
+  // It went to an unreachable replica, although another was reachable.
   'other-replica',
+  // Another server that it needed was out of reach.
   'unreachable-server',
+  // Some of its messages were stopped, some were slow, or neither.
   'interrupted',
   'delayed',
   'unexplained',
@@ -21,22 +28,30 @@ const DELAY_REASONS = [
 
 /** The request was answered, but the answer did not hold. */
 const BROKEN_PROMISES = [
+  // It was rolled back, another version won, or a crash took the only copies.
   'deposed-leader',
   'overwritten',
   'vanished',
+  // It is kept beside a rival, or the copies still differ.
   'conflict',
   'unsettled',
+  // Its copy lacked a newer write, or no single copy could have given all the answers.
   'stale',
   'contradicted',
 ] as const;
 
-/** How a request got through. `own-node`: its own node answered after others had not. `untouched`: it met no fault. */
+/**
+ * How a request got through: its node was the leader (`led`), it went through the leader (`followed`), its node waited
+ * for no other (`alone`) or answered after others had not (`own-node`), it was stored with a hint (`stand-in`), it
+ * reached the nodes that it needed (`reached`), or it met no fault (`untouched`).
+ */
 const SERVICE_REASONS = ['led', 'followed', 'alone', 'own-node', 'stand-in', 'reached', 'untouched'] as const;
 
 const ReasonKind = v.picklist([
   ...OBSTACLES,
   ...DELAY_REASONS,
   ...BROKEN_PROMISES,
+  // It also happens without the faults.
   'anyway',
   ...SERVICE_REASONS,
 ]);

@@ -1,6 +1,9 @@
 import * as v from 'valibot';
 
-/* The rule that decided a request's answer: a count, a state or a role. docs/reference/formats.md explains each. */
+/*
+ * The rule that decided a request's answer: a count, a state or a role. There is none for a student's program, or for
+ * a request whose rule is not known, such as a `watch`.
+ */
 
 const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -26,6 +29,7 @@ const COUNTED_STEPS = [
 /** The option or setting that set `needed`, where the request's other options suggest another number. */
 const option = v.optional(v.string());
 
+/** `node` needed `needed` of `of` nodes for a step. */
 const CountRule = v.strictObject({
   kind: v.literal('count'),
   key,
@@ -77,6 +81,7 @@ const STATES = [
 /** The node cannot get the `needed` answers: too many replicas count as down, too few exist, or time has run out. */
 const SHORTAGES = ['too-few-up', 'too-few-members', 'timed-out'] as const;
 
+/** `node` was in this state. With `lock-held`, it is the node whose client holds the lock. */
 const StateRule = v.variant('state', [
   v.strictObject({ kind: v.literal('state'), key, state: v.picklist(STATES), node: v.string() }),
   v.strictObject({
@@ -115,6 +120,7 @@ const ROLES = [
   'lock-service',
 ] as const;
 
+/** The request depended on the node with this role. */
 const RoleRule = v.strictObject({
   kind: v.literal('role'),
   key,

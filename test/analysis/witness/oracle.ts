@@ -1,7 +1,7 @@
 import { ownerOf, rangeAt } from '#shared/systems/redis-cluster/owners.ts';
 import { slotOf } from '#shared/systems/redis-cluster/slots.ts';
 
-/* The definitions of docs/reference/formats.md, applied literally and slowly to the data of the traced engine. */
+/* The definitions of shared/analysis/fates/README.md, applied literally and slowly to the data of the traced engine. */
 
 const WORST_FIRST = ['lost', 'conflicting', 'unknown', 'replaced', 'kept'];
 const WHOLE = ['write', 'delete', 'cas', 'reserve', 'lock', 'unlock'];

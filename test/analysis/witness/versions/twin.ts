@@ -2,8 +2,8 @@ import { valueAt } from '#shared/systems/common/hubs/shared-table.ts';
 import { placement } from '#shared/systems/common/ring.ts';
 
 /*
- * The definitions of docs/reference/formats.md, applied literally and slowly to the traced engine, whose stored versions
- * carry the IDs of their writes. It looks at a node's disk after every input, and before every request.
+ * The definitions of shared/analysis/fates/README.md, applied literally and slowly to the traced engine, whose stored
+ * versions carry the IDs of their writes. It looks at a node's disk after every input, and before every request.
  */
 
 const isNotApplied = (write) => write.class === 'fail' || write.result?.applied === false;

@@ -52,7 +52,7 @@ describe('the open group of the sidebar', () => {
       'shop',
       'lessons',
       'homework',
-      'results',
+      'marks',
       'troubleshooting',
     ]);
   });

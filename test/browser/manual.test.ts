@@ -14,7 +14,7 @@ test('a teacher searches by keyboard, and the index loads only then', async () =
   const page = await stage.newPage({ viewport: { width: 1366, height: 768 } });
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
-  await page.goto(onServer('teaching/results.html'));
+  await page.goto(onServer('teaching/marks.html'));
   const input = page.getByRole('searchbox', { name: 'Search the manual' });
   await input.focus();
   expect(requests).not.toContain(onServer('search.js'));
@@ -29,7 +29,7 @@ test('a teacher searches by keyboard, and the index loads only then', async () =
   await page.getByRole('status').getByText('for “export grades”').waitFor();
   await expectAccessible(page);
   for (const key of ['Enter', 'ArrowDown', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
-  await page.waitForURL(onServer('teaching/results.html#export-grades'));
+  await page.waitForURL(onServer('teaching/marks.html#export-grades'));
   // The results would cover the section.
   await expect.poll(() => resultsOf(page).count()).toBe(0);
   expect(requests.filter((url) => url === onServer('search.js'))).toHaveLength(1);

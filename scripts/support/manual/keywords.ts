@@ -70,21 +70,20 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
       'homework grades, homework answers, check, see who finished, completed, submissions, cheating',
     'where-progress-is-kept': 'homework lost, saved, resume later',
   },
-  'teaching/results.html': {
+  'teaching/marks.html': {
     'export-grades': 'see marks, download results, gradebook, CSV, individual answers, per student',
     'which-marks-count': 'grading, scoring, points, calculated, attendance, participation',
-    'let-students-save-their-class': 'send or give students their results, feedback, take away',
+    'correct-a-mark': 'wrong answer key, regrade, dispute, drop a question, merge duplicate students',
+    'grades-in-your-course-site':
+      'import grades, upload, sync, integration, LMS, Google Classroom, roster, student ID',
     'download-a-report': 'statistics, summary, vote results, who answered what, include names',
-    'after-the-class-has-ended': 'podium, leaderboard, ranking, winner, competition',
+    'after-the-last-meeting': 'podium, leaderboard, ranking, winner, competition',
   },
   'teaching/practice.html': {
     '': 'exercises, drill, practice problems',
     exams: 'test, midterm, final, assessment',
     'on-paper': 'print a quiz, worksheet, answer key',
     'in-moodle-or-canvas': 'question bank, online quiz',
-  },
-  'teaching/course-gradebook.html': {
-    '': 'import grades, upload, sync, integration, Google Classroom, roster, student ID',
   },
   'teaching/scorm.html': { '': 'integration, upload, Google Classroom' },
   'teaching/presenting.html': {
@@ -117,7 +116,8 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     'absent-students': 'missed class, sick, catch up',
     'another-device-or-another-address': 'new phone, switch phones, rejoin, joined twice',
     'the-classs-page': 'recordings, rename class, delete class, delete a recording, settings',
-    'the-classs-story': 'students review, own results',
+    'the-classs-story':
+      'students review, own results, send or give students their results, feedback, take away',
     'replaying-a-class':
       'recordings, watch again, past classes, old classes, previous class, last week, share replay',
     'change-the-past-and-inspect': 'what if, alternative',

@@ -2,11 +2,12 @@ import { Zip, ZipDeflate } from 'fflate';
 import { readIncrementally, type RecordingReadResult } from '#shared/recording/read.ts';
 import type { ClassSummary } from '#shared/wire/class-list.ts';
 import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
+import { gradebookOf } from '#server/classrooms/views/marks/gradebook.ts';
 import { pastQuestions } from '#server/classrooms/views/past-questions.ts';
 import { sleep, type Clock } from '#server/base/clock.ts';
 import { recordingFault } from '#server/stores/recording-fault.ts';
 import type { ApiContext } from './context.ts';
-import { datedGradebook } from './dated-gradebook.ts';
+import { actTimesOf } from './marks-scope.ts';
 
 /** Compressing this much takes a few milliseconds. Other classes are served in between. */
 const SLICE_BYTES = 128 * 1024;
@@ -51,7 +52,7 @@ export async function* classArchive(
     'questions.json',
     asJson({ questions: pastQuestions(stored, { is: 'instructor', names: true }) }),
   );
-  yield* add('gradebook.json', asJson(await datedGradebook(stored, headers)));
+  yield* add('gradebook.json', asJson(gradebookOf(stored, { actTimes: await actTimesOf(stored, headers) })));
   const faults = new Map<string, string>();
   const missing = new Set(acts.flatMap((act) => act.recordings));
   for (const id of recordings) {

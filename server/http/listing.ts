@@ -3,7 +3,7 @@ import { isIdleAct } from '#shared/wire/act-result.ts';
 import type { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
 import type { Act, ActLesson } from '#server/classrooms/state/classroom-state.ts';
 import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
-import { partOfAct, sourceTitleOf } from '#server/classrooms/views/class-parts.ts';
+import { partOfAct, sourceTitleOf } from '#server/classrooms/state/class-parts.ts';
 import { isoTime } from '#server/base/clock.ts';
 import {
   expiryOf,

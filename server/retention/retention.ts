@@ -2,6 +2,7 @@ import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { DateCheck } from './date-check.ts';
 import { ClassroomFile } from '#server/classrooms/state/classroom-file.ts';
 import type { ClassroomState } from '#server/classrooms/state/classroom-state.ts';
+import { withoutRecords } from '#server/classrooms/state/marks/marking.ts';
 import { eraseAttendance } from '#server/classrooms/state/meetings/meeting-log.ts';
 import { Draining, ServedElsewhere } from '#server/registry/not-now.ts';
 import type { Registry } from '#server/registry/registry.ts';
@@ -191,7 +192,8 @@ function withoutNames(list: ClassroomState): ClassroomState {
     ([person, student]) =>
       [person, { ...student, name: '', studentId: undefined, storyKey: undefined }] as const,
   );
-  return { ...eraseAttendance(list, () => true), students: new Map(students), former: new Map() };
+  const marking = withoutRecords(list.marking, () => true);
+  return { ...eraseAttendance(list, () => true), marking, students: new Map(students), former: new Map() };
 }
 
 /** The day a recording was opened, in wall-clock milliseconds. Null if its ID has no date. */

@@ -44,6 +44,7 @@ export const t = defineMessages({
   'worlds.answer': 'Answer {value}',
   'worlds.error': 'Return an error',
   'worlds.wait': 'Ask {node} and wait',
+  'exercise.wrongDetails': 'the rest of the answer is wrong',
   'moments.possible': 'Possible',
   'moments.impossible': 'Impossible',
   'moments.unexplained': 'your moments do not explain every read',

@@ -15,6 +15,8 @@ export const MissedQuestion = v.object({
     /** In an exercise: the choice is right, and the mistake is in the rest of the answer. */
     hasRightChoice: v.boolean(),
   }),
+  /** The first votes of the last time that it was asked again. */
+  again: v.optional(v.object({ answered: Count, right: Count })),
   /** The cue that asks it again, or asks a fresh case of the same kind. */
   followUp: v.optional(QuizCue),
 });

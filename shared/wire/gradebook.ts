@@ -5,7 +5,9 @@ import { Count } from './event.ts';
 const Mark = v.object({
   /** Whether the vote before any discussion was right. */
   first: v.nullable(v.boolean()),
+  /** Whether the last vote was right. */
   final: v.boolean(),
+  hasPoint: v.boolean(),
   /** The number of the question in an earlier attempt from which this mark is carried over. */
   carriedFrom: v.optional(Count),
 });
@@ -46,6 +48,9 @@ export type GradebookScope = {
 
 /** Each student's marks, as `GET /api/classrooms/CODE/gradebook` returns them to the instructor. */
 export const Gradebook = v.object({
+  counts: v.picklist(['first', 'last', 'any']),
+  /** When each began, in milliseconds since 1970. Null if nothing says. */
+  meetings: v.array(v.nullable(Count)),
   /** The questions that were graded. */
   questions: v.array(
     v.object({
@@ -54,14 +59,17 @@ export const Gradebook = v.object({
       lesson: v.nullable(v.string()),
       part: v.optional(v.string()),
       text: v.string(),
+      isCounted: v.boolean(),
+      /** The vote that earns the point. */
+      vote: v.picklist(['first', 'last']),
       /** A cluster reaches it together, and nobody gives a first answer. */
       isGoal: v.optional(v.literal(true)),
       /** It was graded again in a later attempt, whose column has each student's mark that counts. */
       isSuperseded: v.optional(v.literal(true)),
     }),
   ),
-  /** The questions outside lessons that were answered but not graded. */
-  polls: v.optional(v.array(v.object({ number: Count, text: v.string() }))),
+  /** The questions outside lessons that were answered but not graded, and any other that counts without a right answer. */
+  polls: v.optional(v.array(v.object({ number: Count, text: v.string(), isCounted: v.boolean() }))),
   parts: v.optional(v.array(ClassPart)),
   students: v.array(
     v.object({
@@ -69,11 +77,15 @@ export const Gradebook = v.object({
       studentId: v.optional(v.string()),
       /** One for each question; null without an answer. */
       marks: v.array(v.nullable(Mark)),
+      total: Count,
+      /** One for each meeting. */
+      attended: v.array(v.boolean()),
       /** The numbers of the polls and questions that they answered without getting a mark. */
       unmarked: v.optional(v.array(Count)),
       /** The IDs of the parts in which they answered or played. */
       tookPart: v.optional(v.array(v.string())),
-      /** They joined several times under this name, and not always with an ID. */
+      /** The teacher has to confirm the row, or separate its records. */
+      needsCheck: v.optional(v.literal(true)),
       isCombinedByName: v.optional(v.literal(true)),
     }),
   ),

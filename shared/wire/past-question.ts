@@ -58,7 +58,7 @@ export const PastQuestion = v.object({
   repeats: v.optional(Count),
   /** A student's own answer in each vote: a choice's index, or a number. Null for everyone else. */
   mine: v.nullable(v.array(v.nullable(Count))),
-  /** Whether their last answer was right or, for a case and a poll with a `key`, their first. Null if that cannot be determined. */
+  /** Whether their last answer was right, by the teacher's correction if there is one. Null if that cannot be determined. */
   isRight: v.nullable(v.boolean()),
   /** For an exercise whose choice they had right: what is wrong with the rest of their answer. */
   mistake: v.optional(v.string()),

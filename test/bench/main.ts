@@ -14,6 +14,7 @@ import { kernel } from './kernel.ts';
 import { lecture } from './lecture.ts';
 import { lessonFiles } from './lesson-files.ts';
 import { longRuns } from './long-runs.ts';
+import { marks } from './marks.ts';
 import { onRedis } from './on-redis.ts';
 import { overview } from './overview.ts';
 import { pages } from './pages.ts';
@@ -42,6 +43,7 @@ const BENCHES: readonly Bench[] = [
   slowMotion,
   story,
   overview,
+  marks,
   player,
   boxOffice,
   kernel,

@@ -12,7 +12,7 @@ const GERMAN = {
 };
 
 test.each([
-  ['the gradebook', () => gradebookCsv({ questions: [], students: [] })],
+  ['the gradebook', () => gradebookCsv({ questions: [], meetings: [], students: [] })],
   ['the list of questions', () => questionsCsv([])],
   ['the report', () => reportHtml({ story: null, runs: [], isPartial: true, questions: [], player: null })],
 ])('%s is exported in English from a translated page', (_, save) => {

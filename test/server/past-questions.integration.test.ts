@@ -80,11 +80,27 @@ test('after class students are told their own answers, the instructor both votes
     });
   expect((await gradebook(ana.token)).status).toBe(403);
   expect(await (await gradebook(room.secret)).json()).toEqual({
-    questions: [{ number: 1, lesson: null, part: 'polls', text: question.text }],
+    counts: 'last',
+    meetings: [expect.any(Number)],
+    questions: [
+      { number: 1, lesson: null, part: 'polls', text: question.text, isCounted: true, vote: 'last' },
+    ],
     parts: [{ id: 'polls', kind: 'polls', times: [expect.any(Number)], meetings: [expect.any(Number)] }],
     students: [
-      { name: 'Ana', marks: [{ first: false, final: true }], tookPart: ['polls'] },
-      { name: '=Ben', marks: [{ first: false, final: false }], tookPart: ['polls'] },
+      {
+        name: 'Ana',
+        marks: [{ first: false, final: true, hasPoint: true }],
+        total: 1,
+        attended: [true],
+        tookPart: ['polls'],
+      },
+      {
+        name: '=Ben',
+        marks: [{ first: false, final: false, hasPoint: false }],
+        total: 0,
+        attended: [true],
+        tookPart: ['polls'],
+      },
     ],
   });
   expect((await ask(again.url, 'ZZZ999')).status).toBe(404);

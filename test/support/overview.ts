@@ -6,7 +6,7 @@ import type { Gradebook } from '#shared/wire/gradebook.ts';
 
 /** The overview of a class without a server. */
 export function overviewIn(stored: StoredClassroom): ReturnType<typeof overviewOf> {
-  return overviewOf(stored, { actTimes: new Map(), pause: () => Promise.resolve() });
+  return overviewOf(stored);
 }
 
 /** Counts the exported gradebook afresh, and compares every figure about a question with it. */

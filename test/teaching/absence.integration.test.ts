@@ -42,7 +42,9 @@ test('next week, only those who come take seats and are counted, and everyone ke
   expect(await room.vote(cleo, 0)).toEqual({ ok: true });
   await room.pass(500);
   expect(room.wall.question.answered).toEqual({ count: 2, of: 3 });
-  expect(gradebookOf(room.classroom.stored)).toEqual(marks);
+  const { questions, students } = gradebookOf(room.classroom.stored);
+  expect(questions).toEqual(marks.questions);
+  expect(students.map((row) => row.marks)).toEqual(marks.students.map((row) => row.marks));
   expect(room.errors).toEqual([]);
 });
 

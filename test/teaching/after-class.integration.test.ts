@@ -68,13 +68,16 @@ test('the gradebook has a row per student and a column per graded question', asy
   await room.vote(first, 1);
   await room.playTo('summary');
   const lines = gradebookCsv(gradebookOf(room.classroom.stored)).slice(1).replaceAll('"', '').split('\r\n');
-  expect(lines).toEqual([
+  expect(lines[0].split(',').slice(0, -2).join()).toBe(
     'Student,Questions,Answered,Right at first,Right in the end,' +
       'Question 1 (Reads during a partition): What does n1 read?,' +
       'Question 3 (Reads during a partition): And a cache?',
-    'Student 1,2,2,1,1,1,0',
-    'Student 2,2,1,0,1,1,',
-    'Student 3,2,0,0,0,,',
+  );
+  expect(lines).toEqual([
+    expect.stringMatching(/,Here: 2026-\d\d-\d\d \d\d:\d\d,Total$/),
+    'Student 1,2,2,1,1,1,0,1,1',
+    'Student 2,2,1,0,1,1,,1,1',
+    'Student 3,2,0,0,0,,,1,0',
     '',
   ]);
 });
@@ -91,10 +94,10 @@ test('only the last attempt at a restarted lesson counts, in the gradebook as on
   const csv = () => gradebookCsv(gradebookOf(stored)).replaceAll('"', '').split('\r\n');
   await attempt(0);
   await room.press('restart');
-  expect(csv()[1]).toBe('Student 1,1,1,0,0,0');
+  expect(csv()[1]).toBe('Student 1,1,1,0,0,0,1,0');
   await attempt(1);
   const [head, row] = csv();
-  expect(row).toBe('Student 1,1,1,1,1,0,1');
+  expect(row).toBe('Student 1,1,1,1,1,0,1,1,1');
   expect(head).toMatch(/Question 1 \([^)]*, earlier attempt, not counted\).*Question 2 \([^,)]*\)/);
   expect(endingView(stored, true).podium).toEqual([{ right: 1, names: ['Student 1'] }]);
   const own = pastQuestions(stored, { is: 'student', person: student.person });

@@ -63,6 +63,7 @@ function marksOf({ classroom }: VirtualClass) {
   const gradebook = gradebookOf(classroom.stored);
   return {
     ...gradebook,
+    meetings: gradebook.meetings.length,
     parts: gradebook.parts.map(({ times: _times, meetings: _meetings, ...part }) => part),
   };
 }

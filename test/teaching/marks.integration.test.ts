@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { scoreOf, type Scoring } from '#client/src/features/results/course-gradebook/score.ts';
 import { endingView } from '#server/classrooms/views/ending-view.ts';
 import { gradebookOf } from '#server/classrooms/views/marks/gradebook.ts';
+import { marksTable } from '#server/classrooms/views/marks/marks-table.ts';
 import { BUILT_IN, releasedLesson } from '../lessons/support.ts';
 import { sweepRow } from '../support/sweep.ts';
 import { EXAMPLE, POLL, STAGED, write } from './example.ts';
@@ -34,11 +34,11 @@ const rowsOf = (room: VirtualClass): string[] =>
       `${name} ${marks.map((mark) => (mark === null ? '.' : Number(mark.final))).join('')}`,
   );
 
-function scoreFor(room: VirtualClass, id: string, scoring: Partial<Scoring> = {}, parts?: string[]) {
-  const gradebook = gradebookOf(room.classroom.stored, { parts });
-  const rows = gradebook.students.filter(({ studentId }) => studentId === id);
-  const { share, hasConflict } = scoreOf(gradebook, rows, { counts: 'right', ...scoring });
-  return hasConflict ? 'conflict' : share;
+/** A student's share of the points, or 'check' if a later device has cost them one. */
+function scoreFor({ classroom: { stored } }: VirtualClass, id: string, counts = 'last', parts?: string[]) {
+  const { rows, columns } = marksTable(stored, { ...stored.marking.current, counts }, { parts });
+  const { total, lowered } = rows.find(({ person }) => stored.roster.studentIdOf(person) === id);
+  return lowered.length > 0 ? 'check' : total / columns.filter(({ isCounted }) => isCounted).length;
 }
 
 async function depart(
@@ -93,7 +93,7 @@ describe('when a seat goes', () => {
     await room.vote(await join(room, 'Ada', 'ada'), RIGHT);
     await room.playTo('result');
     expect(room.wall.slide.content.votes.at(-1)).toMatchObject({ voters: 1 });
-    expect(gradebookOf(room.classroom.stored).students).toEqual([
+    expect(gradebookOf(room.classroom.stored).students).toMatchObject([
       { name: 'Ada', studentId: 'ada', marks: [{ first: true, final: true }], tookPart: [LESSON] },
     ]);
   });
@@ -106,7 +106,7 @@ describe('when a seat goes', () => {
     expect(rowsOf(room)).toEqual(['Ada 1']);
   });
 
-  test('typing her name and ID neither replaces nor erases her marks', async () => {
+  test('typing her name and ID neither lowers her marks unseen nor erases them', async () => {
     const { room, ada } = await adaPredicts();
     await room.playTo('result');
     await depart(room, ada);
@@ -115,8 +115,8 @@ describe('when a seat goes', () => {
     await room.playTo('predict');
     await room.vote(other, WRONG);
     await room.playTo('result');
-    expect(rowsOf(room)).toEqual(['Ada 11', 'Ada .0']);
-    expect([scoreFor(room, 'ada'), scoreFor(room, 'ada', { counts: 'answered' })]).toEqual(['conflict', 1]);
+    expect(rowsOf(room)).toEqual(['Ada 10']);
+    expect([scoreFor(room, 'ada'), scoreFor(room, 'ada', 'any')]).toEqual(['check', 1]);
     expect(endingView(room.classroom.stored, true).podium).toEqual([]);
     await depart(room, other, 'leave', {});
     expect(scoreFor(room, 'ada')).toBe(1);
@@ -230,9 +230,9 @@ test('a poll that somebody answered counts only under “Any answer”, for the 
   await room.cue({ kind: 'ask', question: POLL });
   await room.vote(ben, 1);
   await room.cue({ kind: 'reveal' });
-  const scores = (scoring: Partial<Scoring>, parts?: string[]) =>
-    ['ada', 'ben'].map((id) => scoreFor(room, id, scoring, parts));
-  expect(scores({})).toEqual([1, 0]);
-  expect(scores({ counts: 'answered' })).toEqual([0.5, 0.5]);
-  expect(scores({ counts: 'answered' }, [LESSON])).toEqual([1, 0]);
+  const scores = (counts: string, parts?: string[]) =>
+    ['ada', 'ben'].map((id) => scoreFor(room, id, counts, parts));
+  expect(scores('last')).toEqual([1, 0]);
+  expect(scores('any')).toEqual([0.5, 0.5]);
+  expect(scores('any', [LESSON])).toEqual([1, 0]);
 });

@@ -64,6 +64,11 @@ export class ClassroomFile {
     return this.#state;
   }
 
+  /** Completes a state that was just loaded. Nothing is written: the first change rewrites the whole file anyway. */
+  migrate(change: Change): void {
+    this.#state = change(this.#state);
+  }
+
   /** Sets the listener that is called whenever a new state has taken effect. */
   onChange(listener: () => void): void {
     this.#onChange = listener;

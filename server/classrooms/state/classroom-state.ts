@@ -13,6 +13,7 @@ import type { LessonPosition } from '#shared/teaching/progress/lesson-progress.t
 import type { Overflow } from '#shared/wire/classroom.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { MergeRound } from '#shared/teaching/merge/round.ts';
+import type { Marking } from './marks/marking.ts';
 import type { GoalSeats, Meeting } from './meetings/meeting.ts';
 import type { ActWhatIf, RoundOrigin, StepEnd } from './round-history.ts';
 import type { StoredResult } from './stored-result.ts';
@@ -153,6 +154,8 @@ export type ClassroomState = {
   /** The last one is the current one. */
   readonly acts: readonly Act[];
   readonly questions: Questions;
+  /** Null in a file of release 1.2.0 or an earlier one, until `StoredClassroom` has migrated it. */
+  readonly marking: Marking | null;
   /** Oldest first. */
   readonly meetings: readonly Meeting[];
   /** For the goals that release 1.1.0 or an earlier one has set, which stored no meetings. */

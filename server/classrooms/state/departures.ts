@@ -3,6 +3,7 @@ import { answerOf } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion, withReplaced } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { ClassroomState, Student } from './classroom-state.ts';
+import { withoutRecords } from './marks/marking.ts';
 import { eraseAttendance } from './meetings/meeting-log.ts';
 import { participantsOf } from './participants.ts';
 
@@ -46,6 +47,7 @@ export function eraseStudent(state: ClassroomState, person: PersonId): Classroom
     ...(isLastRecord && { hadStudents: true }),
     students: without(state.students, person),
     former: without(state.former, person),
+    marking: withoutRecords(state.marking, (other) => other === person),
     questions: { ...state.questions, asked: state.questions.asked.map((one) => eraseVotes(one, person)) },
   };
 }

@@ -20,6 +20,7 @@ import { DecisionSeconds } from '#shared/wire/deciding.ts';
 import { Count } from '#shared/wire/event.ts';
 import { PersonId } from '#shared/wire/watch.ts';
 import { MergeRound } from '#shared/teaching/merge/round.ts';
+import { Marking } from './marks/marking.ts';
 import { GoalSeats, Meeting } from './meetings/meeting.ts';
 import { ActWhatIf, RoundOrigin, StepEnd } from './round-history.ts';
 import { StoredResult } from './stored-result.ts';
@@ -138,6 +139,8 @@ const Version3 = v.strictObject({
   ),
   asked: v.array(AskedQuestion),
   shown: v.nullable(Count),
+  /** Missing up to release 1.2.0. */
+  marking: v.optional(Marking),
   /** Missing up to release 1.1.0. */
   meetings: v.optional(v.array(Meeting)),
   earlierGoals: v.optional(GoalSeats),

@@ -1,6 +1,7 @@
 import type { LessonPosition, Teaching } from '#shared/teaching/progress/lesson-progress.ts';
 import type { IsPresent } from '#shared/teaching/questions/question-events.ts';
 import type { ClassroomFile } from './classroom-file.ts';
+import { withFirstAttempts } from './marks/repeated-questions.ts';
 import { talliedIn } from './presence.ts';
 
 /** Where the class is in its lesson. */
@@ -22,7 +23,7 @@ export class LessonProgress {
       if (state.lesson === null || state.acts.length !== act) return state;
       const before = { position: state.lesson, questions: state.questions };
       const { position, questions } = change(before, talliedIn(state));
-      return { ...state, lesson: position, questions };
+      return withFirstAttempts({ ...state, lesson: position, questions }, state.questions.asked.length);
     });
   }
 }

@@ -9,6 +9,7 @@ import {
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { Change, ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
+import { withFirstAttempts } from './marks/repeated-questions.ts';
 import { talliedIn } from './presence.ts';
 
 /** A vote in the write queue. `refused` is set when its batch is applied. */
@@ -78,7 +79,8 @@ function createBatch(index: number): VoteBatch {
 function reduce(state: ClassroomState, event: QuestionEvent): ClassroomState | Refused {
   const questions = applyQuestionEvent(state.questions, event, talliedIn(state));
   if ('refusal' in questions) return questions;
-  return questions === state.questions ? state : { ...state, questions };
+  if (questions === state.questions) return state;
+  return withFirstAttempts({ ...state, questions }, state.questions.asked.length);
 }
 
 function toReply(refused: Refused | null): RequestResult<object> {

@@ -9,7 +9,6 @@ import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState, FormerStudent, NodeAddress, Student } from './classroom-state.ts';
 import { eraseStudent, withdrawStudent } from './departures.ts';
 import type { Identity } from './likeness.ts';
-import { sharesResult } from './meetings/goal-seats.ts';
 import { freeName, isUnrelated, lookalikesOf, type Lookalike } from './namesakes.ts';
 import { participantsOf } from './participants.ts';
 import { indexPlaces, type PlaceIndex } from './place-index.ts';
@@ -155,13 +154,6 @@ export class Roster {
   claimOf(person: PersonId): IdentityClaim {
     const isNew = this.isReturning(person) === false;
     return { ...this.identityOf(person), student: this.studentOf(person), isNew };
-  }
-
-  /** The clusters whose result at the goal with this index is also theirs. None, if they were not there. */
-  clustersAtGoal(person: PersonId, index: number): string[] {
-    return this.clustersOf(person).filter((cluster) =>
-      sharesResult(this.#file.state, index, cluster, person),
-    );
   }
 
   /** How many questions had been asked when someone last joined. They may have answered those in an earlier seat. */

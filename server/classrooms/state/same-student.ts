@@ -15,15 +15,9 @@ export type IdentityClaim = Identity & {
 
 type Group<T> = readonly T[];
 
-/** Groups the records of each student who joined several times. Those that `canCombine` refuses stay apart. */
-export function groupByStudent<T extends IdentityClaim>(
-  records: readonly T[],
-  canCombine: (group: Group<T>) => boolean = () => true,
-): Group<T>[] {
-  const groups = groupById(records).flatMap((group) =>
-    canCombine(group) ? [group] : group.map((record) => [record]),
-  );
-  return joinNamesakes(groups, canCombine);
+/** Groups the records of each student who joined several times. */
+export function groupByStudent<T extends IdentityClaim>(records: readonly T[]): Group<T>[] {
+  return joinNamesakes(groupById(records));
 }
 
 export function hasId({ studentId = '' }: Identity): boolean {
@@ -50,10 +44,7 @@ function groupById<T extends IdentityClaim>(records: readonly T[]): Group<T>[] {
 }
 
 /** Records without an ID join those with exactly their name, unless an answer, a second ID or an "Ana 2" shows that two students have it. */
-function joinNamesakes<T extends IdentityClaim>(
-  groups: readonly Group<T>[],
-  canCombine: (group: Group<T>) => boolean,
-): Group<T>[] {
+function joinNamesakes<T extends IdentityClaim>(groups: readonly Group<T>[]): Group<T>[] {
   const entries = groups.flatMap((group) => group.map(({ name }) => ({ name: name.toLowerCase(), group })));
   const byName = groupBy(entries, ({ name }) => name);
   const byBaseName = groupBy(entries, ({ name }) => withoutNumber(name));
@@ -68,7 +59,7 @@ function joinNamesakes<T extends IdentityClaim>(
       !records.some((record) => isOfferedName(record.name)) &&
       namesakes.filter((group) => group.some(hasId)).length <= 1 &&
       (byBaseName.get(name) ?? []).every(({ group }) => namesakes.includes(group));
-    if (isUnambiguous && !namesakes.some((group) => joined.has(group)) && canCombine(records))
+    if (isUnambiguous && !namesakes.some((group) => joined.has(group)))
       for (const group of namesakes) joined.set(group, records);
   }
   return [...new Set(groups.map((group) => joined.get(group) ?? group))];

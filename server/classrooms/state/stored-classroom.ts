@@ -10,6 +10,10 @@ import type { Act, ClassroomState } from './classroom-state.ts';
 import { DecisionLimit } from './decision-limit.ts';
 import { InstructorKeys } from './instructor-keys.ts';
 import { LessonProgress } from './lesson-progress.ts';
+import { ClassMarking } from './marks/class-marking.ts';
+import { earlierMarkingOf } from './marks/earlier-marking.ts';
+import { DEFAULT_MARKING } from './marks/marking.ts';
+import { withFirstAttempts } from './marks/repeated-questions.ts';
 import { MeetingLog } from './meetings/meeting-log.ts';
 import { QuestionLog } from './question-log.ts';
 import { Roster } from './roster.ts';
@@ -26,6 +30,7 @@ export class StoredClassroom {
   readonly questions: QuestionLog;
   readonly lesson: LessonProgress;
   readonly meetings: MeetingLog;
+  readonly marking: ClassMarking;
   readonly #file: ClassroomFile;
 
   private constructor(file: ClassroomFile) {
@@ -39,6 +44,7 @@ export class StoredClassroom {
     this.questions = new QuestionLog(file);
     this.lesson = new LessonProgress(file);
     this.meetings = new MeetingLog(file);
+    this.marking = new ClassMarking(file);
   }
 
   /** A new classroom with one cluster. Nothing is written before `save`. */
@@ -63,6 +69,7 @@ export class StoredClassroom {
       ...wall,
       acts: [{ clusters: [id], overflow, ref: null, results: null, lesson: label, ...kind }],
       questions: { asked: [], shown: null },
+      marking: DEFAULT_MARKING,
       meetings: [],
       earlierGoals: {},
       lesson: position,
@@ -79,7 +86,12 @@ export class StoredClassroom {
     if (file === null) return null;
     // Views, grades and stories word a lesson without waiting.
     for (const language of lessonLanguagesOf(file.state)) await loadLanguage(language);
-    return new StoredClassroom(file);
+    const stored = new StoredClassroom(file);
+    if (file.state.marking === null) {
+      file.migrate((state) => withFirstAttempts(state, 0));
+      file.migrate((state) => ({ ...state, marking: earlierMarkingOf(stored) }));
+    }
+    return stored;
   }
 
   /** The classroom's ID: that of its first recording. */

@@ -1,17 +1,21 @@
 import type { RunSource } from '#shared/story/run-chapters.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '#shared/wire/ending.ts';
-import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { lessonKey } from './class-parts.ts';
-import { combineRows, rankedMark } from './marks/combine-rows.ts';
-import { attemptsByQuestion, countedAttempt } from './marks/marks.ts';
+import { lessonKey } from '../state/class-parts.ts';
+import { isKeyShown } from '../state/marks/answer-key.ts';
+import { resultOf } from '../state/marks/cells.ts';
+import { attemptsOf, columnsOf } from '../state/marks/columns.ts';
+import { studentRowsOf } from '../state/marks/rows.ts';
+import type { MarkSources } from './marks/marks-table.ts';
 import { chaptersOf } from './story/class-story.ts';
 
 const PODIUM_PLACES = 3;
 
-type Sections = Pick<StoredClassroom, 'roster' | 'history' | 'questions'>;
-
 /** The part of a class's story that needs no recording. It names nobody unless `withPodium`. */
-export function endingView(stored: Sections, withPodium: boolean): Ending {
+export function endingView(
+  sections: Pick<MarkSources, 'roster' | 'history' | 'questions'>,
+  withPodium: boolean,
+): Ending {
+  const stored = sections as MarkSources;
   const runOf = (recording: string): RunSource => ({
     recording,
     system: '',
@@ -42,25 +46,26 @@ export function endingView(stored: Sections, withPodium: boolean): Ending {
   };
 }
 
-/** Students with equal scores share a place. Nobody is on the podium without a right answer. */
-function podiumOf(stored: Sections): PodiumPlace[] {
+/**
+ * The podium counts right last answers to the lessons' questions, whatever earns a point in the marks. Students with
+ * equal scores share a place, and nobody is on it without a right answer.
+ */
+function podiumOf(stored: MarkSources): PodiumPlace[] {
   const { roster } = stored;
-  const questions = attemptsByQuestion(stored).map((attempts) =>
-    attempts.filter(
-      ({ asked: { role, question } }) =>
-        question.goal === undefined && (role?.kind === 'prediction' || role?.kind === 'apply'),
-    ),
+  const marking = { ...stored.marking.current, counts: 'last' as const };
+  const questions = columnsOf(attemptsOf(stored, marking), marking.counts).filter(
+    ({ asked, isCounted }) =>
+      isCounted &&
+      isKeyShown(asked) &&
+      asked.question.goal === undefined &&
+      (asked.role?.kind === 'prediction' || asked.role?.kind === 'apply'),
   );
-  const rows = roster.all.map((person) => ({
-    ...roster.identityOf(person),
-    marks: questions.map((attempts) => {
-      const counted = countedAttempt(attempts, person, roster);
-      return counted === undefined ? null : rankedMark(counted.mark, counted, person);
-    }),
-  }));
   const namesByScore = new Map<number, string[]>();
-  for (const { name, marks } of combineRows(rows)) {
-    const right = marks.filter((mark) => mark?.final).length;
+  for (const { records } of studentRowsOf(roster, marking).all) {
+    const current = records.findLast((record) => roster.has(record));
+    if (current === undefined) continue;
+    const right = questions.filter((column) => resultOf(column, records)?.last.isRight).length;
+    const { name } = roster.identityOf(current);
     if (right > 0) namesByScore.set(right, [...(namesByScore.get(right) ?? []), name]);
   }
   return [...namesByScore]

@@ -1,29 +1,31 @@
 import { lookUp } from '#shared/base/table.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import { optionAt, optionsOf } from '#shared/teaching/questions/answers.ts';
-import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
-import { answerIn, listedCase } from '#shared/teaching/questions/case-votes.ts';
+import type { AskedQuestion, ClusterGrade } from '#shared/teaching/questions/asked-question.ts';
+import { answerIn, listedCase, type ListedCase } from '#shared/teaching/questions/case-votes.ts';
 import {
   allGrades,
-  markedAnswerOf,
+  countsOf,
   describeQuestion,
   findingsOf,
   gradeFor,
-  isAnswerRight,
   finalVotes,
-  finalVotesOf,
   mistakeIn,
   phrasesOf,
   predictionFacts,
-  voteResults,
+  type Findings,
 } from '#shared/teaching/questions/question-results.ts';
-import { listedQuestion, markedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
+import { listedQuestion, votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import { inScope } from '#shared/text/scope.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
+import { answerKeyOf, isKeyShown, isVoteOpen, rightAnswersOf } from '../state/marks/answer-key.ts';
+import { resultOf } from '../state/marks/cells.ts';
+import type { Column } from '../state/marks/columns.ts';
+import type { Answers } from '../state/marks/question-answers.ts';
 import type { Roster } from '../state/roster.ts';
-import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { gradedClustersOf, supersededQuestions } from './marks/marks.ts';
+import type { MarkSources } from './marks/marks-table.ts';
+import { mayShowMark, ownRowOf } from './marks/row-views.ts';
 
 /** Who is requesting a class's past questions: anyone with the code, one of its students, or the instructor. */
 export type Requester =
@@ -31,102 +33,193 @@ export type Requester =
   | { readonly is: 'student'; readonly person: PersonId }
   | { readonly is: 'instructor'; readonly names: boolean };
 
-type Sections = Pick<StoredClassroom, 'questions' | 'roster' | 'history'>;
+/** `seen`: the records whose answers a student may read. `columns`: of the class's marks, by number. */
+type Reader = {
+  readonly requester: Requester;
+  readonly seen: readonly PersonId[];
+  readonly columns: ReadonlyMap<number, Column>;
+};
 
 /**
  * What a class was asked, and what came true. Students see their own answers, and only the instructor sees those of
- * others. Questions that are still open are left out, and so are cases whose answer the class has not seen.
+ * others. Questions that are still open are left out, and so are cases whose answer the class may not see.
  */
-export function pastQuestions(
-  { questions, roster, history }: Sections,
-  requester: Requester,
-): PastQuestion[] {
-  const person = requester.is === 'student' ? requester.person : null;
-  const superseded = supersededQuestions({ questions, history, roster }, person);
-  return questions.current.asked.flatMap((record, i): PastQuestion[] => {
-    const { practice, repeats } = record;
-    if (practice !== undefined && record.is !== 'graded') return [];
-    const listed = listedCase(record);
-    const stored = listed?.asked ?? record;
-    // A question that is asked again is worded like the first time.
-    const original = questions.current.asked[repeats ?? -1];
-    const clusters =
-      person === null ? [] : gradedClustersOf({ number: i + 1, asked: stored }, person, roster);
-    const asked = person === null ? listedQuestion(stored) : markedQuestion(stored, person, clusters);
-    const marked = person === null ? null : markedAnswerOf(asked, person);
-    const isDecided = Object.keys(asked.grades).length > 0;
-    if (asked.is === 'open' || !(requester.is === 'instructor' || isDecided || marked !== null)) return [];
-    const { question, votes } = asked;
-    const grades = person === null ? allGrades(asked) : [gradeFor(asked, clusters)];
-    const source = original ?? asked;
-    const sourceGrades = original !== undefined && isDecided ? allGrades(original) : grades;
-    const prediction = predictionFacts(source, sourceGrades);
-    const phrases = phrasesOf(source, sourceGrades);
-    const textScope = history.textScopeOf(source.role?.act);
-    const mistake = inScope(textScope, () => mistakeIn(asked, marked, clusters));
-    const findings = inScope(textScope, () => findingsOf(asked, grades));
-    const { labels = {} } = history.positionOf(asked.role?.act ?? 0)?.lesson.words ?? {};
-    const byName = findings.by === null ? undefined : lookUp(labels, findings.by.node);
-    const sourceText = asked === stored ? history.sourceTextOf(asked) : question.text;
-    return [
-      {
-        number: i + 1,
-        act: actOf(asked, history),
-        lesson: question.lesson ?? null,
-        lessonTitle: history.lessonOf(asked.role?.act)?.title ?? null,
-        ...textScope,
-        ...(sourceText !== question.text && { sourceText }),
-        ...(superseded.has(stored) ? { isSuperseded: true } : {}),
-        ...describeQuestion(asked),
-        unit: question.number?.unit ?? '',
-        ...findings,
-        ...(byName !== undefined && { byName }),
-        ...(prediction === null ? {} : { prediction }),
-        ...(phrases !== null && { phrases }),
-        ...(question.topic?.kind === 'canvas-vote' && { about: question.topic.about }),
-        ...(practice &&
-          listed && {
-            practice: {
-              practiceCase: practice.practiceCase,
-              answers: listed.votes.map((vote) => [...answerIn(practice, vote)]),
-            },
-          }),
-        ...(repeats !== undefined && { repeats: repeats + 1 }),
-        mine: person === null ? null : finalVotesOf(votes, person).map((vote) => reportedAnswer(asked, vote)),
-        isRight: repeats === undefined ? isAnswerRight(asked, marked, clusters) : null,
-        ...(mistake !== null && { mistake }),
-        votes: requester.is === 'instructor' ? votesOf(asked, roster, requester.names) : null,
-      },
-    ];
-  });
+export function pastQuestions(sources: MarkSources, requester: Requester): PastQuestion[] {
+  const { columns, seen } = ownRowOf(sources, requester.is === 'student' ? requester.person : null);
+  const reader = { requester, seen, columns: new Map(columns.map((column) => [column.number, column])) };
+  return sources.questions.current.asked.flatMap(
+    (record, i) => pastQuestion(record, i + 1, reader, sources) ?? [],
+  );
+}
+
+function pastQuestion(
+  record: AskedQuestion,
+  number: number,
+  { requester, seen, columns }: Reader,
+  { questions, roster, history }: MarkSources,
+): PastQuestion | null {
+  const { practice, repeats } = record;
+  const column = columns.get(number);
+  const showsMark = column !== undefined && mayShowMark(column);
+  const own = column?.answers.of(seen) ?? null;
+  const listed = listedCase(record);
+  const stored = listed?.asked ?? record;
+  const isStudent = requester.is === 'student';
+  const asked = isStudent ? markedQuestion(stored, own) : listedQuestion(stored);
+  const isDecided = Object.keys(asked.grades).length > 0;
+  const isInOwnRow = isStudent && (own !== null || column?.isCounted === true);
+  if (practice !== undefined && record.is !== 'graded' && !showsMark) return null;
+  if (isVoteOpen(asked, history.all) || !(requester.is === 'instructor' || isDecided || isInOwnRow))
+    return null;
+
+  // A question that is asked again is worded like the first time.
+  const original = questions.current.asked[repeats ?? -1];
+  const clusters = isStudent ? clustersOf(asked, own?.last.person ?? requester.person, column, roster) : [];
+  const { question } = asked;
+  const grades = isStudent ? [gradeFor(asked, clusters)] : allGrades(asked);
+  const source = original ?? asked;
+  const sourceGrades = original !== undefined && isDecided ? allGrades(original) : grades;
+  const prediction = predictionFacts(source, sourceGrades);
+  const phrases = phrasesOf(source, sourceGrades);
+  const textScope = history.textScopeOf(source.role?.act);
+  const isRight =
+    showsMark && repeats === undefined && question.goal === undefined ? (own?.last.isRight ?? null) : null;
+  const lastVote = isRight === false ? (own?.last.vote ?? null) : null;
+  const mistake = inScope(textScope, () => mistakeIn(asked, lastVote, clusters));
+  const rightVotes = showsMark ? markedAnswersOf(column) : null;
+  const correctedVotes = rightVotes === null ? undefined : listedVotes(rightVotes, listed);
+  const findings = inScope(textScope, () =>
+    correctedVotes === undefined
+      ? findingsOf(asked, grades)
+      : correctedFindings(asked, grades, correctedVotes),
+  );
+  const { labels = {} } = history.positionOf(asked.role?.act ?? 0)?.lesson.words ?? {};
+  const byName = findings.by === null ? undefined : lookUp(labels, findings.by.node);
+  const sourceText = asked === stored ? history.sourceTextOf(asked) : question.text;
+  return {
+    number,
+    act: actOf(asked, history),
+    lesson: question.lesson ?? null,
+    lessonTitle: history.lessonOf(asked.role?.act)?.title ?? null,
+    ...textScope,
+    ...(sourceText !== question.text && { sourceText }),
+    ...(column !== undefined && isSuperseded(column, seen, columns) && { isSuperseded: true }),
+    ...describeQuestion(asked),
+    unit: question.number?.unit ?? '',
+    ...findings,
+    ...(byName !== undefined && { byName }),
+    ...(prediction === null ? {} : { prediction }),
+    ...(phrases !== null && { phrases }),
+    ...(question.topic?.kind === 'canvas-vote' && { about: question.topic.about }),
+    ...(practice &&
+      listed && {
+        practice: {
+          practiceCase: practice.practiceCase,
+          answers: listed.votes.map((vote) => [...answerIn(practice, vote)]),
+        },
+      }),
+    ...(repeats !== undefined && { repeats: repeats + 1 }),
+    mine: isStudent ? ownVotesOf(asked, own, listed) : null,
+    isRight,
+    ...(mistake !== null && { mistake }),
+    votes: requester.is === 'instructor' ? votesOf(asked, correctedVotes, roster, requester.names) : null,
+  };
+}
+
+/** A goal, unless the student has missed it and answered the prediction that it replaced in an older release. */
+function markedQuestion(asked: AskedQuestion, own: Answers | null): AskedQuestion {
+  return own === null || own.last.vote === null ? asked : votedQuestion(asked);
+}
+
+/** The clusters whose grades count for a student: none, if they were not there for a goal. */
+function clustersOf(
+  { question }: AskedQuestion,
+  person: PersonId,
+  column: Column | undefined,
+  roster: Roster,
+): string[] {
+  return question.goal === undefined
+    ? roster.clustersOf(person)
+    : (column?.answers.clustersAtGoal(person) ?? []);
+}
+
+/** A repeated question still counts for a student whose mark its last attempt carries. */
+function isSuperseded(
+  { number, repeatedBy }: Column,
+  seen: Reader['seen'],
+  columns: Reader['columns'],
+): boolean {
+  const last = columns.get(repeatedBy ?? 0);
+  return last !== undefined && resultOf(last, seen)?.attempt.number !== number;
+}
+
+/** The right votes of a question that the teacher has corrected, or counted although it was never revealed. Otherwise null. */
+function markedAnswersOf({ asked, correction }: Column): readonly number[] | null {
+  if (asked.question.goal !== undefined) return null;
+  return correction.right ?? (isKeyShown(asked) ? null : rightAnswersOf(asked));
+}
+
+/** A case is listed as a choice between the answers that were given. */
+function listedVotes(votes: readonly number[], listed: ListedCase | null): readonly number[] {
+  return listed === null
+    ? votes
+    : votes.map((vote) => listed.votes.indexOf(vote)).filter((place) => place >= 0);
+}
+
+/** What the run did stays. The question's own explanation argues for its old key, and is left out. */
+function correctedFindings(
+  asked: AskedQuestion,
+  grades: readonly (ClusterGrade | undefined)[],
+  right: readonly number[],
+): Findings {
+  const { explains: _, ...question } = asked.question;
+  const findings = findingsOf({ ...asked, question }, grades);
+  const places = new Set(right.map((vote) => optionAt(question, vote)));
+  const isFoundRight = findings.found !== null && right.includes(findings.found);
+  return {
+    ...findings,
+    right: findings.right.map((_clusters, place) => Number(places.has(place))),
+    found: question.number === undefined || isFoundRight ? findings.found : (right[0] ?? null),
+  };
 }
 
 /** A poll can outlast the act in which it was asked, and be decided in the next. */
-function actOf({ grades, askedAt, role }: AskedQuestion, history: Sections['history']): number {
+function actOf({ grades, askedAt, role }: AskedQuestion, history: MarkSources['history']): number {
   const clusters =
     role === null ? Object.keys({ ...grades, ...askedAt }) : history.all[role.act - 1]?.clusters;
   return locationOf(clusters?.[0] ?? '').act;
 }
 
-/** Of the answer to an exercise, only the choice is reported. */
-function reportedAnswer({ question, exercise }: AskedQuestion, vote: number | undefined): number | null {
-  if (vote === undefined) return null;
-  return exercise === undefined ? vote : optionAt(question, vote);
+/** A student's answer in each vote. Of the answer to an exercise, only the choice is reported. */
+function ownVotesOf(asked: AskedQuestion, own: Answers | null, listed: ListedCase | null): (number | null)[] {
+  const answers = [own?.first.round === 0 ? own.first : undefined, own?.last];
+  return asked.votes.map((_, round) => {
+    const vote = answers[round]?.vote ?? null;
+    if (vote === null) return null;
+    if (listed !== null) return listed.votes.indexOf(vote);
+    return asked.exercise === undefined ? vote : optionAt(asked.question, vote);
+  });
 }
 
 function votesOf(
   asked: AskedQuestion,
+  correctedVotes: readonly number[] | undefined,
   roster: Roster,
   withNames: boolean,
 ): NonNullable<PastQuestion['votes']> {
-  const rounds = finalVotes(asked.votes);
-  return voteResults(asked, (person) => roster.clustersOf(person)).map(({ counts, right, voters }, i) => {
+  const { question } = asked;
+  const votes = roster.countedVotes(asked);
+  const counts = countsOf(question, votes);
+  const key = isKeyShown(asked) || correctedVotes !== undefined ? answerKeyOf(asked, correctedVotes) : null;
+  return finalVotes(votes).map((round, i) => {
+    const answers = Object.entries(round);
+    const marks = answers.flatMap(([person, vote]) => key?.(vote, () => roster.clustersOf(person)) ?? []);
     const namesAt = (place: number): string[] =>
-      Object.entries(rounds[i] ?? {})
-        .filter(([, answer]) => optionAt(asked.question, answer) === place)
+      answers
+        .filter(([, answer]) => optionAt(question, answer) === place)
         .map(([person]) => roster.nameOf(person) ?? '')
         .filter((name) => name !== '');
-    const names = withNames ? optionsOf(asked.question).map((_, place) => namesAt(place)) : null;
-    return { counts: [...counts], right, graded: voters, names };
+    const names = withNames ? optionsOf(question).map((_, place) => namesAt(place)) : null;
+    return { counts: counts[i] ?? [], right: marks.filter(Boolean).length, graded: marks.length, names };
   });
 }

@@ -3,6 +3,7 @@ import { CATALOGUE_ROUTES } from './catalogue.ts';
 import { CHALLENGE_ROUTES } from './challenge.ts';
 import { CLASS_ROUTES } from './classes.ts';
 import { CLASSROOM_ROUTES } from './classrooms.ts';
+import { MARKS_ROUTES } from './marks.ts';
 import { MONITORING_ROUTES } from './monitoring.ts';
 import { OVERVIEW_ROUTES } from './overview.ts';
 import { RECORDING_ROUTES } from './recordings.ts';
@@ -29,7 +30,7 @@ export const ROUTE_SECTIONS: readonly {
   { title: 'Catalogue', routes: CATALOGUE_ROUTES },
   {
     title: 'Classrooms',
-    routes: [...CLASSROOM_ROUTES, ...RESULT_ROUTES, ...STUDENT_ROUTES],
+    routes: [...CLASSROOM_ROUTES, ...RESULT_ROUTES, ...MARKS_ROUTES, ...STUDENT_ROUTES],
   },
   {
     title: 'Stored classes',

@@ -1,10 +1,9 @@
 import type { ClassOverview } from '#shared/wire/class-overview.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
-import { realClock, sleep } from '#server/base/clock.ts';
 import { progressOf } from '#server/classrooms/views/class-progress.ts';
 import { overviewOf } from '#server/classrooms/views/overview/class-overview.ts';
 import type { ApiRoute } from '../context.ts';
-import { actTimesOf } from '../dated-gradebook.ts';
+import { actTimesOf } from '../marks-scope.ts';
 import { noSuchRoom } from '../errors.ts';
 import { classByCode } from '../find-class.ts';
 import { ok } from '../route.ts';
@@ -28,7 +27,7 @@ export const OVERVIEW_ROUTES: readonly ApiRoute[] = [
       return ok({ ...progressOf(stored), opened, isOver } satisfies ClassProgress);
     },
   },
-  /** Summarises the gradebook without names. A student with two rows in it counts once. */
+  /** Summarises the marks without names. */
   {
     method: 'GET',
     path: '/api/classrooms/:code/overview',
@@ -36,11 +35,7 @@ export const OVERVIEW_ROUTES: readonly ApiRoute[] = [
     async handle(context, request) {
       const stored = await classByCode(context, request);
       if (stored === null) throw noSuchRoom();
-      const overview = await overviewOf(stored, {
-        actTimes: await actTimesOf(stored, context.headers),
-        // Turns of the event loop pass in real time, even if the classes use another clock.
-        pause: () => sleep(realClock, 0),
-      });
+      const overview = overviewOf(stored, await actTimesOf(stored, context.headers));
       return ok({ ...overview, isReplayPublic: !context.signIn.isRequired } satisfies ClassOverview);
     },
   },

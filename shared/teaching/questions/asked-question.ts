@@ -92,6 +92,8 @@ export const AskedQuestion = v.strictObject({
   practice: v.optional(AskedCase),
   /** The index of the question that this one asks again. It earns no marks. */
   repeats: v.optional(Whole),
+  /** In a lesson or round that is given again: the index at which the class was first asked this question. */
+  firstAttempt: v.optional(Whole),
   is: VOTING.is,
   votes: VOTING.votes,
   untallied: VOTING.untallied,

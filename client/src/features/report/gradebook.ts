@@ -5,7 +5,9 @@ import { t } from './messages.ts';
 import { inEnglish } from '#shared/text/catalogue.ts';
 
 const TOTALS = ['questions', 'answered', 'first', 'final'] as const;
-const COLUMNS = ['student', ...TOTALS] as const;
+
+type Student = Gradebook['students'][number];
+type CsvColumn = { readonly heading: string; readonly cellOf: (student: Student) => string | number };
 
 /** Whether the CSV file would have more than names. */
 export function hasColumns({ questions, parts = [] }: Gradebook): boolean {
@@ -13,43 +15,111 @@ export function hasColumns({ questions, parts = [] }: Gradebook): boolean {
 }
 
 /**
- * A row per student in alphabetical order: totals, then 1 or 0 for each question, or nothing without an answer. Student
- * IDs, if there are any, and taking part in each round come last, so that the other columns keep their places.
+ * A row per student in alphabetical order: totals, then each question's point, or nothing without an answer. Whatever
+ * later releases have added comes last, so that the other columns keep their places.
  */
 export function gradebookCsv(gradebook: Gradebook): string {
   return toCsv(inEnglish(() => gradebookRows(gradebook)));
 }
 
-function gradebookRows({ questions, parts = [], students }: Gradebook): string[][] {
-  const rounds = parts.filter(({ kind }) => kind === 'round');
-  const hasIds = students.some(({ studentId }) => studentId !== undefined);
-  const head = [
-    ...COLUMNS.map((column) => t(`gradebook.columns.${column}`)),
-    ...questions.map(questionHeading),
-    ...(hasIds ? [t('gradebook.studentId')] : []),
-    ...rounds.map((round) => t('gradebook.tookPart', { round: partTitle(round) })),
+function gradebookRows(gradebook: Gradebook): string[][] {
+  const students = byName(gradebook.students);
+  const columns = [...totalColumns(gradebook), ...questionColumns(gradebook), ...detailColumns(gradebook)];
+  return [
+    columns.map(({ heading }) => heading),
+    ...students.map((student) => columns.map(({ cellOf }) => String(cellOf(student)))),
   ];
-  const rows = byName(students).map(({ name, studentId = '', marks, tookPart = [] }) => {
-    const totals = totalsOf(marks, questions);
-    return [
-      name,
-      ...TOTALS.map((total) => String(totals[total])),
-      ...marks.map((mark) => (mark === null ? '' : mark.final ? '1' : '0')),
-      ...(hasIds ? [studentId] : []),
-      ...rounds.map(({ id }) => (tookPart.includes(id) ? '1' : '0')),
-    ];
-  });
-  return [head, ...rows];
 }
 
-function questionHeading({ number, lesson, text, isSuperseded }: Gradebook['questions'][number]): string {
+/** These cover the questions that count. */
+function totalColumns({ questions, polls = [] }: Gradebook): CsvColumn[] {
+  const counted = new Set(
+    [...questions, ...polls].filter(({ isCounted }) => isCounted).map(({ number }) => number),
+  );
+  const marksOf = ({ marks }: Student): Mark[] =>
+    questions.flatMap(({ isCounted }, i) => (isCounted ? (marks[i] ?? []) : []));
+  const unmarkedOf = ({ unmarked = [] }: Student): number[] =>
+    unmarked.filter((number) => counted.has(number));
+  return [
+    { heading: t('gradebook.columns.student'), cellOf: ({ name }) => name },
+    { heading: t('gradebook.columns.questions'), cellOf: () => counted.size },
+    {
+      heading: t('gradebook.columns.answered'),
+      cellOf: (one) => marksOf(one).length + unmarkedOf(one).length,
+    },
+    {
+      heading: t('gradebook.columns.first'),
+      cellOf: (one) => marksOf(one).filter(({ first }) => first).length,
+    },
+    {
+      heading: t('gradebook.columns.final'),
+      cellOf: (one) => marksOf(one).filter(({ final }) => final).length,
+    },
+  ];
+}
+
+/** A question that does not count shows who would get its point. */
+function questionColumns({ questions, counts }: Gradebook): CsvColumn[] {
+  return questions.map((question, i) => ({
+    heading: questionHeading(question),
+    cellOf({ marks, unmarked = [] }) {
+      const mark = marks[i] ?? null;
+      if (mark === null) return counts === 'any' && unmarked.includes(question.number) ? 1 : '';
+      if (question.isCounted) return Number(mark.hasPoint);
+      return Number(
+        counts === 'any' || (question.vote === 'first' ? (mark.first ?? mark.final) : mark.final),
+      );
+    },
+  }));
+}
+
+function detailColumns({ students, parts = [], polls = [], meetings }: Gradebook): CsvColumn[] {
+  const studentId: CsvColumn = { heading: t('gradebook.studentId'), cellOf: (one) => one.studentId ?? '' };
+  const rounds = parts
+    .filter(({ kind }) => kind === 'round')
+    .map((round): CsvColumn => ({
+      heading: t('gradebook.tookPart', { round: partTitle(round) }),
+      cellOf: ({ tookPart = [] }) => Number(tookPart.includes(round.id)),
+    }));
+  const countedPolls = polls
+    .filter(({ isCounted }) => isCounted)
+    .map(({ number, text }): CsvColumn => ({
+      heading: t('gradebook.question', { number, text }),
+      cellOf: ({ unmarked = [] }) => (unmarked.includes(number) ? 1 : ''),
+    }));
+  const attendance = meetings.map((began, i): CsvColumn => ({
+    heading: began === null ? t('gradebook.hereUndated') : t('gradebook.here', { time: localTime(began) }),
+    cellOf: ({ attended }) => Number(attended[i]),
+  }));
+  const check: CsvColumn = {
+    heading: t('gradebook.check'),
+    cellOf: ({ needsCheck }) => (needsCheck ? 1 : ''),
+  };
+  return [
+    ...(students.some((one) => one.studentId !== undefined) ? [studentId] : []),
+    ...rounds,
+    ...countedPolls,
+    ...attendance,
+    ...(students.some(({ needsCheck }) => needsCheck) ? [check] : []),
+    { heading: t('gradebook.total'), cellOf: ({ total }) => total },
+  ];
+}
+
+function questionHeading(question: Gradebook['questions'][number]): string {
+  const { number, lesson, text, isSuperseded, isCounted } = question;
   const notes = [
     ...(lesson === null ? [] : [lesson]),
-    ...(isSuperseded === true ? [t('gradebook.superseded')] : []),
+    ...(isCounted ? [] : [t(isSuperseded === true ? 'gradebook.superseded' : 'gradebook.notCounted')]),
   ];
   return notes.length === 0
     ? t('gradebook.question', { number, text })
     : t('gradebook.questionWithNotes', { number, notes: notes.join(', '), text });
+}
+
+/** In the browser's time zone, as `2027-01-11 09:15`. */
+function localTime(at: number): string {
+  const offsetMs = new Date(at).getTimezoneOffset() * 60_000;
+  return new Date(at - offsetMs).toISOString().slice(0, 16).replace('T', ' ');
 }
 
 export function byName(students: Gradebook['students']): Gradebook['students'] {

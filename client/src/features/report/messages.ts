@@ -43,6 +43,11 @@ export const t = defineMessages({
   'gradebook.question': 'Question {number}: {text}',
   'gradebook.questionWithNotes': 'Question {number} ({notes}): {text}',
   'gradebook.superseded': 'earlier attempt, not counted',
+  'gradebook.notCounted': 'not counted',
+  'gradebook.here': 'Here: {time}',
+  'gradebook.hereUndated': 'Here',
+  'gradebook.check': 'Check',
+  'gradebook.total': 'Total',
   questionsFailed: 'Couldn’t load the questions. Check the connection and try again.',
   namesFailed:
     'Couldn’t load the recording, so operations have no names. Check the connection and try again.',

@@ -3,7 +3,6 @@ import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { ClassroomState } from '../classroom-state.ts';
 import type { GoalSeats } from './meeting.ts';
-import { memberSetOf } from './member-set.ts';
 
 export type SeatsByCluster = GoalSeats[string];
 type Attendance = Pick<ClassroomState, 'meetings' | 'earlierGoals'>;
@@ -12,12 +11,6 @@ type Attendance = Pick<ClassroomState, 'meetings' | 'earlierGoals'>;
 export function seatsOfGoal({ meetings, earlierGoals }: Attendance, index: number): SeatsByCluster[] {
   const all = [earlierGoals, ...meetings.map(({ goals }) => goals)];
   return all.map((goals) => goals[index]).filter((seats) => seats !== undefined);
-}
-
-/** A cluster's result belongs to the last meeting in which the goal was open there, and to those who then sat in it. */
-export function sharesResult(state: Attendance, index: number, cluster: string, person: PersonId): boolean {
-  const people = seatsOfGoal(state, index).findLast((seats) => cluster in seats)?.[cluster];
-  return people !== undefined && memberSetOf(people).has(person);
 }
 
 /** The indexes of the goals that have been set, but are in no meeting yet. */

@@ -7,7 +7,7 @@ import type { StoredClassroom } from '../../state/stored-classroom.ts';
 
 /** What a story is made from. */
 export type StorySources = {
-  readonly stored: Pick<StoredClassroom, 'history' | 'questions' | 'roster'>;
+  readonly stored: Pick<StoredClassroom, 'history' | 'questions' | 'roster' | 'meetings' | 'marking'>;
   readonly isOver: boolean;
   readonly runOf: (recording: string) => RunSource;
 };

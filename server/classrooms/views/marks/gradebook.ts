@@ -1,69 +1,88 @@
 import { failInvariant } from '#shared/base/assert.ts';
 import { answerOf } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
-import type { Gradebook, GradebookScope, StudentRecord } from '#shared/wire/gradebook.ts';
-import type { PersonId } from '#server/clusters/seats/connection.ts';
-import type { Roster } from '../../state/roster.ts';
-import { partOfQuestion, sourceTitleOf } from '../class-parts.ts';
-import { combineRows, groupRows, rankedMark, type RankedMark, type Row } from './combine-rows.ts';
-import { coverageOf, type Coverage } from './gradebook-scope.ts';
-import { countedAttempt, hasAnswered, isGraded, markOf, type Attempt } from './marks.ts';
-import type { ActTimes, MarkSources } from './occasions.ts';
+import type { Gradebook, Mark, StudentRecord } from '#shared/wire/gradebook.ts';
+import { ATTENDANCE, earnsPoint, type PointRule } from '#shared/wire/marks.ts';
+import { isKeyShown } from '../../state/marks/answer-key.ts';
+import { cellOf, type Result } from '../../state/marks/cells.ts';
+import type { Column } from '../../state/marks/columns.ts';
+import { studentRowsOf } from '../../state/marks/rows.ts';
+import { marksTable, type MarkSources, type TableScope } from './marks-table.ts';
+import { lessonTitleOf, rowView } from './table-view.ts';
 
-/** `attempts`: those that the column stands for. The last graded attempt at a question stands for all of them. */
-export type Column = Attempt & { readonly attempts: readonly Attempt[]; readonly isSuperseded: boolean };
+/** Whether the gradebook has marks for a column: the class saw its right answer, or it counts and has one. */
+export function isGraded({ asked, isCounted, hasKey }: Column): boolean {
+  return (isKeyShown(asked) && asked.repeats === undefined) || (isCounted && hasKey);
+}
 
-/** A row for each student who is in the class, or who left it with marks. No mark is carried into a scope from outside. */
-export function gradebookOf(
-  stored: MarkSources,
-  scope: GradebookScope = {},
-  actTimes: ActTimes = new Map(),
-): Gradebook {
-  const { roster, history } = stored;
-  const everybody = roster.withFormer;
-  const { questions, parts } = coverageOf(stored, scope, actTimes);
-  const columns = markedColumns(questions, roster);
-  const polls = questions
-    .filter((attempts) => !attempts.some((attempt) => hasMarks(attempt, roster)))
-    .flatMap((attempts) => attempts.slice(-1).map((last) => ({ ...last, attempts })))
-    .filter(({ asked }) => asked.role === null && asked.question.goal === undefined)
-    .sort(byNumber);
-  const rows = everybody.map((person) => {
-    const row = rowOf(person, columns, roster);
-    const unmarked = [...columns.filter((_, i) => row.marks[i] === null), ...polls]
-      .filter(({ attempts }) => attempts.some((attempt) => hasAnswered(attempt, person)))
+/** The table as `GET /gradebook` sends it, which has both votes of each cell. */
+export function gradebookOf(stored: MarkSources, scope: TableScope = {}): Gradebook {
+  const table = marksTable(stored, stored.marking.current, scope);
+  const { counts, timetable } = table;
+  const columns = table.columns.toSorted((a, b) => a.number - b.number);
+  const graded = columns.filter(isGraded);
+  const polls = columns.filter((column) => !isGraded(column) && (column.isCounted || isPoll(column)));
+  const listed = [...graded, ...polls];
+  const students = table.rows.map((row): Gradebook['students'][number] => {
+    const { name, studentId, total, attendance, checks } = rowView(row, table, stored);
+    const marks = graded.map((column) => markOf(column, column.results[row.index] ?? null, counts));
+    const unmarked = listed
+      .filter(({ results }, i) => results[row.index] && !marks[i])
       .map(({ number }) => number);
-    const tookPart = parts.flatMap(({ part, people }) => (people.has(person) ? part.id : []));
-    return { ...row, unmarked, tookPart };
+    const tookPart = timetable.parts.filter(({ rows }) => rows.has(row.index)).map(({ part }) => part.id);
+    return {
+      name,
+      ...(studentId !== undefined && { studentId }),
+      marks,
+      total,
+      attended: [...attendance].map((one) => one === ATTENDANCE.present),
+      ...(unmarked.length > 0 && { unmarked }),
+      ...(tookPart.length > 0 && { tookPart }),
+      ...(checks.length > 0 && { needsCheck: true }),
+    };
   });
   return {
-    questions: columns.map(({ number, asked, isSuperseded }) => {
-      const lesson = history.lessonOf(asked.role?.act);
-      return {
-        number,
-        lesson: lesson && sourceTitleOf(lesson),
-        part: partOfQuestion(asked, history.all).id,
-        text: history.sourceTextOf(asked),
-        ...(asked.question.goal !== undefined && { isGoal: true }),
-        ...(isSuperseded ? { isSuperseded } : {}),
-      };
+    counts,
+    meetings: timetable.meetings.map(({ began }) => began),
+    questions: graded.map((column) => ({
+      number: column.number,
+      lesson: lessonTitleOf(column, stored),
+      part: column.part,
+      text: stored.history.sourceTextOf(column.asked),
+      isCounted: column.isCounted,
+      vote: column.vote,
+      ...(column.asked.question.goal !== undefined && { isGoal: true }),
+      ...(column.repeatedBy !== null && { isSuperseded: true }),
+    })),
+    ...(polls.length > 0 && {
+      polls: polls.map(({ number, asked, isCounted }) => ({ number, text: asked.question.text, isCounted })),
     }),
-    ...(polls.length === 0
-      ? {}
-      : { polls: polls.map(({ number, asked }) => ({ number, text: asked.question.text })) }),
-    ...(parts.length === 0 ? {} : { parts: parts.map(({ part }) => part) }),
-    students: combineRows(rows),
+    ...(timetable.parts.length > 0 && { parts: timetable.parts.map(({ part }) => part) }),
+    students,
+  };
+}
+
+function isPoll({ asked, repeatedBy }: Column): boolean {
+  const { role, question, repeats } = asked;
+  const isVote = role === null && question.goal === undefined && question.topic?.kind !== 'what-if';
+  return isVote && repeats === undefined && repeatedBy === null;
+}
+
+function markOf(column: Column, result: Result | null, counts: PointRule): Mark | null {
+  if (result === null || result.last.isRight === null) return null;
+  const { first, attempt } = result;
+  const isBeforeDiscussion = first.vote !== null && first.round === 0;
+  return {
+    first: isBeforeDiscussion ? first.isRight : null,
+    final: result.last.isRight,
+    hasPoint: column.isCounted && earnsPoint(cellOf(column, result), counts),
+    ...(attempt.number !== column.number && { carriedFrom: attempt.number }),
   };
 }
 
 /** One record for each time that somebody joined, so that erasing one leaves others with the same ID alone. */
-export function studentRecordsOf(stored: MarkSources): StudentRecord[] {
-  const { roster, questions } = stored;
-  const columns = markedColumns(coverageOf(stored, {}, new Map()).questions, roster);
-  const groups = groupRows(
-    roster.withFormer.map((person) => ({ person, ...rowOf(person, columns, roster) })),
-  );
-  const rows = new Map(groups.flatMap((group, row) => group.map(({ person }) => [person, row] as const)));
+export function studentRecordsOf({ roster, questions, marking }: MarkSources): StudentRecord[] {
+  const { byRecord } = studentRowsOf(roster, marking.current);
   return roster.withFormer.map((person) => {
     const seat = roster.placeOf(person);
     return {
@@ -72,45 +91,8 @@ export function studentRecordsOf(stored: MarkSources): StudentRecord[] {
       answers: questions.current.asked.filter((asked) => answerOf(votedQuestion(asked), person) !== null)
         .length,
       hasLeft: !roster.has(person),
-      row: rows.get(person) ?? failInvariant('every record is in a row'),
+      row: byRecord.get(person)?.index ?? failInvariant('every record is in a row'),
       ...(seat !== null && { seat: { cluster: seat.cluster, node: seat.node } }),
     };
   });
-}
-
-/** The gradebook's columns, in the order in which their questions were asked. */
-export function markedColumns(questions: Coverage['questions'], roster: Roster): Column[] {
-  return questions.flatMap((attempts) => columnsOf(attempts, roster)).sort(byNumber);
-}
-
-/** The marks of one browser, before the rows of a student who joined several times are combined. */
-export function rowOf(person: PersonId, columns: readonly Column[], roster: Roster): Row {
-  return { ...roster.claimOf(person), marks: columns.map((column) => markIn(column, person, roster)) };
-}
-
-function hasMarks(attempt: Attempt, roster: Roster): boolean {
-  return isGraded(attempt) && roster.withFormer.some((person) => markOf(attempt, person, roster) !== null);
-}
-
-function byNumber(a: Attempt, b: Attempt): number {
-  return a.number - b.number;
-}
-
-function columnsOf(attempts: readonly Attempt[], roster: Roster): Column[] {
-  const graded = attempts.filter((attempt) => hasMarks(attempt, roster));
-  return graded.map((attempt) => {
-    const isSuperseded = attempt !== graded.at(-1);
-    return { ...attempt, attempts: isSuperseded ? [attempt] : attempts, isSuperseded };
-  });
-}
-
-function markIn(column: Column, person: PersonId, roster: Roster): RankedMark | null {
-  const counted = countedAttempt(
-    column.attempts.filter(({ asked }) => asked.is !== 'open'),
-    person,
-    roster,
-  );
-  if (counted === undefined) return null;
-  const carried = counted.number === column.number ? {} : { carriedFrom: counted.number };
-  return rankedMark({ ...counted.mark, ...carried }, counted, person);
 }

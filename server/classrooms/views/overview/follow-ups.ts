@@ -4,16 +4,15 @@ import { COPIES, designOf } from '#shared/teaching/exercises/quorum-sets.ts';
 import type { ExerciseSpec } from '#shared/teaching/exercises/specs.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
-import { answerOf } from '#shared/teaching/questions/question-results.ts';
 import { repetitionOf } from '#shared/teaching/questions/repeats.ts';
 import type { UnsafeDesigns } from '#shared/wire/class-overview.ts';
 import type { QuizCue } from '#shared/wire/quiz-cues.ts';
 import type { ActHistory } from '../../state/act-history.ts';
-import type { StoredClassroom } from '../../state/stored-classroom.ts';
-import type { NumberedQuestion } from '../marks/repeated-questions.ts';
+import type { FilledColumn } from '../marks/marks-table.ts';
+import { ownResultsOf } from '../marks/table-view.ts';
 
 /** How a class can try a missed question once more. Null if it cannot. */
-export function followUpOf({ number, asked }: NumberedQuestion, history: ActHistory): QuizCue | null {
+export function followUpOf({ number, asked }: FilledColumn, history: ActHistory): QuizCue | null {
   const practiceCase = asked.practice?.practiceCase;
   if (practiceCase !== undefined)
     return { kind: 'ask-case', skill: practiceCase.skill, level: practiceCase.level };
@@ -22,14 +21,14 @@ export function followUpOf({ number, asked }: NumberedQuestion, history: ActHist
 }
 
 /** Designs earn no marks, so they are counted here, once for each student. Null unless most are unsafe. */
-export function unsafeDesignsOf({ questions, history, roster }: StoredClassroom): UnsafeDesigns | null {
-  const asked = questions.current.asked.findLast(
-    (one) => one.is !== 'open' && exerciseKindOf(one, history) === 'quorum-design',
+export function unsafeDesignsOf(columns: readonly FilledColumn[], history: ActHistory): UnsafeDesigns | null {
+  const column = columns.findLast(
+    ({ asked }) => asked.is !== 'open' && exerciseKindOf(asked, history) === 'quorum-design',
   );
-  if (asked?.exercise === undefined) return null;
-  const { sizes } = asked.exercise;
-  const designs = roster.people
-    .flatMap((records) => records.flatMap((person) => answerOf(asked, person) ?? []).slice(-1))
+  if (column?.asked.exercise === undefined) return null;
+  const { sizes } = column.asked.exercise;
+  const designs = ownResultsOf(column)
+    .flatMap(({ last }) => last.vote ?? [])
     .map((vote) => designOf(decodeAnswer(vote, sizes)));
   const unsafe = designs.filter(({ written, reads }) => written.length + reads <= COPIES.length).length;
   if (2 * unsafe <= designs.length) return null;

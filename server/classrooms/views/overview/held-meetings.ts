@@ -2,8 +2,9 @@ import { meetingWithPart } from '#shared/lessons/meetings.ts';
 import type { HeldMeeting } from '#shared/wire/class-overview.ts';
 import type { Act } from '../../state/classroom-state.ts';
 import { hasHadReveal, lessonOrRoundOf } from '../given-parts.ts';
-import type { Coverage } from '../marks/gradebook-scope.ts';
-import type { ActTimes, MarkSources, Occasion } from '../marks/occasions.ts';
+import type { MarkSources, Table } from '../marks/marks-table.ts';
+import type { ActTimes, Occasion } from '../marks/occasions.ts';
+import { rowsIn } from '../marks/timetable.ts';
 
 /** Students answered or played in an act. `at`: when the meeting began. */
 type Activity = Pick<Occasion, 'at' | 'people'> & { readonly act: Act | undefined };
@@ -20,8 +21,8 @@ type Entry = Pick<Occasion, 'at'> & {
 
 /** A class's meetings, each with the number of people who were there. */
 export function heldMeetings(
-  { history, meetings, roster }: MarkSources,
-  { occasions, meetingStartOf }: Coverage,
+  { history, meetings }: MarkSources,
+  { timetable: { occasions, meetingStartOf }, students }: Table,
   actTimes: ActTimes,
 ): HeldMeeting[] {
   const activities = [
@@ -32,11 +33,10 @@ export function heldMeetings(
     ),
   ].map((activity) => ({ ...activity, at: activity.at === null ? null : meetingStartOf(activity.at) }));
   const actStarts = new Map([...actTimes].map(([recording, at]) => [recording, meetingStartOf(at)]));
-  return periodsOf(history.all, activities, actStarts).map(({ occasions: own, ...meeting }) => {
-    const there = new Set(own.flatMap(({ people }) => people));
-    const students = roster.people.filter((records) => records.some((person) => there.has(person))).length;
-    return { ...meeting, students };
-  });
+  return periodsOf(history.all, activities, actStarts).map(({ occasions: own, ...meeting }) => ({
+    ...meeting,
+    students: rowsIn(own, students).size,
+  }));
 }
 
 /**

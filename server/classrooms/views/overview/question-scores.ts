@@ -6,35 +6,32 @@ import { allGrades } from '#shared/teaching/questions/question-results.ts';
 import type { MissedQuestion, QuestionScore } from '#shared/wire/class-overview.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { ActHistory } from '../../state/act-history.ts';
-import type { Roster } from '../../state/roster.ts';
-import type { RankedMark } from '../marks/combine-rows.ts';
-import type { Column } from '../marks/gradebook.ts';
-import { markOf } from '../marks/marks.ts';
+import { isKeyShown } from '../../state/marks/answer-key.ts';
+import type { Result } from '../../state/marks/cells.ts';
+import type { Answer } from '../../state/marks/question-answers.ts';
+import { isGraded } from '../marks/gradebook.ts';
+import type { FilledColumn } from '../marks/marks-table.ts';
+import { ownResultsOf } from '../marks/table-view.ts';
 import { followUpOf } from './follow-ups.ts';
-
-/** A column of the gradebook, with the marks of all students who have one in it. */
-export type FilledColumn = Column & { readonly marks: readonly RankedMark[] };
 
 const MISSED_MAX = 3;
 /** A question that at least this share got right needs no second look. */
 const NEARLY_EVERYBODY = 0.85;
 
 /** Marks that were carried over from an earlier attempt count there. */
-export function scoreOf({ number, asked, marks }: FilledColumn): QuestionScore {
-  const isGoal = asked.question.goal !== undefined;
-  const results = marks
-    .filter(({ mark }) => mark.carriedFrom === undefined)
-    .flatMap(({ mark }) => (isGoal ? mark.final : (mark.first ?? [])));
-  return { number, isGoal, answered: results.length, right: results.filter(Boolean).length };
+export function scoreOf(column: FilledColumn): QuestionScore {
+  const isGoal = column.asked.question.goal !== undefined;
+  const results = ownResultsOf(column);
+  const answers = isGoal ? results.map(({ last }) => last) : firstVotesIn(results);
+  const right = answers.filter(({ isRight }) => isRight).length;
+  return { number: column.number, isGoal, answered: answers.length, right };
 }
 
-/** Of the students who were there, how many sat in a cluster that reached a goal, on any of their devices. */
-export function goalScoreOf(column: Column, roster: Roster): QuestionScore {
-  const results = roster.people
-    .map((records) => records.flatMap((person) => markOf(column, person, roster) ?? []))
-    .filter((marks) => marks.length > 0);
-  const right = results.filter((marks) => marks.some(({ final }) => final)).length;
-  return { number: column.number, isGoal: true, answered: results.length, right };
+/** The marked answers that were given before any discussion. */
+function firstVotesIn(results: FilledColumn['results']): Answer[] {
+  const isMarkedFirstVote = (result: Result | null): result is Result =>
+    result !== null && result.first.round === 0 && result.first.isRight !== null;
+  return results.filter(isMarkedFirstVote).map(({ first }) => first);
 }
 
 /** The questions that most students got wrong at first. Of a repeated one, only the marks that count are used. */
@@ -44,23 +41,32 @@ export function mostMissed(
   history: ActHistory,
 ): MissedQuestion[] {
   return columns
-    .filter(({ isSuperseded, asked }) => !isSuperseded && asked.question.goal === undefined)
+    .filter((column) => isGraded(column) && column.isCounted && column.asked.question.goal === undefined)
     .flatMap((column) => {
       const question = questions.find(({ number }) => number === column.number);
       const missed = question === undefined ? null : missedIn(column, question);
       if (missed === null) return [];
       const followUp = followUpOf(column, history);
-      return { ...missed, ...(followUp !== null && { followUp }) };
+      const again = againOf(column, columns);
+      return { ...missed, ...(followUp !== null && { followUp }), ...(again !== null && { again }) };
     })
     .sort((a, b) => b.answered - b.right - (a.answered - a.right) || a.right - b.right)
     .slice(0, MISSED_MAX);
 }
 
-function missedIn({ asked, marks }: FilledColumn, question: PastQuestion): MissedQuestion | null {
-  const answered = marks.filter(({ mark }) => mark.first !== null);
-  const wrong = answered.filter(({ mark }) => mark.first === false);
+/** How the class did the last time that the teacher asked a question again. */
+function againOf({ number }: FilledColumn, columns: readonly FilledColumn[]): MissedQuestion['again'] | null {
+  const again = columns.findLast(({ asked }) => asked.repeats === number - 1 && isKeyShown(asked));
+  if (again === undefined) return null;
+  const { answered, right } = scoreOf(again);
+  return { answered, right };
+}
+
+function missedIn({ asked, results }: FilledColumn, question: PastQuestion): MissedQuestion | null {
+  const answered = firstVotesIn(results);
+  const wrong = answered.filter(({ isRight }) => isRight === false);
   const right = answered.length - wrong.length;
-  const byAnswer = groupBy(wrong, ({ firstVote = 0 }) => answerIn(asked, firstVote));
+  const byAnswer = groupBy(wrong, ({ vote }) => answerIn(asked, vote ?? 0));
   const [commonest] = [...byAnswer].sort(([a, ofA], [b, ofB]) => ofB.length - ofA.length || a - b);
   if (commonest === undefined || right >= answered.length * NEARLY_EVERYBODY) return null;
   const [answer, { length: count }] = commonest;

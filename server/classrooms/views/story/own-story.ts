@@ -15,6 +15,7 @@ import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { NodeAddress } from '../../state/classroom-state.ts';
 import type { OwnParts, StorySources } from '../../teaching/round/act-story.ts';
 import { storyOf } from '../../teaching/round/boards.ts';
+import { ownMarksOf } from '../marks/row-views.ts';
 import { pastQuestions } from '../past-questions.ts';
 
 /** `runs`: what is known about each of their `replayedPlaces`, by recording. */
@@ -51,6 +52,7 @@ export class OwnStories {
       name: stored.roster.nameOf(person) ?? '',
       painter: person,
       questions: pastQuestions(stored, { is: 'student', person }),
+      marks: ownMarksOf(stored, person),
       questionsBefore: stored.roster.questionsBefore(person),
       parts,
       classSize: stored.roster.size,

@@ -3,7 +3,7 @@ import { findSetup } from '#shared/boards/setups.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { topicOf } from '#shared/teaching/guidance/topic.ts';
 import { CASES_PART_ID, type ClassPart } from '#shared/wire/gradebook.ts';
-import type { Act, ActLesson } from '../state/classroom-state.ts';
+import type { Act, ActLesson } from './classroom-state.ts';
 
 /** A lesson or a round, however often it was given, or the teacher's own questions. */
 export type Part = Omit<ClassPart, 'times' | 'meetings'>;

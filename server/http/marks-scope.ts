@@ -1,21 +1,23 @@
-import { SCOPE_TIMES, type Gradebook, type GradebookScope } from '#shared/wire/gradebook.ts';
+import { SCOPE_TIMES, type GradebookScope } from '#shared/wire/gradebook.ts';
 import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
-import { gradebookOf } from '#server/classrooms/views/marks/gradebook.ts';
+import type { TableScope } from '#server/classrooms/views/marks/marks-table.ts';
 import type { ActTimes } from '#server/classrooms/views/marks/occasions.ts';
 import type { HeaderCache } from './header-cache.ts';
 
 /** A day means something else in each time zone, so the caller names instants. */
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** Answers that an older release stored have no time, and get that of their act's recording. */
-export async function datedGradebook(
+/** Which of a class's marks a request asks for. */
+export async function scopeOf(
   stored: StoredClassroom,
   headers: HeaderCache,
-  scope: GradebookScope = {},
-): Promise<Gradebook> {
-  return gradebookOf(stored, scope, await actTimesOf(stored, headers));
+  query: URLSearchParams,
+): Promise<{ scope: TableScope; warnings: string[] }> {
+  const { scope, warnings } = scopeIn(query);
+  return { scope: { ...scope, actTimes: await actTimesOf(stored, headers) }, warnings };
 }
 
+/** Answers that an older release stored have no time, and get that of their act's recording. */
 export async function actTimesOf(stored: StoredClassroom, headers: HeaderCache): Promise<ActTimes> {
   const actTimes = new Map<string, number>();
   for (const {
@@ -27,8 +29,8 @@ export async function actTimesOf(stored: StoredClassroom, headers: HeaderCache):
   return actTimes;
 }
 
-/** A malformed time is ignored with a warning, because this route has always accepted any query. */
-export function scopeIn(query: URLSearchParams): { scope: GradebookScope; warnings: string[] } {
+/** A malformed time is ignored with a warning, because the gradebook has always accepted any query. */
+function scopeIn(query: URLSearchParams): { scope: GradebookScope; warnings: string[] } {
   const scope = {
     from: instantOf(query.get('from')),
     until: instantOf(query.get('until')),

@@ -1,0 +1,39 @@
+import type { CountedVote, MarkingPatch } from '#shared/wire/marks.ts';
+import type { ClassroomFile } from '../classroom-file.ts';
+import { applyPatch, MarkingError } from './corrections.ts';
+import { countedVoteOf, DEFAULT_MARKING, type Marking } from './marking.ts';
+
+/** What earns a point in one class, and what its teacher has corrected. */
+export class ClassMarking {
+  readonly #file: ClassroomFile;
+
+  constructor(file: ClassroomFile) {
+    this.#file = file;
+  }
+
+  get current(): Marking {
+    return this.#file.state.marking ?? DEFAULT_MARKING;
+  }
+
+  /** `number`: the question's, from 1. */
+  voteOf(number: number): CountedVote {
+    return countedVoteOf(this.current, number);
+  }
+
+  /** The patch is checked inside the write queue, against the state that it changes. Throws MarkingError and StoreError. */
+  async correct(patch: MarkingPatch): Promise<void> {
+    const refusals: MarkingError[] = [];
+    await this.#file.append((state) => {
+      try {
+        return { ...state, marking: applyPatch(state, patch) };
+      } catch (error) {
+        // An error that left the queue would also fail the votes that share this write.
+        if (!(error instanceof MarkingError)) throw error;
+        refusals.push(error);
+        return state;
+      }
+    });
+    const [refusal] = refusals;
+    if (refusal !== undefined) throw refusal;
+  }
+}

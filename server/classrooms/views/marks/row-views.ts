@@ -1,0 +1,130 @@
+import { inScope } from '#shared/text/scope.ts';
+import {
+  CELL,
+  earnsPoint,
+  type OwnMarks,
+  type RowAnswer,
+  type RowDetails,
+  type RowRecord,
+} from '#shared/wire/marks.ts';
+import type { PersonId } from '#server/clusters/seats/connection.ts';
+import { isKeyShown, rightAnswersOf } from '../../state/marks/answer-key.ts';
+import { cellOf, resultOf, type Result } from '../../state/marks/cells.ts';
+import { attemptsOf, columnsOf, type Attempt, type Column } from '../../state/marks/columns.ts';
+import { identityChecksOf, recordsSeenBy, studentRowsOf } from '../../state/marks/rows.ts';
+import { rightTexts, voteText } from './answer-texts.ts';
+import { marksTable, type FilledRow, type MarkSources, type TableScope } from './marks-table.ts';
+import { rowView } from './table-view.ts';
+
+/** The answers of the row that has this record, for the teacher. Null if there is no such record. */
+export function rowDetailsOf(
+  stored: MarkSources,
+  person: PersonId,
+  scope: TableScope = {},
+): RowDetails | null {
+  const table = marksTable(stored, stored.marking.current, scope);
+  const row = table.rows.find(({ records }) => records.includes(person));
+  if (row === undefined) return null;
+  return {
+    row: rowView(row, table, stored),
+    records: row.records.map((record) => recordView(record, row, stored)),
+    answers: table.columns.map((column) => answerView(column, column.results[row.index] ?? null, stored)),
+  };
+}
+
+function recordView(person: PersonId, row: FilledRow, stored: MarkSources): RowRecord {
+  const lowers = row.lowered.filter(({ record }) => record === person).map(({ number }) => number);
+  const correction = correctionOf(person, row, stored);
+  return {
+    person,
+    ...stored.roster.identityOf(person),
+    ...(correction !== null && { correction }),
+    seesRow: row.trusted.includes(person),
+    checks: [
+      ...identityChecksOf(person, row, stored.roster),
+      ...(lowers.length > 0 ? ['answer' as const] : []),
+    ],
+    lowers,
+  };
+}
+
+function correctionOf(
+  person: PersonId,
+  row: FilledRow,
+  { marking, roster }: MarkSources,
+): NonNullable<RowRecord['correction']> | null {
+  const target = marking.current.rows[person];
+  if (target === undefined) return null;
+  if (target === person) return 'separated';
+  const isSameStudent = roster.people.some((group) => group.includes(person) && group.includes(row.person));
+  return isSameStudent ? 'confirmed' : 'combined';
+}
+
+function answerView(column: Column, result: Result | null, { history }: MarkSources): RowAnswer {
+  const attempt = result?.attempt ?? column;
+  const textOf = (vote: number | null = null): string | null =>
+    vote === null ? null : voteText(attempt, vote);
+  return inScope(history.textScopeOf(attempt.asked.role?.act), () => ({
+    number: column.number,
+    cell: cellOf(column, result),
+    first: textOf(result?.first.vote),
+    last: textOf(result?.last.vote),
+    right: rightTexts(attempt),
+    ...(attempt.number !== column.number && { carriedFrom: attempt.number }),
+  }));
+}
+
+/** A class's columns, and the records whose answers one device may read. It computes nobody else's row. */
+export function ownRowOf(
+  stored: MarkSources,
+  person: PersonId | null,
+): { readonly columns: Column[]; readonly seen: readonly PersonId[]; readonly unseen: readonly PersonId[] } {
+  const marking = stored.marking.current;
+  const columns = columnsOf(attemptsOf(stored, marking), marking.counts);
+  const row = studentRowsOf(stored.roster, marking).byRecord.get(person ?? '');
+  if (person === null || row === undefined) return { columns, seen: [], unseen: [] };
+  const seen = recordsSeenBy(person, row);
+  return { columns, seen, unseen: row.records.filter((record) => !seen.includes(record)) };
+}
+
+/** A mark gives the key away. Under "any answer" a question counts as soon as its vote closes, even before a second vote. */
+export function mayShowMark({ asked, correction, hasKey, exclusion }: Attempt): boolean {
+  return isKeyShown(asked) || (correction.isCounted === true && hasKey && exclusion !== 'open');
+}
+
+/** A key that the teacher has supplied for a question without one changes nothing that the class saw. */
+function correctedFieldsOf({ asked, correction }: Column): OwnMarks['answers'][number]['corrected'] {
+  const fields = (['isCounted', 'right', 'vote'] as const).filter((field) => field in correction);
+  return rightAnswersOf(asked).length > 0 ? fields : fields.filter((field) => field !== 'right');
+}
+
+/** A student's row as one of their devices sees it. */
+export function ownMarksOf(stored: MarkSources, person: PersonId): OwnMarks {
+  const { counts } = stored.marking.current;
+  const { columns, seen, unseen } = ownRowOf(stored, person);
+  const answers = columns
+    .filter((column) => column.isCounted || mayShowMark(column))
+    .map((column): OwnMarks['answers'][number] => {
+      const { asked, isCounted } = column;
+      const result = resultOf(column, seen);
+      const attempt = result?.attempt ?? column;
+      const answer = answerView(column, result, stored);
+      const withoutMark = { cell: result === null ? CELL.empty : CELL.answered, right: [] };
+      return {
+        ...answer,
+        ...(!mayShowMark(attempt) && withoutMark),
+        text: asked.practice?.statement ?? asked.question.text,
+        isCounted,
+        hasPoint: isCounted && earnsPoint(answer.cell, counts),
+        vote: attempt.vote,
+        corrected: correctedFieldsOf(column),
+      };
+    });
+  return {
+    counts,
+    total: answers.filter(({ hasPoint }) => hasPoint).length,
+    outOf: answers.filter(({ isCounted }) => isCounted).length,
+    isPartial: unseen.length > 0 && columns.some((column) => resultOf(column, unseen) !== null),
+    answers,
+  };
+}

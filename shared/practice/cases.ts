@@ -77,6 +77,14 @@ export function isRightAnswer(practiceCase: PracticeCase, answer: Answer): boole
   return isSameAnswer(answer, keyOf(practiceCase));
 }
 
+/** The names of the misconceptions that get a case wrong. */
+export function trapsOf(practiceCase: PracticeCase): string[] {
+  const key = keyOf(practiceCase);
+  return SKILLS[practiceCase.skill].misconceptions
+    .filter((misconception) => !isSameAnswer(misconception.answer(practiceCase.case), key))
+    .map(({ name }) => name);
+}
+
 /** Null for a skill that does not play on the engine. */
 export function demonstrationOf({ skill, case: given }: PracticeCase, item: Item): Demonstration | null {
   return SKILLS[skill].demonstrate?.(given, item) ?? null;

@@ -1,3 +1,4 @@
+import { joinSentences } from '#shared/text/lists.ts';
 import { isSameAnswer, type PracticeCase } from './cases.ts';
 import { elementAt } from './lists.ts';
 import type { Answer, Explanation, Item } from './skill.ts';
@@ -26,4 +27,18 @@ export function leadingItem({ skill: id, level, case: given }: PracticeCase, ans
 export function explainItem({ skill: id, case: given }: PracticeCase, item: Item): Explanation {
   const skill = SKILLS[id];
   return skill.explain(given, skill.reason(given, item));
+}
+
+/** Paragraphs that explain the whole key, for a teacher. */
+export function explainKey(practiceCase: PracticeCase): readonly string[] {
+  const { skill: id, case: given } = practiceCase;
+  const skill = SKILLS[id];
+  const items = skill.form === 'set' ? skill.items(given) : skill.key(given);
+  return (
+    skill.explainTogether?.(given) ??
+    items.map((item) => {
+      const { headline, detail } = explainItem(practiceCase, item);
+      return joinSentences(headline, detail);
+    })
+  );
 }

@@ -17,6 +17,8 @@ export type Answer = readonly Item[];
 export type Question = {
   /** The rule by which the case is decided. */
   readonly rule: readonly MessagePart[];
+  /** Replaces a `rule` that speaks of the picture, where the figure is given as a table. */
+  readonly ruleWithoutPicture?: readonly MessagePart[];
   /** What the answer must achieve, where the question would be too long with it. */
   readonly goal?: string;
   readonly text: string;
@@ -66,11 +68,15 @@ export type Skill<Case = unknown, Reason = unknown> = {
   draw(random: Random, level: Level): Case | null;
   /** Equal for cases that a learner would take for the same, such as those that differ only in colours. */
   shape(given: Case): Json;
+  /** For a skill that asks in several ways, or by several rules: which one this case has. */
+  variant?(given: Case): string;
   items(given: Case): readonly Item[];
   key(given: Case): Answer;
   reason(given: Case, item: Item): Reason;
   pose(given: Case): Question;
   explain(given: Case, reason: Reason): Explanation;
+  /** Paragraphs that explain all items of a set. Null, or left out, if explaining each in turn repeats no reason. */
+  explainTogether?(given: Case): readonly string[] | null;
   /** The worked example that helps with a case. */
   example(given: Case): Example<Case>;
   /** Shows on the engine what happens to an item. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { drawCase } from '#shared/practice/cases.ts';
-import { explainItem } from '#shared/practice/feedback.ts';
-import type { Level } from '#shared/practice/levels.ts';
-import type { SkillId } from '#shared/practice/skill-ids.ts';
+import { explainItem, explainKey } from '#shared/practice/feedback.ts';
+import { LEVELS, type Level } from '#shared/practice/levels.ts';
+import { SKILL_IDS, type SkillId } from '#shared/practice/skill-ids.ts';
 import type { Item } from '#shared/practice/skill.ts';
 import { SKILLS } from '#shared/practice/skills.ts';
 
@@ -93,6 +93,48 @@ test('election names who votes and who refuses', () => {
   expect(sentence('election', exampleAt('election', 1), 'n5')).toBe(
     'n5 would not win. It gets only its own vote, and needs 3. The logs of n1, n2, and n3 end in a later term. The log of n4 ends in the same term, and is longer.',
   );
+});
+
+test('a whole key gives a reason once for all the items that it decides', () => {
+  const reasons = (skill: SkillId, given: unknown) => explainKey({ skill, level: 1, case: given });
+  expect(reasons('who-can-write', exampleAt('who-can-write', 1))).toEqual([
+    'A majority of 5 is 3. n2 is down, so it takes no write and counts for no other node.',
+    'n1 cannot confirm a write: its side has only 1 running copy.',
+    'n3, n4, and n5 can confirm a write: their side has 3 running copies.',
+  ]);
+  expect(
+    reasons('who-can-write', {
+      sides: [
+        ['n1', 'n2'],
+        ['n3', 'n4'],
+        ['n5', 'n6'],
+      ],
+      down: ['n3', 'n4'],
+      w: 2,
+      rule: 'w',
+    }),
+  ).toEqual([
+    'A write needs 2. W is no majority here, so more than one side can confirm writes. n3 and n4 are down, so they take no writes and count for no other node.',
+    'n1 and n2 can confirm a write: their side has 2 running copies.',
+    'n5 and n6 can confirm a write: their side has 2 running copies.',
+  ]);
+  const logs = { n1: [1, 2], n2: [1], n3: [1, 2], n4: [1], n5: [1] };
+  expect(reasons('election', { logs, down: ['n5'] })).toEqual([
+    'n1 and n3 would each win. Each gets 4 votes, from n1, n2, n3, and n4, and needs 3.',
+    'n2 and n4 would not win. Each gets 2 votes, from n2 and n4, and needs 3. The logs of n1 and n3 end in a later term.',
+    'n5 is down, so it can neither stand nor vote.',
+  ]);
+  expect(reasons('cart', exampleAt('cart', 1))).toEqual([
+    'n1 made the last change, so its whole cart wins. That cart has milk.',
+  ]);
+});
+
+test.each(SKILL_IDS)('%s has no paragraph twice in a whole key', (skill) => {
+  for (let seed = 0; seed < 20; seed++) {
+    const reasons = explainKey(drawCase(skill, LEVELS[seed % LEVELS.length], seed));
+    expect(reasons).toEqual([...new Set(reasons)]);
+    expect(reasons.join(' ')).toMatch(/^(?!.*(?:undefined|NaN))./);
+  }
 });
 
 test.each([

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { Script, ScriptStep } from '#shared/simulate/script.ts';
+import { formatList } from '#shared/text/lists.ts';
 import type { EditsFigure } from '../../figure.ts';
 import type { Level } from '../../levels.ts';
 import { elementAt, isDistinct, range } from '../../lists.ts';
@@ -241,6 +242,7 @@ export const cart: Skill<CartCase, CartReason> = {
       edits.findIndex((edit) => edit.item === item),
     ]),
   ],
+  variant: ({ rule }) => rule,
   items: () => GROCERIES,
   key,
   reason: (given, item) => reasonFor(given, String(item)),
@@ -260,6 +262,12 @@ export const cart: Skill<CartCase, CartReason> = {
       detail: t(`reason.${kind}`, facts),
       figure: figureOf(given, (edit) => edit.item === item || edit === decidingEdit),
     };
+  },
+
+  explainTogether(given) {
+    if (given.rule !== 'last-write') return null;
+    const { node } = elementAt(given.edits, -1);
+    return [t('reason.in-last-cart', { node, item: formatList(key(given).map(valueName)) })];
   },
 
   example: ({ rule }) => exampleOf(rule),

@@ -9,6 +9,11 @@ export const t = defineMessages({
   down: '{node} is down, so it can neither stand nor vote.',
   votes:
     '{count, plural, one {It gets only its own vote} other {It gets # votes, from {voters}}}, and needs {needed}.',
+  'each.wins': '{nodes} would each win.',
+  'each.loses': '{nodes} would not win.',
+  'each.votes': 'Each gets {count} votes, from {voters}, and needs {needed}.',
+  allDown:
+    '{count, plural, one {{nodes} is down, so it can neither stand nor vote.} other {{nodes} are down, so they can neither stand nor vote.}}',
   laterTerm:
     '{count, plural, one {The log of {nodes} ends} other {The logs of {nodes} end}} in a later term.',
   longer:

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { groupBy } from '#shared/base/group-by.ts';
 import { equal } from '#shared/base/json.ts';
 import { formatList, joinSentences } from '#shared/text/lists.ts';
 import type { RowsFigure } from '../../figure.ts';
@@ -26,17 +27,16 @@ const Fields = v.object({
 });
 export type ElectionCase = v.InferOutput<typeof Fields>;
 
-export type ElectionReason =
-  | { readonly kind: 'down'; readonly node: string }
-  | {
-      readonly kind: 'wins' | 'loses';
-      readonly node: string;
-      /** Including the candidate. */
-      readonly voters: readonly string[];
-      /** The running nodes that refuse, by their reason. */
-      readonly laterTerm: readonly string[];
-      readonly longer: readonly string[];
-    };
+type Candidacy = {
+  readonly kind: 'wins' | 'loses';
+  readonly node: string;
+  /** Including the candidate. */
+  readonly voters: readonly string[];
+  /** The running nodes that refuse, by their reason. */
+  readonly laterTerm: readonly string[];
+  readonly longer: readonly string[];
+};
+export type ElectionReason = { readonly kind: 'down'; readonly node: string } | Candidacy;
 
 const SIZES = {
   1: { termsMin: 1, termsMax: 1, downMin: 0, downMax: 0 },
@@ -59,6 +59,34 @@ function votersFor(given: ElectionCase, candidate: string, compare = compareLogs
 
 function winners(given: ElectionCase, compare = compareLogs, needed = VOTES_NEEDED): string[] {
   return running(given).filter((node) => votersFor(given, node, compare).length >= needed);
+}
+
+function candidacyOf(given: ElectionCase, node: string): Candidacy {
+  const voters = votersFor(given, node);
+  const refusers = running(given).filter((other) => !voters.includes(other));
+  const laterTerm = refusers.filter((other) => lastTerm(logOf(given, other)) > lastTerm(logOf(given, node)));
+  const longer = refusers.filter((other) => !laterTerm.includes(other));
+  return { kind: voters.length >= VOTES_NEEDED ? 'wins' : 'loses', node, voters, laterTerm, longer };
+}
+
+/** Why a candidate that loses was refused. */
+function refusalsOf(candidacy: Candidacy): string[] {
+  if (candidacy.kind === 'wins') return [];
+  return (['laterTerm', 'longer'] as const)
+    .filter((why) => candidacy[why].length > 0)
+    .map((why) => t(why, { count: candidacy[why].length, nodes: formatList(candidacy[why]) }));
+}
+
+/** The logs of these nodes rank equally, so they get the same votes. */
+function explainCandidates(given: ElectionCase, nodes: readonly string[]): string {
+  const candidacy = candidacyOf(given, elementAt(nodes, 0));
+  const { kind, node, voters } = candidacy;
+  const votes = { count: voters.length, voters: formatList(voters), needed: VOTES_NEEDED };
+  const outcome =
+    nodes.length === 1
+      ? [t(kind, { node }), t('votes', votes)]
+      : [t(`each.${kind}`, { nodes: formatList(nodes) }), t('each.votes', votes)];
+  return joinSentences(...outcome, ...refusalsOf(candidacy));
 }
 
 function caseOf(past: Term[], down: string[]): ElectionCase {
@@ -162,14 +190,7 @@ export const election: Skill<ElectionCase, ElectionReason> = {
 
   reason(given, item) {
     const node = String(item);
-    if (given.down.includes(node)) return { kind: 'down', node };
-    const voters = votersFor(given, node);
-    const refusers = running(given).filter((other) => !voters.includes(other));
-    const laterTerm = refusers.filter(
-      (other) => lastTerm(logOf(given, other)) > lastTerm(logOf(given, node)),
-    );
-    const longer = refusers.filter((other) => !laterTerm.includes(other));
-    return { kind: voters.length >= VOTES_NEEDED ? 'wins' : 'loses', node, voters, laterTerm, longer };
+    return given.down.includes(node) ? { kind: 'down', node } : candidacyOf(given, node);
   },
 
   pose: (given) => ({
@@ -184,16 +205,21 @@ export const election: Skill<ElectionCase, ElectionReason> = {
     if (reason.kind === 'down')
       return { headline: t('loses', { node }), detail: t('down', { node }), figure: figureOf(given, []) };
     const { kind, voters } = reason;
-    const refusal = (why: 'laterTerm' | 'longer'): string | null =>
-      kind === 'loses' && reason[why].length > 0
-        ? t(why, { count: reason[why].length, nodes: formatList(reason[why]) })
-        : null;
     const votes = t('votes', { count: voters.length, voters: formatList(voters), needed: VOTES_NEEDED });
     return {
       headline: t(kind, { node }),
-      detail: joinSentences(votes, refusal('laterTerm'), refusal('longer')),
+      detail: joinSentences(votes, ...refusalsOf(reason)),
       figure: figureOf(given, voters),
     };
+  },
+
+  explainTogether(given) {
+    const { down } = given;
+    const byVoters = groupBy(running(given), (node) => votersFor(given, node).join());
+    return [
+      ...[...byVoters.values()].map((nodes) => explainCandidates(given, nodes)),
+      ...(down.length > 0 ? [t('allDown', { count: down.length, nodes: formatList(down) })] : []),
+    ];
   },
 
   example: () => EXAMPLE,

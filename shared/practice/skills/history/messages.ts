@@ -2,6 +2,8 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 
 export const t = defineMessages({
   rule: 'The database is <b>linearizable</b>: each request takes effect at one moment inside its bar.',
+  ruleWithoutPicture:
+    'The database is <b>linearizable</b>: each request takes effect at one moment between its start and its end.',
   question: 'What can the read marked “?” return?',
   hint: 'Tap every possible value.',
   'bar.write': '{client} writes',

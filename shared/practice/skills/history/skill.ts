@@ -282,6 +282,7 @@ export const history: Skill<HistoryCase, HistoryReason> = {
 
   pose: (given) => ({
     rule: t.parts('rule'),
+    ruleWithoutPicture: t.parts('ruleWithoutPicture'),
     text: t('question'),
     hint: t('hint'),
     figure: { kind: 'history', bars: barsOf(given, []) },

@@ -200,6 +200,7 @@ export const quorumSize: Skill<QuorumSizeCase, QuorumSizeReason> = {
   ],
   draw,
   shape: (given) => given,
+  variant: (given) => (given.asks === 'down' ? given.asks : `${given.asks} ${given.guarantee}`),
   items: ({ asks, n }) => (asks === 'down' ? range(0, n - 1) : range(1, n)),
   key: (given) => [solve(given)],
   reason: (given, item) => reasonFor(given, Number(item)),

@@ -17,6 +17,12 @@ export const t = defineMessages({
   'needs.majority': 'A majority of {n} is {w}.',
   'needs.w': 'A write needs {w}.',
   bothSides: 'W is no majority here, so more than one side can confirm writes.',
+  allDown:
+    '{count, plural, one {{nodes} is down, so it takes no write and counts for no other node.} other {{nodes} are down, so they take no writes and count for no other node.}}',
+  'side.can':
+    '{nodes} can confirm a write: {count, plural, one {its side has # running copy} other {their side has # running copies}}.',
+  'side.cannot':
+    '{nodes} cannot confirm a write: {count, plural, one {its side has only # running copy} other {their side has only # running copies}}.',
   caption: 'On each side, one running node gets a write, and tries to reach {w} copies.',
   'example.majority.needed':
     'Work out how many copies a write needs. A majority is more than half of all nodes, including those that are down. Here that is 3 of 5.',

@@ -83,6 +83,22 @@ function draw(random: Random, level: Level): WhoCanWriteCase | null {
   return key(given).length > 0 || random.oneIn(EMPTY_KEY_ODDS) ? given : null;
 }
 
+function explainSides(given: WhoCanWriteCase): string[] {
+  const { down, w } = given;
+  const sides = given.sides.map((side) => running(given, side)).filter((side) => side.length > 0);
+  const canSeveralSidesWrite = sides.filter((side) => side.length >= w).length > 1;
+  return [
+    joinSentences(
+      t(`needs.${given.rule}`, { n: nodesOf(given).length, w }),
+      canSeveralSidesWrite && t('bothSides'),
+      down.length > 0 && t('allDown', { count: down.length, nodes: formatList(down) }),
+    ),
+    ...sides.map((side) =>
+      t(side.length >= w ? 'side.can' : 'side.cannot', { count: side.length, nodes: formatList(side) }),
+    ),
+  ];
+}
+
 const EXAMPLES: Readonly<Record<WhoCanWriteCase['rule'], Example<WhoCanWriteCase>>> = {
   majority: {
     case: {
@@ -157,6 +173,7 @@ export const whoCanWrite: Skill<WhoCanWriteCase, WhoCanWriteReason> = {
     given.w,
     given.sides.map((side) => [side.length, running(given, side).length]),
   ],
+  variant: ({ rule }) => rule,
   items: nodesOf,
   key,
 
@@ -199,6 +216,8 @@ export const whoCanWrite: Skill<WhoCanWriteCase, WhoCanWriteReason> = {
       figure: { kind: 'sides', sides, down: given.down },
     };
   },
+
+  explainTogether: explainSides,
 
   example: ({ rule }) => EXAMPLES[rule],
 

@@ -1,7 +1,6 @@
 <script lang="ts">
-  import { explainItem } from '#shared/practice/feedback.ts';
+  import { explainKey } from '#shared/practice/feedback.ts';
   import { skillTitle } from '#shared/practice/skill-ids.ts';
-  import { SKILLS } from '#shared/practice/skills.ts';
   import { joinSentences } from '#shared/text/lists.ts';
   import type { CaseView } from '#shared/wire/quiz.ts';
   import { keyText, mistakeText, scoreText } from '#client/src/features/practice/in-class/results.ts';
@@ -13,12 +12,6 @@
 
   const { practiceCase, key } = $derived(shown);
   const tallies = $derived(shown.tallies ?? []);
-  const reasons = $derived.by(() => {
-    const skill = SKILLS[practiceCase.skill];
-    const items = skill.form === 'set' ? skill.items(practiceCase.case) : (key ?? []);
-    const explanations = items.map((item) => explainItem(practiceCase, item));
-    return [...new Set(explanations.map(({ headline, detail }) => joinSentences(headline, detail)))];
-  });
 </script>
 
 <SideSection title={skillTitle(practiceCase.skill)}>
@@ -30,5 +23,5 @@
   </SideSection>
 {/if}
 <SideSection title={t('why')}>
-  {#each reasons as reason (reason)}<p class="text-s">{reason}</p>{/each}
+  {#each explainKey(practiceCase) as reason (reason)}<p class="text-s">{reason}</p>{/each}
 </SideSection>

@@ -14,6 +14,10 @@ export const ClassProgress = v.object({
   isOver: v.boolean(),
   /** The IDs of the lessons and live rounds that it has had, oldest first. */
   given: v.array(v.string()),
+  /** The IDs of the live class's set-ups whose result it has seen. */
+  revealedSetups: v.array(v.string()),
+  /** The IDs of the skills of which it was asked a case. */
+  askedSkills: v.array(v.string()),
   /** The furthest part of the core course that it has begun, if any. */
   furthest: v.nullable(v.string()),
   /** The lesson or live round that is on its wall. Null in free play. */

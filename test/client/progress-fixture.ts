@@ -13,6 +13,8 @@ export function progressWith(changes: Partial<ClassProgress> = {}): ClassProgres
     students: 14,
     isOver: false,
     given: [...MEETINGS[0].parts],
+    revealedSetups: [],
+    askedSkills: [],
     furthest: '37-nobody-has-both',
     current: { part: '37-nobody-has-both', isFinished: true },
     ...changes,

@@ -2,7 +2,7 @@ import { planOf } from '#shared/teaching/planning/plan.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
 import { isoTime } from '#server/base/clock.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { furthestPartOf, givenParts, hasHadReveal, lessonOrRoundOf } from './given-parts.ts';
+import { furthestPartOf, givenParts, hasHadReveal, lessonOrRoundOf, revealedSetups } from './given-parts.ts';
 
 /** How far a class has come, as far as its file says. */
 export function progressOf(stored: StoredClassroom): Omit<ClassProgress, 'opened' | 'isOver'> {
@@ -12,6 +12,7 @@ export function progressOf(stored: StoredClassroom): Omit<ClassProgress, 'opened
   );
   const part = lessonOrRoundOf(history.current);
   const lastMeeting = meetings.all.findLast(({ people }) => people.length > 0);
+  const caseSkills = questions.current.asked.flatMap(({ practice }) => practice?.practiceCase.skill ?? []);
   return {
     id: stored.id,
     name: details.current.name ?? null,
@@ -19,6 +20,8 @@ export function progressOf(stored: StoredClassroom): Omit<ClassProgress, 'opened
     lastMeeting: lastMeeting === undefined ? null : isoTime(lastMeeting.began),
     students: roster.headcount,
     given: givenParts(stored),
+    revealedSetups: revealedSetups(stored),
+    askedSkills: [...new Set(caseSkills)],
     furthest: furthestPartOf(stored),
     current: part === null ? null : { part, isFinished: isCurrentActFinished(stored) },
   };

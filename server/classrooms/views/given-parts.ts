@@ -3,6 +3,7 @@ import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
 import { liveRoundOf } from '#shared/lessons/courses.ts';
 import { meetingWithPart } from '#shared/lessons/meetings.ts';
 import { isRevealed } from '#shared/round/phases.ts';
+import type { ClusterKind } from '#shared/round/ready-form.ts';
 import type { Act } from '../state/classroom-state.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { boardOfAct, storyOf } from '../teaching/round/boards.ts';
@@ -49,8 +50,8 @@ function hasBegun({ history, meetings, questions }: StoredClassroom, act: Act, n
 export function revealedSetups({ history }: StoredClassroom): string[] {
   return history.all
     .filter((act) => act.lesson === null && hasHadReveal(act))
-    .flatMap(({ results }) => results ?? [])
-    .flatMap((result) => canvasSetupOf(result)?.id ?? []);
+    .flatMap(({ results, played }): readonly ClusterKind[] | ClusterKind => results ?? played ?? [])
+    .flatMap((cluster) => canvasSetupOf(cluster)?.id ?? []);
 }
 
 /** The ID of an act's lesson or live round. Null in free play. */

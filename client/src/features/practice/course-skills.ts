@@ -1,6 +1,8 @@
+import type { CanvasSetup } from '#shared/boards/canvas/setups.ts';
 import { REGIONS_ROUND } from '#shared/lessons/courses.ts';
 import type { LessonId } from '#shared/lessons/records.ts';
 import { SKILL_IDS, type SkillId } from '#shared/practice/skill-ids.ts';
+import type { ClassProgress } from '#shared/wire/class-progress.ts';
 
 /** About how long a skill takes. */
 export const SKILL_MINUTES = 3;
@@ -21,10 +23,21 @@ export function skillsAfter(lesson: string | null): SkillId[] {
   return SKILL_IDS.filter((skill) => LESSON_OF_SKILL[skill] === lesson);
 }
 
-/** The skills whose rule a class has met. `given`: the IDs of its lessons and live rounds. */
-export function skillsTaught(given: readonly string[]): SkillId[] {
+/** The painting round that shows a skill's rule. The third round shows no vectors, so it prepares for no skill. */
+const SETUP_OF_SKILL: Readonly<Partial<Record<SkillId, CanvasSetup['id']>>> = {
+  'who-can-write': 'quorum-loss',
+  'last-write': 'split-brain',
+};
+
+/** The skills whose rule a class has met in a lesson, a live round or a case. */
+export function skillsTaught({ given, revealedSetups, askedSkills }: ClassProgress): SkillId[] {
   const lessons = given.map((part) => (part === REGIONS_ROUND.id ? REGIONS_ROUND.replaces : part));
-  return SKILL_IDS.filter((skill) => lessons.includes(LESSON_OF_SKILL[skill]));
+  return SKILL_IDS.filter(
+    (skill) =>
+      lessons.includes(LESSON_OF_SKILL[skill]) ||
+      revealedSetups.some((setup) => setup === SETUP_OF_SKILL[skill]) ||
+      askedSkills.includes(skill),
+  );
 }
 
 /** The ID of a skill as a part of homework. No lesson's ID has a colon. */

@@ -21,7 +21,11 @@ import {
 } from './support/program.ts';
 
 const FORMATS = ['json', 'moodle', 'qti'] as const;
-const WRITERS = { json: questionsJson, moodle: moodleXml, qti: qtiXml };
+const WRITERS = {
+  json: (exam: Exam): string => `${JSON.stringify(questionsJson(exam), null, 2)}\n`,
+  moodle: moodleXml,
+  qti: qtiXml,
+};
 const DEFAULT_COUNT = 10;
 
 const MANUAL: CommandHelp = {
@@ -36,8 +40,9 @@ const MANUAL: CommandHelp = {
   --seed S         letters or digits (default: a random number). A seed repeats its questions only within
                    one generator version
   --format FORMAT  json (default), moodle or qti
+  --output FILE    write the questions to this file in UTF-8, instead of printing them
   --zip FILE       with --format qti: write the ZIP file that Canvas imports, instead of printing its XML
-  --title TEXT     the name of the quiz or category
+  --title TEXT     the name of the quiz or category (default in a bank: Quiz, and a code for its questions)
   --language TAG   the language of the text, such as de (default: en)
   --help, --version
 
@@ -52,6 +57,7 @@ await runProgram(MANUAL, async (args) => {
     count: text,
     seed: text,
     format: text,
+    output: text,
     zip: text,
     title: text,
     language: text,
@@ -59,6 +65,10 @@ await runProgram(MANUAL, async (args) => {
   if (positionals.length > 0) throw new ProgramError(2, usageOf(MANUAL));
   const format = oneOf(FORMATS, values.format ?? 'json', 'format');
   if (values.zip !== undefined && format !== 'qti') throw new ProgramError(2, '--zip needs --format qti');
+  if (values.zip !== undefined && values.output !== undefined)
+    throw new ProgramError(2, 'use either --zip or --output');
+  if (values.output?.toLowerCase().endsWith('.zip') === true)
+    throw new ProgramError(2, '--output writes text; for a ZIP file, use --format qti --zip FILE');
   const languages = [SOURCE_LANGUAGE, ...builtInLanguages().map(({ tag }) => tag)];
   const language = oneOf(languages, values.language ?? SOURCE_LANGUAGE, 'language');
   const request = readRequest({
@@ -74,17 +84,14 @@ await runProgram(MANUAL, async (args) => {
   const exam = runToCompletion(drawExam(request));
   if ('found' in exam) throw new ProgramError(2, `${exam.skill}: ${shortageText(exam)}`);
   await loadLanguage(language);
-  return inScope({ language }, () =>
-    values.zip === undefined ? WRITERS[format](exam) : writePackage(values.zip, exam),
-  );
-});
-
-function writePackage(file: string, exam: Exam): object {
-  const bytes = qtiPackage(exam);
+  const write = values.zip === undefined ? WRITERS[format] : qtiPackage;
+  const content = inScope({ language }, () => write(exam));
+  const file = values.zip ?? values.output;
+  if (file === undefined) return content;
   try {
-    writeFileSync(file, bytes);
+    writeFileSync(file, content);
   } catch (error) {
     throw new ProgramError(2, `${file}: ${reasonOf(error)}`);
   }
-  return { file, questions: exam.request.count, seed: exam.request.seed };
-}
+  return { file, questions: request.count, seed: request.seed };
+});

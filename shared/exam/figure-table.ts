@@ -32,7 +32,7 @@ export function tableOf(figure: Figure): FigureTable | null {
       };
     case 'history':
       return {
-        note: t('history.note'),
+        note: '',
         headings: [t('history.request'), t('history.value'), t('history.from'), t('history.to')],
         rows: figure.bars.map(({ label, value, from, to }) => [
           label,
@@ -44,8 +44,8 @@ export function tableOf(figure: Figure): FigureTable | null {
     case 'copies':
       return {
         note: t('copies.note', { values: formatList(figure.written.map(valueName), 'commas') }),
-        headings: [t('node'), ...figure.copies.map(({ node }) => node)],
-        rows: [[t('copies.value'), ...figure.copies.map(({ value }) => valueName(value))]],
+        headings: [t('node'), t('copies.value')],
+        rows: figure.copies.map(({ node, value }) => [node, valueName(value)]),
       };
     case 'edits':
       return {

@@ -2,9 +2,6 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 
 export const t = defineMessages({
   defaultTitle: 'Quiz',
-  name: 'Name:',
-  version: 'Version {letter}',
-  keyTitle: 'Answer key: {title}',
   origin: 'Questions: {count, number} · Level: {level} · Seed: {seed} · Generator version: {generator}',
   allLevels: 'all',
   group: '{skill} (level {level})',
@@ -12,12 +9,10 @@ export const t = defineMessages({
   'instruction.set': 'Tick all that apply.',
   'instruction.one': 'Tick one.',
   'instruction.number': 'Answer with a number.',
-  down: 'down',
   downNode: '{node} (down)',
   'sides.note': 'No message crosses from one side of the partition to another.',
   'sides.side': 'Side',
   'sides.nodes': 'Nodes',
-  'history.note': 'Each request’s bar runs from its start to its end.',
   'history.request': 'Request',
   'history.value': 'Value',
   'history.from': 'Start',
@@ -41,7 +36,7 @@ export const t = defineMessages({
   'problem.seed': 'The seed must have 1 to {max, number} letters or digits.',
   'problem.title': 'The title can have at most {max, number} characters.',
   'shortage.level':
-    '“{skill}” has only {found, number} different cases at level {level}, but {wanted, number} are needed. Ask for fewer questions, more skills or all levels.',
+    '“{skill}” has only {found, number} different cases at level {level}. Ask for at most {countMax, number} questions, or choose other skills or all levels.',
   'shortage.all':
-    '“{skill}” has only {found, number} different cases, but {wanted, number} are needed. Ask for fewer questions or more skills.',
+    '“{skill}” has only {found, number} different cases. Ask for at most {countMax, number} questions, or choose other skills.',
 });

@@ -1,17 +1,22 @@
 import { keyOf, type PracticeCase } from '#shared/practice/cases.ts';
-import { explainItem } from '#shared/practice/feedback.ts';
+import { explainKey } from '#shared/practice/feedback.ts';
 import type { Figure } from '#shared/practice/figure.ts';
 import { skillTitle } from '#shared/practice/skill-ids.ts';
-import type { Item } from '#shared/practice/skill.ts';
+import type { Answer, Item } from '#shared/practice/skill.ts';
 import { SKILLS } from '#shared/practice/skills.ts';
 import { valueName } from '#shared/practice/values.ts';
 import { formatList, joinSentences } from '#shared/text/lists.ts';
 import type { MessagePart } from '#shared/text/message-types.ts';
-import { generatorVersion, type Exam } from './draw-exam.ts';
+import type { Exam } from './draw-exam.ts';
 import { tableOf, type FigureTable } from './figure-table.ts';
 import { t } from './messages.ts';
 
-export type ExamChoice = { readonly label: string; readonly isRight: boolean };
+export type ExamChoice = {
+  readonly label: string;
+  readonly isRight: boolean;
+  /** In a set, ticking it earns or costs one point divided by this number. */
+  readonly sharedBy: number;
+};
 
 /** A case in words, as the sheet, the key and the question banks all give it. */
 export type ExamQuestion = {
@@ -25,6 +30,8 @@ export type ExamQuestion = {
   readonly form: 'set' | 'one' | 'number';
   /** Empty if the answer is a number. Otherwise at least one is right, and at least one is wrong. */
   readonly choices: readonly ExamChoice[];
+  /** The label of the last choice, if that is "none of them". */
+  readonly none: string | null;
   /** The right choices, or the number. */
   readonly answer: string;
   readonly reasons: readonly string[];
@@ -34,38 +41,50 @@ export type ExamQuestion = {
 export function wordQuestion(practiceCase: PracticeCase): ExamQuestion {
   const { skill: id, level, case: given } = practiceCase;
   const skill = SKILLS[id];
-  const { rule, goal, text, figure, none } = skill.pose(given);
+  const { rule, ruleWithoutPicture = rule, goal, text, figure, none } = skill.pose(given);
   const [items, key] = [skill.items(given), keyOf(practiceCase)];
   const form = items.every((item) => typeof item === 'number') ? 'number' : skill.form;
-  const choices = [
-    ...items.map((item) => ({ label: valueName(String(item)), isRight: key.includes(item) })),
-    ...(none === undefined ? [] : [{ label: none, isRight: key.length === 0 }]),
-  ];
+  const choices = choicesOf(items, key, none);
   const rightLabels = choices.filter(({ isRight }) => isRight).map(({ label }) => label);
   return {
     group: t('group', { skill: skillTitle(id), level }),
-    rule,
+    rule: ruleWithoutPicture,
     figure,
     table: tableOf(figure),
     text: joinSentences(goal, text),
     instruction: t(`instruction.${form}`),
     form,
     choices: form === 'number' ? [] : choices,
+    none: none ?? null,
     answer: formatList(rightLabels, 'commas'),
-    reasons: (form === 'set' ? items : key).map((item) => reasonFor(practiceCase, item)),
+    reasons: explainKey(practiceCase),
   };
 }
 
-function reasonFor(practiceCase: PracticeCase, item: Item): string {
-  const { headline, detail } = explainItem(practiceCase, item);
-  return joinSentences(headline, detail);
+/**
+ * The right choices share the point, and the wrong ones share a penalty of one point. A wrong "none" has that penalty
+ * to itself. So ticking every item earns nothing, with or without "none".
+ */
+function choicesOf(items: readonly Item[], key: Answer, none: string | undefined): ExamChoice[] {
+  const itemChoices = items.map((item) => {
+    const isRight = key.includes(item);
+    const sharedBy = isRight ? key.length : items.length - key.length;
+    return { label: valueName(String(item)), isRight, sharedBy };
+  });
+  if (none === undefined) return itemChoices;
+  return [...itemChoices, { label: none, isRight: key.length === 0, sharedBy: 1 }];
 }
 
 export function titleOf({ request }: Exam): string {
   return request.title === '' ? t('defaultTitle') : request.title;
 }
 
+/** Moodle merges the banks that have one title, so the default title has the exam's code. */
+export function bankTitleOf(exam: Exam): string {
+  return exam.request.title === '' ? `${titleOf(exam)} ${exam.code}` : exam.request.title;
+}
+
 /** What a teacher needs, besides the skills, to draw the same exam again. Students must not see it. */
-export function originOf({ request: { count, level, seed } }: Exam): string {
-  return t('origin', { count, level: level ?? t('allLevels'), seed, generator: generatorVersion() });
+export function originOf({ request: { count, level, seed } }: Exam, generator: string): string {
+  return t('origin', { count, level: level ?? t('allLevels'), seed, generator });
 }

@@ -31,7 +31,19 @@ test('prints the same exam as the page, in each format and language', async () =
   expect(new Uint8Array(readFileSync(file))).toEqual(qtiPackage(exam));
 });
 
+test.each(['json', 'moodle', 'qti'])('writes to a file what it would print: %s', (format) => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'questions-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = path.join(folder, 'bank');
+  const options = `${OPTIONS} --format ${format} --language zh-Hans`;
+  expect(JSON.parse(questions(options, '--output', file).stdout)).toEqual({ file, questions: 5, seed: '7' });
+  expect(readFileSync(file, 'utf8')).toBe(questions(options).stdout);
+});
+
 test.each([
+  ['--format qti --zip quiz.zip --output quiz.xml', 'either --zip or --output'],
+  ['--format qti --output quiz.zip', '--zip FILE'],
+  ['--output missing-folder/quiz.json', 'no such file'],
   ['--count 5001', 'from 1 to 5,000'],
   ['--format gift', 'json, moodle, qti'],
   ['--zip quiz.zip', '--format qti'],

@@ -15,7 +15,11 @@ export type ImportedQuestion = {
 const { DOMParser } = new Window();
 
 export function parse(text: string, type: 'application/xml' | 'text/html' = 'application/xml'): Document {
-  const document = new DOMParser().parseFromString(text, type);
+  // happy-dom does not know CDATA. The browser test reads the same files with Chromium's parser.
+  const escaped = text.replaceAll(/<!\[CDATA\[(.*?)\]\]>/gs, (_, content) =>
+    content.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;'),
+  );
+  const document = new DOMParser().parseFromString(escaped, type);
   const error = document.querySelector('parsererror');
   if (error !== null) throw new Error(error.textContent);
   return document;

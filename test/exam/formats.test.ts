@@ -1,17 +1,18 @@
+import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { questionsJson } from '#shared/exam/formats/json.ts';
 import { moodleXml } from '#shared/exam/formats/moodle.ts';
 import { qtiPackage, qtiXml } from '#shared/exam/formats/qti.ts';
 import { keyOf, type PracticeCase } from '#shared/practice/cases.ts';
-import { explainItem } from '#shared/practice/feedback.ts';
-import { skillTitle } from '#shared/practice/skill-ids.ts';
+import { explainKey } from '#shared/practice/feedback.ts';
+import { SKILL_IDS, skillTitle, type SkillId } from '#shared/practice/skill-ids.ts';
 import { SKILLS } from '#shared/practice/skills.ts';
 import { importIntoCanvas, importIntoMoodle, parse } from './course-sites.ts';
 import { examOf } from './support.ts';
 
 const TITLE = '/Quiz <b>1/2</b> & "more" ]]>/';
-const exam = examOf({ count: 192, title: TITLE });
+const exam = examOf({ count: SKILL_IDS.length * 24, title: TITLE });
 const [cases] = exam.versions;
 
 function rightLabels(drawn: PracticeCase): string[] {
@@ -22,13 +23,13 @@ function rightLabels(drawn: PracticeCase): string[] {
 describe.each([
   {
     site: 'Moodle',
-    imported: importIntoMoodle(moodleXml(exam)),
+    importBank: (bank) => importIntoMoodle(moodleXml(bank)),
     types: { set: 'multichoice single=false', one: 'multichoice single=true', number: 'numerical' },
     markForEverything: () => 0,
   },
   {
     site: 'Canvas',
-    imported: importIntoCanvas(qtiXml(exam)),
+    importBank: (bank) => importIntoCanvas(qtiXml(bank)),
     types: {
       set: 'multiple_answers_question',
       one: 'multiple_choice_question',
@@ -36,7 +37,8 @@ describe.each([
     },
     markForEverything: (right: number, wrong: number) => Math.max(0, (right - wrong) / right),
   },
-])('$site', ({ imported, types, markForEverything }) => {
+])('$site', ({ importBank, types, markForEverything }) => {
+  const imported = importBank(exam);
   const pairs = cases.map((drawn, index) => ({
     drawn,
     right: rightLabels(drawn),
@@ -49,19 +51,29 @@ describe.each([
     expect(imported.questions.map(({ group }) => group)).toEqual(
       cases.map(({ skill, level }) => `${skillTitle(skill)} (level ${level})`),
     );
-    const typeOf = { 'quorum-size': types.number, 'last-write': types.one };
-    expect(pairs.map(({ type }) => type)).toEqual(cases.map(({ skill }) => typeOf[skill] ?? types.set));
+    const typeOf = (drawn: PracticeCase) =>
+      typeof keyOf(drawn)[0] === 'number' ? types.number : types[SKILLS[drawn.skill].form];
+    expect(pairs.map(({ type }) => type)).toEqual(cases.map(typeOf));
+    expect(new Set(pairs.map(({ type }) => type))).toEqual(new Set(Object.values(types)));
+  });
+
+  test('gives two banks without a title different ones', () => {
+    const banks = ['14', '15'].map((seed) => examOf({ count: 2, seed }));
+    expect(banks.map((bank) => importBank(bank).title)).toEqual(banks.map(({ code }) => `Quiz ${code}`));
+    expect(banks[0].code).not.toBe(banks[1].code);
   });
 
   test('shows no question twice, and gives the reasons only as feedback', () => {
     expect(new Set(pairs.map(({ html }) => html)).size).toBe(cases.length);
     for (const { drawn, html, feedback } of pairs) {
-      const [item = SKILLS[drawn.skill].items(drawn.case)[0]] = keyOf(drawn);
-      const { detail } = explainItem(drawn, item);
       const { goal = '', text } = SKILLS[drawn.skill].pose(drawn.case);
       expect(html).toContain(`${goal} ${text}`.trim());
-      expect(feedback).toContain(detail);
-      expect(html).not.toContain(detail);
+      for (const reason of explainKey(drawn)) {
+        expect(feedback).toContain(reason);
+        expect(html).not.toContain(reason);
+      }
+      // A bank has tables, and no pictures.
+      expect(html + feedback).not.toMatch(/\bbars?\b/);
     }
   });
 
@@ -93,6 +105,12 @@ describe.each([
   });
 });
 
+test('Moodle adds no instruction of its own, and finds no entity outside CDATA', () => {
+  const xml = moodleXml(exam);
+  expect(xml.match(/<showstandardinstruction>0</g)).toHaveLength(xml.match(/type="multichoice"/g).length);
+  expect(xml.replaceAll(/<!\[CDATA\[.*?\]\]>/gs, '')).not.toContain('&');
+});
+
 test('the ZIP file for Canvas has the quiz that its manifest names, with identifiers of its own', () => {
   const small = examOf({ count: 8 });
   const files = unzipSync(qtiPackage(small));
@@ -105,23 +123,20 @@ test('the ZIP file for Canvas has the quiz that its manifest names, with identif
   expect(new Set(idents).size).toBe(16);
 });
 
-test('JSON has the documented fields of each case', () => {
-  const fields: Record<string, Set<string>> = {};
-  for (const question of questionsJson(exam).questions)
-    fields[question.skill] = new Set([...(fields[question.skill] ?? []), ...Object.keys(question.case)]);
-  expect(fields).toEqual({
-    'who-can-write': new Set(['sides', 'down', 'w', 'rule']),
-    history: new Set(['requests']),
-    'quorum-size': new Set(['asks', 'n', 'w', 'r', 'guarantee']),
-    'quorum-read': new Set(['written', 'copies', 'r']),
-    'last-write': new Set(['writes']),
-    siblings: new Set(['versions']),
-    cart: new Set(['rule', 'start', 'edits']),
-    election: new Set(['logs', 'down']),
-  });
+test.each(SKILL_IDS)('JSON has the documented fields of each case: %s', (skill) => {
+  const reference = readFileSync(new URL('../../docs/reference/questions.md', import.meta.url), 'utf8');
+  const row = reference.split('\n').find((line) => line.startsWith(`| \`${skill}\` |`));
+  expect(row, `a row for ${skill} in the table of cases`).toBeDefined();
+  const documented = [...row.split('|')[2].matchAll(/`(\w+)`/g)].map(([, name]) => name);
+  const own = questionsJson(exam).questions.filter((question) => question.skill === skill);
+  const fields = new Set(own.flatMap((question) => Object.keys(question.case)));
+  expect(documented).toEqual(expect.arrayContaining([...fields]));
+  // The row also names the fields of lists' elements, and the values of some fields.
+  const json = JSON.stringify(own.map((question) => question.case));
+  expect(documented.filter((name) => !json.includes(`"${name}"`))).toEqual([]);
 });
 
-test('a question’s table states its case', () => {
+test('each kind of figure becomes a table that states its case', () => {
   const nodeText = (node: string, down: string[]) => (down.includes(node) ? `${node} (down)` : node);
   const expectedRows = {
     'who-can-write': ({ sides, down }) =>
@@ -129,7 +144,7 @@ test('a question’s table states its case', () => {
     history: ({ requests }) =>
       requests.map(({ client, kind, value, from, to }) => `${client} ${kind}s|${value ?? '?'}|${from}|${to}`),
     'quorum-size': () => [],
-    'quorum-read': ({ copies }) => [`Holds|${Object.values(copies).join('|')}`],
+    'quorum-read': ({ copies }) => Object.entries(copies).map((copy) => copy.join('|')),
     'last-write': ({ writes }) =>
       writes.map(({ node, value, at, offset }) =>
         expect.stringMatching(
@@ -147,7 +162,8 @@ test('a question’s table states its case', () => {
     election: ({ logs, down }) =>
       Object.keys(logs).map((node) => `${nodeText(node, down)}|${logs[node].join(', ')}`),
   };
-  const small = examOf({ count: 64 });
+  // Other skills draw with the same kinds of figure.
+  const small = examOf({ skills: Object.keys(expectedRows) as SkillId[], count: 64 });
   const { questions } = importIntoMoodle(moodleXml(small));
   for (const [index, { skill, case: given }] of small.versions[0].entries()) {
     const rows = [...parse(questions[index].html, 'text/html').querySelectorAll('tbody tr')];

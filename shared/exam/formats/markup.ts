@@ -15,6 +15,11 @@ export function element(
   return { source: `<${name}${pairs.join('')}>${content.join('')}</${name}>` };
 }
 
+/** Text for XML without entities. A section cannot contain its own end mark, so that is split across two. */
+export function cdata(text: string): Markup {
+  return { source: `<![CDATA[${text.replaceAll(']]>', ']]]]><![CDATA[>')}]]>` };
+}
+
 /** Puts each element on a line of its own. Use it only where white space means nothing. */
 export function lines(elements: readonly Markup[]): Markup {
   return { source: `\n${elements.map(({ source }) => `${source}\n`).join('')}` };

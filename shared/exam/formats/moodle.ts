@@ -1,9 +1,9 @@
 // Moodle XML, as `question/format/xml/format.php` in Moodle's source reads it.
 
-import type { Exam } from '../draw-exam.ts';
-import { originOf, titleOf, type ExamChoice, type ExamQuestion } from '../wording.ts';
+import { generatorVersion, type Exam } from '../draw-exam.ts';
+import { bankTitleOf, originOf, type ExamChoice, type ExamQuestion } from '../wording.ts';
 import { groupsOf } from './bank.ts';
-import { element, lines, xmlDocument, type Attributes, type Markup } from './markup.ts';
+import { cdata, element, lines, xmlDocument, type Attributes, type Markup } from './markup.ts';
 import { feedbackHtml, questionHtml } from './question-html.ts';
 
 /** Moodle refuses a percentage that is not on its list. That has 100/n for n up to 10, with five decimals. */
@@ -12,7 +12,7 @@ const PERCENT_DECIMALS = 5;
 /** In the current language. */
 export function moodleXml(exam: Exam): string {
   const entries = groupsOf(exam).flatMap(({ name, questions }) => [
-    category([titleOf(exam), name], originOf(exam)),
+    category([bankTitleOf(exam), name], originOf(exam, generatorVersion())),
     ...questions.map((question) => entry(question, question.name)),
   ]);
   return xmlDocument(element('quiz', {}, lines(entries)));
@@ -49,22 +49,23 @@ function numberField({ answer }: ExamQuestion): Markup {
 }
 
 function choiceFields({ form, choices }: ExamQuestion): Markup[] {
-  const percentOf = ({ isRight }: ExamChoice): number => {
+  const percentOf = ({ isRight, sharedBy }: ExamChoice): number => {
     if (form === 'one') return isRight ? 100 : 0;
-    // The right choices share 100% and the wrong ones -100%, so ticking everything earns nothing.
-    const share = 100 / choices.filter((other) => other.isRight === isRight).length;
-    return Number((isRight ? share : -share).toFixed(PERCENT_DECIMALS));
+    return Number(((isRight ? 100 : -100) / sharedBy).toFixed(PERCENT_DECIMALS));
   };
   return [
     element('single', {}, String(form === 'one')),
     element('shuffleanswers', {}, 'false'),
     element('answernumbering', {}, 'none'),
+    // The question has its own instruction.
+    element('showstandardinstruction', {}, '0'),
     ...choices.map((choice) =>
       textField('answer', { fraction: percentOf(choice), format: 'plain_text' }, choice.label),
     ),
   ];
 }
 
+/** Outside CDATA, Moodle's parser drops a space between an entity and a Chinese character. */
 function textField(name: string, attributes: Attributes, text: string): Markup {
-  return element(name, attributes, element('text', {}, text));
+  return element(name, attributes, element('text', {}, cdata(text)));
 }

@@ -3,7 +3,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { digest } from '#shared/base/digest.ts';
 import type { Exam } from '../draw-exam.ts';
-import { titleOf, type ExamQuestion } from '../wording.ts';
+import { bankTitleOf, type ExamQuestion } from '../wording.ts';
 import { groupsOf, type QuestionGroup } from './bank.ts';
 import { element, lines, xmlDocument, type Markup } from './markup.ts';
 import { feedbackHtml, questionHtml } from './question-html.ts';
@@ -23,7 +23,7 @@ const ZIP_DATE = '2000-01-01T12:00';
 
 /** One quiz, which draws one question from each group. In the current language. */
 export function qtiXml(exam: Exam): string {
-  const [title, groups] = [titleOf(exam), groupsOf(exam)];
+  const [title, groups] = [bankTitleOf(exam), groupsOf(exam)];
   // Canvas overwrites what it has imported under the same identifier, so another quiz needs other ones.
   const ident = `quiz_${digest([title, groups])}`;
   const sections = groups.map((group, index) => section(group, `${ident}_${index + 1}`));

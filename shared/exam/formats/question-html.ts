@@ -3,8 +3,9 @@ import { t } from '../messages.ts';
 import type { ExamQuestion } from '../wording.ts';
 import { element, type Markup } from './markup.ts';
 
-/** A course site has no stylesheet for a question's table. */
-const CELL_STYLE = 'border: 1px solid #888; padding: 4px 12px; text-align: left;';
+/** A course site has no stylesheet for a question's table. With these sizes, every table fits a phone. */
+const TABLE_STYLE = 'border-collapse: collapse; margin-bottom: 1em; font-size: 0.875em;';
+const CELL_STYLE = 'border: 1px solid #888; padding: 4px 5px; text-align: left;';
 
 export function questionHtml({ rule, table, text, instruction }: ExamQuestion): string {
   return element(
@@ -28,7 +29,7 @@ function tableHtml({ note, headings, rows }: FigureTable): Markup[] {
   );
   const table = element(
     'table',
-    { style: 'border-collapse: collapse; margin-bottom: 1em;' },
+    { style: TABLE_STYLE },
     element('thead', {}, element('tr', {}, ...headingCells)),
     element('tbody', {}, ...bodyRows),
   );

@@ -2,12 +2,13 @@
   import { moodleXml } from '#shared/exam/formats/moodle.ts';
   import { qtiPackage } from '#shared/exam/formats/qti.ts';
   import type { Refusal } from '#shared/exam/request.ts';
-  import { titleOf } from '#shared/exam/wording.ts';
+  import { bankTitleOf } from '#shared/exam/wording.ts';
   import { inScope } from '#shared/text/scope.ts';
   import { slugOf } from '#client/src/text/slug.ts';
   import Button from '#client/src/ui/Button.svelte';
   import { saveBlob, saveText } from '#client/src/ui/download.ts';
   import Field from '#client/src/ui/Field.svelte';
+  import Sentence from '#client/src/ui/Sentence.svelte';
   import { t } from './messages.ts';
   import { prepareExam, type PreparedExam } from './prepare-exam.ts';
   import { bankRequest, type Settings } from './settings.ts';
@@ -43,7 +44,7 @@
 
   function save({ exam, language }: PreparedExam, format: Format): string {
     return inScope({ language }, () => {
-      const name = slugOf(titleOf(exam)) || 'quiz';
+      const name = slugOf(bankTitleOf(exam)) || 'quiz';
       const file = format === 'moodle' ? `${name}-moodle.xml` : `${name}-canvas.zip`;
       if (format === 'moodle') saveText(file, 'application/xml', moodleXml(exam));
       else saveBlob(file, new Blob([qtiPackage(exam)], { type: 'application/zip' }));
@@ -70,6 +71,10 @@
       {/if}
     </p>
   {/if}
+  <p class="text-s text-strong">{t('bank.settings')}</p>
+  <p class="text-s"><Sentence parts={t.parts('bank.settings.moodle')} /></p>
+  <p class="text-s"><Sentence parts={t.parts('bank.settings.qti')} /></p>
+  {#if settings.title.trim() !== ''}<p class="text-s text-soft">{t('bank.sameTitle')}</p>{/if}
 </section>
 
 <style>

@@ -1,7 +1,8 @@
 <script lang="ts">
+  import { equal } from '#shared/base/json.ts';
   import { SEED_LENGTH_MAX, TITLE_LENGTH_MAX } from '#shared/exam/request.ts';
   import { LEVELS, TOP_LEVEL, type Level } from '#shared/practice/levels.ts';
-  import { SKILL_IDS, skillSummary, skillTitle } from '#shared/practice/skill-ids.ts';
+  import { SKILL_IDS, skillSummary, skillTitle, type SkillId } from '#shared/practice/skill-ids.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Field from '#client/src/ui/Field.svelte';
   import { OFFERED_LANGUAGES } from '#client/src/ui/language.svelte.ts';
@@ -9,7 +10,12 @@
   import { randomSeed, type Settings } from './settings.ts';
 
   /** The settings that the sheets and the question bank have in common. */
-  let { settings = $bindable() }: { settings: Settings } = $props();
+  type Props = {
+    settings: Settings;
+    /** The ticks that a link has replaced, or null. */
+    readonly earlierSkills: readonly SkillId[] | null;
+  };
+  let { settings = $bindable(), earlierSkills }: Props = $props();
 
   function levelText(level: Level): string {
     if (level === LEVELS[0]) return t('easiest', { level });
@@ -38,6 +44,16 @@
   </div>
   <fieldset>
     <legend class="text-s text-strong">{t('skills')}</legend>
+    {#if earlierSkills !== null && !equal(earlierSkills.toSorted(), settings.skills.toSorted())}
+      <div class="replaced v-stack gap-1">
+        <p class="text-s" role="status">{t('skills.replaced')}</p>
+        <div>
+          <Button size="s" onclick={() => (settings.skills = [...earlierSkills])}
+            >{t('skills.restore')}</Button
+          >
+        </div>
+      </div>
+    {/if}
     {#each SKILL_IDS as skill (skill)}
       <label class="skill h-stack gap-3">
         <input type="checkbox" value={skill} bind:group={settings.skills} />
@@ -61,6 +77,12 @@
   }
   legend {
     padding: 0;
+  }
+  .replaced {
+    margin-block: var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--sunken);
   }
   .skill {
     min-height: var(--target);

@@ -3,6 +3,8 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   introduction: 'Every question is a freshly generated case, and comes with its answer and the reason.',
   skills: 'Skills',
+  'skills.replaced': 'The link that you followed has replaced the skills that you ticked earlier.',
+  'skills.restore': 'Restore my earlier skills',
   title: 'Title',
   level: 'Level',
   allLevels: 'All levels',
@@ -15,12 +17,39 @@ export const t = defineMessages({
   'print.heading': 'On paper',
   'print.count': 'Questions per sheet',
   'print.versions': 'Versions',
+  'print.twoSided': 'Begin each version on a new sheet, for two-sided printing',
   'print.sheets': 'Print the sheets',
   'print.key': 'Print the key',
   'print.leftOut': 'There are fewer questions than skills, so the sheets leave out: {skills}',
+  'print.code': 'The sheets and their key both carry the exam code {code}.',
+  'print.newCode':
+    'This is a new exam, with the code {code}. The key to sheets that you printed earlier is under “Printed exams”.',
+  'print.shared': 'Some versions share a case, because these skills have too few equally hard ones: {skills}',
+  'printed.heading': 'Printed exams',
+  'printed.text':
+    'This browser remembers the last {max, number} exams that you printed, with their answers. On a shared computer, forget them before you leave.',
+  'printed.facts':
+    '{count, plural, one {# question} other {# questions}} · {versions, plural, one {# version} other {# versions}} · {date}',
+  'printed.sheets': 'Reprint the sheets',
+  'printed.key': 'Print its key',
+  'printed.damaged':
+    'The stored copy of this exam is damaged. Try its settings again with the seed {seed}, and compare the exam code.',
+  'printed.notStored':
+    'This browser’s storage is full or blocked, so it can’t remember exam {code}. Print the key now, or forget an older exam and print again.',
+  forget: 'Forget',
+  'forget.title': 'Forget exam {code}?',
+  'forget.text': 'Its sheets and key can then no longer be printed from this list.',
+  'forget.cancel': 'Keep it',
+  'forget.confirm': 'Forget it',
   'bank.heading': 'For a course site',
   'bank.count': 'Questions in the bank',
   'bank.text': 'The site draws from the bank for each student, and marks the answers.',
+  'bank.settings': 'Without these quiz settings, students can read the answers:',
+  'bank.settings.moodle':
+    '<b>Moodle:</b> set “Attempts allowed” to 1, and set a closing date. Under “Review options”, untick everything except in the column “After the quiz is closed”.',
+  'bank.settings.qti':
+    '<b>Canvas:</b> untick “Let Students See Their Quiz Responses” and “Allow Multiple Attempts”.',
+  'bank.sameTitle': 'Moodle merges banks that have the same title, so give each bank its own.',
   'bank.moodle': 'Export for Moodle',
   'bank.qti': 'Export for Canvas',
   'bank.saved.moodle': 'Saved {file}. Import it into your question bank as “Moodle XML format”.',

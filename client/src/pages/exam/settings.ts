@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { readRequest, type ExamRequest, type Refusal } from '#shared/exam/request.ts';
-import { SKILL_IDS } from '#shared/practice/skill-ids.ts';
+import { SKILL_IDS, type SkillId } from '#shared/practice/skill-ids.ts';
 import { language, OFFERED_LANGUAGES, offeredTag } from '#client/src/ui/language.svelte.ts';
 import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
 
@@ -18,6 +18,7 @@ const StoredSettings = v.pipe(
     seed: v.string(),
     sheetCount: v.string(),
     versions: v.string(),
+    isTwoSided: v.optional(v.boolean(), true),
     bankCount: v.string(),
   }),
 );
@@ -25,15 +26,18 @@ const StoredSettings = v.pipe(
 /** The form's fields, as they were typed. */
 export type Settings = v.InferOutput<typeof StoredSettings>;
 
-/** `linked`: the IDs of the skills that the address names, with commas. They replace those that were ticked. */
-export function loadSettings(linked: string | null): Settings {
-  const skills = SKILL_IDS.filter((skill) => linked?.split(',').includes(skill));
-  return { ...storedSettings(), ...(skills.length > 0 && { skills }) };
+/** The known skills in an address's list of IDs with commas. */
+export function linkedSkills(list: string | null): SkillId[] {
+  return SKILL_IDS.filter((skill) => list?.split(',').includes(skill));
 }
 
-function storedSettings(): Settings {
+/** Null in a tab that has not shown the form. */
+export function storedSettings(): Settings | null {
   const stored = v.safeParse(StoredSettings, readStorage(STORAGE_NAME, 'tab'));
-  if (stored.success) return stored.output;
+  return stored.success ? stored.output : null;
+}
+
+export function defaultSettings(): Settings {
   return {
     skills: [...SKILL_IDS],
     level: null,
@@ -42,6 +46,7 @@ function storedSettings(): Settings {
     seed: randomSeed(),
     sheetCount: String(SKILL_IDS.length),
     versions: '2',
+    isTwoSided: true,
     bankCount: '160',
   };
 }

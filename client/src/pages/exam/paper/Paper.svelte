@@ -1,9 +1,14 @@
 <script lang="ts">
+  import type { PaperPage } from './paginate.ts';
   import SheetQuestion from './SheetQuestion.svelte';
   import type { PaperKind, WordedPaper } from './word-paper.ts';
 
-  /** One version's sheet or key, in black on white whatever the page's theme is. */
-  const { paper, kind }: { readonly paper: WordedPaper; readonly kind: PaperKind } = $props();
+  /** One version's sheet or key, or one `page` of it, in black on white whatever the page's theme is. */
+  type Props = { readonly paper: WordedPaper; readonly kind: PaperKind; readonly page?: PaperPage };
+  const { paper, kind, page }: Props = $props();
+
+  const start = $derived(page?.start ?? 0);
+  const questions = $derived(paper.questions.slice(start, page?.end));
 </script>
 
 <article lang={paper.language}>
@@ -12,41 +17,54 @@
       <h2 class="break-anywhere"><bdi>{kind === 'key' ? paper.keyTitle : paper.title}</bdi></h2>
       <b>{paper.version}</b>
     </div>
-    {#if kind === 'key'}<p class="origin">{paper.origin}</p>{:else}<p class="name">{paper.nameLabel}</p>{/if}
+    <p class="code">
+      <b>{paper.code}</b>
+      {#if page !== undefined}<span>{paper.pageLabel(page.number, page.total)}</span>{/if}
+    </p>
+    {#if kind === 'key'}
+      <p class="origin">{paper.origin}</p>
+    {:else}
+      <p class="student">
+        <span class="name">{paper.nameLabel}</span>
+        {#if start === 0}<span>{paper.scoreLabel}</span>{/if}
+      </p>
+    {/if}
   </header>
-  <ol>
-    {#each paper.questions as question, index (index)}
-      <li>
-        <b>{index + 1}.</b>
-        {#if kind === 'key'}
-          <div>
-            <p class="answer"><b>{question.answer}</b> <small>{question.group}</small></p>
-            {#each question.reasons as reason (reason)}<p class="reason">{reason}</p>{/each}
-          </div>
-        {:else}
-          <SheetQuestion {question} downLabel={paper.downLabel} />
-        {/if}
-      </li>
-    {/each}
-  </ol>
+  {#if start === 0}<p class="marking">{paper.marking}</p>{/if}
+  {#if questions.length === 0}
+    <p>{paper.blankPageNote}</p>
+  {:else}
+    <ol>
+      {#each questions as question, index (index)}
+        <li>
+          <b>{start + index + 1}.</b>
+          {#if kind === 'key'}
+            <div>
+              <p class="answer"><b>{question.answer}</b> <small>{question.group}</small></p>
+              {#each question.reasons as reason (reason)}<p class="reason">{reason}</p>{/each}
+              {#if question.tickValues !== ''}<p class="reason"><i>{question.tickValues}</i></p>{/if}
+            </div>
+          {:else}
+            <SheetQuestion {question} downLabel={paper.downLabel} barsNote={paper.barsNote} />
+          {/if}
+        </li>
+      {/each}
+    </ol>
+  {/if}
 </article>
 
 <style>
-  /* As a table's heading, the header is printed on every page of its version. */
+  /* Sizes follow the paper and not the window, so that a question is as high on the screen as in print. */
   article {
-    display: table;
-    width: 100%;
-    table-layout: fixed;
+    container-type: inline-size;
     color: black;
     line-height: 1.35;
   }
   article:not(:first-child) {
     break-before: page;
   }
-  header {
-    display: table-header-group;
-    break-inside: avoid;
-  }
+  .code,
+  .student,
   .heading,
   .answer {
     display: flex;
@@ -60,19 +78,27 @@
   h2 {
     font-size: 1.3em;
   }
+  .code,
+  .origin,
+  .marking {
+    font-size: 0.9em;
+  }
+  .student {
+    padding-block: 1em 0.6em;
+  }
   .name {
     display: flex;
+    flex: 1;
     gap: 0.5em;
-    padding-block: 1em 0.6em;
   }
   .name::after {
     flex: 0 1 24em;
     border-bottom: 1px solid;
     content: '';
   }
-  .origin {
-    padding-block: 0.3em 0.6em;
-    font-size: 0.9em;
+  .origin,
+  .marking {
+    padding-bottom: 0.6em;
   }
   li {
     display: grid;

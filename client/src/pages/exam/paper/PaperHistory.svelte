@@ -48,7 +48,7 @@
     position: absolute;
     top: 100%;
     translate: -50%;
-    font-size: min(0.8em, 2.4vw);
+    font-size: min(0.8em, 2.9cqw);
   }
   .bar {
     position: relative;

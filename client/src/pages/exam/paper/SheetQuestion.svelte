@@ -4,12 +4,13 @@
   import PaperHistory from './PaperHistory.svelte';
   import PaperSides from './PaperSides.svelte';
 
-  const { question, downLabel }: { readonly question: ExamQuestion; readonly downLabel: string } = $props();
+  type Props = { readonly question: ExamQuestion; readonly downLabel: string; readonly barsNote: string };
+  const { question, downLabel, barsNote }: Props = $props();
   const { rule, figure, table, text, instruction, form, choices } = $derived(question);
 </script>
 
 <div class="question">
-  <p><Sentence parts={rule} /> {table?.note}</p>
+  <p><Sentence parts={rule} /> {figure.kind === 'history' ? barsNote : table?.note}</p>
   <div class="case">
     {#if figure.kind === 'sides'}
       <PaperSides {figure} {downLabel} />
@@ -67,7 +68,7 @@
   }
   th,
   td {
-    padding: 0.1em min(0.8em, 1vw);
+    padding: 0.1em min(0.8em, 1.2cqw);
     border: 1px solid #777;
     text-align: left;
   }

@@ -189,6 +189,16 @@ describe('a later device', () => {
     expect(ownOf(room, laptop)).toMatchObject({ isPartial: false, answers: [{ first: 'A', last: 'B' }] });
   });
 
+  test('cannot be imitated by a classmate who joined earlier and takes the name afterwards', async () => {
+    const room = await VirtualClass.open(FREE_PLAY);
+    const [mallory, ana] = [await room.join('Mallory'), await room.join('Ana', 'a1')];
+    await ask(room, [[null, 1]]);
+    await room.settle(ana.send('leave', { keepMarks: true }));
+    await room.settle(mallory.send('rename', { name: 'Ana' }));
+    expect(tableOf(room).rows).toMatchObject([{ records: ['p1', 'p2'], checks: ['id'] }]);
+    expect(ownOf(room, mallory)).toMatchObject({ total: 0, answers: [{ last: null }] });
+  });
+
   test('lowers no cell and renames no row unseen', async () => {
     const room = await VirtualClass.open(FREE_PLAY);
     const phone = await room.join('Ana', 'a1');

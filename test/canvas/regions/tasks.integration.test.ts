@@ -3,7 +3,7 @@ import { conclusionOf } from '#client/src/features/boards/canvas/comparison/comp
 import { lessonOf, verdictOnPlan } from '#client/src/features/boards/canvas/regions/plan-text.ts';
 import { setupFrom } from '#server/classrooms/setup/class-setup.ts';
 import { givenParts } from '#server/classrooms/views/given-parts.ts';
-import { coverageOf } from '#server/classrooms/views/marks/gradebook-scope.ts';
+import { marksOf } from '#server/classrooms/views/marks/table-view.ts';
 import { leadersIn, solutionsOf, stoppedIn } from '#shared/boards/canvas/regions/goals.ts';
 import { cutsOf, isolationOf, NO_CUTS, planOf, PLANS } from '#shared/boards/canvas/regions/plans.ts';
 import { setupForm, setupOf } from '#shared/boards/setups.ts';
@@ -87,8 +87,8 @@ test.each(sizes)(
     expect(conclusionOf(first.latest['own-comparison'].comparison.runs)).toContain('what a majority is for');
 
     expect(givenParts(room.classroom.stored)).toEqual(['live-regions', 'live-regions']);
-    const { parts, questions } = coverageOf(room.classroom.stored, {}, new Map());
-    expect([questions, parts.map(({ part }) => [part.id, part.countsAsAnswer])]).toEqual([
+    const { parts, columns } = marksOf(room.classroom.stored);
+    expect([columns, parts.map((part) => [part.id, part.countsAsAnswer])]).toEqual([
       [],
       [['round regions', true]],
     ]);

@@ -54,7 +54,7 @@ function rowCorrectionsOf(stored: ClassAnswers, marking: Marking): Marking['rows
 function namingRecordOf({ person, records }: StudentRow, roster: Roster): PersonId {
   const identities = records.map((record) => ({ record, ...roster.identityOf(record) }));
   const firstId = identities.find(hasId)?.studentId;
-  let head = { record: person, ...roster.identityOf(person) };
+  let head = identities[0] ?? { record: person, name: '' };
   for (const later of identities.slice(1)) {
     const keepsId = !hasId(later) || later.studentId === firstId;
     if (keepsId && !new PersonName(later.name).isShortFor(new PersonName(head.name))) head = later;

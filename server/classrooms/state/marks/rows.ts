@@ -34,10 +34,11 @@ const knownRows = new WeakMap<
 >();
 
 /** The students as the roster groups them, changed by the teacher's corrections. Marks play no part in it. */
-export function studentRowsOf({ people }: Roster, { rows: corrections }: Marking): StudentRows {
+export function studentRowsOf(roster: Roster, { rows: corrections }: Marking): StudentRows {
+  const { people } = roster;
   const known = knownRows.get(people);
   if (known?.corrections === corrections) return known.rows;
-  const links = linksOf(people, corrections);
+  const links = linksOf(roster, corrections);
   const byHead = groupBy(byJoining([...links.keys()]), (record) => headOf(record, links));
   const all = [...byHead].map(([person, records], index) => {
     const trusted = records.filter((record) => record === person || record in corrections);
@@ -49,10 +50,12 @@ export function studentRowsOf({ people }: Roster, { rows: corrections }: Marking
 }
 
 /** For each record, the next one on the way to the record that names its row. That one links to itself. */
-function linksOf(groups: Groups, corrections: Marking['rows']): Map<PersonId, PersonId> {
+function linksOf(roster: Roster, corrections: Marking['rows']): Map<PersonId, PersonId> {
   const links = new Map<PersonId, PersonId>();
-  for (const group of groups) {
-    const records = byJoining(group);
+  for (const group of roster.people) {
+    // A record that has claimed to be another student must not name their row, even if it joined first.
+    const isClaim = (record: PersonId): number => Number(roster.studentOf(record) !== record);
+    const records = byJoining(group).sort((a, b) => isClaim(a) - isClaim(b));
     const [first = failInvariant('a student has a record')] = records;
     // A student who was combined into another row stays there when they come back on a new device.
     const hasMoved = !records.includes(corrections[first] ?? first);
@@ -96,7 +99,7 @@ export function identityChecksOf(record: PersonId, { trusted }: StudentRow, rost
   return [...(hasKnownName ? [] : ['name' as const]), ...(hasKnownId ? [] : ['id' as const])];
 }
 
-/** The records whose answers a device may read. Typing a classmate's name must not show what they answered. */
+/** The records whose answers a device may read. Taking a classmate's name, at any time, must not show what they answered. */
 export function recordsSeenBy(record: PersonId, row: StudentRow): readonly PersonId[] {
-  return row.trusted.includes(record) ? row.records : [record];
+  return row.trusted.includes(record) ? row.trusted : [record];
 }

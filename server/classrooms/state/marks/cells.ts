@@ -31,7 +31,7 @@ export function resultIn(attempt: Attempt, records: readonly PersonId[]): Result
  * looking each one up in each column would grow with the square of the meetings.
  */
 export function answeringRecordsOf(column: Column, rows: StudentRows): (PersonId[] | undefined)[] {
-  const byRow = Array.from<PersonId[] | undefined>({ length: rows.all.length });
+  const byRow = rows.all.map((): PersonId[] | undefined => undefined);
   for (const { answers } of [...column.carries, column]) {
     for (const person of answers.people) {
       const row = rows.byRecord.get(person);

@@ -114,10 +114,10 @@ function isLater(one: Answer, other: Answer): boolean {
 function votersOf(asked: AskedQuestion): readonly PersonId[] {
   const known = knownVoters.get(asked);
   if (known !== undefined) return known;
-  const voters = new Set<PersonId>();
-  for (const round of [...asked.votes, ...(asked.untallied ?? [])])
-    for (const person of Object.keys(round)) voters.add(person);
-  const list = [...voters];
-  knownVoters.set(asked, list);
-  return list;
+  const rounds = [...asked.votes, ...(asked.untallied ?? [])];
+  const [first = {}, ...others] = rounds;
+  const latecomers = others.flatMap((round) => Object.keys(round).filter((person) => !(person in first)));
+  const voters = Object.keys(first).concat([...new Set(latecomers)]);
+  knownVoters.set(asked, voters);
+  return voters;
 }

@@ -46,7 +46,9 @@ export function choicesOf(attempt: Question, given: readonly Answers[]): ColumnC
   if (asked.question.goal !== undefined) return [];
   const tally = new Map<number, { first: number; last: number }>();
   const tallyOf = (vote: number | null): { first: number; last: number } => {
-    const counts = tally.get(vote ?? 0) ?? { first: 0, last: 0 };
+    const known = tally.get(vote ?? 0);
+    if (known !== undefined) return known;
+    const counts = { first: 0, last: 0 };
     tally.set(vote ?? 0, counts);
     return counts;
   };

@@ -199,7 +199,7 @@ export type OwnStory = {
   /** With their answers and marks. */
   readonly questions: readonly PastQuestion[];
   /** Their row of the class's marks. */
-  readonly marks?: OwnMarks;
+  readonly marks: OwnMarks;
   /** How many questions had been asked when they last joined. They may have answered those before they left. */
   readonly questionsBefore: number;
   /** One for each chapter in which they had a seat. */

@@ -48,7 +48,7 @@ test('a student’s ID takes their mark into the gradebook of a course site', as
 
   const page = await opened.classPage('overview');
   await page.getByRole('link', { name: 'Marks' }).click();
-  await page.getByRole('row', { name: /^María 12345 / }).waitFor();
+  await page.getByRole('row', { name: /^María 1 yes right/ }).waitFor();
   await button(page, 'Fill a course gradebook').click();
   const choose = (name: string, buffer: Buffer) =>
     page.getByLabel('Exported gradebook').setInputFiles({ name, mimeType: 'text/csv', buffer });

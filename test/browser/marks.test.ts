@@ -106,6 +106,8 @@ test('a poll answered in a browser that blocks site data fills a course gradeboo
   await stage.clock.until('the seat to be freed', () => teacher.all('classroom').at(-1)?.students === 0);
 
   const page = await opened.classPage('marks');
+  await page.getByLabel('Any answer').check();
+  await page.getByRole('columnheader', { name: 'Total of 1' }).waitFor();
   await button(page, 'Fill a course gradebook').click();
   const buffer = Buffer.from('Last Name,First Name,Username,CAP [Total Pts: 5 Score] |2\nKing,Ada,ada,\n');
   await page

@@ -135,9 +135,12 @@ test(
 
     await page.reload();
     await page.getByRole('link', { name: 'Marks' }).click();
-    await page.getByRole('columnheader', { name: 'Group’s goals reached' }).waitFor();
+    await page
+      .getByRole('columnheader', { name: /Goal does not count/ })
+      .first()
+      .waitFor();
     await photograph(page, 'marks');
-    const [head, ...rows] = (await download(page, 'Gradebook (CSV)')).trim().split('\r\n');
+    const [head, ...rows] = (await download(page, 'Download (CSV)')).trim().split('\r\n');
     expect(rows.map((row) => /\w+/.exec(row)[0]).sort()).toEqual(NAMES);
     for (const { parts } of MEETINGS) expect(head).toContain(titleOf(parts.at(-1)));
 

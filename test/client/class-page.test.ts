@@ -4,18 +4,20 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { fetchRecordedLesson, fetchRecordingText } from '#client/src/net/recordings.ts';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
 import { takeConsoleRequest } from '#client/src/features/own-classes/go-to-console.ts';
+// The page loads this part on demand, and compiling it would take longer than a test waits.
+import '#client/src/pages/replay/list/marks/Marks.svelte';
 import Recordings from '#client/src/pages/replay/list/Recordings.svelte';
 import { router } from '#client/src/ui/router.svelte.ts';
 import { classPath, type ClassTab } from '#client/src/ui/router.ts';
 import { MEETINGS } from '#shared/lessons/meetings.ts';
 import type { ClassOverview } from '#shared/wire/class-overview.ts';
-import type { Gradebook } from '#shared/wire/gradebook.ts';
+import { rowOf, tableOf } from '../support/marks-table.ts';
 import { progressWith } from './progress-fixture.ts';
 import { CLASS_ID, freePlay, storyOf } from './story-fixture.ts';
 
 const ROOM = { code: 'K7M2QX', secret: 's'.repeat(43) };
 const CLASS = `/api/classes/${CLASS_ID}`;
-const GRADEBOOK = `GET /api/classrooms/${ROOM.code}/gradebook`;
+const MARKS = `GET /api/classrooms/${ROOM.code}/marks`;
 const PROGRESS = `GET /api/classrooms/${ROOM.code}/progress`;
 const OVERVIEW = `GET /api/classrooms/${ROOM.code}/overview`;
 
@@ -32,23 +34,7 @@ const RECORDINGS = [
   { ...LISTED, id: `${CLASS_ID}-2-1`, act: 2 },
 ];
 
-const MARKS: Gradebook = {
-  questions: [
-    { number: 1, lesson: 'Quorums', text: 'Who may write?', isSuperseded: true },
-    { number: 2, lesson: 'Quorums', text: 'Who may write?' },
-    { number: 3, lesson: 'Quorums', text: 'Who may read?' },
-  ],
-  parts: [{ id: 'a', kind: 'lesson', title: 'Quorums', times: [0], meetings: [0] }],
-  students: [
-    { name: 'Ben', marks: [null, null, null] },
-    {
-      name: 'Ada',
-      studentId: 's17',
-      marks: [{ first: true, final: true }, { first: false, final: true }, null],
-      tookPart: ['a'],
-    },
-  ],
-};
+const TABLE = tableOf([rowOf('Ada', '+-')]);
 
 const SAMPLE_STORY = { ...JSON.parse(shipped('/sample/story.json')), id: CLASS_ID };
 const SPLIT_BRAIN = SAMPLE_STORY.chapters.find(({ setup }) => setup === 'split-brain');
@@ -93,7 +79,7 @@ function serve(changes: Record<string, () => Response> = {}): string[] {
     [`GET ${CLASS}/recordings`]: () => Response.json({ recordings: RECORDINGS, next: null }),
     [`POST ${CLASS}/membership`]: () =>
       Response.json({ membership: { role: 'instructor', code: ROOM.code, proof: ROOM.secret } }),
-    [GRADEBOOK]: () => Response.json(MARKS),
+    [MARKS]: () => Response.json(TABLE),
     ...changes,
   };
   const requests: string[] = [];
@@ -177,21 +163,16 @@ test('anybody but the teacher gets no marks, questions, export or deletion', asy
   await screen.findAllByRole('button', { name: 'Download' });
   const buttons = within(screen.getByRole('main')).getAllByRole('button');
   expect(textsOf(buttons)).toEqual(['Story (HTML)', 'Report (HTML)', 'Download', 'Download']);
-  expect(requests).not.toContain(GRADEBOOK);
+  expect(requests).not.toContain(MARKS);
 });
 
-test('the marks leave out an earlier attempt, and can be loaded again after a failure', async () => {
-  const answers = [new Response('', { status: 500 }), Response.json(MARKS)];
-  serve({ [GRADEBOOK]: () => answers.shift() });
+test('the marks can be loaded again after a failure', async () => {
+  const answers = [new Response('', { status: 500 }), Response.json(TABLE)];
+  serve({ [MARKS]: () => answers.shift() });
   openWithKey('marks');
   expect(await tabs()).toEqual(['Overview', 'Marks', 'Downloads', 'Settings']);
   await press('Try again');
-  const rows = await screen.findAllByRole('row');
-  expect(rows.map((row) => textsOf([...row.children]))).toEqual([
-    ['Student', 'Took part in', 'Answered', 'Right at first', 'Right in the end'],
-    ['Ada s17', '1 of 1', '1 of 2', '0 of 2', '1 of 2'],
-    ['Ben', '0 of 1', '0 of 2', '0 of 2', '0 of 2'],
-  ]);
+  await screen.findByRole('rowheader', { name: 'Ada' });
 });
 
 test('a recording is deleted only once confirmed, and the last one takes the class with it', async () => {
@@ -241,6 +222,12 @@ test('its teacher sees what was missed, what is next and what the meeting held, 
   expect(location.pathname).toBe(`/console/${ROOM.code}`);
   expect(takeConsoleRequest(ROOM.code)).toEqual({ kind: 'setup', setup: 'reads' });
   expect(takeConsoleRequest(ROOM.code)).toBeNull();
+});
+
+test('a question that was asked again says how the class did then', async () => {
+  serveTaught({}, { missed: [{ ...AFTER_MEETING.missed[0], again: { answered: 10, right: 7 } }] });
+  openWithKey('overview');
+  await screen.findByText(/12 of 13 got it wrong at first, and 7 of 10 got it right when it was asked again/);
 });
 
 test.each([

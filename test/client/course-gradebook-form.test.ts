@@ -2,14 +2,12 @@ import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { expect, test, vi } from 'vitest';
 import FillGradebook from '#client/src/features/results/course-gradebook/FillGradebook.svelte';
 import { encode, student } from '../support/course-gradebook.ts';
+import { tableOf } from '../support/marks-table.ts';
 
-const MARKS = {
-  questions: [{ number: 1, lesson: 'Free play', text: 'What happens?' }],
-  students: [student('María', '12345', '1')],
-};
+const MARKS = tableOf([student('María', '12345', '1')]);
 
-async function openFile(name: string, content: string | Buffer): Promise<void> {
-  render(FillGradebook, { marks: MARKS });
+async function openFile(name: string, content: string | Buffer, marks = MARKS): Promise<void> {
+  render(FillGradebook, { marks });
   const files = [new File([content], name)];
   await fireEvent.change(screen.getByLabelText('Exported gradebook'), { target: { files } });
 }
@@ -75,4 +73,22 @@ test('a file without names, and the column of a Moodle activity, each get a warn
   expect((await screen.findByRole('alert')).textContent).toContain('IDs cannot be checked');
   await choose('Column to fill', 'Quiz: CAP (Real)');
   expect(alerts()).toContainEqual(expect.stringContaining('column of a Moodle activity'));
+});
+
+test('a row that says Check is listed and not filled, and attendance can be filled instead of the total', async () => {
+  const rows = [
+    { ...student('Ada', '1', '10'), attendance: '1110' },
+    { ...student('Ben', '2', '11'), attendance: '1111', checks: ['name' as const] },
+  ];
+  const meetings = [1, 2, 3, 4].map((began) => ({ began }));
+  await openFile('course.csv', 'Name,ID,CAP [8]\nAda,1,\nBen,2,\n', tableOf(rows, { meetings }));
+  await choose('Column to fill', /^CAP/);
+  const filled = () => screen.getByRole('table', { name: '1 student will get a grade out of 8' }).textContent;
+  expect(filled()).toMatch(/Ada\s*4$/);
+  within(screen.getByRole('table', { name: '1 row says Check, and will not be filled' })).getByText(
+    'Ben (2)',
+  );
+  await choose('Give points for', 'Attendance');
+  screen.getByLabelText('Points for 4 meetings');
+  expect(filled()).toMatch(/Ada\s*6$/);
 });

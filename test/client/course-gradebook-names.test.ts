@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { guessCodePage } from '#client/src/features/results/course-gradebook/encoding.ts';
-import { combineRows } from '#server/classrooms/views/marks/combine-rows.ts';
+import { groupByStudent } from '#server/classrooms/state/same-student.ts';
 import { encode, fill, student } from '../support/course-gradebook.ts';
 import { sweepSize } from '../support/sweep.ts';
 
@@ -113,7 +113,7 @@ describe('short names', () => {
   });
 
   test('a full name and a given name with one ID are one student', () => {
-    const entries = [student('张小明', '412001', '11..'), student('小明', '412001', '..11')];
+    const entries = [student('张小明', '412001', '1111'), student('小明', '412001', '..11')];
     expect(fill(twoStudents('张小明', '李美玲'), entries).plan.filled).toMatchObject([{ points: '10' }]);
   });
 
@@ -140,18 +140,18 @@ describe('short names', () => {
 });
 
 test.each([
-  ['小明', '412002', '张小明', '٤١٢٠٠٢', ['张小明']],
+  ['小明', '412002', '张小明', '٤١٢٠٠٢', ['小明']],
   ['Jörg Müller', '007', 'Mueller Joerg', '7', ['Jörg Müller']],
   ['Ada', '7', 'Ada 2', '7', ['Ada']],
   ['张小明', '7', '李小明', '7', ['张小明', '李小明']],
   ['Ana', '7', 'Anatol', '7', ['Ana', 'Anatol']],
   ['Ada', '-', 'Ada 2', '-', ['Ada', 'Ada 2']],
 ])('in the class’s own gradebook, %s (%s) and %s (%s) have the rows %j', (one, id, other, otherId, names) => {
-  const rows = combineRows([
-    { name: one, studentId: id, marks: [] },
-    { name: other, studentId: otherId, marks: [] },
+  const rows = groupByStudent([
+    { name: one, studentId: id },
+    { name: other, studentId: otherId },
   ]);
-  expect(rows.map(({ name }) => name)).toEqual(names);
+  expect(rows.map(([{ name }]) => name)).toEqual(names);
 });
 
 test('nobody gets a classmate’s grade, in any script, encoding and order of columns', () => {

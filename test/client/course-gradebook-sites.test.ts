@@ -1,24 +1,19 @@
 import { expect, test } from 'vitest';
 import { filledFile, planFill } from '#client/src/features/results/course-gradebook/fill.ts';
 import { readCourse, withoutColumns } from '../support/course-gradebook.ts';
+import { rowOf, tableOf } from '../support/marks-table.ts';
 
 /** Ada has three of four right. Where the file states no maximum, the teacher enters 10. */
 function fill(bytes: Buffer, studentId = '700101') {
   const course = readCourse(bytes, [{ name: 'Ada', studentId }]);
   const [{ index, maximum }] = course.columns;
-  const marks = [true, true, true, false].map((final) => ({ first: null, final }));
-  const questions = marks.map((_, i) => ({ number: i + 1, lesson: null, text: '?' }));
-  const plan = planFill(
-    course,
-    { questions, students: [{ name: 'Ada', studentId, marks }] },
-    {
-      column: index,
-      counts: 'right',
-      maximum: maximum ?? 10,
-      matchesNames: false,
-      replacesGrades: true,
-    },
-  );
+  const plan = planFill(course, tableOf([rowOf('Ada', '+++-', { studentId })]), {
+    column: index,
+    source: 'total',
+    maximum: maximum ?? 10,
+    matchesNames: false,
+    replacesGrades: true,
+  });
   return { course, plan, bytes: Buffer.from(filledFile(course, plan, index)) };
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { FillOptions } from '#client/src/features/results/course-gradebook/fill.ts';
-import type { Gradebook } from '#shared/wire/gradebook.ts';
+import type { MarksRow } from '#shared/wire/marks.ts';
 import { fill, readCourse, student, withoutColumns } from '../support/course-gradebook.ts';
 import { sweepSize } from '../support/sweep.ts';
 
@@ -147,19 +147,21 @@ test('calculated columns and personal details are not offered for filling', () =
   expect(counts).toEqual([2, 1, 1, 1]);
 });
 
-function expectFilled(rows: string, students: Gradebook['students'], changes: Partial<FillOptions> = {}) {
+function expectFilled(rows: string, students: MarksRow[], changes: Partial<FillOptions> = {}) {
   const template = `Student,ID,Email,CAP\n${rows}`;
   const result = fill(before(template), students, { maximum: 4, ...changes });
   expect(result.bytes.toString()).toBe(after(template));
   return result;
 }
 
-test('a student who joined twice gets one grade, unless their answers differ', () => {
-  const { onlyInClass, onlyInFile } = expectFilled('Ana,1,,«|3»\nBen,2,,', [
-    ...[student('Ana', '1', '11..'), student('Ana 2', '01', '.110')],
+test('a student with two rows gets a grade only if one row has all of it', () => {
+  const { onlyInClass, onlyInFile } = expectFilled('Ana,1,,«|2»\nBen,2,,\nCleo,3,,', [
+    ...[student('Ana', '1', '.1..'), student('Ana 2', '01', '.110')],
     ...[student('Ben', '2', '1...'), student('Ben 2', '2', '0...')],
+    ...[student('Cleo', '3', '1...'), student('Cleo 2', '3', '.1..')],
   ]);
-  expect([onlyInClass, onlyInFile]).toEqual([['Ben: conflict', 'Ben 2: conflict'], ['Ben']]);
+  expect(onlyInClass).toEqual(['Ben', 'Ben 2', 'Cleo', 'Cleo 2'].map((name) => `${name}: several-rows`));
+  expect(onlyInFile).toEqual(['Ben', 'Cleo']);
 });
 
 test('an ID is never guessed, but a student who is listed twice is filled twice', () => {
@@ -210,7 +212,7 @@ test('a mistyped ID does not fill a classmate’s row', () => {
   ]);
   const { onlyInClass } = expectFilled(rows, [student('Ada', '2', '11..'), student('Ben', '2', '..11')]);
   expect(onlyInClass).toEqual(['Ada: contested', 'Ben: contested']);
-  expectFilled('Ada Example,1,,«|4»', [student('Ada E.', '1', '11..'), student('example', '1', '..11')]);
+  expectFilled('Ada Example,1,,«|4»', [student('Ada E.', '1', '....'), student('example', '1', '1111')]);
 });
 
 test('a full name shows a mistyped ID on a second device', () => {
@@ -221,7 +223,7 @@ test('a full name shows a mistyped ID on a second device', () => {
 });
 
 test('a nickname, or a second device that adds no answer, does not cost a student their grade', () => {
-  expectFilled('Robert Sample,2,,«|4»', [student('Bob', '2', '11..'), student('Bob 2', '2', '..11')]);
+  expectFilled('Robert Sample,2,,«|4»', [student('Bob', '2', '1111'), student('Bob 2', '2', '....')]);
   expectFilled('Ben Sample,2,,«|2»', [student('Ben', '2', '11..'), student('Ben 2', undefined, '1...')]);
 });
 
@@ -267,9 +269,9 @@ test('a grade in any of a student’s rows stays, and the preview lists the stud
 test('a student on a second device never gets only a part of their points', () => {
   const byName = { matchesNames: true };
   const laptop = student('Ben Sample 2', undefined, '..11');
-  expectFilled('Ben Sample,2,,«|4»', [student('Ben Sample', undefined, '11..'), laptop], byName);
+  expectFilled('Ben Sample,2,,', [student('Ben Sample', undefined, '11..'), laptop], byName);
   const students = [student('Ben Sample', '2', '11..'), student('Guest', undefined, '1111'), laptop];
-  expectFilled('Ben Sample,2,,«|4»', students, byName);
+  expectFilled('Ben Sample,2,,', students, byName);
   expect(expectFilled('Ben Sample,2,,', students).onlyInClass).toEqual([
     'Ben Sample: split',
     'Ben Sample 2: no-id',
@@ -397,9 +399,9 @@ test('existing grades are replaced only on request, and an excused student’s n
   expectFilled('Ana,1,,Excused\nBen,2,,Exempt', students, { replacesGrades: true });
 });
 
-test('points can be for any answer, and use the file’s decimal mark', () => {
+test('points can be for attendance, and use the file’s decimal mark', () => {
   const students = [student('Ana', '1', '110.')];
-  expectFilled('Ana,1,,«|3»', students, { counts: 'answered' });
+  expectFilled('Ana,1,,«|4»', students, { source: 'attendance' });
   expectFilled('Ana,1,,«|"0,5"»\nBen,2,,"0,75"', students, { maximum: 1 });
 });
 

@@ -32,6 +32,7 @@ export function ownStoryOf(questions: object[] = []) {
     painter: 'p1',
     questions,
     questionsBefore: 0,
+    marks: { counts: 'last', total: 0, outOf: 0, isPartial: false, answers: [] },
     parts,
     isPreparing: false,
   };

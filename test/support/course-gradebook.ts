@@ -6,24 +6,16 @@ import {
   planFill,
   type FillOptions,
 } from '#client/src/features/results/course-gradebook/fill.ts';
-import type { Gradebook } from '#shared/wire/gradebook.ts';
+import type { MarksRow } from '#shared/wire/marks.ts';
+import { rowOf, tableOf } from './marks-table.ts';
 
 /** `answers` has a character for each of four questions: 1 for right, 0 for wrong, and a dot for none. */
-export function student(
-  name: string,
-  studentId: string | undefined,
-  answers: string,
-): Gradebook['students'][number] {
-  const marks = answers
-    .split('')
-    .map((answer) => (answer === '.' ? null : { first: null, final: answer === '1' }));
-  return { name, studentId, marks };
+export function student(name: string, studentId: string | undefined, answers: string): MarksRow {
+  return rowOf(name, answers.replaceAll('1', '+').replaceAll('0', '-'), { studentId });
 }
 
-const QUESTIONS = ['One', 'One', 'Two', 'Two'].map((lesson, i) => ({ number: i + 1, lesson, text: '?' }));
-
 /** Reads a file as the page does. `codePage` is the teacher's choice, if they correct the guess. */
-export function readCourse(file: string | Buffer, students: Gradebook['students'], codePage?: CodePage) {
+export function readCourse(file: string | Buffer, students: MarksRow[], codePage?: CodePage) {
   const bytes = Buffer.from(file);
   refuseWorkbook(bytes);
   const guessed = guessCodePage(bytes);
@@ -32,7 +24,7 @@ export function readCourse(file: string | Buffer, students: Gradebook['students'
 
 export function fill(
   file: string | Buffer,
-  students: Gradebook['students'],
+  students: MarksRow[],
   changes: Partial<FillOptions> = {},
   codePage?: CodePage,
 ) {
@@ -40,13 +32,13 @@ export function fill(
   const { index, maximum } = course.columns.find(({ title }) => title.includes('CAP'))!;
   const options: FillOptions = {
     column: index,
-    counts: 'right',
+    source: 'total',
     maximum: maximum ?? 10,
     matchesNames: false,
     replacesGrades: false,
     ...changes,
   };
-  const plan = planFill(course, { questions: QUESTIONS, students }, options);
+  const plan = planFill(course, tableOf(students, { outOf: 4 }), options);
   return {
     course,
     plan,

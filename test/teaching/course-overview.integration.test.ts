@@ -20,7 +20,7 @@ test(
       [2, 5],
       [3, 5],
     ]);
-    const tookPart = daysOf(whole).map(
+    const tookPart = daysOf(whole.parts).map(
       (day) => gradebookOf(stored, day).students.filter((row) => row.tookPart).length,
     );
     expect(tookPart).toEqual([6, 5, 5]);

@@ -4,6 +4,7 @@ import { daysOf } from '#client/src/features/report/scope/scopes.ts';
 import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
 import { planFill } from '#client/src/features/results/course-gradebook/fill.ts';
 import { gradebookOf } from '#server/classrooms/views/marks/gradebook.ts';
+import { marksOf } from '#server/classrooms/views/marks/table-view.ts';
 import { randomAt, randomBelow } from '#shared/base/random.ts';
 import { OUTCOMES } from '#shared/boards/canvas/prediction.ts';
 import { PaintingClass } from '../canvas/painting-class.ts';
@@ -21,8 +22,10 @@ const OUTCOME_OF = { 'split-brain': 'lost', merge: 'conflict' } as const;
 type Count = {
   marks: Map<string, { name: string; phone: Screen; isRight: boolean }[]>;
   parts: Map<string, Set<string>>;
+  /** Who came to each meeting. */
+  meetings: string[][];
 };
-const newCount = (): Count => ({ marks: new Map(), parts: new Map() });
+const newCount = (): Count => ({ marks: new Map(), parts: new Map(), meetings: [] });
 
 /** A class that is kept for weeks. Students miss weeks and questions, and change phones, at random. */
 class Semester {
@@ -45,6 +48,7 @@ class Semester {
     const absent = [this.#below(NAMES.length), this.#below(NAMES.length)];
     this.#here = NAMES.filter((_, i) => !absent.includes(i));
     this.attendance.push(this.#here.length);
+    for (const { meetings } of this.#counts) meetings.push(this.#here);
     for (const name of this.#here) {
       const phone = this.#phones.get(name);
       if (phone === undefined || isNewAddress || this.#below(4) === 0) await this.#joinAnew(name);
@@ -145,45 +149,43 @@ class Semester {
 }
 
 /** A student's last answer counts. A new phone cannot take away a point, so the teacher is asked instead. */
-function expectedPoints({ marks, parts }: Count, name: string) {
+function expectedPoints({ marks, meetings }: Count, name: string) {
   const own = [...marks.values()].map((answers) => answers.filter((answer) => answer.name === name));
   const isDisputed = own.some((answers) => {
     const lastByPhone = new Map(answers.map(({ phone, isRight }) => [phone, isRight]));
     return answers.at(-1)?.isRight === false && [...lastByPhone.values()].includes(true);
   });
-  const boards = ['reads', 'shop'].flatMap((part) => parts.get(part) ?? []);
-  const answered =
-    own.filter((answers) => answers.length > 0).length + boards.filter((people) => people.has(name)).length;
+  if (isDisputed) return { total: null, attendance: null };
   return {
-    right: isDisputed ? null : [own.filter((answers) => answers.at(-1)?.isRight).length, marks.size],
-    answered: [answered, marks.size + boards.length],
-    'took-part': [[...parts.values()].filter((people) => people.has(name)).length, parts.size],
+    total: [own.filter((answers) => answers.at(-1)?.isRight).length, marks.size],
+    attendance: [meetings.filter((here) => here.includes(name)).length, meetings.length],
   };
 }
 
-function expectExport(
-  gradebook: ReturnType<typeof gradebookOf>,
-  count: Count,
-  names: readonly string[],
-): void {
-  const course = readCourseGradebook(Buffer.from(COURSE), gradebook.students, null);
+function expectExport(stored, scope: object, count: Count, names: readonly string[]): void {
+  const [table, gradebook] = [marksOf(stored, scope), gradebookOf(stored, scope)];
+  const course = readCourseGradebook(Buffer.from(COURSE), table.rows, null);
   const rows = gradebookCsv(gradebook)
     .replaceAll('"', '')
     .split('\r\n')
     .map((row) => row.split(','));
   for (const name of names) {
     const expected = expectedPoints(count, name);
-    for (const counts of ['right', 'answered', 'took-part'] as const) {
-      const options = { column: 2, counts, maximum: 60, matchesNames: true, replacesGrades: false };
-      const filled = planFill(course, gradebook, options).filled.find(({ student }) => student.name === name);
-      const points = expected[counts] && (60 * expected[counts][0]) / expected[counts][1];
-      expect(filled ? Number(filled.points) : null, `${name}, ${counts}`).toBe(points);
+    for (const source of ['total', 'attendance'] as const) {
+      const options = { column: 2, source, maximum: 60, matchesNames: true, replacesGrades: false };
+      const filled = planFill(course, table, options).filled.find(({ student }) => student.name === name);
+      const points = expected[source] && (60 * expected[source][0]) / expected[source][1];
+      expect(filled ? Number(filled.points) : null, `${name}, ${source}`).toBe(points);
     }
-    if (expected.right === null) continue;
+    const { tookPart = [] } = gradebook.students.find((student) => student.name === name);
+    expect(tookPart, name).toHaveLength(
+      [...count.parts.values()].filter((people) => people.has(name)).length,
+    );
+    if (expected.total === null) continue;
     const totals = rows
       .filter(([student]) => student === name)
       .map((row) => [Number(row[4]), Number(row[1])]);
-    expect(totals, `${name} in the CSV file`).toEqual([expected.right]);
+    expect(totals, `${name} in the CSV file`).toEqual([expected.total]);
   }
 }
 
@@ -214,14 +216,13 @@ test.each(sweepSeeds(12, 1))(
     await room.later(24);
     const { stored } = room.classroom;
     const whole = gradebookOf(stored);
-    const days = daysOf(whole);
+    const days = daysOf(whole.parts);
     const names = NAMES.filter((name) => whole.students.some((student) => student.name === name));
     expect([days.length, names.length > 7]).toEqual([3, true]);
     const byTime = days.map(({ meetingsFrom: from, meetingsUntil: until }) => ({ from, until }));
     for (const scopes of [days, byTime])
-      for (const [week, day] of scopes.entries())
-        expectExport(gradebookOf(stored, day), semester.weeks[week], names);
-    expectExport(whole, semester.whole, names);
+      for (const [week, day] of scopes.entries()) expectExport(stored, day, semester.weeks[week], names);
+    expectExport(stored, {}, semester.whole, names);
 
     const overview = await overviewIn(stored);
     expectSameCounts(overview, whole);

@@ -1,4 +1,3 @@
-import { Gradebook, SCOPE_TIMES, type GradebookScope } from '#shared/wire/gradebook.ts';
 import { PastQuestions, type PastQuestion } from '#shared/wire/past-question.ts';
 import { fetchJson } from './http.ts';
 
@@ -14,14 +13,4 @@ export async function fetchQuestions(
   const address = `/api/classrooms/${encodeURIComponent(code)}/questions${names ? '?names' : ''}`;
   const request = proof === null ? {} : { headers: { Authorization: `Bearer ${proof}` } };
   return (await fetchJson(address, PastQuestions, request)).questions;
-}
-
-/** Throws HttpError. */
-export function fetchGradebook(code: string, secret: string, scope: GradebookScope = {}): Promise<Gradebook> {
-  const query = new URLSearchParams(scope.parts?.map((part) => ['part', part]));
-  for (const limit of SCOPE_TIMES)
-    if (scope[limit] !== undefined) query.set(limit, new Date(scope[limit]).toISOString());
-  const search = query.toString() === '' ? '' : `?${query.toString()}`;
-  const request = { headers: { Authorization: `Bearer ${secret}` } };
-  return fetchJson(`/api/classrooms/${encodeURIComponent(code)}/gradebook${search}`, Gradebook, request);
 }

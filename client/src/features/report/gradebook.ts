@@ -4,15 +4,8 @@ import { partTitle } from './scope/scopes.ts';
 import { t } from './messages.ts';
 import { inEnglish } from '#shared/text/catalogue.ts';
 
-const TOTALS = ['questions', 'answered', 'first', 'final'] as const;
-
 type Student = Gradebook['students'][number];
 type CsvColumn = { readonly heading: string; readonly cellOf: (student: Student) => string | number };
-
-/** Whether the CSV file would have more than names. */
-export function hasColumns({ questions, parts = [] }: Gradebook): boolean {
-  return questions.length > 0 || parts.some(({ kind }) => kind === 'round');
-}
 
 /**
  * A row per student in alphabetical order: totals, then each question's point, or nothing without an answer. Whatever
@@ -23,7 +16,7 @@ export function gradebookCsv(gradebook: Gradebook): string {
 }
 
 function gradebookRows(gradebook: Gradebook): string[][] {
-  const students = byName(gradebook.students);
+  const students = gradebook.students.toSorted((a, b) => a.name.localeCompare(b.name));
   const columns = [...totalColumns(gradebook), ...questionColumns(gradebook), ...detailColumns(gradebook)];
   return [
     columns.map(({ heading }) => heading),
@@ -120,29 +113,4 @@ function questionHeading(question: Gradebook['questions'][number]): string {
 function localTime(at: number): string {
   const offsetMs = new Date(at).getTimezoneOffset() * 60_000;
   return new Date(at - offsetMs).toISOString().slice(0, 16).replace('T', ' ');
-}
-
-export function byName(students: Gradebook['students']): Gradebook['students'] {
-  return students.toSorted((a, b) => a.name.localeCompare(b.name));
-}
-
-/** How many questions count, and how many of them a student answered, had right at first, and had right in the end. */
-export type Totals = Readonly<Record<(typeof TOTALS)[number], number>>;
-
-/** `isCounted`: which of the questions to count, by default all. */
-export function totalsOf(
-  marks: readonly (Mark | null)[],
-  questions: Gradebook['questions'],
-  isCounted: (question: Gradebook['questions'][number]) => boolean = () => true,
-): Totals {
-  const counted = questions.flatMap((question, i) =>
-    question.isSuperseded !== true && isCounted(question) ? [marks[i] ?? null] : [],
-  );
-  const given = counted.filter((mark) => mark !== null);
-  return {
-    questions: counted.length,
-    answered: given.length,
-    first: given.filter(({ first }) => first).length,
-    final: given.filter(({ final }) => final).length,
-  };
 }

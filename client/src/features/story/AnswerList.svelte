@@ -7,6 +7,7 @@
   import LessonText from '#client/src/ui/LessonText.svelte';
   import VotesFigure from './figures/VotesFigure.svelte';
   import { t } from './messages.ts';
+  import { remarksOn, verdictOf } from './own-marks.ts';
   import { ownAnswers } from './questions.ts';
   import Quotation from './Quotation.svelte';
   import type { Question, QuotedScope } from './step.ts';
@@ -36,14 +37,14 @@
 {#if questions.length > 0}
   <ol>
     {#each questions as question (question.number)}
-      {@const { isRight, votes, textScope } = question}
-      {@const mark = isRight === null ? null : isRight ? 'right' : 'wrong'}
+      {@const { votes, textScope } = question}
+      {@const mark = verdictOf(question)}
       {@const answers = ownAnswers(question)}
       {@const happened = happenedIn(question)}
       {@const hasChart = !isBrief && question.choices.length > 0 && (votes?.length ?? 0) > 0}
       <li class={mark}>
         {#if mark !== null}
-          <p class="mark"><Icon path={isRight ? check : x} size={18} />{t(`mark.${mark}`)}</p>
+          <p class="mark"><Icon path={mark === 'right' ? check : x} size={18} />{t(`mark.${mark}`)}</p>
         {/if}
         <p class="text"><LessonText text={question.text} scope={textScope} /></p>
         {#if question.practice !== undefined}<p class="typed-lines">{question.rule.join('\n')}</p>{/if}
@@ -72,7 +73,11 @@
           <p>{t('question.pending')}</p>
         {/if}
         {#if question.repeats !== undefined}<p>{t('question.repeated')}</p>{/if}
-        {#if question.isSuperseded}<p>{t('question.superseded')}</p>{/if}
+        {#if question.isSuperseded && question.mark?.isCounted !== true}
+          <p>{t('question.superseded')}</p>
+        {:else if question.mark !== undefined}
+          {#each remarksOn(question.mark) as remark (remark)}<p>{remark}</p>{/each}
+        {/if}
         {#if !isBrief}
           {@render reasons(question)}
         {:else if question.by !== null || question.why !== null}

@@ -146,6 +146,21 @@ export const t = defineMessages({
   'cap.p':
     '<b>Partition tolerance:</b> the system has to cope when the network is cut. Cuts happen, so you cannot opt out.',
   score: 'Your answers: {right, number} of {total, number} right',
+  'marks.answered': 'You answered {right, number} of {total, plural, one {# question} other {# questions}}',
+  'marks.counts.first': 'If you voted twice on a question, your first answer counts.',
+  'marks.counts.last': 'If you voted twice on a question, your last answer counts.',
+  'marks.counts.any': 'Any answer earns a point, right or wrong.',
+  'marks.partial':
+    'This counts only your answers on this device. The others appear once your teacher confirms that they are yours.',
+  'marks.about': '“{question}” {corrections}',
+  'marks.vote.first': 'For this question, your first answer counts.',
+  'marks.vote.last': 'For this question, your last answer counts.',
+  'marks.keyChanged': 'Your teacher set the right answer to “{answer}”.',
+  'marks.leftOut': 'Your teacher left this question out of the marks.',
+  'marks.counted': 'Your teacher counts this question.',
+  'marks.uncounted': 'This does not count towards your marks.',
+  'marks.carried': 'Your answer from an earlier attempt counts.',
+  'marks.forAnswering': 'You get a point for answering.',
   revision: 'Revision page',
 
   loading: 'Loading the class…',

@@ -29,7 +29,10 @@ export function questionsOf(
   }));
   return [...shown, ...unshown]
     .sort((a, b) => a.number - b.number)
-    .map((one) => worded(one, own !== null && !mayHaveEarlierAnswer(one, own)));
+    .map((one) => ({
+      ...worded(one, own !== null && !mayHaveEarlierAnswer(one, own)),
+      mark: own?.marks.answers.find(({ number }) => number === one.number),
+    }));
 }
 
 /** Whether the teacher asked it, as a poll or a practice case, and not the round, its guide or a lesson. */
@@ -71,12 +74,4 @@ function textScopeOf(question: PastQuestion): QuotedScope {
 export function ownAnswers(question: Question): string[] {
   const votes = (question.mine ?? []).filter((answer) => answer !== null);
   return [...new Set(votes)].map((answer) => ownAnswerText(question, answer));
-}
-
-/** Of a repeated lesson, only the attempt that counts. A goal is the group's work, and none of the student's answers. */
-export function scoreOf({ questions }: OwnStory): { readonly right: number; readonly total: number } {
-  const marked = questions.filter(
-    ({ kind, isRight, isSuperseded }) => kind !== 'goal' && isRight !== null && isSuperseded !== true,
-  );
-  return { right: marked.filter(({ isRight }) => isRight).length, total: marked.length };
 }

@@ -12,6 +12,7 @@ import { verdictText } from '../boards/canvas/verdict/verdict-text.ts';
 import { withAnswer } from '../boards/canvas/prediction/texts.ts';
 import { whatIfResultText } from '../boards/canvas/what-if/result-text.ts';
 import { t } from './messages.ts';
+import { remarksOn } from './own-marks.ts';
 import { roleNotes, whyNotes } from './node-notes.ts';
 import { ANSWERS_DURING_CUT, answerDuringCut, isTorn, sidesOf } from './round-pictures.ts';
 import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
@@ -198,7 +199,8 @@ function takeawayNotes({ verdict, finding }: StoryRound): Note[] {
 
 /** The prediction with its votes and its answer. A student whose answer was marked has just read the reason. */
 function answerStep(question: Question): StoryStep {
-  const { text, rule, textScope, isRight, why } = question;
+  const { text, rule, textScope, isRight, why, mark } = question;
+  const remarks = mark === undefined ? [] : remarksOn(mark);
   return {
     key: 'answer',
     entrance: 'answer',
@@ -207,7 +209,7 @@ function answerStep(question: Question): StoryStep {
     isQuoted: rule.length === 0,
     textScope,
     figure: { kind: 'votes', question, showsAnswer: true },
-    notes: why === null || isRight !== null ? [] : [plain(why)],
+    notes: [...(why === null || isRight !== null ? [] : [why]), ...remarks].map(plain),
   };
 }
 

@@ -9,7 +9,8 @@ import { roundTitle } from '../round/round-title.ts';
 import { pagesOf } from './boards/boards.ts';
 import { lessonSteps } from './lesson-steps.ts';
 import { t } from './messages.ts';
-import { isTeachersOwn, questionsOf, scoreOf } from './questions.ts';
+import { totalNotes } from './own-marks.ts';
+import { isTeachersOwn, questionsOf } from './questions.ts';
 import { roundSteps } from './round-steps.ts';
 import { freePlaySteps } from './run-steps.ts';
 import { quotedScopeOf, plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
@@ -154,8 +155,7 @@ function comparisonSteps(
 }
 
 function endingOf({ story, own }: LoadedStory): Section {
-  const score = own && scoreOf(own);
-  const marks: Note[] = score === null || score.total === 0 ? [] : [{ kind: 'own', text: t('score', score) }];
+  const marks = own === null ? [] : totalNotes(own);
   // In a class that goes on, the theorem would give a prediction away.
   const isKnown = story.isOver || story.chapters.some(({ kind }) => kind === 'comparison');
   const theorem: Note[] = [

@@ -2,6 +2,7 @@ import type { Component } from 'svelte';
 import type { Chapter, ComparisonChapter, Moment, OwnPart, StoryRound } from '#shared/story/model.ts';
 import type { SlideExplanation } from '#shared/teaching/explanation.ts';
 import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
+import type { OwnMarks } from '#shared/wire/marks.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { MarkKind } from '#client/src/diagrams/canvas/marks.ts';
 import type { MapView } from '#client/src/diagrams/map/model.ts';
@@ -62,8 +63,12 @@ export type Note = {
 export type Question = PastQuestion & {
   readonly rule: readonly string[];
   readonly isOwn: boolean;
+  readonly mark?: OwnMark | undefined;
   readonly textScope?: QuotedScope;
 };
+
+/** The reader's cell in the class's table of marks. */
+export type OwnMark = OwnMarks['answers'][number];
 
 /** A chapter as one reader sees it. `chapter` is null for the ending. */
 export type Section = {

@@ -1,5 +1,5 @@
 import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
-import { CASES_PART_ID, type ClassPart, type Gradebook } from '#shared/wire/gradebook.ts';
+import { CASES_PART_ID, type ClassPart } from '#shared/wire/gradebook.ts';
 import { currentLanguage } from '#shared/text/catalogue.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { roundTitle } from '../../round/round-title.ts';
@@ -30,7 +30,7 @@ export function partTitle({ id, kind, title, setup, system, workload }: ClassPar
 }
 
 /** The days on which meetings began, in order. */
-export function daysOf({ parts = [] }: Gradebook): Period[] {
+export function daysOf(parts: readonly ClassPart[]): Period[] {
   const starts = new Set(parts.flatMap(({ meetings }) => meetings.map((time) => midnight(time, 0))));
   return [...starts]
     .sort((a, b) => a - b)
@@ -62,7 +62,7 @@ export function weeksOf(days: readonly Period[]): Period[] {
 }
 
 /** The rounds and lessons of a period, or of the whole class. */
-export function partChoices({ parts = [] }: Gradebook, period: Period | null): PartChoice[] {
+export function partChoices(parts: readonly ClassPart[], period: Period | null): PartChoice[] {
   const given = parts.filter(
     ({ meetings }) =>
       period === null ||
@@ -75,9 +75,8 @@ export function partChoices({ parts = [] }: Gradebook, period: Period | null): P
   ];
 }
 
-export function coverageText(gradebook: Gradebook): string {
-  const { parts = [] } = gradebook;
-  const days = daysOf(gradebook).map(({ label }) => label);
+export function coverageText(parts: readonly ClassPart[]): string {
+  const days = daysOf(parts).map(({ label }) => label);
   if (parts.length === 0) return t('nothing');
   const titles = parts.map((part) => t('quoted', { title: partTitle(part) }));
   return t('covers', {

@@ -1,31 +1,30 @@
 <script lang="ts">
-  import type { Gradebook } from '#shared/wire/gradebook.ts';
+  import type { MarksTable } from '#shared/wire/marks.ts';
   import { parseDecimal } from '#client/src/text/decimal.ts';
   import Button from '#client/src/ui/Button.svelte';
   import { saveBlob } from '#client/src/ui/download.ts';
   import type { CourseGradebook } from './course-gradebook.ts';
-  import { filledFile, planFill, type FillOptions, type FillPlan } from './fill.ts';
-  import { scoredItems } from './score.ts';
+  import { filledFile, planFill, type FillPlan } from './fill.ts';
+  import { fullScoreOf, type GradeSource } from './grade-source.ts';
   import StudentList from './StudentList.svelte';
   import { t } from './messages.ts';
 
   /** Chooses the column and the points, previews each student's grade, and saves the file. */
-  type Props = { readonly course: CourseGradebook; readonly marks: Gradebook; readonly fileName: string };
+  type Props = { readonly course: CourseGradebook; readonly marks: MarksTable; readonly fileName: string };
   let { course, marks, fileName }: Props = $props();
 
   // The choice outlasts a change of encoding, which reads the columns again.
   let columnIndex = $state<number | null>(null);
   const column = $derived(course.columns.find(({ index }) => index === columnIndex) ?? null);
-  const hasGraded = $derived(marks.questions.length > 0);
-  const hasAnswers = $derived(scoredItems(marks, { counts: 'answered' }).length > 0);
-  let counts = $derived<FillOptions['counts']>(hasGraded ? 'right' : hasAnswers ? 'answered' : 'took-part');
+  let chosenSource = $state<GradeSource>('total');
+  const source = $derived(marks.outOf > 0 ? chosenSource : 'attendance');
   let matchesNames = $state(false);
   let replacesGrades = $state(false);
   let typedMaximum = $state<string | null>(null);
   let decimalMark = $derived(course.decimalMark);
   let savedPlan = $state.raw<FillPlan | null>(null);
 
-  const items = $derived(scoredItems(marks, { counts }).length);
+  const items = $derived(fullScoreOf(marks, source));
   const maximumText = $derived(typedMaximum ?? String(column?.maximum ?? ''));
   const maximum = $derived(parseDecimal(maximumText) ?? 0);
   const isInvalid = $derived(maximum <= 0 && typedMaximum !== null);
@@ -34,7 +33,7 @@
       ? null
       : planFill({ ...course, decimalMark }, marks, {
           column: column.index,
-          counts,
+          source,
           maximum,
           matchesNames,
           replacesGrades,
@@ -44,11 +43,20 @@
   const hasNames = $derived(course.students.some(({ name }) => name !== ''));
   // Without names, the warning at the top covers every row.
   const unconfirmed = $derived(plan?.filled.filter(({ isConfirmed }) => hasNames && !isConfirmed) ?? []);
-  const combined = $derived(plan?.filled.filter(({ isCombinedByName }) => isCombinedByName) ?? []);
+  const toCheck = $derived(plan?.onlyInClass.filter(({ reason }) => reason === 'check') ?? []);
+  const unmatched = $derived(plan?.onlyInClass.filter(({ reason }) => reason !== 'check') ?? []);
 
   function filledRow({ student, names, points, existing }: FillPlan['filled'][number]): string[] {
     const grade = existing.length === 0 ? points : t('replacing', { points, existing: allOf(existing) });
     return [student.name || student.ids.join(', '), t('joinedAs', { names: allOf(names) }), grade];
+  }
+
+  function unmatchedRow({
+    student: { name, studentId },
+    reason,
+    points,
+  }: FillPlan['onlyInClass'][number]): string[] {
+    return [studentId === undefined ? name : `${name} (${studentId})`, t(`reasons.${reason}`), points];
   }
 
   function save(): void {
@@ -82,14 +90,13 @@
   </label>
   <label>
     {t('counts')}
-    <select bind:value={counts}>
-      <option value="right" disabled={!hasGraded}>{t('right')}</option>
-      <option value="answered" disabled={!hasAnswers}>{t('answered')}</option>
-      <option value="took-part">{t('tookPart')}</option>
+    <select bind:value={() => source, (chosen: GradeSource) => (chosenSource = chosen)}>
+      <option value="total" disabled={marks.outOf === 0}>{t(`total.${marks.counts}`)}</option>
+      <option value="attendance">{t('attendance')}</option>
     </select>
   </label>
   <label>
-    {t(counts === 'took-part' ? 'pointsForParts' : 'pointsForQuestions', { count: items })}
+    {t(source === 'attendance' ? 'pointsForMeetings' : 'pointsForQuestions', { count: items })}
     <input
       inputmode="decimal"
       disabled={column === null}
@@ -107,6 +114,7 @@
     </label>
   {/if}
 </div>
+{#if marks.outOf === 0}<p>{t('nothingCounts')}</p>{/if}
 {#if column?.isActivity === true}<p role="alert">{t('activityColumn')}</p>{/if}
 {#if isInvalid}
   <p role="alert">{t('badMaximum')}</p>
@@ -117,7 +125,7 @@
 {/if}
 {#if plan !== null}
   <div>
-    {#if matchesNames || plan.onlyInClass.length > 0}
+    {#if matchesNames || unmatched.length > 0}
       <label class="check"><input type="checkbox" bind:checked={matchesNames} /> {t('matchesNames')}</label>
     {/if}
     {#if replacesGrades || plan.kept.length > 0}
@@ -138,7 +146,12 @@
       title={t('unconfirmed', { count: unconfirmed.length })}
       rows={unconfirmed.map(filledRow)}
     />
-    <StudentList open title={t('combined', { count: combined.length })} rows={combined.map(filledRow)} />
+    <StudentList
+      open
+      isWarning
+      title={t('toCheck', { count: toCheck.length })}
+      rows={toCheck.map(unmatchedRow)}
+    />
     <StudentList
       title={t('kept', { count: plan.kept.length })}
       rows={plan.kept.map(({ student, names, existing }) => [
@@ -149,12 +162,8 @@
     />
     <StudentList
       open
-      title={t('onlyInClass', { count: plan.onlyInClass.length })}
-      rows={plan.onlyInClass.map(({ student: { name, studentId }, reason, points }) => [
-        studentId === undefined ? name : `${name} (${studentId})`,
-        t(`reasons.${reason}`),
-        points,
-      ])}
+      title={t('onlyInClass', { count: unmatched.length })}
+      rows={unmatched.map(unmatchedRow)}
     />
     <StudentList
       open={plan.onlyInFile.length <= 10}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { FileTextError } from '#shared/base/file-text.ts';
-  import type { Gradebook } from '#shared/wire/gradebook.ts';
+  import type { MarksTable } from '#shared/wire/marks.ts';
   import { readCourseGradebook, type CourseGradebook } from './course-gradebook.ts';
   import { refuseWorkbook } from './delimited-file.ts';
   import { CODE_PAGES, guessCodePage, type CodePage } from './encoding.ts';
@@ -8,7 +8,7 @@
   import { t } from './messages.ts';
 
   /** Writes a class's marks into the gradebook that a course site exported. The file never leaves the browser. */
-  let { marks }: { readonly marks: Gradebook } = $props();
+  let { marks }: { readonly marks: MarksTable } = $props();
 
   const FILE_MEBIBYTES_MAX = 5;
   const SAMPLE_NAMES_MAX = 8;
@@ -46,7 +46,7 @@
   function read(file: Opened): void {
     opened = file;
     try {
-      course = readCourseGradebook(file.bytes, marks.students, file.codePage);
+      course = readCourseGradebook(file.bytes, marks.rows, file.codePage);
       error = null;
     } catch (failure) {
       refuse(file.name, failure);

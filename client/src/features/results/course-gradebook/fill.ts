@@ -1,12 +1,13 @@
-import type { Gradebook } from '#shared/wire/gradebook.ts';
+import type { MarksRow, MarksTable } from '#shared/wire/marks.ts';
 import type { CourseGradebook, CourseStudent } from './course-gradebook.ts';
 import { writeCells } from './delimited-file.ts';
-import { matchStudents, type ClassEntry, type UnmatchedReason } from './match.ts';
-import { scoreOf, type Scoring } from './score.ts';
+import { fullScoreOf, scoreOf, type GradeSource } from './grade-source.ts';
+import { matchStudents, type UnmatchedReason } from './match.ts';
 import type { Site } from './sites/layout.ts';
 import { isBlank, textAt } from './table.ts';
 
-export type FillOptions = Scoring & {
+export type FillOptions = {
+  readonly source: GradeSource;
   readonly column: number;
   /** The points for a full score. */
   readonly maximum: number;
@@ -15,7 +16,7 @@ export type FillOptions = Scoring & {
 };
 
 type Unmatched = {
-  readonly student: ClassEntry;
+  readonly student: MarksRow;
   readonly reason: UnmatchedReason;
   readonly points: string;
 };
@@ -25,7 +26,6 @@ type Match = {
   readonly names: readonly string[];
   /** One of those names fits theirs in the file, so the ID was not mistyped. */
   readonly isConfirmed: boolean;
-  readonly isCombinedByName: boolean;
   readonly points: string;
   /** The different grades that their rows already have. */
   readonly existing: readonly string[];
@@ -46,9 +46,10 @@ const UTF8_SITES: readonly (Site | null)[] = ['canvas', 'moodle', 'moodle-worksh
 /** Canvas takes only commas and semicolons, and would read Excel's line that names the delimiter as the header. */
 const DELIMITER_LINE = /^(\uFEFF?)"?sep=.[^\r\n]*[\r\n]+/i;
 
-export function planFill(course: CourseGradebook, marks: Gradebook, options: FillOptions): FillPlan {
-  const pointsOf = (entries: readonly ClassEntry[]): string => {
-    const points = Math.round(100 * options.maximum * scoreOf(marks, entries, options).share) / 100;
+export function planFill(course: CourseGradebook, marks: MarksTable, options: FillOptions): FillPlan {
+  const fullScore = Math.max(1, fullScoreOf(marks, options.source));
+  const pointsOf = (row: MarksRow): string => {
+    const points = Math.round(100 * options.maximum * (scoreOf(row, options.source) / fullScore)) / 100;
     return String(points).replace('.', course.decimalMark);
   };
 
@@ -66,22 +67,20 @@ export function planFill(course: CourseGradebook, marks: Gradebook, options: Fil
     const existing = [...new Set(cells.filter((text) => !isBlank(text)))];
     const isWritable =
       !student.isLocked && existing.every((text) => options.replacesGrades && !EXEMPT.test(text));
-    const names = joined.map(({ name }) => name);
-    const isCombinedByName = joined.some((entry) => entry.isCombinedByName);
+    const names = joined.rows.map(({ name }) => name);
     const isConfirmed = !unconfirmed.has(student);
     (isWritable ? filled : kept).push({
       student,
       names,
       isConfirmed,
-      isCombinedByName,
-      points: pointsOf(joined),
+      points: pointsOf(joined.graded),
       existing,
     });
   }
   const onlyInClass = [...unmatched].map(([student, reason]) => ({
     student,
     reason,
-    points: pointsOf([student]),
+    points: pointsOf(student),
   }));
   return { filled, kept, onlyInClass, onlyInFile };
 }

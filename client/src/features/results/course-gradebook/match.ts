@@ -1,12 +1,9 @@
 import { PersonName } from '#shared/classroom/person-name.ts';
 import { idKey } from '#shared/classroom/student-id.ts';
-import type { Gradebook } from '#shared/wire/gradebook.ts';
+import type { MarksRow, MarksTable } from '#shared/wire/marks.ts';
 import type { CourseStudent } from './course-gradebook.ts';
 import { CourseIndex } from './course-index.ts';
-import { scoreOf, type Scoring } from './score.ts';
-
-/** One time that somebody joined. A student who came back on another device has several. */
-export type ClassEntry = Gradebook['students'][number];
+import { effectOf, type GradeSource } from './grade-source.ts';
 
 export type UnmatchedReason =
   | 'no-id'
@@ -17,31 +14,36 @@ export type UnmatchedReason =
   | 'other-name'
   /** Entries that seem to be different people fit the same student. */
   | 'contested'
-  /** Entries that fit the same student answered one question differently. */
-  | 'conflict'
+  /** The teacher has yet to confirm or separate a later device. */
+  | 'check'
+  /** Several entries fit the same student, and none has the whole grade. */
+  | 'several-rows'
   /** An unmatched entry with a similar name has answers that this student lacks. */
   | 'split';
 
+/** The rows that fit one student. The others would not change the grade of the `graded` one. */
+type MatchedRows = { readonly rows: readonly MarksRow[]; readonly graded: MarksRow };
+
 export type Matching = {
-  readonly matches: ReadonlyMap<CourseStudent, readonly ClassEntry[]>;
+  readonly matches: ReadonlyMap<CourseStudent, MatchedRows>;
   /** Matched by ID alone: the name that they typed would not reveal a mistyped one. */
   readonly unconfirmed: ReadonlySet<CourseStudent>;
   /** Entries that must be judged together are next to each other. */
-  readonly unmatched: ReadonlyMap<ClassEntry, UnmatchedReason>;
+  readonly unmatched: ReadonlyMap<MarksRow, UnmatchedReason>;
 };
 
-type Claim = { readonly entry: ClassEntry; readonly name: PersonName };
+type Claim = { readonly entry: MarksRow; readonly name: PersonName };
 
 /** Matches a student only if their entries fit nobody else and are all one person's. Every other entry gets a reason. */
 export function matchStudents(
   students: readonly CourseStudent[],
-  marks: Gradebook,
-  options: Scoring & { readonly matchesNames: boolean },
+  marks: MarksTable,
+  options: { readonly source: GradeSource; readonly matchesNames: boolean },
 ): Matching {
   const index = new CourseIndex(students);
   const claims = new Map<CourseStudent, Claim[]>();
   const strays: (Claim & { readonly reason: UnmatchedReason })[] = [];
-  for (const entry of marks.students) {
+  for (const entry of marks.rows) {
     const claim = { entry, name: new PersonName(entry.name) };
     const found = identify(claim, index, options.matchesNames);
     if (typeof found === 'string') strays.push({ ...claim, reason: found });
@@ -66,30 +68,33 @@ export function matchStudents(
     return !isInitials && claim.name.isSimilarTo(owner.parsedName) && !namesAbsentee(claim, owner);
   };
 
-  const matches = new Map<CourseStudent, ClassEntry[]>();
+  const matches = new Map<CourseStudent, MatchedRows>();
   const unconfirmed = new Set<CourseStudent>();
-  const unmatched = new Map<ClassEntry, UnmatchedReason>();
+  const unmatched = new Map<MarksRow, UnmatchedReason>();
   const list = (listed: readonly Claim[], reason: UnmatchedReason): void => {
     for (const { entry } of listed) unmatched.set(entry, reason);
   };
+  const effect = (other: MarksRow, row: MarksRow) => effectOf(other, row, marks, options.source);
   for (const [student, own] of claims) {
     const entries = own.map(({ entry }) => entry);
     const names = [student.parsedName, ...own.map(({ name }) => name)];
-    const { share, hasConflict } = scoreOf(marks, entries, options);
-    const otherDevices = strays.filter((stray) => {
-      if (!names.some((name) => name.isSimilarTo(stray.name))) return false;
-      const together = scoreOf(marks, [...entries, stray.entry], options);
-      return !together.hasConflict && together.share > share;
-    });
+    const graded = entries.find((row) => entries.every((other) => effect(other, row) === 'none'));
+    const otherDevices = strays.filter(
+      (stray) =>
+        graded !== undefined &&
+        names.some((name) => name.isSimilarTo(stray.name)) &&
+        effect(stray.entry, graded) === 'adds',
+    );
     if (!isOnePerson(own, student, index)) list(own, 'contested');
     else if (
       own.every((claim) => !claim.name.isShortFor(student.parsedName) && namesAbsentee(claim, student))
     )
       list(own, 'other-name');
-    else if (hasConflict) list(own, 'conflict');
+    else if (entries.some(({ checks }) => checks.length > 0)) list(own, 'check');
+    else if (graded === undefined) list(own, 'several-rows');
     else if (otherDevices.length > 0) list([...own, ...otherDevices], 'split');
     else {
-      matches.set(student, entries);
+      matches.set(student, { rows: entries, graded });
       if (!own.some((claim) => confirms(claim, student))) unconfirmed.add(student);
     }
   }

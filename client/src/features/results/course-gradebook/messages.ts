@@ -19,11 +19,13 @@ export const t = defineMessages({
   column: 'Column to fill',
   chooseColumn: 'Choose a column',
   counts: 'Give points for',
-  right: 'Right answers',
-  answered: 'Any answer',
-  tookPart: 'Taking part',
+  'total.first': 'Total: right first answers',
+  'total.last': 'Total: right last answers',
+  'total.any': 'Total: any answer',
+  attendance: 'Attendance',
+  nothingCounts: 'No question counts. To give points for answering, close this and choose Any answer.',
   pointsForQuestions: 'Points for {count, plural, one {# question} other {# questions}}',
-  pointsForParts: 'Points for {count, plural, one {# round or lesson} other {# rounds and lessons}}',
+  pointsForMeetings: 'Points for {count, plural, one {# meeting} other {# meetings}}',
   badMaximum: 'Enter a number above 0, such as 10 or 2.5.',
   unknownMaximum:
     'Couldn’t find this column’s maximum in the file. Enter the points that it has in your course site.',
@@ -39,8 +41,7 @@ export const t = defineMessages({
   filled: '{count, plural, one {# student} other {# students}} will get a grade out of {maximum}',
   unconfirmed:
     'Check {count, plural, one {this grade} other {these {count} grades}} before you save: the ID fits, but the name does not',
-  combined:
-    '{count, plural, one {# student} other {# students}} joined again without an ID, and their marks were combined by name',
+  toCheck: '{count, plural, one {# row says} other {# rows say}} Check, and will not be filled',
   kept: '{count, plural, one {# student} other {# students}} will keep their existing entry',
   onlyInClass: 'In the class, but not matched: {count, plural, one {# student} other {# students}}',
   onlyInFile: 'In the file, but not matched: {count, plural, one {# student} other {# students}}',
@@ -53,7 +54,8 @@ export const t = defineMessages({
   'reasons.other-name': 'name and ID belong to different students',
   'reasons.contested': 'somebody else matches the same student',
   'reasons.split': 'may have answered on another device too',
-  'reasons.conflict': 'joined more than once, with different answers',
+  'reasons.check': 'open this row under Marks, and confirm or separate it',
+  'reasons.several-rows': 'has several rows: combine them under Marks',
   save: 'Save the filled file',
   onlyFilledRows:
     'The file will have only this grade item and the rows that get a grade, so importing it changes nothing else.',

@@ -8,13 +8,13 @@
   import { loadPublic, StoryLoader } from '#client/src/features/story/story-loader.svelte.ts';
   import { InstructorKey } from '#client/src/net/instructor-key.ts';
   import type { OwnRoom } from '#client/src/net/recordings.ts';
+  import { t as common } from '#client/src/text/messages.ts';
   import Button from '#client/src/ui/Button.svelte';
   import CopyText from '#client/src/ui/CopyText.svelte';
   import { router } from '#client/src/ui/router.svelte.ts';
   import { CLASS_TABS, classPath, type ClassTab } from '#client/src/ui/router.ts';
   import ClassRecordings from './ClassRecordings.svelte';
   import Downloads from './Downloads.svelte';
-  import Marks from './Marks.svelte';
   import { t } from './messages.ts';
   import Overview from './overview/Overview.svelte';
   import Settings from './Settings.svelte';
@@ -28,6 +28,7 @@
   };
   let { summary = $bindable(), room, progress, onrecovered }: Props = $props();
 
+  const loadMarks = () => import('./marks/Marks.svelte');
   const id = $derived(summary.id);
   const tabs: readonly ClassTab[] = $derived(isSample(id) ? ['overview', 'downloads'] : CLASS_TABS);
   const shown = $derived(tabs.find((tab) => tab === router.query.get('tab')) ?? 'overview');
@@ -78,7 +79,13 @@
     <div><RecoverLink classId={() => id} onrecovered={recover} /></div>
   </div>
 {:else if shown === 'marks'}
-  <Marks {...room} />
+  {#await loadMarks()}
+    <p>{common('loading')}</p>
+  {:then { default: Marks }}
+    {#key room}<Marks {room} />{/key}
+  {:catch}
+    <p role="alert">{common('loadFailed')}</p>
+  {/await}
 {:else}
   <Settings {summary} {room} {onchanged} />
 {/if}

@@ -42,21 +42,6 @@ export const t = defineMessages({
   predicted: '{right, number} of {total, number} predicted it',
   planned: '{right, number} of {total, number} had a working plan',
 
-  'marks.none': 'Nobody has answered a question or played a round yet.',
-  'marks.onlyPolls':
-    'No question here has been graded. To give points for answering, press Fill a course gradebook.',
-  'marks.save': 'Gradebook (CSV)',
-  'marks.fill': 'Fill a course gradebook',
-  'marks.student': 'Student',
-  'marks.answered': 'Answered',
-  'marks.first': 'Right at first',
-  'marks.final': 'Right in the end',
-  'marks.goals': 'Group’s goals reached',
-  'marks.goalsText':
-    'A goal is a task that a group solves together. In the files, it counts as one more question, without a first answer.',
-  'marks.tookPart': 'Took part in',
-  'marks.share': '{count, number} of {total, number}',
-
   'downloads.title': 'The whole class',
   'downloads.names': 'Include names in the report and the questions',
   'downloads.preparing': 'Preparing the file…',

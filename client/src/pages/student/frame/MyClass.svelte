@@ -2,7 +2,9 @@
   import { classroomOf } from '#shared/classroom/recording-id.ts';
   import NotMeButton from '#client/src/features/shared-browser/NotMeButton.svelte';
   import { t as storyText } from '#client/src/features/story/messages.ts';
-  import { mayHaveEarlierAnswer, scoreOf } from '#client/src/features/story/questions.ts';
+  import Notes from '#client/src/features/story/Notes.svelte';
+  import { totalNotes } from '#client/src/features/story/own-marks.ts';
+  import { mayHaveEarlierAnswer } from '#client/src/features/story/questions.ts';
   import { t as savingText } from '#client/src/features/story/saving/messages.ts';
   import SaveButton from '#client/src/features/story/saving/SaveButton.svelte';
   import StoryLink from '#client/src/features/story/saving/StoryLink.svelte';
@@ -40,7 +42,7 @@
   );
   const { loaded } = $derived(loader);
   const own = $derived(loaded?.own ?? null);
-  const score = $derived(own && scoreOf(own));
+  const hasHiddenAnswers = $derived(own?.questions.some((question) => mayHaveEarlierAnswer(question, own)));
   /** A student who follows a link in mid-class must not leave their node. */
   const target = $derived(isOver ? undefined : '_blank');
 
@@ -64,8 +66,8 @@
       </Button>
       {#if loaded.seat !== undefined}<StoryLink seat={loaded.seat} />{/if}
     {/if}
-    {#if score !== null && score.total > 0}<p class="score">{storyText('score', score)}</p>{/if}
-    {#if own?.questions.some((question) => mayHaveEarlierAnswer(question, own))}
+    {#if own !== null}<Notes notes={totalNotes(own)} />{/if}
+    {#if hasHiddenAnswers && !own?.marks.isPartial}
       <p class="text-s text-soft">{savingText('earlierAnswers')}</p>
     {/if}
     <StorySummary {loaded} {target} />
@@ -92,8 +94,5 @@
     padding: var(--space-2) max(var(--space-3), 50vw - 15rem) max(var(--space-2), env(safe-area-inset-bottom));
     border-top: 1px solid var(--line);
     background: var(--surface);
-  }
-  .score {
-    font-weight: 700;
   }
 </style>

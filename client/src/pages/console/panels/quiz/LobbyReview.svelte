@@ -3,6 +3,7 @@
   import type { QuizCue } from '#shared/wire/quiz-cues.ts';
   import { worded } from '#client/src/features/story/questions.ts';
   import { t } from '#client/src/text/follow-up/messages.ts';
+  import { wrongCountText } from '#client/src/text/follow-up/wrong-count.ts';
   import Button from '#client/src/ui/Button.svelte';
   import LessonText from '#client/src/ui/LessonText.svelte';
   import SideSection from '../../frame/SideSection.svelte';
@@ -30,7 +31,8 @@
   {#if offered.length > 0 || unsafeDesigns !== undefined}
     <SideSection title={t('title')}>
       <ul class="v-stack contained gap-3 text-s">
-        {#each offered as { question, answered, right, followUp } (question.number)}
+        {#each offered as entry (entry.question.number)}
+          {@const { question, followUp } = entry}
           {@const { text, textScope, rule, prediction } = worded(question, false)}
           <li>
             <p id="{id}-{question.number}">
@@ -40,7 +42,7 @@
             </p>
             <div class="h-stack h-wrap">
               {@render ask(followUp, `${id}-${question.number}`)}
-              <span class="text-soft">{t('wrongCount', { wrong: answered - right, total: answered })}</span>
+              <span class="text-soft">{wrongCountText(entry)}</span>
             </div>
           </li>
         {/each}

@@ -4,7 +4,7 @@
   import type { Section, StoryStep } from '#client/src/features/story/step.ts';
   import { storyPath } from '#client/src/features/story/story-path.ts';
   import { answerText, happenedIn } from '#client/src/text/questions.ts';
-  import { t as followUpText } from '#client/src/text/follow-up/messages.ts';
+  import { wrongCountText } from '#client/src/text/follow-up/wrong-count.ts';
   import Icon from '#client/src/ui/Icon.svelte';
   import { check, x } from '#client/src/ui/icons.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
@@ -64,7 +64,7 @@
   <div class="head h-stack h-wrap text-s">
     <p class="text-soft">
       {#if partTitle !== null}<LessonText text={partTitle} scope={section?.textScope} inline /> ·{/if}
-      {followUpText('wrongCount', { wrong: answered - right, total: answered })}
+      {wrongCountText(missed)}
     </p>
     <a
       class="text-strong"

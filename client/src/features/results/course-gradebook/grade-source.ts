@@ -1,0 +1,39 @@
+import { ATTENDANCE, CELL, earnsPoint, type MarksRow, type MarksTable } from '#shared/wire/marks.ts';
+
+/** Which figure of the table a grade is made from. */
+export type GradeSource = 'total' | 'attendance';
+
+/** How many questions or meetings make a full grade. */
+export function fullScoreOf({ outOf, meetings }: MarksTable, source: GradeSource): number {
+  return source === 'total' ? outOf : meetings.length;
+}
+
+export function scoreOf({ total, attendance }: MarksRow, source: GradeSource): number {
+  return source === 'total' ? total : attendance.split('').filter((one) => one === ATTENDANCE.present).length;
+}
+
+/**
+ * How another row that may be the same student's bears on a row's grade: it has a point where the row has nothing,
+ * they disagree about a question, or it would change nothing.
+ */
+export function effectOf(
+  other: MarksRow,
+  row: MarksRow,
+  { columns, meetings, counts }: MarksTable,
+  source: GradeSource,
+): 'adds' | 'conflicts' | 'none' {
+  if (source === 'attendance') {
+    const wasAloneAt = (meeting: number): boolean =>
+      other.attendance[meeting] === ATTENDANCE.present && row.attendance[meeting] === ATTENDANCE.absent;
+    return meetings.some((_, meeting) => wasAloneAt(meeting)) ? 'adds' : 'none';
+  }
+  const differences = columns
+    .flatMap(({ isCounted }, i) =>
+      isCounted ? { own: row.cells.charAt(i), theirs: other.cells.charAt(i) } : [],
+    )
+    .filter(
+      ({ own, theirs }) => theirs !== CELL.empty && earnsPoint(own, counts) !== earnsPoint(theirs, counts),
+    );
+  if (differences.some(({ own }) => own !== CELL.empty)) return 'conflicts';
+  return differences.length > 0 ? 'adds' : 'none';
+}

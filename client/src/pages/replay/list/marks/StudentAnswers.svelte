@@ -1,0 +1,114 @@
+<script lang="ts">
+  import {
+    ATTENDANCE,
+    CELL,
+    type MarksColumn,
+    type MarksTable,
+    type RowAnswer,
+    type RowDetails,
+  } from '#shared/wire/marks.ts';
+  import LessonText from '#client/src/ui/LessonText.svelte';
+  import CellMark from './CellMark.svelte';
+  import { t } from './messages.ts';
+  import { meetingsOf } from './table-layout.ts';
+
+  /** What one student answered to each question, meeting by meeting. */
+  type Props = {
+    readonly table: MarksTable;
+    readonly details: RowDetails;
+    readonly onopen: (question: number) => void;
+  };
+  const { table, details, onopen }: Props = $props();
+
+  const answers = $derived(new Map(details.answers.map((answer) => [answer.number, answer])));
+
+  function hasChanged({ first, last }: RowAnswer): boolean {
+    return first !== null && last !== null && first !== last;
+  }
+
+  function remarksOn({ kind, isCounted, vote }: MarksColumn, answer: RowAnswer): string[] {
+    const { cell, carriedFrom } = answer;
+    const remarks: string[] = [];
+    if (cell === CELL.empty) remarks.push(t('answer.none'));
+    else if (kind === 'goal') remarks.push(t(cell === CELL.right ? 'answer.reached' : 'answer.missed'));
+    if (carriedFrom !== undefined) remarks.push(t('answer.carried', { number: carriedFrom }));
+    if (!isCounted) remarks.push(t('answer.uncounted'));
+    else if (hasChanged(answer) && table.counts !== 'any') remarks.push(t(`answer.counts.${vote}`));
+    return remarks;
+  }
+</script>
+
+{#snippet labelled(label: string, text: string | null, isMarked: boolean)}
+  <span>
+    <span class="text-soft">{label}</span>
+    <span class={{ 'text-strong': isMarked }}><LessonText text={text ?? ''} inline /></span>
+  </span>
+{/snippet}
+
+{#each meetingsOf(table) as { title, columns }, meeting (meeting)}
+  <div>
+    <h3 class="text-xs text-soft">
+      {title}{details.row.attendance[meeting] === ATTENDANCE.absent ? ` · ${t('wasAbsent')}` : ''}
+    </h3>
+    <ol>
+      {#each columns as { column } (column.number)}
+        {@const { number, vote, isCounted } = column}
+        {@const answer = answers.get(number)}
+        {#if answer !== undefined}
+          {@const { cell, first, last, right } = answer}
+          <li>
+            <button type="button" aria-label={t('openQuestion', { number })} onclick={() => onopen(number)}>
+              {number}
+            </button>
+            <div>
+              <p class="text-soft"><LessonText text={column.text} /></p>
+              <p class="given">
+                {#if hasChanged(answer)}
+                  {@render labelled(t('answer.first'), first, vote === 'first')}
+                  {@render labelled(t('answer.last'), last, vote === 'last')}
+                {:else if (last ?? first) !== null}
+                  {@render labelled('', last ?? first, true)}
+                {/if}
+                {#if cell === CELL.wrong && right.length > 0}
+                  {@render labelled(t('answer.right'), right.join(' / '), false)}
+                {/if}
+              </p>
+              <p class="text-faint">{remarksOn(column, answer).join(' ')}</p>
+            </div>
+            {#if cell !== CELL.empty}<CellMark {cell} {isCounted} />{/if}
+          </li>
+        {/if}
+      {/each}
+    </ol>
+  </div>
+{/each}
+
+<style>
+  h3 {
+    padding-bottom: var(--space-1);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 2rem minmax(0, 1fr) 1.25rem;
+    column-gap: var(--space-1);
+    align-items: start;
+    padding-block: var(--space-2);
+    border-top: 1px solid var(--line);
+    line-height: 1.35;
+  }
+  button {
+    min-height: 1.5rem;
+    padding: 0;
+    border: 0;
+    background: none;
+    font-weight: 700;
+    text-align: start;
+    text-decoration: underline var(--line-strong);
+    text-underline-offset: 0.2em;
+  }
+  .given {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--space-3);
+  }
+</style>

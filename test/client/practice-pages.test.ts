@@ -6,6 +6,7 @@ import { learningRecord } from '#client/src/features/browser-data/learning-recor
 import { hasProgress } from '#client/src/features/browser-data/progress-data.ts';
 import { recordAttempt } from '#client/src/features/browser-data/task-record.ts';
 import { t as caseText } from '#client/src/features/practice/case/messages.ts';
+import { skillsAfter } from '#client/src/features/practice/course-skills.ts';
 import { startMix } from '#client/src/features/practice/store/mix.ts';
 import { parseAddress } from '#client/src/pages/solo/address.ts';
 import { BrowserProgress } from '#client/src/pages/solo/homework/browser-progress.svelte.ts';
@@ -133,7 +134,7 @@ describe('a skill', () => {
 
   test.each([
     ['quorum-size', '', '#practice=quorum-read'],
-    ['election', '', '#practice'],
+    [SKILL_IDS.at(-1), '', '#practice'],
     ['quorum-size', '&learn', '#practice=quorum-read&learn'],
     ['last-write', '&learn', '#play&lesson=live-shop'],
     ['quorum-size', '&learn=end', '#learn=end'],
@@ -169,15 +170,17 @@ describe('the list of skills', () => {
     open('#practice');
     const rows = screen.getAllByRole('listitem');
     expect(rows).toHaveLength(SKILL_IDS.length);
-    expect(rows[0].textContent).toContain(t('done'));
-    expect(within(rows[6]).getByRole('img', { name: '2 of 4 levels passed' })).toBeTruthy();
+    expect(rows[SKILL_IDS.indexOf('who-can-write')].textContent).toContain(t('done'));
+    expect(
+      within(rows[SKILL_IDS.indexOf('cart')]).getByRole('img', { name: '2 of 4 levels passed' }),
+    ).toBeTruthy();
     expect(target(/^Continue: /)).toBe('#practice=cart');
   });
 
   test('answers a link to an unknown skill', () => {
     open('#practice=paxos');
     expect(screen.getByRole('alert').textContent).toBe(t('unknown', { name: 'paxos' }));
-    expect(target(/^Start: /)).toBe('#practice=who-can-write');
+    expect(target(/^Start: /)).toBe(`#practice=${SKILL_IDS[0]}`);
   });
 });
 
@@ -205,7 +208,10 @@ describe('the mix of all skills', () => {
     screen.getByRole('heading', { name: 'You got 9 of 10 cases right.' });
     const worst = screen.getAllByRole('listitem')[0].textContent;
     expect(worst).toContain(skillTitle(cases[7].practiceCase.skill));
-    expect(worst).toContain('0 of 1 right');
+    const asked = cases.filter(
+      ({ practiceCase }) => practiceCase.skill === cases[7].practiceCase.skill,
+    ).length;
+    expect(worst).toContain(`${asked - 1} of ${asked} right`);
     expect(SKILL_IDS.filter((skill) => stored(skill) !== null)).toEqual([]);
 
     await press(t('mix.again'));
@@ -234,7 +240,7 @@ describe('the course', () => {
 
     store('quorum-read', atLevel('quorum-read', 4, true));
     expect(target('Next part')).toBe('#play&lesson=05-both-said-yes');
-    endLesson('37-nobody-has-both');
+    endLesson(LEARNING_PATH.find((part) => skillsAfter(part).length === 0));
     expect(screen.queryByRole('link', { name: 'Practise' })).toBeNull();
   });
 
@@ -242,7 +248,7 @@ describe('the course', () => {
     render(CoursePage);
     expect(target(/^Practice: try/)).toBe('#practice');
     store('cart', atLevel('cart', 4, true));
-    expect(target(/^Practice: /)).toBe(target('Practice: 1 of 8 skills finished'));
+    expect(target(/^Practice: /)).toBe(target(`Practice: 1 of ${SKILL_IDS.length} skills finished`));
   });
 
   test('ends with the missed tasks, and the skills for them and for missed questions', () => {

@@ -48,6 +48,8 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
   const questions = async () => (await read('questions')).questions;
   const gradebook = () => read('gradebook');
   expect(await questions()).toMatchObject(saved.questions);
+  // The table of marks has replaced this undocumented hint by a row's Check.
+  for (const row of saved.gradebook?.students ?? []) delete row.isCombinedByName;
   if (saved.gradebook) expect(await gradebook()).toMatchObject(saved.gradebook);
   const overview = await read('overview');
   expectSameCounts(overview, await gradebook());

@@ -27,6 +27,7 @@ const SHOWN_FIGURES: Selection = {
   'restart-many': [/^20 .* are back$/],
   classes: [/server CPU$/],
   classroom: [/^etcd.*joined$/, /^etcd.*a partition/],
+  marks: [/^the table/, /checkout/, /^the overview/, /25 meetings$/],
   'stored-classes': [/listening after$/],
   redis: [/joined$/, /^a pause/],
   pages: [/usable after$/],

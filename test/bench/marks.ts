@@ -47,6 +47,9 @@ async function earlierGradebook(term: StoredTerm, tableMs: number): Promise<Row[
   const load = (file: string) =>
     import(pathToFileURL(path.resolve(checkout, 'server/classrooms', file)).href);
   const [state, views] = [await load('state/stored-classroom.ts'), await load('views/marks/gradebook.ts')];
+  // Release 1.2.0 refuses a file with corrections.
+  const file = await ClassroomFile.load(term.store, term.id);
+  await file.change((stored) => ({ ...stored, marking: null }));
   const { ms, size } = await timeOf(term, state.StoredClassroom, views.gradebookOf);
   return [
     row("  the other checkout's gradebook", ms, 'ms', size),
@@ -66,7 +69,7 @@ async function timeOf({ store, id }: StoredTerm, classes, view): Promise<{ ms: n
 
 type StoredTerm = Awaited<ReturnType<typeof storedTerm>>;
 
-/** One real answer is copied into a whole term, in a file that release 1.2.0 can read too. */
+/** One real answer is copied into a whole term. */
 async function storedTerm(term: Term) {
   const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 3 } }, 1);
   await room.cue({ kind: 'ask', question: QUESTION, key: 1 });
@@ -108,5 +111,5 @@ function withTerm(state: ClassroomState, term: Term): ClassroomState {
       asked.push({ ...question, ref: `question-${asked.length}`, votes, sittings });
     }
   }
-  return { ...state, students, meetings, questions: { asked, shown: null }, marking: null };
+  return { ...state, students, meetings, questions: { asked, shown: null } };
 }

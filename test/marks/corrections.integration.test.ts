@@ -166,6 +166,7 @@ describe('the teacher', () => {
     await ask(room, [[null, 1]]);
     await correct(room, { rows: { p1: 'p2' } });
     expect(rowsOf(room)).toEqual(['Student 2 ++ 2/2']);
+    expect(room.classroom.stored.headcount).toBe(1);
     await room.settle(room.students[1].send('leave', {}));
     expect(rowsOf(room)).toEqual(['Student 1 + 1/1']);
     expect(room.classroom.stored.marking.current.rows).toEqual({});

@@ -89,11 +89,6 @@ export class Roster {
     return this.#people.groups;
   }
 
-  /** A student who has joined twice counts once. */
-  get headcount(): number {
-    return this.people.length;
-  }
-
   /** How many browsers may not join again. */
   get blocked(): number {
     return this.#file.state.blocked.size;

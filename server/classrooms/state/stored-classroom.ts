@@ -14,6 +14,7 @@ import { ClassMarking } from './marks/class-marking.ts';
 import { earlierMarkingOf } from './marks/earlier-marking.ts';
 import { DEFAULT_MARKING } from './marks/marking.ts';
 import { withFirstAttempts } from './marks/repeated-questions.ts';
+import { studentRowsOf } from './marks/rows.ts';
 import { MeetingLog } from './meetings/meeting-log.ts';
 import { QuestionLog } from './question-log.ts';
 import { Roster } from './roster.ts';
@@ -101,6 +102,11 @@ export class StoredClassroom {
 
   get code(): string {
     return this.#file.state.code;
+  }
+
+  /** How many rows its marks have, so a student who has joined twice counts once. */
+  get headcount(): number {
+    return studentRowsOf(this.roster, this.marking.current).all.length;
   }
 
   /** Sets the listener that is called whenever any section has changed. */

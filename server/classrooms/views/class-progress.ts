@@ -6,7 +6,7 @@ import { furthestPartOf, givenParts, hasHadReveal, lessonOrRoundOf, revealedSetu
 
 /** How far a class has come, as far as its file says. */
 export function progressOf(stored: StoredClassroom): Omit<ClassProgress, 'opened' | 'isOver'> {
-  const { history, questions, roster, details, meetings } = stored;
+  const { history, questions, details, meetings } = stored;
   const times = [...history.all, ...questions.current.asked].flatMap(({ sittings = [] }) =>
     sittings.map(({ at }) => at),
   );
@@ -18,7 +18,7 @@ export function progressOf(stored: StoredClassroom): Omit<ClassProgress, 'opened
     name: details.current.name ?? null,
     lastTaught: times.length === 0 ? null : isoTime(Math.max(...times)),
     lastMeeting: lastMeeting === undefined ? null : isoTime(lastMeeting.began),
-    students: roster.headcount,
+    students: stored.headcount,
     given: givenParts(stored),
     revealedSetups: revealedSetups(stored),
     askedSkills: [...new Set(caseSkills)],

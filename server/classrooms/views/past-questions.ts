@@ -74,7 +74,8 @@ function pastQuestion(
 
   // A question that is asked again is worded like the first time.
   const original = questions.current.asked[repeats ?? -1];
-  const clusters = isStudent ? clustersOf(asked, own?.last.person ?? requester.person, column, roster) : [];
+  const answering = own && seen.findLast((person) => column?.answers.of([person])?.last === own.last);
+  const clusters = isStudent ? clustersOf(asked, answering ?? requester.person, column, roster) : [];
   const { question } = asked;
   const grades = isStudent ? [gradeFor(asked, clusters)] : allGrades(asked);
   const source = original ?? asked;

@@ -91,7 +91,7 @@ export class Stories {
     const isOver = isClassOver(this.#deps.registry, stored);
     const shown = await this.#replay(stored, history.all.flatMap(shownRecordings), isOver, 'story');
     const inputs = [
-      ...[history.all, isOver, stored.roster.headcount, ...urgentInputsOf(stored)],
+      ...[history.all, isOver, stored.headcount, ...urgentInputsOf(stored)],
       ...shown.flatMap(({ run }) => [run.state, run.review]),
     ];
     if (before !== undefined && areSame(before.inputs, inputs)) return before;
@@ -103,7 +103,7 @@ export class Stories {
     const sources = { stored, isOver, runOf };
     const opened = shown.find(({ header }) => header)?.header?.opened ?? null;
     const hiddenPictures = hiddenPicturesIn(history.all);
-    const students = stored.roster.headcount;
+    const students = stored.headcount;
     const story = { id: stored.id, students, opened, isOver, chapters: chaptersOf(sources), hiddenPictures };
     const runsOf: PreparedStory['runsOf'] = async (places) => {
       const clusters = places.map(({ cluster }) => cluster);

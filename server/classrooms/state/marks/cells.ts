@@ -7,6 +7,11 @@ import type { StudentRow, StudentRows } from './rows.ts';
 /** A student's answers in one column. `attempt`: where they gave them, which may be an earlier column. */
 export type Result = Answers & { readonly attempt: Attempt; readonly marked: Answer };
 
+const NOBODY: readonly PersonId[] = [];
+
+/** Like the answers in them, results are shared by the students who answered alike. */
+const knownResults = new WeakMap<Answers, Result>();
+
 /** Null if none of these records has answered. */
 export function resultOf(column: Column, records: readonly PersonId[]): Result | null {
   const own = resultIn(column, records);
@@ -23,22 +28,27 @@ export function resultOf(column: Column, records: readonly PersonId[]): Result |
 export function resultIn(attempt: Attempt, records: readonly PersonId[]): Result | null {
   const answers = attempt.answers.of(records);
   if (answers === null) return null;
-  return { first: answers.first, last: answers.last, attempt, marked: answers[attempt.vote] };
+  const known = knownResults.get(answers);
+  if (known !== undefined) return known;
+  const result = { ...answers, attempt, marked: answers[attempt.vote] };
+  knownResults.set(answers, result);
+  return result;
 }
 
 /**
- * By row, the records that have answered a column. Students who come back on new browsers have many records, and
+ * By row, the records that may have answered a column. Students who come back on new browsers have many records, and
  * looking each one up in each column would grow with the square of the meetings.
  */
-export function answeringRecordsOf(column: Column, rows: StudentRows): (PersonId[] | undefined)[] {
-  const byRow = rows.all.map((): PersonId[] | undefined => undefined);
+export function answeringRecordsOf(column: Column, rows: StudentRows): (readonly PersonId[])[] {
+  // A row with one record has nothing to narrow down, and most have one.
+  const byRow = rows.all.map(({ records }) => (records.length === 1 ? records : NOBODY));
+  if (!byRow.includes(NOBODY)) return byRow;
   for (const { answers } of [...column.carries, column]) {
     for (const person of answers.people) {
       const row = rows.byRecord.get(person);
       if (row === undefined) continue;
-      const records = byRow[row.index];
-      if (records === undefined) byRow[row.index] = [person];
-      else records.push(person);
+      const known = byRow[row.index] ?? NOBODY;
+      if (!known.includes(person)) byRow[row.index] = [...known, person];
     }
   }
   return byRow;
@@ -53,12 +63,18 @@ export function cellOf(column: Column, result: Result | null): Cell {
 
 /** The unconfirmed records whose answers have replaced a right answer of the row. `records`: those that have answered. */
 export function loweringRecordsOf(column: Column, row: StudentRow, records: readonly PersonId[]): PersonId[] {
-  const lowering: PersonId[] = [];
-  for (;;) {
-    const remaining = records.filter((record) => !lowering.includes(record));
-    const marked = resultOf(column, remaining)?.marked;
-    if (marked?.isRight === true) return lowering;
-    if (marked === undefined || row.trusted.includes(marked.person)) return [];
-    lowering.push(marked.person);
-  }
+  const isRightWithout = (removed: readonly PersonId[]): boolean =>
+    resultOf(
+      column,
+      records.filter((record) => !removed.includes(record)),
+    )?.marked.isRight === true;
+  if (isRightWithout([])) return [];
+  const unconfirmed = row.records.filter(
+    (record) => records.includes(record) && !row.trusted.includes(record),
+  );
+  return unconfirmed.filter((record, i) => {
+    // If several devices gave wrong answers, the first of them lowered the cell.
+    const wasFirstToLower = isRightWithout(unconfirmed.slice(i)) && !isRightWithout(unconfirmed.slice(i + 1));
+    return wasFirstToLower || isRightWithout([record]);
+  });
 }

@@ -1,3 +1,4 @@
+import type { Table } from '#shared/base/table.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { gradeFor } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
@@ -8,15 +9,12 @@ import { numberOf } from '../records.ts';
 import type { Roster } from '../roster.ts';
 import { answerKeyOf, type AnswerKey } from './answer-key.ts';
 
-/** What one record answered in one vote, or its cluster's result at a goal. */
+/** What a student answered in one vote, or their cluster's result at a goal. */
 export type Answer = {
-  readonly person: PersonId;
   /** Null for a goal. */
   readonly vote: number | null;
   /** 1 in the vote after the discussion. */
   readonly round: number;
-  /** False if the record had lost its seat when the vote closed. */
-  readonly isTallied: boolean;
   readonly isRight: boolean | null;
 };
 
@@ -25,10 +23,16 @@ export type Answers = { readonly first: Answer; readonly last: Answer };
 
 type Sections = { readonly roster: Roster; readonly meetings: MeetingLog };
 
+const REACHED: Answer = { vote: null, round: 0, isRight: true };
+const MISSED: Answer = { vote: null, round: 0, isRight: false };
+
 /** Every phone's row asks which questions have answers. */
 const knownVoters = new WeakMap<AskedQuestion, readonly PersonId[]>();
 
-/** The stored answers to one question, judged by its key. */
+/**
+ * The stored answers to one question, judged by its key. Students who answered alike share one object: a large class
+ * has 100,000 cells, and collecting an object for each took longer than computing them.
+ */
 export class QuestionAnswers {
   readonly #asked: AskedQuestion;
   readonly #roster: Roster;
@@ -37,6 +41,8 @@ export class QuestionAnswers {
   readonly #key: AnswerKey;
   /** At a goal, by cluster: who sat in it during the last meeting in which the goal was open there. */
   readonly #seats = new Map<string, readonly PersonId[]>();
+  readonly #answers = new Map<number, Answer>();
+  readonly #pairs = new Map<Answer, Map<Answer, Answers>>();
 
   /** `corrected`: the votes that the teacher has made right. */
   constructor({ roster, meetings }: Sections, number: number, asked: AskedQuestion, corrected?: number[]) {
@@ -62,39 +68,67 @@ export class QuestionAnswers {
   /** One student's answers on these devices, as if they had used one. Null if there are none. */
   of(records: readonly PersonId[]): Answers | null {
     const goal = this.#goalOf(records);
-    if (goal?.isRight === true) return { first: goal, last: goal };
+    if (goal === REACHED) return this.#pairOf(goal, goal);
     const alone = this.#latestIn(0, records);
     const discussed = this.#latestIn(1, records);
     const first = alone ?? discussed ?? goal;
-    return first === null ? null : { first, last: discussed ?? first };
+    return first === null ? null : this.#pairOf(first, discussed ?? first);
   }
 
-  /** The later answer wins, whatever the key. Taking the better one would let a student try every choice. */
+  /**
+   * The later answer wins, whatever the key: taking the better one would let a student try every choice. Votes have no
+   * time, but one is left out of the tally if its device lost its seat, so a tallied one came later.
+   */
   #latestIn(round: number, records: readonly PersonId[]): Answer | null {
-    const tallied = this.#voted?.votes[round];
-    if (tallied === undefined) return null;
-    const untallied = this.#voted?.untallied?.[round];
-    let latest: Answer | null = null;
+    return (
+      this.#lastJoinedIn(this.#voted?.votes[round], round, records) ??
+      this.#lastJoinedIn(this.#voted?.untallied?.[round], round, records)
+    );
+  }
+
+  #lastJoinedIn(
+    votes: Table<number> | undefined,
+    round: number,
+    records: readonly PersonId[],
+  ): Answer | null {
+    if (votes === undefined) return null;
+    let voter = '';
+    let vote: number | undefined;
     for (const person of records) {
-      const vote = tallied[person] ?? untallied?.[person];
-      if (vote === undefined) continue;
-      const isRight = this.#key(vote, () => this.#roster.clustersOf(person));
-      const answer = { person, vote, round, isTallied: tallied[person] !== undefined, isRight };
-      if (latest === null || isLater(answer, latest)) latest = answer;
+      const own = votes[person];
+      if (own === undefined || (vote !== undefined && numberOf(person) < numberOf(voter))) continue;
+      voter = person;
+      vote = own;
     }
-    return latest;
+    return vote === undefined ? null : this.#answerOf(voter, vote, round);
+  }
+
+  #answerOf(person: PersonId, vote: number, round: number): Answer {
+    const isRight = this.#key(vote, () => this.#roster.clustersOf(person));
+    const verdict = isRight === null ? 2 : Number(isRight);
+    const id = (vote * 2 + round) * 3 + verdict;
+    const known = this.#answers.get(id);
+    if (known !== undefined) return known;
+    const answer = { vote, round, isRight };
+    this.#answers.set(id, answer);
+    return answer;
+  }
+
+  #pairOf(first: Answer, last: Answer): Answers {
+    const known = this.#pairs.get(first)?.get(last);
+    if (known !== undefined) return known;
+    const pair = { first, last };
+    this.#pairs.set(first, (this.#pairs.get(first) ?? new Map<Answer, Answers>()).set(last, pair));
+    return pair;
   }
 
   /** A goal is reached if any of a student's devices sat in a cluster that reached it. */
   #goalOf(records: readonly PersonId[]): Answer | null {
     if (this.#seats.size === 0) return null;
-    const results = records.flatMap((person): Answer[] => {
-      const clusters = this.clustersAtGoal(person);
-      if (clusters.length === 0) return [];
-      const isRight = (gradeFor(this.#asked, clusters)?.right ?? null) !== null;
-      return [{ person, vote: null, round: 0, isTallied: true, isRight }];
-    });
-    return results.find(({ isRight }) => isRight === true) ?? results[0] ?? null;
+    const seated = records.map((person) => this.clustersAtGoal(person)).filter(({ length }) => length > 0);
+    if (seated.length === 0) return null;
+    const isReached = seated.some((clusters) => (gradeFor(this.#asked, clusters)?.right ?? null) !== null);
+    return isReached ? REACHED : MISSED;
   }
 
   /** The clusters whose result at this goal is also a record's. None, if it was not there. */
@@ -104,11 +138,6 @@ export class QuestionAnswers {
       return people !== undefined && memberSetOf(people).has(person);
     });
   }
-}
-
-/** Votes have no time. One is left out of the tally if its device lost its seat, so a tallied one came later. */
-function isLater(one: Answer, other: Answer): boolean {
-  return one.isTallied === other.isTallied ? numberOf(one.person) > numberOf(other.person) : one.isTallied;
 }
 
 function votersOf(asked: AskedQuestion): readonly PersonId[] {

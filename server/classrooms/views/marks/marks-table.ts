@@ -24,8 +24,8 @@ export type FilledColumn = Column & {
   /** The index of its meeting, and the ID of its part. */
   readonly meeting: number;
   readonly part: string;
-  /** By row: the records that have answered, and what their answers come to. */
-  readonly answering: readonly (readonly PersonId[] | undefined)[];
+  /** By row: the records that may have answered, and what their answers come to. */
+  readonly answering: readonly (readonly PersonId[])[];
   readonly results: readonly (Result | null)[];
 };
 
@@ -65,7 +65,7 @@ export function marksTable(stored: ClassAnswers, marking: Marking, scope: TableS
 
 function resultsOf(column: Column, students: StudentRows): Pick<FilledColumn, 'answering' | 'results'> {
   const answering = answeringRecordsOf(column, students);
-  return { answering, results: answering.map((records) => (records ? resultOf(column, records) : null)) };
+  return { answering, results: answering.map((records) => resultOf(column, records)) };
 }
 
 function filledRow(row: StudentRow, columns: readonly FilledColumn[], counts: PointRule): FilledRow {
@@ -76,10 +76,10 @@ function filledRow(row: StudentRow, columns: readonly FilledColumn[], counts: Po
     const cell = cellOf(column, column.results[row.index] ?? null);
     cells.push(cell);
     if (!column.isCounted) continue;
-    const records = column.answering[row.index] ?? [];
     if (earnsPoint(cell, counts)) total++;
-    else if (cell !== CELL.empty && records.length > 1) {
-      for (const record of loweringRecordsOf(column, row, records))
+    else if (cell !== CELL.empty && row.trusted.length < row.records.length) {
+      const records = column.answering[row.index] ?? [];
+      for (const record of records.length > 1 ? loweringRecordsOf(column, row, records) : [])
         lowered.push({ record, number: column.number });
     }
   }

@@ -59,7 +59,7 @@ export function ownResultsOf(column: FilledColumn): Result[] {
   const results =
     column.carries.length === 0
       ? column.results
-      : column.answering.map((records) => resultIn(column, records ?? []));
+      : column.answering.map((records) => resultIn(column, records));
   return results.filter((result) => result !== null);
 }
 
@@ -103,7 +103,7 @@ function keyChangeOf(column: FilledColumn, stored: MarkSources): MarksColumn['ke
   const change = { gained: 0, lost: 0 };
   for (const records of answering) {
     const [wasRight, isRight] = [uncorrected, answers].map(
-      (judged) => judged.of(records ?? [])?.[vote].isRight === true,
+      (judged) => judged.of(records)?.[vote].isRight === true,
     );
     if (isRight !== wasRight) change[isRight === true ? 'gained' : 'lost']++;
   }

@@ -53,6 +53,22 @@ test('on a phone, three quarters of the listed lessons’ multiple-choice questi
   expect(hidden.length, hidden.join('; ')).toBeLessThanOrEqual(questions.size / 4);
 }, 1_200_000);
 
+test('on a small phone, tapping a choice brings the hidden ones into view', async () => {
+  const player = await open('#open=01-who-may-write');
+  await player.page.setViewportSize({ width: 375, height: 553 });
+  const [first, last] = [0, -1].map((index) =>
+    choicesOf(player).filter({ hasText: english['01-who-may-write'].apply.choices.at(index) }),
+  );
+  await player.playUntil(() => first.isVisible());
+  await expectNow(opensWithChoicesInView(player)).toBe(false);
+  await first.click();
+  await player.slide.getByRole('button', { name: 'Confirm answer' }).waitFor();
+  const controls = await player.slide.getByRole('group', { name: 'Lesson controls' }).boundingBox();
+  await expect
+    .poll(() => last.evaluate((choice) => choice.getBoundingClientRect().bottom))
+    .toBeLessThan(controls.y + 5);
+});
+
 async function explanationIsAboveChoices(player: HomeworkPage, explanation: string): Promise<boolean> {
   await player.playUntil(() => choicesOf(player).first().isVisible());
   const text = await player.slide.getByText(explanation).boundingBox();

@@ -13,7 +13,7 @@
   type Props = { readonly content: ContentOf<'question'>; readonly isSelfContained: boolean };
   const { content, isSelfContained }: Props = $props();
 
-  const { play, slide } = $derived.by(getStep());
+  const { play, slide, reading } = $derived.by(getStep());
   const { voting } = $derived(play.voter);
   const { question, given, scene } = $derived(content);
   /** Null when looking back at an earlier question. */
@@ -23,6 +23,12 @@
   const figure = $derived(slide.isReview ? undefined : play.voter.lesson.activity?.step?.figure);
   /** A question about another run has no node of the player's. */
   const own = $derived(figure?.kind === 'scene' && figure.hasOwnNode === true ? play.node : undefined);
+
+  /** On a small screen, the player may not have seen the last choices. They can still change their answer. */
+  function answer(choice: number): void {
+    voting.answer(choice);
+    if (reading.hasMoreBelow) reading.readOn();
+  }
 </script>
 
 {#snippet picture()}<ScenePicture {scene} {own} />{/snippet}
@@ -37,13 +43,7 @@
         onanswer={(option) => play.move('next', option)}
       />
     {:else if question.kind === 'choice'}
-      <Choices
-        choices={question.choices}
-        {mine}
-        {isOpen}
-        isCompact
-        onanswer={(choice) => voting.answer(choice)}
-      />
+      <Choices choices={question.choices} {mine} {isOpen} isCompact onanswer={answer} />
     {:else if current?.span}
       {#if isOpen}<NumberAnswer span={current.span} {voting} />{/if}
       {#if mine !== null}

@@ -10,7 +10,7 @@ import type { View } from '#shared/scene/view.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
 import { stepCaption } from '#shared/teaching/planning/step-caption.ts';
 import { stepsOf, type LessonStep } from '#shared/teaching/planning/steps.ts';
-import { currentLanguage } from '#shared/text/catalogue.ts';
+import { activeLanguage, currentLanguage } from '#shared/text/catalogue.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { inScope } from '#shared/text/scope.ts';
 import { t } from './messages.ts';
@@ -22,7 +22,9 @@ const CAPTIONED_REQUESTS_MAX = 2;
 
 /** Plays a demonstration on the engine, and draws it step by step, in the page's language. */
 export function demonstrationSteps(demonstration: Demonstration): DemonstrationStep[] {
-  return inScope({ language: currentLanguage(), names: valueNames() }, () => play(demonstration));
+  // The page's own names translate the keys.
+  const names = { ...activeLanguage().names, ...valueNames() };
+  return inScope({ language: currentLanguage(), names }, () => play(demonstration));
 }
 
 function play({ script, from, ...demonstration }: Demonstration): DemonstrationStep[] {

@@ -10,7 +10,7 @@ const MANUAL: CommandHelp = {
   name: 'export-site',
   usage: [
     'FOLDER',
-    '--scorm LESSON [--language TAG] [PACKAGE.zip]',
+    '--scorm LESSON [--scorm-skills ID,ID] [--language TAG] [PACKAGE.zip]',
     '--scorm-skills ID,ID [--language TAG] [PACKAGE.zip]',
   ],
   text: `Writes a static site to FOLDER: the start page, lesson previews, the lesson editor, Play alone, practice,
@@ -24,7 +24,7 @@ FOLDER must be new, empty, or an earlier export, which is updated in place.
                    or a course (class-1, class-2, class-3, core-rounds, ten-weeks). Without PACKAGE.zip,
                    or with a folder in its place, the package is called ID-scorm.zip
   --scorm-skills ID,ID
-                   write such a package for some of the skills, in this order:
+                   write such a package for these skills, or add them to a built-in LESSON:
                    ${SKILL_IDS.join(', ')}
   --language TAG   for a package: the language for all students, such as de or zh-Hans. By default, each
                    student gets their own
@@ -44,16 +44,13 @@ await runProgram(MANUAL, async (args) => {
   const subject = lesson ?? skills;
   const [target = subject === undefined ? '' : '.', ...more] = positionals;
   if (target === '' || more.length > 0) throw new ProgramError(2, usageOf(MANUAL));
-  if (lesson !== undefined && skills !== undefined)
-    throw new ProgramError(
-      2,
-      '--scorm and --scorm-skills each write their own package: give only one of them',
-    );
   if (subject === undefined && language !== undefined)
     throw new ProgramError(2, '--language needs --scorm or --scorm-skills: a static site has every language');
   if (subject === undefined) return exportSite(built, target);
   // It loads the engine, which a site does not need.
   const { exportScorm, exportSkillsScorm } = await import('./support/scorm-export.ts');
   await loadLanguage(language);
-  return (skills === undefined ? exportScorm : exportSkillsScorm)(built, subject, target, language);
+  return lesson === undefined
+    ? exportSkillsScorm(built, subject, target, language)
+    : exportScorm(built, lesson, target, language, skills);
 });

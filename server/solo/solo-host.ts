@@ -8,11 +8,13 @@ import { t } from '#shared/teaching/messages.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import { isByHand } from '#shared/teaching/planning/scripts.ts';
 import type { Casting } from '#shared/teaching/planning/single-player.ts';
+import { questionCountOf } from '#shared/teaching/question-count.ts';
 import { inOwnTranslation } from '#shared/teaching/translation/translate.ts';
 import { inScope } from '#shared/text/scope.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '#shared/wire/events.ts';
 import type {
+  BegunLesson,
   ClassKeys,
   FetchReply,
   FetchRequest,
@@ -97,7 +99,7 @@ export class SoloHost {
     this.#api = createApi({ config, clock, log, registry, guard, signIn, library, pool, ...alone });
     this.#service.start();
     this.#start(request).then(
-      async (keys) => post({ kind: 'started', keys, lessonVersion: await this.#lessonVersion(keys) }),
+      async (keys) => post({ kind: 'started', keys, lesson: await this.#begunLesson(keys) }),
       (error: unknown) => {
         const message = error instanceof Error ? error.message : String(error);
         post({ kind: 'failed', isRefused: error instanceof Refused, message });
@@ -215,11 +217,12 @@ export class SoloHost {
     return { lesson: await this.#service.library.afterLiveRound(lesson, language), language };
   }
 
-  async #lessonVersion(keys: ClassKeys): Promise<string | null> {
+  async #begunLesson(keys: ClassKeys): Promise<BegunLesson | null> {
     const code = parseRoomCode(keys.code);
     const classroom = code === null ? null : await this.#service.registry.find(code).catch(() => null);
     const lesson = classroom?.stored.lesson.position?.lesson;
-    return lesson === undefined ? null : resultVersion(lesson);
+    if (lesson === undefined) return null;
+    return { version: resultVersion(lesson), questionCount: questionCountOf(lesson) };
   }
 
   /** Null unless the lesson has decisions by hand. */

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { Lesson } from '#shared/teaching/lesson.ts';
+import { questionCountOf } from '#shared/teaching/question-count.ts';
 import { afterLiveRound } from './after-live-round.ts';
 import { roundBefore } from './courses.ts';
 import { english } from './english/index.ts';
@@ -9,6 +10,7 @@ export type LessonSummary = {
   readonly id: string;
   readonly title: string;
   readonly minutes: number;
+  readonly questionCount: number;
   /** Only for a lesson that is shorter after its live round. */
   readonly minutesAfterRound?: number;
 };
@@ -26,6 +28,7 @@ export const LESSON_SUMMARIES: readonly LessonSummary[] = LESSONS.map((lesson) =
     id,
     title: words.title,
     minutes,
+    questionCount: questionCountOf(lesson),
     ...(shortened < minutes && { minutesAfterRound: shortened }),
   };
 });

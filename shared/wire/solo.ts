@@ -17,9 +17,12 @@ export type StartRequest = {
   readonly classmates?: number | undefined;
 };
 
+/** What homework results say about the lesson that a class began with. */
+export type BegunLesson = { readonly version: string; readonly questionCount: number };
+
 export type StartMessage =
-  /** `lessonVersion`: of the lesson that the class began with; null in free play. */
-  | { readonly kind: 'started'; readonly keys: ClassKeys; readonly lessonVersion: string | null }
+  /** `lesson` is null in free play and in a live round. */
+  | { readonly kind: 'started'; readonly keys: ClassKeys; readonly lesson: BegunLesson | null }
   /** `refused`: the lesson is invalid. */
   | { readonly kind: 'failed'; readonly isRefused: boolean; readonly message: string }
   /** A file that the class needs did not arrive. */

@@ -88,6 +88,7 @@ describe('the challenge page', () => {
     expect(await testProgram(page, solution('single-map').source)).toBe(
       'Passes: No failure found in 300 runs, which is not a proof of correctness.',
     );
+    await expectNow(page.evaluate(() => location.pathname)).toBe('/challenge/single');
     await page.getByRole('link', { name: 'Next challenge: Always available' }).click();
     await page.getByRole('heading', { name: 'Always available' }).waitFor();
     await page.goto(`${site.origin}/challenge`);
@@ -188,6 +189,19 @@ throw [plain, mapped, spread, () => new Tree(), () => [...walk()], () => chain.n
     const packaged = readFileSync('dist/client/scorm-files.json', 'utf8');
     expect(heavy.filter((file) => packaged.includes(file))).toEqual([]);
     expect(await heavyAt('/challenge')).toHaveLength(1);
+  });
+
+  test('as homework, offers the program that the student has written outside it', async () => {
+    const page = await open('/challenge/single');
+    await paste(page, '// my program');
+    await page.getByRole('button', { name: 'Set homework' }).click();
+    await page.goto(await page.getByRole('textbox', { name: 'Homework link' }).inputValue());
+    await page.getByRole('button', { name: 'Copy it here' }).click();
+    await editorOf(page).filter({ hasText: '// my program' }).waitFor();
+    await page.goto(`${site.origin}/challenge/single`);
+    await page.getByRole('link', { name: 'Open my homework' }).click();
+    await page.getByRole('button', { name: 'Hand it in' }).waitFor();
+    await editorOf(page).filter({ hasText: '// my program' }).waitFor();
   });
 
   test('is homework, whose programs the results page lists without running them', async () => {

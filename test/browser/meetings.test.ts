@@ -61,7 +61,7 @@ test('on a small phone, a round’s preview leads to its plan and to its homewor
   await page.getByRole('link', { name: 'Set as homework' }).click();
   await expect
     .poll(() => page.getByRole('textbox', { name: 'Homework link' }).inputValue())
-    .toMatch(/#open=live-regions$/);
+    .toMatch(/#assignment=[\w-]+&open=live-regions$/);
 });
 
 test('a rehearsal has the console of a real class, bots that vote, and creates no class', async () => {

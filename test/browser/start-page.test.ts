@@ -44,7 +44,7 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await expectNow(answer.isVisible()).toBe(false);
   await expect
     .poll(() => page.getByRole('textbox', { name: 'Homework link' }).inputValue())
-    .toBe(`${opened.origin}/solo.html?homework#open=05-both-said-yes`);
+    .toMatch(new RegExp(`^${opened.origin}/solo.html\\?homework#assignment=[\\w-]+&open=05-both-said-yes$`));
   await page.getByText('The answer and teaching notes').click();
   await answer.waitFor();
   await expectAccessible(page);

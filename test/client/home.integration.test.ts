@@ -54,19 +54,19 @@ test('homework offers one class first, and says how long each choice takes', asy
   render(SetHomework);
   await fireEvent.click(screen.getByRole('button', { name: 'Set homework' }));
   const link = () => screen.getByRole<HTMLInputElement>('textbox', { name: 'Homework link' }).value;
-  expect(link()).toMatch(/#course=class-1$/);
+  expect(link()).toMatch(/#assignment=[\w-]+&course=class-1$/);
   screen.getByRole('option', { name: 'Meeting 1: The CAP theorem · 4 parts, 40 min', selected: true });
   screen.getByRole('option', { name: 'The shop · 4 min' });
   const lesson = screen.getByRole<HTMLOptionElement>('option', { name: /^Locks and leases · \d+ min/ });
   await fireEvent.change(screen.getByRole('combobox', { name: 'What to set' }), {
     target: { value: lesson.value },
   });
-  expect(link()).toMatch(/homework#open=22-who-has-the-lock$/);
+  expect(link()).toMatch(/homework#assignment=[\w-]+&open=22-who-has-the-lock$/);
   const { value } = screen.getByRole<HTMLOptionElement>('option', {
     name: 'Core course · 11 parts, 128 min',
   });
   await fireEvent.change(screen.getByRole('combobox', { name: 'What to set' }), { target: { value } });
-  expect(link()).toMatch(/#course=core-rounds$/);
+  expect(link()).toMatch(/&course=core-rounds$/);
 });
 
 test('a later round can be opened instead', async () => {

@@ -2,13 +2,14 @@ import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import Results from '#client/src/pages/solo/homework/collect/Results.svelte';
-import { courseAssignment } from '#client/src/pages/solo/homework/assignment.ts';
+import { listedAssignment } from '#client/src/pages/solo/homework/assignment.ts';
 import Overview from '#client/src/pages/solo/homework/Overview.svelte';
 import { BrowserProgress } from '#client/src/pages/solo/homework/browser-progress.svelte.ts';
 import { migrateSharedResults } from '#client/src/pages/solo/homework/progress-storage.ts';
 import { resultText } from '#client/src/pages/solo/homework/result-text.ts';
 import { readSubmissions } from '#client/src/pages/solo/homework/collect/read-results.ts';
-import { resultsCsv, tabulate } from '#client/src/pages/solo/homework/collect/results-table.ts';
+import { resultsCsv } from '#client/src/pages/solo/homework/collect/results-csv.ts';
+import { tableOf } from '../support/homework-table.ts';
 
 const lesson = (id: string, ...marks: boolean[]) => ({
   id,
@@ -117,15 +118,14 @@ describe('a result file', () => {
 describe('the teacher’s table', () => {
   test('combines one student’s files in any order, and their first answers stand', () => {
     const later = result('zoë', 'z', 9, lesson('a', false, true), lesson('b', true));
-    const table = tabulate([later, zoe, zoe]);
-    expect(table).toEqual(tabulate([zoe, zoe, later]));
+    const table = tableOf([later, zoe, zoe]);
+    expect(table).toEqual(tableOf([zoe, zoe, later]));
     expect(table).toMatchObject({
-      duplicates: 1,
+      of: 3,
       rows: [
         {
           finished: 1,
           right: 2,
-          of: 3,
           notes: ['2 files combined', expect.stringContaining('different answers')],
         },
       ],
@@ -145,7 +145,7 @@ describe('the teacher’s table', () => {
 
   test('gives each version of a lesson its columns, and counts a student’s latest', () => {
     const [wrongKey, corrected] = [answered('v1', true, false), answered('v2', true, true)];
-    const table = tabulate([
+    const table = tableOf([
       result('Al', 'a', 7, wrongKey),
       result('Zoë', 'z', 8, corrected),
       result('Zoë', 'z', 9, wrongKey),
@@ -153,19 +153,19 @@ describe('the teacher’s table', () => {
     expect(table.columns.map(({ title }) => title.slice(-3))).toEqual(['v1)', 'v1)', 'v2)', 'v2)']);
     expect(table.warnings).toEqual([expect.stringContaining('version v1, then version v2')]);
     expect(table.rows).toMatchObject([
-      { right: 1, of: 2, notes: [expect.stringContaining('Did not do the latest version')] },
-      { right: 2, of: 2, notes: [expect.anything(), expect.stringContaining('2 of 2 in version v2 counts')] },
+      { right: 1, notes: [expect.stringContaining('Did not do the latest version')] },
+      { right: 2, notes: [expect.anything(), expect.stringContaining('2 of 2 in version v2 counts')] },
     ]);
   });
 
   test('notices a corrected key in files that name no version', () => {
     const [before, after] = [answered(undefined, true, false), answered(undefined, true, true)];
-    const table = tabulate([
+    const table = tableOf([
       result('Zoë', 'z', 9, after),
       result('Zoë', 'z', 8, before),
       result('Al', 'a', 8, before),
     ]);
-    expect(table.rows[1]).toMatchObject({ right: 2, of: 2 });
+    expect([table.rows[1].right, table.of]).toEqual([2, 2]);
     expect(table.rows[1].notes).toContainEqual(expect.stringContaining('2 of 2 counts, not 1 of 2'));
     expect(table.warnings).toEqual([expect.stringContaining('right in some files and wrong in others')]);
   });
@@ -175,10 +175,9 @@ describe('the teacher’s table', () => {
     const files = [1, 2].map((count) =>
       result('Zoë', 'z', count, { ...lesson('a'), questions: questions.slice(0, count) }),
     );
-    expect(tabulate(files)).toMatchObject({
-      columns: [{ right: 1 }, { right: 0 }],
-      rows: [{ right: 1, of: 2 }],
-    });
+    const { columns, rows, of } = tableOf(files);
+    expect(columns.map((column) => rows[0].marks.get(column).isRight)).toEqual([true, false]);
+    expect([rows[0].right, of]).toEqual([1, 2]);
   });
 
   test('shows a large class a page at a time, and finds a student on any page', async () => {
@@ -203,7 +202,7 @@ describe('the teacher’s table', () => {
     ['张小明', '李小明', 2, 0],
   ])('%s and %s have %i rows from one browser, and %i namesake notes from two', (one, other, rows, notes) => {
     const from = (browser: string) =>
-      tabulate([
+      tableOf([
         { ...zoe, name: one },
         { ...zoe, name: other, browser },
       ]).rows;
@@ -212,7 +211,7 @@ describe('the teacher’s table', () => {
   });
 
   test('keeps namesakes apart, and points out a copied file', () => {
-    const { rows } = tabulate([zoe, { ...zoe, browser: 'other' }, { ...zoe, name: 'Al' }]);
+    const { rows } = tableOf([zoe, { ...zoe, browser: 'other' }, { ...zoe, name: 'Al' }]);
     expect(rows.map(({ name, notes }) => `${name}: ${notes.join('; ')}`)).toEqual([
       'Al: Same browser as Zoë',
       'Zoë: Same name as another row, from a different browser; Same browser as Al',
@@ -221,8 +220,8 @@ describe('the teacher’s table', () => {
   });
 
   test('keeps a name as text in the CSV file, and leaves unreached questions empty', () => {
-    const csv = resultsCsv(tabulate([zoe, result('=1+1', 'e', 8, lesson('a', false))]));
-    expect(csv.split('\r\n')[1]).toMatch(/^"'=1\+1","0","0","1",.*"0","no","","","0"$/);
+    const csv = resultsCsv(tableOf([zoe, result('=1+1', 'e', 8, lesson('a', false))]));
+    expect(csv.split('\r\n')[1]).toMatch(/^"'=1\+1","0","0","2",.*"0","no","","","0"$/);
   });
 
   test('adds student IDs and first designs as the last columns, and changes no other', () => {
@@ -239,7 +238,7 @@ describe('the teacher’s table', () => {
       result('Bo', 'b', 9, isNew ? designed('W = 5') : lesson('a', true, false)),
     ];
     const [before, after] = [false, true].map((isNew) =>
-      resultsCsv(tabulate(files(isNew)))
+      resultsCsv(tableOf(files(isNew)))
         .trim()
         .split('\r\n'),
     );
@@ -251,7 +250,7 @@ describe('the teacher’s table', () => {
   });
 
   test('writes the time of saving without an apostrophe', () => {
-    expect(resultsCsv(tabulate([zoe]))).toContain(',"2026-09-01T08:00:00.000Z",');
+    expect(resultsCsv(tableOf([zoe]))).toContain(',"2026-09-01T08:00:00.000Z",');
   });
 
   test('names each part that is finished, also if it has no questions', () => {
@@ -260,7 +259,7 @@ describe('the teacher’s table', () => {
       result('Al', 'a', 8, round('Reads', true)),
       result('Bo', 'b', 8, round('Reads', false), round('Shop', true)),
     ];
-    const rows = resultsCsv(tabulate(files)).trim().replaceAll('"', '').split('\r\n');
+    const rows = resultsCsv(tableOf(files)).trim().replaceAll('"', '').split('\r\n');
     expect(rows.map((row) => row.split(',').slice(-2))).toEqual([
       ['Finished: Reads', 'Finished: Shop'],
       ['1', ''],
@@ -306,7 +305,7 @@ test.each([
   'the overview of %s has its totals, and a heading for each of several classes',
   (course, count, minutes, headings) => {
     render(Overview, {
-      assignment: courseAssignment(course),
+      assignment: listedAssignment({ kind: 'course', course, lesson: null }),
       progress: new BrowserProgress(),
       onplay: () => undefined,
     });

@@ -7,7 +7,7 @@ import SkillsHomework from '#client/src/pages/home/SkillsHomework.svelte';
 import { parseAddress } from '#client/src/pages/solo/address.ts';
 import Homework from '#client/src/pages/solo/Homework.svelte';
 import { BrowserProgress } from '#client/src/pages/solo/homework/browser-progress.svelte.ts';
-import { resultsCsv, tabulate } from '#client/src/pages/solo/homework/collect/results-table.ts';
+import { resultsCsv } from '#client/src/pages/solo/homework/collect/results-csv.ts';
 import { ScormProgress } from '#client/src/pages/solo/homework/scorm/scorm-progress.svelte.ts';
 import { ScormSession } from '#client/src/pages/solo/homework/scorm/session.ts';
 import { decodeSuspended } from '#client/src/pages/solo/homework/scorm/suspend-data.ts';
@@ -17,6 +17,7 @@ import { t } from '#client/src/pages/solo/practice/messages.ts';
 import { startSkill } from '#shared/practice/progress.ts';
 import { SKILL_IDS, skillTitle } from '#shared/practice/skill-ids.ts';
 import { answerOnScreen, changeInOtherTab, press, storedEntry } from './practice-support.ts';
+import { tableOf } from '../support/homework-table.ts';
 
 afterEach(() => {
   cleanup();
@@ -176,7 +177,7 @@ test('the teacher’s table has the latest level, or the first finish, after its
     lessons,
   });
   const cart = (...given: Parameters<typeof standing>) => skillResultOf('cart', standing(...given));
-  const table = tabulate([
+  const table = tableOf([
     file('Ada', 1, cart(3, 2)),
     file('Ada', 2, cart(1, 4)),
     file('Ben', 1, cart(4, 5, true)),

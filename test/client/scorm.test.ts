@@ -1,9 +1,9 @@
 import { Scorm12API } from 'scorm-again/scorm12';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { courseAssignment } from '#client/src/pages/solo/homework/assignment.ts';
 import { ScormProgress } from '#client/src/pages/solo/homework/scorm/scorm-progress.svelte.ts';
 import { ScormSession } from '#client/src/pages/solo/homework/scorm/session.ts';
 import { homeworkClass } from '#client/src/pages/solo/class-specs.ts';
+import { COURSES } from '#shared/lessons/courses.ts';
 
 const result = (marks: (boolean | null)[], isFinished = true, version = '0123abcd') => ({
   id: 'a',
@@ -51,6 +51,16 @@ test('a course earns its score lesson by lesson, and first answers stand on anot
   expect(second.progress.warning).toBeNull();
 });
 
+test('somebody who stops halfway through a lesson has no score, and its skill earns only its own share', async () => {
+  const { progress, grade } = visit(['a', 'skill:cart']);
+  progress.record('a', result([true], false));
+  await settle();
+  expect(grade()).toEqual(['incomplete', '']);
+  progress.record('skill:cart', result([]));
+  await settle();
+  expect(grade()).toEqual(['incomplete', '50']);
+});
+
 test('a corrected lesson in a new package replaces the marks of the old one', async () => {
   const first = visit(['a']);
   first.progress.record('a', result([true, false]));
@@ -62,7 +72,7 @@ test('a corrected lesson in a new package replaces the marks of the old one', as
 });
 
 test('the longest course with the most questions fits into 4,096 characters', async () => {
-  const keys = courseAssignment('semester').lessons.map(({ key }) => key);
+  const keys = [...COURSES.semester];
   const { api, progress } = visit(keys);
   for (const key of keys) progress.record(key, result(Array.from({ length: 10 }, (_, i) => i < 7)));
   await settle();

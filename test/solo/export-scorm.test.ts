@@ -28,8 +28,26 @@ function lessonFile(content: string | Buffer): string {
 
 function assignedBy(subject: string, write = exportScorm) {
   const page = strFromU8(unzipSync(readFileSync(write(built, subject, root).package))['index.html']);
-  return parseAddress({ search: '', hash: `#${/data-scorm="([^"]*)"/.exec(page)[1]}` });
+  const { assignment, ...address } = parseAddress({
+    search: '',
+    hash: `#${/data-scorm="([^"]*)"/.exec(page)[1]}`,
+  });
+  expect(assignment).toMatch(/^\d{4}-\d\d-\d\d-\w{4}$/);
+  return address;
 }
+
+test('a package can hold a built-in lesson and skills', () => {
+  const withCart = (built, subject, root) => exportScorm(built, subject, root, undefined, 'cart');
+  expect(assignedBy('class-3', withCart)).toEqual({
+    kind: 'combined',
+    subject: 'class-3',
+    skills: ['cart'],
+    part: null,
+  });
+  expect(() => assignedBy(lessonFile(JSON.stringify(SHORT_LESSON)), withCart)).toThrow(
+    'cannot be added to a lesson file',
+  );
+});
 
 test('a package assigns the same homework as the link', () => {
   expect(assignedBy('evening')).toMatchObject({ kind: 'course', course: 'evening' });

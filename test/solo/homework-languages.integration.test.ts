@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { tabulate } from '#client/src/pages/solo/homework/collect/results-table.ts';
 import { lessonResultOf } from '#client/src/pages/solo/homework/lesson-result.ts';
 import {
   RESULT_FORMAT,
@@ -9,6 +8,7 @@ import {
 import { BUILT_IN } from '../lessons/support.ts';
 import { LESSON_WITH_FRENCH } from '../support/short-lesson.ts';
 import { SoloTab } from './solo-tab.ts';
+import { tableOf } from '../support/homework-table.ts';
 
 /** The file of a student who is named after their language and always takes the first choice. */
 async function handIn(lesson: unknown, language: string): Promise<ResultFile> {
@@ -30,7 +30,7 @@ test.each([
   ['a teacher’s own lesson', LESSON_WITH_FRENCH, 'fr'],
 ])('results of %s in two languages share their columns and marks', async (_, lesson, language) => {
   const [english, translated] = [await handIn(lesson, 'en'), await handIn(lesson, language)];
-  const table = tabulate([english, translated]);
+  const table = tableOf([english, translated]);
   const questions = english.lessons[0].questions.map(({ text }) => text);
   expect(questions.length).toBeGreaterThan(1);
   expect(table.columns.map(({ text }) => text)).toEqual(questions);
@@ -41,7 +41,7 @@ test.each([
   expect(second).toEqual(first);
 
   // One student who hands in both files has not changed an answer.
-  const [both] = tabulate([english, { ...translated, name: 'en', browser: 'en' }]).rows;
+  const [both] = tableOf([english, { ...translated, name: 'en', browser: 'en' }]).rows;
   expect(both.notes).toEqual(['2 files combined']);
 });
 

@@ -29,6 +29,7 @@ export class SoloTab {
   chunks;
   keys;
   lessonVersion;
+  questionCount;
   failure;
   teacher;
   phones;
@@ -39,7 +40,12 @@ export class SoloTab {
     this.chunks = chunks;
     const [near, far] = channel();
     near.onmessage = ({ data }) => {
-      if (data.kind === 'started') [this.keys, this.lessonVersion] = [data.keys, data.lessonVersion];
+      if (data.kind === 'started')
+        [this.keys, this.lessonVersion, this.questionCount] = [
+          data.keys,
+          data.lesson?.version,
+          data.lesson?.questionCount,
+        ];
       if (data.kind === 'failed') this.failure = data;
       if (data.kind !== 'write') return;
       const { file, index, text } = data.change;

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { tabulate } from '#client/src/pages/solo/homework/collect/results-table.ts';
 import { lessonResultOf } from '#client/src/pages/solo/homework/lesson-result.ts';
 import { RESULT_FORMAT, RESULT_VERSION, updateResult } from '#client/src/pages/solo/homework/result-file.ts';
 import { marksOnly } from '#client/src/pages/solo/homework/scorm/suspend-data.ts';
@@ -7,6 +6,7 @@ import { BUILT_IN } from '../lessons/support.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
 import { IS_FULL_SWEEP } from '../support/sweep.ts';
 import { fixturesOf, readJson } from './fixtures.ts';
+import { tableOf } from '../support/homework-table.ts';
 
 // The first has exercises, and the second gets rivals for its one player, and so another version.
 const IDS = IS_FULL_SWEEP ? BUILT_IN.map(({ id }) => id) : ['34-quorums-by-hand', '31-box-office'];
@@ -38,7 +38,7 @@ test.each(IDS)(
 
     expect(earlier.questions.map(({ text }) => text)).toContain(released.words.question);
     expect(today.version).toBe(earlier.version);
-    const { columns, rows, warnings } = tabulate([fileOf('Earlier', earlier), fileOf('Today', today)]);
+    const { columns, rows, warnings } = tableOf([fileOf('Earlier', earlier), fileOf('Today', today)]);
     expect([columns.length, warnings]).toEqual([earlier.questions.length, []]);
     expect(rows.map(({ marks }) => marks.size)).toEqual([columns.length, columns.length]);
     // A student who plays it again is not marked twice, in the browser or on a course site.

@@ -12,13 +12,16 @@
     readonly label: string;
     readonly secret?: boolean;
     readonly size?: 's' | 'm';
+    /** The reader has taken the text, with the button or by hand. */
+    readonly oncopy?: () => void;
   };
-  let { text, label, secret = false, size = 'm' }: Props = $props();
+  let { text, label, secret = false, size = 'm', oncopy }: Props = $props();
 
   let field = $state<HTMLInputElement>();
   let copied = $state(false);
 
   async function take(): Promise<void> {
+    oncopy?.();
     if (await copyText(text)) {
       copied = true;
       announce(common('copied'));
@@ -39,6 +42,7 @@
     class={size}
     value={text}
     aria-label={label}
+    {oncopy}
     onfocus={() => field?.select()}
   />
   <Button {size} onclick={take} aria-label={common('copyLabelled', { label })}>

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deflateSync, strToU8, zipSync, type Zippable } from 'fflate';
@@ -6,8 +7,9 @@ import { COURSE_IDS, findLiveRound } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { languagesOfBuiltIn, translatedTitle } from '#shared/lessons/languages.ts';
 import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
-import { isSkillId, SKILL_IDS } from '#shared/practice/skill-ids.ts';
+import { isSkillId, SKILL_IDS, type SkillId } from '#shared/practice/skill-ids.ts';
 import { skillsHomework } from '#shared/practice/homework/skills-homework.ts';
+import { assignmentIdOf } from '#shared/site/assignment-id.ts';
 import { PACKAGE_LIST, PackageList, scormTexts, type PackagedHomework } from '#shared/site/scorm-package.ts';
 import { lookUp } from '#shared/base/table.ts';
 import { checkLesson, parseLesson } from '#shared/teaching/checks/check-lesson.ts';
@@ -34,21 +36,40 @@ export type Packaged = {
 
 /**
  * Writes a SCORM package for a course, a built-in lesson or a lesson file. `target`: a ZIP file, or a folder for it.
- * `language` fixes it for all students, and must be loaded. Throws ProgramError.
+ * `language` fixes it for all students, and must be loaded. `skillList`: skills to add. Throws ProgramError.
  */
-export function exportScorm(built: string, subject: string, target: string, language?: string): Packaged {
-  const homework = inScope({ language }, () => homeworkOf(subject, language));
+export function exportScorm(
+  built: string,
+  subject: string,
+  target: string,
+  language?: string,
+  skillList?: string,
+): Packaged {
+  const lessons = inScope({ language }, () => homeworkOf(subject, language));
+  const homework = skillList === undefined ? lessons : withSkills(lessons, skillsIn(skillList));
   return writePackage(built, inLanguage(homework, language), target);
 }
 
-/** The same for skills. `list`: their IDs, separated by commas. Throws ProgramError. */
+/** The same for skills alone. `list`: their IDs, separated by commas. Throws ProgramError. */
 export function exportSkillsScorm(built: string, list: string, target: string, language?: string): Packaged {
-  const skills = [...new Set(list.split(',').map((id) => id.trim()))].map((id) => {
+  const homework = {
+    ...inScope({ language }, () => skillsHomework(skillsIn(list))),
+    languages: pageLanguages(),
+  };
+  return writePackage(built, inLanguage(homework, language), target);
+}
+
+function skillsIn(list: string): SkillId[] {
+  return [...new Set(list.split(',').map((id) => id.trim()))].map((id) => {
     if (isSkillId(id)) return id;
     throw new ProgramError(2, `--scorm-skills: no such skill: "${id}"; use any of: ${SKILL_IDS.join(', ')}`);
   });
-  const homework = { ...inScope({ language }, () => skillsHomework(skills)), languages: pageLanguages() };
-  return writePackage(built, inLanguage(homework, language), target);
+}
+
+function withSkills(homework: Homework, skills: readonly SkillId[]): Homework {
+  if (homework.assignment.startsWith('file='))
+    throw new ProgramError(2, '--scorm-skills cannot be added to a lesson file: write a package for each');
+  return { ...homework, assignment: `${homework.assignment}&${skillsHomework(skills).assignment}` };
 }
 
 function pageLanguages(): string[] {
@@ -56,7 +77,9 @@ function pageLanguages(): string[] {
 }
 
 function writePackage(built: string, homework: PackagedHomework, target: string): Packaged {
-  const files = packageFiles(built, homework);
+  const id = assignmentIdOf(new Date().toISOString(), randomBytes(4));
+  const assignment = `assignment=${id}&${homework.assignment}`;
+  const files = packageFiles(built, { ...homework, assignment });
   const zip = zipSync(files);
   const file = path.resolve(target, /\.zip$/i.test(target) ? '' : `${homework.id}-scorm.zip`);
   try {

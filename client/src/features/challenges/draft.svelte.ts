@@ -7,7 +7,6 @@ import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
 export class Draft {
   /** The browser has refused to store the latest edit. */
   isUnstored = $state(false);
-  hasPassed = $state(false);
   readonly #challenge: ChallengeId;
   readonly #prefix: string;
   #source = $state('');
@@ -36,12 +35,18 @@ export class Draft {
     return VERDICTS.find((verdict) => this.#tested === `${verdict} ${this.#source}`) ?? null;
   }
 
+  /** Whether the program passes as it is now. */
+  get hasPassed(): boolean {
+    return this.verdict === 'passes';
+  }
+
+  get isEdited(): boolean {
+    return this.#source !== TASKS[this.#challenge].starter;
+  }
+
   recordTest(source: string, verdict: ChallengeVerdict): void {
     this.#tested = `${verdict} ${source}`;
     writeStorage(this.#name('tested'), this.#tested);
-    if (verdict !== 'passes') return;
-    this.hasPassed = true;
-    writeStorage(this.#name('passed'), 'yes');
   }
 
   /** Adopts what another tab has stored, unless that would lose an edit. */
@@ -49,10 +54,9 @@ export class Draft {
     if (this.isUnstored) return;
     this.#source = readStorage(this.#name('source')) ?? TASKS[this.#challenge].starter;
     this.#tested = readStorage(this.#name('tested'));
-    this.hasPassed = readStorage(this.#name('passed')) !== null;
   }
 
-  #name(field: 'source' | 'tested' | 'passed'): string {
+  #name(field: 'source' | 'tested'): string {
     return `${this.#prefix}:${this.#challenge}:${field}`;
   }
 }

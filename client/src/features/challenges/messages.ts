@@ -8,6 +8,9 @@ export const t = defineMessages({
   homeworkLink: 'Homework link',
   aboutHomework:
     'Students get this challenge alone, and hand in a file with their program and its test result.',
+  alsoHomework:
+    'This challenge is also your homework, which has its own program. You can copy this program there.',
+  openHomework: 'Open my homework',
   taskAndHints: 'Task and hints',
   hints: 'Hints',
   showHint: 'Show hint {number} of {count}',

@@ -3,7 +3,7 @@
   import { t } from './messages.ts';
 
   /** Saves homework as a SCORM package. `fragment`: of the homework's link. */
-  let { fragment }: { readonly fragment: string } = $props();
+  let { fragment, onsave }: { readonly fragment: string; readonly onsave: () => void } = $props();
 
   let status = $state<string | null>(null);
   let isBusy = $state(false);
@@ -15,6 +15,7 @@
     try {
       const { saveScormPackage } = await import('./scorm-download.ts');
       status = t('share.scormSaved', { file: await saveScormPackage(fragment) });
+      onsave();
     } catch {
       status = t('share.scormFailed');
     }

@@ -1,5 +1,9 @@
+import { assignmentIdIn } from '#shared/site/assignment-id.ts';
+
 const KEYS = [
   'homework',
+  'assignment',
+  'part',
   'play',
   'learn',
   'practice',
@@ -44,6 +48,11 @@ export function linkParameters(part: string): LinkParameters {
 export function idIn(value: string | undefined): string | null {
   const joined = (value ?? '').replace(/^3D/, '').replaceAll('- ', '-');
   return /^[a-z0-9]+(?:-+[a-z0-9]+)*/.exec(joined.toLowerCase())?.[0] ?? null;
+}
+
+/** Undefined for a link without an assignment ID, such as those that releases up to 1.2.0 made. */
+export function assignmentIn({ assignment }: LinkParameters): string | undefined {
+  return assignmentIdIn(idIn(assignment) ?? '');
 }
 
 /** The language that a link's fragment fixes, or null. */

@@ -1,5 +1,5 @@
 import type { ChallengeId } from '#shared/challenges/rules.ts';
-import { LIVE_ROUNDS, type CourseId, type LiveRound } from '#shared/lessons/courses.ts';
+import { COURSE_IDS, LIVE_ROUNDS, type CourseId, type LiveRound } from '#shared/lessons/courses.ts';
 import { isSkillId, type SkillId } from '#shared/practice/skill-ids.ts';
 import { LESSON_BYTES_MAX } from '#shared/teaching/checks/lesson-bytes.ts';
 import { isNewerLesson, LESSON_VERSION, withVersion } from '#shared/teaching/lesson-version.ts';
@@ -102,6 +102,19 @@ export function skillsHomeworkLink(skills: readonly SkillId[], open: SkillId | n
   return homeworkPath(`skills=${skills.join(',')}${open === null ? '' : `&practice=${open}`}`);
 }
 
+/**
+ * A lesson or a course together with skills. It needs an assignment ID, because a link without one ignores the skills.
+ * `part`: the lesson or skill that is open, or null for their list.
+ */
+export function combinedHomeworkLink(
+  subject: string,
+  skills: readonly SkillId[],
+  part: string | null = null,
+): string {
+  const lessons = COURSE_IDS.some((id) => id === subject) ? `course=${subject}` : openParameter(subject);
+  return homeworkPath(`${lessons}&skills=${skills.join(',')}${part === null ? '' : `&part=${part}`}`);
+}
+
 export function challengeHomeworkLink(challenge: ChallengeId): string {
   return homeworkPath(`challenge=${challenge}`);
 }
@@ -114,6 +127,11 @@ export function sharedFileLink(name: string): string {
 /** A link that is in this language for everybody. With null, each reader gets their own. */
 export function inLanguage(link: string, language: string | null): string {
   return language === null ? link : link.replace('#', `#lang=${language}&`);
+}
+
+/** A homework link with its assignment ID. That comes first, so that a link that is cut off keeps it. */
+export function asAssignment(link: string, assignment: string | undefined): string {
+  return assignment === undefined ? link : link.replace('#', `#assignment=${assignment}&`);
 }
 
 export function resultsLink(): string {

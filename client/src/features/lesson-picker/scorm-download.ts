@@ -9,8 +9,7 @@ import { serverPath } from '#client/src/ui/server-path.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { linkParameters } from './link-parameters.ts';
 import { lessonInFragment, skillsIn } from './links.ts';
-
-const Titled = v.object({ id: v.string(), words: v.object({ title: v.string() }) });
+import { TitledLesson } from './titled-lesson.ts';
 
 /** Packs this site's own files with the homework that a link's fragment names. Returns the file's name. */
 export async function saveScormPackage(fragment: string): Promise<string> {
@@ -31,9 +30,9 @@ export async function saveScormPackage(fragment: string): Promise<string> {
 
 function labelOf(fragment: string): { readonly id: string; readonly title: string } {
   const { open, course, skills } = linkParameters(fragment);
-  if (skills !== undefined) return skillsHomework(skillsIn(skills));
+  if (skills !== undefined && (course ?? open) === undefined) return skillsHomework(skillsIn(skills));
   const lesson = lessonInFragment(fragment);
-  if (v.is(Titled, lesson)) return { id: lesson.id, title: lesson.words.title };
+  if (v.is(TitledLesson, lesson)) return { id: lesson.id, title: lesson.words.title };
   const id = course ?? open ?? '';
   const [round, courseId] = [findLiveRound(id), COURSE_IDS.find((known) => known === id)];
   if (round !== null) return { id, title: liveRoundTitle(round.id) };

@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { CHALLENGE_IDS } from '#shared/challenges/rules.ts';
   import { TASKS } from '#shared/challenges/tasks.ts';
+  import { pendingHomework, splitAssignedKey } from '#client/src/features/browser-data/homework-list.ts';
   import { t as challengeText } from '#client/src/features/challenges/messages.ts';
   import Workbench from '#client/src/features/challenges/Workbench.svelte';
   import { workspaceOf } from '#client/src/features/challenges/workspace.svelte.ts';
@@ -13,6 +15,7 @@
   import Icon from '#client/src/ui/Icon.svelte';
   import { check } from '#client/src/ui/icons.ts';
   import Page from '#client/src/ui/Page.svelte';
+  import { router } from '#client/src/ui/router.svelte.ts';
   import { pathOf } from '#client/src/ui/router.ts';
   import SiteHeader from '#client/src/ui/SiteHeader.svelte';
 
@@ -23,7 +26,17 @@
   const next = ladder.find(({ draft }) => !draft.hasPassed);
   const current = $derived(id === null ? next : ladder.find(({ challenge }) => challenge === id));
   const following = $derived(current && ladder[ladder.indexOf(current) + 1]?.challenge);
+  const homework = $derived(
+    pendingHomework().find(
+      ({ keys: [key = ''] }) => splitAssignedKey(key).part === `challenge:${current?.challenge}`,
+    ),
+  );
   let isSharing = $state(false);
+
+  // After a pass, a reload would otherwise open the next challenge.
+  onMount(() => {
+    if (id === null && next !== undefined) router.remember(pathOf({ name: 'challenge', id: next.challenge }));
+  });
 </script>
 
 <svelte:head>
@@ -64,6 +77,11 @@
         </a>
       {/each}
     </nav>
+    {#if homework !== undefined}
+      <p class="homework callout tint-info text-s">
+        {challengeText('alsoHomework')} <a href={homework.link}>{challengeText('openHomework')}</a>
+      </p>
+    {/if}
   </Workbench>
   <Dialog title={challengeText('setHomework')} bind:open={isSharing}>
     <HomeworkLink
@@ -76,21 +94,22 @@
 {/if}
 
 <style>
+  .homework {
+    margin-bottom: var(--space-2);
+  }
   nav {
     display: flex;
     gap: var(--space-1);
     margin-bottom: var(--space-2);
     overflow-x: auto;
   }
-  a {
+  nav a {
     position: relative;
     display: inline-flex;
     align-items: center;
     gap: var(--space-1);
     min-height: 2.75rem;
     text-decoration: none;
-  }
-  nav a {
     padding-inline: var(--space-3);
     border-radius: var(--radius-m);
     font-size: var(--text-s);

@@ -15,6 +15,7 @@
   import Course from './Course.svelte';
   import Introduction from './Introduction.svelte';
   import YourCourse from './learner/YourCourse.svelte';
+  import YourHomework from './learner/YourHomework.svelte';
   import { t } from './messages.ts';
   import ExpiringClasses from './teacher/ExpiringClasses.svelte';
   import RecentClasses from './teacher/RecentClasses.svelte';
@@ -32,6 +33,7 @@
   {#snippet links()}{#if !isStaticSite}<CodeForm />{/if}{/snippet}
   <div class="home v-stack contained gap-3">
     {#if !isStaticSite}<YourClass {classes} /><ExpiringClasses {classes} /><ReturningStudent />{/if}
+    <YourHomework />
     {#if pathProgress().hasBegun}<YourCourse isMain={classes.all.length === 0} />{/if}
     <div class="hero v-stack contained">
       <Introduction {classes} />

@@ -11,8 +11,6 @@
   } from '#shared/lessons/courses.ts';
   import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
   import { courseTitle, unitTitle } from '#shared/lessons/titles.ts';
-  import HomeworkLink from '#client/src/features/lesson-picker/HomeworkLink.svelte';
-  import { courseHomeworkLink, homeworkLink } from '#client/src/features/lesson-picker/links.ts';
   import { HOMEWORK_PARAMETER } from '#client/src/features/lesson-picker/meeting-links.ts';
   import { t as pickerText } from '#client/src/features/lesson-picker/messages.ts';
   import { partTitleInClass } from '#client/src/features/own-classes/part-title.ts';
@@ -42,14 +40,7 @@
   ];
   const isAskedOffered = groups.some(({ ids }) => ids.includes(asked));
   let isOpen = $state(isAskedOffered);
-  let link = $state(linkTo(isAskedOffered ? asked : CLASS_COURSE_IDS[0]));
-
-  /** The link to skills depends on which of them the teacher ticks. */
-  function linkTo(id: string): string {
-    if (id === SKILLS) return SKILLS;
-    const course = COURSE_IDS.find((known) => known === id);
-    return course === undefined ? homeworkLink(id) : courseHomeworkLink(course);
-  }
+  let chosen = $state<string>(isAskedOffered ? asked : CLASS_COURSE_IDS[0]);
 
   function optionText(id: string): string {
     if (id === SKILLS) return t('homework.skills', { minutes: SKILL_MINUTES });
@@ -70,21 +61,17 @@
 <Dialog title={t('homework.title')} bind:open={isOpen}>
   <select
     aria-label={t('homework.choice')}
-    value={link}
-    onchange={({ currentTarget }) => (link = currentTarget.value)}
+    value={chosen}
+    onchange={({ currentTarget }) => (chosen = currentTarget.value)}
   >
     {#each groups as { label, ids }, index (index)}
       <optgroup label={label()}>
-        {#each ids as id (id)}<option value={linkTo(id)}>{optionText(id)}</option>{/each}
+        {#each ids as id (id)}<option value={id}>{optionText(id)}</option>{/each}
       </optgroup>
     {/each}
   </select>
-  {#if link === SKILLS}
-    <SkillsHomework />
-  {:else}
-    <p class="text-s text-soft">{t('homework.text')}</p>
-    <HomeworkLink label={pickerText('share.lesson')} {link} />
-  {/if}
+  {#if chosen !== SKILLS}<p class="text-s text-soft">{t('homework.text')}</p>{/if}
+  {#key chosen}<SkillsHomework subject={chosen === SKILLS ? null : chosen} />{/key}
   <p class="text-s text-soft">
     {t('homework.forgeable')}
     <a href={pathOf({ name: 'exam' })}>{common('makeExam')}</a>

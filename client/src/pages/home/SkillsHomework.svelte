@@ -1,38 +1,65 @@
 <script lang="ts">
+  import { lookUp } from '#shared/base/table.ts';
+  import { COURSE_IDS, COURSES } from '#shared/lessons/courses.ts';
   import { SKILL_IDS, skillTitle, type SkillId } from '#shared/practice/skill-ids.ts';
   import HomeworkLink from '#client/src/features/lesson-picker/HomeworkLink.svelte';
-  import { skillsHomeworkLink } from '#client/src/features/lesson-picker/links.ts';
+  import {
+    combinedHomeworkLink,
+    courseHomeworkLink,
+    homeworkLink,
+    skillsHomeworkLink,
+  } from '#client/src/features/lesson-picker/links.ts';
   import { t as pickerText } from '#client/src/features/lesson-picker/messages.ts';
   import { partTitleInClass } from '#client/src/features/own-classes/part-title.ts';
-  import { LESSON_OF_SKILL } from '#client/src/features/practice/course-skills.ts';
+  import {
+    LESSON_OF_SKILL,
+    SKILL_MINUTES,
+    skillsAfter,
+  } from '#client/src/features/practice/course-skills.ts';
   import { t } from './messages.ts';
 
-  /** Lets a teacher tick some skills, and offers them as one homework. */
+  /** One link for a course, a round or a lesson, and the skills that the teacher ticks. Without a `subject`, only skills. */
+  const { subject = null }: { readonly subject?: string | null } = $props();
+
+  const lessons = $derived(subject === null ? [] : (lookUp(COURSES, subject) ?? [subject]));
+  const offered = $derived(subject === null ? SKILL_IDS : lessons.flatMap(skillsAfter));
   let ticked = $state<SkillId[]>([]);
-  const skills = $derived(SKILL_IDS.filter((skill) => ticked.includes(skill)));
+  const skills = $derived(offered.filter((skill) => ticked.includes(skill)));
+  const link = $derived.by(() => {
+    if (subject === null) return skills.length === 0 ? null : skillsHomeworkLink(skills);
+    if (skills.length > 0) return combinedHomeworkLink(subject, skills);
+    const course = COURSE_IDS.find((id) => id === subject);
+    return course === undefined ? homeworkLink(subject) : courseHomeworkLink(course);
+  });
 </script>
 
-<fieldset>
-  <legend class="text-strong">{t('homework.whichSkills')}</legend>
-  {#each SKILL_IDS as skill (skill)}
-    <label class="h-stack gap-3">
-      <input type="checkbox" value={skill} bind:group={ticked} />
-      <span>
-        {skillTitle(skill)}
-        <small class="text-xs text-soft">
-          {t('homework.skillAfter', { lesson: partTitleInClass(LESSON_OF_SKILL[skill]) })}
-        </small>
-      </span>
-    </label>
-  {/each}
-</fieldset>
-{#if skills.length === 0}
+{#if offered.length > 0}
+  <fieldset>
+    <legend class="text-strong">
+      {subject === null ? t('homework.whichSkills') : t('homework.addSkills', { minutes: SKILL_MINUTES })}
+    </legend>
+    {#each offered as skill (skill)}
+      <label class="h-stack gap-3">
+        <input type="checkbox" value={skill} bind:group={ticked} />
+        <span>
+          {skillTitle(skill)}
+          {#if lessons.length !== 1}
+            <small class="text-xs text-soft">
+              {t('homework.skillAfter', { lesson: partTitleInClass(LESSON_OF_SKILL[skill]) })}
+            </small>
+          {/if}
+        </span>
+      </label>
+    {/each}
+  </fieldset>
+{/if}
+{#if link === null}
   <p class="text-s text-soft">{t('homework.noSkill')}</p>
 {:else}
   <HomeworkLink
     label={pickerText('share.lesson')}
-    link={skillsHomeworkLink(skills)}
-    text={t('homework.skillsText')}
+    {link}
+    text={subject === null ? t('homework.skillsText') : pickerText('share.text')}
   />
 {/if}
 

@@ -54,6 +54,7 @@ export const t = defineMessages({
   'homework.practice': 'Practice',
   'homework.skills': 'Skills on fresh cases · {minutes, number} min each',
   'homework.whichSkills': 'Which skills?',
+  'homework.addSkills': 'Add skills to the homework ({minutes, number} min each)',
   'homework.skillAfter': 'After “{lesson}”',
   'homework.noSkill': 'Tick at least one skill to get a link.',
   'homework.skillsText':

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack, type Component } from 'svelte';
+  import type { BegunLesson } from '#shared/wire/solo.ts';
   import {
     languagesOf,
     PAGE_LANGUAGES,
@@ -62,11 +63,9 @@
     untrack(() => solo.startOver());
   }
 
-  /** A resumed class keeps the lesson that it began with, so only the class knows the version. */
-  function withVersion(hooks: HomeworkHooks, version: string | null): HomeworkHooks {
-    return version === null
-      ? hooks
-      : { ...hooks, onresult: (result) => hooks.onresult({ ...result, version }) };
+  /** A resumed class keeps the lesson that it began with, so only the class knows its version and its questions. */
+  function withLesson(hooks: HomeworkHooks, begun: BegunLesson | null): HomeworkHooks {
+    return { ...hooks, onresult: (result) => hooks.onresult({ ...result, ...begun }) };
   }
 </script>
 
@@ -83,7 +82,7 @@
         keys={current.keys}
         post={current.post}
         storage={solo.storage}
-        homework={homework && withVersion(homework, current.lessonVersion)}
+        homework={homework && withLesson(homework, current.lesson)}
         {learning}
         languages={lesson === null || FIXED_LANGUAGE !== null ? [] : languagesOf(lesson)}
         onlanguage={startIn}

@@ -1,7 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { rememberHomework } from '#client/src/features/browser-data/homework-list.ts';
   import { startingLanguage } from '#client/src/features/lesson-picker/lesson-languages.ts';
-  import { homeworkLink, inLanguage, type LessonSource } from '#client/src/features/lesson-picker/links.ts';
+  import {
+    asAssignment,
+    homeworkLink,
+    inLanguage,
+    type LessonSource,
+  } from '#client/src/features/lesson-picker/links.ts';
   import { skillOfPart } from '#client/src/features/practice/course-skills.ts';
   import { retryLoad } from '#client/src/ui/retry-load.ts';
   import { isScormPackage } from '#client/src/ui/site.ts';
@@ -13,9 +19,8 @@
   import type { HomeworkHooks } from './homework-hooks.ts';
   import EmbeddedNotice, { needsEmbeddedNotice } from './homework/EmbeddedNotice.svelte';
   import {
-    courseAssignment,
     lessonAssignment,
-    skillsAssignment,
+    listedAssignment,
     type AssignedLesson,
     type Assignment,
   } from './homework/assignment.ts';
@@ -45,9 +50,9 @@
   const opening = open();
 
   async function open() {
-    const progress = await openProgress(loadKeys);
+    const progress = await openProgress(address.assignment, loadKeys);
     opened = progress;
-    if (!isScormPackage) rememberParts();
+    if (!isScormPackage) remember(progress);
     // A student who loses the connection must still reach their results.
     loadOverview().catch(() => undefined);
     // On another device, the course site has a finished lesson's marks but not its class.
@@ -70,18 +75,22 @@
     return typeof lesson === 'string' ? lesson : fileKey;
   }
 
-  /** Other links lead to the same built-in parts, where they would not count. */
-  function rememberParts(): void {
-    if (isListed(address))
-      for (const part of partsOf(address)) rememberAssignment(part, linkToPart(address, part));
-    else if (typeof address.lesson === 'string')
-      rememberAssignment(address.lesson, inLanguage(homeworkLink(address.lesson), FIXED_LANGUAGE));
+  /** The start page leads back to this homework, and so do other links to its built-in parts, which would not count. */
+  function remember(progress: Progress): void {
+    const { title, lessons } = assignment();
+    rememberHomework({ title, link: linkTo(null), keys: lessons.map(({ key }) => progress.ownKey(key)) });
+    for (const { key, source } of lessons)
+      if (typeof source === 'string') rememberAssignment(progress.ownKey(key), linkTo(key));
+  }
+
+  function linkTo(part: string | null): string {
+    if (isListed(address)) return linkToPart(address, part);
+    return inLanguage(asAssignment(homeworkLink(address.lesson), address.assignment), FIXED_LANGUAGE);
   }
 
   /** The titles follow the page's language. */
   function assignment(): Assignment {
-    if (address.kind === 'course') return courseAssignment(address.course);
-    if (address.kind === 'skills') return skillsAssignment(address.skills);
+    if (isListed(address)) return listedAssignment(address);
     const { lesson } = address;
     return lessonAssignment(keyOf(lesson), lesson, FIXED_LANGUAGE ?? startingLanguage(lesson));
   }
@@ -93,7 +102,7 @@
   function play(lesson: Pick<AssignedLesson, 'key' | 'source'> | null): void {
     playing = lesson?.source ?? null;
     if (!isListed(address) || isScormPackage) return;
-    const { hash } = new URL(linkToPart(address, lesson?.key ?? null), location.href);
+    const { hash } = new URL(linkTo(lesson?.key ?? null), location.href);
     history.pushState(null, '', location.pathname + location.search + hash);
   }
 

@@ -37,7 +37,7 @@
 
   setSinglePlayer(
     learningIn(opened) !== null ||
-      ('kind' in opened && ['course', 'skills', 'homework'].includes(opened.kind)),
+      ('kind' in opened && ['course', 'skills', 'combined', 'homework'].includes(opened.kind)),
   );
 
   $effect(keepFocus);
@@ -101,7 +101,7 @@
     {/await}
   {:else if address.kind === 'challenge'}
     {#await loadChallenge() then { default: ChallengeHomework }}
-      <ChallengeHomework challenge={address.challenge} />
+      <ChallengeHomework challenge={address.challenge} assignment={address.assignment} />
     {:catch}
       <Problem title={t('problem.failed')} />
     {/await}

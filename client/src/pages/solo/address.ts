@@ -2,6 +2,7 @@ import { CHALLENGE_IDS, type ChallengeId } from '#shared/challenges/rules.ts';
 import { COURSE_IDS, type CourseId } from '#shared/lessons/courses.ts';
 import type { SkillId } from '#shared/practice/skill-ids.ts';
 import {
+  assignmentIn,
   idIn,
   linkParameters,
   type LinkParameters,
@@ -12,6 +13,23 @@ import {
   type LessonSource,
   type PracticeOrigin,
 } from '#client/src/features/lesson-picker/links.ts';
+
+type HomeworkSubject =
+  /** `lesson` is null for the course's list of lessons. */
+  | { readonly kind: 'course'; readonly course: CourseId; readonly lesson: string | null }
+  /** `skill` is null for their list. */
+  | { readonly kind: 'skills'; readonly skills: readonly SkillId[]; readonly skill: SkillId | null }
+  /** A lesson or a course, with skills. `part` is the ID of the open lesson or skill, or null for their list. */
+  | {
+      readonly kind: 'combined';
+      readonly subject: string;
+      readonly skills: readonly SkillId[];
+      readonly part: string | null;
+    }
+  | { readonly kind: 'homework'; readonly lesson: LessonSource }
+  /** Homework in the lesson file `NAME.json`. */
+  | { readonly kind: 'shared'; readonly name: string }
+  | { readonly kind: 'challenge'; readonly challenge: ChallengeId };
 
 /** What the address of solo.html asks for. `features/lesson-picker/links.ts` builds these addresses. */
 export type SoloAddress =
@@ -24,14 +42,7 @@ export type SoloAddress =
   /** `slide` is null for all of them. */
   | { readonly kind: 'deck'; readonly lesson: LessonSource; readonly slide: string | null }
   | { readonly kind: 'free' }
-  /** `lesson` is null for the course's list of lessons. */
-  | { readonly kind: 'course'; readonly course: CourseId; readonly lesson: string | null }
-  /** Skills as homework. `skill` is null for their list. */
-  | { readonly kind: 'skills'; readonly skills: readonly SkillId[]; readonly skill: SkillId | null }
-  | { readonly kind: 'homework'; readonly lesson: LessonSource }
-  /** Homework in the lesson file `NAME.json`. */
-  | { readonly kind: 'shared'; readonly name: string }
-  | { readonly kind: 'challenge'; readonly challenge: ChallengeId }
+  | (HomeworkSubject & { readonly assignment?: string | undefined })
   | { readonly kind: 'results' }
   | { readonly kind: 'incomplete' };
 
@@ -50,16 +61,21 @@ export function parseAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): So
   const given = Object.keys(fragment).length > 0 ? fragment : query;
   if (given.results !== undefined) return { kind: 'results' };
   if (given.free !== undefined) return { kind: 'free' };
+  const assignment = assignmentIn(given);
   const challenge = CHALLENGE_IDS.find((known) => known === idIn(given.challenge));
-  if (challenge !== undefined) return { kind: 'challenge', challenge };
+  if (challenge !== undefined) return { kind: 'challenge', challenge, assignment };
   const name = idIn(given.shared);
-  if (name !== null) return { kind: 'shared', name };
+  if (name !== null) return { kind: 'shared', name, assignment };
   const id = idIn(given.lesson ?? given.open);
   const course = COURSE_IDS.find((known) => known === idIn(given.course));
-  if (course !== undefined) return { kind: 'course', course, lesson: id };
+  const subject = course ?? id;
+  const skills = subject === null || assignment === undefined ? [] : skillsIn(given.skills ?? '');
+  if (subject !== null && skills.length > 0)
+    return { kind: 'combined', subject, skills, part: idIn(given.part), assignment };
+  if (course !== undefined) return { kind: 'course', course, lesson: id, assignment };
   const lesson = given.file === undefined ? id : unpackLesson(given.file);
   if (lesson === null) return addressWithoutLesson(given, fragment);
-  if (/homework/i.test(search)) return { kind: 'homework', lesson };
+  if (assignment !== undefined || /homework/i.test(search)) return { kind: 'homework', lesson, assignment };
   // Course sites may add a `slide` of their own, so only the fragment counts, even if its `#` was escaped.
   const { slide, slides } =
     given === fragment ? fragment : linkParameters(ESCAPED_FRAGMENT.exec(search)?.[0] ?? '');
@@ -74,7 +90,12 @@ function addressWithoutLesson(given: LinkParameters, fragment: LinkParameters): 
   const subject = idIn(given.practice);
   const skills = skillsIn(given.skills ?? '');
   if (skills.length > 0)
-    return { kind: 'skills', skills, skill: skills.find((id) => id === subject) ?? null };
+    return {
+      kind: 'skills',
+      skills,
+      skill: skills.find((id) => id === subject) ?? null,
+      assignment: assignmentIn(given),
+    };
   const isEnding = idIn(fragment.learn) === 'end';
   if (given.practice !== undefined) {
     const origin = fragment.learn === undefined ? 'list' : isEnding ? 'ending' : 'course';

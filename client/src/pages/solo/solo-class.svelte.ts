@@ -1,4 +1,4 @@
-import type { ClassKeys, StartMessage, WorkerRequest } from '#shared/wire/solo.ts';
+import type { BegunLesson, ClassKeys, StartMessage, WorkerRequest } from '#shared/wire/solo.ts';
 import type { LessonSource } from '#client/src/features/lesson-picker/links.ts';
 import { reloadIfOutdated } from '#client/src/net/outdated.ts';
 import { portTransport, type PostToWorker } from '#client/src/net/port-transport.ts';
@@ -33,7 +33,7 @@ export type ClassState =
       readonly kind: 'running';
       readonly keys: ClassKeys;
       readonly post: PostToWorker;
-      readonly lessonVersion: string | null;
+      readonly lesson: BegunLesson | null;
       /** The class was stored by an earlier visit. */
       readonly isResumed: boolean;
     }
@@ -153,8 +153,8 @@ export class SoloClass {
     }
     void workerError.then(() => isCurrent() && this.#stop({ kind: 'failed' }));
     useLocalTransport(portTransport(post));
-    const { keys, lessonVersion } = result;
-    this.state = { kind: 'running', keys, post, lessonVersion, isResumed: chunks.length > 0 };
+    const { keys, lesson } = result;
+    this.state = { kind: 'running', keys, post, lesson, isResumed: chunks.length > 0 };
   }
 
   #stop(state: ClassState): void {

@@ -1,10 +1,16 @@
 import { defineMessages } from '#shared/text/define-messages.ts';
 
-/** The start page's card for somebody who has begun the course alone. */
+/** The start page's cards for somebody who has begun the course alone, or has homework. */
 export const t = defineMessages({
   partsFinished: 'Your course: {count, number} of {of, number} parts finished',
   resume: 'Continue with part {number, number}',
   finished: 'You have finished the course.',
   toEnding: 'See your results',
   allParts: 'All parts',
+  'homework.title': 'Your homework',
+  'homework.progress': '{of, plural, one {Not finished} other {{count, number} of # parts finished}}',
+  'homework.handIn': 'Finished, but not handed in',
+  'homework.open': 'Open',
+  'homework.hide': 'Hide',
+  'homework.action': '{action}: {title}',
 });

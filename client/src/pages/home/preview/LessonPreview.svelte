@@ -5,14 +5,8 @@
   import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { saveText } from '#client/src/ui/download.ts';
   import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
-  import HomeworkLink from '#client/src/features/lesson-picker/HomeworkLink.svelte';
   import { lessonFileText } from '#client/src/features/lesson-picker/lesson-file.ts';
-  import {
-    deckLink,
-    homeworkLink,
-    rehearsalLink,
-    soloLink,
-  } from '#client/src/features/lesson-picker/links.ts';
+  import { deckLink, rehearsalLink, soloLink } from '#client/src/features/lesson-picker/links.ts';
   import { PlayedLesson } from '#client/src/features/lesson-picker/played-lesson.svelte.ts';
   import TeachButton from '#client/src/features/lesson-picker/TeachButton.svelte';
   import { t as pickerText } from '#client/src/features/lesson-picker/messages.ts';
@@ -26,6 +20,7 @@
   import { pathOf } from '#client/src/ui/router.ts';
   import { t as goalText } from './goals/messages.ts';
   import PreviewNotes from './PreviewNotes.svelte';
+  import SkillsHomework from '../SkillsHomework.svelte';
   import { t } from './messages.ts';
 
   /** A built-in lesson on one printable page, with the answer folded away. */
@@ -88,7 +83,7 @@
             {t('download')}
           </Button>
         </div>
-        <HomeworkLink label={pickerText('share.lesson')} link={homeworkLink(id)} />
+        <SkillsHomework subject={id} />
       </div>
       <article>
         <h2>{t('goal')}</h2>

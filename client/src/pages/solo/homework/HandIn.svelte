@@ -20,8 +20,10 @@
     readonly program?: Program;
     /** Says what the file contains. */
     readonly about?: string;
+    /** The student has taken their result, as a file or as text. */
+    readonly onhandin: () => void;
   };
-  let { assignment, progress, unfinished, program, about }: Props = $props();
+  let { assignment, progress, unfinished, program, about, onhandin }: Props = $props();
 
   let error = $state<string | null>(null);
   let status = $state<string | null>(null);
@@ -39,9 +41,10 @@
     event.preventDefault();
     const file = resultFile();
     if (file === null) return;
-    const name = resultFileName(file.name, assignment.title);
+    const name = resultFileName(file, assignment.title);
     saveText(name, 'application/json', `${JSON.stringify(file, null, 2)}\n`);
     status = t('saved', { file: name });
+    onhandin();
   }
 
   async function copy(): Promise<void> {
@@ -50,6 +53,7 @@
     const text = resultText(file);
     uncopied = (await copyText(text)) ? null : text;
     status = uncopied === null ? t('copied') : t('uncopied');
+    onhandin();
   }
 </script>
 

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { LessonFileError, readLessonFile } from '#client/src/features/lesson-picker/lesson-file.ts';
-  import { homeworkLink, inLanguage } from '#client/src/features/lesson-picker/links.ts';
+  import { assignmentIn, linkParameters } from '#client/src/features/lesson-picker/link-parameters.ts';
+  import { asAssignment, homeworkLink, inLanguage } from '#client/src/features/lesson-picker/links.ts';
   import { PRODUCT_NAME } from '#client/src/text/product.ts';
   import Page from '#client/src/ui/Page.svelte';
   import { serverPath } from '#client/src/ui/server-path.ts';
@@ -26,7 +27,8 @@
   async function open(file: File): Promise<void> {
     const lesson = await readLessonFile(file);
     if (!('script' in lesson)) throw new LessonFileError(t('openFile.noLesson', { file: file.name }));
-    location.replace(inLanguage(homeworkLink(lesson), FIXED_LANGUAGE));
+    const assignment = assignmentIn(linkParameters(location.search + location.hash));
+    location.replace(inLanguage(asAssignment(homeworkLink(lesson), assignment), FIXED_LANGUAGE));
   }
 
   async function openHosted(file: string): Promise<void> {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { TOP_LEVEL } from '#shared/practice/levels.ts';
+  import { closeHomework } from '#client/src/features/browser-data/homework-list.ts';
   import { inLanguage, practiceLink, soloLink } from '#client/src/features/lesson-picker/links.ts';
   import { skillOfPart } from '#client/src/features/practice/course-skills.ts';
   import { PRODUCT_NAME } from '#client/src/text/product.ts';
@@ -31,6 +32,11 @@
   const unfinished = $derived(lessons.filter(({ key }) => progress.results[key]?.isFinished !== true));
   const hasStarted = $derived(lessons.some(({ key }) => progress.results[key] !== undefined));
   const unit = $derived(unitOf(assignment));
+  const hasSkills = $derived(lessons.some(({ source }) => skillOfPart(source) !== null));
+
+  function onhandin(): void {
+    if (unfinished.length === 0) closeHomework(lessons.map(({ key }) => progress.ownKey(key)));
+  }
 
   function resultText(result: LessonResult): string {
     const { isFinished, practice } = result;
@@ -106,7 +112,8 @@
           {assignment}
           {progress}
           unfinished={unfinished.length}
-          about={unit === 'skill' ? t('aboutSkillsFile') : undefined}
+          about={unit === 'skill' ? t('aboutSkillsFile') : hasSkills ? t('aboutCombinedFile') : undefined}
+          {onhandin}
         />
       {:else}
         <p class="soft">{t('how')}</p>
@@ -120,9 +127,8 @@
       {:else if progress.reporter?.delivery === 'sending'}
         <p role="status" class="soft">{t('sending')}</p>
       {/if}
-      {#if progress.reporter !== null}<p class="soft">
-          {t(unit === 'skill' ? 'howSkillsInPackage' : 'howInPackage')}
-        </p>{/if}
+      {#if progress.reporter !== null && unit !== 'skill'}<p class="soft">{t('howInPackage')}</p>{/if}
+      {#if progress.reporter !== null && hasSkills}<p class="soft">{t('howSkillsInPackage')}</p>{/if}
       {#if progress.reporter !== null && unfinished.length > 0}<p class="soft">{t('resuming')}</p>{/if}
     {/if}
     {#if FIXED_LANGUAGE === null}<LanguageChooser

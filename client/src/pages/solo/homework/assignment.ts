@@ -1,16 +1,17 @@
 import * as v from 'valibot';
 import { keysOf, lookUp } from '#shared/base/table.ts';
-import { CLASS_COURSE_IDS, COURSES, findLiveRound, type CourseId } from '#shared/lessons/courses.ts';
+import { CLASS_COURSE_IDS, COURSE_IDS, COURSES, findLiveRound } from '#shared/lessons/courses.ts';
 import { translatedTitle } from '#shared/lessons/languages.ts';
 import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { courseTitle } from '#shared/lessons/titles.ts';
 import { skillsHomework } from '#shared/practice/homework/skills-homework.ts';
-import { skillTitle, type SkillId } from '#shared/practice/skill-ids.ts';
+import { skillTitle } from '#shared/practice/skill-ids.ts';
 import { currentLanguage, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { matchLanguage } from '#shared/text/match-language.ts';
 import type { LessonSource } from '#client/src/features/lesson-picker/links.ts';
 import { partTitle } from '#client/src/features/lesson-picker/part-title.ts';
-import { SKILL_MINUTES, skillOfPart, skillPartId } from '#client/src/features/practice/course-skills.ts';
+import { LESSON_OF_SKILL, SKILL_MINUTES, skillOfPart } from '#client/src/features/practice/course-skills.ts';
+import { partsOf, type ListedHomework } from './listed-homework.ts';
 import { t } from './messages.ts';
 
 export type AssignedLesson = {
@@ -35,12 +36,15 @@ const Labelled = v.object({
 /** Some of an assignment's lessons, under a heading if there are several such sections. */
 export type Section = { readonly title: string | null; readonly lessons: readonly AssignedLesson[] };
 
-export function courseAssignment(course: CourseId): Assignment {
-  return { title: courseTitle(course), lessons: COURSES[course].map(assignedPart) };
+export function listedAssignment(homework: ListedHomework): Assignment {
+  return { title: titleOf(homework), lessons: partsOf(homework).map(assignedPart) };
 }
 
-export function skillsAssignment(skills: readonly SkillId[]): Assignment {
-  return { title: skillsHomework(skills).title, lessons: skills.map(skillPartId).map(assignedPart) };
+function titleOf(homework: ListedHomework): string {
+  if (homework.kind === 'skills') return skillsHomework(homework.skills).title;
+  const subject = homework.kind === 'course' ? homework.course : homework.subject;
+  const course = COURSE_IDS.find((id) => id === subject);
+  return course === undefined ? assignedPart(subject).title : courseTitle(course);
 }
 
 /** `language`: the one in which it would start. */
@@ -51,9 +55,13 @@ export function lessonAssignment(key: string, source: LessonSource, language: st
 
 /** An assignment that spans several classes of the core course, and nothing else, is listed class by class. */
 export function sectionsOf({ lessons }: Assignment): Section[] {
+  const lessonOf = (key: string): string => {
+    const skill = skillOfPart(key);
+    return skill === null || unitOf({ lessons }) === 'skill' ? key : LESSON_OF_SKILL[skill];
+  };
   const classes = CLASS_COURSE_IDS.map((id) => ({
     title: courseTitle(id),
-    lessons: lessons.filter(({ key }) => COURSES[id].includes(key)),
+    lessons: lessons.filter(({ key }) => COURSES[id].includes(lessonOf(key))),
   })).filter((section) => section.lessons.length > 0);
   const isCovered = classes.flatMap((section) => section.lessons).length === lessons.length;
   return isCovered && classes.length > 1 ? classes : [{ title: null, lessons }];
@@ -63,10 +71,13 @@ export function minutesOf(lessons: readonly AssignedLesson[]): number {
   return lessons.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
 }
 
-/** Live rounds are not lessons. */
-export function unitOf({ lessons }: Assignment): 'lesson' | 'part' | 'skill' {
-  if (lessons.some(({ source }) => skillOfPart(source) !== null)) return 'skill';
-  return lessons.some(({ source }) => findLiveRound(source) !== null) ? 'part' : 'lesson';
+/** Live rounds are not lessons, and neither are skills. */
+export function unitOf({ lessons }: Pick<Assignment, 'lessons'>): 'lesson' | 'part' | 'skill' {
+  const skills = lessons.filter(({ source }) => skillOfPart(source) !== null);
+  if (skills.length === lessons.length) return 'skill';
+  return skills.length > 0 || lessons.some(({ source }) => findLiveRound(source) !== null)
+    ? 'part'
+    : 'lesson';
 }
 
 /** A built-in lesson, a live round or a skill, in the page's language. */

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { browserStudent } from '#client/src/features/browser-data/browser-student.svelte.ts';
+import { assignedKey, splitAssignedKey } from '#client/src/features/browser-data/homework-list.ts';
 import { learnerStorage } from '#client/src/features/browser-data/learner-storage.ts';
 import { deleteAllProgress, homeworkStorageName } from '#client/src/features/browser-data/progress-data.ts';
 import { newRequestId } from '#client/src/net/request-id.ts';
@@ -19,19 +20,22 @@ const BROWSER = homeworkStorageName('browser');
 const StoredResult = v.pipe(v.string(), v.parseJson(), LessonResult);
 
 /**
- * A student's results on this site, to be handed in as a file. Only what storage refuses is kept in memory, so a tab
- * cannot bring back what another has deleted.
+ * A student's results in one assignment, to be handed in as a file. Only what storage refuses is kept in memory, so a
+ * tab cannot bring back what another has deleted.
  */
 export class BrowserProgress implements Progress {
   results: Progress['results'] = $state.raw({});
   isUnstored = $state(false);
+  readonly #assignment: string | undefined;
   readonly #unstored = new Map<string, LessonResult>();
   #name = $state(readStorage(NAME) ?? '');
   #studentId = $state(readStorage(STUDENT_ID) ?? '');
   #unstoredBrowser: string | null = null;
   #isInFile = true;
 
-  constructor() {
+  /** `assignment`: its ID, if the link has one. */
+  constructor(assignment?: string) {
+    this.#assignment = assignment;
     this.#load();
   }
 
@@ -77,7 +81,7 @@ export class BrowserProgress implements Progress {
     if (answersIn(updated) !== answersIn(before)) this.#isInFile = false;
     this.#unstored.set(key, updated);
     for (const [one, value] of this.#unstored)
-      if (storeText(RESULT + one, JSON.stringify(value))) this.#unstored.delete(one);
+      if (storeText(RESULT + this.ownKey(one), JSON.stringify(value))) this.#unstored.delete(one);
     this.#load();
   }
 
@@ -86,11 +90,11 @@ export class BrowserProgress implements Progress {
   }
 
   ownKey(key: string): string {
-    return key;
+    return assignedKey(key, this.#assignment);
   }
 
   ownClass(spec: ClassSpec): ClassSpec {
-    return spec;
+    return { ...spec, key: this.ownKey(spec.key) };
   }
 
   /** The file to hand in for these lessons. */
@@ -100,6 +104,7 @@ export class BrowserProgress implements Progress {
     this.#unstoredBrowser = storeText(BROWSER, browser) ? null : browser;
     this.#isInFile = true;
     const studentId = this.#studentId.trim();
+    const notStarted = keys.filter((key) => this.results[key] === undefined);
     return {
       format: RESULT_FORMAT,
       version: RESULT_VERSION,
@@ -107,7 +112,9 @@ export class BrowserProgress implements Progress {
       ...(studentId !== '' && { studentId }),
       browser,
       savedAt: now.toISOString(),
+      ...(this.#assignment !== undefined && { assignment: this.#assignment }),
       lessons: keys.flatMap((key) => this.results[key] ?? []),
+      ...(notStarted.length > 0 && { notStarted }),
     };
   }
 
@@ -131,8 +138,10 @@ export class BrowserProgress implements Progress {
   #load(): void {
     const results: Record<string, LessonResult> = {};
     for (const { name, text } of listStorage(RESULT)) {
+      const { part, assignment } = splitAssignedKey(name.slice(RESULT.length));
+      if (assignment !== this.#assignment) continue;
       const stored = v.safeParse(StoredResult, text);
-      if (stored.success) results[name.slice(RESULT.length)] = stored.output;
+      if (stored.success) results[part] = stored.output;
     }
     for (const [key, result] of this.#unstored) results[key] = updateResult(results[key], result);
     this.results = results;

@@ -40,6 +40,8 @@ export const t = defineMessages({
     'The file has your name, your student ID if you enter one, your designs, and your first answer to each question. Nothing is sent automatically, and the file doesn’t prove who did the work.',
   aboutSkillsFile:
     'The file has your name, your student ID if you enter one, and your level and number of cases in each skill. Nothing is sent automatically, and the file doesn’t prove who did the work.',
+  aboutCombinedFile:
+    'The file has your name, your student ID if you enter one, your designs, your first answer to each question, and your level and number of cases in each skill. Nothing is sent automatically, and the file doesn’t prove who did the work.',
 
   reported: 'The course site has your score: {score} out of 100.',
   resuming:

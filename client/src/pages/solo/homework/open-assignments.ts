@@ -1,19 +1,23 @@
-import * as v from 'valibot';
+import { isPartFinished, splitAssignedKey } from '#client/src/features/browser-data/homework-list.ts';
 import { homeworkStorageName } from '#client/src/features/browser-data/progress-data.ts';
 import { homeworkLink } from '#client/src/features/lesson-picker/links.ts';
-import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
+import { listStorage, readStorage, writeStorage } from '#client/src/ui/storage.ts';
 
-const StoredResult = v.pipe(v.string(), v.parseJson(), v.object({ isFinished: v.boolean() }));
+const ASSIGNED = homeworkStorageName('assigned:');
 
-/** Notes that a built-in lesson or live round has been set as homework, and where that is. */
-export function rememberAssignment(part: string, link: string): void {
-  writeStorage(homeworkStorageName(`assigned:${part}`), link);
+/** Notes that a built-in part has been set as homework, and where that is. `key`: the part's `assignedKey`. */
+export function rememberAssignment(key: string, link: string): void {
+  writeStorage(ASSIGNED + key, link);
 }
 
-/** The link to the homework in which this part is still to be done, or null. */
+/** The link to the latest homework in which this part is still to be done, or null. */
 export function openAssignmentOf(part: string): string | null {
-  const result = v.safeParse(StoredResult, readStorage(homeworkStorageName(`result:${part}`)));
-  if (result.success && result.output.isFinished) return null;
+  const keys = listStorage(ASSIGNED + part).map(({ name }) => name.slice(ASSIGNED.length));
+  const unfinished = keys.filter((key) => splitAssignedKey(key).part === part && !isPartFinished(key));
+  // An assignment ID begins with its day.
+  const latest = unfinished.sort().at(-1);
+  if (latest !== undefined) return readStorage(ASSIGNED + latest);
   // Releases up to 1.0.0 kept only the results of what had been opened.
-  return readStorage(homeworkStorageName(`assigned:${part}`)) ?? (result.success ? homeworkLink(part) : null);
+  const isBegun = readStorage(homeworkStorageName(`result:${part}`)) !== null && !isPartFinished(part);
+  return isBegun ? homeworkLink(part) : null;
 }

@@ -12,18 +12,19 @@ import { decodeSuspended } from './scorm/suspend-data.ts';
  * which depend on the results that the student already has.
  */
 export async function openProgress(
+  assignment: string | undefined,
   loadKeys: (results: Progress['results']) => Promise<readonly string[]>,
 ): Promise<BrowserProgress | ScormProgress> {
   const api = isScormPackage ? findScormApi() : null;
   const session = api === null ? null : ScormSession.open(api);
   if (session === null) {
     await migrateSharedResults();
-    const inBrowser = new BrowserProgress();
+    const inBrowser = new BrowserProgress(assignment);
     await loadKeys(inBrowser.results);
     return inBrowser;
   }
   const keys = await loadKeys(decodeSuspended(session.read('cmi.suspend_data'))?.results ?? {});
-  const progress = new ScormProgress(session, keys, reachabilityCheck());
+  const progress = new ScormProgress(session, keys, reachabilityCheck(), assignment);
   addEventListener('pagehide', ({ persisted }) =>
     persisted ? progress.reporter?.pause() : progress.close(),
   );

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { VERDICTS } from '#shared/challenges/report.ts';
 import { CHALLENGE_IDS, SOURCE_LENGTH_MAX } from '#shared/challenges/rules.ts';
 import { questionKey } from '#shared/lessons/question-key.ts';
+import { assignmentIdIn } from '#shared/site/assignment-id.ts';
 import { StudentId } from '#shared/wire/event.ts';
 import { slugOf } from '#client/src/text/slug.ts';
 
@@ -28,6 +29,8 @@ export const LessonResult = v.object({
   /** Changes whenever the lesson does. Release 0.3 did not record it. */
   version: v.optional(v.pipe(v.string(), v.maxLength(40))),
   isFinished: v.boolean(),
+  /** How many questions the whole lesson has. Releases up to 1.2.0 did not record it. */
+  questionCount: v.optional(v.pipe(Count, v.maxValue(100))),
   /** The questions that have been graded. `answer` is null for a goal, and `isRight` where no answer is right. */
   questions: v.pipe(
     v.array(
@@ -69,7 +72,16 @@ export const ResultFile = v.object({
     v.isoTimestamp(),
     v.check((time) => !Number.isNaN(Date.parse(time))),
   ),
+  /** The ID in the homework's link, if that has one. */
+  assignment: v.optional(
+    v.pipe(
+      v.string(),
+      v.check((id) => assignmentIdIn(id) === id),
+    ),
+  ),
   lessons: v.pipe(v.array(LessonResult), v.maxLength(100)),
+  /** The IDs of the homework's other parts. */
+  notStarted: v.optional(v.pipe(v.array(Text), v.maxLength(100))),
   program: v.optional(Program),
 });
 export type ResultFile = v.InferOutput<typeof ResultFile>;
@@ -102,8 +114,10 @@ export function mergeResults(earlier: LessonResult, later: LessonResult): Lesson
   );
   const designs = [...(earlier.designs ?? []), ...addedDesigns].slice(0, QUESTIONS_MAX);
   const { practice } = isFurtherInSkill(later, earlier) ? later : earlier;
+  const questionCount = earlier.questionCount ?? later.questionCount;
   return {
     ...earlier,
+    ...(questionCount !== undefined && { questionCount }),
     ...(designs.length > 0 && { designs }),
     ...(practice !== undefined && { practice }),
     version: earlier.version ?? later.version,
@@ -126,12 +140,16 @@ export function updateResult(stored: LessonResult | undefined, reported: LessonR
   return stored.isFinished && !reported.isFinished ? stored : reported;
 }
 
-export function scoreOf(lessons: readonly LessonResult[]): { readonly right: number; readonly of: number } {
+/** Counts only the questions that have been reached, so it is a score only for finished lessons. */
+export function scoreOf(lessons: readonly Pick<LessonResult, 'questions'>[]): {
+  readonly right: number;
+  readonly of: number;
+} {
   const marks = lessons.flatMap(({ questions }) => questions.flatMap(({ isRight }) => isRight ?? []));
   return { right: marks.filter(Boolean).length, of: marks.length };
 }
 
 /** Many course sites put all submissions into one folder, so the name is in the file's name. */
-export function resultFileName(name: string, assignment: string): string {
-  return `${['homework', slugOf(assignment), slugOf(name)].filter((part) => part !== '').join('-')}.json`;
+export function resultFileName({ name, assignment = '' }: ResultFile, title: string): string {
+  return `${['homework', slugOf(title), assignment, slugOf(name)].filter((part) => part !== '').join('-')}.json`;
 }

@@ -4,7 +4,7 @@
   import type { SkillId } from '#shared/practice/skill-ids.ts';
   import { unfinishedAfter } from '#client/src/features/browser-data/learning-path.ts';
   import { homeworkStorageName } from '#client/src/features/browser-data/progress-data.ts';
-  import { skillPartId } from '#client/src/features/practice/course-skills.ts';
+  import { skillOfPart, skillPartId } from '#client/src/features/practice/course-skills.ts';
   import { StoredPractice } from '#client/src/features/practice/store/stored-practice.svelte.ts';
   import { isScormPackage } from '#client/src/ui/site.ts';
   import type { HomeworkHooks } from '../homework-hooks.ts';
@@ -13,6 +13,7 @@
   import { skillResultOf, standingFrom } from '../homework/skill-result.ts';
   import StorageNotice from '../homework/StorageNotice.svelte';
   import { t as soloText } from '../messages.ts';
+  import { t as playerText } from '../player/messages.ts';
   import { t } from './messages.ts';
   import SkillCases from './SkillCases.svelte';
 
@@ -34,6 +35,10 @@
     stored.update((_, seed) => start(seed));
 
   const next = $derived(unfinishedAfter(part, homework.parts, homework.isFinished));
+  const onwardLabel = $derived.by(() => {
+    if (next === null) return soloText('myResults');
+    return skillOfPart(next) === null ? playerText('nextPart') : t('nextSkill');
+  });
 
   $effect(() => {
     const { state } = stored;
@@ -47,7 +52,7 @@
 
 <SkillCases
   {stored}
-  onwardLabel={next === null ? soloText('myResults') : t('nextSkill')}
+  {onwardLabel}
   onfinish={() => (next === null ? homework.onleave() : homework.onopen(next))}
   onback={homework.onleave}
 >

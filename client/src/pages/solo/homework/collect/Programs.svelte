@@ -20,12 +20,13 @@
     >
   </header>
   <p class="text-s text-soft">{t('programs.unverified')}</p>
-  {#each rows as { name, verdict, savedAt, source, file } (file)}
+  {#each rows as { name, verdict, savedAt, source, file, needsCheck } (file)}
     <details class="card">
       <summary>
         <bdi translate="no">{name}</bdi>
         <b class={{ passes: verdict === 'passes' }}>{reportedVerdict(verdict)}</b>
         <span class="text-s text-soft"><bdi>{file}</bdi> · {dates.format(new Date(savedAt))}</span>
+        {#if needsCheck}<b class="text-s">{t('programs.several')}</b>{/if}
       </summary>
       <pre translate="no" class="mono">{source}</pre>
     </details>

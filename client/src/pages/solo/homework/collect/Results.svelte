@@ -8,11 +8,15 @@
   import { programRows } from './programs.ts';
   import ResultsTable from './ResultsTable.svelte';
   import { readSubmissions, RESULT_LIMITS, type Submission } from './read-results.ts';
-  import { resultsCsv, studentKey, tabulate } from './results-table.ts';
+  import { resultsCsv } from './results-csv.ts';
+  import { tabulate, type Alternative, type Conflict } from './results-table.ts';
+  import { namesOf, rosterOf } from './students.ts';
   import { t } from './messages.ts';
 
   /** The teacher drops result files here and gets one table. Nothing leaves the page. */
   let submissions = $state.raw<readonly Submission[]>([]);
+  /** The keys of the answers that the teacher has chosen. */
+  let chosen = $state.raw<readonly string[]>([]);
   let isOver = $state(false);
   let isTooMany = $state(false);
   let dropsBeingRead = $state(0);
@@ -22,10 +26,14 @@
   const refused = $derived(
     submissions.flatMap((one) => (one.result === null ? `${one.file}: ${one.problem}` : [])),
   );
-  const table = $derived(
-    tabulate(results.filter(({ program, lessons }) => program === undefined || lessons.length > 0)),
-  );
-  const programs = $derived(programRows(results));
+  const { students, duplicates } = $derived(rosterOf(results));
+  const table = $derived(tabulate(students, new Set(chosen)));
+  const toCheck = $derived(table.rows.filter(({ needsCheck }) => needsCheck));
+  const programs = $derived(programRows(students));
+
+  function onchoose({ alternatives }: Conflict, choice: Alternative): void {
+    chosen = [...chosen.filter((known) => alternatives.every(({ key }) => key !== known)), choice.key];
+  }
 
   async function add(files: readonly File[]): Promise<void> {
     dropsBeingRead++;
@@ -43,6 +51,7 @@
 
   function clear(): void {
     submissions = [];
+    chosen = [];
     isTooMany = false;
   }
 </script>
@@ -86,12 +95,17 @@
       </div>
     {/if}
     {#each table.warnings as warning, index (index)}<p class="warning" role="alert">{warning}</p>{/each}
+    {#if toCheck.length > 0}
+      <p class="warning" role="alert">
+        {t('table.toCheck', { count: toCheck.length, names: namesOf(toCheck) })}
+      </p>
+    {/if}
     <div class="summary h-stack h-wrap">
       <p role="status">
         {#if dropsBeingRead > 0}{t('reading')}{:else if submissions.length > 0}{t('summary', {
-            students: new Set(results.map(studentKey)).size,
+            students: students.length,
             count: results.length,
-            duplicates: table.duplicates,
+            duplicates,
           })}{/if}
       </p>
       {#if table.rows.length > 0}
@@ -101,7 +115,7 @@
       {/if}
       {#if submissions.length > 0}<Button onclick={clear}>{t('clear')}</Button>{/if}
     </div>
-    {#if table.rows.length > 0}<ResultsTable {table} />{/if}
+    {#if table.rows.length > 0}<ResultsTable {table} {onchoose} />{/if}
     {#if programs.length > 0}<Programs rows={programs} />{/if}
   </div>
 </Page>

@@ -2,10 +2,22 @@
   import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import Button from '#client/src/ui/Button.svelte';
   import LessonText from '#client/src/ui/LessonText.svelte';
-  import { plainName, type Mark, type ResultsTable } from './results-table.ts';
+  import type { Question } from '../result-file.ts';
+  import {
+    classScoreOf,
+    verdictOf,
+    type Alternative,
+    type Conflict,
+    type ResultsTable,
+  } from './results-table.ts';
+  import { plainName } from './students.ts';
   import { t } from './messages.ts';
 
-  let { table }: { readonly table: ResultsTable } = $props();
+  type Props = {
+    readonly table: ResultsTable;
+    readonly onchoose: (conflict: Conflict, choice: Alternative) => void;
+  };
+  let { table, onchoose }: Props = $props();
 
   const dates = new Intl.DateTimeFormat(SOURCE_LANGUAGE, { dateStyle: 'medium', timeStyle: 'short' });
 
@@ -23,8 +35,10 @@
   const isPaged = $derived(table.rows.length > pageSize);
   const wanted = $derived(isPaged ? plainName(query.trim()) : '');
   const found = $derived(
-    table.rows.filter(({ name, studentId }) =>
-      [name, studentId].some((text) => plainName(text).includes(wanted)),
+    table.rows.filter(({ name, studentId, conflicts }) =>
+      [name, studentId, conflicts.size > 0 ? t('table.check') : ''].some((text) =>
+        plainName(text).includes(wanted),
+      ),
     ),
   );
   const lastPage = $derived(Math.max(0, Math.ceil(found.length / pageSize) - 1));
@@ -43,18 +57,20 @@
   );
 
   /** Most live rounds only have to be finished. */
-  const hasScores = $derived(table.rows.some(({ of }) => of > 0));
+  const hasScores = $derived(table.of > 0);
+  const subtotals = $derived(
+    table.assignments.length > 1 ? table.assignments.filter(({ of }) => of > 0) : [],
+  );
 
   function scoreText({ right, of }: { readonly right: number; readonly of: number }): string {
     return of === 0 ? '' : t('table.share', { right, of });
   }
-
-  function verdictOf({ isRight, answer }: Mark): string {
-    if (isRight === null) return t('table.ungraded');
-    if (answer === null) return isRight ? t('table.reached') : t('table.missed');
-    return isRight ? t('table.isRight') : t('table.isWrong');
-  }
 </script>
+
+{#snippet answer(mark: Question)}
+  <b class={{ right: mark.isRight === true, wrong: mark.isRight === false }}>{verdictOf(mark)}</b>
+  {#if mark.answer !== null}<small title={mark.answer}><LessonText text={mark.answer} inline /></small>{/if}
+{/snippet}
 
 {#if isPaged}
   <div class="pager h-stack h-wrap">
@@ -85,9 +101,14 @@
     <thead>
       <tr>
         <th scope="col">{t('table.name')}</th>
-        <th scope="col">{t('table.finishedCount')}</th>
+        <th scope="col"
+          >{t('table.finishedCount')} <small>{t('table.outOf', { count: table.parts.length })}</small></th
+        >
         {#if hasScores}<th scope="col">{t('table.right')}</th>{/if}
-        {#each parts as part (part)}<th scope="col" class="part"><LessonText text={part.title} inline /></th
+        {#each subtotals as { title } (title)}<th scope="col" class="part">{t('table.rightIn', { title })}</th
+          >{/each}
+        {#each parts as part, index (index)}<th scope="col" class="part"
+            ><LessonText text={part.title} inline /></th
           >{/each}
         {#each [...columns, ...designColumns] as { title, text }, index (index)}
           <th scope="col" class="question"
@@ -103,12 +124,16 @@
         <tr>
           <th scope="row">
             <bdi translate="no">{row.name}</bdi>
+            {#if row.needsCheck}<b class="check">{t('table.check')}</b>{/if}
             {#if row.studentId !== ''}<small><bdi translate="no">{row.studentId}</bdi></small>{/if}
             {#each row.notes as note, i (i)}<small class="note">{note}</small>{/each}
           </th>
           <td>{row.finished}</td>
-          {#if hasScores}<td class="whole">{scoreText(row)}</td>{/if}
-          {#each parts as part (part)}
+          {#if hasScores}<td class="whole">{scoreText({ right: row.right, of: table.of })}</td>{/if}
+          {#each subtotals as { id, title, of } (title)}
+            <td class="whole">{scoreText({ right: row.rightByAssignment.get(id) ?? 0, of })}</td>
+          {/each}
+          {#each parts as part, partIndex (partIndex)}
             {@const isFinished = row.progress.get(part)}
             {@const standing = row.standings.get(part)}
             <td class={{ right: isFinished }}>
@@ -116,16 +141,35 @@
               {#if standing !== undefined}<small>{t('table.standing', standing)}</small>{/if}
             </td>
           {/each}
-          {#each columns as column (column)}
+          <!-- A choice builds the table again, and keys that outlast it keep the focus in its cell. -->
+          {#each columns as column, columnIndex (columnIndex)}
             {@const mark = row.marks.get(column)}
+            {@const conflict = row.conflicts.get(column)}
             <td>
-              {#if mark !== undefined}
-                <b class={{ right: mark.isRight === true, wrong: mark.isRight === false }}
-                  >{verdictOf(mark)}</b
+              {#if conflict !== undefined}
+                <div
+                  role="radiogroup"
+                  aria-label={t('table.choice', { name: row.name, question: column.text })}
                 >
-                {#if mark.answer !== null}<small title={mark.answer}
-                    ><LessonText text={mark.answer} inline /></small
-                  >{/if}
+                  {#each conflict.alternatives as alternative, position (alternative.key)}
+                    <label>
+                      <input
+                        type="radio"
+                        name="choice-{index}-{columnIndex}"
+                        checked={alternative === conflict.chosen}
+                        onchange={() => onchoose(conflict, alternative)}
+                      />
+                      <span>
+                        {@render answer(alternative)}
+                        {#if conflict.chosen === null && position === 0}<small
+                            ><i>{t('table.countsForNow')}</i></small
+                          >{/if}
+                      </span>
+                    </label>
+                  {/each}
+                </div>
+              {:else if mark !== undefined}
+                {@render answer(mark)}
               {/if}
             </td>
           {/each}
@@ -138,8 +182,8 @@
     </tbody>
     {#if hasScores}<tfoot>
         <tr>
-          <th scope="row" colspan={3 + parts.length}>{t('table.classRight')}</th>
-          {#each columns as column (column)}<td>{scoreText(column)}</td>{/each}
+          <th scope="row" colspan={3 + subtotals.length + parts.length}>{t('table.classRight')}</th>
+          {#each columns as column (column)}<td>{scoreText(classScoreOf(table, column))}</td>{/each}
           <td colspan={designColumns.length + 1}></td>
         </tr>
       </tfoot>{/if}
@@ -151,7 +195,7 @@
     margin-inline-start: auto;
     font-size: var(--text-s);
   }
-  input {
+  [type='search'] {
     min-height: 2.5rem;
     padding: 0 var(--space-3);
     border-radius: var(--radius-m);
@@ -172,6 +216,23 @@
     min-width: 8rem;
     background: var(--surface);
     overflow-wrap: anywhere;
+  }
+  .check {
+    padding: 0 var(--space-2);
+    border-radius: var(--radius-pill);
+    background: var(--info-tint);
+    color: var(--info);
+    white-space: nowrap;
+  }
+  label {
+    display: flex;
+    align-items: start;
+    gap: var(--space-2);
+    min-height: var(--target);
+    cursor: pointer;
+  }
+  [type='radio'] {
+    flex: none;
   }
   .part {
     min-width: 8rem;
@@ -205,5 +266,11 @@
   tfoot {
     background: var(--sunken);
     font-weight: 650;
+  }
+  /* A name that stays in view would leave no room for an answer. */
+  @media (max-width: 32rem) {
+    tbody th {
+      position: static;
+    }
   }
 </style>

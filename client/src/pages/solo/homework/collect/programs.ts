@@ -2,36 +2,59 @@ import { strToU8, zipSync } from 'fflate';
 import { toCsv } from '#client/src/features/analysis/csv.ts';
 import { t as challengeText } from '#client/src/features/challenges/messages.ts';
 import { slugOf } from '#client/src/text/slug.ts';
-import type { Program, ResultFile } from '../result-file.ts';
+import type { Program } from '../result-file.ts';
 import { t } from './messages.ts';
-import { bySavingTime, studentKey } from './results-table.ts';
+import type { Student } from './students.ts';
 
-/** `file`: its path in the archive, in a folder that is named after the challenge. */
+/** `file`: its path in the archive, in a folder that is named after the challenge, and its assignment if it has several. */
 export type ProgramRow = Program & {
   readonly name: string;
   readonly studentId: string;
   readonly savedAt: string;
   readonly file: string;
+  /** The student has handed in a different program from another browser. */
+  readonly needsCheck: boolean;
 };
 
-/** Each student's latest program for each challenge. */
-export function programRows(files: readonly ResultFile[]): ProgramRow[] {
-  const latest = new Map<string, Omit<ProgramRow, 'file'>>();
-  for (const file of bySavingTime(files)) {
-    const { program, name, studentId = '', savedAt } = file;
-    if (program !== undefined)
-      latest.set(`${program.challenge} ${studentKey(file)}`, { ...program, name, studentId, savedAt });
-  }
+type HandedInProgram = Omit<ProgramRow, 'file'> & { readonly assignment: string | undefined };
+
+/** Each student's latest program in each assignment. */
+export function programRows(students: readonly Student[]): ProgramRow[] {
+  const programs = students.flatMap(latestPrograms);
   const { compare } = new Intl.Collator();
   const counts = new Map<string, number>();
-  return [...latest.values()]
-    .sort((a, b) => compare(a.challenge, b.challenge) || compare(a.name, b.name))
-    .map((row) => {
-      const stem = `${row.challenge}/${slugOf(row.name.normalize('NFKC')) || 'student'}`;
+  return programs
+    .map((program) => ({ ...program, folder: folderOf(program, programs) }))
+    .sort((a, b) => compare(a.folder, b.folder) || compare(a.name, b.name))
+    .map(({ folder, assignment: _assignment, ...row }) => {
+      const stem = `${folder}/${slugOf(row.name.normalize('NFKC')) || 'student'}`;
       const count = (counts.get(stem) ?? 0) + 1;
       counts.set(stem, count);
       return { ...row, file: count === 1 ? `${stem}.js` : `${stem}_${count}.js` };
     });
+}
+
+/** A later program replaces one from the same browser. Between browsers, only the teacher can decide. */
+function latestPrograms({ files, name, studentId }: Student): HandedInProgram[] {
+  const handedIn = files.flatMap(({ program, assignment, browser, savedAt }) =>
+    program === undefined
+      ? []
+      : { ...program, assignment, browser, savedAt, task: `${program.challenge} ${assignment}` },
+  );
+  const byBrowser = new Map(handedIn.map((program) => [`${program.task} ${program.browser}`, program]));
+  const distinct = new Map(
+    [...byBrowser.values()].map((program) => [`${program.task} ${program.source}`, program]),
+  );
+  const latest = [...distinct.values()];
+  return latest.map(({ task, browser: _browser, ...program }) => {
+    const needsCheck = latest.filter((other) => other.task === task).length > 1;
+    return { ...program, name, studentId, needsCheck };
+  });
+}
+
+function folderOf({ challenge, assignment }: HandedInProgram, all: readonly HandedInProgram[]): string {
+  const isSetAgain = all.some((other) => other.challenge === challenge && other.assignment !== assignment);
+  return isSetAgain && assignment !== undefined ? `${challenge}-${assignment}` : challenge;
 }
 
 export function reportedVerdict(verdict: Program['verdict']): string {

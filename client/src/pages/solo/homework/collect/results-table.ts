@@ -1,36 +1,36 @@
-import { asciiDigits } from '#shared/base/digits.ts';
-import { PersonName } from '#shared/classroom/person-name.ts';
-import { formatList } from '#shared/text/lists.ts';
-import { toCsv } from '#client/src/features/analysis/csv.ts';
 import {
   designsOf,
   questionsOf,
   scoreOf,
   type LessonResult,
+  type Question,
   type ResultFile,
   type SkillStanding,
 } from '../result-file.ts';
-import { Attempts } from './attempts.ts';
+import { AssignedParts, assignmentName, versionName, type Column, type Part } from './assigned-parts.ts';
+import { Attempts, distinctAnswers, type Attempt } from './attempts.ts';
+import { entry } from './entry.ts';
 import { t } from './messages.ts';
+import { bySavingTime, identityNotes, type Student } from './students.ts';
 
-const NAMES_SHOWN = 3;
-
-export type Mark = LessonResult['questions'][number];
-
-/** One question of one version of a lesson. */
-export type Column = {
-  /** It names the version if the table has several. */
-  readonly title: string;
-  readonly text: string;
-  right: number;
-  of: number;
+/** One of the different answers that a student's browsers gave to one question. */
+export type Alternative = Question & {
+  /** Names it among the teacher's choices, also after more files have been added. */
+  readonly key: string;
 };
 
-/** One exercise of a lesson in which students design something. It earns no marks, so all versions share it. */
-export type DesignColumn = { readonly title: string; readonly text: string };
+export type Conflict = {
+  /** The earliest comes first, and counts until the teacher has chosen. */
+  readonly alternatives: readonly Alternative[];
+  readonly chosen: Alternative | null;
+};
 
-/** A lesson, a live round or a skill that somebody has started. */
-export type Part = { readonly title: string };
+/** One time that a teacher has set homework. Everybody's score in it is out of `of`. */
+export type AssignmentColumn = {
+  readonly id: string | undefined;
+  readonly title: string;
+  readonly of: number;
+};
 
 export type StudentRow = {
   readonly name: string;
@@ -43,229 +43,163 @@ export type StudentRow = {
   /** For the skills that the student has started. */
   readonly standings: ReadonlyMap<Part, SkillStanding>;
   readonly right: number;
-  readonly of: number;
+  /** The right answers in each assignment, by its ID. */
+  readonly rightByAssignment: ReadonlyMap<string | undefined, number>;
   /** For the questions that the student has reached. */
-  readonly marks: ReadonlyMap<Column, Mark>;
-  readonly designs: ReadonlyMap<DesignColumn, string>;
+  readonly marks: ReadonlyMap<Column, Question>;
+  readonly conflicts: ReadonlyMap<Column, Conflict>;
+  /** The teacher has not chosen in some conflict. */
+  readonly needsCheck: boolean;
+  readonly designs: ReadonlyMap<Column, string>;
   readonly notes: readonly string[];
 };
 
 export type ResultsTable = {
+  readonly assignments: readonly AssignmentColumn[];
   readonly parts: readonly Part[];
+  /** The number of questions in all parts. Everybody's total is out of it. */
+  readonly of: number;
   readonly columns: readonly Column[];
-  readonly designColumns: readonly DesignColumn[];
+  readonly designColumns: readonly Column[];
   readonly rows: readonly StudentRow[];
-  /** Files that were identical to another one. */
-  readonly duplicates: number;
   /** Lessons whose marks come from more than one version. */
   readonly warnings: readonly string[];
 };
 
-type Version = string | undefined;
-
-type Lesson = {
-  readonly id: string;
-  readonly title: string;
-  /** Oldest first, going by the first file that has each. */
-  readonly versions: Version[];
-  readonly columns: Map<Version, Map<string, Column>>;
-  readonly designColumns: Map<string, DesignColumn>;
-  /** For files without a version: the first mark that each answer to each question got. */
-  readonly marked: Map<string, boolean | null>;
-  hasTwoKeys: boolean;
-};
-
-type Student = { readonly files: ResultFile[]; latest: ResultFile; readonly attempts: Map<Lesson, Attempts> };
-
-/**
- * One row for each student, whatever the order of the files. Files with the same name from the same browser are one
- * student's; others with that name could be a namesake's, so they get a row of their own.
- */
-export function tabulate(all: readonly ResultFile[]): ResultsTable {
-  const lessons = new Map<string, Lesson>();
-  const students = new Map<string, Student>();
-  let duplicates = 0;
-  for (const file of bySavingTime(all)) {
-    const student = entry(students, studentKey(file), (): Student => ({
-      files: [],
-      latest: file,
-      attempts: new Map(),
-    }));
-    if (student.files.some((known) => isSameFile(known, file))) {
-      duplicates++;
-      continue;
-    }
-    student.files.push(file);
-    student.latest = file;
-    for (const result of file.lessons)
-      entry(student.attempts, lessonOf(result, lessons), () => new Attempts()).add(result);
-  }
-  const neighbours = neighbourNotes([...students.values()]);
-  const rows = [...students.values()].map((student) => rowOf(student, neighbours(student)));
+/** One row for each student who has handed in lessons or skills. `chosen`: the keys of the teacher's choices. */
+export function tabulate(all: readonly Student[], chosen: ReadonlySet<string> = new Set()): ResultsTable {
+  const students = all.filter(({ files }) => files.some(hasLessons));
+  const assigned = new AssignedParts(bySavingTime(students.flatMap(({ files }) => files.filter(hasLessons))));
+  const notesOf = identityNotes(students);
+  const rows = students.map((student) => rowOf(student, assigned, chosen, notesOf(student)));
+  const parts = assigned.all;
+  const assignments = assigned.assignments.map((id) => ({
+    id,
+    title: assignmentName(id),
+    of: sum(parts.filter(({ assignment }) => assignment === id).map(({ questionCount }) => questionCount)),
+  }));
   const { compare } = new Intl.Collator();
-  const sorted = [...lessons.values()].sort((a, b) => compare(a.id, b.id) || compare(a.title, b.title));
   return {
-    parts: sorted,
-    columns: sorted.flatMap(({ versions, columns }) =>
-      versions.flatMap((one) => [...(columns.get(one)?.values() ?? [])]),
-    ),
-    designColumns: sorted.flatMap(({ designColumns }) => [...designColumns.values()]),
+    assignments,
+    parts,
+    of: sum(assignments.map(({ of }) => of)),
+    columns: parts.flatMap(({ columns }) => columns),
+    designColumns: parts.flatMap(({ designColumns }) => designColumns),
     rows: rows.sort((a, b) => compare(a.name, b.name)),
-    duplicates,
-    warnings: sorted.flatMap(({ title, columns, versions, hasTwoKeys }) => {
-      const used = versions.filter((version) => columns.has(version));
-      return [
-        ...(used.length > 1 ? [versionsWarning(title, used)] : []),
-        ...(hasTwoKeys ? [t('table.twoKeys', { title })] : []),
-      ];
-    }),
+    warnings: parts.flatMap(warningsOf),
   };
 }
 
-/**
- * For each question: 1, 0 or nothing, and then the answer. What later releases added comes last, so that the other
- * columns keep their places: the finished parts, and then the student ID, the designs and each skill's level and
- * cases, if any file has them.
- */
-export function resultsCsv({ parts, columns, designColumns, rows }: ResultsTable): string {
-  const hasIds = rows.some(({ studentId }) => studentId !== '');
-  const skills = parts.filter((part) => rows.some(({ standings }) => standings.has(part)));
-  const questions = columns.flatMap(({ title, text }) => [
-    `${title}: ${text}`,
-    t('table.answerTo', { title, question: text }),
-  ]);
-  const lines = rows.map(
-    ({ name, studentId, finished, right, of, savedAt, notes, marks, progress, designs, standings }) => [
-      name,
-      ...[finished, right, of].map(String),
-      savedAt,
-      notes.join('; '),
-      ...columns.flatMap((column) => {
-        const mark = marks.get(column);
-        return [typeof mark?.isRight === 'boolean' ? String(Number(mark.isRight)) : '', mark?.answer ?? ''];
-      }),
-      ...parts.map((part) => (progress.has(part) ? String(Number(progress.get(part))) : '')),
-      ...(hasIds ? [studentId] : []),
-      ...designColumns.map((column) => designs.get(column) ?? ''),
-      ...skills.flatMap((skill) => {
-        const standing = standings.get(skill);
-        return standing === undefined ? ['', ''] : [standing.level, standing.cases].map(String);
-      }),
-    ],
-  );
-  const finishedParts = parts.map(({ title }) => t('table.finishedPart', { title }));
-  const titles = [
-    t('table.name'),
-    t('table.finished'),
-    t('table.right'),
-    t('table.graded'),
-    t('table.savedAt'),
-    t('table.notes'),
-    ...questions,
-    ...finishedParts,
-    ...(hasIds ? [t('table.studentId')] : []),
-    ...designColumns.map(({ title, text }) => t('table.design', { title, exercise: text })),
-    ...skills.flatMap(({ title }) => [t('table.levelIn', { title }), t('table.casesIn', { title })]),
+/** How the class did at a question, among those who have reached it. */
+export function classScoreOf({ rows }: ResultsTable, column: Column): { right: number; of: number } {
+  return scoreOf([{ questions: rows.flatMap(({ marks }) => marks.get(column) ?? []) }]);
+}
+
+export function verdictOf({ isRight, answer }: Question): string {
+  if (isRight === null) return t('table.ungraded');
+  if (answer === null) return isRight ? t('table.reached') : t('table.missed');
+  return isRight ? t('table.isRight') : t('table.isWrong');
+}
+
+/** A challenge's file has only a program. */
+function hasLessons({ program, lessons }: ResultFile): boolean {
+  return program === undefined || lessons.length > 0;
+}
+
+function rowOf(
+  student: Student,
+  assigned: AssignedParts,
+  chosen: ReadonlySet<string>,
+  notesOnIdentity: readonly string[],
+): StudentRow {
+  const files = student.files.filter(hasLessons);
+  const attempts = new Map<Part, Attempts>();
+  for (const { assignment, lessons, browser } of files)
+    for (const result of lessons)
+      entry(attempts, assigned.partOf(assignment, result), () => new Attempts()).add(result, browser);
+
+  const notes = [
+    ...(files.length > 1 ? [t('table.combined', { count: files.length })] : []),
+    ...notesOnIdentity,
   ];
-  return toCsv([titles, ...lines], { numeric: [t('table.savedAt')] });
-}
-
-/** A name without what depends on the keyboard. Accents stay: Hùng and Hưng may share a computer. */
-export function plainName(name: string): string {
-  return asciiDigits(name.normalize('NFKC'))
-    .toLowerCase()
-    .replace(/\p{Cf}/gu, '')
-    .replace(/[’‘ʼ]/g, "'")
-    .replace(/\s+/g, ' ')
-    .replace(/(?<=[\p{sc=Han}\p{sc=Hangul}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}]) /gu, '');
-}
-
-export function studentKey({ name, browser }: ResultFile): string {
-  return `${plainName(name)}\n${browser}`;
-}
-
-export function bySavingTime(files: readonly ResultFile[]): ResultFile[] {
-  return files
-    .map((file) => ({ file, time: Date.parse(file.savedAt) }))
-    .sort((a, b) => a.time - b.time)
-    .map(({ file }) => file);
-}
-
-function isSameFile(a: ResultFile, b: ResultFile): boolean {
-  return a.savedAt === b.savedAt && JSON.stringify(a) === JSON.stringify(b);
-}
-
-/** Finds or adds a result's lesson and version. A teacher's edited copy of a lesson may keep its ID. */
-function lessonOf({ id, title, version }: LessonResult, lessons: Map<string, Lesson>): Lesson {
-  const lesson = entry(lessons, `${id}\n${title}`, (): Lesson => ({
-    id,
-    title,
-    versions: [],
-    columns: new Map(),
-    designColumns: new Map(),
-    marked: new Map(),
-    hasTwoKeys: false,
-  }));
-  if (lesson.versions.includes(version)) return lesson;
-  if (version === undefined) lesson.versions.unshift(version);
-  else lesson.versions.push(version);
-  return lesson;
-}
-
-function rowOf({ files, latest, attempts }: Student, neighbours: readonly string[]): StudentRow {
-  const notes = [...(files.length > 1 ? [t('table.combined', { count: files.length })] : []), ...neighbours];
-  const marks = new Map<Column, Mark>();
-  const designs = new Map<DesignColumn, string>();
-  const results: LessonResult[] = [];
   const progress = new Map<Part, boolean>();
   const standings = new Map<Part, SkillStanding>();
-  for (const [lesson, tried] of attempts) {
-    const counted = tried.counted(lesson.versions);
+  const rightByAssignment = new Map<string | undefined, number>();
+  const marks = new Map<Column, Question>();
+  const conflicts = new Map<Column, Conflict>();
+  const designs = new Map<Column, string>();
+  for (const [part, tried] of attempts) {
+    const counted = tried.counted(part.versions);
     if (counted === undefined) continue;
-    results.push(counted);
-    progress.set(lesson, counted.isFinished);
-    if (counted.practice !== undefined) standings.set(lesson, counted.practice);
-    const others = tried.all.filter((other) => other !== counted);
+    const { result } = counted;
+    progress.set(part, result.isFinished);
+    if (result.practice !== undefined) standings.set(part, result.practice);
+    for (const [key, earliest] of questionsOf(result)) {
+      const column = part.columnOf(result.version, key, earliest.text);
+      const conflict = conflictOf(counted, key, part, chosen);
+      if (conflict !== null) conflicts.set(column, conflict);
+      const mark = conflict?.chosen ?? earliest;
+      marks.set(column, mark);
+      if (mark.isRight === true)
+        rightByAssignment.set(part.assignment, (rightByAssignment.get(part.assignment) ?? 0) + 1);
+    }
+    for (const [key, { text, answer }] of designsOf(result))
+      designs.set(part.designColumnOf(key, text), answer);
+
+    const others = tried.all.flatMap((other) => (other === counted ? [] : other.result));
     // Results without a version would share the counted one's columns.
-    for (const result of [counted, ...others.filter(({ version }) => version !== counted.version)])
-      addMarks(lesson, result, marks);
-    const { title } = lesson;
-    for (const [key, { text, answer }] of designsOf(counted))
-      designs.set(
-        entry(lesson.designColumns, key, () => ({ title, text })),
-        answer,
-      );
-    if (others.length > 0) notes.push(severalVersionsNote(title, counted, others));
-    else if (counted.version !== lesson.versions.at(-1)) notes.push(t('table.earlierVersion', { title }));
+    for (const other of others.filter(({ version }) => version !== result.version))
+      for (const [key, mark] of questionsOf(other))
+        marks.set(part.columnOf(other.version, key, mark.text), mark);
+    const { title } = part;
+    if (others.length > 0) notes.push(severalVersionsNote(title, result, others));
+    else if (result.version !== part.versions.at(-1)) notes.push(t('table.earlierVersion', { title }));
     if (tried.hasChangedAnswer) notes.push(t('table.changedAnswer', { title }));
   }
-  const finished = results.filter(({ isFinished }) => isFinished).length;
   return {
-    name: latest.name,
-    studentId: files.map(({ studentId = '' }) => studentId.trim()).findLast((id) => id !== '') ?? '',
-    savedAt: latest.savedAt,
-    finished,
+    name: student.name,
+    studentId: student.studentId,
+    savedAt: files.at(-1)?.savedAt ?? '',
+    finished: [...progress.values()].filter(Boolean).length,
     progress,
     standings,
-    ...scoreOf(results),
+    right: sum([...rightByAssignment.values()]),
+    rightByAssignment,
     marks,
+    conflicts,
+    needsCheck: [...conflicts.values()].some((conflict) => conflict.chosen === null),
     designs,
     notes,
   };
 }
 
+function conflictOf(
+  attempt: Attempt,
+  question: string,
+  part: Part,
+  chosen: ReadonlySet<string>,
+): Conflict | null {
+  const answers = distinctAnswers(attempt, question);
+  if (answers.length < 2) return null;
+  const alternatives = answers.map(({ browser, answer }) => ({
+    ...answer,
+    key: JSON.stringify([browser, part.assignment, part.id, attempt.result.version, question, answer.answer]),
+  }));
+  return { alternatives, chosen: alternatives.find(({ key }) => chosen.has(key)) ?? null };
+}
+
+function warningsOf({ title, versions, hasTwoKeys }: Part): string[] {
+  const warnings = hasTwoKeys ? [t('table.twoKeys', { title })] : [];
+  if (versions.length < 2) return warnings;
+  const sequence = versions
+    .map(versionName)
+    .reduce((earlier, later) => t('table.sequence', { earlier, later }));
+  return [t('table.versions', { title, count: versions.length, versions: sequence }), ...warnings];
+}
+
 function scored(result: LessonResult): string {
   const [score, { version }] = [scoreOf([result]), result];
   return version === undefined ? t('table.share', score) : t('table.shareInVersion', { ...score, version });
-}
-
-function versionName(version: Version): string {
-  return version === undefined ? t('table.unknownVersion') : t('table.version', { version });
-}
-
-function versionsWarning(title: string, used: readonly Version[]): string {
-  const versions = used.map(versionName).reduce((earlier, later) => t('table.sequence', { earlier, later }));
-  return t('table.versions', { title, count: used.length, versions });
 }
 
 function severalVersionsNote(
@@ -279,55 +213,6 @@ function severalVersionsNote(
   return t('table.severalVersions', { title, counted: scored(counted), others });
 }
 
-function sameBrowserNote(shown: readonly string[], more: number): string {
-  const names = formatList(shown, 'commas');
-  return more > 0 ? t('table.sameBrowserAndMore', { names, more }) : t('table.sameBrowser', { names });
-}
-
-function addMarks(lesson: Lesson, result: LessonResult, marks: Map<Column, Mark>): void {
-  const columns = entry(lesson.columns, result.version, () => new Map<string, Column>());
-  for (const [key, mark] of questionsOf(result)) {
-    const column = entry(columns, key, () => {
-      const versioned = t('table.versioned', { title: lesson.title, version: versionName(result.version) });
-      const title = lesson.versions.length > 1 ? versioned : lesson.title;
-      return { title, text: mark.text, right: 0, of: 0 };
-    });
-    marks.set(column, mark);
-    if (mark.isRight !== null) column.of++;
-    if (mark.isRight === true) column.right++;
-    if (result.version === undefined && mark.answer !== null)
-      lesson.hasTwoKeys ||=
-        entry(lesson.marked, `${key}\n${mark.answer}`, () => mark.isRight) !== mark.isRight;
-  }
-}
-
-/** Points out students who have the same name, in any spelling or word order, or the same browser. */
-function neighbourNotes(students: readonly Student[]): (student: Student) => string[] {
-  const nameKeys = ({ latest: { name } }: Student) =>
-    new Set([plainName(name), ...new PersonName(name).keys]);
-  const [byName, byBrowser] = [new Map<string, Student[]>(), new Map<string, Student[]>()];
-  for (const student of students) {
-    for (const key of nameKeys(student)) entry(byName, key, () => []).push(student);
-    entry(byBrowser, student.latest.browser, () => []).push(student);
-  }
-  return (student) => {
-    const hasNamesake = [...nameKeys(student)].some((key) =>
-      byName.get(key)?.some(({ latest }) => latest.browser !== student.latest.browser),
-    );
-    const sharing = byBrowser.get(student.latest.browser) ?? [];
-    const shown = sharing
-      .slice(0, NAMES_SHOWN + 1)
-      .filter((other) => other !== student)
-      .slice(0, NAMES_SHOWN);
-    const names = shown.map(({ latest }) => latest.name);
-    return [
-      ...(hasNamesake ? [t('table.namesake')] : []),
-      ...(names.length > 0 ? [sameBrowserNote(names, sharing.length - 1 - names.length)] : []),
-    ];
-  };
-}
-
-function entry<K, V>(map: Map<K, V>, key: K, create: () => NoInfer<V>): V {
-  if (!map.has(key)) map.set(key, create());
-  return map.get(key) as V;
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0);
 }

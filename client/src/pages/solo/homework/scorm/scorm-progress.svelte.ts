@@ -1,4 +1,5 @@
 import { digest } from '#shared/base/digest.ts';
+import { assignedKey } from '#client/src/features/browser-data/homework-list.ts';
 import { newRequestId } from '#client/src/net/request-id.ts';
 import type { ClassSpec } from '../../solo-class.svelte.ts';
 import type { Progress, ProgressWarning } from '../progress.ts';
@@ -22,13 +23,21 @@ export class ScormProgress implements Progress {
   #isBackedUp = $state(false);
   #isKnownToSite: boolean;
 
-  /** `keys`: of the assigned lessons. */
-  constructor(session: ScormSession, keys: readonly string[], isReachable: () => Promise<boolean>) {
+  /** `keys`: of the assigned lessons. `assignment`: the package's ID, if it has one. */
+  constructor(
+    session: ScormSession,
+    keys: readonly string[],
+    isReachable: () => Promise<boolean>,
+    assignment?: string,
+  ) {
     const student = session.read('cmi.core.student_id');
     const suspended = decodeSuspended(session.read('cmi.suspend_data'));
     this.#session = session;
     this.#keys = keys;
-    this.#backup = new MarksBackup(student, keys);
+    this.#backup = new MarksBackup(
+      student,
+      keys.map((key) => assignedKey(key, assignment)),
+    );
     this.#isKnownToSite = suspended !== null;
     this.#attempt = (suspended ?? this.#backup.readUnsent())?.attempt ?? newRequestId();
     this.results = Object.fromEntries(keys.map((key) => [key, suspended?.results[key]]));

@@ -16,6 +16,10 @@ const addressesFor = (query: string, index = manual) =>
 const indexOf = (...texts: string[]) =>
   SearchIndex.of(texts.map((text) => ({ address: text, page: 'Page', heading: '', keywords: '', text })));
 
+test('no page shows the comments that mark its generated parts', () => {
+  expect(sections.filter(({ text }) => text.includes('<!--'))).toEqual([]);
+});
+
 describe('a teacher’s question', () => {
   test.each([
     ['phones cannot connect', 'teaching/troubleshooting.html#phones-cannot-connect'],

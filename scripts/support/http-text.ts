@@ -88,8 +88,9 @@ const lesson = await call('GET', \`/api/lessons/\${lessons[0].id}\`);
 await call('POST', \`/api/classrooms/\${code}/lesson\`, secret, { lesson, ref: randomUUID() });
 await call('GET', \`/api/classrooms/\${code}\`);
 
-// Export its marks, its recordings, or all of it.
-for (const part of ['gradebook', 'questions', 'students']) await call('GET', \`/api/classrooms/\${code}/\${part}\`, secret);
+// Let the first answer count, and export the marks, the recordings, or all of it.
+await call('PATCH', \`/api/classrooms/\${code}/marks\`, secret, { counts: 'first' });
+for (const part of ['marks', 'gradebook', 'questions', 'students']) await call('GET', \`/api/classrooms/\${code}/\${part}\`, secret);
 const { recordings } = await call('GET', \`/api/classes/\${id}/recordings\`, secret);
 await call('GET', \`/api/recordings/\${recordings[0].id}\`, secret);
 await call('GET', \`/api/classes/\${id}/export\`, secret);

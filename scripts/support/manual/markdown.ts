@@ -49,7 +49,8 @@ function render(address: string, markdown: string): string {
   const folder = path.posix.dirname(address);
   const marked = new Marked(gfmHeadingId(), {
     renderer: {
-      html: ({ text }): string => escape(text),
+      // A comment is for whoever edits the page.
+      html: ({ text }): string => (text.startsWith('<!--') ? '' : escape(text)),
       link({ href, tokens }: Tokens.Link): string {
         const text = this.parser.parseInline(tokens);
         if (/^[a-z]+:/.test(href)) return `<a href="${escape(href)}">${text}</a>`;

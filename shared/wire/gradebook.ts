@@ -26,8 +26,6 @@ export const ClassPart = v.object({
   times: v.array(Count),
   /** When each meeting began in which they did. */
   meetings: v.array(Count),
-  /** It has no marked question, so taking part counts as one answer. */
-  countsAsAnswer: v.optional(v.literal(true)),
 });
 export type ClassPart = v.InferOutput<typeof ClassPart>;
 
@@ -86,7 +84,6 @@ export const Gradebook = v.object({
       tookPart: v.optional(v.array(v.string())),
       /** The teacher has to confirm the row, or separate its records. */
       needsCheck: v.optional(v.literal(true)),
-      isCombinedByName: v.optional(v.literal(true)),
     }),
   ),
   /** A message for each query parameter that was ignored because it is malformed. */

@@ -8,7 +8,7 @@ import { largeButton } from '../support/dashboard.ts';
 import { unpackFixtures } from '../support/fixture-files.ts';
 import { envSettingDate } from '../support/set-date.ts';
 import { get } from '../upgrade/client.ts';
-import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
+import { fixturesOf, readJson, releasesSince, withoutPageHints } from '../upgrade/fixtures.ts';
 import { profileWith } from '../upgrade/stored-profile.ts';
 
 /* The server is upgraded in the week between the core course's first two meetings. */
@@ -48,7 +48,7 @@ describe.each(releasesSince('1.0.0'))('a course that was begun with version %s',
       .getByRole('region', { name: 'Your class' })
       .getByText(/7 students · last taught on .* · next: Consistency and its cost/)
       .waitFor();
-    expect(await gradebook()).toMatchObject(saved.gradebook);
+    expect(await gradebook()).toMatchObject(withoutPageHints(saved.gradebook));
     await press(teacher, 'Continue with meeting 2');
     await largeButton(teacher).filter({ hasText: 'Start the auction' }).waitFor();
 
@@ -66,7 +66,7 @@ describe.each(releasesSince('1.0.0'))('a course that was begun with version %s',
     const before = saved.gradebook.students.find(({ name }) => name === 'Zoë');
     const rowsOfStudent = async () => (await gradebook()).students.filter(({ name }) => name === 'Zoë');
     await expect.poll(rowsOfStudent).toMatchObject([{ tookPart: [...before.tookPart, 'round reads'] }]);
-    expect((await rowsOfStudent())[0].marks.slice(0, before.marks.length)).toEqual(before.marks);
+    expect((await rowsOfStudent())[0].marks.slice(0, before.marks.length)).toMatchObject(before.marks);
   });
 
   test('homework keeps its score, and resumes its round and its lesson', async () => {

@@ -40,6 +40,7 @@ const BODIES = {
   'POST /api/classrooms': { system: 'single-copy', nodes: 3 },
   'POST /api/classrooms/:code/lesson': { lesson: 'no-such-lesson', ref: newRef() },
   'POST /api/classes/:id/membership': { proofs: [] },
+  'PATCH /api/classrooms/:code/marks': { counts: 'first' },
   'PATCH /api/classes/:id': { name: 'Monday' },
 };
 

@@ -15,3 +15,9 @@ export const releasesSince = (first: string): string[] =>
     .sort(compareVersions);
 
 export const readJson = (...segments: string[]) => JSON.parse(readFixture(path.join(...segments)).toString());
+
+/** A saved gradebook without the two undocumented hints that only the pages of releases up to 1.2.0 read. */
+export const withoutPageHints = (gradebook: object) =>
+  JSON.parse(JSON.stringify(gradebook), (key, value) =>
+    ['isCombinedByName', 'countsAsAnswer'].includes(key) ? undefined : value,
+  );

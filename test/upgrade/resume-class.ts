@@ -1,7 +1,7 @@
 import { expect, onTestFinished } from 'vitest';
 import { expectSameCounts } from '../support/overview.ts';
 import { get, Instructor, Student, type Client } from './client.ts';
-import { readJson } from './fixtures.ts';
+import { readJson, withoutPageHints } from './fixtures.ts';
 
 /** Starts today's server on a copy of one fixture, with its wall clock set to `date`, and returns its URL. */
 export type Serve = (fixture: string, date: number) => Promise<string>;
@@ -48,9 +48,7 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
   const questions = async () => (await read('questions')).questions;
   const gradebook = () => read('gradebook');
   expect(await questions()).toMatchObject(saved.questions);
-  // The table of marks has replaced this undocumented hint by a row's Check.
-  for (const row of saved.gradebook?.students ?? []) delete row.isCombinedByName;
-  if (saved.gradebook) expect(await gradebook()).toMatchObject(saved.gradebook);
+  if (saved.gradebook) expect(await gradebook()).toMatchObject(withoutPageHints(saved.gradebook));
   const overview = await read('overview');
   expectSameCounts(overview, await gradebook());
   expect(new Set(overview.meetings.flatMap(({ acts }) => acts)).size).toBe(act);

@@ -88,10 +88,7 @@ test.each(sizes)(
 
     expect(givenParts(room.classroom.stored)).toEqual(['live-regions', 'live-regions']);
     const { parts, columns } = marksOf(room.classroom.stored);
-    expect([columns, parts.map((part) => [part.id, part.countsAsAnswer])]).toEqual([
-      [],
-      [['round regions', true]],
-    ]);
+    expect([columns, parts.map((part) => part.id)]).toEqual([[], ['round regions']]);
     expect(room.errors).toEqual([]);
   },
 );

@@ -1,5 +1,5 @@
 import type { GradebookScope } from '#shared/wire/gradebook.ts';
-import { CELL, earnsPoint, type PointRule } from '#shared/wire/marks.ts';
+import { CELL, earnsPoint, type Cell, type PointRule } from '#shared/wire/marks.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import {
   answeringRecordsOf,
@@ -27,6 +27,7 @@ export type FilledColumn = Column & {
   /** By row: the records that may have answered, and what their answers come to. */
   readonly answering: readonly (readonly PersonId[])[];
   readonly results: readonly (Result | null)[];
+  readonly cells: readonly Cell[];
 };
 
 export type FilledRow = StudentRow & {
@@ -59,29 +60,38 @@ export function marksTable(stored: ClassAnswers, marking: Marking, scope: TableS
       return place === undefined ? [] : { ...column, ...place, ...resultsOf(column, students) };
     })
     .sort((a, b) => a.meeting - b.meeting);
-  const rows = students.all.map((row) => filledRow(row, columns, counts));
+  const rows = filledRows(students.all, columns, counts);
   return { counts, columns, rows, students, timetable };
 }
 
-function resultsOf(column: Column, students: StudentRows): Pick<FilledColumn, 'answering' | 'results'> {
+function resultsOf(
+  column: Column,
+  students: StudentRows,
+): Pick<FilledColumn, 'answering' | 'results' | 'cells'> {
   const answering = answeringRecordsOf(column, students);
-  return { answering, results: answering.map((records) => resultOf(column, records)) };
+  const results = answering.map((records) => resultOf(column, records));
+  return { answering, results, cells: results.map((result) => cellOf(column, result)) };
 }
 
-function filledRow(row: StudentRow, columns: readonly FilledColumn[], counts: PointRule): FilledRow {
-  const cells: string[] = [];
-  const lowered: FilledRow['lowered'][number][] = [];
-  let total = 0;
-  for (const column of columns) {
-    const cell = cellOf(column, column.results[row.index] ?? null);
-    cells.push(cell);
-    if (!column.isCounted) continue;
-    if (earnsPoint(cell, counts)) total++;
-    else if (cell !== CELL.empty && row.trusted.length < row.records.length) {
-      const records = column.answering[row.index] ?? [];
-      for (const record of records.length > 1 ? loweringRecordsOf(column, row, records) : [])
-        lowered.push({ record, number: column.number });
-    }
-  }
-  return { ...row, cells: cells.join(''), total, lowered };
+function filledRows(
+  rows: readonly StudentRow[],
+  columns: readonly FilledColumn[],
+  counts: PointRule,
+): FilledRow[] {
+  const counted = columns.filter(({ isCounted }) => isCounted);
+  const allCells = columns.map(({ cells }) => cells);
+  const countedCells = counted.map(({ cells }) => cells);
+  return rows.map((row) => {
+    const { index } = row;
+    const total = countedCells.filter((cells) => earnsPoint(cells[index] ?? CELL.empty, counts)).length;
+    const canLosePoints = counts !== 'any' && row.trusted.length < row.records.length;
+    const lowered = canLosePoints ? counted.flatMap((column) => loweredIn(column, row)) : [];
+    return { ...row, cells: allCells.map((cells) => cells[index]).join(''), total, lowered };
+  });
+}
+
+function loweredIn(column: FilledColumn, row: StudentRow): FilledRow['lowered'] {
+  const records = column.answering[row.index] ?? [];
+  if (records.length < 2) return [];
+  return loweringRecordsOf(column, row, records).map((record) => ({ record, number: column.number }));
 }

@@ -1,6 +1,5 @@
 import { failInvariant } from '#shared/base/assert.ts';
 import { groupBy } from '#shared/base/group-by.ts';
-import { findSetup, isNamedSetup } from '#shared/boards/setups.ts';
 import type { ClassPart, GradebookScope } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { Attempt, ClassAnswers } from '../../state/marks/columns.ts';
@@ -100,10 +99,11 @@ function isWithin(at: number | null, from: number | undefined, until: number | u
 /** The indexes of the rows that have one of these records. */
 export function rowsIn(
   occasions: readonly { readonly people: readonly PersonId[] }[],
-  { byRecord }: StudentRows,
+  { all, byRecord }: StudentRows,
 ): Set<number> {
   const indexes = new Set<number>();
   for (const { people } of occasions) {
+    if (indexes.size === all.length) break;
     for (const person of people) {
       const row = byRecord.get(person);
       if (row !== undefined) indexes.add(row.index);
@@ -123,11 +123,6 @@ function partsOf(
     const times = [...new Set(own.flatMap(({ at }) => at ?? []))];
     const starts = own.flatMap(({ happenedAt }) => happenedAt ?? []).map(meetingStartOf);
     const meetings = [...new Set(starts)].sort((a, b) => a - b);
-    const setup = findSetup(part.setup);
-    const countsAsAnswer = setup !== null && isNamedSetup(setup);
-    return {
-      part: { ...part, times, meetings, ...(countsAsAnswer && { countsAsAnswer }) },
-      rows: rowsIn(own, rows),
-    };
+    return { part: { ...part, times, meetings }, rows: rowsIn(own, rows) };
   });
 }

@@ -58,8 +58,8 @@ describe('the open group of the sidebar', () => {
   });
 
   test('on any other teaching page, it is Details, with its subheadings as labels', () => {
-    expect(openGroupOf('teaching/scorm.html')).toMatch(
-      /<summary>Details<\/summary>.*<p>Homework<\/p><ul><li><a href="scorm.html" aria-current="page">/,
+    expect(openGroupOf('teaching/semester.html')).toMatch(
+      /<summary>Details<\/summary>.*<p>After class<\/p><ul><li><a href="semester.html" aria-current="page">/,
     );
   });
 });

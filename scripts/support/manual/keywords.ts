@@ -68,6 +68,8 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     'sharing-your-own-lesson': 'colleague, other teachers, send',
     'collect-the-results':
       'homework grades, homework answers, check, see who finished, completed, submissions, cheating',
+    'scores-in-your-course-site-scorm': 'integration, upload, Google Classroom',
+    'coding-challenges': 'write the node, programming exercise, lab, JavaScript, Python',
     'where-progress-is-kept': 'homework lost, saved, resume later',
   },
   'teaching/marks.html': {
@@ -85,7 +87,6 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     'on-paper': 'print a quiz, worksheet, answer key',
     'in-moodle-or-canvas': 'question bank, online quiz',
   },
-  'teaching/scorm.html': { '': 'integration, upload, Google Classroom' },
   'teaching/presenting.html': {
     'your-notes': 'speaker notes, teacher notes, talking points, script, what to say',
     'the-projector-and-your-screen':
@@ -134,7 +135,6 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
     'use-it': 'export lesson, share with colleague',
     'where-drafts-are-kept': 'lost lesson, save lesson',
   },
-  'teaching/write-the-node.html': { '': 'coding challenge, programming exercise, lab, JavaScript, Python' },
   'teaching/student-data.html': {
     '': 'GDPR, DSGVO, FERPA, COPPA, data protection, personal data, consent, anonymous, names stored, collected, sent, third parties, tracking, telemetry, safe',
     retention: 'how long kept, results expire, delete class, delete recordings, delete data',

@@ -22,49 +22,71 @@ export const marks: Bench = {
   name: 'marks',
   text: `Everybody answers ${QUESTIONS_PER_MEETING} questions in each meeting, half of them in two votes. A figure is the median of ${RUNS} replies, with their JSON, each from a class that was just loaded`,
   async run() {
-    const large = await storedTerm({ students: 1000, meetings: 25, changesPhones: false });
-    const table = await timeOf(large, StoredClassroom, marksOf);
-    const overviews: number[] = [];
-    for (const meetings of [5, 25]) {
-      const term = await storedTerm({ students: 300, meetings, changesPhones: true });
-      overviews.push((await timeOf(term, StoredClassroom, overviewOf)).ms);
-    }
-    const [short, long] = overviews;
+    const large = { students: 1000, meetings: 25, changesPhones: false };
+    const [table, earlier] = await timesOf([
+      replyOf(await storedTerm(large), StoredClassroom, marksOf),
+      ...(await earlierGradebook(large)),
+    ]);
+    const returning = (meetings: number) => storedTerm({ students: 300, meetings, changesPhones: true });
+    const [short, long] = await timesOf([
+      replyOf(await returning(5), StoredClassroom, overviewOf),
+      replyOf(await returning(25), StoredClassroom, overviewOf),
+    ]);
+    const comparison = (): Row[] => [
+      row("  the other checkout's gradebook", earlier.ms, 'ms', earlier.size),
+      row('  the table takes', (100 * table.ms) / earlier.ms, '%', "target at most 25 of release 1.2.0's"),
+    ];
     return [
       row('the table of 1,000 students and 100 questions blocks the server for', table.ms, 'ms', table.size),
-      ...(await earlierGradebook(large, table.ms)),
-      row('the overview of 300 students, a third on new browsers each time, after 5 meetings', short, 'ms'),
-      row('  after 25 meetings', long, 'ms'),
-      row('  their ratio', long / short, 'times', 'target at most 6'),
+      ...(earlier === undefined ? [] : comparison()),
+      row(
+        'the overview of 300 students, a third on new browsers each time, after 5 meetings',
+        short.ms,
+        'ms',
+      ),
+      row('  after 25 meetings', long.ms, 'ms'),
+      row('  their ratio', long.ms / short.ms, 'times', 'target at most 6'),
     ];
   },
 };
 
+/** Loads a class afresh, and returns the work that is timed. */
+type Reply = () => Promise<() => string>;
+
+function replyOf({ store, id }: StoredTerm, classes, view): Reply {
+  return async () => {
+    const stored = await classes.load(store, id);
+    return () => JSON.stringify(view(stored));
+  };
+}
+
 /** With `CHECKOUT`, the gradebook of that checkout, such as release 1.2.0, on the same class. */
-async function earlierGradebook(term: StoredTerm, tableMs: number): Promise<Row[]> {
+async function earlierGradebook(term: Term): Promise<Reply[]> {
   const checkout = process.env.CHECKOUT;
   if (checkout === undefined) return [];
   const load = (file: string) =>
     import(pathToFileURL(path.resolve(checkout, 'server/classrooms', file)).href);
   const [state, views] = [await load('state/stored-classroom.ts'), await load('views/marks/gradebook.ts')];
+  const stored = await storedTerm(term);
   // Release 1.2.0 refuses a file with corrections.
-  const file = await ClassroomFile.load(term.store, term.id);
-  await file.change((stored) => ({ ...stored, marking: null }));
-  const { ms, size } = await timeOf(term, state.StoredClassroom, views.gradebookOf);
-  return [
-    row("  the other checkout's gradebook", ms, 'ms', size),
-    row('  the table takes', (100 * tableMs) / ms, '%', "target at most 25 of release 1.2.0's"),
-  ];
+  const file = await ClassroomFile.load(stored.store, stored.id);
+  await file.change((content) => ({ ...content, marking: null }));
+  return [replyOf(stored, state.StoredClassroom, views.gradebookOf)];
 }
 
-async function timeOf({ store, id }: StoredTerm, classes, view): Promise<{ ms: number; size: string }> {
-  const times: number[] = [];
-  let reply = '';
+/** The replies take turns, so that a change in the machine's speed affects them alike. */
+async function timesOf(replies: readonly Reply[]): Promise<{ ms: number; size: string }[]> {
+  const results = replies.map(() => ({ times: [], text: '' }));
   for (let run = 0; run < RUNS; run++) {
-    const stored = await classes.load(store, id);
-    times.push(timed(() => (reply = JSON.stringify(view(stored)))).wall);
+    for (const [i, reply] of replies.entries()) {
+      const work = await reply();
+      results[i].times.push(timed(() => (results[i].text = work())).wall);
+    }
   }
-  return { ms: median(times), size: `${Math.round(reply.length / 1000)} kB` };
+  return results.map(({ times, text }) => ({
+    ms: median(times),
+    size: `${Math.round(text.length / 1000)} kB`,
+  }));
 }
 
 type StoredTerm = Awaited<ReturnType<typeof storedTerm>>;

@@ -1,7 +1,8 @@
 import { LessonError } from './checks/lesson-error.ts';
 
-/** The latest version of the lesson format, in files, links and editor drafts. A lesson that names none has version 1. */
-export const LESSON_VERSION = 2;
+/** The versions of the lesson format, in files, links and editor drafts. A lesson that names none has version 1. */
+export const LESSON_VERSIONS = [1, 2, 3] as const;
+const LESSON_VERSION = Math.max(...LESSON_VERSIONS);
 
 /** Whether a later release wrote this lesson. Ask before reading any other field, since those may have changed. */
 export function isNewerLesson(given: unknown): given is { readonly version: number } {
@@ -18,8 +19,9 @@ export function refuseNewerLesson(given: unknown): void {
   );
 }
 
-/** The earliest version that has all of a lesson's slides, so that earlier releases open every lesson that they can. */
-export function neededVersion(lesson: object): 1 | 2 {
+/** The earliest version that has all of a lesson's fields, so that earlier releases open every lesson that they can. */
+export function neededVersion(lesson: object): (typeof LESSON_VERSIONS)[number] {
+  if ('teacherAnswer' in lesson && lesson.teacherAnswer !== undefined) return 3;
   const slides: readonly unknown[] = 'slides' in lesson && Array.isArray(lesson.slides) ? lesson.slides : [];
   return slides.some(isPlainSlide) ? 2 : 1;
 }

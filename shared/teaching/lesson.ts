@@ -3,7 +3,7 @@ import { Name } from '#shared/sim/operation.ts';
 import { Script } from '#shared/simulate/script.ts';
 import { LanguageTag } from '#shared/text/language-tag.ts';
 import { RunPredicate } from './grading/fact.ts';
-import { LESSON_VERSION } from './lesson-version.ts';
+import { LESSON_VERSIONS } from './lesson-version.ts';
 import {
   CHOICE_MAX,
   CHOICES_MAX,
@@ -42,6 +42,8 @@ const FACTS = {
   goal: v.optional(RunPredicate),
   /** The answer that the author expects: the index of a choice, or a number. Grades come from the run. */
   expected: v.optional(v.pipe(v.number(), v.minValue(0))),
+  /** In place of `expected`: the answer that the teacher has stated. It decides the grades, whatever the rules find. */
+  teacherAnswer: v.optional(v.pipe(v.number(), v.minValue(0))),
   /** Something else that the lesson promises of the run. */
   also: v.optional(RunPredicate),
   /** Runs beside that of the class, which facts may name: what differs in their scripts. */
@@ -90,10 +92,17 @@ const LANGUAGES = {
   source: v.optional(v.strictObject({ language: v.optional(LanguageTag), words: wordsSchema() })),
 };
 
+const NO_CHOICE = 'must be the index of a choice, counting from 0';
+
+/** True where there are no choices, or no answer to check. */
+function isChoiceIndex(choices: readonly RunPredicate[] | undefined, answer = 0): boolean {
+  return choices === undefined || (Number.isInteger(answer) && answer < choices.length);
+}
+
 /** A whole lesson, as a file of its own: one to change, and to give. */
 export const Lesson = v.pipe(
   v.strictObject({
-    version: v.optional(v.picklist([1, LESSON_VERSION])),
+    version: v.optional(v.picklist(LESSON_VERSIONS)),
     ...FACTS,
     words: wordsSchema(),
     ...LANGUAGES,
@@ -115,18 +124,19 @@ export const Lesson = v.pipe(
   ),
   v.forward(
     v.check(
-      ({ goal, expected }) => (goal === undefined) === (expected !== undefined),
+      ({ goal, expected, teacherAnswer }) =>
+        goal === undefined ? (teacherAnswer ?? expected) !== undefined : expected === undefined,
       'must be given, but not for a goal',
     ),
     ['expected'],
   ),
   v.forward(
-    v.check(
-      ({ choices, expected = 0 }) =>
-        choices === undefined || (Number.isInteger(expected) && expected < choices.length),
-      'must be the index of a choice, counting from 0',
-    ),
+    v.check(({ choices, expected }) => isChoiceIndex(choices, expected), NO_CHOICE),
     ['expected'],
+  ),
+  v.forward(
+    v.check(({ choices, teacherAnswer }) => isChoiceIndex(choices, teacherAnswer), NO_CHOICE),
+    ['teacherAnswer'],
   ),
 );
 export type Lesson = v.InferOutput<typeof Lesson>;

@@ -79,8 +79,8 @@ describe('a new draft', () => {
 
 test('a draft without a version opens, and one of a later version is left as it is', () => {
   const lesson = builtIn(5);
-  const later = JSON.stringify({ version: 3, chapters: [] });
-  expect(() => draftFromFile(JSON.parse(later))).toThrow('lesson.version: is 3');
+  const later = JSON.stringify({ version: 4, chapters: [] });
+  expect(() => draftFromFile(JSON.parse(later))).toThrow('lesson.version: is 4');
   saveDraft('old', JSON.stringify(lesson));
   expect([JSON.stringify(lesson), later, '{'].map(isNewerDraft)).toEqual([false, true, false]);
   const draft = open('old');

@@ -42,9 +42,13 @@ describe('links to lessons', () => {
     expect(JSON.parse(Buffer.from(inflateSync(data)).toString()).version).toBe(1);
     const [old, current] = [fragmentOf(JSON.stringify(lesson)), fileFragment(lesson)];
     expect(JSON.stringify(lessonInFragment(current))).toBe(JSON.stringify(lessonInFragment(old)));
-    expect(() => lessonInFragment(fragmentOf('{"version":3}'))).toThrow(
+    expect(() => lessonInFragment(fragmentOf('{"version":4}'))).toThrow(
       'newer release of Quorum Call. Reload',
     );
+  });
+
+  test.each([2, 3])('of version %i give the lesson back without that', (version) => {
+    expect(lessonInFragment(fragmentOf(JSON.stringify({ version, ...lesson })))).toEqual(lesson);
   });
 
   test('that are cut short or hold no lesson are refused', () => {

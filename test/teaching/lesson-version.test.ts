@@ -11,8 +11,8 @@ test('a lesson file of version 1 is taught, also after a restart', async () => {
 });
 
 test('a later version is named before any field that it may have changed', () => {
-  expect(() => parseLesson({ chapters: [], version: 3 })).toThrow(
-    /^lesson\.version: is 3, .* Update Quorum Call/,
+  expect(() => parseLesson({ chapters: [], version: 4 })).toThrow(
+    /^lesson\.version: is 4, .* Update Quorum Call/,
   );
 });
 

@@ -115,7 +115,7 @@ async function answer({ clock }: Server, simulated: SimulatedClass, lesson: Less
   const { question } = slide.content;
   const isPrediction = slide.index === plan.questionSlide;
   const closing = slide.fork === undefined ? lesson.apply?.expected : 0;
-  const expected = Math.round((isPrediction ? lesson.expected : closing) ?? 0);
+  const expected = Math.round((isPrediction ? (lesson.teacherAnswer ?? lesson.expected) : closing) ?? 0);
   if (isPrediction) {
     await simulated.vote((student) => guess(question, student));
     await simulated.move('vote-again');

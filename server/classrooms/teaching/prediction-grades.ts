@@ -21,7 +21,10 @@ interface PredictionSources {
   readonly grader: Grader;
 }
 
-/** Everybody is graded by the rehearsal, that is, on the question as it was asked. Only a goal is each cluster's own. */
+/**
+ * Everybody is graded by the teacher's answer, or else by the rehearsal, that is, on the question as it was asked. Only a
+ * goal is each cluster's own.
+ */
 export async function gradePrediction({
   plan,
   asked,
@@ -29,6 +32,11 @@ export async function gradePrediction({
   rehearsal,
   grader,
 }: PredictionSources): Promise<Graded> {
+  const { teacherAnswer } = plan.lesson;
+  if (teacherAnswer !== undefined) {
+    const stated = players().map(({ cluster }) => [cluster.id, { right: teacherAnswer, by: null }] as const);
+    return { grades: Object.fromEntries(stated), changed: [] };
+  }
   const question = predictionOf(plan.lesson);
   const summary = await rehearsal.latest;
   const scripted = { right: summary?.answer ?? null, by: summary?.decidedBy ?? null };

@@ -37,9 +37,7 @@ export function validateLesson(given: unknown, nodesMax: number): Lesson {
   const lesson = parsed.output;
   checkLimits(lesson, nodesMax);
   checkNodes(lesson);
-  if (lesson.number !== undefined && lesson.number.of === undefined) {
-    throw new LessonError('number.of', 'is missing: say which number of the run is the answer');
-  }
+  checkAnswer(lesson);
   checkSlides(lesson);
   checkTranslations(lesson);
   if (lesson.source !== undefined) validateLesson(sourceOf(lesson), nodesMax);
@@ -70,8 +68,8 @@ export function checkLesson(lesson: Lesson, onPlayed?: (rehearsal: Rehearsal) =>
  * choice it does no harm, and files that have always worked must continue to. Throws LessonError.
  */
 function checkRehearsal(lesson: Lesson, { answer, runs, stills }: Rehearsal): void {
-  const { choices, number, goal, expected } = lesson;
-  if (choices !== undefined && answer !== expected) {
+  const { choices, number, goal, expected, teacherAnswer } = lesson;
+  if (choices !== undefined && teacherAnswer === undefined && answer !== expected) {
     // The choice that should have come true is the likeliest place of the mistake.
     const indexes = [...choices.keys()].sort((a, b) => Number(b === expected) - Number(a === expected));
     for (const i of indexes) checkNames(choices[i], `choices[${i}]`, runs);
@@ -89,6 +87,23 @@ function checkRehearsal(lesson: Lesson, { answer, runs, stills }: Rehearsal): vo
     checkNames(spec.when, place, spec.kind === 'compare' ? runs : { main: runOf(runs, run) ?? runs.main });
     throw new LessonError(place, 'is not true at the end of this slide when bots play the script');
   });
+}
+
+function checkAnswer({ number, goal, teacherAnswer }: Lesson): void {
+  if (teacherAnswer === undefined) {
+    if (number !== undefined && number.of === undefined)
+      throw new LessonError('number.of', 'is missing: say which number of the run is the answer');
+  } else if (goal !== undefined) {
+    throw new LessonError(
+      'teacherAnswer',
+      'leave it out: each cluster is graded on whether it reaches the goal',
+    );
+  } else if (number !== undefined && (teacherAnswer < number.min || teacherAnswer > number.max)) {
+    throw new LessonError(
+      'teacherAnswer',
+      `must be from ${number.min} to ${number.max}, because students can enter nothing else`,
+    );
+  }
 }
 
 function checkNodes({ script: { nodes, spares = [] } }: Lesson): void {

@@ -2,18 +2,29 @@ import type { Lesson } from '../lesson.ts';
 import type { Question } from './question.ts';
 import type { Recap } from '../slide-spec.ts';
 
-/** The prediction that a lesson asks for, or its goal. */
-export function predictionOf({ id, choices, number, goal, expected, words }: Lesson): Question {
+/** The prediction that a lesson asks for, or its goal. Once the teacher has stated the answer, it has no rules. */
+export function predictionOf(lesson: Lesson): Question {
+  const { id, choices, number, goal, teacherAnswer, words } = lesson;
   const { question: text, choices: texts, unit, explains } = words;
+  const hasRules = teacherAnswer === undefined;
+  const expected = teacherAnswer ?? lesson.expected;
   return {
     text,
-    ...(choices === undefined ? {} : { choices: texts.map((one, i) => ({ text: one, when: choices[i] })) }),
-    ...(number === undefined ? {} : { number: { ...number, ...(unit === undefined ? {} : { unit }) } }),
+    ...(choices && {
+      choices: texts.map((one, i) => ({ text: one, ...(hasRules && { when: choices[i] }) })),
+    }),
+    ...(number && {
+      number: { ...(hasRules ? number : rangeOf(number)), ...(unit !== undefined && { unit }) },
+    }),
     ...(goal === undefined ? {} : { goal }),
     ...(expected === undefined ? {} : { expected }),
     explains,
     lesson: id,
   };
+}
+
+function rangeOf({ min, max, within }: NonNullable<Lesson['number']>): NonNullable<Question['number']> {
+  return { min, max, within };
 }
 
 /** The closing question, which applies the idea to a new case; null if the lesson has none. */

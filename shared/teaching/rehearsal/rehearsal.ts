@@ -42,7 +42,7 @@ export type Still = {
 /** A lesson played by bots. The simulator is deterministic, so this is also the run of every undisturbed cluster. */
 export type Rehearsal = {
   readonly runs: Runs;
-  /** The right choice or number; null where the run does not decide it. */
+  /** The right choice or number; null where neither the teacher nor the run decides it. */
   readonly answer: number | null;
   readonly evidence: readonly { readonly run: string; readonly operation: OperationRecord }[];
   /** One for each slide. */
@@ -84,6 +84,8 @@ function playLesson(plan: LessonPlan, engine: number, names: readonly string[]):
   shareRows(plan, stills);
   prepareExercises(plan, runs, engine, stills);
   evaluateQuestion(plan.lesson, runs);
+  const { teacherAnswer } = plan.lesson;
+  if (teacherAnswer !== undefined) return { runs, answer: teacherAnswer, evidence: [], stills };
   const { right, by } = grade(predictionOf(plan.lesson), runs);
   const { load, ...quiet } = plan.lesson.script;
   if (right === null && load !== undefined && plan.lesson.choices !== undefined) {

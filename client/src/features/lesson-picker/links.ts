@@ -2,7 +2,7 @@ import type { ChallengeId } from '#shared/challenges/rules.ts';
 import { COURSE_IDS, LIVE_ROUNDS, type CourseId, type LiveRound } from '#shared/lessons/courses.ts';
 import { isSkillId, type SkillId } from '#shared/practice/skill-ids.ts';
 import { LESSON_BYTES_MAX } from '#shared/teaching/checks/lesson-bytes.ts';
-import { isNewerLesson, LESSON_VERSION, withVersion } from '#shared/teaching/lesson-version.ts';
+import { isNewerLesson, LESSON_VERSIONS, withVersion } from '#shared/teaching/lesson-version.ts';
 import { withoutNotes } from '#shared/teaching/student-copy.ts';
 import { packJson, unpackJson } from '#shared/packing/packed-json.ts';
 import { serverPath } from '#client/src/ui/server-path.ts';
@@ -205,5 +205,5 @@ export function unpackLesson(data: string): object {
   if (isNewerLesson(value)) throw new LessonLinkError(t('link.newer'));
   // Progress is stored by a lesson's contents, which must not depend on whether the link names its version.
   const { version, ...lesson } = value as Record<string, unknown>;
-  return version === 1 || version === LESSON_VERSION ? lesson : value;
+  return LESSON_VERSIONS.some((known) => known === version) ? lesson : value;
 }

@@ -11,6 +11,7 @@ import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { pressNextUntil } from '../support/browser-next.ts';
 import { electionLesson } from '../teaching/plain-lesson.ts';
+import { HomeworkPage } from '../upgrade/homework-page.ts';
 import { cutNetwork, fromMenu, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
@@ -27,6 +28,8 @@ const showView = (page: Page, name: string) => page.getByRole('radio', { name, e
 const openSlide = (page: Page, name: RegExp) =>
   page.getByRole('navigation', { name: 'Slides' }).getByRole('button', { name }).click();
 
+const answers = (page: Page) => page.getByRole('group', { name: 'Which answer is right?' });
+
 function open(): Promise<BrowserClass> {
   // Not localhost: a school's plain HTTP has fewer browser features.
   return stage.open({ system: 'last-write-wins', nodes: 3 }, 'classroom.test');
@@ -40,7 +43,7 @@ async function rewriteChoice(
 ): Promise<Locator> {
   const choice = editor.getByRole('group', { name: `Choice ${number}`, exact: true });
   await choice.getByRole('textbox', { name: `Choice ${number}` }).fill(text);
-  await choice.getByText('True if').click();
+  await choice.getByText(conditionText('folded')).click();
   await field(choice, 'Condition').first().selectOption({ label: condition });
   return choice;
 }
@@ -71,7 +74,7 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await status(editor, 'Ready to teach');
   await field(editor, 'Title').fill(TITLE);
   await showView(editor, 'The experiment');
-  await editor.getByText('All of them: its rule holds').waitFor();
+  await answers(editor).getByRole('button', { name: 'All of them', pressed: true }).waitFor();
 
   await field(editor, 'Question').fill('Two writes, one on each side. Do the nodes agree?');
   await button(editor, 'Add a step').click();
@@ -88,11 +91,9 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await field(same, 'Value').fill('green');
   await rewriteChoice(editor, '2', 'They differ', conditionText('kinds.distinct'));
   await button(editor, 'Remove choice 3').click();
-  await status(editor, 'the rule of choice 2 holds, but choice 1 is marked as the right answer');
+  await status(editor, 'say which answer is right');
   await expectAccessible(editor);
-  await button(editor, 'Check choice 2…').click();
-  await expectAccessible(editor);
-  await button(editor, 'Make it the right answer').click();
+  await answers(editor).getByRole('button', { name: 'They differ' }).click();
   await status(editor, '3 slides to reread');
 
   await editor.reload();
@@ -103,7 +104,8 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   ]);
   const saved = parseLesson(JSON.parse(readFileSync(await download.path(), 'utf8')));
   expect(saved).toMatchObject({
-    expected: 1,
+    version: 3,
+    teacherAnswer: 1,
     words: { title: TITLE, choices: ['They agree', 'They differ'] },
   });
 
@@ -139,9 +141,7 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
     await field(editor, quorum).fill('3');
     await field(editor, quorum).blur();
   }
-  await button(editor, 'Check choice 2…').click();
-  await expectAccessible(editor);
-  await button(editor, 'Make it the right answer').click();
+  await answers(editor).getByRole('button', { name: '2 Only the read', exact: true }).click();
   await expectAccessible(editor);
   await button(editor, 'Go through the 5 slides').click();
   const preview = editor.getByRole('region', { name: 'The slide on the wall' });
@@ -154,12 +154,7 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
     await editor.keyboard.press('ControlOrMeta+a');
     await editor.keyboard.insertText(text);
   };
-  const confirm = async (): Promise<void> => {
-    await button(editor, 'I have checked this slide').click();
-    const stillShaded = button(editor, 'They are true now');
-    await stillShaded.or(editor.getByText('This slide is checked.')).waitFor();
-    if (await stillShaded.isVisible()) await stillShaded.click();
-  };
+  const confirm = () => button(editor, 'I have checked this slide').click();
   const confirmAndGoOn = async (): Promise<void> => {
     await confirm();
     await button(editor, 'Next slide to reread').click();
@@ -190,6 +185,40 @@ test('a copy with other quorums is reread slide by slide, and the wall then agre
     await editor.getByText(text).first().waitFor();
 });
 
+test('a moved write stays in the vote’s picture, and homework is marked by the teacher’s answer', async () => {
+  const opened = await open();
+  const editor = await opened.page('/editor/05-both-said-yes', LAPTOP);
+  await status(editor, 'Ready to teach');
+  await showView(editor, 'The experiment');
+  await field(editor.getByRole('group', { name: 'Step 4' }), 'Time (s)').fill('8');
+  await editor.getByText('At the end, colour is orange.').waitFor();
+  await expectNow(answers(editor).getByRole('button', { pressed: true }).count()).toBe(0);
+  await answers(editor).getByRole('button', { name: 'Nothing' }).click();
+  await status(editor, 'its outcome is not true');
+  await showView(editor, 'Slides');
+  await openSlide(editor, /^2 During a partition/);
+  const preview = editor.getByRole('region', { name: 'The slide on the wall' });
+  await preview
+    .getByText(/1st\s*Write blue/)
+    .first()
+    .waitFor();
+  for (const untrue of ['4', '5']) {
+    await editor.getByRole('navigation', { name: 'Slides' }).getByText(untrue, { exact: true }).click();
+    await button(editor, 'I have checked this slide').click();
+    await editor.getByText('This slide is checked.').waitFor();
+  }
+
+  await button(editor, 'Share').click();
+  const link = await editor.getByRole('textbox', { name: 'Homework link' }).inputValue();
+  const homework = new HomeworkPage(await opened.page(link.slice(opened.origin.length), LAPTOP));
+  await editor.close();
+  // This student takes the first choice, whose rule holds now.
+  await homework.finish();
+  await homework.page.getByLabel('Your name').fill('Ada');
+  const { lessons } = JSON.parse(readFileSync(await homework.saveResultFile(), 'utf8'));
+  expect(lessons[0].questions[0]).toMatchObject({ answer: 'Only the final value', isRight: false });
+});
+
 test('added slides are taught and played alone, and the console names the slides that were not checked', async () => {
   const opened = await open();
   const editor = await opened.page('/editor', LAPTOP);
@@ -202,6 +231,7 @@ test('added slides are taught and played alone, and the console names the slides
   await status(editor, 'Ready to teach');
   await showView(editor, 'The experiment');
   await field(editor, 'Nodes').selectOption({ label: '7' });
+  await answers(editor).getByRole('button').nth(electionLesson().expected).click();
   await status(editor, 'slides to reread');
   await showView(editor, 'Slides');
   for (const [after, kind, caption] of [
@@ -249,6 +279,7 @@ test('“Show me” keeps the beginning of a tall form in view', async () => {
   await status(editor, 'Ready to teach');
   await showView(editor, 'The experiment');
   await editor.locator('[data-place="choices[0]"]').getByRole('radio').check();
+  await editor.getByLabel('Have bots check').check();
   await status(editor, 'but choice 1 is marked');
   await button(editor, 'Show me').click();
   const top = async (selector: string) => (await editor.locator(selector).boundingBox()).y;

@@ -1,6 +1,7 @@
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LISTED } from '#client/src/features/lesson-picker/catalogue.ts';
+import { withAnswersMarked } from '#client/src/pages/editor/answers.ts';
 import DraftEditor from '#client/src/pages/editor/DraftEditor.svelte';
 import { deleteDraft, listDrafts, loadDraft } from '#client/src/pages/editor/drafts/draft-store.ts';
 import { draftFromFile } from '#client/src/pages/editor/drafts/new-draft.ts';
@@ -36,7 +37,8 @@ const showSlides = () => fireEvent.click(screen.getByLabelText('Slides', { selec
 const notice = () => screen.getByLabelText('To reread', { selector: 'section' }).textContent;
 const alert = () => screen.getByRole('alert').textContent;
 const highlighted = () => [...document.querySelectorAll('mark')].map(({ textContent }) => textContent);
-const shaded = () => [...document.querySelectorAll('.isShaded label')].map(({ textContent }) => textContent);
+const outlined = () =>
+  [...document.querySelectorAll('.hasHighlights label')].map(({ textContent }) => textContent);
 const revealed = () => document.querySelector<HTMLElement>('.isRevealing [data-revealed]')?.dataset.place;
 const played = () =>
   vi.waitFor(() => expect(document.querySelector('[role=status][aria-busy=false]')).not.toBeNull(), 20_000);
@@ -56,27 +58,25 @@ async function choose(label: string, option: string | RegExp): Promise<void> {
   });
 }
 
-test('seven nodes shade only the fields with the old numbers and the old leader, and still mark every slide', async () => {
+test('seven nodes highlight only the fields with the old numbers and the old leader, and still mark every slide', async () => {
   await open();
   await choose('Nodes', '7');
   await played();
   await showSlides();
   await openSlide(3);
   expect(highlighted()).toEqual(['Three', 'five', 'n4']);
-  expect(shaded()).toEqual(['Explanation of this slide (optional)']);
-  expect(notice()).toMatch(
-    /Check the 3 highlighted words.*The leader was n4, and is now n\d.*Other words can be outdated too/s,
-  );
+  expect(outlined()).toEqual(['Explanation of this slide (optional)']);
+  expect(notice()).toMatch(/Reread every text.*The leader was n4, and is now n\d/s);
 
   await type(/^Explanation of this/, 'Five of the seven nodes vote for n4. That takes 15 messages.');
   expect(highlighted()).toEqual(['n4']);
   await openSlide(4);
-  expect([shaded(), notice()]).toEqual([[], expect.stringContaining('No word is highlighted')]);
+  expect([outlined(), notice()]).toEqual([[], expect.stringContaining('Reread every text')]);
   await press('I have checked this slide');
   screen.getByText(/This slide is checked/);
 });
 
-test('the notice leads to each shaded text in turn, also after one of them is corrected', async () => {
+test('the notice leads to each highlighted text in turn, also after one of them is corrected', async () => {
   const lesson = electionLesson();
   Object.assign(lesson.words.slides.grey, { explanation: 'All five agree.', say: 'Count to five.' });
   await open(lesson);
@@ -86,7 +86,7 @@ test('the notice leads to each shaded text in turn, also after one of them is co
   await openSlide(1);
   expect(notice()).not.toContain('The system has changed');
   const goOn = async () => {
-    await press(/^Go through the \d texts$/);
+    await press(/^Go through the \d texts with highlights$/);
     return (document.activeElement as HTMLTextAreaElement).value;
   };
   expect([await goOn(), await goOn()]).toEqual(['Five nodes of etcd store grey.', 'All five agree.']);
@@ -101,43 +101,38 @@ async function moveToMongoDb(): Promise<void> {
   await showSlides();
 }
 
-test('a choice is offered as the right answer with what its rule tests, and can be edited instead', async () => {
-  await moveToMongoDb();
-  await press('Check choice 1…');
-  screen.getByText('Choice 1 says: “Only the final value”');
-  screen.getByText(/^Its rule tests only that .*not every node ends up with colour\s=\sblue/);
-  screen.getByText(/the words can still be false/);
-  await press('Edit the choices');
-  await vi.waitFor(() => expect(document.activeElement).toHaveProperty('value', 'Only the final value'));
-  expect(stored().expected).toBe(3);
-  await press('Check choice 1…');
-  await press('Make it the right answer');
-  expect(stored().expected).toBe(0);
-});
-
-test('another system warns of claims without a highlight, and its results shade no name of a run or request', async () => {
+test('another system warns of claims without a highlight, and its results highlight no name of a run or request', async () => {
   await moveToMongoDb();
   expect(highlighted()).toEqual([]);
-  expect(notice()).toMatch(/The system has changed.*can now be false, even without a highlight/);
+  expect(notice()).toMatch(/The system has changed.*can now be false/);
   await openSlide(6);
   expect(highlighted()).toContain('blue');
   for (const name of ['Writing a colour', 'Write blue'])
-    expect(screen.getByDisplayValue(name).closest('.isShaded')).toBeNull();
+    expect(screen.getByDisplayValue(name).closest('.hasHighlights')).toBeNull();
 });
 
-test('a draft of 1.1.0 gets highlights for the changes that are made after it is opened', async () => {
-  (await open()).unmount();
+/** Leaves the record of facts as release 1.1.0 stored it. */
+function dropMentions(): void {
   const key = `quorum-call:checked-facts:${id}`;
-  const record = JSON.parse(localStorage.getItem(key), (name, value) =>
-    name === 'mentions' ? undefined : value,
-  );
+  const isNewer = (name: string) => name === 'mentions' || name === 'drawn';
+  const record = JSON.parse(localStorage.getItem(key), (name, value) => (isNewer(name) ? undefined : value));
   localStorage.setItem(key, JSON.stringify(record));
-  await open();
-  await choose('Nodes', '7');
+}
+
+test.each(['before', 'after'])('a draft that 1.1.0 stored %s a change gets its highlights', async (when) => {
+  const first = await open();
+  if (when === 'after') await choose('Nodes', '7');
+  first.unmount();
+  dropMentions();
+  render(DraftEditor, { id, json: loadDraft(id) });
+  await played();
+  if (when === 'before') await choose('Nodes', '7');
   await played();
   await showSlides();
   await openSlide(1);
-  expect([highlighted(), shaded()]).toEqual([['Five'], ['Caption']]);
+  expect([highlighted(), outlined()]).toEqual([['Five'], ['Caption']]);
+  await openSlide(3);
+  expect(highlighted()).toEqual(['Three', 'five', 'n4']);
 });
 
 test('another system says what it lacks in every run, and changes nothing until the teacher agrees', async () => {
@@ -155,7 +150,7 @@ test('another system says what it lacks in every run, and changes nothing until 
   await choose('System', /^ZooKeeper/);
   await press('Remove them and change');
   await played();
-  expect(play(stored()).played).not.toBeNull();
+  expect(play(withAnswersMarked(stored())).played).not.toBeNull();
   expect(
     [...document.querySelectorAll('details[open] > summary')].map((one) => one.textContent).join(),
   ).not.toContain('Settings');
@@ -170,7 +165,10 @@ test('a refused step of a comparison run can be removed, although it has no form
   const lesson = electionLesson();
   await open({ ...lesson, runs: { other: { system: 'zookeeper' } } });
   await press('Remove this step from that run');
-  await screen.findByText('Ready to teach.', {}, { timeout: 20_000 });
+  await played();
+  await click('The experiment');
+  await click(`Right answer: Choice ${lesson.expected + 1}`);
+  expect(play(stored()).problem).toBeNull();
   expect([stored().script.steps, stored().runs.other.steps]).toEqual([
     lesson.script.steps,
     lesson.script.steps.slice(1),

@@ -24,14 +24,9 @@ describe('a problem is shown where it is', () => {
   test.each<[string, (lesson: Lesson) => unknown, string]>([
     ['words.title', (l) => (l.words.title = ' '), 'Title: this is empty. Enter some text.'],
     ['choices[1]', (l) => (l.words.choices[1] = 'x'.repeat(121)), 'Choice 2: this is 121 characters long'],
-    [
-      'choices',
-      (l) => (l.expected = 0),
-      'Choices: the rule of choice 4 holds, but choice 1 is marked as the right answer.',
-    ],
+    ['choices', (l) => (l.expected = 0), 'Choices: the rule of choice 4 holds, but choice 1 is marked.'],
     ['choices', (l) => l.choices?.splice(0, 1, { split: true }), 'choices 1 and 4 hold together'],
     ['choices', (l) => l.choices?.splice(3, 1, { split: false }), 'none of their rules holds'],
-    ['choices', (l) => answers.removeChoice(l, 3), 'Choices: no answer is marked as right'],
     ['words.apply', (l) => answers.removeClosingAnswer(l, l.apply.expected), 'no answer is marked as right'],
     [
       'choices',
@@ -194,11 +189,6 @@ test('an edit says what else it changed', () => {
   lesson.script.knobs = { clock: 'hybrid' };
   expect(edits.setSystem(lesson, 'etcd')).toContain('previous system: Clock for timestamps.');
   expect(edits.setSystem(lesson, 'single-copy')).toBeNull();
-  lesson.script.steps = [{ at: 1, do: 'read', node: 'n1', key: 'a' }];
-  lesson.view = { ...lesson.view, keys: ['a'] };
-  expect(edits.replaceStep(lesson, 0, { at: 1, do: 'read', node: 'n1', key: 'b' })).toContain(
-    'No step uses “a”',
-  );
 });
 
 describe('slides with one idea each', () => {

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LISTED } from '#client/src/features/lesson-picker/catalogue.ts';
 import type { DryRunResult, PlayedSlide } from '#client/src/features/lesson-picker/dry-run.ts';
+import { setRightAnswer } from '#client/src/pages/editor/answers.ts';
 import { deleteDraft, listDrafts, loadDraft } from '#client/src/pages/editor/drafts/draft-store.ts';
 import { Draft } from '#client/src/pages/editor/drafts/draft.svelte.ts';
 import { draftFromBuiltIn } from '#client/src/pages/editor/drafts/new-draft.ts';
@@ -9,7 +10,7 @@ import { fieldsOf } from '#client/src/pages/editor/slides/slide-fields.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { slideId } from '#shared/teaching/slide-spec.ts';
 import { mapTexts } from '#shared/teaching/translation/lines.ts';
-import { InlineWorker, stubStorage } from './editor-support.ts';
+import { InlineWorker, play, playDraft, stubStorage } from './editor-support.ts';
 
 beforeEach(() => {
   stubStorage();
@@ -19,14 +20,6 @@ afterEach(() => {
   for (const { id } of listDrafts()) deleteDraft(id);
   vi.unstubAllGlobals();
 });
-
-async function playDraft(session: EditorSession): Promise<DryRunResult> {
-  session.draft.commit(null);
-  session.bots.play(session.playableJson);
-  await vi.waitFor(() => expect(session.isPlaying).toBe(false), { interval: 1 });
-  session.takeResult();
-  return session.bots.result.played;
-}
 
 const markedIds = (session: EditorSession) => session.marked.map(({ id }) => id);
 
@@ -118,9 +111,13 @@ describe.each(LISTED.map(({ id, file }) => [id, file] as const))('%s', (_, file)
     for (const edit of EDITS) {
       edit(session.lesson);
       if (session.draft.json === loadDraft(id)) continue;
+      const ruled = play(session.draft.json).played?.answer ?? null;
+      session.draft.commit(null);
+      setRightAnswer(session.lesson, { teacherAnswer: ruled ?? file.expected });
       const after = await playDraft(session);
       changed = after !== null && outcome(after) !== outcome(before) ? changedSlides(before, after) : [];
       if (changed.length > 0) break;
+      session.draft.undo();
       session.draft.undo();
     }
     expect(changed.length, 'an edit that changes the outcome on a slide').toBeGreaterThan(0);

@@ -73,15 +73,11 @@ async function chooseSystem(title: RegExp): Promise<void> {
   });
 }
 
-async function confirm(): Promise<void> {
-  await press('I have checked this slide');
-  const stillShaded = screen.queryByText('They are true now');
-  if (stillShaded !== null) await fireEvent.click(stillShaded);
-}
+const confirm = () => press('I have checked this slide');
 
-async function acceptAnswer(): Promise<void> {
-  await press('Check choice 2…');
-  await press('Make it the right answer');
+async function acceptAnswer(choice = 'Only the read'): Promise<void> {
+  await fireEvent.click(within(screen.getByLabelText('Which answer is right?')).getByText(choice));
+  await screen.findByText(/./, { selector: '[role=status][aria-busy=false] b' }, { timeout: 20_000 });
   await fireEvent.click(screen.getByLabelText('Slides', { selector: 'input' }));
 }
 
@@ -111,6 +107,7 @@ test('another system marks the slides about it, and labels lose a setting that i
   await open();
   await chooseSystem(/^etcd/);
   expect(screen.getByRole('alert').textContent).toMatch(/settings were removed.*now read .*“Write blue”/);
+  await acceptAnswer();
   await press('Go through the 6 slides');
   expect(marked()).toEqual([0, 1, 2, 3, 4, 7]);
   await openSlide(1);
@@ -139,9 +136,7 @@ test('a confirmed slide stays confirmed after a reload, and Undo takes back both
   await openSettings();
   await fireEvent.change(screen.getByLabelText('Write quorum (W)'), { target: { value: '2' } });
   await fireEvent.change(screen.getByLabelText('Read quorum (R)'), { target: { value: '4' } });
-  await press('Check choice 3…');
-  await press('Make it the right answer');
-  await fireEvent.click(screen.getByLabelText('Slides', { selector: 'input' }));
+  await acceptAnswer('Only the write');
   expect(marked()).toEqual([1]);
 });
 
@@ -184,21 +179,14 @@ test('a rewritten outcome gets a true rule when its slide is confirmed, and the 
   screen.getByText(/^The words of these 4 slides were written for a different run/);
 });
 
-test('a slide that ends differently shows every text that was not rewritten before it is confirmed', async () => {
+test('a slide that ends differently is confirmed with one press', async () => {
   await open();
   await setQuorums();
   await acceptAnswer();
-  await openSlide(3);
-  await type('Caption', 'Both sides try.');
-  await press('I have checked this slide');
-  const dialog = screen.getByText('They are true now').closest('dialog');
-  const shown = [...dialog.querySelectorAll('textarea')].map(({ value }) => value);
-  const { outcome, explanation, say, cards } = quorums().words.slides.cost;
-  expect(shown).toEqual(expect.arrayContaining([outcome, explanation, say, cards.n1.prompt]));
-  expect(shown).not.toContain('Both sides try.');
-  await fireEvent.input(within(dialog).getByLabelText(/^Explanation/), { target: { value: '' } });
-  await fireEvent.click(screen.getByText('They are true now'), { detail: 2 });
-  expect([stored().words.slides.cost.explanation, marked()]).toEqual([undefined, [1, 2, 3, 4, 7]]);
+  await openSlide(4);
+  expect(notice().textContent).toContain('Reread every text of this slide');
+  await confirm();
+  expect([document.querySelector('dialog[open]'), marked()]).toEqual([null, [1, 2, 3, 7]]);
 });
 
 test('typing shows on the slide while the bots have not answered, and a click on its words finds their field', async () => {

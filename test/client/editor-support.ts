@@ -1,6 +1,7 @@
-import { vi } from 'vitest';
+import { expect, vi } from 'vitest';
 import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
-import { dryRun, type DryRun } from '#client/src/features/lesson-picker/dry-run.ts';
+import { dryRun, type DryRun, type DryRunResult } from '#client/src/features/lesson-picker/dry-run.ts';
+import type { EditorSession } from '#client/src/pages/editor/session.svelte.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 
 export function play(lesson: object | string): DryRun {
@@ -26,6 +27,15 @@ export function stubStorage(): { name: string | null } {
   };
   vi.stubGlobal('localStorage', Object.setPrototypeOf(items, methods));
   return failure;
+}
+
+/** Does what the editor's page does after an edit. Null if bots cannot play the draft. */
+export async function playDraft(session: EditorSession): Promise<DryRunResult | null> {
+  session.draft.commit(null);
+  session.bots.play(session.playableJson);
+  await vi.waitFor(() => expect(session.isPlaying).toBe(false), { interval: 1, timeout: 60_000 });
+  session.takeResult();
+  return session.bots.result.played;
 }
 
 /** The bots' worker, on this thread. */

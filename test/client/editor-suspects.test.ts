@@ -33,21 +33,6 @@ test('a node and a value are also found by the names that the lesson gives them'
   expect(suspectsOf(lesson, facts('leader', 'grey'), facts('up', 'blue'))).toEqual({
     words: ['n4', 'Dora', 'grey', 'grau'],
     setupWords: [],
-    isEveryText: false,
     isOtherSystem: false,
   });
-});
-
-test('every text is suspect after another outcome, or under a record of 1.1.0, but not after another duration', () => {
-  const outcome = (kind: string, seconds: number) => [
-    {
-      kind: 'outcome',
-      value: JSON.stringify([kind, [], false, seconds]),
-      mentions: { seconds: `${seconds}` },
-    } as const,
-  ];
-  const isEveryText = (before, after) => suspectsOf({ words: {} }, before, after).isEveryText;
-  expect(isEveryText(outcome('ok', 1), outcome('failed', 1))).toBe(true);
-  expect(isEveryText(outcome('ok', 1), outcome('ok', 2))).toBe(false);
-  expect(isEveryText([{ kind: 'nodes', value: '5' }], nodes('7'))).toBe(true);
 });

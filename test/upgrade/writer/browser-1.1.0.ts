@@ -21,11 +21,11 @@ async function writeMarkedDraft(release: Release, browser: Browser, url: string)
     await field(page, quorum).fill('3');
     await field(page, quorum).blur();
   }
-  const acceptChoice =
-    release.version === '1.1.0'
-      ? ['Make choice 2 the right answer']
-      : ['Check choice 2…', 'Make it the right answer'];
-  for (const name of acceptChoice) await button(page, name).click();
+  const presses = {
+    '1.1.0': ['Make choice 2 the right answer'],
+    '1.2.0': ['Check choice 2…', 'Make it the right answer'],
+  };
+  for (const name of presses[release.version] ?? ['2 Only the read']) await button(page, name).click();
   await button(page, 'Go through the 5 slides').waitFor();
   release.save('browser/marked-draft.json', { title, storage: await closeAndReadStorage(page.context()) });
 }

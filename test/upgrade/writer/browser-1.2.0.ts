@@ -37,6 +37,7 @@ async function writePlainDraft(release: Release, browser: Browser, url: string) 
 
   await page.getByRole('radio', { name: 'The experiment' }).check();
   await field(page, 'Nodes').selectOption({ label: '7' });
+  if (release.version !== '1.2.0') await button(page, '1 Yes').click();
   await waitForStatus('slides to reread');
   release.save('browser/plain-draft.json', { storage: await closeAndReadStorage(page.context()) });
 }

@@ -3,7 +3,8 @@ import type { Scene } from '#shared/scene/model.ts';
 import type { ProblemCode } from '#shared/simulate/problem-code.ts';
 import { checkLesson, validateLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { deckOf, type Deck } from '#shared/teaching/rehearsal/deck.ts';
-import { find, type Truth } from '#shared/teaching/grading/facts.ts';
+import { find, type Evidence, type Truth } from '#shared/teaching/grading/facts.ts';
+import { measure } from '#shared/teaching/grading/measuring.ts';
 import { forkAround, optionOf } from '#shared/teaching/planning/forks.ts';
 import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
@@ -31,6 +32,8 @@ export type PlayedSlide = Pick<PlannedSlide, 'spec' | 'words' | 'section' | 'run
   /** The slide claims an outcome that did not come about. */
   readonly isUntrue: boolean;
   readonly scene: Scene | null;
+  /** The times of the coming steps that its picture shows. */
+  readonly announced: readonly number[];
   /** The last frame of its picture, with its caption and outcome. */
   readonly still: Extract<SlideContent, { kind: 'scene' }>;
   readonly facts: readonly Fact[];
@@ -42,7 +45,11 @@ export type PlayedSlide = Pick<PlannedSlide, 'spec' | 'words' | 'section' | 'run
 export type DryRunResult = {
   /** The right choice or number; 0 for a goal that was reached; null where the run does not decide. */
   readonly answer: number | null;
+  /** What the question's rules find, also where the teacher's answer overrules them. */
   readonly choices: readonly Truth[];
+  readonly measured: number | null;
+  /** The values that the nodes of the class's run hold at its end, by key. */
+  readonly held: Evidence['held'];
   /** By index into the script's steps. */
   readonly requests: ReadonlyMap<number, OperationRecord>;
   readonly slides: readonly PlayedSlide[];
@@ -89,6 +96,8 @@ function summarise(lesson: Lesson, rehearsal: Rehearsal): DryRunResult {
     deck: deckOf(plan, summary),
     evidence: inLessonLanguage(lesson, () => quotedEvidence(plan, summary.quotes)),
     choices: (lesson.choices ?? []).map((fact) => find(fact, runs).is),
+    measured: lesson.number?.of === undefined ? null : measure(lesson.number.of, runs).is,
+    held: runs.main.held,
     requests: requestsOf(lesson, runs.main.operations),
     slides: plan.slides.map((slide, index) => playedSlide(plan, rehearsal, slide, index)),
   };
@@ -113,6 +122,7 @@ function playedSlide(
     isExcerpt,
     isUntrue: 'when' in spec && spec.when !== undefined && still?.holds !== true,
     scene: spec.kind === 'compare' ? null : (still?.scenes.get(run) ?? null),
+    announced: slide.picture.plannedAt ?? [],
     still: inLessonLanguage(plan.lesson, () => stillContent({ plan, slide, still })),
     facts: factsOfSlide(plan, rehearsal, index),
     labels: inLessonLanguage(plan.lesson, () => labelSourcesOf(plan, slide, still?.scenes ?? new Map())),

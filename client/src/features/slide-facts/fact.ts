@@ -41,6 +41,8 @@ export const Fact = v.object({
   text: v.optional(v.string()),
   /** The numbers, nodes, values and names by which a text may quote it, each under its role. Missing up to 1.1.0. */
   mentions: v.optional(v.record(v.string(), v.string())),
+  /** For a `picture`: the steps that it draws, by ID, each with its subject. Missing up to 1.2.0. */
+  drawn: v.optional(v.record(v.string(), v.string())),
 });
 export type Fact = v.InferOutput<typeof Fact>;
 
@@ -49,7 +51,12 @@ export function mentionsOf(words: readonly string[]): Record<string, string> {
   return Object.fromEntries(words.map((word) => [word, word]));
 }
 
-/** How the request of an `outcome` fact has ended. The last item of its value is only how long that took. */
-export function endingIn({ value }: Fact): string {
-  return value.slice(0, value.lastIndexOf(','));
+/** The size of each group, and its members. */
+export function groupMentions(groups: Readonly<Record<string, readonly string[]>>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(groups).flatMap(([name, nodes]) => [
+      [name, String(nodes.length)],
+      ...nodes.map((node): [string, string] => [`${name} ${node}`, node]),
+    ]),
+  );
 }

@@ -3,12 +3,12 @@ import { canonical } from '#shared/base/json.ts';
 import { requestLabel } from '#shared/describe/requests/request-label.ts';
 import { valuesOf } from '#shared/describe/values.ts';
 import { currentEngine } from '#shared/engine/engines.ts';
-import type { Scene, SceneNode, SceneValue } from '#shared/scene/model.ts';
+import type { Scene, SceneNode, SceneOptions, SceneValue } from '#shared/scene/model.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import type { Script } from '#shared/simulate/script.ts';
 import { stepCaption } from '#shared/teaching/planning/step-caption.ts';
 import { formatList } from '#shared/text/lists.ts';
-import { mentionsOf, type Fact } from './fact.ts';
+import { groupMentions, mentionsOf, type Fact } from './fact.ts';
 import { t } from './messages.ts';
 import { endingOf, type PlayedStep } from './played-steps.ts';
 import { settingsOf } from './settings.ts';
@@ -63,16 +63,6 @@ export function setupFacts(script: Script): Fact[] {
   ];
 }
 
-/** The size of each group, and its members. */
-function groupMentions(groups: NonNullable<Script['groups']>): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(groups).flatMap(([name, nodes]) => [
-      [name, String(nodes.length)],
-      ...nodes.map((node): [string, string] => [`${name} ${node}`, node]),
-    ]),
-  );
-}
-
 /** Which steps there are and in which order, and when the faults happen. */
 export function stepFacts(steps: readonly PlayedStep[]): Fact[] {
   const named = withNames(steps);
@@ -93,6 +83,18 @@ export function stepFacts(steps: readonly PlayedStep[]): Fact[] {
         : [{ kind: 'time', id, value: String(at), subject, text, mentions }];
     }),
   ];
+}
+
+/** Those of a run's steps that a picture draws. A fault that has happened always is, but a coming one may not be. */
+export function drawnSteps(steps: readonly PlayedStep[], scene: Scene, options: SceneOptions): Fact['drawn'] {
+  const requests = scene.timeline?.bars ?? nodesIn(scene).flatMap((node) => node.requests);
+  const drawn = withNames(steps).filter(({ step: { at, command, operation } }) => {
+    const planned = options.planned.indexOf(command);
+    const isComing = options.isQuestion === true && at >= options.since;
+    if (command.kind !== 'operate') return isComing ? planned !== -1 : at >= options.since;
+    return requests.some(({ id }) => id === (isComing ? `planned-${planned}` : operation?.id));
+  });
+  return Object.fromEntries(drawn.map(({ id, subject }) => [id, subject]));
 }
 
 function stepMentions({ command }: PlayedStep): Record<string, string> {
@@ -116,7 +118,7 @@ export function outcomeFacts(steps: readonly PlayedStep[], scene: Scene | undefi
 }
 
 /** What the picture shows of each node and of the network, without anything that the lesson's words affect. */
-export function pictureFacts(scene: Scene): Fact[] {
+export function pictureFacts(scene: Scene, drawn: Fact['drawn']): Fact[] {
   const nodes = nodesIn(scene)
     .flatMap((node) => node.ids.map((id) => ({ id, node })))
     .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
@@ -135,7 +137,7 @@ export function pictureFacts(scene: Scene): Fact[] {
   return [
     ...nodes.flatMap(({ id, node }) => [copyFact(id, node), stateFact(id, node)]),
     { kind: 'network', value: fingerprint(faultyLinks) },
-    { kind: 'picture', value: fingerprint([details, bands, bars]) },
+    { kind: 'picture', value: fingerprint([details, bands, bars]), drawn },
   ];
 }
 

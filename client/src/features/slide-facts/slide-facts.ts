@@ -1,5 +1,5 @@
 import { lookUp } from '#shared/base/table.ts';
-import type { Scene } from '#shared/scene/model.ts';
+import type { Scene, SceneOptions } from '#shared/scene/model.ts';
 import { exerciseAround } from '#shared/teaching/exercises/exercise.ts';
 import { kindOf } from '#shared/teaching/exercises/kinds.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
@@ -16,6 +16,7 @@ import type { Fact } from './fact.ts';
 import { t } from './messages.ts';
 import { stepsIn, type Span } from './played-steps.ts';
 import {
+  drawnSteps,
   fingerprint,
   nodesFact,
   outcomeFacts,
@@ -36,14 +37,13 @@ export function factsOfSlide(plan: LessonPlan, rehearsal: Rehearsal, index: numb
   // A slide that shows no run speaks of the lesson's system. An exercise has clusters of its own.
   const showsNoRun = spans.length + outlined.size === 0 && exerciseAround(plan, index) === null;
   const isAboutLesson = showsNoRun || ['term', 'summary'].includes(slide.spec.kind);
-  const isQuestion = slide.picture.isQuestion === true;
   return [
     ...(isAboutLesson ? [systemFact(lesson.script, 'lessonSystem')] : []),
     ...(slide.spec.kind === 'summary' ? [closingFact(lesson)] : []),
     ...(slide.spec.kind === 'lobby' || (slide.spec.kind === 'plain' && showsNoRun)
       ? [nodesFact(lesson.script)]
       : []),
-    ...spans.flatMap((span) => spanFacts(lesson, rehearsal, span, still.scenes.get(span.run), isQuestion)),
+    ...spans.flatMap((span) => spanFacts(lesson, rehearsal, span, still.scenes.get(span.run), slide.picture)),
     // A table of fifty runs would otherwise fill the browser's storage.
     ...[...outlined].flatMap((run) =>
       ofRun(run, [
@@ -102,14 +102,16 @@ function spanFacts(
   { runs }: Rehearsal,
   span: Span,
   scene: Scene | undefined,
-  isQuestion: boolean,
+  options: SceneOptions,
 ): Fact[] {
   const steps = stepsIn(lesson, runs, span);
+  // A chart can reach back beyond its slide.
+  const stepsSoFar = stepsIn(lesson, runs, { ...span, from: 0 });
   return ofRun(span.run, [
     ...setupFacts(scriptOf(lesson, span.run)),
     ...stepFacts(steps.filter(({ at }) => at >= span.from)),
-    ...(isQuestion ? [] : outcomeFacts(steps, scene)),
-    ...(scene === undefined ? [] : pictureFacts(scene)),
+    ...(options.isQuestion === true ? [] : outcomeFacts(steps, scene)),
+    ...(scene === undefined ? [] : pictureFacts(scene, drawnSteps(stepsSoFar, scene, options))),
   ]);
 }
 
@@ -133,6 +135,17 @@ function checkFacts({ runs, checks }: SlideOf<'compare'>, { words }: PlannedSlid
   );
 }
 
+/**
+ * A choice is known by its rule, so that removing another choice changes nothing. A teacher who states the answer may
+ * leave several choices with the same rule.
+ */
+function choiceIdentity(choices: NonNullable<Lesson['choices']>, index: number): string {
+  const rules = choices.map(fingerprint);
+  const rule = rules[index] ?? '';
+  const earlierTwins = rules.slice(0, index).filter((other) => other === rule).length;
+  return earlierTwins === 0 ? rule : `${rule} ${earlierTwins}`;
+}
+
 function answerFacts(lesson: Lesson, { spec, section }: PlannedSlide, answer: number | null): Fact[] {
   const { choices, goal, apply, words } = lesson;
   if (section === 'apply') {
@@ -146,7 +159,6 @@ function answerFacts(lesson: Lesson, { spec, section }: PlannedSlide, answer: nu
     return [{ kind: 'answer', id: 'goal', value: fingerprint([goal, answer]), text }];
   }
   if (answer === null) return [{ kind: 'answer', value: '', text: t('undecided') }];
-  // A choice is known by its rule, so that removing another choice changes nothing.
-  const value = fingerprint(choices?.[answer] ?? answer);
+  const value = choices === undefined ? fingerprint(answer) : choiceIdentity(choices, answer);
   return [{ kind: 'answer', value, text: t('quoted', { text: answerText(predictionOf(lesson), answer) }) }];
 }

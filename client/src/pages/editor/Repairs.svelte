@@ -3,7 +3,6 @@
   import { scriptOf } from '#shared/teaching/planning/scripts.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Dialog from '#client/src/ui/Dialog.svelte';
-  import AcceptChoice from './AcceptChoice.svelte';
   import { removeOutcome } from './edits.ts';
   import Row from './fields/Row.svelte';
   import { t } from './messages.ts';
@@ -14,13 +13,7 @@
 
   /** Buttons that make a draft agree with what the bots found. */
   const session = getSession();
-  const { lesson, played, isPlaying, isUnplayable, slides } = $derived(session);
-  const answer = $derived(isUnplayable ? null : (played?.answer ?? null));
-  const isAnswerWrong = $derived(
-    answer !== null &&
-      lesson.goal === undefined &&
-      Math.abs(answer - (lesson.expected ?? 0)) > (lesson.number?.within ?? 0),
-  );
+  const { lesson, isPlaying, isUnplayable, slides } = $derived(session);
   const untrue = $derived(isUnplayable ? [] : slides.filter((slide) => session.isUntrue(slide)));
   /** A comparison run's steps have no form. */
   const refusedStep = $derived.by(() => {
@@ -43,12 +36,6 @@
   <Button size="s" disabled={isPlaying} onclick={() => removeStep(refusedStep)}
     >{t('check.removeStep')}</Button
   >
-{:else if answer !== null && isAnswerWrong && lesson.number === undefined}
-  <AcceptChoice index={answer} />
-{:else if answer !== null && isAnswerWrong}
-  <Button size="s" disabled={isPlaying} onclick={() => (lesson.expected = answer)}>
-    {t('check.accept', { answer: String(answer) })}
-  </Button>
 {:else if untrue.length > 1}
   <Button size="s" disabled={isPlaying} onclick={() => (isRemoving = true)}>
     {t('outcomes.offer', { count: untrue.length })}

@@ -14,6 +14,8 @@
 
   const session = getSession();
   const { problem, isPlaying, marked, draft } = $derived(session);
+  /** Slides that are checked before the right answer is known would have to be checked again. */
+  const isAnswerNext = $derived(problem?.place === 'teacherAnswer');
   const verdict = $derived(
     problem !== null ? 'wrong' : marked.length > 0 ? 'stale' : isPlaying ? 'playing' : 'ready',
   );
@@ -43,11 +45,11 @@
       <b>{isPlaying ? t('check.playing') : t('check.ready')}</b>
     {/if}
   </p>
-  <Repairs />
+  {#if !isAnswerNext}<Repairs />{/if}
   {#if problem?.anchor != null}
     <Button size="s" onclick={() => void show(problem)}>{t('check.show')}</Button>
   {/if}
-  {#if marked.length > 0}
+  {#if marked.length > 0 && !isAnswerNext}
     <Button size="s" onclick={() => session.openNextMarked()}
       >{t('check.reread', { count: marked.length })}</Button
     >

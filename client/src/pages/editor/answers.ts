@@ -1,3 +1,4 @@
+import { neededVersion } from '#shared/teaching/lesson-version.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { requestCondition } from './conditions.ts';
 import { t } from './text/edits/messages.ts';
@@ -7,7 +8,7 @@ import { t } from './text/edits/messages.ts';
 export type QuestionKind = 'choices' | 'number' | 'goal';
 
 /** The parts of a lesson that depend on the kind of its question. */
-export type Answers = Pick<Lesson, 'choices' | 'number' | 'goal' | 'expected'> & {
+export type Answers = Pick<Lesson, 'choices' | 'number' | 'goal' | 'expected' | 'teacherAnswer'> & {
   readonly words: Pick<Lesson['words'], 'choices' | 'unit'>;
 };
 
@@ -18,8 +19,15 @@ export function questionKindOf({ number, goal }: Lesson): QuestionKind {
   return number !== undefined ? 'number' : goal !== undefined ? 'goal' : 'choices';
 }
 
-export function answersOf({ choices, number, goal, expected, words }: Lesson): Answers {
-  return { choices, number, goal, expected, words: { choices: words.choices, unit: words.unit } };
+export function answersOf({ choices, number, goal, expected, teacherAnswer, words }: Lesson): Answers {
+  return {
+    choices,
+    number,
+    goal,
+    expected,
+    teacherAnswer,
+    words: { choices: words.choices, unit: words.unit },
+  };
 }
 
 export function defaultAnswers(kind: QuestionKind): Answers {
@@ -41,9 +49,37 @@ export function defaultAnswers(kind: QuestionKind): Answers {
   }
 }
 
-export function setAnswers(lesson: Lesson, { choices, number, goal, expected, words }: Answers): void {
-  Object.assign(lesson, { choices, number, goal, expected });
+export function setAnswers(
+  lesson: Lesson,
+  { choices, number, goal, expected, teacherAnswer, words }: Answers,
+): void {
+  Object.assign(lesson, { choices, number, goal });
   Object.assign(lesson.words, { choices: words.choices, unit: words.unit });
+  setRightAnswer(lesson, { expected, teacherAnswer });
+}
+
+/** The right answer is either the teacher's own, or one that bots check against the rules. */
+type RightAnswer = Pick<Lesson, 'expected' | 'teacherAnswer'>;
+
+export function setRightAnswer(lesson: Lesson, { expected, teacherAnswer }: RightAnswer): void {
+  Object.assign(lesson, { expected, teacherAnswer });
+  if (lesson.version !== undefined || teacherAnswer !== undefined) lesson.version = neededVersion(lesson);
+}
+
+/** The choice or number that is marked as right. Null if none is, as for a goal. */
+export function markedAnswer({ expected, teacherAnswer }: RightAnswer): number | null {
+  const answer = teacherAnswer ?? expected;
+  return answer === undefined || answer === UNMARKED ? null : answer;
+}
+
+/** Whether the teacher has yet to say which answer is right. */
+export function isUnanswered(answers: Answers): boolean {
+  return answers.goal === undefined && markedAnswer(answers) === null;
+}
+
+/** A goal has no answer to forget. */
+export function withoutRightAnswer(answers: Answers): Answers {
+  return answers.goal === undefined ? { ...answers, expected: UNMARKED, teacherAnswer: undefined } : answers;
 }
 
 export function addChoice(lesson: Lesson): void {
@@ -54,7 +90,9 @@ export function addChoice(lesson: Lesson): void {
 export function removeChoice(lesson: Lesson, index: number): void {
   lesson.choices?.splice(index, 1);
   lesson.words.choices.splice(index, 1);
-  lesson.expected = expectedAfterRemoval(lesson.expected, index);
+  const right = expectedAfterRemoval(lesson.teacherAnswer ?? lesson.expected, index);
+  const isStated = lesson.teacherAnswer !== undefined && right !== UNMARKED;
+  setRightAnswer(lesson, isStated ? { teacherAnswer: right } : { expected: right });
 }
 
 export function setClosingAnswer(lesson: Lesson, expected: number): void {
@@ -68,10 +106,10 @@ export function removeClosingAnswer(lesson: Lesson, index: number): void {
 
 /** The lesson with the first answer standing in for an unmarked one, so that bots can still play it. */
 export function withAnswersMarked(lesson: Lesson): Lesson {
-  const { choices, expected, apply } = lesson;
+  const { number, apply } = lesson;
   return {
     ...lesson,
-    ...(choices !== undefined && expected === UNMARKED ? { expected: 0 } : {}),
+    ...(isUnanswered(lesson) ? { expected: undefined, teacherAnswer: number?.min ?? 0 } : {}),
     ...(apply?.expected === UNMARKED ? { apply: { ...apply, expected: 0 } } : {}),
   };
 }

@@ -32,7 +32,7 @@ type Edit = {
 };
 
 /** An edit of one of these can remove slides or rewrite labels, so it is what the teacher did. */
-const CAUSES = ['script', 'runs', 'choices', 'number', 'goal'] as const;
+const CAUSES = ['script', 'runs', 'choices', 'number', 'goal', 'teacherAnswer'] as const;
 
 /** Null if the two states are the same. */
 export function locateEdit(edit: Edit): EditLocation | null {
@@ -97,7 +97,7 @@ function inField(place: string, { shown: lesson, played }: Edit): EditLocation |
 
 function inForms(place: string, lesson: Lesson): EditLocation {
   const language = /^translations\.([^.]+)/.exec(place)?.[1];
-  const formPlace = place === 'expected' && lesson.choices !== undefined ? 'choices' : place;
+  const formPlace = place === 'expected' ? 'teacherAnswer' : place;
   const { where, slide } = locatePlace(
     language === undefined ? formPlace : `translations.${language}`,
     lesson,

@@ -8,7 +8,6 @@ import type { Excerpt, Recap, SlideSpec, SlideWords } from '#shared/teaching/sli
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import type { CreatableKind } from '#shared/teaching/slides/kind.ts';
 import { createSlide, slideKind } from '#shared/teaching/slides/kinds.ts';
-import type { ScriptStep } from '#shared/simulate/script.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { systemOf } from '#client/src/features/lesson-from-run/system-of.ts';
 import { UNMARKED, withAnswersMarked } from './answers.ts';
@@ -92,22 +91,6 @@ export function setGroup({ script }: Lesson, node: string, group: string | undef
 export function endAfterSteps({ steps }: Lesson['script'], until: number): number {
   const last = Math.max(0, ...steps.map(({ at }) => at));
   return last > until ? last + TIME_TO_FINISH : until;
-}
-
-export function replaceStep(lesson: Lesson, index: number, step: ScriptStep): SideEffect {
-  const { script } = lesson;
-  const old = script.steps[index];
-  script.steps[index] = step;
-  if (old === undefined || !('key' in old) || script.steps.some((one) => 'key' in one && one.key === old.key))
-    return null;
-  // A picture of a key that no request names any more would be empty.
-  const emptied = [
-    lesson.view,
-    ...[lesson.apply, closingRun(lesson), lesson.summary].map((pictured) => pictured?.view),
-    ...(lesson.slides ?? []).map((slide) => ('view' in slide ? slide.view : pictureOf(slide)?.view)),
-  ].flatMap((view) => (view?.keys?.includes(old.key) === true ? [view] : []));
-  for (const view of emptied) view.keys = undefined;
-  return emptied.length === 0 ? null : t('allKeysShown', { key: old.key });
 }
 
 /** The texts of a slide, created if it has none yet. */

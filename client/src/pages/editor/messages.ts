@@ -10,15 +10,6 @@ export const t = defineMessages({
   'check.reread': '{count, plural, one {Go to the slide to reread} other {Go through the # slides}}',
   'check.show': 'Show me',
   'check.removeStep': 'Remove this step from that run',
-  'check.accept': 'Make {answer} the right answer',
-  'choice.offer': 'Check choice {number}…',
-  'choice.title': 'Is choice {number} the right answer?',
-  'choice.words': 'Choice {number} says: “{words}”',
-  'choice.rule': 'Its rule tests only that {rule}.',
-  'choice.caveat':
-    'Bots test the rules, and cannot read the words. This rule holds now, but the words can still be false. Compare the words of every choice with what happens in the run.',
-  'choice.edit': 'Edit the choices',
-  'choice.accept': 'Make it the right answer',
   'outcomes.offer': 'Remove {count} untrue outcomes…',
   'outcomes.title': 'Remove these outcomes?',
   'outcomes.text':

@@ -44,6 +44,7 @@ const FIELD_ANCHORS = [
   'words.apply',
   'choices',
   'number',
+  'teacherAnswer',
   'goal',
   'script.until',
   'script',
@@ -62,13 +63,13 @@ const SLIDES_OF_FIELDS: readonly (readonly [place: RegExp, slide: string])[] = [
 
 /** A mistake that bots cannot find. A server accepts look-alike texts, so that existing lesson files keep working. */
 export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
-  const { choices, expected, apply, words, script } = lesson;
+  const { apply, words, script } = lesson;
   const questions = [
-    { anchor: 'choices', texts: words.choices, right: choices === undefined ? undefined : expected },
-    { anchor: 'words.apply', texts: words.apply?.choices ?? [], right: apply?.expected },
+    { anchor: 'choices', texts: words.choices, isUnmarked: false },
+    { anchor: 'words.apply', texts: words.apply?.choices ?? [], isUnmarked: apply?.expected === UNMARKED },
   ] as const;
-  for (const { anchor, texts, right } of questions) {
-    const text = right === UNMARKED ? t('unmarked') : describeDuplicate(texts);
+  for (const { anchor, texts, isUnmarked } of questions) {
+    const text = isUnmarked ? t('unmarked') : describeDuplicate(texts);
     if (text === null) continue;
     return {
       place: anchor,
@@ -86,6 +87,18 @@ export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
     text: t(`lookalike.${differsIn}`, { key, earlier: earlier.key, step: earlier.step + 1 }),
   };
   return locateProblem({ problem, played: null }, lesson);
+}
+
+/** The problem of a draft whose experiment has changed, or whose right choice was removed. */
+export function missingAnswer(): LocatedProblem {
+  const place = 'teacherAnswer';
+  return {
+    place,
+    anchor: place,
+    slide: null,
+    where: placeText('unnumbered.question'),
+    text: t('unanswered'),
+  };
 }
 
 function describeDuplicate(texts: readonly string[]): string | null {

@@ -3,26 +3,33 @@ import { assert } from '#shared/base/assert.ts';
 import { canonical } from '#shared/base/json.ts';
 import { lookUp } from '#shared/base/table.ts';
 import type { Scene } from '#shared/scene/model.ts';
+import type { ScriptStep } from '#shared/simulate/script.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { slideId } from '#shared/teaching/slide-spec.ts';
 import { BotPlayer } from '#client/src/features/lesson-picker/bot-player.svelte.ts';
-import type { DryRunResult } from '#client/src/features/lesson-picker/dry-run.ts';
-import { UNMARKED, withAnswersMarked } from './answers.ts';
+import type { DryRunResult, PlayedSlide } from '#client/src/features/lesson-picker/dry-run.ts';
+import type { Fact } from '#client/src/features/slide-facts/fact.ts';
+import { isUnanswered, markedAnswer, UNMARKED, withAnswersMarked } from './answers.ts';
 import type { Draft } from './drafts/draft.svelte.ts';
 import { locateEdit, type DraftState } from './edit-location.ts';
 import { endAfterSteps, outcomeRule, setOutcomeRule } from './edits.ts';
 import type { TextRange } from './fields/text-range.ts';
 import { ownLanguage } from './languages.ts';
-import { findAuthoringProblem, locateProblem, type LocatedProblem } from './problems.ts';
+import { findAuthoringProblem, locateProblem, missingAnswer, type LocatedProblem } from './problems.ts';
 import { EarlierWords } from './slides/earlier-words.svelte.ts';
 import { describeChanges } from './slides/fact-changes.ts';
 import { listSlides, type DraftSlide } from './slides/outline.ts';
 import { findSuspects, suspectsOf, type Suspects } from './slides/suspects.ts';
 import type { WordField } from './slides/word-field.ts';
+import { StepEditor } from './step-edits/step-editor.ts';
 import { t } from './text/edits/messages.ts';
 
-/** What the teacher should look at in one field of a marked slide. */
-type Suspicion = { readonly highlights: readonly TextRange[]; readonly isShaded: boolean };
+/** A slide whose facts name the same right answer as `record`, in place of the one that bots played it with. */
+function withAnswerOf(slide: PlayedSlide, record: readonly Fact[] = []): PlayedSlide {
+  if (slide.section === 'apply') return slide;
+  const isAnswer = ({ kind }: Fact): boolean => kind === 'answer';
+  return { ...slide, facts: [...slide.facts.filter((fact) => !isAnswer(fact)), ...record.filter(isAnswer)] };
+}
 
 /** A draft, and what the bots say about it. While they play, the previous findings stay in view. */
 export class EditorSession {
@@ -31,7 +38,25 @@ export class EditorSession {
   readonly earlierWords = new EarlierWords();
   view: 'slides' | 'experiment' | 'translate' = $state('slides');
   /** The latest run that bots could play. It stays while the draft has a mistake that stops them. */
-  played: DryRunResult | null = $state.raw(null);
+  #run: DryRunResult | null = $state.raw(null);
+  /** The right answer as the editor shows it. Null until the teacher has marked one that no rule disputes. */
+  readonly answer: number | null = $derived.by(() => {
+    const [marked, found] = [markedAnswer(this.lesson), this.#run?.answer];
+    if (this.lesson.teacherAnswer !== undefined || isUnanswered(this.lesson) || found === undefined)
+      return marked;
+    const isDisputed =
+      marked !== null && found !== null && Math.abs(found - marked) > (this.lesson.number?.within ?? 0);
+    return isDisputed ? null : found;
+  });
+  /** That run, with no other right answer than `answer`. */
+  readonly played: DryRunResult | null = $derived.by(() => {
+    const run = this.#run;
+    if (run === null || run.answer === this.answer) return run;
+    const slides = run.slides.map((slide) =>
+      withAnswerOf(slide, lookUp(this.draft.checked, slideId(slide.spec))),
+    );
+    return { ...run, answer: this.answer, evidence: [], slides };
+  });
   /** Bots have finished with the draft as it was opened. */
   hasPlayed = $state(false);
   /** The translation that was last opened. Undo may have removed it since. */
@@ -40,7 +65,12 @@ export class EditorSession {
   readonly playableJson: string = $derived.by(() => JSON.stringify(withAnswersMarked(this.lesson)));
   readonly problem: LocatedProblem | null = $derived.by(() => {
     const { result } = this.bots;
-    return findAuthoringProblem(this.lesson) ?? (result === null ? null : locateProblem(result, this.lesson));
+    const found = result === null ? null : locateProblem(result, this.lesson);
+    // The teacher needs to see the run before saying which answer is right.
+    const isAnswerNext = isUnanswered(this.lesson) && !this.isUnplayable;
+    // A server accepts a number that its rule disputes, and would mark students by the rule.
+    const isNumberDisputed = found === null && this.lesson.number !== undefined && this.answer === null;
+    return findAuthoringProblem(this.lesson) ?? (isAnswerNext || isNumberDisputed ? missingAnswer() : found);
   });
 
   readonly slides: readonly DraftSlide[] = $derived.by(() => listSlides(this.lesson, this.played));
@@ -70,9 +100,12 @@ export class EditorSession {
   #revealed: { readonly place: string; readonly json: string } | null = $state.raw(null);
   /** The end of the run before and after `fitRunToSteps` last moved it. */
   #extension: { readonly from: number; readonly to: number } | null = null;
+  readonly #steps = new StepEditor();
+  readonly #wasOpenedUnanswered: boolean;
 
   constructor(draft: Draft) {
     this.draft = draft;
+    this.#wasOpenedUnanswered = isUnanswered(draft.lesson);
   }
 
   get lesson(): Lesson {
@@ -147,15 +180,12 @@ export class EditorSession {
     return edit.place;
   }
 
-  /** A field is shaded for its suspect words, or until it is rewritten if the slide ends differently. */
-  suspicionOf(slide: DraftSlide, field: WordField): Suspicion {
+  /** Where a field of a marked slide still has the old numbers and names. */
+  highlightsOf(slide: DraftSlide, field: WordField): readonly TextRange[] {
     const [text, earlier] = [field.value, this.earlierWords.textOf(slide.id, field)];
-    if (text === undefined || earlier === undefined) return { highlights: [], isShaded: false };
-    const { words = [], setupWords = [], isEveryText = false } = this.#suspects.get(slide.id) ?? {};
-    const tellsOfRun = field.isTimeless !== true;
-    const highlights = findSuspects(text, earlier, tellsOfRun ? words : setupWords);
-    const tellsOfOldResult = (isEveryText || this.isUntrue(slide)) && tellsOfRun && text === earlier;
-    return { highlights, isShaded: tellsOfOldResult || highlights.length > 0 };
+    if (text === undefined || earlier === undefined) return [];
+    const { words = [], setupWords = [] } = this.#suspects.get(slide.id) ?? {};
+    return findSuspects(text, earlier, field.isTimeless === true ? setupWords : words);
   }
 
   /** Whether a slide's words were written for another system. */
@@ -169,13 +199,16 @@ export class EditorSession {
     if (result === null) return;
     // A run of an earlier version must not become the record of a slide that was added since.
     const isCurrent = !this.hasPlayed || !this.isPlaying;
+    const hasStandIn = this.hasPlayed ? isUnanswered(this.lesson) : this.#wasOpenedUnanswered;
     this.hasPlayed = true;
     if (result.played === null) return;
-    this.played = result.played;
+    this.#run = result.played;
     this.earlierWords.update(this.lesson, result.played.slides);
-    // Until a right answer is marked, bots play the closing question with a stand-in.
+    // Until a question's right answer is marked, bots play it with a stand-in.
     const isClosingOpen = this.lesson.apply?.expected === UNMARKED;
-    const settled = result.played.slides.filter(({ section }) => !(isClosingOpen && section === 'apply'));
+    const settled = result.played.slides
+      .filter(({ section }) => !(isClosingOpen && section === 'apply'))
+      .map((slide) => (hasStandIn ? withAnswerOf(slide) : slide));
     if (isCurrent)
       this.draft.adoptFacts(Object.fromEntries(settled.map(({ spec, facts }) => [slideId(spec), facts])));
   }
@@ -217,6 +250,13 @@ export class EditorSession {
   openTranslation(language: string): void {
     this.view = 'translate';
     this.openedLanguage = language;
+  }
+
+  /** Replaces the step at `index`, adds one after the last, or removes one if `step` is undefined. */
+  editStep(index: number, step: ScriptStep | undefined): void {
+    // What an earlier keystroke in the same step had reported may no longer hold.
+    this.draft.sideEffect = null;
+    this.draft.report(this.#steps.edit(this.lesson, index, step));
   }
 
   /** Extends the run to a step after its end, and takes that back when the step's time is corrected. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Fact } from '#client/src/features/slide-facts/fact.ts';
+import { Fact, groupMentions, mentionsOf } from '#client/src/features/slide-facts/fact.ts';
 import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
 
 /**
@@ -8,7 +8,22 @@ import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
  */
 export type CheckedFacts = Readonly<Record<string, readonly Fact[]>>;
 
-const Stored = v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.array(Fact)));
+const Groups = v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.array(v.string())));
+const StoredFact = v.pipe(
+  Fact,
+  v.transform((fact): Fact => ({ ...fact, mentions: fact.mentions ?? mentionsInValue(fact) })),
+);
+const Stored = v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.array(StoredFact)));
+
+/** Release 1.1.0 stored no mentions. Those of the cluster and its settings follow from the recorded values. */
+function mentionsInValue({ kind, id = '', value, text = value }: Fact): Fact['mentions'] {
+  if (kind === 'setting') return { [id]: value };
+  if (kind === 'nodes') return { count: value };
+  if (kind === 'time') return { seconds: String(Number(value) / 1000) };
+  if (kind === 'state') return { [value]: id };
+  if (kind === 'system' || kind === 'lessonSystem') return mentionsOf([value, text]);
+  return kind === 'groups' ? groupMentions(v.parse(v.fallback(Groups, {}), value)) : undefined;
+}
 
 /** The records that the browser would not store. Like such a draft, they last as long as the page. */
 const unstored = new Map<string, CheckedFacts>();

@@ -1,9 +1,18 @@
-import { clone } from '#shared/base/json.ts';
+import { canonical, clone } from '#shared/base/json.ts';
 import { lookUp } from '#shared/base/table.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { storedJson } from '#client/src/features/browser-data/stored-drafts.ts';
 import type { Fact } from '#client/src/features/slide-facts/fact.ts';
-import { answersOf, defaultAnswers, questionKindOf, setAnswers, type QuestionKind } from '../answers.ts';
+import {
+  answersOf,
+  defaultAnswers,
+  isUnanswered,
+  questionKindOf,
+  setAnswers,
+  setRightAnswer,
+  withoutRightAnswer,
+  type QuestionKind,
+} from '../answers.ts';
 import { compareFacts } from '../slides/fact-differences.ts';
 import { writtenSlideIds } from '../slides/outline.ts';
 import { loadChecked, saveChecked, type CheckedFacts } from './checked-facts.ts';
@@ -15,6 +24,7 @@ import {
   saveDraft,
   type StorageFailure,
 } from './draft-store.ts';
+import { isSameExperiment } from './experiment.ts';
 import { fileCopies } from './file-copy.svelte.ts';
 import { loadShelved, saveShelved, type ShelvedAnswers } from './shelved-answers.ts';
 
@@ -24,10 +34,6 @@ const OTHER_TAB = {};
 
 /** What Undo goes back to. */
 type Version = { readonly json: string; readonly checked: CheckedFacts };
-
-function hasMentions(facts: readonly Fact[]): boolean {
-  return facts.some(({ mentions }) => mentions !== undefined);
-}
 
 /** A lesson that is being edited: it has the shape of a lesson, and may break any other rule. */
 export class Draft {
@@ -47,6 +53,8 @@ export class Draft {
   #pendingSideEffect: string | null = null;
   #shelved: ShelvedAnswers;
   #committed: Version;
+  /** The lesson as it was before a change to its experiment last cleared its right answer. */
+  #lastAnswered: Lesson | null = null;
   /** What this tab last read from or wrote to the browser's storage. */
   #stored: string | null;
   #storedChecked: CheckedFacts | null;
@@ -92,14 +100,14 @@ export class Draft {
 
   /**
    * Takes the words of a slide that has no record yet to be right for these facts. That is no edit. A record of the same
-   * facts is renewed, because one from an earlier release lacks their mentions.
+   * facts is renewed, because one from an earlier release says less about them.
    */
   adoptFacts(facts: CheckedFacts): void {
     const written = writtenSlideIds(this.lesson);
     const fresh = Object.entries(facts).filter(([id, current]) => {
       const record = lookUp(this.#checked, id);
       if (record === undefined) return written.includes(id);
-      return hasMentions(current) && !hasMentions(record) && compareFacts(record, current) === null;
+      return compareFacts(record, current) === null && canonical(record) !== canonical(current);
     });
     if (fresh.length === 0) return;
     this.#checked = { ...this.#checked, ...Object.fromEntries(fresh) };
@@ -122,6 +130,7 @@ export class Draft {
   /** Stores the changes since the last call. Successive changes in one `field` are undone together. */
   commit(field: object | null): void {
     if (this.json === this.#committed.json && this.#checked === this.#committed.checked) return;
+    this.#clearOutdatedAnswer();
     if (field === null || field !== this.#lastField) this.#pushHistory();
     this.sideEffect = this.#pendingSideEffect ?? this.sideEffect;
     this.#pendingSideEffect = null;
@@ -169,6 +178,28 @@ export class Draft {
     this.#show({ json: stored, checked });
     this.#lastField = OTHER_TAB;
     this.#shelved = loadShelved(this.id);
+  }
+
+  /**
+   * Nobody but the teacher can tell which answer fits another experiment. The earlier answer comes back only with its
+   * own experiment and question, as when a typing mistake is corrected.
+   */
+  #clearOutdatedAnswer(): void {
+    const [before, after] = [JSON.parse(this.#committed.json) as Lesson, JSON.parse(this.json) as Lesson];
+    if (isSameExperiment(before, after)) return;
+    const shelved = Object.entries(this.#shelved).map(
+      ([kind, answers]) => [kind, withoutRightAnswer(answers)] as const,
+    );
+    this.#shelved = Object.fromEntries(shelved);
+    saveShelved(this.id, this.#shelved);
+
+    const questionIn = (lesson: Lesson): string =>
+      canonical([lesson.words.question, withoutRightAnswer(answersOf(lesson))]);
+    const earlier = this.#lastAnswered;
+    const isBack =
+      earlier !== null && isSameExperiment(earlier, after) && questionIn(earlier) === questionIn(after);
+    if (!isUnanswered(before)) this.#lastAnswered = before;
+    setRightAnswer(this.lesson, isBack ? earlier : withoutRightAnswer(after));
   }
 
   #pushHistory(): void {

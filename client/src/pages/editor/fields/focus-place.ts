@@ -5,7 +5,9 @@ export function focusPlace(place: string): void {
     marked.find(({ dataset }) => dataset['place'] === place) ?? document.querySelector('[data-problem]');
   if (part === null) return;
   bringIntoView(part);
-  part.querySelector<HTMLElement>('input, select, textarea, summary')?.focus({ preventScroll: true });
+  const control =
+    part.querySelector<HTMLElement>('input, select, textarea, summary') ?? part.querySelector('button');
+  control?.focus({ preventScroll: true });
 }
 
 /** Scrolls to the innermost part of the forms that has a place, and outlines it. The focus stays, so that keys still undo. */

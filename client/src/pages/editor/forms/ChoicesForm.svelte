@@ -1,8 +1,7 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { CHOICES_MAX } from '#shared/teaching/questions/question.ts';
   import Button from '#client/src/ui/Button.svelte';
-  import { addChoice, removeChoice } from '../answers.ts';
+  import { addChoice, removeChoice, setRightAnswer } from '../answers.ts';
   import Item from '../fields/Item.svelte';
   import Place from '../fields/Place.svelte';
   import RemoveButton from '../fields/RemoveButton.svelte';
@@ -18,12 +17,10 @@
   const session = getSession();
   const { lesson } = $derived(session);
   const choices = $derived(lesson.choices ?? []);
-  const initialTexts = untrack(() => [...lesson.words.choices]);
 
-  /** A rule is worth reading when the bots object to it, or when the text that it must agree with is new. */
+  /** A rule is worth reading when the bots object to it. */
   function isRuleNeeded(index: number): boolean {
-    const isQuestioned = ['choices', `choices[${index}]`].includes(session.problem?.anchor ?? '');
-    return isQuestioned || !initialTexts.includes(lesson.words.choices[index] ?? '');
+    return ['choices', `choices[${index}]`].includes(session.problem?.anchor ?? '');
   }
 </script>
 
@@ -40,8 +37,8 @@
         <RightAnswer
           group="expected"
           {label}
-          checked={lesson.expected === i}
-          onchange={() => (lesson.expected = i)}
+          checked={session.answer === i}
+          onchange={() => setRightAnswer(lesson, { teacherAnswer: i })}
         />
         <RemoveButton
           label={t('removeChoice', { number: choiceNumber(i) })}

@@ -36,6 +36,9 @@
       position: sticky;
       top: var(--space-4);
       order: 1;
+      /* The answers must stay within reach above the status bar, however many there are. */
+      max-height: calc(100dvh - 9rem);
+      overflow-y: auto;
     }
   }
 </style>

@@ -1,68 +1,55 @@
 <script lang="ts">
+  import { valueText } from '#shared/describe/values.ts';
+  import type { StoredValue } from '#shared/sim/operation.ts';
+  import { storyName } from '#shared/teaching/slide-text.ts';
   import Picture from '#client/src/features/slides/Picture.svelte';
-  import OutcomeMark from '#client/src/ui/OutcomeMark.svelte';
   import Section from '../fields/Section.svelte';
-  import { choiceNumber } from '../problems.ts';
   import { getSession } from '../session.svelte.ts';
+  import AnswerPicker from './AnswerPicker.svelte';
   import { t } from './messages.ts';
 
-  /** What came of the draft when bots played it. */
+  /** What came of the draft when bots played it, and what the teacher makes of that. */
+
+  /** A longer list of final values, such as every seat of a box office, would push the answers out of view. */
+  const KEYS_MAX = 3;
+
   const session = getSession();
-  const { lesson } = $derived(session);
+  const { lesson, resultScene: scene } = $derived(session);
   const played = $derived(session.isUnplayable ? null : session.played);
-  const answer = $derived(played?.answer ?? null);
-  const scene = $derived(session.resultScene);
+  const held = $derived(Object.entries(played?.held ?? {}).filter(([, values]) => values.length > 0));
+
+  function describeHeld(key: string, values: readonly unknown[]): string {
+    const texts = values.map((value) => valueText(value as StoredValue));
+    return t('findings.held', {
+      key: storyName(lesson, key),
+      values: texts.join(' | '),
+      count: texts.length,
+    });
+  }
 </script>
 
 <Section title={t('findings.title')}>
   {#if played === null}
     <p class="text-s text-soft">{t(session.isPlaying ? 'findings.playing' : 'findings.unplayable')}</p>
   {:else}
-    {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
-    {#if lesson.goal !== undefined}
-      <p class="text-s break-anywhere">
-        <b>{answer === null ? t('findings.goalMissed') : t('findings.goalReached')}</b>
-      </p>
-    {:else if lesson.number !== undefined}
-      {#if answer !== null}<p class="text-s break-anywhere">
-          <b>{t('findings.number', { answer, unit: lesson.words.unit ?? '' })}</b>
-        </p>{/if}
-    {:else}
-      <ul>
-        {#each played.choices as is, i (i)}
-          <li class={['v-stack', { right: is === true }]}>
-            {#if is === true}<OutcomeMark outcome="ok" size={18} />{:else}<span></span>{/if}
-            <p class="text-s break-anywhere">
-              <b>{choiceNumber(i)}</b>
-              {lesson.words.choices[i]}:
-              <i>{is === null ? t('findings.untested') : is ? t('findings.holds') : t('findings.isFalse')}</i>
-            </p>
-          </li>
-        {/each}
-      </ul>
-    {/if}
+    <div class="v-stack contained gap-1 text-s break-anywhere">
+      {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
+      {#if held.length <= KEYS_MAX}
+        {#each held as [key, values] (key)}<p>{describeHeld(key, values)}</p>{/each}
+      {/if}
+    </div>
+  {/if}
+  {#if lesson.goal === undefined}
+    <AnswerPicker measured={played?.measured ?? null} />
+  {:else if played !== null}
+    <p class="text-s text-strong">
+      {t(played.answer === null ? 'findings.goalMissed' : 'findings.goalReached')}
+    </p>
   {/if}
 </Section>
 
 <style>
   .picture {
-    height: 14rem;
-  }
-  li {
-    grid-template-columns: 18px minmax(0, 1fr);
-    align-items: center;
-    padding: 2px var(--space-2);
-    border-radius: var(--radius-s);
-  }
-  i {
-    color: var(--ink-soft);
-    font-style: normal;
-  }
-  .right {
-    background: var(--ok-tint);
-  }
-  .right i {
-    color: var(--ok);
-    font-weight: 700;
+    height: 13rem;
   }
 </style>

@@ -72,12 +72,6 @@
       <NumberInput label={t('min')} width={8} value={number.min} onchange={(min) => (number.min = min)} />
       <NumberInput label={t('max')} width={8} value={number.max} onchange={(max) => (number.max = max)} />
       <NumberInput
-        label={t('expected')}
-        width={8}
-        value={lesson.expected}
-        onchange={(right) => (lesson.expected = right)}
-      />
-      <NumberInput
         label={t('within')}
         width={9}
         value={number.within}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Segmented from '#client/src/ui/Segmented.svelte';
-  import { questionKindOf } from '../answers.ts';
+  import { isUnanswered, markedAnswer, questionKindOf, setRightAnswer } from '../answers.ts';
   import Place from '../fields/Place.svelte';
   import Section from '../fields/Section.svelte';
   import WordsInput from '../fields/WordsInput.svelte';
@@ -16,6 +16,12 @@
     value,
     label: t(`kinds.${value}`),
   }));
+
+  /** Either way, the answer that is marked stays the same. */
+  function useRules(isUsed: boolean): void {
+    const answer = markedAnswer(lesson) ?? undefined;
+    setRightAnswer(lesson, isUsed ? { expected: answer } : { teacherAnswer: answer });
+  }
 </script>
 
 <Section title={t('question')}>
@@ -34,5 +40,11 @@
     >
   {:else}
     <ChoicesForm />
+  {/if}
+  {#if lesson.goal === undefined && !isUnanswered(lesson)}
+    <label class="h-stack text-s">
+      <input type="checkbox" bind:checked={() => lesson.teacherAnswer === undefined, useRules} />
+      {t(lesson.number === undefined ? 'useRules' : 'useMeasure')}
+    </label>
   {/if}
 </Section>

@@ -4,7 +4,7 @@
   import type { ScriptStep } from '#shared/simulate/script.ts';
   import { answerText } from '#client/src/text/operations.ts';
   import OutcomeMark from '#client/src/ui/OutcomeMark.svelte';
-  import { nodesOf, replaceStep } from '../edits.ts';
+  import { nodesOf } from '../edits.ts';
   import Item from '../fields/Item.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Preserved from '../fields/Preserved.svelte';
@@ -40,8 +40,7 @@
     ...(step.do === 'isolate' ? [[LEADER, t('leader')] as const] : []),
   ]);
   const operation = $derived(session.played?.requests.get(index));
-  const onchange = (changed: ScriptStep): void =>
-    session.draft.report(replaceStep(session.lesson, index, changed));
+  const onchange = (changed: ScriptStep): void => session.editStep(index, changed);
 </script>
 
 <Item at="script.steps[{index}]" {label}>
@@ -91,7 +90,7 @@
     </div>
     <RemoveButton
       label={t('removeStep', { number: index + 1 })}
-      onclick={() => script.steps.splice(index, 1)}
+      onclick={() => session.editStep(index, undefined)}
     />
   </div>
 </Item>

@@ -21,7 +21,7 @@
 
   function add(): void {
     const at = Math.max(0, ...script.steps.map((step) => step.at)) + GAP;
-    script.steps.push(stepOfKind('read', at, script));
+    session.editStep(script.steps.length, stepOfKind('read', at, script));
     session.fitRunToSteps();
   }
 </script>

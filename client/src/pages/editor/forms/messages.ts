@@ -10,6 +10,8 @@ export const t = defineMessages({
   removeChoice: 'Remove choice {number}',
   removeStep: 'Remove step {number}',
   removeRun: 'Remove comparison run “{name}”',
+  useRules: 'Have bots check the right answer against the choices’ rules',
+  useMeasure: 'Mark students by the number that bots measure',
   trueIf: 'True if',
   reachedIf: 'Reached if',
   min: 'Smallest answer',
@@ -89,10 +91,17 @@ export const t = defineMessages({
   'findings.title': 'When bots play it',
   'findings.playing': 'Bots are playing…',
   'findings.unplayable': 'Bots cannot play the lesson until the problem below is solved.',
-  'findings.holds': 'its rule holds',
-  'findings.isFalse': 'its rule does not hold',
-  'findings.untested': 'not tested: the run has no such request',
-  'findings.number': 'The answer comes out as {answer} {unit}',
+  'findings.held':
+    '{count, plural, one {At the end, {key} is {values}.} other {At the end, the copies of {key} differ: {values}.}}',
+  'findings.ask': 'Which answer is right?',
+  'findings.stated':
+    'Students are marked by your answer. If you change the experiment, you will be asked again.',
+  'findings.checked':
+    'Bots check this answer against the question’s rules. If you change the experiment, you will be asked for it.',
+  'findings.unanswered': 'Bots cannot read your question, so only you can tell.',
+  'findings.measured':
+    'The question’s rule measures {measure} in this run. Check that it measures what your question asks.',
+  'findings.useMeasured': '{answer} is right',
   'findings.goalReached': 'The steps reach the goal.',
   'findings.goalMissed': 'The steps do not reach the goal. Check that students can.',
 });

@@ -9,6 +9,7 @@
   import type { LocatedProblem } from '../problems.ts';
   import { getSession } from '../session.svelte.ts';
   import { t as editText } from '../text/edits/messages.ts';
+  import AnnouncedSteps from './AnnouncedSteps.svelte';
   import ExcerptTimes from './ExcerptTimes.svelte';
   import { t } from './messages.ts';
   import { partsOf, type DraftSlide } from './outline.ts';
@@ -25,7 +26,7 @@
   );
   const isTimedQuestion = $derived(spec.kind === 'question' && lesson.slides === undefined);
   const hasSettings = $derived(
-    parts.length > 0 || problem !== null || isTimedQuestion || spec.kind === 'summary',
+    parts.length > 0 || problem !== null || spec.kind === 'question' || spec.kind === 'summary',
   );
 
   function addOutcome(target: { when?: RunPredicate | undefined }): void {
@@ -80,6 +81,8 @@
             onchange={(at) => (lesson.asks = at)}
             onclear={() => (lesson.asks = undefined)}
           />
+        {:else if spec.kind === 'question'}
+          <AnnouncedSteps question={spec} announced={played?.announced ?? []} />
         {:else if spec.kind === 'summary'}
           <SummaryPicture />
         {/if}

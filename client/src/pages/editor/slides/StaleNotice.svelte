@@ -7,7 +7,6 @@
   import ChangeList from './ChangeList.svelte';
   import { t } from './messages.ts';
   import type { DraftSlide } from './outline.ts';
-  import UnchangedWords from './UnchangedWords.svelte';
   import type { WordField } from './word-field.ts';
 
   /** Says what has changed since a slide's words were checked. It stays while they are rewritten. */
@@ -17,36 +16,19 @@
   const changes = $derived(session.changes.get(slide.id) ?? []);
   const isUntrue = $derived(session.isUntrue(slide));
   const canConfirm = $derived(!isUntrue || slide.played?.automatic.rule != null);
-  const suspicions = $derived(fields.map((field) => session.suspicionOf(slide, field)));
-  const shaded = $derived(fields.filter((_, i) => suspicions[i]?.isShaded === true));
-  const advice = $derived.by(() => {
-    const words = suspicions.flatMap(({ highlights }) => highlights).length;
-    const isBeyondWords = suspicions.some(({ isShaded, highlights }) => isShaded && highlights.length === 0);
-    return isBeyondWords
-      ? t('stale.shaded', { count: shaded.length })
-      : t('stale.highlighted', { count: words });
-  });
+  const highlighted = $derived(fields.filter((field) => session.highlightsOf(slide, field).length > 0));
 
-  let isRereading = $state(false);
-  /** Fixed when the dialog opens, so that a field does not leave it at the first keystroke. */
-  let rereadPlaces = $state.raw<readonly string[]>([]);
   let wasConfirmed = $state(false);
   let confirmation = $state<HTMLElement>();
 
   /** The position in `fields` that the teacher was last taken to. */
   let visited = -1;
 
-  function goToNextShaded(): void {
-    const next = shaded.find((field) => fields.indexOf(field) > visited) ?? shaded[0];
+  function goToNextHighlighted(): void {
+    const next = highlighted.find((field) => fields.indexOf(field) > visited) ?? highlighted[0];
     if (next === undefined) return;
     visited = fields.indexOf(next);
     focusPlace(next.place);
-  }
-
-  function rereadOrConfirm(): void {
-    rereadPlaces = shaded.map(({ place }) => place);
-    if (rereadPlaces.length === 0) confirm();
-    else isRereading = true;
   }
 
   function confirm(): void {
@@ -63,7 +45,7 @@
     <div>
       <p class="text-strong text-info">
         {#if session.hasOtherSystem(slide)}{t('stale.otherSystem')}{/if}
-        {advice}
+        {t('stale.reread')}
       </p>
       <ChangeList {changes} />
       {#if isUntrue}
@@ -71,15 +53,15 @@
       {/if}
     </div>
     <Row>
-      {#if shaded.length > 0}
-        <Button size="s" onclick={goToNextShaded}>{t('stale.show', { count: shaded.length })}</Button>
+      {#if highlighted.length > 0}
+        <Button size="s" onclick={goToNextHighlighted}
+          >{t('stale.show', { count: highlighted.length })}</Button
+        >
       {/if}
-      {#if canConfirm}<Button size="s" tone="primary" onclick={rereadOrConfirm}>{t('stale.confirm')}</Button
-        >{/if}
+      {#if canConfirm}<Button size="s" tone="primary" onclick={confirm}>{t('stale.confirm')}</Button>{/if}
       {#if isUntrue}
         <Button size="s" onclick={() => removeOutcome(session.lesson, slide.id)}>{t('removeOutcome')}</Button>
       {/if}
-      <p class="caveat">{t('stale.caveat')}</p>
     </Row>
   </section>
 {:else if wasConfirmed}
@@ -91,17 +73,7 @@
   </div>
 {/if}
 
-<UnchangedWords
-  changes={isUntrue ? [t('stale.untrue'), ...changes] : changes}
-  fields={fields.filter(({ place }) => rereadPlaces.includes(place))}
-  bind:open={isRereading}
-  onconfirm={confirm}
-/>
-
 <style>
-  .caveat {
-    align-self: center;
-  }
   .h-wrap {
     justify-content: space-between;
     outline: none;

@@ -11,14 +11,11 @@
   const session = getSession();
   const { place, label, value, write, rows = 1, hint, placeholder } = $derived(field);
   const problem = $derived(session.problem?.place === place ? session.problem : null);
-  const { highlights, isShaded } = $derived(session.suspicionOf(session.selected, field));
+  const highlights = $derived(session.highlightsOf(session.selected, field));
 </script>
 
 <div
-  class={[
-    'v-stack contained gap-1',
-    { wrong: problem !== null, isShaded, isWhole: isShaded && highlights.length === 0 },
-  ]}
+  class={['v-stack contained gap-1', { wrong: problem !== null, hasHighlights: highlights.length > 0 }]}
   data-place={place}
 >
   <TextInput
@@ -42,12 +39,9 @@
   div {
     flex: 1 1 10rem;
   }
-  .isShaded :global(:is(input, textarea)) {
+  .hasHighlights :global(:is(input, textarea)) {
     border-color: var(--info);
     box-shadow: 0 0 0 1px var(--info);
-  }
-  .isWhole :global(:is(input, textarea)) {
-    background: var(--info-tint);
   }
   .wrong :global(:is(input, textarea)) {
     border-color: var(--fail);

@@ -16,11 +16,14 @@ export class EarlierWords {
     const texts: Record<string, string> = {};
     mapTexts(words, (text, place) => (texts[place] = text), 'words');
     for (const slide of slides) {
-      const [id, facts] = [
+      const [key, facts] = [
         slideId(slide.spec),
-        JSON.stringify(slide.facts.map((fact) => [fact.id, fact.value])),
+        // The right answer has no words to highlight, and is marked after the experiment has changed.
+        JSON.stringify(
+          slide.facts.flatMap(({ kind, id, value }) => (kind === 'answer' ? [] : [[id, value]])),
+        ),
       ];
-      if (this.#bySlide.get(id)?.facts !== facts) this.#bySlide.set(id, { facts, texts });
+      if (this.#bySlide.get(key)?.facts !== facts) this.#bySlide.set(key, { facts, texts });
     }
   }
 

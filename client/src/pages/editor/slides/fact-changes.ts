@@ -5,7 +5,12 @@ import { formatList } from '#shared/text/lists.ts';
 import type { Fact } from '#client/src/features/slide-facts/fact.ts';
 import { settingName } from '../setting-names.ts';
 import { t } from '../text/changes/messages.ts';
-import { compareFacts, type FactChange as Change } from './fact-differences.ts';
+import {
+  compareFacts,
+  stepsNoLongerDrawn,
+  type FactChange as Change,
+  type FactDifferences,
+} from './fact-differences.ts';
 
 /** Causes come first, and then what a teacher is most likely to have written about. */
 const ORDER: readonly Fact['kind'][] = [
@@ -53,7 +58,9 @@ export function describeChanges(
     ...byKind(ORDER.slice(0, results)),
     ...describePresence(lesson, 'removed', removed),
     ...describePresence(lesson, 'added', added),
+    ...describeUndrawn(lesson, differences, current),
     ...describeLeaders(lesson, checked, current),
+    ...added.flatMap(({ kind, text = '' }) => (kind === 'answer' ? t('added.answer', { answer: text }) : [])),
     ...byKind(ORDER.slice(results)),
   ];
   return sentences.length > 0 ? [...new Set(sentences)] : [t('same.picture')];
@@ -137,6 +144,27 @@ function describePresence(lesson: Lesson, how: 'added' | 'removed', facts: reado
     ...wholeRuns.map((run) => t(`${how}.run`, { run: runLabel(lesson, run) })),
     ...steps.map((step) => inRun(lesson, step, t(`${how}.step`, { subject: step.subject ?? '' }))),
   ];
+}
+
+/** The steps that a picture has lost although its slide has not, and the new ones that it leaves out. */
+function describeUndrawn(
+  lesson: Lesson,
+  { removed, added, changed }: FactDifferences,
+  current: readonly Fact[],
+): string[] {
+  const stepsAmong = (facts: readonly Fact[], picture: Fact): string[] =>
+    facts.flatMap(({ kind, run, subject = '' }) => (kind === 'step' && run === picture.run ? subject : []));
+  return current.flatMap((picture) => {
+    if (picture.drawn === undefined || added.includes(picture)) return [];
+    const [drawn, gone] = [Object.values(picture.drawn), stepsAmong(removed, picture)];
+    const lost = changed.filter(({ after }) => after === picture).flatMap(stepsNoLongerDrawn);
+    return [
+      ...lost.filter((subject) => !gone.includes(subject)).map((subject) => t('undrawn.old', { subject })),
+      ...stepsAmong(added, picture)
+        .filter((subject) => !drawn.includes(subject))
+        .map((subject) => t('undrawn.new', { subject })),
+    ].map((sentence) => inRun(lesson, picture, sentence));
+  });
 }
 
 function inRun(lesson: Lesson, { run = MAIN_RUN }: Fact, change: string): string {

@@ -15,9 +15,18 @@ export function compareFacts(checked: readonly Fact[], current: readonly Fact[])
   const added = current.filter((fact) => !before.has(identityOf(fact)));
   const changed = current.flatMap((fact): FactChange[] => {
     const old = before.get(identityOf(fact));
-    return old === undefined || old.value === fact.value ? [] : [{ before: old, after: fact }];
+    if (old === undefined) return [];
+    const change = { before: old, after: fact };
+    return old.value !== fact.value || stepsNoLongerDrawn(change).length > 0 ? [change] : [];
   });
   return removed.length + added.length + changed.length === 0 ? null : { removed, added, changed };
+}
+
+/** The subjects of the steps that have left a picture. */
+export function stepsNoLongerDrawn({ before, after }: FactChange): string[] {
+  return Object.entries(before.drawn ?? {}).flatMap(([id, subject]) =>
+    Object.hasOwn(after.drawn ?? {}, id) ? [] : subject,
+  );
 }
 
 function identityOf({ kind, run, id }: Fact): string {

@@ -35,13 +35,11 @@ export const t = defineMessages({
   earlierPicture: 'Bots cannot play the draft as it is, so this picture may be out of date.',
   tooLong: 'This slide has {words} words, and about {max} fit. Shorten or split it, or its text will shrink.',
 
-  'stale.highlighted':
-    '{count, plural, =0 {No word is highlighted, so reread all the texts of this slide.} one {Check the highlighted word.} other {Check the # highlighted words.}}',
-  'stale.shaded': '{count, plural, one {Reread the shaded text.} other {Reread the # shaded texts.}}',
-  'stale.otherSystem':
-    'The system has changed. Any claim about how it behaves can now be false, even without a highlight.',
-  'stale.show': '{count, plural, one {Go to the text} other {Go through the # texts}}',
-  'stale.caveat': 'Other words can be outdated too.',
+  'stale.reread':
+    'Reread every text of this slide, including its explanation and your notes. Only old numbers and names are highlighted.',
+  'stale.otherSystem': 'The system has changed. Any claim about how it behaves can now be false.',
+  'stale.show':
+    '{count, plural, one {Go to the text with highlights} other {Go through the # texts with highlights}}',
   'stale.more': '{count, plural, one {# more change} other {# more changes}}',
   'stale.untrue': 'Its outcome is not true of this run.',
   'stale.rewrite': 'Rewrite it and then press “I have checked this slide”, or remove it.',
@@ -50,10 +48,9 @@ export const t = defineMessages({
   'stale.checked': 'This slide is checked.',
   'stale.next': 'Next slide to reread',
   'stale.allChecked': 'No slide is left to reread.',
-  'unchanged.title': 'Are these words still true?',
-  'unchanged.text': 'You have not rewritten them since this changed:',
-  'unchanged.confirm': 'They are true now',
-  'unchanged.back': 'Back to the slide',
+  announced: 'Coming steps that the picture shows',
+  announcedAt: '{seconds} s: {steps}',
+  stepAt: '{action} at {node}',
 
   form: 'Words of this slide',
   'group.students': 'For students to read',

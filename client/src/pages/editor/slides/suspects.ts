@@ -1,9 +1,9 @@
 import { lookUp } from '#shared/base/table.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
-import { endingIn, type Fact } from '#client/src/features/slide-facts/fact.ts';
+import type { Fact } from '#client/src/features/slide-facts/fact.ts';
 import type { TextRange } from '../fields/text-range.ts';
 import { ownLanguage } from '../languages.ts';
-import { compareFacts, type FactChange } from './fact-differences.ts';
+import { compareFacts } from './fact-differences.ts';
 import { numberWordsFor } from './spelled-numbers.ts';
 
 /** What a slide's changed facts say about its texts. */
@@ -12,8 +12,6 @@ export type Suspects = {
   readonly words: readonly string[];
   /** Those of `words` that come from the cluster and the steps. Only these can outdate a name or a definition. */
   readonly setupWords: readonly string[];
-  /** The slide now ends differently, so a text can be wrong without any of these words. */
-  readonly isEveryText: boolean;
   /** A claim about a system's behaviour need not name the system, so no word gives it away. */
   readonly isOtherSystem: boolean;
 };
@@ -45,7 +43,6 @@ export function suspectsOf(lesson: Lesson, checked: readonly Fact[], current: re
       lesson,
       lostInSetup.flatMap(({ mentions }) => mentions),
     ),
-    isEveryText: changed.some((change) => isOtherResult(change) || isFromEarlierRelease(change)),
     isOtherSystem: changed.some(({ after: { kind } }) => kind === 'system' || kind === 'lessonSystem'),
   };
 }
@@ -66,16 +63,6 @@ function lostMentions({ mentions = {} }: Fact, successors: readonly Fact[]): str
   return Object.entries(mentions).flatMap(([role, word]) =>
     successors.some((fact) => lookUp(fact.mentions ?? {}, role) === word) ? [] : word,
   );
-}
-
-function isOtherResult({ before, after }: FactChange): boolean {
-  if (after.kind === 'outcome') return endingIn(before) !== endingIn(after);
-  return after.kind === 'answer' || after.kind === 'check';
-}
-
-/** Such a record does not say which words to look for. */
-function isFromEarlierRelease({ before, after }: FactChange): boolean {
-  return before.mentions === undefined && after.mentions !== undefined;
 }
 
 /**

@@ -14,7 +14,8 @@ export const t = defineMessages({
   'default.outcome': 'Every request succeeds.',
   endMoved: 'The run now ends at {to} s instead of {from} s.',
   settingsReset: 'These settings were removed with the previous system: {names}. Undo brings them back.',
-  allKeysShown: 'No step uses “{key}” any more, so its pictures now show every key.',
+  labelsRemoved:
+    'These labels no longer fit their requests, and were removed: {labels}. Undo brings them back.',
   labelsFollowed: 'The labels that repeated a setting now read {labels}.',
   ruleFitted: 'The outcome of slide {number} is now shown whenever its requests end as they do in this run.',
   closingRemoved:

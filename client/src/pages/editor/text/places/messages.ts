@@ -18,6 +18,7 @@ export const t = defineMessages({
   'field.words.apply': 'Closing question',
   'field.choices': 'Choices',
   'field.number': 'The number',
+  'field.teacherAnswer': 'The right answer',
   'field.goal': 'Goal',
   'field.script': 'Cluster',
   'field.script.until': 'The run ends at (s)',

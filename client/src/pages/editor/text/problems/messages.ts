@@ -17,6 +17,7 @@ export const t = defineMessages({
   'fields.min': 'smallest answer',
   'fields.max': 'largest answer',
   unmarked: 'no answer is marked as right. Mark one.',
+  unanswered: 'look at what happens in the run now, and say which answer is right.',
   sameText: 'answers {first} and {second} have the same text. Change one of them.',
   unsupported:
     '“{action}” is not available in {system} with this application. Choose another action, or remove the step.',
@@ -36,5 +37,5 @@ export const t = defineMessages({
   untrue:
     'its outcome is not true when bots play the lesson. Rewrite it and confirm the slide, or remove it.',
   wrongChoices:
-    '{count, plural, =0 {none of their rules holds. Change a rule or the steps so that exactly one does.} one {the rule of choice {right} holds, but choice {expected} is marked as the right answer.} other {the rules of choices {right} hold together, and only one may. Make them more specific.}}',
+    '{count, plural, =0 {none of their rules holds} one {the rule of choice {right} holds} other {the rules of choices {right} hold together}}, but choice {expected} is marked. Say which answer is right, or change the rules.',
 });

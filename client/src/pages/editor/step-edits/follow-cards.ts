@@ -1,0 +1,91 @@
+import { canonical } from '#shared/base/json.ts';
+import { lookUp } from '#shared/base/table.ts';
+import type { RequestStep, ScriptStep } from '#shared/simulate/script.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
+import type { SlideWords } from '#shared/teaching/slide-spec.ts';
+import { slideWords } from '../edits.ts';
+import { findSuspects } from '../slides/suspects.ts';
+import { isInPart, type Picture, type StepChange } from './pictures.ts';
+
+type Card = NonNullable<SlideWords['cards']>[string];
+
+/**
+ * A slide has one card for all the requests of a node. The card goes with its request to another slide or node, and is
+ * removed where it would also label a different request. `earlier` and `later`: the pictures before and after the edit.
+ * Returns the labels that were removed although their requests remain.
+ */
+export function followCards(
+  lesson: Lesson,
+  change: StepChange,
+  earlier: readonly Picture[],
+  later: readonly Picture[],
+): string[] {
+  const [before, after] = [requestOf(change.before), requestOf(change.after)];
+  const cardAt = ({ slide }: Picture, node: string): Card | undefined =>
+    lookUp(lookUp(lesson.words.slides ?? {}, slide)?.cards ?? {}, node);
+  const neighboursOf = (picture: Picture, { node }: RequestStep): RequestStep[] =>
+    change.others
+      .flatMap((step) => requestOf(step) ?? [])
+      .filter((step) => step.node === node && isInPart(picture, step));
+
+  const sources = labelling(earlier, before).flatMap((picture) => {
+    const card = before && cardAt(picture, before.node);
+    if (before === undefined || card === undefined) return [];
+    if (neighboursOf(picture, before).length === 0) setCard(lesson, picture, before.node, undefined);
+    return { picture, card };
+  });
+  if (after === undefined) return [];
+
+  return labelling(later, after).flatMap((picture) => {
+    const own = sources.find((source) => source.picture.slide === picture.slide);
+    const neighbours = neighboursOf(picture, after);
+    if (neighbours.length === 0) {
+      const isSceneOfRun = ({ kind, run }: Picture): boolean => kind === 'scene' && run === picture.run;
+      const { card } =
+        own ?? sources.find((source) => isSceneOfRun(source.picture) && isSceneOfRun(picture)) ?? {};
+      const followed = card && before && relabel(card, before, after);
+      setCard(lesson, picture, after.node, followed);
+      return card !== undefined && followed === undefined ? card.button : [];
+    }
+    const shared = cardAt(picture, after.node);
+    const wasShared = own !== undefined && before !== undefined && isSameRequest(before, after);
+    if (shared === undefined || wasShared || neighbours.every((step) => isSameRequest(step, after)))
+      return [];
+    setCard(lesson, picture, after.node, undefined);
+    return shared.button;
+  });
+}
+
+/** The pictures whose cards would label a request. In the class's own run, only scenes have cards. */
+function labelling(pictures: readonly Picture[], request: RequestStep | undefined): Picture[] {
+  return pictures.filter(
+    (picture) => (picture.kind === 'scene' || picture.run !== MAIN_RUN) && isInPart(picture, request),
+  );
+}
+
+function setCard(lesson: Lesson, { slide }: Picture, node: string, card: Card | undefined): void {
+  if (card === undefined) delete lookUp(lesson.words.slides ?? {}, slide)?.cards?.[node];
+  else slideWords(lesson, slide).cards = { ...slideWords(lesson, slide).cards, [node]: card };
+}
+
+/** A label that repeats its request's value or key gets the new one. No label fits another kind of request. */
+function relabel(card: Card, before: RequestStep, after: RequestStep): Card | undefined {
+  if (before.do !== after.do) return undefined;
+  let { button } = card;
+  for (const field of ['value', 'key'] as const) {
+    const [old, fresh] = [String(before[field] ?? ''), String(after[field] ?? '')];
+    if (old === fresh || old === '' || fresh === '') continue;
+    const [mention] = findSuspects(button, button, [old]);
+    if (mention !== undefined) button = button.slice(0, mention.start) + fresh + button.slice(mention.end);
+  }
+  return { ...card, button };
+}
+
+function requestOf(step: ScriptStep | undefined): RequestStep | undefined {
+  return step !== undefined && 'key' in step ? step : undefined;
+}
+
+function isSameRequest(one: RequestStep, other: RequestStep): boolean {
+  return canonical({ ...one, at: 0 }) === canonical({ ...other, at: 0 });
+}

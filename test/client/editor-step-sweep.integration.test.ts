@@ -1,0 +1,174 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { LISTED } from '#client/src/features/lesson-picker/catalogue.ts';
+import type { DryRunResult, PlayedSlide } from '#client/src/features/lesson-picker/dry-run.ts';
+import { setRightAnswer } from '#client/src/pages/editor/answers.ts';
+import { deleteDraft, listDrafts, loadDraft } from '#client/src/pages/editor/drafts/draft-store.ts';
+import { Draft } from '#client/src/pages/editor/drafts/draft.svelte.ts';
+import { draftFromBuiltIn } from '#client/src/pages/editor/drafts/new-draft.ts';
+import { removeRun } from '#client/src/pages/editor/edits.ts';
+import { EditorSession } from '#client/src/pages/editor/session.svelte.ts';
+import { wallSlide } from '#client/src/pages/editor/slides/wall-slide.ts';
+import { requestLabel } from '#shared/describe/requests/request-label.ts';
+import type { ScriptStep } from '#shared/simulate/script.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { questionTime } from '#shared/teaching/planning/plan.ts';
+import { scriptOf } from '#shared/teaching/planning/scripts.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
+import { hasTurn, sweepCases } from '../support/sweep.ts';
+import { InlineWorker, playDraft, stubStorage } from './editor-support.ts';
+
+beforeEach(() => {
+  stubStorage();
+  vi.stubGlobal('Worker', InlineWorker);
+});
+afterEach(() => {
+  for (const { id } of listDrafts()) deleteDraft(id);
+  vi.unstubAllGlobals();
+});
+
+/** Runs with steps of their own take most of the bots' time, and no edit of the class's steps reaches them. */
+function withoutOwnRuns(file: object): Lesson {
+  const lesson: Lesson = JSON.parse(JSON.stringify(file));
+  const asked = JSON.stringify([
+    lesson.choices,
+    lesson.number,
+    lesson.slides.map((slide) => 'when' in slide && slide.when),
+  ]);
+  for (const [name, { steps }] of Object.entries(lesson.runs ?? {}))
+    if (steps !== undefined && !asked.includes(`"run":"${name}"`)) removeRun(lesson, name);
+  return lesson;
+}
+
+/** Into the gap before the step, the gap after it, or a gap further away, by turns. */
+function moved({ steps, until }: Lesson['script'], index: number, turn: number): ScriptStep {
+  const times = [...new Set([0, ...steps.map(({ at }) => at), until])].sort((a, b) => a - b);
+  const wanted = times.indexOf(steps[index].at) + [-1, 0, -2, 1, -4, 3][turn % 6];
+  const gap = Math.max(0, Math.min(times.length - 2, wanted));
+  return { ...steps[index], at: Math.round((times[gap] + times[gap + 1]) / 2) };
+}
+
+/** Another node, value, key or kind, by turns. A fault without a node becomes another fault. */
+function changed({ steps, nodes }: Lesson['script'], index: number, turn: number): ScriptStep {
+  const step = steps[index];
+  if (!('node' in step)) return { at: step.at, do: 'isolate', node: 'n2' };
+  const elsewhere = { ...step, node: `n${(Number(step.node.slice(1)) % Number(nodes)) + 1}` };
+  if (step.do !== 'write') return elsewhere;
+  const value = typeof step.value === 'number' ? step.value + 1 : 'teal';
+  const read = { at: step.at, do: 'read', node: step.node, key: step.key } as const;
+  return [elsewhere, { ...step, value }, { ...step, key: 'other' }, read][turn % 4];
+}
+
+/** The steps whose requests a slide's picture draws, with their labels. This reads the drawing, and not the editor's facts. */
+function drawnSteps(lesson: Lesson, result: DryRunResult, slide: PlayedSlide): Map<number, string> {
+  const { scene, announced, run } = slide;
+  const drawn =
+    scene?.timeline?.bars ?? scene?.groups.flatMap(({ nodes }) => nodes).flatMap(({ requests }) => requests);
+  if (drawn === undefined || scriptOf(lesson, run).steps !== lesson.script.steps) return new Map();
+  const planned = [...lesson.script.steps.entries()]
+    .filter(([, { at }]) => announced.includes(at))
+    .sort(([, a], [, b]) => a.at - b.at);
+  const ids = [
+    ...planned.map(([index], i) => [index, `planned-${i}`] as const),
+    ...[...result.requests].map(([index, { id }]) => [index, id] as const),
+  ];
+  return new Map(
+    ids.flatMap(([index, id]) =>
+      drawn.filter((one) => one.id === id).map(({ label }) => [index, label] as const),
+    ),
+  );
+}
+
+function ticksOf({ lesson, played, slides }: EditorSession): number[] {
+  return slides.flatMap((slide) => {
+    const content = wallSlide(lesson, played, slides, slide)?.content;
+    return content?.kind === 'result' && slide.played.section !== 'apply' ? (content.rightChoice ?? []) : [];
+  });
+}
+
+test.each(LISTED.map(({ id, file }, row) => [id, file, row] as const))(
+  'no edit of a step of %s drops it from a picture without a word, or ticks an answer',
+  async (_, file, row) => {
+    const original = withoutOwnRuns(file);
+    const id = draftFromBuiltIn(original);
+    const session = new EditorSession(new Draft(id, loadDraft(id)));
+    const first = await playDraft(session);
+    expect(session.problem).toBeNull();
+    const { script } = original;
+    const drawnFirst = new Map(
+      first.slides.map((slide) => [slideId(slide.spec), drawnSteps(original, first, slide)]),
+    );
+    const edits = script.steps.flatMap((_step, index) =>
+      [moved(script, index, row + index), changed(script, index, row + index), undefined].map((step) => ({
+        index,
+        step,
+      })),
+    );
+
+    const faults: string[] = [];
+    let playable = 0;
+    const sample = sweepCases(edits, (_edit, i) => hasTurn(i, Math.ceil(edits.length / 3), row));
+    for (const { index, step } of sample) {
+      const old = script.steps[index];
+      const report = (text: string) =>
+        faults.push(`${JSON.stringify(old)} to ${JSON.stringify(step)}: ${text}`);
+      session.editStep(index, step);
+      const result = await playDraft(session);
+      if (session.isReady || session.answer !== null || ticksOf(session).length > 0)
+        report('an answer is ticked');
+      // A step can become impossible, such as the restart of a node that is up. The slides must never be the problem.
+      if (result === null && !/^(script|runs)\b/.test(session.problem.place)) report(session.problem.text);
+      if (result !== null) playable++;
+
+      const lesson: Lesson = JSON.parse(session.draft.json);
+      for (const slide of result?.slides ?? []) {
+        const name = slideId(slide.spec);
+        const [before, after] = [drawnFirst.get(name), drawnSteps(lesson, result, slide)];
+        const notice = session.changes.get(name).join(' ');
+        for (const was of before.keys()) {
+          const now = step === undefined && was > index ? was - 1 : was;
+          const request = lesson.script.steps[now];
+          if ((step === undefined && was === index) || after.has(now) || !('key' in request)) continue;
+          const isNamed = [request, script.steps[was]].some((one) =>
+            notice.includes(`“${requestLabel({ ...one, kind: one.do })}” at ${one.node}`),
+          );
+          if (!isNamed) report(`${name} omits step ${now + 1} silently`);
+        }
+        const isStillComing =
+          step !== undefined && step.at >= (slide.spec.about?.at ?? questionTime(lesson.slides));
+        const wasAnnounced = first.slides
+          .find(({ spec }) => slideId(spec) === name)
+          .announced.includes(old.at);
+        const isOfSteps = scriptOf(lesson, slide.run).steps === lesson.script.steps;
+        if (
+          slide.kind === 'question' &&
+          isOfSteps &&
+          wasAnnounced &&
+          isStillComing &&
+          !slide.announced.includes(step.at)
+        )
+          report('the vote no longer announces it');
+        const label = step === undefined ? '' : (after.get(index) ?? '');
+        if (
+          typeof old.value === 'string' &&
+          old.value !== step?.value &&
+          label.split(' ').includes(old.value)
+        )
+          report(`${name} still labels it “${label}”`);
+      }
+      session.draft.undo();
+      expect(session.draft.json).toBe(loadDraft(id));
+    }
+    expect(faults).toEqual([]);
+    expect(playable).toBeGreaterThan(0);
+
+    const stated =
+      original.choices === undefined
+        ? original.number.min
+        : (original.expected + 1) % original.choices.length;
+    setRightAnswer(session.lesson, { teacherAnswer: stated });
+    const { answer } = await playDraft(session);
+    expect([answer, session.problem]).toEqual([stated, null]);
+    if (original.choices !== undefined) expect(new Set(ticksOf(session))).toEqual(new Set([stated]));
+  },
+  600_000,
+);

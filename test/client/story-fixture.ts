@@ -26,13 +26,15 @@ export function storyOf(chapters: object[]) {
 
 export function ownStoryOf(questions: object[] = []) {
   const parts = [{ chapter: '1-1', recording: CLASS_ID, node: 'n2' }];
+  const marked = questions.filter((question) => typeof question['isRight'] === 'boolean');
+  const total = marked.filter((question) => question['isRight']).length;
   return {
     id: CLASS_ID,
     name: 'Student 1',
     painter: 'p1',
     questions,
     questionsBefore: 0,
-    marks: { counts: 'last', total: 0, outOf: 0, isPartial: false, answers: [] },
+    marks: { counts: 'last', total, outOf: marked.length, isPartial: false, answers: [] },
     parts,
     isPreparing: false,
   };

@@ -40,6 +40,8 @@ export type SlideQuestion = {
   readonly isOpen: boolean;
   /** Round 2 is the vote after discussion with neighbours. */
   readonly round: 1 | 2;
+  /** Which answer earns the point. Missing if none does. */
+  readonly pointFor?: 'first' | 'last' | 'any' | undefined;
   /** Answers in this round, of how many students. */
   readonly answered: number;
   readonly students: number;

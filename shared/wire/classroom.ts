@@ -27,6 +27,7 @@ import { ROUND_EVENT, RoundCue } from './round.ts';
 import { LESSON_LANGUAGES_EVENT, LessonLanguageCue, SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
 import { SLOW_MOTION_CUES, SLOW_MOTION_EVENT } from './slow-motion.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
+import { PointRule } from './marks.ts';
 import { MERGE_CUES, MERGE_EVENT } from './merge.ts';
 
 /** What happens to a student who finds no free node: they are refused, share a node, or get a new cluster. */
@@ -250,6 +251,8 @@ const CLASSROOM_EVENTS = {
         skipsMotion: v.optional(v.literal(true)),
         /** The wall says that the class is saved: see the cue `saved-notice`. */
         isFinishedForToday: v.optional(v.literal(true)),
+        /** What earns a point in this class. */
+        pointFor: PointRule,
         /** The cluster that this connection is shown. */
         looksAt: RecordingId,
         students: Count,

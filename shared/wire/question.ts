@@ -3,6 +3,7 @@ import { Prediction } from '#shared/boards/canvas/prediction.ts';
 import { DecidingRequest } from '#shared/teaching/questions/deciding-request.ts';
 import { QuestionPhrases } from '#shared/teaching/questions/phrase.ts';
 import { Count, type ServerEvent } from './event.ts';
+import { PointRule } from './marks.ts';
 
 /** A question asks for a choice or a number, or sets the class a goal. */
 export const QuestionKind = v.picklist(['choice', 'number', 'goal']);
@@ -14,6 +15,10 @@ export const NumberView = v.strictObject({
   unit: v.string(),
   found: v.nullable(v.number()),
 });
+
+/** How the answer that counts was marked. A device is not told about an answer that another one gave. */
+export const LiveMark = v.picklist(['right', 'wrong', 'other-device']);
+export type LiveMark = v.InferOutput<typeof LiveMark>;
 
 /**
  * The current question, sent in full on every change; null when there is none. Before the reveal, nothing in it depends
@@ -48,8 +53,14 @@ export const QUESTION_EVENT = {
          * Once graded: in how many clusters each choice, or the goal, came true. For a student, only their own counts.
          */
         right: v.nullable(v.array(Count)),
-        /** Once graded: whether the student's answer was right. Null if that cannot be determined. */
+        /** Once graded: whether the student's last answer was right. Null if that cannot be determined. */
         isRight: v.nullable(v.boolean()),
+        /** Which answer earns the point. Missing if none does. */
+        pointFor: v.optional(PointRule),
+        /** Once graded, for a student who has answered. */
+        mark: v.optional(LiveMark),
+        /** Once graded: `right` and `isRight` follow the teacher's correction. */
+        isKeyCorrected: v.optional(v.literal(true)),
         /** Once graded: the operation that decided it. Null if nobody tried. */
         by: v.nullable(DecidingRequest),
         /** Once graded: the explanation of the result, if there is one. */

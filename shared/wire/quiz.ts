@@ -7,6 +7,8 @@ import type { QuestionPhrases } from '#shared/teaching/questions/phrase.ts';
 import type { SlideContent } from '#shared/teaching/slide.ts';
 import type { TextScope } from '#shared/text/scope.ts';
 import { Count, uncheckedSchema, type ClientEvent, type ServerEvent } from './event.ts';
+import type { PointRule } from './marks.ts';
+import type { LiveMark } from './question.ts';
 import { Reply } from './refusals.ts';
 
 /** The practice case on the screens. */
@@ -19,6 +21,9 @@ export type CaseView = {
   readonly practiceCase: PracticeCase;
   /** The student's latest answer. */
   readonly mine: Answer | null;
+  /** As in the event `question`. */
+  readonly pointFor?: PointRule;
+  readonly mark?: LiveMark;
   /** How many have answered in this vote, of how many; null for students. */
   readonly answered: { readonly count: number; readonly of: number } | null;
   /** Null until it is graded, except for the instructor. */

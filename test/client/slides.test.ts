@@ -62,6 +62,7 @@ test('other clusters are compared only once all have finished', () => {
 test.each([
   [{ round: 1, isOpen: true }, 'Vote on your phone.'],
   [{ round: 2, isOpen: true }, 'Discuss, then vote again.'],
+  [{ round: 2, isOpen: true, pointFor: 'first' }, 'Discuss, then vote again. Your first vote counts.'],
   [{ round: 2, isOpen: false }, 'Voting is closed.'],
 ] as const)('choices are numbered and stay visible: %o', (state, instruction) => {
   const question = questionOf({ choices: ['Red', 'Blue'], ...state });

@@ -3,7 +3,8 @@ import { activityMessages } from '../views/activity-view.ts';
 import { once } from '#server/base/once.ts';
 import { presenterNotes } from '../views/presenter-view.ts';
 import { message, type Message } from '../views/publisher.ts';
-import { slideView } from '../views/slide-view.ts';
+import { pointRuleOf } from '../views/live-marks.ts';
+import { slideView, type SlideSources } from '../views/slide-view.ts';
 import { decidingMessages, extraTimeMessage, turnMessages } from '../views/turn-view.ts';
 import type { ActivityView, StudentViewer, Viewer } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
@@ -36,7 +37,14 @@ function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): Activ
   const { roster, questions } = stored;
   const driver = act.ended ? null : lessons.driver;
   const poll = questions.shown?.asked.role === null ? questions.shown.asked.question : null;
-  const slide = once(() => driver && slideView({ driver, roster, poll, chosen: wallClusters()[0] ?? null }));
+  const sources: Omit<SlideSources, 'driver'> = {
+    roster,
+    poll,
+    chosen: wallClusters()[0] ?? null,
+    pointRuleOf: (asked) =>
+      pointRuleOf(stored.marking.current, { index: questions.current.asked.indexOf(asked), asked }),
+  };
+  const slide = once(() => driver && slideView({ ...sources, driver }));
   // A case is not in the `question` event, so it is no reason to send every phone its activity again.
   const phonePoll = questions.shown?.asked.practice === undefined ? poll : null;
   const activityOf = once(() => driver && activityMessages(driver, stored, phonePoll));

@@ -19,7 +19,7 @@ export function lookBackActivity({
     const { asked } = question;
     const prediction = predictionFacts(asked, asked.is === 'graded' ? allGrades(asked) : []);
     return {
-      ...watcherQuestion(question, stored.roster, act.clusters, false),
+      ...watcherQuestion(question, stored, act.clusters, false),
       ...(prediction && { prediction }),
     };
   }

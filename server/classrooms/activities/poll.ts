@@ -1,7 +1,8 @@
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import { sharedMessage, type Message } from '../views/publisher.ts';
-import { factMessages, studentQuestion, watcherQuestion } from '../views/question-view.ts';
+import { factMessages, studentQuestions, watcherQuestion } from '../views/question-view.ts';
+import type { ActivityView } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 const CUES = ['ask', 'again', 'close', 'reveal', 'grade', 'dismiss'] as const;
@@ -10,8 +11,9 @@ type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
 const NO_QUESTION = sharedMessage('question', { question: null });
 
 /** The question on the screens, whether the teacher's, the guide's or a lesson's. */
-export function pollActivity({ stored, act, polls, goals, guide }: ActivityDeps): ClassActivity<OwnCue> {
-  const { questions, roster } = stored;
+export function pollActivity(deps: ActivityDeps): ClassActivity<OwnCue> {
+  const { polls, goals, guide } = deps;
+  const { questions } = deps.stored;
   return {
     cues: CUES,
     run(cue, ref) {
@@ -42,23 +44,28 @@ export function pollActivity({ stored, act, polls, goals, guide }: ActivityDeps)
       await (isFinished || claim === 'exclusive' ? polls.dismiss() : polls.close());
     },
 
-    view: () => (viewer) => {
-      const { shown } = questions;
-      // A case has an event of its own, because a program that knows only questions could not answer it.
-      if (shown === null || shown.asked.practice !== undefined) return [NO_QUESTION];
-      // When the class is over, phones list everything that was asked.
-      if (viewer.role === 'student' && act.ended) return [NO_QUESTION];
-      const messagesOf = (question: QuestionView, person: PersonId | null): Message[] => [
-        ...factMessages(shown, person, roster),
-        sharedMessage('question', { question }),
-      ];
-      if (viewer.role !== 'student')
-        return messagesOf(watcherQuestion(shown, roster, act.clusters, viewer.role === 'instructor'), null);
-      const question = studentQuestion(shown, viewer.person, roster);
-      const messages = sharedMessages.get(question) ?? messagesOf(question, viewer.person);
-      sharedMessages.set(question, messages);
-      return messages;
-    },
+    view: () => pollView(deps),
+  };
+}
+
+function pollView({ stored, act }: ActivityDeps): ActivityView {
+  const { shown } = stored.questions;
+  // A case has an event of its own, because a program that knows only questions could not answer it.
+  if (shown === null || shown.asked.practice !== undefined) return () => [NO_QUESTION];
+  const studentQuestion = studentQuestions(shown, stored);
+  const messagesOf = (question: QuestionView, person: PersonId | null): Message[] => [
+    ...factMessages(shown, person, stored.roster),
+    sharedMessage('question', { question }),
+  ];
+  return (viewer) => {
+    if (viewer.role !== 'student')
+      return messagesOf(watcherQuestion(shown, stored, act.clusters, viewer.role === 'instructor'), null);
+    // When the class is over, phones list everything that was asked.
+    if (act.ended) return [NO_QUESTION];
+    const question = studentQuestion(viewer.person);
+    const messages = sharedMessages.get(question) ?? messagesOf(question, viewer.person);
+    sharedMessages.set(question, messages);
+    return messages;
   };
 }
 

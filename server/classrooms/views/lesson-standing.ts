@@ -4,12 +4,7 @@ import { groupLabel } from '#shared/scene/names.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { standInsOf } from '#shared/teaching/planning/node-slides.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
-import {
-  answerOf,
-  gradeFor,
-  isAnswerRight,
-  markedAnswerOf,
-} from '#shared/teaching/questions/question-results.ts';
+import { answerOf, answersOf, gradeFor, isAnswerRight } from '#shared/teaching/questions/question-results.ts';
 import { storyName } from '#shared/teaching/slide-text.ts';
 import type { OwnGoal, PhoneStep, StudentLessonView } from '#shared/teaching/slide.ts';
 import { markedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
@@ -22,7 +17,7 @@ import { goalHeadline } from './goal-view.ts';
 
 const TEAMMATES_NAMED_MAX = 6;
 
-export type LessonRecords = Pick<StoredClassroom, 'roster' | 'questions' | 'wall'>;
+export type LessonRecords = Pick<StoredClassroom, 'roster' | 'questions' | 'wall' | 'marking'>;
 
 export type Participant = {
   readonly person: PersonId;
@@ -92,7 +87,7 @@ export function standingOf(
     isExplanationWithheld: query.isExplanationDelayed && !player.isDone,
     timeOffset: player.timeline?.offset ?? 0,
     openings: query.keys.map((key) => openingValue(workload, key)),
-    score: scoreOf(records, student),
+    score: scoreOf(driver, records, student),
     taskGrade: query.taskQuestion && ownGrade(driver, query.taskQuestion, student),
     slideGrade: query.slideQuestion && ownGrade(driver, query.slideQuestion, student),
     exercise: exerciseActivity(driver, records.roster, person),
@@ -114,13 +109,22 @@ function hasTurnAhead(
   return false;
 }
 
-function scoreOf({ questions }: LessonRecords, { person, clusters }: Participant): Standing['score'] {
-  const marks = questions.current.asked
-    .filter(({ repeats }) => repeats === undefined)
-    .map((asked) => markedQuestion(asked, person, clusters))
-    .map((asked) => isAnswerRight(asked, markedAnswerOf(asked, person), clusters))
-    .filter((mark) => mark !== null);
-  return { right: marks.filter(Boolean).length, of: marks.length };
+/** How one device has done in this lesson's questions so far. A student's total is in the table of marks. */
+function scoreOf(
+  { act }: LessonDriver,
+  { questions, marking }: LessonRecords,
+  { person, clusters }: Participant,
+): Standing['score'] {
+  const results = questions.current.asked.flatMap((stored, index) => {
+    if (stored.role?.act !== act || stored.is !== 'graded') return [];
+    const asked = markedQuestion(stored, person, clusters);
+    const given = answersOf(asked, person).filter((answer) => answer !== undefined);
+    const answer = given.at(marking.voteOf(index + 1) === 'first' ? 0 : -1);
+    if (answer === undefined) return [];
+    const corrected = marking.current.questions[index + 1]?.right;
+    return corrected?.includes(answer) ?? isAnswerRight(asked, answer, clusters) ?? [];
+  });
+  return { right: results.filter(Boolean).length, of: results.length };
 }
 
 function ownGrade(

@@ -2,6 +2,7 @@ import type { AskedQuestion, ClusterGrade } from '#shared/teaching/questions/ask
 import {
   allGrades,
   answerOf,
+  correctedFindings,
   countsOf,
   describeQuestion,
   findingsOf,
@@ -13,53 +14,80 @@ import {
 import { predictedPictureOf } from '#shared/teaching/questions/question.ts';
 import { markedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
+import type { LiveMark } from '#shared/wire/question.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
+import type { Marking } from '../state/marks/marking.ts';
 import { earlierVoteOf } from '../state/own-records.ts';
 import type { Roster } from '../state/roster.ts';
 import { turnout } from '../teaching/turnout.ts';
+import { liveMarksOf, pointRuleOf, type LiveMarkSources, type ShownQuestion } from './live-marks.ts';
 import { sharedMessage, type Message } from './publisher.ts';
 
 type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
-type Shown = { readonly index: number; readonly asked: AskedQuestion };
+type StudentViews = Map<ClusterGrade | undefined, Map<string, QuestionView>>;
 
-/** Students with the same grade and answer share one view, until the question changes. */
+/** Students with the same grade, answer and mark share one view, until the question or the class's marking changes. */
 const studentViews = new WeakMap<
   AskedQuestion,
-  Map<ClusterGrade | undefined, Map<number | null, QuestionView>>
+  { readonly marking: Marking; readonly views: StudentViews }
 >();
 
 const revealedCounts = new WeakMap<AskedQuestion, number[][]>();
 
-/** Before the reveal, nothing in a student's view depends on others. */
-export function studentQuestion(shown: Shown, person: PersonId, roster: Roster): QuestionView {
-  const view = sharedStudentView(shown, person, roster);
-  // An answer to the first vote does not count in the second.
-  const earlier = earlierVoteOf(roster, person, (id) => id in (shown.asked.votes.at(-1) ?? {}));
-  return earlier.hasEarlierVote === true && view.mine === null ? { ...view, ...earlier } : view;
+/** Builds any student's view. Before the reveal, nothing in it depends on others. */
+export function studentQuestions(
+  shown: ShownQuestion,
+  stored: LiveMarkSources,
+): (person: PersonId) => QuestionView {
+  const markOf = liveMarksOf(stored, shown);
+  return (person) => {
+    const view = sharedStudentView(shown, person, markOf(person), stored);
+    // An answer to the first vote does not count in the second.
+    const earlier = earlierVoteOf(stored.roster, person, (id) => id in (shown.asked.votes.at(-1) ?? {}));
+    return earlier.hasEarlierVote === true && view.mine === null ? { ...view, ...earlier } : view;
+  };
 }
 
-function sharedStudentView(shown: Shown, person: PersonId, roster: Roster): QuestionView {
+function sharedStudentView(
+  shown: ShownQuestion,
+  person: PersonId,
+  mark: LiveMark | null,
+  stored: LiveMarkSources,
+): QuestionView {
+  const { roster } = stored;
+  const marking = stored.marking.current;
   const clusters = roster.clustersOf(person);
   const asked = markedQuestion(shown.asked, person, clusters);
   const own = gradeFor(asked, clusters);
   // A cluster that has reached the goal need not wait for the others to hear it.
   const is = asked.question.goal !== undefined && (own?.right ?? null) !== null ? 'graded' : asked.is;
   const mine = answerOf(asked, person);
-  const byGrade =
-    studentViews.get(asked) ?? new Map<ClusterGrade | undefined, Map<number | null, QuestionView>>();
-  const byAnswer = byGrade.get(own) ?? new Map<number | null, QuestionView>();
-  const known = byAnswer.get(mine);
+  const byGrade = studentViewsOf(asked, marking);
+  const byAnswer = byGrade.get(own) ?? new Map<string, QuestionView>();
+  const key = `${mine} ${mark}`;
+  const known = byAnswer.get(key);
   if (known !== undefined) return known;
+  const corrected = marking.questions[shown.index + 1]?.right;
+  const isRight = mine === null ? null : (corrected?.includes(mine) ?? isAnswerRight(asked, mine, clusters));
   const view = {
-    ...commonPart({ ...shown, asked: { ...asked, is } }, [own]),
+    ...commonPart({ ...shown, asked: { ...asked, is } }, [own], marking),
     mine,
-    isRight: is === 'graded' ? isAnswerRight(asked, mine, clusters) : null,
+    isRight: is === 'graded' ? isRight : null,
+    ...(mark !== null && { mark }),
     answered: null,
     counts: isRevealed(asked) ? sharedCounts(asked, roster) : null,
   };
-  studentViews.set(asked, byGrade.set(own, byAnswer.set(mine, view)));
+  byGrade.set(own, byAnswer.set(key, view));
   return view;
+}
+
+function studentViewsOf(asked: AskedQuestion, marking: Marking): StudentViews {
+  const known = studentViews.get(asked);
+  if (known?.marking === marking) return known.views;
+  const views: StudentViews = new Map();
+  studentViews.set(asked, { marking, views });
+  return views;
 }
 
 /** Counted once, or a lecture that reconnects would count every vote for every student. */
@@ -71,8 +99,8 @@ function sharedCounts(asked: AskedQuestion, roster: Roster): number[][] {
 
 /** The instructor sees the counts before they are revealed. */
 export function watcherQuestion(
-  shown: Shown,
-  roster: Roster,
+  shown: ShownQuestion,
+  { roster, marking }: LiveMarkSources,
   clusters: readonly Cluster[],
   isInstructor: boolean,
 ): QuestionView {
@@ -81,8 +109,9 @@ export function watcherQuestion(
   // A wall shows a goal large until somebody begins to try.
   const isNew = !isInstructor && isGoal && asked.is === 'closed' && !hasStarted(asked, clusters);
   const { votes, count, of } = turnout(asked, roster);
+  const presented: ShownQuestion = isNew ? { ...shown, asked: { ...asked, is: 'open' } } : shown;
   return {
-    ...commonPart(isNew ? { ...shown, asked: { ...asked, is: 'open' } } : shown, allGrades(asked)),
+    ...commonPart(presented, allGrades(asked), marking.current),
     mine: null,
     isRight: null,
     answered: isGoal ? null : { count, of },
@@ -91,7 +120,11 @@ export function watcherQuestion(
 }
 
 /** What screens need to word a question in their own language, if anything. `person`: null for a wall or console. */
-export function factMessages({ index, asked }: Shown, person: PersonId | null, roster: Roster): Message[] {
+export function factMessages(
+  { index, asked }: ShownQuestion,
+  person: PersonId | null,
+  roster: Roster,
+): Message[] {
   if (predictedPictureOf(asked.question) === null && asked.question.phrases === undefined) return [];
   const grades = person === null ? allGrades(asked) : [gradeFor(asked, roster.clustersOf(person))];
   const known = asked.is === 'graded' ? grades : [];
@@ -104,12 +137,16 @@ export function factMessages({ index, asked }: Shown, person: PersonId | null, r
 }
 
 function commonPart(
-  { index, asked }: Shown,
+  { index, asked }: ShownQuestion,
   grades: readonly (ClusterGrade | undefined)[],
+  marking: Marking,
 ): Omit<QuestionView, 'mine' | 'isRight' | 'answered' | 'counts'> {
   const { question, votes, is } = asked;
-  const { right, found, by, why } = findingsOf(asked, grades);
   const isGraded = is === 'graded';
+  const corrected = isGraded ? marking.questions[index + 1]?.right : undefined;
+  const { right, found, by, why } =
+    corrected === undefined ? findingsOf(asked, grades) : correctedFindings(asked, grades, corrected);
+  const pointFor = pointRuleOf(marking, { index, asked });
   // How far the class has come towards a goal is worth knowing while it still tries.
   const isKnown = isGraded || (question.goal !== undefined && Object.keys(asked.grades).length > 0);
   const { number } = question;
@@ -125,6 +162,8 @@ function commonPart(
     right: isKnown ? right : null,
     by: isKnown ? by : null,
     why: isGraded ? why : null,
+    ...(pointFor !== null && { pointFor }),
+    ...(corrected !== undefined && { isKeyCorrected: true }),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { AskedCase, AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import type { AskedCase } from '#shared/teaching/questions/asked-question.ts';
 import { answerIn, talliesOf } from '#shared/teaching/questions/case-votes.ts';
 import {
   allGrades,
@@ -9,21 +9,25 @@ import {
 } from '#shared/teaching/questions/question-results.ts';
 import type { CaseView, QuestionPicture, RepeatView } from '#shared/wire/quiz.ts';
 import { once } from '#server/base/once.ts';
+import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { turnout } from '../teaching/turnout.ts';
+import { liveMarksOf, pointRuleOf, type LiveMarkSources, type ShownQuestion } from './live-marks.ts';
 import { sharedMessage, type Message } from './publisher.ts';
 import type { Viewer } from './viewer.ts';
 
-type Sections = Pick<StoredClassroom, 'questions' | 'roster' | 'history'>;
-type Shown = { readonly index: number; readonly asked: AskedQuestion; readonly key: number };
+type Sections = LiveMarkSources & Pick<StoredClassroom, 'questions' | 'history'>;
+type Shown = ShownQuestion & { readonly key: number };
 type MessageFor = (viewer: Viewer) => Message;
 
 /** Students with the same answer share one message. Before it is graded, nothing in theirs depends on others. */
 export function caseMessages(
   { index, asked, key }: Shown,
   practice: AskedCase,
-  { roster }: Sections,
+  stored: Sections,
 ): MessageFor {
+  const pointFor = pointRuleOf(stored.marking.current, { index, asked });
+  const markOf = liveMarksOf(stored, { index, asked });
   const isGraded = asked.is === 'graded';
   const common: CaseView = {
     number: index + 1,
@@ -31,25 +35,27 @@ export function caseMessages(
     is: asked.is === 'revealed' ? 'closed' : asked.is,
     practiceCase: practice.practiceCase,
     mine: null,
+    ...(pointFor !== null && { pointFor }),
     answered: null,
     key: isGraded ? answerIn(practice, key) : null,
     tallies: null,
   };
-  const byVote = new Map<number | null, Message>();
+  const byId = new Map<string, Message>();
 
-  function studentMessage(vote: number | null): Message {
-    const view = { ...common, mine: vote === null ? null : answerIn(practice, vote) };
-    const known = sharedMessage('case', { case: view }, [index, view.vote, view.is, vote].join());
-    byVote.set(vote, known);
-    return known;
+  function studentMessage(person: PersonId): Message {
+    const [vote, mark] = [answerOf(asked, person), markOf(person)];
+    const id = [index, common.vote, common.is, pointFor, vote, mark].join();
+    const known = byId.get(id);
+    if (known !== undefined) return known;
+    const view = { ...common, mine: vote === null ? null : answerIn(practice, vote), ...(mark && { mark }) };
+    const message = sharedMessage('case', { case: view }, id);
+    byId.set(id, message);
+    return message;
   }
 
   return (viewer) => {
-    if (viewer.role === 'student') {
-      const vote = answerOf(asked, viewer.person);
-      return byVote.get(vote) ?? studentMessage(vote);
-    }
-    const { votes, count, of } = turnout(asked, roster);
+    if (viewer.role === 'student') return studentMessage(viewer.person);
+    const { votes, count, of } = turnout(asked, stored.roster);
     const seesAnswer = isGraded || viewer.role === 'instructor';
     const answer = seesAnswer && { key: answerIn(practice, key), tallies: talliesOf(practice, key, votes) };
     return sharedMessage('case', { case: { ...common, answered: { count, of }, ...answer } });
@@ -63,15 +69,17 @@ export function quizMessages(
   pictureOf: (index: number) => QuestionPicture,
 ): MessageFor {
   const { repeats } = asked;
+  const corrected = stored.marking.current.questions[index + 1]?.right ?? [key];
+  const right = corrected.includes(key) ? key : (corrected[0] ?? key);
 
   function messageOf(seesAnswer: boolean): Message {
     const repeat = repeats === undefined ? null : repeatView(repeats, stored, pictureOf(repeats), seesAnswer);
-    const quiz = { key: seesAnswer ? key : null, repeat };
+    const quiz = { key: seesAnswer ? right : null, repeat };
     // A picture is large, and follows from the question.
     return sharedMessage(
       'quiz',
       { question: index + 1, quiz },
-      [index, seesAnswer, Boolean(repeat?.scene), repeat?.given].join(),
+      [index, quiz.key, Boolean(repeat?.scene), repeat?.given].join(),
     );
   }
 

@@ -25,6 +25,7 @@ import {
 } from '#shared/teaching/slide-text.ts';
 import type { EvidenceLine, Slide, SlideContent, SlideQuestion, VoteResult } from '#shared/teaching/slide.ts';
 import { withPoll } from '#shared/teaching/translation/page-scope.ts';
+import type { PointRule } from '#shared/wire/marks.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
@@ -44,6 +45,7 @@ import { turnout } from '../teaching/turnout.ts';
 export interface SlideSources {
   readonly driver: LessonDriver;
   readonly roster: Roster;
+  readonly pointRuleOf: (asked: AskedQuestion) => PointRule | null;
   /** The teacher's own question, if it covers the slide. */
   readonly poll: Question | null;
   /** The cluster that the instructor has chosen for the wall. */
@@ -118,18 +120,17 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
   return build({ ...sources, plan, slide, still, scene: still?.scenes.get(slide.run) ?? null }, slide.spec);
 }
 
-function questionContent(
-  { driver, roster, slide, scene, chosen }: Shown,
-  asked: AskedQuestion | null = null,
-): SlideContent | null {
+function questionContent(shown: Shown, asked: AskedQuestion | null = null): SlideContent | null {
   if (asked === null) return null;
+  const { driver, roster, slide, scene, chosen } = shown;
+  const pointFor = shown.pointRuleOf(asked);
   const goal = asked.role?.kind === 'prediction' ? goalProgress(driver) : null;
   const { plan, position } = driver;
   const isLive = goal !== null && slide.run === MAIN_RUN && isGoalOpen(plan, position.reached);
   const player = isLive ? (driver.playerOf(chosen ?? '') ?? goalPlayer(driver)) : undefined;
   return {
     kind: 'question',
-    question: slideQuestion(asked, roster),
+    question: { ...slideQuestion(asked, roster), ...(pointFor !== null && { pointFor }) },
     given: slide.words.given ?? null,
     scene,
     ...(player && livePicture(driver, slide, player)),

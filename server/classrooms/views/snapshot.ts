@@ -15,7 +15,7 @@ import type { ActivityView } from './viewer.ts';
 
 /** Everything that views are computed from. */
 export interface ViewSources {
-  readonly stored: Pick<StoredClassroom, 'roster' | 'history' | 'questions' | 'wall'>;
+  readonly stored: Pick<StoredClassroom, 'roster' | 'history' | 'questions' | 'wall' | 'marking'>;
   readonly act: CurrentAct;
   readonly activities: { view(): ActivityView };
   readonly tallies: Tallies;
@@ -133,6 +133,7 @@ export class Snapshot {
       wall: [...onWall],
       ...(stored.wall.current.skipsMotion === true && { skipsMotion: true }),
       ...(this.#sources.isSavedNoticeShown && { isFinishedForToday: true }),
+      pointFor: stored.marking.current.counts,
       students: roster.size,
       waiting: waiting(),
       past: history.results.map((results) => [...results]),

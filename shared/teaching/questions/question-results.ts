@@ -70,12 +70,6 @@ export function answerOf(asked: AskedQuestion, person: string): number | null {
   return answersOf(asked, person).findLast((answer) => answer !== undefined) ?? null;
 }
 
-/** The answer that earns a person's mark: their latest or, if the question has a key, their first. */
-export function markedAnswerOf(asked: AskedQuestion, person: string): number | null {
-  if (asked.key === undefined) return answerOf(asked, person);
-  return answersOf(asked, person).find((answer) => answer !== undefined) ?? null;
-}
-
 /** Everybody's answers in all rounds. */
 export function allAnswers({ votes, untallied = [] }: AskedQuestion): number[] {
   return [...votes, ...untallied].flatMap((round) => keysOf(round).flatMap((person) => round[person] ?? []));
@@ -125,6 +119,23 @@ export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade 
   };
 }
 
+/** What the run did stays. The question's own explanation argues for its old key, and is left out. */
+export function correctedFindings(
+  asked: AskedQuestion,
+  grades: readonly (ClusterGrade | undefined)[],
+  right: readonly number[],
+): Findings {
+  const { explains: _, ...question } = asked.question;
+  const findings = findingsOf({ ...asked, question }, grades);
+  const places = new Set(right.map((vote) => optionAt(question, vote)));
+  const isFoundRight = findings.found !== null && right.includes(findings.found);
+  return {
+    ...findings,
+    right: findings.right.map((_clusters, place) => Number(places.has(place))),
+    found: question.number === undefined || isFoundRight ? findings.found : (right[0] ?? null),
+  };
+}
+
 /** The facts of a canvas prediction, with the reason that `findingsOf` explains. Null for any other question. */
 export function predictionFacts(
   { question: { topic } }: AskedQuestion,
@@ -167,15 +178,6 @@ function withScope(explanation: string | null, grades: readonly ClusterGrade[]):
 /** The answers of each round. Someone who keeps their answer after the discussion need not tap again. */
 export function finalVotes([alone = {}, discussed]: AskedQuestion['votes']): AskedQuestion['votes'] {
   return discussed === undefined ? [alone] : [alone, { ...alone, ...discussed }];
-}
-
-/** One person's entries in `finalVotes`, without copying everybody else's. */
-export function finalVotesOf(
-  [alone = {}, discussed]: AskedQuestion['votes'],
-  person: string,
-): (number | undefined)[] {
-  const first = lookUp(alone, person);
-  return discussed === undefined ? [first] : [first, lookUp(discussed, person) ?? first];
 }
 
 /** How often each choice was taken, round by round. */

@@ -7,17 +7,19 @@ export type Repetition = { readonly question: Question; readonly key: number };
 
 /**
  * A question without whatever ties it to a run. Null unless it had one right answer for the whole class, which students
- * gave as a choice or a number.
+ * gave as a choice or a number. `corrected`: the votes that the teacher has made right instead.
  */
-export function repetitionOf(asked: AskedQuestion): Repetition | null {
+export function repetitionOf(asked: AskedQuestion, corrected?: readonly number[]): Repetition | null {
   const { text, choices, number, goal } = asked.question;
   const isPlainVote = [goal, asked.exercise, asked.practice, asked.repeats].every(
     (part) => part === undefined,
   );
   const grades = allGrades(asked);
-  const [key, ...otherKeys] = new Set(grades.flatMap(({ right }) => right ?? []));
+  const [key, ...otherKeys] = new Set(corrected ?? grades.flatMap(({ right }) => right ?? []));
   if (!isPlainVote || asked.is !== 'graded' || key === undefined || otherKeys.length > 0) return null;
-  const explains = findingsOf(asked, grades).why?.slice(0, EXPLAINS_MAX).trim();
+  // The explanation argues for the old key.
+  const why = corrected === undefined ? findingsOf(asked, grades).why : null;
+  const explains = why?.slice(0, EXPLAINS_MAX).trim();
   const question = {
     text,
     ...(choices && { choices: choices.map((choice) => ({ text: choice.text })) }),

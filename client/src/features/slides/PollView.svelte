@@ -87,6 +87,7 @@
           range: poll.span,
           isOpen: poll.is === 'open',
           round: poll.vote,
+          pointFor: poll.pointFor,
           answered: poll.answered?.count ?? 0,
           students: poll.answered?.of ?? 0,
         },

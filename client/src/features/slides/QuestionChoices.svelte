@@ -39,7 +39,7 @@
   const instruction = $derived.by(() => {
     if (question.kind === 'goal') return t('tryGoal');
     if (!question.isOpen) return t('closed');
-    if (question.round === 2) return t('discuss');
+    if (question.round === 2) return t('discuss', { pointFor: question.pointFor ?? 'none' });
     if (exercise !== undefined) return t('answer');
     return fork === undefined ? t('vote') : t('voteOnFork');
   });

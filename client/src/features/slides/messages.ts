@@ -45,7 +45,8 @@ export const t = defineMessages({
   'vote.alone': 'Choose your answer under “My node”.',
   answer: 'Answer on your phone.',
   voteOnFork: 'Vote now. Ties: lowest number.',
-  discuss: 'Discuss, then vote again.',
+  discuss:
+    'Discuss, then vote again.{pointFor, select, first { Your first vote counts.} last { Your last vote counts.} any { Any vote counts.} other {}}',
   closed: 'Voting is closed.',
   tryGoal: 'Use your phone to make it happen.',
   answered: '{count} of {of} answered',

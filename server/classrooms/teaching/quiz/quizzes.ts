@@ -11,7 +11,7 @@ import type { Polls } from '../polls.ts';
 import type * as ClassCases from './class-case.ts';
 
 export interface QuizDeps {
-  readonly stored: Pick<StoredClassroom, 'questions' | 'history'>;
+  readonly stored: Pick<StoredClassroom, 'questions' | 'history' | 'marking'>;
   readonly polls: Polls;
   readonly library: LessonLibrary;
   readonly jobs: Jobs;
@@ -55,7 +55,8 @@ export class Quizzes {
     const { stored, polls } = this.#deps;
     const index = number - 1;
     const earlier = stored.questions.current.asked[index];
-    const repetition = earlier === undefined ? null : repetitionOf(earlier);
+    const corrected = stored.marking.current.questions[number]?.right;
+    const repetition = earlier === undefined ? null : repetitionOf(earlier, corrected);
     if (repetition === null)
       return refusal(
         'refused',

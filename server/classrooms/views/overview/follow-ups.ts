@@ -12,12 +12,12 @@ import type { FilledColumn } from '../marks/marks-table.ts';
 import { ownResultsOf } from '../marks/table-view.ts';
 
 /** How a class can try a missed question once more. Null if it cannot. */
-export function followUpOf({ number, asked }: FilledColumn, history: ActHistory): QuizCue | null {
+export function followUpOf({ number, asked, correction }: FilledColumn, history: ActHistory): QuizCue | null {
   const practiceCase = asked.practice?.practiceCase;
   if (practiceCase !== undefined)
     return { kind: 'ask-case', skill: practiceCase.skill, level: practiceCase.level };
   if (exerciseKindOf(asked, history) === 'moments') return { kind: 'ask-case', skill: 'history', level: 2 };
-  return repetitionOf(asked) === null ? null : { kind: 'ask-again', question: number };
+  return repetitionOf(asked, correction.right) === null ? null : { kind: 'ask-again', question: number };
 }
 
 /** Designs earn no marks, so they are counted here, once for each student. Null unless most are unsafe. */

@@ -43,7 +43,11 @@
       {:else}
         <div class="status">
           <p class={{ 'text-accent text-strong': vote === 2 }} role="status">
-            {slideText(is === 'closed' ? 'closed' : vote === 2 ? 'discuss' : 'answer')}
+            {#if is === 'open' && vote === 2}
+              {slideText('discuss', { pointFor: shown.pointFor ?? 'none' })}
+            {:else}
+              {slideText(is === 'closed' ? 'closed' : 'answer')}
+            {/if}
           </p>
           <Turnout count={answered?.count ?? 0} of={answered?.of ?? 0} />
         </div>

@@ -16,6 +16,7 @@
   import Notices from '../frame/Notices.svelte';
   import type { OwnNodeView } from '../node/own-node-view.ts';
   import QuestionCard from '../question/QuestionCard.svelte';
+  import { markNoteOf } from '../question/mark-note.ts';
   import ResultCard from '../question/ResultCard.svelte';
   import { t as voteText } from '../question/messages.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
@@ -50,6 +51,11 @@
   const hasRested = $derived(step?.figure === null || restedSlide === slide);
   const delayedResult = $derived(focus.kind === 'slide' && hasRested ? (step?.result ?? null) : null);
   const result = $derived(focus.kind === 'result' ? focus.result : delayedResult);
+  const markNote = $derived(
+    voting.question?.is === 'graded' && voting.question.text === result?.question
+      ? markNoteOf(voting.question)
+      : '',
+  );
   const team = $derived(seat.part !== null && seat.part.clusters > 1 ? teamName(seat.part.cluster) : null);
   /** An exercise with details, or its outcome, has a picture of its own. */
   const showsFigure = $derived(focus.kind !== 'exercise' || focus.exercise.sizes.length === 1);
@@ -128,7 +134,7 @@
           />{/if}
       {/await}
     {:else if result !== null}
-      <ResultCard {result} takesVotes={focus.kind !== 'result' || focus.takesVotes} />
+      <ResultCard {result} takesVotes={focus.kind !== 'result' || focus.takesVotes} {markNote} />
     {:else if focus.kind === 'turn'}
       {@render heading(phoneText('yourTurn'), focus.card.prompt ?? t('defaultPrompt'))}
     {:else if focus.kind === 'goal'}

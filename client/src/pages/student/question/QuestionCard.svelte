@@ -6,6 +6,7 @@
   import Choices from './Choices.svelte';
   import NumberAnswer from './NumberAnswer.svelte';
   import ResultCard from './ResultCard.svelte';
+  import { markNoteOf } from './mark-note.ts';
   import { t } from './messages.ts';
   import { resultOf } from './result.ts';
   import type { Voting } from './voting.svelte.ts';
@@ -24,12 +25,14 @@
 
   const isOpen = $derived(question.is === 'open');
   const mine = $derived(voting.mine);
+  const markNote = $derived(markNoteOf(question));
   const label = $derived.by(() => {
     if (question.kind === 'goal') return t('goal');
     if (!isOpen) return t('closed');
     if (question.vote === 2) return t('secondVote');
-    if (question.quiz !== undefined) return t(question.quiz.repeat === null ? 'marked' : 'again');
-    return question.gradable ? t('predict') : t('poll');
+    if (question.quiz?.repeat) return t('again');
+    if (question.gradable && question.quiz === undefined) return t('predict');
+    return t(question.pointFor === undefined ? 'poll' : 'marked');
   });
   const status = $derived.by(() => {
     if (question.kind === 'goal') return t('goalOpen');
@@ -43,11 +46,12 @@
 </script>
 
 {#if question.is === 'graded'}
-  <ResultCard result={resultOf(question)} takesVotes={question.kind !== 'goal'} />
+  <ResultCard result={resultOf(question)} takesVotes={question.kind !== 'goal'} {markNote} />
 {:else}
   <section aria-labelledby="question">
     <div class="prompt">
       <p class="label text-s text-accent">{label}</p>
+      {#if markNote !== ''}<p class="text-s text-soft">{markNote}</p>{/if}
       {@render children?.()}
       <LessonText
         text={question.text}

@@ -10,8 +10,10 @@
     readonly result: QuestionResult;
     /** False for a goal. */
     readonly takesVotes: boolean;
+    /** Which answer counts, if that is not obvious. */
+    readonly markNote: string;
   };
-  let { result, takesVotes }: Props = $props();
+  let { result, takesVotes, markNote }: Props = $props();
 
   const verdict = $derived(verdictOf(result));
 </script>
@@ -35,6 +37,7 @@
       </p>
     {/if}
   </div>
+  {#if markNote !== ''}<p class="text-strong">{markNote}</p>{/if}
   <p class="question text-s text-soft"><LessonText text={result.question} /></p>
   {#if result.headline !== result.answer}
     <p class="headline"><LessonText text={result.headline} /></p>

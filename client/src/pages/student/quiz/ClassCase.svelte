@@ -5,12 +5,14 @@
   import { skillTitle } from '#shared/practice/skill-ids.ts';
   import type { Answer, Item } from '#shared/practice/skill.ts';
   import { SKILLS } from '#shared/practice/skills.ts';
+  import { joinSentences } from '#shared/text/lists.ts';
   import type { CaseView as ShownCase } from '#shared/wire/quiz.ts';
   import CaseFrame from '#client/src/features/practice/case/CaseFrame.svelte';
   import CaseView from '#client/src/features/practice/case/CaseView.svelte';
   import { toggled } from '#client/src/features/practice/case/choices.ts';
   import Feedback from '#client/src/features/practice/case/Feedback.svelte';
   import Button from '#client/src/ui/Button.svelte';
+  import { markNoteOf } from '../question/mark-note.ts';
   import type { CaseVoting } from './case-voting.svelte.ts';
   import { t } from './messages.ts';
 
@@ -37,9 +39,10 @@
   const leading = $derived(key === null ? null : leadingItem(practiceCase, mine ?? key));
   const explained = $derived(tapped ?? leading);
   const explanation = $derived(explained === null ? null : explainItem(practiceCase, explained));
+  const markNote = $derived(markNoteOf(shown));
   const status = $derived.by(() => {
     if (is === 'closed') return 'closed';
-    if (is === 'graded') return mine === null ? 'noAnswer' : vote === 2 ? 'firstMarked' : 'marked';
+    if (is === 'graded') return mine === null ? 'noAnswer' : 'marked';
     if (chosen === null) return needsSend ? 'choose' : 'tap';
     if (!isSent) return 'unsent';
     if (voting.pending === null) return 'received';
@@ -90,7 +93,7 @@
       class={['text-s', status === 'unsent' || status === 'offline' ? 'text-info text-strong' : 'text-soft']}
       role="status"
     >
-      {t(`status.${status}`)}
+      {is === 'graded' && markNote !== '' ? markNote : joinSentences(t(`status.${status}`), markNote)}
     </p>
     {#if is === 'open' && needsSend}
       <Button tone="primary" disabled={chosen === null || isSent} onclick={send}>{t('send')}</Button>

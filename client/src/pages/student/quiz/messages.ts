@@ -14,6 +14,5 @@ export const t = defineMessages({
   'status.closed': 'The vote is closed.',
   'status.noAnswer': 'You did not answer this case.',
   'status.marked': 'Your teacher will continue soon.',
-  'status.firstMarked': 'Your mark is for your first answer.',
   repeat: 'Once more. This changes no mark.',
 });

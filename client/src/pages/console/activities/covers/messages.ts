@@ -12,7 +12,8 @@ export const t = defineMessages({
 
   'quiz.waits':
     '{beneath, select, lesson {The lesson waits while this is on the wall.} round {The round stays at its step while this is on the wall.} other {This covers the cluster on the wall.}}',
-  'quiz.marks': 'Showing the answer marks each student’s first answer.',
+  'quiz.marks':
+    '{pointFor, select, first {Showing the answer marks each student’s first answer.} last {Showing the answer marks each student’s last answer.} other {Any answer earns the point.}}',
   'quiz.noMarks': 'Asking again changes no mark.',
   'quiz.reveal': 'Show the answer',
   'case.another': 'Another case',

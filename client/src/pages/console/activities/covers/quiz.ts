@@ -1,4 +1,5 @@
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import type { PointRule } from '#shared/wire/marks.ts';
 import type { Move } from '../../frame/activity.ts';
 import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
 import CaseDetails from './CaseDetails.svelte';
@@ -7,7 +8,11 @@ import { t } from './messages.ts';
 import { beneathOf, dismissMove, voteAgainMoves } from './poll.ts';
 import PollDetails from './PollDetails.svelte';
 
-type Voting = { readonly is: AskedQuestion['is']; readonly vote: 1 | 2 };
+type Voting = {
+  readonly is: AskedQuestion['is'];
+  readonly vote: 1 | 2;
+  readonly pointFor?: PointRule | undefined;
+};
 
 /** A practice case. */
 export const caseCover: FindCover = ({ classroom }) => {
@@ -39,8 +44,8 @@ export const quizCover: FindCover = ({ classroom }) => {
   };
 };
 
-function markingNotice({ is }: Voting): string[] {
-  return is === 'graded' ? [] : [t('quiz.marks')];
+function markingNotice({ is, pointFor }: Voting): string[] {
+  return is === 'graded' || pointFor === undefined ? [] : [t('quiz.marks', { pointFor })];
 }
 
 /** The large button comes first. A discussion is only worth having before the answer is shown. */

@@ -114,7 +114,9 @@
             >{/each}
         </select>
       </div>
-      {#if rightChoice !== null}<p class="text-s text-soft">{t('rightAnswerText')}</p>{/if}
+      {#if rightChoice !== null}<p class="text-s text-soft">
+          {t('marked', { pointFor: classroom.summary?.pointFor ?? 'last' })}
+        </p>{/if}
     {:else if kind === 'number'}
       <label class="v-stack contained gap-3">
         <span>{t('measure')}</span>

@@ -9,7 +9,8 @@ export const t = defineMessages({
   another: 'Add an answer',
   rightAnswer: 'Right answer',
   noRightAnswer: 'None: this is an opinion poll',
-  rightAnswerText: 'When you show the answer, each student’s first answer is marked.',
+  marked:
+    '{pointFor, select, first {When you show the answer, each student’s first answer is marked.} last {When you show the answer, each student’s last answer is marked.} other {Any answer earns the point.}}',
   kind: 'Question type',
 
   'kinds.choice': 'Multiple choice',

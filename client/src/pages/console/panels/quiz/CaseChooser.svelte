@@ -76,7 +76,7 @@
       {joinSentences(headline, detail)}
     </p>
   {/if}
-  <p class="text-s text-soft">{t('marked')}</p>
+  <p class="text-s text-soft">{pollText('marked', { pointFor: classroom.summary?.pointFor ?? 'last' })}</p>
   <Refused commands={classroom.cues} control="ask" />
   <Button tone="primary" onclick={ask}>{pollText('send')}</Button>
 </div>

@@ -8,7 +8,6 @@ export const t = defineMessages({
   level: 'Level',
   drawAnother: 'Draw another',
   answerHidden: 'The answer is hidden, because the class can see this screen.',
-  marked: 'Once you show the answer, each student’s first answer counts in their marks.',
   votes: 'The class’s answers',
   why: 'Why',
   reviewFailed: 'Couldn’t load the questions that the class got wrong. Reload the page to try again.',

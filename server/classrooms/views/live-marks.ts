@@ -1,0 +1,44 @@
+/* What the question on the screens says about its mark. */
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { describeQuestion } from '#shared/teaching/questions/question-results.ts';
+import type { LiveMark } from '#shared/wire/question.ts';
+import type { PointRule } from '#shared/wire/marks.ts';
+import type { PersonId } from '#server/clusters/seats/connection.ts';
+import { countedVoteOf, type Marking } from '../state/marks/marking.ts';
+import { QuestionAnswers } from '../state/marks/question-answers.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
+
+export type ShownQuestion = { readonly index: number; readonly asked: AskedQuestion };
+export type LiveMarkSources = Pick<StoredClassroom, 'roster' | 'meetings' | 'marking'>;
+
+/** What earns a question's point, provided that the class gets to see its answer. Null if no answer earns one. */
+export function pointRuleOf(marking: Marking, { index, asked }: ShownQuestion): PointRule | null {
+  const { question, repeats } = asked;
+  if (question.goal !== undefined) return null;
+  const isPractice = repeats !== undefined || question.topic?.kind === 'what-if';
+  const countsByDefault = !isPractice && (marking.counts === 'any' || describeQuestion(asked).gradable);
+  if (!(marking.questions[index + 1]?.isCounted ?? countsByDefault)) return null;
+  return marking.counts === 'any' ? 'any' : countedVoteOf(marking, index + 1);
+}
+
+/** Judges the answer that counts, for any student. There is none to judge until the question is graded. */
+export function liveMarksOf(
+  stored: LiveMarkSources,
+  { index, asked }: ShownQuestion,
+): (person: PersonId) => LiveMark | null {
+  if (asked.is !== 'graded') return () => null;
+  const marking = stored.marking.current;
+  const answers = new QuestionAnswers(stored, index + 1, asked, marking.questions[index + 1]?.right);
+  const vote = countedVoteOf(marking, index + 1);
+  const isSeparated = (record: PersonId): boolean => marking.rows[record] === record;
+  return (person) => {
+    // The table's own rows are regrouped whenever somebody joins, which costs too much for every update of a phone.
+    const records = isSeparated(person)
+      ? [person]
+      : stored.roster.recordsOf(person).filter((record) => !isSeparated(record));
+    const counted = answers.of(records)?.[vote];
+    if (counted === undefined || counted.isRight === null) return null;
+    if (counted.person !== person) return 'other-device';
+    return counted.isRight ? 'right' : 'wrong';
+  };
+}

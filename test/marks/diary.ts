@@ -1,41 +1,52 @@
 /*
- * What a test saw happen in a term, and the marks and counts that follow from it. It is the oracle for the class's page
- * and its files, so it imports nothing from the product.
+ * What a test saw happen in a term, and the marks that follow from it by the manual's rules. It is the oracle for every
+ * view of the marks, so it imports nothing from the product.
  */
 
-/** `device` tells a student's phones apart. */
-export type Result = { name: string; device: number; meeting: Meeting; isRight: boolean };
+/** One time that somebody joined. `identity` is the same for the devices that gave one name and ID. */
+export type Device = { person: string; token: string; identity: string; name: string; studentId?: string };
 
-/** One time that a question was asked. `question`: the same for a repeat. `lesson`: counts the lessons given. */
+export type Meeting = { began: number | null; there: Set<Device> };
+
+/** At a goal, `choice` is 1 if the device's cluster reached it. */
+export type Answer = { device: Device; round: number; choice: number };
+
+/** One time that a question was asked. */
 export type Asking = {
-  question: string;
-  title: string;
-  lesson: number;
-  isGoal: boolean;
-  /** Everybody who answered, or was there while the goal was open. */
-  tookPart: { name: string; meeting: Meeting }[];
-  results: Result[];
+  number: number;
+  kind: 'lesson' | 'goal' | 'case' | 'own' | 'opinion' | 'run' | 'again';
+  /** The same for a question that a lesson of one title repeats. */
+  question?: string;
+  choices: number;
+  /** Null if only the teacher can say. */
+  key: number | null;
+  state: 'open' | 'left' | 'shown';
+  /** The one in which it was first answered, or in which a goal was last tried. */
+  meeting: Meeting | null;
+  /** In the order in which they were given. */
+  answers: Answer[];
 };
 
-export type Meeting = { began: number | null; there: Set<string>; lessons: Set<number> };
+export type Vote = 'first' | 'last';
+export type Correction = { isCounted?: boolean; right?: number[]; vote?: Vote };
 
-/** As the table of marks has them. `columns`: 1, 0 or nothing for each question that counts. */
-export type ExpectedRow = {
-  tookPart: [number, number];
-  answers: { answered: number; right: number; of: number };
-  goals: { reached: number; of: number };
-  columns: string[];
-};
+/** `carries`: the earlier askings whose marks stand in for missing answers, the latest first. */
+export type Column = { asking: Asking; isCounted: boolean; carries: Asking[] };
+
+/** `+` is right, `-` wrong, `o` an answer to a question without a key, and `.` no answer. */
+export type Cell = '+' | '-' | 'o' | '.';
 
 export class Diary {
+  readonly devices: Device[] = [];
   readonly meetings: Meeting[] = [];
   readonly askings: Asking[] = [];
 
-  constructor(readonly timeZone: string) {}
+  counts: Vote | 'any' = 'last';
+  readonly corrections = new Map<Asking, Correction>();
+  /** The device that heads the row into which the teacher has put another, or the device itself if it is separated. */
+  readonly moved = new Map<Device, Device>();
 
-  get students(): string[] {
-    return [...new Set(this.meetings.flatMap(({ there }) => [...there]))].sort();
-  }
+  constructor(readonly timeZone: string) {}
 
   /** As `2026-09-01`. */
   dayOf({ began }: Meeting): string {
@@ -46,89 +57,131 @@ export class Diary {
     return [...new Set(this.meetings.map((meeting) => this.dayOf(meeting)))];
   }
 
-  /** Null if the student's phones contradict each other, which leaves several rows for the teacher to judge. */
-  rowOf(name: string, day: string | null): ExpectedRow | null {
-    const isInScope = ({ meeting }: { meeting: Meeting }) => day === null || this.dayOf(meeting) === day;
-    const askings = this.askings.map((asking) => ({
-      ...asking,
-      tookPart: asking.tookPart.filter(isInScope),
-      results: asking.results.filter(isInScope),
-    }));
-    const marked = askings.filter(({ results }) => results.length > 0);
-    const lastOfEach = marked.filter(
-      (asking) => marked.findLast(({ question }) => question === asking.question) === asking,
-    );
-    const marks = lastOfEach.map(({ question, isGoal }) => {
-      const own = marked
-        .filter((asking) => asking.question === question)
-        .flatMap(({ results, lesson }) => results.map((result) => ({ ...result, lesson })))
-        .filter((result) => result.name === name);
-      return { isGoal, own, isRight: markOf(own, isGoal) };
+  meetingsOn(day: string | null): Meeting[] {
+    return this.meetings.filter((meeting) => day === null || this.dayOf(meeting) === day);
+  }
+
+  /** Each row's devices, in the order in which they joined. The first gives the row its name and ID. */
+  get rows(): Device[][] {
+    const heads = new Set(this.devices.map((device) => this.headOf(device)));
+    return [...heads].map((head) => this.devices.filter((device) => this.headOf(device) === head));
+  }
+
+  headOf(device: Device): Device {
+    return this.moved.get(device) ?? this.devices.find(({ identity }) => identity === device.identity);
+  }
+
+  columnsOn(day: string | null): Column[] {
+    const meetings = this.meetingsOn(day);
+    const askings = this.askings.filter(({ meeting }) => meetings.includes(meeting));
+    return askings.map((asking) => {
+      const repeats = askings.filter(
+        (other) => other === asking || (other.question !== undefined && other.question === asking.question),
+      );
+      const withMarks = repeats.filter((one) => this.#hasMarks(one));
+      const isLast = withMarks.at(-1) === asking;
+      const { isCounted = isLast && this.#countsByDefault(asking) } = this.correctionOf(asking);
+      const earlier = withMarks.slice(0, -1).filter((one) => this.correctionOf(one).isCounted !== true);
+      return { asking, isCounted, carries: isLast ? earlier.toReversed() : [] };
     });
-    if (marks.some(({ own, isGoal }) => isDisputed(own, isGoal))) return null;
-
-    const titlesWith = (isCounted: (one: { name: string }) => boolean) =>
-      new Set(askings.filter(({ tookPart }) => tookPart.some(isCounted)).map(({ title }) => title)).size;
-    const [answers, goals] = [false, true].map((kind) => marks.filter(({ isGoal }) => isGoal === kind));
-    const rightIn = (some: typeof marks) => some.filter(({ isRight }) => isRight).length;
-    return {
-      tookPart: [titlesWith((one) => one.name === name), titlesWith(() => true)],
-      answers: {
-        answered: answers.filter(({ isRight }) => isRight !== null).length,
-        right: rightIn(answers),
-        of: answers.length,
-      },
-      goals: { reached: rightIn(goals), of: goals.length },
-      columns: marks.map(({ isRight }) => (isRight === null ? '' : String(Number(isRight)))),
-    };
   }
 
-  /** How many people were right in one lesson as it was given, and of how many. */
-  scoreOf(lesson: number): { isGoal: boolean; right: number; of: number } {
-    const askings = this.askings.filter((asking) => asking.lesson === lesson);
-    const marks = askings.flatMap(({ results, isGoal }) => marksByName(results, isGoal));
-    return { isGoal: askings[0].isGoal, right: marks.filter(Boolean).length, of: marks.length };
+  correctionOf(asking: Asking): Correction {
+    return this.corrections.get(asking) ?? {};
   }
 
-  /** For each question, how many people have it wrong and how many answered it, the most missed first. */
-  get missed(): { wrong: number; of: number }[] {
-    const voted = this.askings.filter(({ isGoal }) => !isGoal);
-    return [...new Set(voted.map(({ question }) => question))]
-      .map((question) => {
-        const results = voted.filter((one) => one.question === question).flatMap((one) => one.results);
-        const marks = marksByName(results, false);
-        return { wrong: marks.filter((isRight) => !isRight).length, of: marks.length };
-      })
-      .filter(({ wrong, of }) => of - wrong < 0.85 * of)
-      .sort((a, b) => b.wrong - a.wrong || a.of - b.of);
+  /** Empty if nobody knows. */
+  rightChoicesOf(asking: Asking): number[] {
+    return this.correctionOf(asking).right ?? (asking.key === null ? [] : [asking.key]);
+  }
+
+  /** The cell of these devices, as if they were one phone. Without `vote`, it is for the vote that counts. */
+  cellOf(devices: readonly Device[], { asking, carries }: Column, vote?: Vote): Cell {
+    const cells = [asking, ...carries].map((one) => this.#ownCell(devices, one, vote));
+    if (asking.kind === 'goal' && cells.includes('+')) return '+';
+    return cells.find((cell) => cell !== '.') ?? '.';
+  }
+
+  hasPoint(devices: readonly Device[], column: Column): boolean {
+    const cell = this.cellOf(devices, column);
+    return column.isCounted && (this.counts === 'any' ? cell !== '.' : cell === '+');
+  }
+
+  totalOf(devices: readonly Device[], columns: readonly Column[]): number {
+    return columns.filter((column) => this.hasPoint(devices, column)).length;
+  }
+
+  /**
+   * Whether a row must say Check, because a device that the teacher has not confirmed has another name or costs it a
+   * point. Null if such a device only contradicts a right answer in some other way, which may be flagged or not.
+   */
+  needsCheck(row: readonly Device[], columns: readonly Column[]): boolean | null {
+    const unconfirmed = row.slice(1).filter((device) => !this.moved.has(device));
+    const trusted = row.filter((device) => !unconfirmed.includes(device));
+    const costsPoint = columns.some(
+      (column) => this.hasPoint(trusted, column) && !this.hasPoint(row, column),
+    );
+    if (costsPoint || unconfirmed.some(({ name }) => name !== row[0].name)) return true;
+    const isDisputed = (column: Column) =>
+      this.cellOf(row, column) === '-' &&
+      unconfirmed.some((device) => this.cellOf([device], column) === '-') &&
+      row.some((device) => this.cellOf([device], column) === '+');
+    return columns.some(isDisputed) ? null : false;
+  }
+
+  /** A device that joined later sees only its own answers, until the teacher confirms it. */
+  devicesSeenBy(device: Device): Device[] {
+    const row = this.rows.find((devices) => devices.includes(device));
+    return row[0] === device || this.moved.has(device) ? row : [device];
+  }
+
+  /** How many rows answered before any discussion, and how many of them were right. */
+  scoreOf(column: Column): { answered: number; right: number } {
+    const cells = this.rows
+      .filter((row) => this.answeredAlone(row, column))
+      .map((row) => this.cellOf(row, column, 'first'));
+    return { answered: cells.length, right: cells.filter((cell) => cell === '+').length };
+  }
+
+  /** Whether a cell has an answer from before any discussion. */
+  answeredAlone(devices: readonly Device[], { asking, carries }: Column): boolean {
+    const answers = [asking, ...carries].map((one) => answersOf(devices, one)).find((own) => own.length > 0);
+    return answers?.some(({ round }) => round === 0) === true;
+  }
+
+  /** For a failure's message. */
+  toString(): string {
+    const askings = this.askings.map((asking) => {
+      const { number, kind, question = '', state } = asking;
+      return `${number} ${kind} ${question} ${state} ${JSON.stringify(this.correctionOf(asking))}`;
+    });
+    const moves = [...this.moved].map(([device, head]) => `${device.person} in the row of ${head.person}`);
+    return [`${this.counts} answer counts`, ...askings, ...moves].join('; ');
+  }
+
+  #countsByDefault({ kind, state }: Asking): boolean {
+    if (kind === 'goal' || kind === 'again' || state === 'open') return false;
+    return state === 'shown' || this.counts === 'any';
+  }
+
+  #hasMarks(asking: Asking): boolean {
+    const isCountedByTeacher = this.correctionOf(asking).isCounted === true;
+    return asking.state === 'shown' || this.#countsByDefault(asking) || isCountedByTeacher;
+  }
+
+  #ownCell(devices: readonly Device[], asking: Asking, vote?: Vote): Cell {
+    const own = answersOf(devices, asking);
+    if (own.length === 0) return '.';
+    if (asking.kind === 'goal') return own.some(({ choice }) => choice === 1) ? '+' : '-';
+    const right = this.rightChoicesOf(asking);
+    if (asking.state === 'open' || right.length === 0) return 'o';
+    // Within one vote, the later answer replaces the earlier one.
+    const byVote = [0, 1].flatMap((round) => own.findLast((answer) => answer.round === round) ?? []);
+    const counted = vote ?? this.correctionOf(asking).vote ?? this.counts;
+    return right.includes(byVote.at(counted === 'first' ? 0 : -1).choice) ? '+' : '-';
   }
 }
 
-/** The last answer counts, and a goal stays reached. */
-function markOf(own: readonly Result[], isGoal: boolean): boolean | null {
-  if (own.length === 0) return null;
-  return isGoal ? own.some(({ isRight }) => isRight) : own.at(-1).isRight;
-}
-
-function marksByName(results: readonly Result[], isGoal: boolean): boolean[] {
-  const names = [...new Set(results.map(({ name }) => name))];
-  return names.map((name) =>
-    markOf(
-      results.filter((result) => result.name === name),
-      isGoal,
-    ),
-  );
-}
-
-/** A new phone may put a mark right in a later lesson. It may neither lower one, nor differ within one lesson. */
-function isDisputed(own: readonly (Result & { lesson: number })[], isGoal: boolean): boolean {
-  const byDevice = [...new Set(own.map(({ device }) => device))].map((device) => {
-    const results = own.filter((result) => result.device === device);
-    const isRight = markOf(results, isGoal);
-    return results.findLast((result) => result.isRight === isRight);
-  });
-  const last = byDevice.at(-1);
-  return byDevice.some(
-    ({ isRight, lesson }) => isRight !== last.isRight && (isRight || lesson === last.lesson),
-  );
+function answersOf(devices: readonly Device[], { answers }: Asking): Answer[] {
+  return answers.filter(({ device }) => devices.includes(device));
 }

@@ -80,7 +80,7 @@ test(
     await markingNotice.waitFor();
     await showAnswer(wall.getByText('1 had it all right at first, and 2 of 2 after the discussion.'));
     await expectNow(wall.locator(`[data-count="${right[0]}"] b`).innerText()).toBe('1 → 2');
-    await ben.getByText('Your mark is for your first answer.').waitFor();
+    await ben.getByText('Your last answer counts, and it was right.').waitFor();
     await markingNotice.waitFor({ state: 'detached' });
     for (const page of [wall, ben, teacher]) await expectAccessible(page);
     await pressUntil(button(teacher, 'Another case'), dialog.getByText(/^Answer: /));
@@ -107,12 +107,12 @@ test(
 
     const marks = await opened.classPage('marks');
     const saved = marks.waitForEvent('download');
-    await button(marks, 'Gradebook (CSV)').click();
+    await button(marks, 'Download (CSV)').click();
     const [heading, ...rows] = readFileSync(await (await saved).path(), 'utf8')
       .replaceAll('"', '')
       .split('\r\n');
     expect(heading).toMatch(/What is a majority of five\?,.*Who can write\?/);
-    expect(rows).toEqual(['Ana,2,2,1,1,0,1', 'Ben,2,2,1,1,1,0', '']);
+    expect(rows).toEqual(['Ana,2,2,1,1,0,1,1,1', 'Ben,2,2,1,2,1,1,1,2', '']);
 
     const overview = await opened.classPage('overview');
     await pressUntil(button(overview, /: Ask this again$/), ana.getByText('What do you think now?'));

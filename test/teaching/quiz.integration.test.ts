@@ -45,7 +45,7 @@ async function overview(room: VirtualClass) {
   return v.parse(ClassOverview, { ...found, isReplayPublic: true });
 }
 
-test('a case over a lesson sends a phone its activity again only when its score changes', async () => {
+test('a case over a lesson does not send a phone its activity again', async () => {
   const room = await VirtualClass.open(LESSON, 1);
   const [student] = room.students;
   await room.playTo('predict');
@@ -58,7 +58,7 @@ test('a case over a lesson sends a phone its activity again only when its score 
   await answer(room, student, RIGHT);
   await room.cue({ kind: 'reveal' });
   await room.pass(300);
-  expect(student.activity).toEqual({ ...activity, score: { right: 1, of: 1 } });
+  expect(student.activity).toBe(activity);
 });
 
 describe('a poll with a right answer', () => {

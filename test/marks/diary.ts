@@ -129,10 +129,11 @@ export class Diary {
     return columns.some(isDisputed) ? null : false;
   }
 
-  /** A device that joined later sees only its own answers, until the teacher confirms it. */
+  /** A later device and its row do not see each other's answers, until the teacher confirms it. */
   devicesSeenBy(device: Device): Device[] {
     const row = this.rows.find((devices) => devices.includes(device));
-    return row[0] === device || this.moved.has(device) ? row : [device];
+    const trusted = row.filter((one) => one === row[0] || this.moved.has(one));
+    return trusted.includes(device) ? trusted : [device];
   }
 
   /** How many rows answered before any discussion, and how many of them were right. */

@@ -144,6 +144,7 @@ export function expectOverview({ meetings, scores, missed }: ClassOverview, diar
 
   const candidates = countedIn(columns)
     .filter(({ asking }) => asking.kind !== 'goal')
+    .filter(({ asking }) => asking.state === 'shown' || diary.correctionOf(asking).isCounted)
     .map((column) => ({ number: numberOf(column), ...diary.scoreOf(column) }))
     .filter(({ answered, right }) => right < 0.85 * answered);
   const wrongIn = ({ answered, right }) => answered - right;

@@ -1,10 +1,11 @@
 import { lookUp } from '#shared/base/table.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import { optionAt, optionsOf } from '#shared/teaching/questions/answers.ts';
-import type { AskedQuestion, ClusterGrade } from '#shared/teaching/questions/asked-question.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { answerIn, listedCase, type ListedCase } from '#shared/teaching/questions/case-votes.ts';
 import {
   allGrades,
+  correctedFindings,
   countsOf,
   describeQuestion,
   findingsOf,
@@ -13,7 +14,6 @@ import {
   mistakeIn,
   phrasesOf,
   predictionFacts,
-  type Findings,
 } from '#shared/teaching/questions/question-results.ts';
 import { listedQuestion, votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import { inScope } from '#shared/text/scope.ts';
@@ -69,8 +69,8 @@ function pastQuestion(
   const isDecided = Object.keys(asked.grades).length > 0;
   const isInOwnRow = isStudent && (own !== null || column?.isCounted === true);
   if (practice !== undefined && record.is !== 'graded' && !showsMark) return null;
-  if (isVoteOpen(asked, history.all) || !(requester.is === 'instructor' || isDecided || isInOwnRow))
-    return null;
+  const isListed = requester.is === 'instructor' || isDecided || showsMark || isInOwnRow;
+  if (isVoteOpen(asked, history.all) || !isListed) return null;
 
   // A question that is asked again is worded like the first time.
   const original = questions.current.asked[repeats ?? -1];
@@ -165,23 +165,6 @@ function listedVotes(votes: readonly number[], listed: ListedCase | null): reado
   return listed === null
     ? votes
     : votes.map((vote) => listed.votes.indexOf(vote)).filter((place) => place >= 0);
-}
-
-/** What the run did stays. The question's own explanation argues for its old key, and is left out. */
-function correctedFindings(
-  asked: AskedQuestion,
-  grades: readonly (ClusterGrade | undefined)[],
-  right: readonly number[],
-): Findings {
-  const { explains: _, ...question } = asked.question;
-  const findings = findingsOf({ ...asked, question }, grades);
-  const places = new Set(right.map((vote) => optionAt(question, vote)));
-  const isFoundRight = findings.found !== null && right.includes(findings.found);
-  return {
-    ...findings,
-    right: findings.right.map((_clusters, place) => Number(places.has(place))),
-    found: question.number === undefined || isFoundRight ? findings.found : (right[0] ?? null),
-  };
 }
 
 /** A poll can outlast the act in which it was asked, and be decided in the next. */

@@ -38,7 +38,7 @@ export function liveMarksOf(
       : stored.roster.recordsOf(person).filter((record) => !isSeparated(record));
     const counted = answers.of(records)?.[vote];
     if (counted === undefined || counted.isRight === null) return null;
-    if (counted.person !== person) return 'other-device';
+    if (answers.of([person])?.[vote] !== counted) return 'other-device';
     return counted.isRight ? 'right' : 'wrong';
   };
 }

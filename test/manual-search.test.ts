@@ -41,7 +41,7 @@ describe('a teacher’s question', () => {
     ['get the scores into moodle', 'teaching/marks.html#grades-in-your-course-site'],
     ['gdpr', 'teaching/student-data.html'],
     ['colorblind', 'teaching/room.html#accessibility'],
-    ['pdf', 'teaching/reusing-slides.html#printing-handouts-and-pdf'],
+    ['pdf', 'teaching/writing-a-lesson.html#printing-handouts-and-pdf'],
     ['is there a spanish version', 'teaching/room.html#languages'],
     ['make my own lesson', 'teaching/writing-a-lesson.html'],
     ['replay what happend', 'teaching/semester.html#replaying-a-class'],

@@ -97,7 +97,7 @@ test('a slide of a teacher’s own lesson plays in a page on another site, witho
   const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
 
   const course = await open(
-    `${host.url.replace('classroom.test', '127.0.0.1')}manual/teaching/reusing-slides.html`,
+    `${host.url.replace('classroom.test', '127.0.0.1')}manual/teaching/writing-a-lesson.html`,
   );
   await course.setContent(code);
   await expectNow(course.locator('iframe').getAttribute('title')).toBe(title);

@@ -123,17 +123,15 @@ export const KEYWORDS: Readonly<Record<string, Readonly<Record<string, string>>>
       'recordings, watch again, past classes, old classes, previous class, last week, share replay',
     'change-the-past-and-inspect': 'what if, alternative',
   },
-  'teaching/reusing-slides.html': {
-    'one-moving-slide': 'embed, iframe, website, PowerPoint, Keynote, Google Slides',
-  },
   'teaching/writing-a-lesson.html': {
     '': 'own lesson, new lesson, custom, editor, own questions',
-    'start-a-draft': 'copy, edit existing lesson, built-in, template, import, upload lesson file',
+    'start-a-draft':
+      'copy, edit existing lesson, built-in, template, import, upload lesson file, lost lesson, save lesson',
     'edit-it': 'add a quiz question, change question, add slide, steps',
     'translate-it':
       'other language, add language, French, Italian, Portuguese, Dutch, Polish, Russian, Turkish, Arabic, Hebrew, Hindi, Japanese, Korean, right to left',
     'use-it': 'export lesson, share with colleague',
-    'where-drafts-are-kept': 'lost lesson, save lesson',
+    'one-moving-slide': 'embed, iframe, website, PowerPoint, Keynote, Google Slides',
   },
   'teaching/student-data.html': {
     '': 'GDPR, DSGVO, FERPA, COPPA, data protection, personal data, consent, anonymous, names stored, collected, sent, third parties, tracking, telemetry, safe',

@@ -40,8 +40,7 @@ function answer(room: VirtualClass, student: Screen, items: readonly unknown[]) 
 }
 
 async function overview(room: VirtualClass) {
-  const options = { actTimes: new Map(), pause: () => Promise.resolve() };
-  const found = await overviewOf(room.classroom.stored, options);
+  const found = overviewOf(room.classroom.stored);
   return v.parse(ClassOverview, { ...found, isReplayPublic: true });
 }
 
@@ -62,7 +61,7 @@ test('a case over a lesson does not send a phone its activity again', async () =
 });
 
 describe('a poll with a right answer', () => {
-  test('keeps its key from the class, and marks first answers when it is revealed', async () => {
+  test('keeps its key from the class, and marks last answers when it is revealed', async () => {
     const room = await VirtualClass.open(FREE_PLAY, 2);
     const [ana, ben] = room.students;
     await room.cue({ kind: 'ask', question: POLL, key: 1 });
@@ -83,8 +82,11 @@ describe('a poll with a right answer', () => {
         [0, 2],
       ],
     });
-    expect(marksIn(room)).toEqual([[{ first: true, final: true }], [{ first: false, final: false }]]);
-    expect(room.pastQuestions(ben)).toMatchObject([{ mine: [0, 1], isRight: false }]);
+    expect(marksIn(room)).toEqual([
+      [{ first: true, final: true, hasPoint: true }],
+      [{ first: false, final: true, hasPoint: true }],
+    ]);
+    expect(room.pastQuestions(ben)).toMatchObject([{ mine: [0, 1], isRight: true }]);
   });
 
   test('`expected` alone marks nothing, and an impossible key is refused', async () => {
@@ -163,7 +165,7 @@ describe('a case in class', () => {
       await room.cue({ kind: 'reveal' });
     }
     await room.restart('kill');
-    expect(marksIn(room)).toEqual([SKILL_IDS.map(() => ({ first: true, final: true }))]);
+    expect(marksIn(room)).toEqual([SKILL_IDS.map(() => ({ first: true, final: true, hasPoint: true }))]);
   });
 
   test('covers a lesson’s vote, which stays open beneath it', async () => {

@@ -11,11 +11,7 @@ import { chaptersOf } from './story/class-story.ts';
 const PODIUM_PLACES = 3;
 
 /** The part of a class's story that needs no recording. It names nobody unless `withPodium`. */
-export function endingView(
-  sections: Pick<MarkSources, 'roster' | 'history' | 'questions'>,
-  withPodium: boolean,
-): Ending {
-  const stored = sections as MarkSources;
+export function endingView(stored: MarkSources, withPodium: boolean): Ending {
   const runOf = (recording: string): RunSource => ({
     recording,
     system: '',

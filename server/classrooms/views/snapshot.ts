@@ -15,7 +15,10 @@ import type { ActivityView } from './viewer.ts';
 
 /** Everything that views are computed from. */
 export interface ViewSources {
-  readonly stored: Pick<StoredClassroom, 'roster' | 'history' | 'questions' | 'wall' | 'marking'>;
+  readonly stored: Pick<
+    StoredClassroom,
+    'roster' | 'history' | 'questions' | 'wall' | 'marking' | 'meetings'
+  >;
   readonly act: CurrentAct;
   readonly activities: { view(): ActivityView };
   readonly tallies: Tallies;

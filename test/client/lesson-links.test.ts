@@ -2,6 +2,8 @@ import { deflateSync, inflateSync } from 'fflate';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import {
+  asAssignment,
+  combinedHomeworkLink,
   courseHomeworkLink,
   deckChoicesIn,
   deckLink,
@@ -68,12 +70,19 @@ describe('a homework link', () => {
   const ID = '05-both-said-yes';
   const own = { ...LESSONS.find(({ id }) => id === ID), words: english[ID] };
   const open = (link: string) => parseAddress(new URL(link, 'https://school.example'));
+  const assignment = '2027-01-05-k3x9';
   const LINKS = [
+    [asAssignment(homeworkLink(ID), assignment), { kind: 'homework', lesson: ID, assignment }],
+    [
+      asAssignment(combinedHomeworkLink(ID, ['last-write']), assignment),
+      { kind: 'combined', subject: ID, skills: ['last-write'], part: null, assignment },
+    ],
     [homeworkLink(ID), { kind: 'homework', lesson: ID }],
     [homeworkLink(own), { kind: 'homework', lesson: withoutNotes(own) }],
     [courseHomeworkLink('evening'), { kind: 'course', course: 'evening', lesson: null }],
     [courseHomeworkLink('evening', ID), { kind: 'course', course: 'evening', lesson: ID }],
     // As release 0.3 wrote them.
+    [`/solo.html?homework&assignment=17&lesson=${ID}`, { kind: 'homework', lesson: ID }],
     [`/solo.html?homework&lesson=${ID}`, { kind: 'homework', lesson: ID }],
     [`/solo.html?homework${fileFragment(own)}`, { kind: 'homework', lesson: own }],
     ['/solo.html?homework&course=seminar', { kind: 'course', course: 'seminar', lesson: null }],
@@ -149,7 +158,7 @@ describe('a homework link', () => {
   });
 
   test('never opens the teacher’s view, whichever part it loses', () => {
-    for (const [link] of LINKS.slice(0, 4)) {
+    for (const [link] of LINKS.slice(0, 6)) {
       const rest = link.slice('/solo.html'.length, 70);
       for (let from = 0; from < rest.length; from++)
         for (let to = from + 1; to <= rest.length; to++) {

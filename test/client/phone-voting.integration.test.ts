@@ -193,6 +193,6 @@ test('predictions can be seen in mid-lesson, and loaded again after a failure', 
   await phone.activity({ score: { right: 1, of: 1 } });
   await tap('Predictions: 1/1');
   await fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
-  await screen.findByText('Your answers: 1 of 1 right');
+  await screen.findByText(/Your answers: 1 of 1 right/);
   expect(text()).toMatch(/Right.*First\?.*Red → Blue.*Answer: Blue.*Second\?.*Red.*No result yet/s);
 });

@@ -46,7 +46,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     await consolePage.getByRole('button', { name: 'Change the teacher key' }).click();
     await other.getByText(/key was changed on another console/).waitFor();
     await consolePage.reload();
-    await consolePage.getByText(/^0 students ·/).waitFor();
+    await consolePage.getByText('0 students ·').waitFor();
   });
 
   test('a second tab takes the seat only by a tap; the first says so and can take it back', async () => {

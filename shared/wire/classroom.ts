@@ -27,7 +27,7 @@ import { ROUND_EVENT, RoundCue } from './round.ts';
 import { LESSON_LANGUAGES_EVENT, LessonLanguageCue, SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
 import { SLOW_MOTION_CUES, SLOW_MOTION_EVENT } from './slow-motion.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
-import { PointRule } from './marks.ts';
+import { PointRule } from './points.ts';
 import { MERGE_CUES, MERGE_EVENT } from './merge.ts';
 
 /** What happens to a student who finds no free node: they are refused, share a node, or get a new cluster. */

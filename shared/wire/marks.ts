@@ -1,28 +1,8 @@
 import * as v from 'valibot';
 import { Count } from './event.ts';
 import { ClassPart } from './gradebook.ts';
+import { Cell, CountedVote, PointRule } from './points.ts';
 import { PersonId } from './watch.ts';
-
-/** What earns a point: a right first answer, a right last answer, or any answer. */
-export const PointRule = v.picklist(['first', 'last', 'any']);
-export type PointRule = v.InferOutput<typeof PointRule>;
-
-/** Which of a student's two votes on a question is marked. */
-export const CountedVote = v.picklist(['first', 'last']);
-export type CountedVote = v.InferOutput<typeof CountedVote>;
-
-/** A cell of the table is one character. `answered`: the question has no right answer. A missed goal is `wrong`. */
-export const CELL = { right: '+', wrong: '-', answered: 'o', empty: '.' } as const;
-const Cell = v.enum(CELL);
-export type Cell = v.InferOutput<typeof Cell>;
-
-/** A row has one of these characters for each meeting. */
-export const ATTENDANCE = { present: '1', absent: '0' } as const;
-
-/** Whether a cell earns a point if its column counts. */
-export function earnsPoint(cell: string, counts: PointRule): boolean {
-  return counts === 'any' ? cell !== CELL.empty : cell === CELL.right;
-}
 
 /** What the teacher has changed about one question. `right`: the `votes` of every choice that is right. */
 export const QuestionCorrection = v.strictObject({
@@ -108,6 +88,8 @@ export const MarksRow = v.object({
   attendance: v.string(),
   /** Empty unless the teacher has to confirm or separate one of its records. */
   checks: v.array(RowCheck),
+  /** The teacher has said that this is not the student whose name or ID it has. */
+  isSeparated: v.optional(v.literal(true)),
 });
 export type MarksRow = v.InferOutput<typeof MarksRow>;
 

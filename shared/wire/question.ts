@@ -3,7 +3,7 @@ import { Prediction } from '#shared/boards/canvas/prediction.ts';
 import { DecidingRequest } from '#shared/teaching/questions/deciding-request.ts';
 import { QuestionPhrases } from '#shared/teaching/questions/phrase.ts';
 import { Count, type ServerEvent } from './event.ts';
-import { PointRule } from './marks.ts';
+import { PointRule } from './points.ts';
 
 /** A question asks for a choice or a number, or sets the class a goal. */
 export const QuestionKind = v.picklist(['choice', 'number', 'goal']);

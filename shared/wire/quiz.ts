@@ -7,7 +7,7 @@ import type { QuestionPhrases } from '#shared/teaching/questions/phrase.ts';
 import type { SlideContent } from '#shared/teaching/slide.ts';
 import type { TextScope } from '#shared/text/scope.ts';
 import { Count, uncheckedSchema, type ClientEvent, type ServerEvent } from './event.ts';
-import type { PointRule } from './marks.ts';
+import type { PointRule } from './points.ts';
 import type { LiveMark } from './question.ts';
 import { Reply } from './refusals.ts';
 

@@ -154,6 +154,16 @@ function expectFilled(rows: string, students: MarksRow[], changes: Partial<FillO
   return result;
 }
 
+test('a row that was separated from a student’s does not keep them from their grade', () => {
+  const separated = (...row: Parameters<typeof student>) => ({ ...student(...row), isSeparated: true });
+  const { onlyInClass } = expectFilled('Ana,1,,«|1»\nBen,2,,«|1»\nCleo,3,,«|2»', [
+    ...[student('Ana', '1', '1...'), separated('Ana', '1', '01..')],
+    ...[student('Ben', '2', '1...'), separated('Ben', undefined, '.1..')],
+    separated('Cleo', '3', '11..'),
+  ]);
+  expect(onlyInClass).toEqual(['Ana: separated', 'Ben: no-id']);
+});
+
 test('a student with two rows gets a grade only if one row has all of it', () => {
   const { onlyInClass, onlyInFile } = expectFilled('Ana,1,,«|2»\nBen,2,,\nCleo,3,,', [
     ...[student('Ana', '1', '.1..'), student('Ana 2', '01', '.110')],

@@ -157,7 +157,7 @@ test('a Check row says what the later device did, shows both votes, and is confi
   await press('Open Ada');
   const panel = screen.getByRole('dialog', { name: 'Ada' });
   expect((await within(panel).findAllByRole('listitem')).map(textOf)).toEqual([
-    '1 What about 1? First: Two Last: Both Right answer: Two The last answer counts. wrong',
+    '1 What about 1? First: Two Last: Both Right answer: Two An answer from another device lowers this mark. The last answer counts. wrong',
     '2 What about 2? No answer. It does not count.',
   ]);
   expect(textOf(panel)).toContain(

@@ -41,6 +41,12 @@ describe.each(['a folder', 'Redis'])('in %s', (kind) => {
       body: { error: { code: 'vote-open' } },
     });
     await teacher.request('cue', { ref: newRef(), cue: { kind: 'reveal' } });
+    // With Redis, a server that does not have the class open passes the correction on.
+    const other = kind === 'Redis' ? await start() : server;
+    const correct = (body: object) => request(other.url, `PATCH /api/classrooms/${code}/marks`, secret, body);
+    expect(totalsIn(await correct({ counts: 'any' }))).toEqual([1, 1]);
+    expect(totalsIn(await marks('GET'))).toEqual([1, 1]);
+    expect(totalsIn(await correct({ counts: null }))).toEqual([1, 0]);
     expect((await marks('GET', undefined, ana.token)).status).toBe(403);
     expect((await marks('PATCH', otherKey, ana.token)).status).toBe(403);
     expect((await marks('PATCH', { counts: 'best' })).body.error.message).toMatch(/^counts: /);

@@ -27,7 +27,10 @@ export function expectTable(table: MarksTable, diary: Diary, day: string | null)
   );
   expect([table.counts, table.outOf]).toEqual([diary.counts, countedIn(columns).length]);
   expect(
-    table.rows.map(({ person: _, checks, ...row }) => ({ ...row, needsCheck: checks.length > 0 })),
+    table.rows.map(({ person: _, isSeparated: __, checks, ...row }) => ({
+      ...row,
+      needsCheck: checks.length > 0,
+    })),
   ).toEqual(
     diary.rows.map((row) => ({
       records: row.map(({ person }) => person),

@@ -38,7 +38,8 @@ test('one request removes the offline students of every cluster, who keep their 
   const presses = [0, 1].map(() => room.teacher.send('people', { kind: 'remove-offline' }));
   expect(await room.settle(Promise.all(presses))).toEqual([{ ok: true }, { ok: true }]);
   await room.pass(300);
-  expect([namesIn(room), room.wall.question.answered]).toEqual([['Student 1'], { count: 1, of: 1 }]);
+  // The answer of the student who was removed still counts.
+  expect([namesIn(room), room.wall.question.answered]).toEqual([['Student 1'], { count: 2, of: 2 }]);
 
   await room.playTo('result');
   const marks = gradebookOf(room.classroom.stored).students.map(({ marks: [mark] }) => mark?.final);

@@ -2,7 +2,7 @@
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { describeQuestion } from '#shared/teaching/questions/question-results.ts';
 import type { LiveMark } from '#shared/wire/question.ts';
-import type { PointRule } from '#shared/wire/marks.ts';
+import type { PointRule } from '#shared/wire/points.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import { countedVoteOf, type Marking } from '../state/marks/marking.ts';
 import { QuestionAnswers } from '../state/marks/question-answers.ts';

@@ -25,7 +25,7 @@ import {
 } from '#shared/teaching/slide-text.ts';
 import type { EvidenceLine, Slide, SlideContent, SlideQuestion, VoteResult } from '#shared/teaching/slide.ts';
 import { withPoll } from '#shared/teaching/translation/page-scope.ts';
-import type { PointRule } from '#shared/wire/marks.ts';
+import type { PointRule } from '#shared/wire/points.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';

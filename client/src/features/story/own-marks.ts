@@ -1,5 +1,5 @@
 import type { OwnStory } from '#shared/story/model.ts';
-import { CELL } from '#shared/wire/marks.ts';
+import { CELL } from '#shared/wire/points.ts';
 import { t } from './messages.ts';
 import { worded } from './questions.ts';
 import type { Note, OwnMark, Question } from './step.ts';

@@ -1,4 +1,4 @@
-import { CELL, type Cell } from '#shared/wire/marks.ts';
+import { CELL, type Cell } from '#shared/wire/points.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { Attempt, Column } from './columns.ts';
 import type { Answer, Answers } from './question-answers.ts';

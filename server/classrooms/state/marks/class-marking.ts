@@ -1,4 +1,5 @@
-import type { CountedVote, MarkingPatch } from '#shared/wire/marks.ts';
+import type { MarkingPatch } from '#shared/wire/marks.ts';
+import type { CountedVote } from '#shared/wire/points.ts';
 import type { ClassroomFile } from '../classroom-file.ts';
 import { applyPatch, MarkingError } from './corrections.ts';
 import { countedVoteOf, DEFAULT_MARKING, type Marking } from './marking.ts';

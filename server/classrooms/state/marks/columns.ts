@@ -1,7 +1,8 @@
 import { groupBy } from '#shared/base/group-by.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { describeQuestion } from '#shared/teaching/questions/question-results.ts';
-import type { CountedVote, Exclusion, PointRule, QuestionCorrection } from '#shared/wire/marks.ts';
+import type { Exclusion, QuestionCorrection } from '#shared/wire/marks.ts';
+import type { CountedVote, PointRule } from '#shared/wire/points.ts';
 import type { ActHistory } from '../act-history.ts';
 import type { MeetingLog } from '../meetings/meeting-log.ts';
 import type { QuestionLog } from '../question-log.ts';

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import { PointRule, QuestionCorrection, type CountedVote } from '#shared/wire/marks.ts';
+import { QuestionCorrection } from '#shared/wire/marks.ts';
+import { PointRule, type CountedVote } from '#shared/wire/points.ts';
 import { PersonId } from '#shared/wire/watch.ts';
 
 /** The teacher's decisions about a class's marks. They are stored beside the answers, which they never change. */

@@ -2,7 +2,7 @@ import { failInvariant } from '#shared/base/assert.ts';
 import { answerOf } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { Gradebook, Mark, StudentRecord } from '#shared/wire/gradebook.ts';
-import { ATTENDANCE, earnsPoint, type PointRule } from '#shared/wire/marks.ts';
+import { ATTENDANCE, earnsPoint, type PointRule } from '#shared/wire/points.ts';
 import { isKeyShown } from '../../state/marks/answer-key.ts';
 import { cellOf, type Result } from '../../state/marks/cells.ts';
 import type { Column } from '../../state/marks/columns.ts';

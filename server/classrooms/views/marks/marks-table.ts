@@ -1,5 +1,5 @@
 import type { GradebookScope } from '#shared/wire/gradebook.ts';
-import { CELL, earnsPoint, type Cell, type PointRule } from '#shared/wire/marks.ts';
+import { CELL, earnsPoint, type Cell, type PointRule } from '#shared/wire/points.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import {
   answeringRecordsOf,

@@ -1,12 +1,6 @@
 import { inScope } from '#shared/text/scope.ts';
-import {
-  CELL,
-  earnsPoint,
-  type OwnMarks,
-  type RowAnswer,
-  type RowDetails,
-  type RowRecord,
-} from '#shared/wire/marks.ts';
+import type { OwnMarks, RowAnswer, RowDetails, RowRecord } from '#shared/wire/marks.ts';
+import { CELL, earnsPoint } from '#shared/wire/points.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import { isKeyShown, rightAnswersOf } from '../../state/marks/answer-key.ts';
 import { cellOf, resultOf, type Result } from '../../state/marks/cells.ts';

@@ -1,5 +1,6 @@
 import { inScope } from '#shared/text/scope.ts';
-import { ATTENDANCE, type MarksColumn, type MarksRow, type MarksTable } from '#shared/wire/marks.ts';
+import type { MarksColumn, MarksRow, MarksTable } from '#shared/wire/marks.ts';
+import { ATTENDANCE } from '#shared/wire/points.ts';
 import { partOfQuestion, sourceTitleOf } from '../../state/class-parts.ts';
 import { needsRehearsal, rightAnswersOf } from '../../state/marks/answer-key.ts';
 import { resultIn, type Result } from '../../state/marks/cells.ts';
@@ -30,7 +31,7 @@ export function marksOf(stored: MarkSources, scope: TableScope = {}): MarksTable
   };
 }
 
-export function rowView(row: FilledRow, { timetable }: Table, { roster }: MarkSources): MarksRow {
+export function rowView(row: FilledRow, { timetable }: Table, { roster, marking }: MarkSources): MarksRow {
   const { person, records, index, total, cells, lowered } = row;
   const checks = new Set(records.flatMap((record) => identityChecksOf(record, row, roster)));
   if (lowered.length > 0) checks.add('answer');
@@ -45,6 +46,7 @@ export function rowView(row: FilledRow, { timetable }: Table, { roster }: MarkSo
     cells,
     attendance: attendance.join(''),
     checks: [...checks],
+    ...(marking.current.rows[person] === person && { isSeparated: true }),
   };
 }
 

@@ -1,4 +1,5 @@
-import { ATTENDANCE, CELL, earnsPoint, type MarksRow, type MarksTable } from '#shared/wire/marks.ts';
+import type { MarksRow, MarksTable } from '#shared/wire/marks.ts';
+import { ATTENDANCE, CELL, earnsPoint } from '#shared/wire/points.ts';
 
 /** Which figure of the table a grade is made from. */
 export type GradeSource = 'total' | 'attendance';

@@ -16,6 +16,8 @@ export type UnmatchedReason =
   | 'contested'
   /** The teacher has yet to confirm or separate a later device. */
   | 'check'
+  /** The teacher has separated it from the row of the student whom it fits. */
+  | 'separated'
   /** Several entries fit the same student, and none has the whole grade. */
   | 'several-rows'
   /** An unmatched entry with a similar name has answers that this student lacks. */
@@ -75,13 +77,15 @@ export function matchStudents(
     for (const { entry } of listed) unmatched.set(entry, reason);
   };
   const effect = (other: MarksRow, row: MarksRow) => effectOf(other, row, marks, options.source);
-  for (const [student, own] of claims) {
+  for (const [student, all] of claims) {
+    const own = all.every(isSeparated) ? all : all.filter((claim) => !isSeparated(claim));
     const entries = own.map(({ entry }) => entry);
     const names = [student.parsedName, ...own.map(({ name }) => name)];
     const graded = entries.find((row) => entries.every((other) => effect(other, row) === 'none'));
     const otherDevices = strays.filter(
       (stray) =>
         graded !== undefined &&
+        !isSeparated(stray) &&
         names.some((name) => name.isSimilarTo(stray.name)) &&
         effect(stray.entry, graded) === 'adds',
     );
@@ -97,10 +101,15 @@ export function matchStudents(
       matches.set(student, { rows: entries, graded });
       if (!own.some((claim) => confirms(claim, student))) unconfirmed.add(student);
     }
+    if (own !== all) list(all.filter(isSeparated), 'separated');
   }
   // A stray keeps its own reason, but takes its place beside the entries that it may belong to.
   for (const { entry, reason } of strays) unmatched.set(entry, reason);
   return { matches, unconfirmed, unmatched };
+}
+
+function isSeparated({ entry }: Claim): boolean {
+  return entry.isSeparated === true;
 }
 
 function identify(

@@ -55,6 +55,7 @@ export const t = defineMessages({
   'reasons.contested': 'somebody else matches the same student',
   'reasons.split': 'may have answered on another device too',
   'reasons.check': 'open this row under Marks, and confirm or separate it',
+  'reasons.separated': 'you separated this row from the student’s own',
   'reasons.several-rows': 'has several rows: combine them under Marks',
   save: 'Save the filled file',
   onlyFilledRows:

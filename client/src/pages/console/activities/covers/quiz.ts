@@ -1,5 +1,5 @@
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
-import type { PointRule } from '#shared/wire/marks.ts';
+import type { PointRule } from '#shared/wire/points.ts';
 import type { Move } from '../../frame/activity.ts';
 import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
 import CaseDetails from './CaseDetails.svelte';

@@ -61,6 +61,8 @@
 </table>
 {#if ticked.length === 0 && choices.some(({ isRight }) => isRight)}
   <p class="callout tint-info" role="alert">{t('noTick')}</p>
+{:else if ticked.length > 1 && isCorrected}
+  <p class="text-strong">{t('severalRight')}</p>
 {/if}
 {#if isCorrected}
   <Correction onundo={undo}>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CELL } from '#shared/wire/marks.ts';
+  import { CELL } from '#shared/wire/points.ts';
   import Icon from '#client/src/ui/Icon.svelte';
   import { check, minus, x } from '#client/src/ui/icons.ts';
   import { t } from './messages.ts';

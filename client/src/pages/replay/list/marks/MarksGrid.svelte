@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { ATTENDANCE, CELL, type MarksTable } from '#shared/wire/marks.ts';
+  import type { MarksTable } from '#shared/wire/marks.ts';
+  import { ATTENDANCE, CELL } from '#shared/wire/points.ts';
   import Button from '#client/src/ui/Button.svelte';
   import SpokenText from '#client/src/ui/SpokenText.svelte';
   import CellMark from './CellMark.svelte';
@@ -87,6 +88,7 @@
             >
               <u class="break-anywhere"><bdi translate="no">{row.name}</bdi></u>
               {#if row.checks.length > 0}<span class="check text-xs tint-info">{t('check')}</span>{/if}
+              {#if row.isSeparated}<span class="check text-xs text-soft">{t('separatedRow')}</span>{/if}
             </button>
           </th>
           <td class="total">{row.total}</td>

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { CountedVote, type MarkingPatch, type MarksColumn, type MarksTable } from '#shared/wire/marks.ts';
+  import type { MarkingPatch, MarksColumn, MarksTable } from '#shared/wire/marks.ts';
+  import { CountedVote } from '#shared/wire/points.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
   import Segmented from '#client/src/ui/Segmented.svelte';
   import AnswerKey from './AnswerKey.svelte';

@@ -1,12 +1,6 @@
 <script lang="ts">
-  import {
-    ATTENDANCE,
-    CELL,
-    type MarksColumn,
-    type MarksTable,
-    type RowAnswer,
-    type RowDetails,
-  } from '#shared/wire/marks.ts';
+  import type { MarksColumn, MarksTable, RowAnswer, RowDetails } from '#shared/wire/marks.ts';
+  import { ATTENDANCE, CELL } from '#shared/wire/points.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
   import CellMark from './CellMark.svelte';
   import { t } from './messages.ts';
@@ -32,6 +26,8 @@
     if (cell === CELL.empty) remarks.push(t('answer.none'));
     else if (kind === 'goal') remarks.push(t(cell === CELL.right ? 'answer.reached' : 'answer.missed'));
     if (carriedFrom !== undefined) remarks.push(t('answer.carried', { number: carriedFrom }));
+    if (details.records.some(({ lowers }) => lowers.includes(answer.number)))
+      remarks.push(t('answer.otherDevice'));
     if (!isCounted) remarks.push(t('answer.uncounted'));
     else if (hasChanged(answer) && table.counts !== 'any') remarks.push(t(`answer.counts.${vote}`));
     return remarks;

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { ATTENDANCE, type MarksRow, type MarksTable, type RowDetails } from '#shared/wire/marks.ts';
+  import type { MarksRow, MarksTable, RowDetails } from '#shared/wire/marks.ts';
+  import { ATTENDANCE } from '#shared/wire/points.ts';
   import { problemOf } from '#client/src/features/sign-in/problem.ts';
   import { fetchRowDetails } from '#client/src/net/marks.ts';
   import { t as common } from '#client/src/text/messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { inEnglish } from '#shared/text/catalogue.ts';
   import type { GradebookScope } from '#shared/wire/gradebook.ts';
-  import { PointRule } from '#shared/wire/marks.ts';
+  import { PointRule } from '#shared/wire/points.ts';
   import { gradebookCsv } from '#client/src/features/report/gradebook.ts';
   import ScopeChooser from '#client/src/features/report/scope/ScopeChooser.svelte';
   import { coverageText } from '#client/src/features/report/scope/scopes.ts';

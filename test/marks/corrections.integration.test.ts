@@ -218,6 +218,7 @@ describe('a later device', () => {
 
     await correct(room, { rows: { p2: 'p2' } });
     expect(rowsOf(room)).toEqual(['Ana + 1/1', 'Mallory - 0/1']);
+    expect(tableOf(room).rows.map(({ isSeparated }) => isSeparated)).toEqual([undefined, true]);
     await correct(room, { rows: { p2: 'p1' } });
     expect(rowsOf(room)).toEqual(['Ana - 0/1']);
   });

@@ -5,13 +5,11 @@ import { digest } from '#shared/base/digest.ts';
 import { parseCase } from '#shared/practice/cases.ts';
 import { LevelSchema } from '#shared/practice/levels.ts';
 import { SKILL_IDS } from '#shared/practice/skill-ids.ts';
+import { PRINTED_EXAM_PREFIX } from '#client/src/features/browser-data/stored-exams.ts';
 import { listStorage, readStorage, writeStorage } from '#client/src/ui/storage.ts';
 import type { PreparedExam } from './prepare-exam.ts';
 
 export const PRINTED_EXAMS_MAX = 20;
-
-/** Each exam has an entry of its own, so that two tabs cannot overwrite each other's. */
-const ENTRY_PREFIX = 'printed-exam:';
 
 const StoredExam = v.pipe(
   v.string(),
@@ -40,7 +38,7 @@ export type PrintedExam = v.InferOutput<typeof StoredExam> & { readonly entry: s
 
 /** The one that was printed last comes first. */
 export function listPrintedExams(): PrintedExam[] {
-  return listStorage(ENTRY_PREFIX)
+  return listStorage(PRINTED_EXAM_PREFIX)
     .flatMap(({ name, text }) => {
       const stored = v.safeParse(StoredExam, text);
       return stored.success ? { ...stored.output, entry: name } : [];
@@ -51,7 +49,7 @@ export function listPrintedExams(): PrintedExam[] {
 /** False if the browser refuses to store it. No other exam is then forgotten. */
 export function rememberPrintedExam(prepared: PreparedExam): boolean {
   const { exam, language } = prepared;
-  const entry = ENTRY_PREFIX + digest([exam.code, exam.request.title, language]);
+  const entry = PRINTED_EXAM_PREFIX + digest([exam.code, exam.request.title, language]);
   writeStorage(entry, JSON.stringify({ ...prepared, printedAt: Date.now() }));
   if (readStorage(entry) === null) return false;
   const others = listPrintedExams().filter((printed) => printed.entry !== entry);

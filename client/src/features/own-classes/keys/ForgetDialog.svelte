@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { PRINTED_EXAM_PREFIX } from '#client/src/features/browser-data/stored-exams.ts';
   import { InstructorKey } from '#client/src/net/instructor-key.ts';
   import { setSignInToken, signInToken } from '#client/src/net/sign-in.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -6,6 +7,7 @@
   import Dialog from '#client/src/ui/Dialog.svelte';
   import { router } from '#client/src/ui/router.svelte.ts';
   import { pathOf } from '#client/src/ui/router.ts';
+  import { listStorage, removeStorage } from '#client/src/ui/storage.ts';
   import { guardTaps } from '#client/src/ui/tap-guard.ts';
   import { displayCode, recentClassrooms } from '../recent.ts';
   import { t } from './messages.ts';
@@ -35,7 +37,12 @@
     });
   });
 
+  /** Whoever uses this browser next could read their answers. */
+  const printedExams = $derived(purpose === 'signOut' ? listStorage(PRINTED_EXAM_PREFIX).length : 0);
+  let forgetsExams = $state(true);
+
   function forget(): void {
+    if (printedExams > 0 && forgetsExams) removeStorage(PRINTED_EXAM_PREFIX);
     // Anybody who is signed in could recover the key.
     setSignInToken(null);
     teacherKeys.forget(codes);
@@ -60,6 +67,12 @@
       <CopyText text={url} label={t('linkOf', { code })} secret />
     </div>
   {/each}
+  {#if printedExams > 0}
+    <label class="h-stack">
+      <input type="checkbox" bind:checked={forgetsExams} />
+      {t('signOut.exams', { count: printedExams })}
+    </label>
+  {/if}
   <div class="v-stack contained" use:guardTaps>
     <Button tone="danger" wide onclick={forget}>{t(`${purpose}.confirm`)}</Button>
     <Button wide onclick={onclose}>{t('cancel')}</Button>

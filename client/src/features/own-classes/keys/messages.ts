@@ -18,6 +18,8 @@ export const t = defineMessages({
   'signOut.title': 'Sign out?',
   'signOut.text':
     'This removes all teacher keys from this browser, in every tab. It doesn’t delete any class.',
+  'signOut.exams':
+    'Also forget {count, plural, one {# printed exam} other {# printed exams}}. Print any answer key that you still need first.',
   'signOut.confirm': 'Forget the keys and sign out',
   signsOut: 'It also signs you out.',
   saveFirst: 'You need a class’s private link to open it again. Copy the link and save it first.',

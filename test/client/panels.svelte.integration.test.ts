@@ -155,7 +155,7 @@ describe('people', () => {
     expect(screen.getByText(/^away 0:2\d$/)).toBeTruthy();
     expect(screen.getByText('here')).toBeTruthy();
     expect(screen.getAllByText('bot')).toHaveLength(3);
-    expect(clusterConsole.state.attendance).toEqual({ here: 1, away: 1, seats: 5 });
+    expect(clusterConsole.state.attendance).toEqual({ here: 1, away: 1 });
   });
 
   test('who is only slow is told apart, and for many who are gone time can be held', async () => {

@@ -11,7 +11,9 @@ import { VirtualClass, type LessonOptions } from './virtual-class.ts';
 /** Identifiers, and literal errors. */
 const UNWORDED_FIELDS = new Set(
   `kind id key ref is does to beat goal section sections task stage show tone role state by side verdict cut thing fate
-  mark icon class outcomeKind error language sourceTitle resurrected earlierTerms keys hide`.split(/\s+/),
+  mark icon class outcomeKind error language sourceTitle resurrected earlierTerms keys hide pointFor`.split(
+    /\s+/,
+  ),
 );
 /** A picture keeps the first for its colours and logic, and shows the second. */
 const SHOWN_INSTEAD = { items: 'itemLabels', word: 'wordLabel', text: 'label' };

@@ -1,6 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { PRINTED_EXAM_PREFIX } from '#client/src/features/browser-data/stored-exams.ts';
+import { PRINTED_EXAM_PREFIX } from '#client/src/features/own-classes/stored-exams.ts';
 import ForgetDialog from '#client/src/features/own-classes/keys/ForgetDialog.svelte';
 import { listStorage, writeStorage } from '#client/src/ui/storage.ts';
 

@@ -5,7 +5,7 @@ import { digest } from '#shared/base/digest.ts';
 import { parseCase } from '#shared/practice/cases.ts';
 import { LevelSchema } from '#shared/practice/levels.ts';
 import { SKILL_IDS } from '#shared/practice/skill-ids.ts';
-import { PRINTED_EXAM_PREFIX } from '#client/src/features/browser-data/stored-exams.ts';
+import { PRINTED_EXAM_PREFIX } from '#client/src/features/own-classes/stored-exams.ts';
 import { listStorage, readStorage, writeStorage } from '#client/src/ui/storage.ts';
 import type { PreparedExam } from './prepare-exam.ts';
 

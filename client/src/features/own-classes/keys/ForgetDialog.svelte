@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PRINTED_EXAM_PREFIX } from '#client/src/features/browser-data/stored-exams.ts';
+  import { PRINTED_EXAM_PREFIX } from '../stored-exams.ts';
   import { InstructorKey } from '#client/src/net/instructor-key.ts';
   import { setSignInToken, signInToken } from '#client/src/net/sign-in.ts';
   import Button from '#client/src/ui/Button.svelte';

@@ -16,7 +16,7 @@ function defineLessons<Id extends string, Concept extends string>(
 
 /**
  * Every built-in lesson. The compiler asks for each one's script in `index.ts`, its text in `english/index.ts`, and its
- * goal in `client/src/pages/home/preview/goals`. Those are kept apart, so that a page can load the records without them.
+ * goal in `client/src/features/lesson-picker/goals`. Those are kept apart, so that a page can load the records without them.
  */
 export const LESSON_RECORDS = defineLessons([
   { id: '31-box-office', concepts: ['cap-theorem', 'network-partition', 'conflicts'], after: [] },

@@ -5,10 +5,10 @@ import { fetchRecordedLesson, fetchRecordingText } from '#client/src/net/recordi
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
 import { takeConsoleRequest } from '#client/src/features/own-classes/go-to-console.ts';
 // The page loads this part on demand, and compiling it would take longer than a test waits.
-import '#client/src/pages/replay/list/marks/Marks.svelte';
-import Recordings from '#client/src/pages/replay/list/Recordings.svelte';
+import '#client/src/pages/class/marks/Marks.svelte';
+import Recordings from '#client/src/pages/class/Recordings.svelte';
 import { router } from '#client/src/ui/router.svelte.ts';
-import { scoreLines } from '#client/src/pages/replay/list/overview/chapter-text.ts';
+import { scoreLines } from '#client/src/pages/class/overview/chapter-text.ts';
 import { classPath, type ClassTab } from '#client/src/ui/router.ts';
 import { builtInPlan, MEETING_PLAN_IDS } from '#shared/plans/built-in-plans.ts';
 import type { ClassOverview } from '#shared/wire/class-overview.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import ClassRecordings from '#client/src/pages/replay/list/ClassRecordings.svelte';
+import ClassRecordings from '#client/src/pages/class/ClassRecordings.svelte';
 import { CLASS_ID } from './story-fixture.ts';
 
 const shipped = (name) => JSON.parse(readFileSync(`client/public/sample/${name}.json`, 'utf8'));

@@ -1,7 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { daysOf, partChoices, weeksOf } from '#client/src/features/report/scope/scopes.ts';
-import Marks from '#client/src/pages/replay/list/marks/Marks.svelte';
+import Marks from '#client/src/pages/class/marks/Marks.svelte';
 import { rowOf, tableOf } from '../support/marks-table.ts';
 
 /** Days follow the meetings' starts, and not the times of the answers. */

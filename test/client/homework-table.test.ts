@@ -1,9 +1,9 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { describe, expect, test } from 'vitest';
-import { programRows } from '#client/src/pages/solo/homework/collect/programs.ts';
-import Results from '#client/src/pages/solo/homework/collect/Results.svelte';
-import { resultsCsv } from '#client/src/pages/solo/homework/collect/results-csv.ts';
-import { rosterOf } from '#client/src/pages/solo/homework/collect/students.ts';
+import { programRows } from '#client/src/pages/homework-results/programs.ts';
+import Results from '#client/src/pages/homework-results/Results.svelte';
+import { resultsCsv } from '#client/src/pages/homework-results/results-csv.ts';
+import { rosterOf } from '#client/src/pages/homework-results/students.ts';
 import { liveRoundResultOf } from '#client/src/pages/solo/homework/lesson-result.ts';
 import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';

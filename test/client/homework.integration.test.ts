@@ -1,14 +1,14 @@
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import Results from '#client/src/pages/solo/homework/collect/Results.svelte';
+import Results from '#client/src/pages/homework-results/Results.svelte';
 import { listedAssignment } from '#client/src/pages/solo/homework/assignment.ts';
 import Overview from '#client/src/pages/solo/homework/Overview.svelte';
 import { BrowserProgress } from '#client/src/pages/solo/homework/browser-progress.svelte.ts';
 import { migrateSharedResults } from '#client/src/pages/solo/homework/progress-storage.ts';
-import { resultText } from '#client/src/pages/solo/homework/result-text.ts';
-import { readSubmissions } from '#client/src/pages/solo/homework/collect/read-results.ts';
-import { resultsCsv } from '#client/src/pages/solo/homework/collect/results-csv.ts';
+import { resultText } from '#client/src/features/results/result-text.ts';
+import { readSubmissions } from '#client/src/pages/homework-results/read-results.ts';
+import { resultsCsv } from '#client/src/pages/homework-results/results-csv.ts';
 import { tableOf } from '../support/homework-table.ts';
 
 const lesson = (id: string, ...marks: boolean[]) => ({

@@ -1,6 +1,6 @@
 import { fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import Marks from '#client/src/pages/replay/list/marks/Marks.svelte';
+import Marks from '#client/src/pages/class/marks/Marks.svelte';
 import type { MarksTable } from '#shared/wire/marks.ts';
 import { columnOf, rowOf, tableOf } from '../support/marks-table.ts';
 

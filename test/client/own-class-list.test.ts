@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
-import ClassList from '#client/src/pages/replay/list/ClassList.svelte';
-import { t } from '#client/src/pages/replay/list/messages.ts';
+import ClassList from '#client/src/pages/class/ClassList.svelte';
+import { t } from '#client/src/pages/class/messages.ts';
 import { writeStorage } from '#client/src/ui/storage.ts';
 import { progressWith } from './progress-fixture.ts';
 

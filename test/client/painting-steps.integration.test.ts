@@ -4,7 +4,7 @@ import { t as notes } from '#client/src/features/teaching-notes/canvas/messages.
 import { whereaboutsOf } from '#client/src/features/wall/round/whereabouts.ts';
 import { canvasContextOf, canvasSequence } from '#client/src/pages/console/activities/canvas/sequence.ts';
 import { lessonStep } from '#client/src/pages/console/activities/round/steps.ts';
-import { roundRows } from '#client/src/pages/home/plan/round-rows.ts';
+import { roundRows } from '#client/src/pages/plan/round-rows.ts';
 import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { findLiveRound } from '#shared/lessons/courses.ts';

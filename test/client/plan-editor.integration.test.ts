@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { saveDraftReview, storeDraft } from '#client/src/features/browser-data/stored-drafts.ts';
 import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
-import { listOwnPlans } from '#client/src/pages/home/plan/sources/own-plans.svelte.ts';
+import { listOwnPlans } from '#client/src/features/own-plans/own-plans.svelte.ts';
 import { toasts } from '#client/src/ui/toast-list.svelte.ts';
 import {
   lesson,

@@ -5,8 +5,8 @@ import {
   sharedPlanLink,
   unpackPlan,
 } from '#client/src/features/lesson-picker/packed-plan.ts';
-import PlanList from '#client/src/pages/home/plan/PlanList.svelte';
-import { listOwnPlans } from '#client/src/pages/home/plan/sources/own-plans.svelte.ts';
+import PlanList from '#client/src/pages/home/plan-list/PlanList.svelte';
+import { listOwnPlans } from '#client/src/features/own-plans/own-plans.svelte.ts';
 import { parseAddress } from '#client/src/pages/solo/address.ts';
 import { lesson, pause, planWith, press, resetPlans, rows, showPlan, store, stored } from './plan-pages.ts';
 

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
-import { deleteOwnPlan, listOwnPlans } from '#client/src/pages/home/plan/sources/own-plans.svelte.ts';
-import PlanPage from '#client/src/pages/home/plan/PlanPage.svelte';
+import { deleteOwnPlan, listOwnPlans } from '#client/src/features/own-plans/own-plans.svelte.ts';
+import PlanPage from '#client/src/pages/plan/PlanPage.svelte';
 import { router } from '#client/src/ui/router.svelte.ts';
 import { vi } from 'vitest';
 

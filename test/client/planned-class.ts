@@ -5,7 +5,7 @@ import { requestToContinue } from '#client/src/features/own-classes/go-to-consol
 import { fetchProgress } from '#client/src/net/progress.ts';
 import { storeTeachingPlan } from '#client/src/net/teaching-plan.ts';
 import { followRequest } from '#client/src/pages/console/state/follow-request.ts';
-import NextMeeting from '#client/src/pages/replay/list/overview/NextMeeting.svelte';
+import NextMeeting from '#client/src/pages/class/overview/NextMeeting.svelte';
 import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import { SoloTab } from '../solo/solo-tab.ts';

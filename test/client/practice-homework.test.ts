@@ -8,7 +8,7 @@ import SkillsHomework from '#client/src/pages/home/SkillsHomework.svelte';
 import { parseAddress } from '#client/src/pages/solo/address.ts';
 import Homework from '#client/src/pages/solo/Homework.svelte';
 import { BrowserProgress } from '#client/src/pages/solo/homework/browser-progress.svelte.ts';
-import { resultsCsv } from '#client/src/pages/solo/homework/collect/results-csv.ts';
+import { resultsCsv } from '#client/src/pages/homework-results/results-csv.ts';
 import { partsOf } from '#client/src/pages/solo/homework/listed-homework.ts';
 import { ScormProgress } from '#client/src/pages/solo/homework/scorm/scorm-progress.svelte.ts';
 import { ScormSession } from '#client/src/pages/solo/homework/scorm/session.ts';

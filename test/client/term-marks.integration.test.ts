@@ -2,7 +2,7 @@ import http from 'node:http';
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
-import Recordings from '#client/src/pages/replay/list/Recordings.svelte';
+import Recordings from '#client/src/pages/class/Recordings.svelte';
 import { router } from '#client/src/ui/router.svelte.ts';
 import { classPath } from '#client/src/ui/router.ts';
 import type { Diary } from '../marks/diary.ts';

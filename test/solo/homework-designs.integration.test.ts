@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessonResultOf, liveRoundResultOf } from '#client/src/pages/solo/homework/lesson-result.ts';
-import { updateResult, type LessonResult } from '#client/src/pages/solo/homework/result-file.ts';
+import { updateResult, type LessonResult } from '#client/src/features/results/result-file.ts';
 import { OPENING_ROUNDS } from '#shared/lessons/courses.ts';
 import { SoloTab } from './solo-tab.ts';
 

@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessonResultOf } from '#client/src/pages/solo/homework/lesson-result.ts';
-import {
-  RESULT_FORMAT,
-  RESULT_VERSION,
-  type ResultFile,
-} from '#client/src/pages/solo/homework/result-file.ts';
+import { RESULT_FORMAT, RESULT_VERSION, type ResultFile } from '#client/src/features/results/result-file.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { LESSON_WITH_FRENCH } from '../support/short-lesson.ts';
 import { SoloTab } from './solo-tab.ts';

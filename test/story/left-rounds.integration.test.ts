@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sectionsOf } from '#client/src/features/story/sections.ts';
 import { journeyLoaderOf } from '#client/src/features/story/own-journeys.ts';
-import { outcomeOf } from '#client/src/pages/replay/list/overview/chapter-text.ts';
+import { outcomeOf } from '#client/src/pages/class/overview/chapter-text.ts';
 import { reviewRun } from '#shared/story/review-run.ts';
 import { storyOfRun } from '#shared/story/run-chapters.ts';
 import { PaintingClass } from '../canvas/painting-class.ts';

@@ -1,5 +1,5 @@
-import { tabulate } from '#client/src/pages/solo/homework/collect/results-table.ts';
-import { rosterOf } from '#client/src/pages/solo/homework/collect/students.ts';
+import { tabulate } from '#client/src/pages/homework-results/results-table.ts';
+import { rosterOf } from '#client/src/pages/homework-results/students.ts';
 
 /** The table that a teacher gets for these result files. */
 export function tableOf(files) {

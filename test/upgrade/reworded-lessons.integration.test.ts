@@ -5,7 +5,7 @@ import {
   RESULT_VERSION,
   scoreOf,
   updateResult,
-} from '#client/src/pages/solo/homework/result-file.ts';
+} from '#client/src/features/results/result-file.ts';
 import { marksOnly } from '#client/src/pages/solo/homework/scorm/suspend-data.ts';
 import { COURSES } from '#shared/lessons/courses.ts';
 import { SoloTab } from '../solo/solo-tab.ts';

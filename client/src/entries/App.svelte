@@ -41,6 +41,8 @@
   /** The pages that show a teacher's classes. They start afresh when a key is forgotten. */
   const KEYED: ReadonlySet<Route['name']> = new Set(['home', 'lessons', 'recordings', 'replay']);
 
+  const loadClasses = () => import('#client/src/pages/class/Recordings.svelte');
+
   const screen = $derived(open(router.route));
   const departures = $derived(PERSONAL.has(router.route.name) ? browserStudent.departures : 0);
   const lostKeys = $derived.by(() => {
@@ -91,7 +93,11 @@
       }
       case 'replay': {
         const id = route.id;
-        return show(`replay ${id}`, { id }, (await import('#client/src/pages/replay/Replay.svelte')).default);
+        return show(
+          `replay ${id}`,
+          { id, loadList: loadClasses },
+          (await import('#client/src/pages/replay/Replay.svelte')).default,
+        );
       }
       case 'interview': {
         const code = route.code;
@@ -102,11 +108,7 @@
         );
       }
       case 'recordings':
-        return show(
-          'recordings',
-          {},
-          (await import('#client/src/pages/replay/list/Recordings.svelte')).default,
-        );
+        return show('recordings', {}, (await loadClasses()).default);
       case 'revision':
         return show('revision', {}, (await import('#client/src/pages/revision/Revision.svelte')).default);
       case 'exam':
@@ -121,7 +123,7 @@
         if (round !== null) {
           const { default: RoundPreview } = await withTranslation(
             'plan',
-            () => import('#client/src/pages/home/plan/RoundPreview.svelte'),
+            () => import('#client/src/pages/plan/RoundPreview.svelte'),
           );
           return show(`lesson ${id}`, { round }, RoundPreview);
         }
@@ -136,8 +138,7 @@
         return show(
           `plan ${id}`,
           { id },
-          (await withTranslation('plan', () => import('#client/src/pages/home/plan/PlanPage.svelte')))
-            .default,
+          (await withTranslation('plan', () => import('#client/src/pages/plan/PlanPage.svelte'))).default,
         );
       }
       case 'editor': {

@@ -40,7 +40,7 @@ export const ENGLISH_CATALOGUES: readonly string[] = [
   'pages/editor/translate',
   // Collecting results
   'features/results/course-gradebook',
-  'pages/solo/homework/collect',
+  'pages/homework-results',
   // Revision
   'pages/interview',
   'pages/revision',

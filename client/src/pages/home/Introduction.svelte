@@ -9,7 +9,7 @@
   import Button from '#client/src/ui/Button.svelte';
   import { pathOf } from '#client/src/ui/router.ts';
   import { isStaticSite } from '#client/src/ui/site.ts';
-  import { ClassStarter } from './class-starter.svelte.ts';
+  import { ClassStarter } from '#client/src/features/start-class/class-starter.svelte.ts';
   import { t } from './messages.ts';
   import type { TeacherClasses } from './teacher/teacher-classes.svelte.ts';
 

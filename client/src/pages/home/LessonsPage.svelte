@@ -18,7 +18,7 @@
   import { isStaticSite } from '#client/src/ui/site.ts';
   import { t } from './messages.ts';
   import OtherRounds from './OtherRounds.svelte';
-  import PlanList from './plan/PlanList.svelte';
+  import PlanList from './plan-list/PlanList.svelte';
   import SetHomework from './SetHomework.svelte';
 
   /** `/lessons`: everything that can be started, played alone or set as homework. */

@@ -9,7 +9,7 @@
   import Button from '#client/src/ui/Button.svelte';
   import Dialog from '#client/src/ui/Dialog.svelte';
   import { t } from './messages.ts';
-  import { failureOf } from './open-free-play.ts';
+  import { failureOf } from '#client/src/features/start-class/opening-failure.ts';
 
   /** Teaches any ready round, or any system and workload. */
   let isChoosing = $state(false);

@@ -9,7 +9,7 @@
   } from '#client/src/features/lesson-picker/meeting-links.ts';
   import { pathOf } from '#client/src/ui/router.ts';
   import { isStaticSite } from '#client/src/ui/site.ts';
-  import { ClassStarter } from './class-starter.svelte.ts';
+  import { ClassStarter } from '#client/src/features/start-class/class-starter.svelte.ts';
   import { t } from './messages.ts';
 
   /** Three built-in plans, by how much time a teacher has. Three meetings begin with the first. */

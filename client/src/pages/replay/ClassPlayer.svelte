@@ -16,6 +16,7 @@
   import { isSolo } from '#client/src/ui/site.ts';
   import { prefersStillness } from '#client/src/ui/stillness.ts';
   import { Inspection, type ToolTab } from './inspect/inspection.svelte.ts';
+  import { t as sampleText } from '#client/src/features/story/sample/messages.ts';
   import { t } from './messages.ts';
   import { addressOf, type PlayerRequest } from './playback/address.ts';
   import type { PlayerChapter } from './playback/chapters.ts';
@@ -163,7 +164,9 @@
       {title}
       detail={students === 0
         ? undefined
-        : t(isSample(id ?? '') ? 'sample.text' : 'students', { count: students })}
+        : isSample(id ?? '')
+          ? sampleText('text', { count: students })
+          : t('students', { count: students })}
       {playback}
       inspection={buttons === undefined ? inspection : null}
       hasTimeline={slowMotion === null && !tools.isComparing}

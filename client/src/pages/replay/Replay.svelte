@@ -1,19 +1,24 @@
 <script lang="ts">
+  import type { Component } from 'svelte';
   import { storyKeyIn } from '#client/src/features/story/story-path.ts';
   import { retryLoad } from '#client/src/ui/retry-load.ts';
   import { currentEntry, updateEntry } from '#client/src/ui/history-entry.ts';
   import LoadFailed from '#client/src/ui/LoadFailed.svelte';
   import { router } from '#client/src/ui/router.svelte.ts';
-  import { takeHandedOver } from './handed.ts';
+  import { takeHandedOver } from '#client/src/features/recording-file/handed.ts';
   import { readAddress } from './playback/address.ts';
   import LinkedStory from './sources/LinkedStory.svelte';
   import SingleRecording from './sources/SingleRecording.svelte';
   import StoredClass from './sources/StoredClass.svelte';
 
-  /** `/replay/ID` plays a class, from the place that its query names. `/replay` plays a file. */
-  const { id }: { readonly id: string | null } = $props();
+  type Props = {
+    readonly id: string | null;
+    /** The page that stands in until a file is chosen. */
+    readonly loadList: () => Promise<{ readonly default: Component }>;
+  };
 
-  const loadList = () => retryLoad(() => import('./list/Recordings.svelte'));
+  /** `/replay/ID` plays a class, from the place that its query names. `/replay` plays a file. */
+  const { id, loadList }: Props = $props();
 
   /** Every link that is followed makes a new query, and so a new player. */
   const request = $derived(readAddress(id ?? '', router.query));
@@ -40,7 +45,7 @@
 {#if file !== null}
   {#key file}<SingleRecording source={file} {request} hiddenPictures={[]} />{/key}
 {:else if id === null}
-  {#await loadList() then { default: Recordings }}<Recordings />{:catch}<LoadFailed />{/await}
+  {#await retryLoad(loadList) then { default: Recordings }}<Recordings />{:catch}<LoadFailed />{/await}
 {:else if storyKey !== null}
   {#key storyKey}<LinkedStory {id} {storyKey} />{/key}
 {:else}

@@ -5,8 +5,6 @@ export const t = defineMessages({
   home: 'Start page',
   students: '{count, plural, one {# student} other {# students}}',
   'students.alone': 'Played with bots',
-  'sample.name': 'Sample class',
-  'sample.text': 'Played by {count, number} bots, not by people.',
   speed: 'Speed',
   copyLink: 'Copy link',
   copied: 'The link to this moment has been copied.',

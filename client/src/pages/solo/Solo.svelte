@@ -27,7 +27,7 @@
   let learningAddress = $state.raw(learningIn(opened));
   const loadLearning = () => retryLoad(() => import('./learning/Learning.svelte'));
   const loadPractice = () => retryLoad(() => import('./practice/Practice.svelte'));
-  const loadResults = () => retryLoad(() => import('./homework/collect/Results.svelte'));
+  const loadResults = () => retryLoad(() => import('../homework-results/Results.svelte'));
   const loadChallenge = () => retryLoad(() => import('./homework/challenge/ChallengeHomework.svelte'));
   const loadDeck = () => retryLoad(() => import('./deck/DeckPage.svelte'));
   const loadPlanRehearsal = () => retryLoad(() => import('./PlanRehearsal.svelte'));

@@ -1,5 +1,5 @@
 import type { ProgressWarning } from './homework/progress.ts';
-import type { LessonResult } from './homework/result-file.ts';
+import type { LessonResult } from '#client/src/features/results/result-file.ts';
 
 /** What a class reports when it is somebody's homework. */
 export interface HomeworkHooks {

@@ -18,7 +18,7 @@
   import LessonText from '#client/src/ui/LessonText.svelte';
   import Page from '#client/src/ui/Page.svelte';
   import { pathOf } from '#client/src/ui/router.ts';
-  import { t as goalText } from './goals/messages.ts';
+  import { t as goalText } from '#client/src/features/lesson-picker/goals/messages.ts';
   import PreviewNotes from './PreviewNotes.svelte';
   import SkillsHomework from '../SkillsHomework.svelte';
   import { t } from './messages.ts';
@@ -87,7 +87,7 @@
       </div>
       <article>
         <h2>{t('goal')}</h2>
-        <p>{t('goalText', { goal: goalText(lesson.id) })}</p>
+        <p>{goalText('sentence', { goal: goalText(lesson.id) })}</p>
         <h2>{t('prerequisites')}</h2>
         {#each earlier as entry (entry.id)}
           <p>

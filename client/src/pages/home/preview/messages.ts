@@ -11,7 +11,6 @@ export const t = defineMessages({
   print: 'Print this page',
   download: 'Download the lesson file',
   goal: 'Goal',
-  goalText: 'Afterwards, students can {goal}.',
   prerequisites: 'Prerequisites',
   orRound: '(or the round “{title}”, which takes its place in class)',
   noPrerequisites: 'None. This can be a class’s first lesson.',

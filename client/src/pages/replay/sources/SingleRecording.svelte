@@ -7,7 +7,7 @@
   import Page from '#client/src/ui/Page.svelte';
   import { pathOf } from '#client/src/ui/router.ts';
   import ClassPlayer from '../ClassPlayer.svelte';
-  import DropFile from '../DropFile.svelte';
+  import DropFile from '#client/src/features/recording-file/DropFile.svelte';
   import { t } from '../messages.ts';
   import type { PlayerRequest } from '../playback/address.ts';
   import { plainChapter, type PlayerChapter } from '../playback/chapters.ts';

@@ -7,7 +7,7 @@
   import type { LoadedStory, StoryRequest } from '#client/src/features/story/story-loader.svelte.ts';
   import { pathOf } from '#client/src/ui/router.ts';
   import ClassPlayer from '../ClassPlayer.svelte';
-  import { t as playerText } from '../messages.ts';
+  import { t as sampleText } from '#client/src/features/story/sample/messages.ts';
   import type { PlayerRequest } from '../playback/address.ts';
   import type { PlayerChapter } from '../playback/chapters.ts';
   import { StoredRecordings } from '../playback/stored-recordings.svelte.ts';
@@ -48,9 +48,7 @@
 {/snippet}
 
 <ClassPlayer
-  title={isSample(story.id)
-    ? playerText('sample.name')
-    : (story.name ?? t(own === null ? 'theClass' : 'myClass'))}
+  title={isSample(story.id) ? sampleText('name') : (story.name ?? t(own === null ? 'theClass' : 'myClass'))}
   id={story.id}
   hiddenPictures={story.hiddenPictures}
   buttons={isLinked ? save : undefined}

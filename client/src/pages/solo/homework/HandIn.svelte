@@ -8,8 +8,13 @@
   import type { Assignment } from './assignment.ts';
   import type { BrowserProgress } from './browser-progress.svelte.ts';
   import { t } from './messages.ts';
-  import { NAME_MAX, resultFileName, type Program, type ResultFile } from './result-file.ts';
-  import { resultText } from './result-text.ts';
+  import {
+    NAME_MAX,
+    resultFileName,
+    type Program,
+    type ResultFile,
+  } from '#client/src/features/results/result-file.ts';
+  import { resultText } from '#client/src/features/results/result-text.ts';
   import { withUnfinished } from './unfinished.ts';
 
   /** The student's results as a file, or as text where downloads do not work. */

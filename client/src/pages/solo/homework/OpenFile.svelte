@@ -8,7 +8,7 @@
   import { serverPath } from '#client/src/ui/server-path.ts';
   import { isStaticSite } from '#client/src/ui/site.ts';
   import { FIXED_LANGUAGE } from '../fixed-language.ts';
-  import FileButton from './FileButton.svelte';
+  import FileButton from '#client/src/ui/FileButton.svelte';
   import { t } from './messages.ts';
 
   /**

@@ -15,7 +15,7 @@
   import StorageNotice from './StorageNotice.svelte';
   import { minutesOf, sectionsOf, unitOf, type AssignedLesson, type Assignment } from './assignment.ts';
   import { BrowserProgress } from './browser-progress.svelte.ts';
-  import { scoreOf, type LessonResult } from './result-file.ts';
+  import { scoreOf, type LessonResult } from '#client/src/features/results/result-file.ts';
   import type { ScormProgress } from './scorm/scorm-progress.svelte.ts';
   import { t } from './messages.ts';
   import { withUnfinished } from './unfinished.ts';

@@ -9,7 +9,13 @@ import { listStorage, readStorage, writeStorage } from '#client/src/ui/storage.t
 import type { ClassSpec } from '../solo-class.svelte.ts';
 import { storeText } from './progress-storage.ts';
 import type { Progress, ProgressWarning } from './progress.ts';
-import { LessonResult, RESULT_FORMAT, RESULT_VERSION, updateResult, type ResultFile } from './result-file.ts';
+import {
+  LessonResult,
+  RESULT_FORMAT,
+  RESULT_VERSION,
+  updateResult,
+  type ResultFile,
+} from '#client/src/features/results/result-file.ts';
 
 /** One entry for each lesson, so that tabs with different lessons do not overwrite each other. */
 const RESULT = homeworkStorageName('result:');

@@ -7,7 +7,7 @@ import type { ExerciseActivity, Section, Slide } from '#shared/teaching/slide.ts
 import { currentLanguage, inEnglish, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { ownAnswerText } from '#client/src/text/questions.ts';
-import type { LessonResult, OwnDesign, Question } from './result-file.ts';
+import type { LessonResult, OwnDesign, Question } from '#client/src/features/results/result-file.ts';
 
 const AFTER_GRADING: readonly Section[] = ['result', 'fix', 'apply', 'summary'];
 

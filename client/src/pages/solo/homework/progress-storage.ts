@@ -7,7 +7,7 @@ import {
 } from '#client/src/features/browser-data/progress-data.ts';
 import { serverPath } from '#client/src/ui/server-path.ts';
 import { listStorage, readStorage, writeStorage } from '#client/src/ui/storage.ts';
-import { LessonResult } from './result-file.ts';
+import { LessonResult } from '#client/src/features/results/result-file.ts';
 
 /** Release 0.3 shared these entries among all sites of a host. */
 const SHARED = `${HOMEWORK_ENTRIES}:`;

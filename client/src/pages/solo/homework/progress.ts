@@ -1,5 +1,5 @@
 import type { ClassSpec } from '../solo-class.svelte.ts';
-import type { LessonResult } from './result-file.ts';
+import type { LessonResult } from '#client/src/features/results/result-file.ts';
 
 /** Why results are not where they should be. All but `unstored` occur only in a SCORM package. */
 export type ProgressWarning =

@@ -2,7 +2,7 @@ import { FIRST_STANDING, LEVELS, type Standing } from '#shared/practice/levels.t
 import { skillTitle, type SkillId } from '#shared/practice/skill-ids.ts';
 import { inEnglish } from '#shared/text/catalogue.ts';
 import { skillPartId } from '#client/src/features/practice/course-skills.ts';
-import type { LessonResult } from './result-file.ts';
+import type { LessonResult } from '#client/src/features/results/result-file.ts';
 
 /** Results of different versions are kept apart. Other cases do not make another skill, so a new generator keeps this. */
 const SKILL_VERSION = '1';

@@ -9,7 +9,7 @@
   import { isScormPackage } from '#client/src/ui/site.ts';
   import type { HomeworkHooks } from '../homework-hooks.ts';
   import type { Progress } from '../homework/progress.ts';
-  import { isFurtherInSkill } from '../homework/result-file.ts';
+  import { isFurtherInSkill } from '#client/src/features/results/result-file.ts';
   import { skillResultOf, standingFrom } from '../homework/skill-result.ts';
   import StorageNotice from '../homework/StorageNotice.svelte';
   import { t as soloText } from '../messages.ts';

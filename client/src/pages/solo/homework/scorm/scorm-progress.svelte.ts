@@ -3,7 +3,12 @@ import { assignedKey } from '#client/src/features/browser-data/homework-list.ts'
 import { newRequestId } from '#client/src/net/request-id.ts';
 import type { ClassSpec } from '../../solo-class.svelte.ts';
 import type { Progress, ProgressWarning } from '../progress.ts';
-import { mergeResults, scoreOf, updateResult, type LessonResult } from '../result-file.ts';
+import {
+  mergeResults,
+  scoreOf,
+  updateResult,
+  type LessonResult,
+} from '#client/src/features/results/result-file.ts';
 import { MarksBackup } from './marks-backup.ts';
 import { ScormReporter, type Report } from './reporter.svelte.ts';
 import type { ScormSession } from './session.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { questionKey } from '#shared/lessons/question-key.ts';
-import { SkillStanding, type LessonResult } from '../result-file.ts';
+import { SkillStanding, type LessonResult } from '#client/src/features/results/result-file.ts';
 
 /*
  * SCORM 1.2 keeps 4,096 characters between visits, which is room for marks but not for texts or a running class:

@@ -1,0 +1,312 @@
+<script lang="ts">
+  import ArrowDown from '@lucide/svelte/icons/arrow-down';
+  import ArrowUp from '@lucide/svelte/icons/arrow-up';
+  import X from '@lucide/svelte/icons/x';
+  import { tick, untrack, type Snippet } from 'svelte';
+  import type { LessonId } from '#shared/lessons/records.ts';
+  import { planMinutes } from '#shared/plans/minutes.ts';
+  import { PlanError } from '#shared/plans/parse-plan.ts';
+  import { PLAN_ITEMS_MAX, type PlanItem, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
+  import { itemTitle, planTitle } from '#shared/plans/titles.ts';
+  import { PRODUCT_NAME } from '#client/src/text/product.ts';
+  import { announce } from '#client/src/ui/announce.svelte.ts';
+  import Button from '#client/src/ui/Button.svelte';
+  import Dialog from '#client/src/ui/Dialog.svelte';
+  import LoadFailed from '#client/src/ui/LoadFailed.svelte';
+  import Page from '#client/src/ui/Page.svelte';
+  import { retryLoad } from '#client/src/ui/retry-load.ts';
+  import { toasts } from '#client/src/ui/toast-list.svelte.ts';
+  import PlanOutline from '../outline/PlanOutline.svelte';
+  import { newId, type EditablePlan, type PlanEdit } from '#client/src/features/own-plans/editable-plan.ts';
+  import AddPanel from './AddPanel.svelte';
+  import { placeItem, removeItem, renamePlan, replaceItem } from './edits.ts';
+  import { checkTitle } from './field-checks.ts';
+  import ItemFields from './ItemFields.svelte';
+  import { t } from './messages.ts';
+  import PartChooser from './PartChooser.svelte';
+  import QuestionDialog from './QuestionDialog.svelte';
+  import SavedField from './SavedField.svelte';
+
+  /** The list of a plan's parts, to add to, reorder and change. */
+  type Props = {
+    readonly source: EditablePlan;
+    /** The source's plan, as the page shows it. */
+    readonly plan: TeachingPlan;
+    readonly eyebrow: string;
+    /** Says so if the plan is not saved. */
+    readonly notices: Snippet;
+    readonly ondone: () => void;
+  };
+  const { source, plan, eyebrow, notices, ondone }: Props = $props();
+
+  const USUAL_PAUSE_MINUTES = 10;
+  /** It brings every skill with it. */
+  const loadCaseChooser = () =>
+    retryLoad(() => import('#client/src/features/practice/chooser/CaseChooser.svelte'));
+
+  let selectedId = $state(untrack(() => plan.items.at(-1)?.id ?? null));
+  const selected = $derived(plan.items.find(({ id }) => id === selectedId) ?? null);
+  let dialog = $state<'part' | 'case' | 'question' | null>(null);
+  /** The item that the dialog changes. Null if it adds one. */
+  let opened = $state.raw<PlanItem | null>(null);
+  let refusal = $state<string | null>(null);
+  let list = $state<HTMLElement>();
+
+  function apply(edit: PlanEdit): boolean {
+    try {
+      source.change(edit);
+      refusal = null;
+    } catch (error) {
+      if (!(error instanceof PlanError)) throw error;
+      refusal = error.message;
+    }
+    return refusal === null;
+  }
+
+  /** Selects a row, and focuses a control in it. A dialog that closes first gives the focus back to its opener. */
+  async function select(id: string | null, control = 'button'): Promise<void> {
+    selectedId = id;
+    await tick();
+    list?.querySelector<HTMLElement>(`[data-item="${id ?? ''}"] ${control}`)?.focus();
+  }
+
+  function add(item: PlanItem, edit = placeItem(item, 'after', selectedId)): boolean {
+    if (!apply(edit)) return false;
+    announce(t('added', { title: itemTitle(item) }));
+    void select(item.id, item.kind === 'pause' ? 'input' : 'button');
+    return true;
+  }
+
+  function open(kind: typeof dialog, item: PlanItem | null = null): void {
+    [dialog, opened, refusal] = [kind, item, null];
+  }
+
+  function setOpen(kind: typeof dialog, isOpen: boolean): void {
+    if (!isOpen && dialog === kind) dialog = null;
+  }
+
+  /** Takes what a dialog has made. The second half of a double click finds the dialog closed. */
+  function take(item: PlanItem): boolean {
+    if (dialog === null || !(opened === null ? add(item) : apply(replaceItem(item)))) return false;
+    dialog = null;
+    return true;
+  }
+
+  function move(item: PlanItem, by: -1 | 1): void {
+    const index = plan.items.indexOf(item) + by;
+    const neighbour = plan.items[index];
+    if (neighbour === undefined || !apply(placeItem(item, by < 0 ? 'before' : 'after', neighbour.id))) return;
+    announce(t('moved', { place: index + 1, count: plan.items.length }));
+    // A row loses the focus when it is moved in the document.
+    void select(item.id, `[data-move="${by}"]`);
+  }
+
+  /** It selects no other row, whose button could come under the second half of a double click. */
+  function remove(item: PlanItem): void {
+    const index = plan.items.indexOf(item);
+    const [previous, next] = [plan.items[index - 1], plan.items[index + 1]];
+    if (!apply(removeItem(item))) return;
+    const run = (): void => void add(item, placeItem(item, 'before', next?.id ?? null));
+    toasts.show(t('removed', { title: itemTitle(item) }), 'plain', { label: t('undo'), run });
+    void select((next ?? previous)?.id ?? null);
+    selectedId = null;
+  }
+</script>
+
+{#snippet buttons(item: PlanItem)}
+  <div class="buttons">
+    <button
+      type="button"
+      class="centered"
+      data-move="-1"
+      title={t('up')}
+      aria-label={t('up')}
+      aria-disabled={item === plan.items[0]}
+      onclick={() => move(item, -1)}
+    >
+      <ArrowUp size={20} aria-hidden="true" />
+    </button>
+    <button
+      type="button"
+      class="centered"
+      data-move="1"
+      title={t('down')}
+      aria-label={t('down')}
+      aria-disabled={item === plan.items.at(-1)}
+      onclick={() => move(item, 1)}
+    >
+      <ArrowDown size={20} aria-hidden="true" />
+    </button>
+    <button
+      type="button"
+      class="centered"
+      title={t('remove')}
+      aria-label={t('remove')}
+      onclick={() => remove(item)}
+    >
+      <X size={20} aria-hidden="true" />
+    </button>
+  </div>
+{/snippet}
+
+{#snippet fields(item: PlanItem)}
+  <ItemFields
+    {item}
+    onchange={(changed) => apply(replaceItem(changed))}
+    onopen={(kind) => open(kind, item)}
+  />
+{/snippet}
+
+{#snippet remedy(item: PlanItem, part: LessonId)}
+  {const later = $derived(plan.items.find((one) => one.kind === 'lesson' && one.part === part))}
+  {const lesson = $derived(later ?? { id: newId(), kind: 'lesson' as const, part })}
+  {const edit = $derived(placeItem(lesson, 'before', item.id))}
+  <button type="button" class="remedy text-strong" onclick={() => add(lesson, edit)}>
+    {later === undefined
+      ? t('addLesson', { minutes: planMinutes(edit(plan), source.had) - planMinutes(plan, source.had) })
+      : t('moveLesson')}
+  </button>
+{/snippet}
+
+{#snippet refused()}
+  {#if refusal !== null}<p class="text-fail text-strong break-anywhere" role="alert">{refusal}</p>{/if}
+{/snippet}
+
+<Page title="{planTitle(plan)} · {PRODUCT_NAME}" wide>
+  <h1 class="unseen">{t('heading')}</h1>
+  <p class="text-s text-strong text-accent break-anywhere">{eyebrow}</p>
+  <div class="editor">
+    <div class="title">
+      <SavedField
+        label={t('title')}
+        value={plan.title}
+        placeholder={planTitle({ id: plan.id, title: '' })}
+        check={checkTitle}
+        onsave={(title) => apply(renamePlan(title))}
+      />
+    </div>
+    <div class="done h-stack gap-3">
+      <p class="text-s text-soft">{source.status}</p>
+      <Button tone="primary" onclick={ondone}>{t('done')}</Button>
+    </div>
+    <div class="v-stack contained" bind:this={list}>
+      {@render notices()}
+      {#if dialog === null}{@render refused()}{/if}
+      <PlanOutline
+        {plan}
+        had={source.had}
+        started={source.started}
+        editing={{ selected: selectedId, onselect: (id) => (selectedId = id), buttons, fields, remedy }}
+      />
+    </div>
+    <div class="add">
+      <AddPanel
+        hasSelection={selected !== null}
+        isFull={plan.items.length >= PLAN_ITEMS_MAX}
+        onadd={(kind) =>
+          kind === 'pause' ? add({ id: newId(), kind, title: '', minutes: USUAL_PAUSE_MINUTES }) : open(kind)}
+      />
+    </div>
+  </div>
+
+  <Dialog
+    wide
+    title={t('dialog.part')}
+    bind:open={() => dialog === 'part', (is: boolean) => setOpen('part', is)}
+  >
+    {@render refused()}
+    <PartChooser given={source.had?.given ?? []} onchoose={take} />
+  </Dialog>
+  <Dialog
+    wide
+    title={t('dialog.case')}
+    bind:open={() => dialog === 'case', (is: boolean) => setOpen('case', is)}
+  >
+    {#await loadCaseChooser() then { default: CaseChooser }}
+      <CaseChooser initial={opened?.kind === 'case' ? opened : {}}>
+        {#snippet children({ skill, level })}
+          <p class="text-s text-soft">{t('caseText')}</p>
+          {@render refused()}
+          <Button
+            tone="primary"
+            onclick={() => take({ id: opened?.id ?? newId(), kind: 'case', skill, level })}
+          >
+            {t(opened === null ? 'submit' : 'save')}
+          </Button>
+        {/snippet}
+      </CaseChooser>
+    {:catch}
+      <LoadFailed />
+    {/await}
+  </Dialog>
+  <QuestionDialog
+    item={opened?.kind === 'question' ? opened : null}
+    {refusal}
+    onchoose={take}
+    bind:open={() => dialog === 'question', (is: boolean) => setOpen('question', is)}
+  />
+</Page>
+
+<style>
+  .editor {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: var(--space-3) var(--space-4);
+    margin-top: var(--space-1);
+  }
+  /* The field shows what it is, so its label is only for screen readers. */
+  .title :global(label) {
+    position: absolute;
+    clip-path: inset(50%);
+  }
+  .title :global(input) {
+    font-size: clamp(var(--text-m), 4.5vw, var(--text-xl));
+    font-weight: 750;
+  }
+  .done {
+    justify-content: end;
+  }
+  .done > :global(.button) {
+    min-width: 6.5rem;
+  }
+  .buttons {
+    display: flex;
+    margin-inline-start: auto;
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: inherit;
+    font-size: inherit;
+    cursor: pointer;
+  }
+  .buttons button {
+    width: var(--target);
+    height: var(--target);
+    border-radius: var(--radius-m);
+  }
+  .buttons button:hover {
+    background: var(--surface);
+  }
+  .buttons [aria-disabled='true'] {
+    opacity: 0.35;
+    cursor: default;
+  }
+  .remedy {
+    min-height: 1.5rem;
+    margin-inline-start: var(--space-2);
+    text-align: start;
+    text-decoration: underline;
+  }
+  @media (min-width: 56rem) {
+    .editor {
+      grid-template-columns: minmax(0, 1fr) 20rem;
+    }
+    .add {
+      position: sticky;
+      top: var(--space-3);
+    }
+  }
+</style>

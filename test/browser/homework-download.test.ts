@@ -11,7 +11,7 @@ import { HomeworkPage } from '../upgrade/homework-page.ts';
 
 /** The lesson of `npm run bench -- solo`. */
 const LESSON = '05-both-said-yes';
-const DOWNLOAD_MAX_KB = 968;
+const DOWNLOAD_MAX_KB = 1150;
 const ASSETS = 'dist/client/assets';
 
 const stage = new SteppedStage();

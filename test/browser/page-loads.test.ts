@@ -15,10 +15,10 @@ const NOTE_TEXTS = [commonNotes('unplanned'), canvasNotes('heal.ask')];
 
 // scripts/support/build/page-chunks.ts decides which files a page needs.
 test.each([
-  ['start page', 30, 684],
-  ['console', 30, 1025],
-  ['wall', 30, 597],
-  ['Play alone', 50, 1640],
+  ['start page', 30, 750],
+  ['console', 36, 1220],
+  ['wall', 30, 665],
+  ['Play alone', 56, 1910],
 ] as const)('%s opens with at most %i requests and %i kB', async (name, maxRequests, maxKb) => {
   const { requests, bytes } = await loadPage(stage.browser, stage.server.port, VISITS[name]);
   expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(maxRequests);

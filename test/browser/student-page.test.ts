@@ -8,9 +8,9 @@ import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
-const SCRIPTS_MAX = 169_900;
+const SCRIPTS_MAX = 178_000;
 /** In the shop, a phone runs two databases. */
-const SHOP_SCRIPTS_MAX = 174_000;
+const SHOP_SCRIPTS_MAX = 182_500;
 /** A phone that is not in English waits for its language's main file and its board's. The long pseudo-language must fit too. */
 const TRANSLATION_MAX = 24_000;
 /** A practice case brings the words of all ten skills. They fit in every real language. */

@@ -16,9 +16,6 @@ import { phoneFiles } from './phone-files.ts';
 import { soloWorker } from './solo-worker.ts';
 import { systemCopies } from './system-copies.ts';
 import { translationHook } from './translation-hook.ts';
-import { withoutEventDocs, withoutSettingDocs } from './without-docs.ts';
-import { withoutHydration } from './without-hydration.ts';
-import { withoutWebTransport } from './without-webtransport.ts';
 
 /** On a slow computer, the bundler would warn about how long its plugins took. */
 const checks = { bundlerTimings: false };
@@ -46,7 +43,6 @@ export function pagesConfig(svelte: PluginOption): UserConfig {
 /** The student's page is built apart, so that a phone gets nothing that only a console uses, not even of a library. */
 export function phoneConfig(svelte: PluginOption): UserConfig {
   return mergeConfig(clientConfig(svelte), {
-    plugins: [withoutSettingDocs(), withoutWebTransport()],
     build: {
       copyPublicDir: false,
       rolldownOptions: { input: 'client/join.html', output: { codeSplitting: { groups: PHONE_CHUNKS } } },
@@ -65,8 +61,6 @@ function clientConfig(svelte: PluginOption): UserConfig {
       translationHook(),
       chunkImports(),
       phoneFiles(),
-      withoutEventDocs(),
-      withoutHydration(),
       collectPackages(),
     ],
     build: {
@@ -86,14 +80,7 @@ function clientConfig(svelte: PluginOption): UserConfig {
     },
     worker: {
       format: 'es',
-      plugins: () => [
-        soloWorker(),
-        loaders(),
-        builtInLessons(),
-        messages(),
-        withoutEventDocs(),
-        collectPackages(),
-      ],
+      plugins: () => [soloWorker(), loaders(), builtInLessons(), messages(), collectPackages()],
       rolldownOptions: { checks },
     },
     experimental: {

@@ -3,7 +3,7 @@ import { HEAL } from '../support/guided-run.ts';
 import { cutBetween, FaultyClass } from './faulty-class.ts';
 
 test.each(['key-value', 'canvas'])(
-  'on %s, a program can reveal a cut that blocked no link',
+  'on %s, a cut that blocked no link leaves nothing to reveal',
   async (workload) => {
     const faulty = await FaultyClass.open({ system: 'last-write-wins', workload, nodes: 6 }, 3);
     await faulty.give(...['n5', 'n6'].map((node) => ({ kind: 'move', node, group: 'B' })));
@@ -12,7 +12,7 @@ test.each(['key-value', 'canvas'])(
     expect(faulty.round.phase).toBe('warm-up');
     await faulty.give(HEAL);
     await faulty.room.pass(3000);
-    await faulty.move('reveal');
-    expect([faulty.round.phase, faulty.room.errors]).toEqual(['reveal', []]);
+    expect(await faulty.tryMove('reveal')).toMatchObject({ reason: 'round-not-played' });
+    expect([faulty.round.phase, faulty.room.errors]).toEqual(['warm-up', []]);
   },
 );

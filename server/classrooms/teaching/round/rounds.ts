@@ -1,4 +1,3 @@
-import { isCut as isCutCommand } from '#shared/analysis/control/controls.ts';
 import { faultKindOf } from '#shared/analysis/network/account.ts';
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { hasSlowLinks } from '#shared/analysis/network/links.ts';
@@ -42,8 +41,6 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
   readonly #opening: Round<B>;
   readonly #reconciliation: BackgroundCheck;
   readonly #stepLog: StepLog;
-  /** The round in which a cut blocked no link. It starts no phase, but programs have always been able to reveal it. */
-  #emptyCutIn: number | null = null;
   /** When a student or the teacher last acted, in real milliseconds. A restart forgets it. */
   #actedAt: number;
 
@@ -126,8 +123,6 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
     this.noteAction();
     this.#stepLog.noteNetworkChange(cluster, first);
     this.board.networkChanged?.(cluster);
-    if (!this.isCut && entries.some(({ command }) => isCutCommand(command)))
-      this.#emptyCutIn = this.current.number;
   }
 
   /** `now`: real milliseconds. */
@@ -143,9 +138,7 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
     const latest = move === 'reveal' ? this.#afterNetwork(round) : round;
     const { phase, hadCrash = false, hadSlowLink = false } = latest;
     // No heal ends a round without a cut, so this move does. It may have to be repeated after the catch-up.
-    const hadEmptyCut =
-      this.#emptyCutIn === round.number && phase !== 'catch-up' && PHASES[phase].afterCut !== undefined;
-    if (move === 'reveal' && (hadEmptyCut || (phase === 'warm-up' && (hadCrash || hadSlowLink))))
+    if (move === 'reveal' && phase === 'warm-up' && (hadCrash || hadSlowLink))
       return { ...latest, phase: this.board.isCatchingUp(round) ? 'catch-up' : move };
     if (!PHASES[phase].moves.includes(move)) return move === 'reveal' ? ROUND_NOT_PLAYED : NOT_REVEALED;
     if (move === 'reveal' && this.board.isCatchingUp(round)) return CATCHING_UP;

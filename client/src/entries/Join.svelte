@@ -13,9 +13,9 @@
 </script>
 
 {#await language.enter('reader') then}
-  {#if router.route.name === 'join'}{#key browserStudent.departures}<JoinPage
-        code={router.route.code}
-      />{/key}{/if}
+  {#if router.route.name === 'join'}
+    {#key browserStudent.departures}<JoinPage code={router.route.code} />{/key}
+  {/if}
 {/await}
 
 <LiveRegion />

@@ -46,10 +46,9 @@
     onfocus={() => field?.select()}
   />
   <Button {size} onclick={take} aria-label={common('copyLabelled', { label })}>
-    {#snippet icon()}{#if copied}<Icon path={check} size={18} />{:else}<Icon
-          path={copy}
-          size={18}
-        />{/if}{/snippet}
+    {#snippet icon()}
+      {#if copied}<Icon path={check} size={18} />{:else}<Icon path={copy} size={18} />{/if}
+    {/snippet}
     {copied ? common('copied') : common('copy')}
   </Button>
 </div>

@@ -47,9 +47,11 @@
     />
     {@render aside?.()}
   </div>
-  {#if error !== null}<p class="error text-fail text-strong text-s" id="{id}-error" role="alert">
+  {#if error !== null}
+    <p class="error text-fail text-strong text-s" id="{id}-error" role="alert">
       {error}
-    </p>{/if}
+    </p>
+  {/if}
   {#if hint !== undefined}<p class="hint text-s text-faint" id="{id}-hint">{hint}</p>{/if}
 </div>
 

@@ -36,9 +36,13 @@
     {shown}
   {:else}
     {#each marked.runs as run, index (index)}
-      {#if isSameWriting(run, marked)}{run.text}{:else}<span lang={run.lang} dir={run.dir}>
+      {#if isSameWriting(run, marked)}
+        {run.text}
+      {:else}
+        <span lang={run.lang} dir={run.dir}>
           {run.text}
-        </span>{/if}
+        </span>
+      {/if}
     {/each}
   {/if}
 {/snippet}

@@ -6,17 +6,23 @@
 </script>
 
 <div class="unseen" role="status" aria-live="polite" data-testid="live-polite">
-  {#key announcements.polite.number}<p>
+  {#key announcements.polite.number}
+    <p>
       <LessonText text={announcements.polite.text} scope={announcements.polite.scope} />
-    </p>{/key}
+    </p>
+  {/key}
 </div>
 <div class="unseen" aria-live="polite" data-testid="live-narration">
-  {#key announcements.narration.number}<p>
+  {#key announcements.narration.number}
+    <p>
       <LessonText text={announcements.narration.text} scope={announcements.narration.scope} />
-    </p>{/key}
+    </p>
+  {/key}
 </div>
 <div class="unseen" role="alert" aria-live="assertive" data-testid="live-assertive">
-  {#key announcements.assertive.number}<p>
+  {#key announcements.assertive.number}
+    <p>
       <LessonText text={announcements.assertive.text} scope={announcements.assertive.scope} />
-    </p>{/key}
+    </p>
+  {/key}
 </div>

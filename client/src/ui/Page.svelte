@@ -15,7 +15,9 @@
   let { title, wide = false, hasNavigation = true, links, children }: Props = $props();
 </script>
 
-<svelte:head><title>{title}</title></svelte:head>
+<svelte:head>
+  <title>{title}</title>
+</svelte:head>
 
 <div class={['page', { narrow: !hasNavigation }]}>
   <SiteHeader {hasNavigation} children={links} />

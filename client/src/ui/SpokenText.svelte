@@ -18,5 +18,7 @@
 </script>
 
 <div class="unseen" aria-live="polite" data-testid="live-narration">
-  {#key spoken}<p><LessonText text={spoken} /></p>{/key}
+  {#key spoken}
+    <p><LessonText text={spoken} /></p>
+  {/key}
 </div>

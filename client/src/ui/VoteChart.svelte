@@ -87,8 +87,12 @@
       <span class="body">
         <span class="choice">
           <span><LessonText text={choice} {scope} inline /></span>
-          {#if notes[index]}<small><LessonText text={notes[index]} inline /></small>{/if}
-          {#if index === own}<small class="text-accent"><bdi dir="ltr">{t('ownAnswer')}</bdi></small>{/if}
+          {#if notes[index]}
+            <small><LessonText text={notes[index]} inline /></small>
+          {/if}
+          {#if index === own}
+            <small class="text-accent"><bdi dir="ltr">{t('ownAnswer')}</bdi></small>
+          {/if}
         </span>
         {#if counts.length > 0}
           <span class="bars">

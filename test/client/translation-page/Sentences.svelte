@@ -10,7 +10,9 @@
 {#snippet phrase(text: string)}just {text}{/snippet}
 
 <p>{word}</p>
-<p>before <b>bold <i>{word}</i></b> after <b translate="no">{items.length}</b></p>
+<p>
+  before <b>bold <i>{word}</i></b> after <b translate="no">{items.length}</b>
+</p>
 <p>
   start {#if isOn}on <b>{word}</b> still on{:else}off{/if} end
 </p>

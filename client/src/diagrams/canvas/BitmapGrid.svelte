@@ -49,7 +49,10 @@
 <div class={{ exact: pixels === screenPixels }} bind:clientWidth aria-hidden="true">
   <svg viewBox="0 0 {10 * size} {10 * size}"><path d={gridLines(size)} /></svg>
   <canvas bind:this={paintCanvas} data-layer="paint" style:opacity={isDimmed ? DIMMED_OPACITY : 1}></canvas>
-  <canvas bind:this={markCanvas} data-layer="marks" style:display={marks.length === 0 ? 'none' : null}
+  <canvas
+    bind:this={markCanvas}
+    data-layer="marks"
+    style:display={marks.length === 0 ? 'none' : null}
   ></canvas>
 </div>
 

@@ -68,9 +68,11 @@
         {const content = $derived(contentOf(cell))}
         {#if content !== '[]'}
           <g data-cell={cell} transform={placeOf(cell)}>
-            {#key content}<g class="paint">
+            {#key content}
+              <g class="paint">
                 <CellArt art={paintArt(JSON.parse(content) as string[])} />
-              </g>{/key}
+              </g>
+            {/key}
           </g>
         {/if}
       {/each}

@@ -5,7 +5,10 @@
   const { kind }: { readonly kind: MarkKind } = $props();
 </script>
 
-<svg viewBox="-4.5 -4.5 9 9" aria-hidden="true"><circle r="4" /><path d={GLYPHS[kind]} /></svg>
+<svg viewBox="-4.5 -4.5 9 9" aria-hidden="true">
+  <circle r="4" />
+  <path d={GLYPHS[kind]} />
+</svg>
 
 <style>
   svg {

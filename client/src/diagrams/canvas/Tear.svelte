@@ -11,7 +11,8 @@
 </svg>
 {#if openWay !== null}
   <svg class={['arrow', openWay]} viewBox="-12 -12 24 24" role="img" aria-label={label}>
-    <circle r="12" /><path d="M-7 0H7M1 -6L7 0L1 6" />
+    <circle r="12" />
+    <path d="M-7 0H7M1 -6L7 0L1 6" />
   </svg>
 {/if}
 

@@ -177,7 +177,8 @@
       {#if tear !== null}<polyline points={svgPoints(zigzag(tear))} data-partition />{/if}
       {#each seated as group, i (group.name)}
         <AfterBacklog value={fills} arrivals={arrivalsIn(i)}>
-          {#snippet children(shownFills)}<Hall
+          {#snippet children(shownFills)}
+            <Hall
               name={group.name}
               hall={group.hall}
               seating={group}
@@ -187,7 +188,8 @@
               fills={shownFills}
               queued={states[i]?.queued ?? 0}
               queuesUpkeep={simulation.plan.system.hasLeader}
-            />{/snippet}
+            />
+          {/snippet}
         </AfterBacklog>
       {/each}
     </svg>

@@ -46,12 +46,11 @@
     <header class={{ narrow: layout.isNarrow }} style:font-size={fontSize}>
       <GroupName {name} />
       <span class="size">{hasRoomForSize ? size : ''}</span>
-      {#if status !== null}<span
-          class={['status', service, { truncate: layout.isNarrow }]}
-          data-service={service}
-        >
+      {#if status !== null}
+        <span class={['status', service, { truncate: layout.isNarrow }]} data-service={service}>
           {status}
-        </span>{/if}
+        </span>
+      {/if}
     </header>
   </div>
   <div style={boxStyle(layout.copy)}>

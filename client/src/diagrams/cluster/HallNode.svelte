@@ -61,7 +61,7 @@
       class={['crown', { isAbove }]}
       d={CROWN}
       transform="translate({x} {isAbove ? y - 1.2 * radius : y}) scale({(isAbove ? 0.68 : 0.55) *
-        radius} {0.55 * radius})"
+      radius} {0.55 * radius})"
     />
   {/if}
 </g>

@@ -21,11 +21,13 @@
       class={['cards', { alone: aside === undefined, full: groups.length === 0 }]}
       style:--groups={groups.length}
     >
-      {#if groups.length > 0}<div class="panel">
+      {#if groups.length > 0}
+        <div class="panel">
           {#each groups as name, i (name)}
             <div class="group"><GroupName {name} />{@render counts?.(i)}</div>
           {/each}
-        </div>{/if}
+        </div>
+      {/if}
       {#if aside !== undefined}<div class="panel aside">{@render aside()}</div>{/if}
     </div>
   </div>

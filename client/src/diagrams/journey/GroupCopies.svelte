@@ -40,13 +40,19 @@
     {#each versions.slice(0, VERSIONS_MAX) as { looks, timestamp, count }, i (i)}
       <div>
         <p class="values">
-          {#each looks as look, j (j)}<ValueMark {look} isStacked={isSingle} />{:else}<b class="text-soft">
+          {#each looks as look, j (j)}
+            <ValueMark {look} isStacked={isSingle} />
+          {:else}
+            <b class="text-soft">
               {emptyText}
-            </b>{/each}
+            </b>
+          {/each}
         </p>
-        {#if timestamp !== undefined && looks.length > 0}<p class="note">
+        {#if timestamp !== undefined && looks.length > 0}
+          <p class="note">
             {t('timestamp', { time: exactTime(timestamp) })}
-          </p>{/if}
+          </p>
+        {/if}
         <p class="note">{countText(count)}</p>
       </div>
     {:else}

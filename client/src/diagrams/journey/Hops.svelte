@@ -44,7 +44,8 @@
     {/if}
     {#if isStopped}
       <g class="stop" transform="translate({end.x} {end.y})" style:--order={wave + 1} data-stopped>
-        <circle r="0.42" /><path d="M-0.17 -0.17L0.17 0.17M0.17 -0.17L-0.17 0.17" />
+        <circle r="0.42" />
+        <path d="M-0.17 -0.17L0.17 0.17M0.17 -0.17L-0.17 0.17" />
       </g>
     {/if}
   {/each}

@@ -125,9 +125,9 @@
               {/if}
             {/snippet}
             {#snippet counts()}
-              {#if !isCompact}<RequestPills
-                  requests={requests.filter(({ node }) => nodes.includes(node))}
-                />{/if}
+              {#if !isCompact}
+                <RequestPills requests={requests.filter(({ node }) => nodes.includes(node))} />
+              {/if}
             {/snippet}
           </GroupCard>
         {/if}
@@ -176,12 +176,9 @@
             <circle class="isolated" cx={x} cy={y} r={radius + 0.48} data-isolated />
           {/if}
         {/each}
-        {#each senders as { x, y, radius }, i (i)}<circle
-            class="sender"
-            cx={x}
-            cy={y}
-            r={radius + 0.26}
-          />{/each}
+        {#each senders as { x, y, radius }, i (i)}
+          <circle class="sender" cx={x} cy={y} r={radius + 0.26} />
+        {/each}
       </svg>
       {#if smallMap !== null}
         {const scale = $derived(Math.min(smallMap.width / RING_WIDTH, smallMap.height / SMALL_MAP_HEIGHT))}

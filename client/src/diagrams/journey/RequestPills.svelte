@@ -7,9 +7,11 @@
 </script>
 
 <p>
-  {#each requests as { node, state }, i (i)}<b class={['truncate', state]}>
+  {#each requests as { node, state }, i (i)}
+    <b class={['truncate', state]}>
       {t(`state.${state}`, { node })}
-    </b>{/each}
+    </b>
+  {/each}
 </p>
 
 <style>

@@ -29,7 +29,7 @@
 <g
   class={[state, { faulty: state !== 'up', poor: state === 'up' && !isHealthy(link), lossy: link.loss > 0 }]}
   transform="translate({mark.x} {mark.y}) rotate({(Math.atan2(ahead.y, ahead.x) * 180) /
-    Math.PI}) scale({size})"
+  Math.PI}) scale({size})"
   data-link="{link.a} {link.b}"
   data-state={state}
 >

@@ -19,8 +19,12 @@
   data-group={group.name === '' ? undefined : groupStyle(group.name).hue}
 >
   <b translate="no">{letterOf(group.name)}</b>
-  {#if group.leaders.length > 0}<span class="crown"><Crown size="0.95em" /></span>{/if}
-  {#if service !== null}<span class="service"><ServiceMark {service} /></span>{/if}
+  {#if group.leaders.length > 0}
+    <span class="crown"><Crown size="0.95em" /></span>
+  {/if}
+  {#if service !== null}
+    <span class="service"><ServiceMark {service} /></span>
+  {/if}
 </div>
 
 <style>

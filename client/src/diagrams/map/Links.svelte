@@ -49,12 +49,9 @@
     style:height="{size.height}em"
     aria-hidden="true"
   >
-    {#each layer as { cable, link, key } (key)}<CableLine
-        {cable}
-        {link}
-        size={markSize}
-        isMarked={!isTorn}
-      />{/each}
+    {#each layer as { cable, link, key } (key)}
+      <CableLine {cable} {link} size={markSize} isMarked={!isTorn} />
+    {/each}
   </svg>
 {/each}
 {#each drawn as { cable, link, key } (key)}

@@ -24,14 +24,19 @@
           style:grid-area="{row + 1} / {column + 1}"
         >
           <svg viewBox="-1.3 -1.3 2.6 2.6" aria-hidden="true">
-            {#if link.state === 'up'}<path d="M-0.8 0H0.8" />{:else}<g
-                transform={link.state === 'backward' ? 'rotate(90)' : undefined}
-              >
+            {#if link.state === 'up'}
+              <path d="M-0.8 0H0.8" />
+            {:else}
+              <g transform={link.state === 'backward' ? 'rotate(90)' : undefined}>
                 <LinkMark state={link.state} />
-              </g>{/if}
+              </g>
+            {/if}
           </svg>
-          {#if controls !== undefined}<LinkButton {link} {controls} />
-          {:else if !isHealthy(link)}<p class="unseen">{describeLink(link)}</p>{/if}
+          {#if controls !== undefined}
+            <LinkButton {link} {controls} />
+          {:else if !isHealthy(link)}
+            <p class="unseen">{describeLink(link)}</p>
+          {/if}
         </div>
       {/if}
     {/each}

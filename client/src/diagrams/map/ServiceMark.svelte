@@ -12,7 +12,8 @@
 </script>
 
 <svg class={service} viewBox="-10 -10 20 20" aria-hidden="true">
-  <circle r="9.3" /><path d={SIGNS[service]} />
+  <circle r="9.3" />
+  <path d={SIGNS[service]} />
 </svg>
 
 <style>

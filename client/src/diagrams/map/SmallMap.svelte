@@ -66,9 +66,9 @@
         </p>
       {/each}
       <p class="legend text-soft">
-        {#each services as service (service)}<span>
-            <ServiceMark {service} />{t(`service.${service}`)}
-          </span>{/each}
+        {#each services as service (service)}
+          <span><ServiceMark {service} />{t(`service.${service}`)}</span>
+        {/each}
       </p>
     </div>
   {/if}

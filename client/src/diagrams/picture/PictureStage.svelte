@@ -156,7 +156,8 @@
         {account}
         {network}
         statusText={(service) =>
-          isRevealed || (isClosed && service === 'yes') ? null : t(`status.${service}`)}
+          isRevealed || (isClosed && service === 'yes') ? null : t(`status.${service}`)
+        }
         copyShape="square"
         {copy}
         {counts}

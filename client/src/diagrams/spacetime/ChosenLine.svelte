@@ -43,7 +43,9 @@
     {#if item === null && diagram.bin !== null}
       {const bin = $derived(diagram.bin)}
       <strong>{binText(scene.rows.list[bin.row]?.name ?? '', bin)}</strong>
-    {:else if item === null}<span class="none text-soft">{t('nothingChosen')}</span>{:else}
+    {:else if item === null}
+      <span class="none text-soft">{t('nothingChosen')}</span>
+    {:else}
       <strong>{diagram.teller.item(item)}</strong>
       {#if operation !== null && item.kind === 'message'}
         <span class="text-soft">

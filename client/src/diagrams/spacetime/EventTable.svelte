@@ -22,7 +22,9 @@
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section tabindex="0" aria-label={t('tableCaption', { from, until })}>
-  {#if all.length === 0}<p>{t('noEvents')}</p>{:else}
+  {#if all.length === 0}
+    <p>{t('noEvents')}</p>
+  {:else}
     <table class="data-table">
       <caption>
         {t('tableCaption', { from, until })}

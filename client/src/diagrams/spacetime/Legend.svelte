@@ -21,7 +21,8 @@
   {#each ARROWS as [style, token] (style)}
     <li>
       <svg viewBox="0 0 24 12" style:color={`var(${token})`} aria-hidden="true">
-        <path class="open" d="M1 6H17" /><path d="M23 6L15 1.5V10.5Z" />
+        <path class="open" d="M1 6H17" />
+        <path d="M23 6L15 1.5V10.5Z" />
       </svg>
       {inEnglish(() => statusText(`styles.${style}`))}
     </li>

@@ -26,7 +26,9 @@
         >
           <Icon path={row.kind === 'group' ? plus : minus} size={14} />
         </button>
-      {:else}<span class="room"></span>{/if}
+      {:else}
+        <span class="room"></span>
+      {/if}
       <GroupShape group={row.group === '' ? null : row.group} size={20} />
       <strong class="truncate" title={group}>
         {row.kind === 'group' ? `${group} · ${row.nodes.length}` : row.name}

@@ -41,9 +41,13 @@
     <div class={['node', { tagged: tag, own: isOwn, silent: isSilent }]}>
       {#if hasTags}<small>{tag}</small>{/if}
       <b class="centered"><LessonText text={label} inline /></b>
-      {#if value !== undefined}<ValueChip {value} />{:else if isClient}<User size="1.7em" />{:else}<Database
-          size="1.7em"
-        />{/if}
+      {#if value !== undefined}
+        <ValueChip {value} />
+      {:else if isClient}
+        <User size="1.7em" />
+      {:else}
+        <Database size="1.7em" />
+      {/if}
     </div>
   {/each}
 </div>

@@ -138,12 +138,9 @@
         {/if}
         {#if requests.length > 0 && !layout.isCompact}
           {const isDrawnWithCopy = $derived(row.isCrowd || hasCopy(scene, id))}
-          {#if requests.some(stateOf)}<Stem
-              {id}
-              {layout}
-              hasCopy={isDrawnWithCopy}
-              count={requests.length}
-            />{/if}
+          {#if requests.some(stateOf)}
+            <Stem {id} {layout} hasCopy={isDrawnWithCopy} count={requests.length} />
+          {/if}
           <Placed key="requests {id}" {layout} align="stretch">
             <Requests {requests} {showsVerdicts} {stateOf} {acknowledgementsOf} isNamed={row.isCrowd} />
           </Placed>
@@ -171,9 +168,11 @@
         <Placed key="summary" {layout} isShown={showsVerdicts}>
           <div class="summary">
             {#each namedSets as { kind, label } (kind)}<b data-set={kind}>{label}</b>{/each}
-            {#if elements.meter?.kind === 'count'}<NoteLine
-                note={elements.meter}
-              />{:else if elements.meter !== null}<MeterView meter={elements.meter} isInline />{/if}
+            {#if elements.meter?.kind === 'count'}
+              <NoteLine note={elements.meter} />
+            {:else if elements.meter !== null}
+              <MeterView meter={elements.meter} isInline />
+            {/if}
             {#each elements.summary as note, i (i)}<NoteLine {note} />{/each}
           </div>
         </Placed>

@@ -34,7 +34,8 @@
     {#each served as { service, keys: all } (service)}
       <li class="break-anywhere" data-service={service}>
         <svg viewBox="-11 -11 22 22" aria-hidden="true">
-          <circle r="8" /><path d={SIGNS[service]} />
+          <circle r="8" />
+          <path d={SIGNS[service]} />
         </svg>
         <b>{t(`keyServices.${service}`)}</b>
         {naming(all.map(displayName))}

@@ -12,10 +12,14 @@
 </script>
 
 <span dir={directionOf([bar.label])}>
-  {#if around === null || bar.wrote === undefined}<LessonText text={bar.label} inline />{:else}<LessonText
-      text={around[0]}
+  {#if around === null || bar.wrote === undefined}
+    <LessonText text={bar.label} inline />
+  {:else}
+    <LessonText text={around[0]} inline /><ValueChip value={bar.wrote} /><LessonText
+      text={around[1]}
       inline
-    /><ValueChip value={bar.wrote} /><LessonText text={around[1]} inline />{/if}
+    />
+  {/if}
 </span>
 
 <style>

@@ -31,9 +31,11 @@
             <strong>{t(`anomaly.${anomaly.kind}`)}</strong>
             <span>{name(anomaly.story)}</span>
           </summary>
-          {#if anomaly.operations.length > 0}<div lang={currentLanguage()} style:display="contents">
+          {#if anomaly.operations.length > 0}
+            <div lang={currentLanguage()} style:display="contents">
               <Timeline timeline={drawWitness(anomaly.operations, false)} isList {onseek} />
-            </div>{/if}
+            </div>
+          {/if}
         </details>
       </li>
     {/each}

@@ -62,10 +62,18 @@
   <details>
     <summary>{t('timeTable')}</summary>
     <table>
-      <thead><tr><th scope="col">{t('at')}</th><th scope="col">{t('keys')}</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">{t('at')}</th>
+          <th scope="col">{t('keys')}</th>
+        </tr>
+      </thead>
       <tbody>
         {#each scorecard.divergence.slice(0, TABLE_MAX) as { at, keys } (at)}
-          <tr><td>{timeText(at)}</td><td>{keys}</td></tr>
+          <tr>
+            <td>{timeText(at)}</td>
+            <td>{keys}</td>
+          </tr>
         {/each}
       </tbody>
     </table>

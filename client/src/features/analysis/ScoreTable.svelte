@@ -54,7 +54,9 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll" tabindex="0" role="group" aria-label={caption}>
   <table>
-    <caption>{caption}</caption>
+    <caption>
+      {caption}
+    </caption>
     <thead>
       <tr>
         <td></td>

@@ -72,7 +72,9 @@
   <table class="data-table">
     <thead>
       <tr>
-        <td></td><th scope="col">{t('original')}</th><th scope="col">
+        <td></td>
+        <th scope="col">{t('original')}</th>
+        <th scope="col">
           {t('changedRun', { system: other.title })}
         </th>
       </tr>

@@ -69,11 +69,9 @@
     </li>
   {/each}
   {#if open.length > 0}{@render folded('unknown', t('notDecided', { models: modelsText(open) }), open)}{/if}
-  {#if untested.length > 0}{@render folded(
-      'vacuous',
-      t('notTestedModels', { count: untested.length }),
-      untested,
-    )}{/if}
+  {#if untested.length > 0}
+    {@render folded('vacuous', t('notTestedModels', { count: untested.length }), untested)}
+  {/if}
 </ul>
 
 {#snippet folded(

@@ -40,9 +40,11 @@
 
 {#if hasPicture}
   <div><RunPlayer runs={runs.map(({ chapters }) => chapters)} /></div>
-  {#if unshownKey !== undefined}<p class="text-xs text-soft">
+  {#if unshownKey !== undefined}
+    <p class="text-xs text-soft">
       {t('noCopies', { call: `node.show({ ${unshownKey}: value })` })}
-    </p>{/if}
+    </p>
+  {/if}
 {/if}
 <div class="runs" bind:clientWidth={width}>
   {#each runs as { example, chapters, witness, notes }, index (index)}

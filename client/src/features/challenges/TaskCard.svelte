@@ -28,9 +28,15 @@
 </script>
 
 {#snippet marked(text: string)}
-  {#each text.split('`') as part, i (i)}{#if i % 2 === 1}<code translate="no">
+  {#each text.split('`') as part, i (i)}
+    {#if i % 2 === 1}
+      <code translate="no">
         {part}
-      </code>{:else}{part}{/if}{/each}
+      </code>
+    {:else}
+      {part}
+    {/if}
+  {/each}
 {/snippet}
 
 <div class="task v-stack contained">
@@ -50,9 +56,11 @@
     <a href={serverPath('/manual/reference/challenges.html')} target="_blank">{t('api.more')}</a>
   </details>
   <ol class="v-stack contained" aria-label={t('hints')} aria-live="polite">
-    {#each task.hints.slice(0, hintsShown) as hint, i (i)}<li class="callout tint-info">
+    {#each task.hints.slice(0, hintsShown) as hint, i (i)}
+      <li class="callout tint-info">
         {@render marked(hint)}
-      </li>{/each}
+      </li>
+    {/each}
   </ol>
   {#if hintsShown < task.hints.length}
     <div>

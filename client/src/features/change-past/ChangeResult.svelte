@@ -69,7 +69,8 @@
     {:else}
       <progress aria-label={t('simulating')} value={progress ?? 0}></progress>
     {/if}
-    {#if hasControls}<div class="actions">
+    {#if hasControls}
+      <div class="actions">
         {#if result !== null}
           {const { recording } = $derived(result)}
           {#if recording !== null}<Button tone="primary" onclick={onwatch}>{t('watch')}</Button>{/if}
@@ -83,7 +84,8 @@
         <Button onclick={({ detail }) => detail <= 1 && changed.undo()}>{t('undo')}</Button>
       </div>
       <ChoiceMenu bind:menu />
-      <SpokenText sentences={[headline.text, headline.term, headline.detail]} />{/if}
+      <SpokenText sentences={[headline.text, headline.term, headline.detail]} />
+    {/if}
   </div>
 </Frame>
 

@@ -119,7 +119,8 @@
         {knobs}
         values={settings}
         onchange={(name, value) =>
-          setSystem({ kind: 'system', at: from, system, knobs: { ...settings, [name]: value } })}
+          setSystem({ kind: 'system', at: from, system, knobs: { ...settings, [name]: value } })
+        }
       />
     {/key}
   </details>
@@ -135,7 +136,8 @@
         type="checkbox"
         checked={edits.some(({ kind }) => kind === 'rule')}
         onchange={({ currentTarget }) =>
-          replace(({ kind }) => kind === 'rule', currentTarget.checked ? { kind: 'rule', at: from } : null)}
+          replace(({ kind }) => kind === 'rule', currentTarget.checked ? { kind: 'rule', at: from } : null)
+        }
       />
       {analysisText('followRule', { count: departures.length })}
     </label>

@@ -50,7 +50,8 @@
         />
         <span>{entry.at < from ? analysisText('endsThen', { fault: text }) : text}</span>
       </label>
-      {#if entry.at >= from && entry.command.kind !== 'decide'}<input
+      {#if entry.at >= from && entry.command.kind !== 'decide'}
+        <input
           type="number"
           min={from / 1000}
           max={end / 1000}
@@ -60,7 +61,8 @@
           value={(edit?.kind === 'move' ? edit.at : entry.at) / 1000}
           onchange={({ currentTarget }) => reschedule(entry, currentTarget.valueAsNumber)}
         />
-        <span>s</span>{/if}
+        <span>s</span>
+      {/if}
     </li>
   {/each}
 </ul>

@@ -80,8 +80,11 @@
         {#each figures as figure (figure)}
           {const count = $derived(run.figures[figure])}
           <li class={{ 'text-fail': (count ?? 0) > 0 && isHarm(figure) }}>
-            {#if count === undefined}<b class="text-soft" role="img" aria-label={t('undecided')}>?</b>
-            {:else}<b class="tabular">{count}</b>{/if}
+            {#if count === undefined}
+              <b class="text-soft" role="img" aria-label={t('undecided')}>?</b>
+            {:else}
+              <b class="tabular">{count}</b>
+            {/if}
             <span>{figureLabel(figure, count ?? 0)}</span>
           </li>
         {/each}

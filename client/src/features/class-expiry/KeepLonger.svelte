@@ -36,9 +36,13 @@
 
 <form class={['callout v-stack contained gap-2', kept === null ? 'tint-info' : 'tint-ok']} onsubmit={keep}>
   <p class="break-anywhere" role="status">
-    {#if kept !== null}{willExpire(kept) ? t('kept', { date: expiryDateText(kept) }) : t('kept.untilDeleted')}
-    {:else if name === undefined}{t('expires', { date })}
-    {:else}<Sentence parts={t.parts('expires.named', { name, date })} />{/if}
+    {#if kept !== null}
+      {willExpire(kept) ? t('kept', { date: expiryDateText(kept) }) : t('kept.untilDeleted')}
+    {:else if name === undefined}
+      {t('expires', { date })}
+    {:else}
+      <Sentence parts={t.parts('expires.named', { name, date })} />
+    {/if}
     {#if choices.length === 0}{t(isOver ? 'fixed.ended' : 'fixed')}{/if}
   </p>
   {#if choices.length === 0}

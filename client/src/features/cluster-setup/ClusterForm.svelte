@@ -51,9 +51,11 @@
   {#if draft !== null && draft.system !== null}
     <ClusterFields {draft} {pairs} />
     <div class="end">
-      {#if failure !== null}<p class="failure text-fail text-strong break-anywhere" role="alert">
+      {#if failure !== null}
+        <p class="failure text-fail text-strong break-anywhere" role="alert">
           {failure}
-        </p>{/if}
+        </p>
+      {/if}
       {@render seatingPreview?.(draft)}
       <Button type="submit" tone="primary" size="l" wide disabled={isUnderWay}>
         {submit[isUnderWay ? 1 : 0]}

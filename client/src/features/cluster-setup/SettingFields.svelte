@@ -63,9 +63,11 @@
           aria-describedby="{id}-{knob.name}-text"
           onchange={({ currentTarget }) => onchange(knob.name, currentTarget.value)}
         >
-          {#each knob.choices as choice (choice)}<option value={choice} translate="no">
+          {#each knob.choices as choice (choice)}
+            <option value={choice} translate="no">
               {choice}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       {/if}
       {#if knob.kind === 'integer' && wrong.includes(knob.name)}
@@ -81,14 +83,18 @@
       <p id="{id}-{knob.name}-text">
         <span lang="en">{knob.text}</span>
         <span>
-          {#if knob.kind === 'integer'}{t('range', {
+          {#if knob.kind === 'integer'}
+            {t('range', {
               min: knob.min,
               max: knob.max,
               unit: knob.unit,
               value: String(knob.default),
             })}
-          {:else if knob.kind === 'boolean'}{t('defaultIs', { value: knob.default ? t('on') : t('off') })}
-          {:else}{t('defaultIs', { value: knob.default })}{/if}
+          {:else if knob.kind === 'boolean'}
+            {t('defaultIs', { value: knob.default ? t('on') : t('off') })}
+          {:else}
+            {t('defaultIs', { value: knob.default })}
+          {/if}
         </span>
       </p>
     </li>

@@ -11,7 +11,9 @@
 </script>
 
 <div class="explanation">
-  {#each paragraphs as paragraph, i (i)}<p><LessonText text={paragraph} {scope} /></p>{/each}
+  {#each paragraphs as paragraph, i (i)}
+    <p><LessonText text={paragraph} {scope} /></p>
+  {/each}
   {#each questions as { question, answer }, i (i)}
     <p>
       <LessonText text={answer} {scope}>

@@ -33,15 +33,15 @@
     {const isMixed = $derived((markLessonText(paragraph)?.runs.length ?? 1) > 1)}
     <p>
       <LessonText text={paragraph}>
-        {#each parts as { text, term }, j (j)}{#if term === null && isMixed}<LessonText
-              {text}
-              inline
-            />{:else if term === null}{withUnbrokenFormulas(text)}{:else}<TermButton
-              {term}
-              {text}
-              isKnown={knownTerms.includes(term)}
-              onopen={() => (opened = term)}
-            />{/if}{/each}
+        {#each parts as { text, term }, j (j)}
+          {#if term === null && isMixed}
+            <LessonText {text} inline />
+          {:else if term === null}
+            {withUnbrokenFormulas(text)}
+          {:else}
+            <TermButton {term} {text} isKnown={knownTerms.includes(term)} onopen={() => (opened = term)} />
+          {/if}
+        {/each}
       </LessonText>
     </p>
   {/each}

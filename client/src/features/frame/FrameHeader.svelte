@@ -63,9 +63,11 @@
   {/if}
   <Fitted>
     <p class="where">
-      {#each places as place, index (index)}{index > 0 ? ' · ' : ''}<bdi>
+      {#each places as place, index (index)}
+        {index > 0 ? ' · ' : ''}<bdi>
           <LessonText text={place} inline />
-        </bdi>{/each}
+        </bdi>
+      {/each}
     </p>
   </Fitted>
   <div

@@ -29,9 +29,13 @@
       <p>
         <!-- The sentence stays on its headline's side, whatever its parts' languages. -->
         <LessonText {text} {scope}>
-          {#if term !== ''}<b class={tone}><LessonText text={term} {scope} inline /></b>{/if}
+          {#if term !== ''}
+            <b class={tone}><LessonText text={term} {scope} inline /></b>
+          {/if}
           <LessonText text={detail} {scope} inline />
-          {#if stress !== ''}<strong><LessonText text={stress} {scope} inline /></strong>{/if}
+          {#if stress !== ''}
+            <strong><LessonText text={stress} {scope} inline /></strong>
+          {/if}
         </LessonText>
       </p>
     </Fitted>

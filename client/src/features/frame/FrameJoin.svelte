@@ -22,9 +22,11 @@
       <p class="code" translate="no">{join.code}</p>
     </div>
   </Fitted>
-  {#if join.url !== '' && !join.isLocked}<div class="qr">
+  {#if join.url !== '' && !join.isLocked}
+    <div class="qr">
       <QrCode text={join.url} label={t('qr', { url: join.url })} />
-    </div>{/if}
+    </div>
+  {/if}
 </div>
 
 <style>

@@ -11,9 +11,11 @@
 <div class="box">
   <div class="card">
     <div class="qr-cell">
-      {#if join.url !== ''}<div class="qr">
+      {#if join.url !== ''}
+        <div class="qr">
           <QrCode text={join.url} label={t('qr', { url: join.url })} />
-        </div>{/if}
+        </div>
+      {/if}
     </div>
     <Fitted>
       <div class="typed">

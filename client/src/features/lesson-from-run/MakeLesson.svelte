@@ -34,9 +34,11 @@
       {:else}
         <svelte:boundary>
           <RunSummary {run} />
-          {#snippet failed(error)}<p role="alert">
+          {#snippet failed(error)}
+            <p role="alert">
               {summaryText('impossible', { reason: error instanceof Error ? error.message : '' })}
-            </p>{/snippet}
+            </p>
+          {/snippet}
         </svelte:boundary>
       {/if}
     {:catch}

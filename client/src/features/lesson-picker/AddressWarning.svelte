@@ -8,6 +8,8 @@
 </script>
 
 {#if isLocal}<p class="text-info text-strong text-s">{t('share.local')}</p>{/if}
-{#if isTunnelUrl(location.href)}<p class="text-info text-strong text-s">
+{#if isTunnelUrl(location.href)}
+  <p class="text-info text-strong text-s">
     {t('share.temporary')}
-  </p>{/if}
+  </p>
+{/if}

@@ -42,17 +42,21 @@
       {#if position !== null}<span class="text-faint">{position}</span>{/if}
       <span lang={titleLanguage}>{title}</span>
     </p>
-    {#if isFinished}<p class="finished h-stack gap-1 tint-ok text-ok text-xs">
+    {#if isFinished}
+      <p class="finished h-stack gap-1 tint-ok text-ok text-xs">
         <Icon path={check} size={14} />{t('finished')}
-      </p>{/if}
+      </p>
+    {/if}
     <p class="text-s text-soft">{details}</p>
     {#if note !== null}<p class="text-xs text-soft">{note}</p>{/if}
     {#if concepts.length > 0}
       <p class="concepts h-wrap gap-1">
         <span class="unseen">{t('concepts')}:</span>
-        {#each concepts as concept (concept)}<span class="concept tint-accent text-xs">
+        {#each concepts as concept (concept)}
+          <span class="concept tint-accent text-xs">
             {conceptName(concept)}
-          </span>{/each}
+          </span>
+        {/each}
       </p>
     {/if}
   </div>

@@ -73,7 +73,9 @@
   <p class="text-s text-soft">
     {text ?? t('share.text')} <a href={resultsLink()} target="_blank">{t('share.results')}</a>
   </p>
-  {#if hasPackage}{#key address}<ScormButton fragment={new URL(address).hash} onsave={onshare} />{/key}{/if}
+  {#if hasPackage}
+    {#key address}<ScormButton fragment={new URL(address).hash} onsave={onshare} />{/key}
+  {/if}
 </div>
 
 <style>

@@ -90,9 +90,9 @@
     <ul class="v-stack gap-4">
       {#if round !== undefined}{@render roundCard(round)}{/if}
       {#each section.lessons as lesson (lesson.id)}
-        {#if round !== undefined && lesson.id === REGIONS_ROUND.replaces}{@render roundCard(
-            REGIONS_ROUND,
-          )}{/if}
+        {#if round !== undefined && lesson.id === REGIONS_ROUND.replaces}
+          {@render roundCard(REGIONS_ROUND)}
+        {/if}
         <LessonCard
           {lesson}
           position={positionOf(lesson.id)?.position ?? null}

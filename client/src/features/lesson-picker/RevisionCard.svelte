@@ -9,9 +9,11 @@
 </script>
 
 <CourseCard {title} details={t('revision.details')} concepts={['definitions', 'real-systems', 'self-test']}>
-  {#snippet picture()}<div class="centered text-accent" aria-hidden="true">
+  {#snippet picture()}
+    <div class="centered text-accent" aria-hidden="true">
       <ListChecks size={48} />
-    </div>{/snippet}
+    </div>
+  {/snippet}
   <Button
     size="s"
     href={pathOf({ name: 'revision' })}

@@ -62,9 +62,11 @@
                 {t('discarded.told', { node })}
               </p>
             {/each}
-            {#if merge.loses.length > LOSSES_MAX}<p>
+            {#if merge.loses.length > LOSSES_MAX}
+              <p>
                 {t('more', { count: merge.loses.length - LOSSES_MAX })}
-              </p>{/if}
+              </p>
+            {/if}
           </section>
         </div>
       {/if}

@@ -27,7 +27,9 @@
 
 <Dialog title={t('choose.title')} bind:open={isOpen} onclose={() => onclose(choice)}>
   <div class="v-stack contained gap-1 break-anywhere">
-    {#if title !== ''}<p class="text-strong"><LessonText text={title} inline /></p>{/if}
+    {#if title !== ''}
+      <p class="text-strong"><LessonText text={title} inline /></p>
+    {/if}
     <p class="text-s text-soft">{t('choose.text')}</p>
   </div>
   <ul class="v-stack contained">

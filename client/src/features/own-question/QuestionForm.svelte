@@ -104,9 +104,11 @@
         <label class="select" for="{id}-right">{t('rightAnswer')}</label>
         <select id="{id}-right" bind:value={draft.rightChoice}>
           <option value={null}>{t('noRightAnswer')}</option>
-          {#each draft.choices.keys() as place (place)}<option value={place}>
+          {#each draft.choices.keys() as place (place)}
+            <option value={place}>
               {t('choice', { place: place + 1 })}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       </div>
     {:else if draft.kind === 'number'}

@@ -44,9 +44,11 @@
         onchange={(event) => choose(event.currentTarget.value)}
       >
         {#if domain.default === null}<option value="" lang={currentLanguage()}>{t('notGiven')}</option>{/if}
-        {#each domain.choices as choice (choice)}<option value={String(choice)}>
+        {#each domain.choices as choice (choice)}
+          <option value={String(choice)}>
             {String(choice)}
-          </option>{/each}
+          </option>
+        {/each}
       </select>
     {:else if domain.kind === 'integer'}
       <span class="number v-stack text-soft">
@@ -59,7 +61,8 @@
           placeholder={domain.default === null ? t('notGiven') : String(domain.default)}
           value={value ?? ''}
           onchange={({ currentTarget }) =>
-            onchange(currentTarget.value === '' ? undefined : Math.round(currentTarget.valueAsNumber))}
+            onchange(currentTarget.value === '' ? undefined : Math.round(currentTarget.valueAsNumber))
+          }
         />
         {domain.unit}
       </span>
@@ -73,7 +76,8 @@
         placeholder={t('notGiven')}
         value={value ?? ''}
         onchange={({ currentTarget: { value: typed } }) =>
-          onchange(typed.trim() === '' ? undefined : valueFrom(typed, like))}
+          onchange(typed.trim() === '' ? undefined : valueFrom(typed, like))
+        }
       />
     {/if}
   {/if}

@@ -11,7 +11,10 @@
 
 <div class="picture" style:width="{IMAGE_WIDTH}px" style:height="{IMAGE_HEIGHT}px">
   <!-- A picture that throws leaves the image blank, which is refused, and the page goes on working. -->
-  <svelte:boundary>{@render picture()?.()}{#snippet failed()}{/snippet}</svelte:boundary>
+  <svelte:boundary>
+    {@render picture()?.()}
+    {#snippet failed()}{/snippet}
+  </svelte:boundary>
 </div>
 <div class="strip" style:height="{PROBE_HEIGHT}px"><div data-probe>{PROBE_TEXT}</div></div>
 

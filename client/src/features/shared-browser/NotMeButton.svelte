@@ -20,9 +20,11 @@
 {#if !isSolo && !browserStudent.isExtraSeat}
   <Button aria-haspopup="dialog" onclick={() => (isOpen = true)}>
     <span class="break-anywhere">
-      {#if shownName === ''}{t('notMeUnnamed')}{:else}<Sentence
-          parts={t.parts('notMe', { name: shownName })}
-        />{/if}
+      {#if shownName === ''}
+        {t('notMeUnnamed')}
+      {:else}
+        <Sentence parts={t.parts('notMe', { name: shownName })} />
+      {/if}
     </span>
   </Button>
   {#if isOpen}<LeaveDialog exit="clear" {...details} onclose={() => (isOpen = false)} />{/if}

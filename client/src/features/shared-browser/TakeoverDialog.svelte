@@ -22,7 +22,9 @@
 
 <Dialog bind:open title={t('takeover.title')}>
   <p class="break-anywhere">
-    {#if name !== ''}<b><Sentence parts={t.parts('takeover.last', { name })} /></b>{/if}
+    {#if name !== ''}
+      <b><Sentence parts={t.parts('takeover.last', { name })} /></b>
+    {/if}
     {t('takeover.text')}
   </p>
   <div class="v-stack contained" {@attach guardTaps}>

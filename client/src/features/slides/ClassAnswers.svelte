@@ -25,7 +25,9 @@
 </script>
 
 <div class="answers">
-  {#if showsQuestion}<p class="asked text-soft"><LessonText text={question.text} /></p>{/if}
+  {#if showsQuestion}
+    <p class="asked text-soft"><LessonText text={question.text} /></p>
+  {/if}
   {#if question.kind !== 'goal'}
     <VoteChart
       choices={question.choices}

@@ -24,10 +24,14 @@
     <thead>
       <tr>
         <th class="text-soft text-strong" scope="col"><span class="unseen">{t('runs')}</span></th>
-        {#each columns as column, index (index)}<th class="text-soft text-strong" scope="col">
+        {#each columns as column, index (index)}
+          <th class="text-soft text-strong" scope="col">
             <span><LessonText text={column} inline /></span>
-            {#if isMarksOnly}{#each legendOf(rows, index) as cell (cell.mark)}<Verdict {cell} />{/each}{/if}
-          </th>{/each}
+            {#if isMarksOnly}
+              {#each legendOf(rows, index) as cell (cell.mark)}<Verdict {cell} />{/each}
+            {/if}
+          </th>
+        {/each}
       </tr>
     </thead>
     <tbody>
@@ -35,14 +39,22 @@
         <tr>
           <th scope="row">
             <ul>
-              {#each labels as label, place (place)}<li><LessonText text={label} inline /></li>{/each}
+              {#each labels as label, place (place)}
+                <li><LessonText text={label} inline /></li>
+              {/each}
             </ul>
           </th>
-          {#each cells as cell, place (place)}<td>
-              {#if isMarksOnly && cell.mark !== null}<span class="mark" role="img" aria-label={cell.text}>
+          {#each cells as cell, place (place)}
+            <td>
+              {#if isMarksOnly && cell.mark !== null}
+                <span class="mark" role="img" aria-label={cell.text}>
                   <OutcomeMark outcome={cell.mark} size="1.1em" />
-                </span>{:else}<Verdict {cell} />{/if}
-            </td>{/each}
+                </span>
+              {:else}
+                <Verdict {cell} />
+              {/if}
+            </td>
+          {/each}
         </tr>
       {/each}
     </tbody>

@@ -16,9 +16,11 @@
 <ul>
   {#each shown as { run, who, action, outcomeKind: kind, got, error, waited }, index (index)}
     {const mark = $derived(OUTCOME_MARKS[kind])}
-    {#if run !== null && run !== shown[index - 1]?.run}<li class="run">
+    {#if run !== null && run !== shown[index - 1]?.run}
+      <li class="run">
         <LessonText text={run} inline />
-      </li>{/if}
+      </li>
+    {/if}
     <li>
       <OutcomeMark outcome={mark} size="1.1em" />
       <p>
@@ -26,24 +28,30 @@
         <bdi><LessonText text={action} inline /></bdi> →
         <b class={mark}>
           <LessonText
-            text={kind === 'ok' && got !== null
-              ? got === ''
-                ? t('returnedNothing')
-                : t('returned', { value: got })
-              : outcomePhrase(kind)}
+            text={
+              kind === 'ok' && got !== null
+                ? got === ''
+                  ? t('returnedNothing')
+                  : t('returned', { value: got })
+                : outcomePhrase(kind)
+            }
             inline
           />
         </b>
-        {#if waited !== undefined}<b class="info text-info">
+        {#if waited !== undefined}
+          <b class="info text-info">
             {t('after', { seconds: Math.round(waited / 1000) })}
-          </b>{/if}
+          </b>
+        {/if}
         {#if error !== null}<small>{error}</small>{/if}
       </p>
     </li>
   {/each}
-  {#if lines.length > shown.length}<li class="run">
+  {#if lines.length > shown.length}
+    <li class="run">
       {t('moreRequests', { count: lines.length - shown.length })}
-    </li>{/if}
+    </li>
+  {/if}
 </ul>
 
 <style>

@@ -18,7 +18,9 @@
 <div class={['goal', { reached: goal.reached > 0 }]}>
   <b>{t('goal')}</b>
   <Fitted maxHeight="calc(3 * var(--unit))">
-    {#if showsText}<p><LessonText text={goal.text} /></p>{/if}
+    {#if showsText}
+      <p><LessonText text={goal.text} /></p>
+    {/if}
   </Fitted>
   <strong class="tabular" role="status">
     {isClosed && goal.reached === 0

@@ -28,19 +28,17 @@
 
 <div class="cell">
   <div class="picture">
-    {#if scene === null}<p class="centered text-faint">
+    {#if scene === null}
+      <p class="centered text-faint">
         {t('loadingPicture')}
-      </p>{:else if scene.notation !== undefined}<NotationFigure
-        notation={scene.notation}
-      />{:else if scene.timeline !== undefined}{#key showing}<Timeline
-          timeline={scene.timeline}
-          onmotion={(isMoving) => onmotion?.(isMoving)}
-        />{/key}{:else}<Stage
-        {scene}
-        isSlide
-        {prefersCompact}
-        onmotion={(isMoving) => onmotion?.(isMoving)}
-      />{/if}
+      </p>
+    {:else if scene.notation !== undefined}
+      <NotationFigure notation={scene.notation} />
+    {:else if scene.timeline !== undefined}
+      {#key showing}<Timeline timeline={scene.timeline} onmotion={(isMoving) => onmotion?.(isMoving)} />{/key}
+    {:else}
+      <Stage {scene} isSlide {prefersCompact} onmotion={(isMoving) => onmotion?.(isMoving)} />
+    {/if}
   </div>
 </div>
 

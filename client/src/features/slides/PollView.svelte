@@ -70,7 +70,9 @@
         {:else if clusters > 1}
           <p>{t('goalReachedIn', { count: clusters })}</p>
         {/if}
-        {#if poll.by !== null}<p><LessonText text={decidingRequestText(poll.by)} /></p>{/if}
+        {#if poll.by !== null}
+          <p><LessonText text={decidingRequestText(poll.by)} /></p>
+        {/if}
         {#if poll.why !== null}<p class="typed-lines" lang="en">{poll.why}</p>{/if}
       </div>
     </Fitted>
@@ -105,7 +107,9 @@
   {join}
   {isPage}
 >
-  {#if picture === undefined}{@render answers()}{:else}
+  {#if picture === undefined}
+    {@render answers()}
+  {:else}
     <div class="box">
       <div class="pictured">
         {@render picture()}

@@ -23,9 +23,13 @@
     {#if scene === null}
       <Fitted>
         <div class={['reasons', { quoted: evidence.length > 0 }]}>
-          {#if evidence.length > 0}<Card title={t('evidence')}><Evidence lines={evidence} /></Card>{/if}
+          {#if evidence.length > 0}
+            <Card title={t('evidence')}><Evidence lines={evidence} /></Card>
+          {/if}
           {#if content.explanation !== ''}
-            <Card title={t('why')}><p class="why"><LessonText text={content.explanation} /></p></Card>
+            <Card title={t('why')}>
+              <p class="why"><LessonText text={content.explanation} /></p>
+            </Card>
           {/if}
         </div>
       </Fitted>
@@ -45,9 +49,9 @@
     </Fitted>
   </div>
   {#if content.term !== null}<TermStrip term={content.term} />{/if}
-  {#if content.changed > 0}<Notice
-      text={t('changed', { count: content.changed, of: content.clusters })}
-    />{/if}
+  {#if content.changed > 0}
+    <Notice text={t('changed', { count: content.changed, of: content.clusters })} />
+  {/if}
 </div>
 
 <style>

@@ -37,7 +37,9 @@
 <div class="status">
   <Fitted>
     <div class="line">
-      {#if waiting !== null}<p class="waiting" role="status"><LessonText text={waiting} inline /></p>{/if}
+      {#if waiting !== null}
+        <p class="waiting" role="status"><LessonText text={waiting} inline /></p>
+      {/if}
       {#if content.disturbance !== null}<Notice text={t(`disturbance.${content.disturbance}`)} />{/if}
       <p class="tally tabular">{tally}</p>
     </div>

@@ -92,9 +92,11 @@
     {where}
     {progress}
     headline={slideHeadline(display, showsOutcome)}
-    size={display.kind === 'scene'
-      ? sceneHeaderSizeOf(display.content)
-      : headerSizeOf(slideHeadline(display, true))}
+    size={
+      display.kind === 'scene'
+        ? sceneHeaderSizeOf(display.content)
+        : headerSizeOf(slideHeadline(display, true))
+    }
     join={code === '' ? null : join}
     isSlide
   >

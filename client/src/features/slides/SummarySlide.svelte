@@ -18,7 +18,9 @@
 <div class="summary">
   <Fitted>
     {#if takeaway === null && content.explanation !== ''}
-      <Card title={t('why')}><p><LessonText text={content.explanation} /></p></Card>
+      <Card title={t('why')}>
+        <p><LessonText text={content.explanation} /></p>
+      </Card>
     {:else if takeaway !== null && term !== null}
       <p class="term">
         <LessonText text={term.definition}>

@@ -11,7 +11,9 @@
 <Fitted>
   <div class="slide" data-caption>
     <p class="definition"><LessonText text={definition} /></p>
-    <Card title={t('why')}><p class="why"><LessonText text={why} /></p></Card>
+    <Card title={t('why')}>
+      <p class="why"><LessonText text={why} /></p>
+    </Card>
   </div>
 </Fitted>
 

@@ -14,7 +14,9 @@
     <!-- The frame's header reads it aloud. -->
     <div class="title" aria-hidden="true" data-caption>
       <p class="headline"><LessonText {text} /></p>
-      {#if detail !== ''}<p class="text-soft"><LessonText text={detail} /></p>{/if}
+      {#if detail !== ''}
+        <p class="text-soft"><LessonText text={detail} /></p>
+      {/if}
     </div>
   {:else}
     <p class="body" data-caption><LessonText text={body} /></p>

@@ -10,10 +10,12 @@
 </script>
 
 <div class="votes">
-  <div class="large"><Fitted><ClassAnswers {content} showsQuestion /></Fitted></div>
-  {#if content.changed > 0}<Notice
-      text={t('changed', { count: content.changed, of: content.clusters })}
-    />{/if}
+  <div class="large">
+    <Fitted><ClassAnswers {content} showsQuestion /></Fitted>
+  </div>
+  {#if content.changed > 0}
+    <Notice text={t('changed', { count: content.changed, of: content.clusters })} />
+  {/if}
 </div>
 
 <style>

@@ -52,9 +52,11 @@
       <div>
         <h3>{text.text}</h3>
         <p>
-          {#if text.term !== undefined}<b class={text.tone === 'fail' ? 'text-fail' : 'text-accent'}>
+          {#if text.term !== undefined}
+            <b class={text.tone === 'fail' ? 'text-fail' : 'text-accent'}>
               {text.term}
-            </b>{/if}
+            </b>
+          {/if}
           {text.detail}
         </p>
       </div>

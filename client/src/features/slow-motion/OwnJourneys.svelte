@@ -42,9 +42,11 @@
 {/await}
 {#if requests.length > 1}
   <select aria-label={t('request')} bind:value={chosen} onchange={() => (answer = ask(chosen))}>
-    {#each requests as request (request.id)}<option value={request.id}>
+    {#each requests as request (request.id)}
+      <option value={request.id}>
         {boardKeyText(request) ?? operationText(request)}
-      </option>{/each}
+      </option>
+    {/each}
   </select>
 {/if}
 

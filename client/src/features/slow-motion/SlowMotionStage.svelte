@@ -17,7 +17,9 @@
   <ol aria-label={t('steps')}>
     {#each labels as label, index (index)}
       <li class={['truncate', { past: index <= step }]} aria-current={index === step ? 'step' : undefined}>
-        {#if onstep === undefined}<span>{label}</span>{:else}
+        {#if onstep === undefined}
+          <span>{label}</span>
+        {:else}
           <button type="button" class="truncate" aria-label={label} onclick={() => onstep(index)}>
             <span>{label}</span>
           </button>

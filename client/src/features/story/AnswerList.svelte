@@ -25,13 +25,17 @@
 </script>
 
 {#snippet reasons({ by, byName, why, textScope, names }: Question)}
-  {#if by !== null}<p>
+  {#if by !== null}
+    <p>
       <LessonText
         text={withLanguage({ ...activeLanguage(), names }, () => decidingRequestText(by, byName))}
         scope={scopeForOwnWords(textScope)}
       />
-    </p>{/if}
-  {#if why !== null}<p><LessonText text={why} scope={textScope} /></p>{/if}
+    </p>
+  {/if}
+  {#if why !== null}
+    <p><LessonText text={why} scope={textScope} /></p>
+  {/if}
 {/snippet}
 
 {#if questions.length > 0}
@@ -81,7 +85,10 @@
         {#if !isBrief}
           {@render reasons(question)}
         {:else if question.by !== null || question.why !== null}
-          <details><summary>{t('why')}</summary>{@render reasons(question)}</details>
+          <details>
+            <summary>{t('why')}</summary>
+            {@render reasons(question)}
+          </details>
         {/if}
       </li>
     {/each}

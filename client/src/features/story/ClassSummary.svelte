@@ -13,7 +13,8 @@
   );
 </script>
 
-{#if loader.loaded === null}<StoryStatus {loader} />{:else}<StorySummary
-    loaded={loader.loaded}
-    target="_blank"
-  />{/if}
+{#if loader.loaded === null}
+  <StoryStatus {loader} />
+{:else}
+  <StorySummary loaded={loader.loaded} target="_blank" />
+{/if}

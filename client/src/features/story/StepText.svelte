@@ -12,9 +12,13 @@
 </script>
 
 <div class="text">
-  {#if map !== null}<div class="map"><SmallMap {map} isCaptioned /></div>{/if}
+  {#if map !== null}
+    <div class="map"><SmallMap {map} isCaptioned /></div>
+  {/if}
   <Notes {notes} /><AnswerList {questions} />
-  {#if explanation !== undefined}<div class="reading"><ExplanationText {...explanation} /></div>{/if}
+  {#if explanation !== undefined}
+    <div class="reading"><ExplanationText {...explanation} /></div>
+  {/if}
 </div>
 
 <style>

@@ -11,9 +11,11 @@
 </script>
 
 <div class={['step', figure?.kind]}>
-  {#if step.label !== undefined}<p class="label">
+  {#if step.label !== undefined}
+    <p class="label">
       <LessonText text={step.label} scope={step.textScope} />
-    </p>{/if}
+    </p>
+  {/if}
   <h3 class={['heading', step.tone]}><LessonText text={step.heading} scope={step.textScope} /></h3>
   {#if figure !== undefined}
     <div class="figure"><StepFigure {figure} isStill isWide={false} /></div>

@@ -29,12 +29,13 @@
       <li>
         <h3>
           <LessonText text={title} scope={textScope}>
-            {#if target === null}{title}{:else}<a
-                href={storyPath(loaded.story.id, id)}
-                target={target === '_blank' ? target : undefined}
-              >
+            {#if target === null}
+              {title}
+            {:else}
+              <a href={storyPath(loaded.story.id, id)} target={target === '_blank' ? target : undefined}>
                 {title}
-              </a>{/if}
+              </a>
+            {/if}
           </LessonText>
         </h3>
         <Notes notes={outcome} />

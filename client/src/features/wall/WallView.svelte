@@ -100,9 +100,11 @@
       {:else}
         <Notice>
           <p>{stopped}</p>
-          {#if replay !== null}<Button size="l" href={storyPath(classroomOf(replay))}>
+          {#if replay !== null}
+            <Button size="l" href={storyPath(classroomOf(replay))}>
               {t('replay')}
-            </Button>{/if}
+            </Button>
+          {/if}
         </Notice>
       {/if}
     {/await}

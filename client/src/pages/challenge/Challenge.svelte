@@ -70,9 +70,9 @@
           href={pathOf({ name: 'challenge', id: challenge })}
           aria-current={challenge === current.challenge ? 'page' : undefined}
         >
-          {#if draft.hasPassed}<Icon path={check} size={16} /><span class="unseen">
-              {challengeText('passed')}:
-            </span>{/if}
+          {#if draft.hasPassed}
+            <Icon path={check} size={16} /><span class="unseen">{challengeText('passed')}:</span>
+          {/if}
           {TASKS[challenge].title}
         </a>
       {/each}

@@ -24,7 +24,9 @@
     {/await}
   </Thumbnail>
   <div class="v-stack contained gap-1 break-anywhere">
-    <h2 class="text-l"><a href={classPath(id)}><bdi>{name}</bdi></a></h2>
+    <h2 class="text-l">
+      <a href={classPath(id)}><bdi>{name}</bdi></a>
+    </h2>
     <p class="text-s">{subjectText(summary)}</p>
     <p class="text-s text-soft">{factsText(summary)}</p>
     {#if summary.damaged}<p class="text-s text-fail">{t('damaged')}</p>{/if}

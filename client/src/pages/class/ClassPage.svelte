@@ -74,16 +74,15 @@
         {#if summary?.damaged}<p class="text-fail">{t('damaged')}</p>{/if}
       </div>
       {#if summary !== null}
-        {#if room !== null && !isSolo}<Button
-            href={examPath(progress === null ? [] : skillsTaught(progress))}
-          >
+        {#if room !== null && !isSolo}
+          <Button href={examPath(progress === null ? [] : skillsTaught(progress))}>
             {common('makeExam')}
-          </Button>{/if}
+          </Button>
+        {/if}
         <Button tone={canContinue ? 'plain' : 'primary'} href={storyPath(id)}>{t('watchClass')}</Button>
-        {#if room !== null && progress !== null && canContinue}<ContinueButton
-            code={room.code}
-            {progress}
-          />{/if}
+        {#if room !== null && progress !== null && canContinue}
+          <ContinueButton code={room.code} {progress} />
+        {/if}
       {/if}
     </div>
     {#if isGone}

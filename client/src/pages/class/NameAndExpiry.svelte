@@ -43,7 +43,8 @@
     dir="auto"
     bind:value={name}
   />
-  {#if willExpire(summary)}<div class="v-stack gap-1">
+  {#if willExpire(summary)}
+    <div class="v-stack gap-1">
       <label class="text-strong" for={id}>{t('settings.keep')}</label>
       <select {id} aria-describedby="{id}-hint" disabled={choices.length === 1} bind:value={keepDays}>
         {#each choices as days (days)}<option value={days}>{t('settings.days', { days })}</option>{/each}
@@ -52,7 +53,10 @@
         {t('settings.keepHint')}
         {#if choices.length === 1}{t('settings.keepFixed')}{/if}
       </p>
-    </div>{:else}<p class="text-s text-soft">{expiryText('kept.untilDeleted')}</p>{/if}
+    </div>
+  {:else}
+    <p class="text-s text-soft">{expiryText('kept.untilDeleted')}</p>
+  {/if}
   <div><Button type="submit" tone="primary">{t('settings.save')}</Button></div>
 </form>
 

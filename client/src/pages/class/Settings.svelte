@@ -36,7 +36,9 @@
         </Button>
       </div>
     </section>
-    {#if !isSolo}<div class="card"><KeyOnDevice {...room} /></div>{/if}
+    {#if !isSolo}
+      <div class="card"><KeyOnDevice {...room} /></div>
+    {/if}
     <div class="h-stack h-wrap">
       <Button href={consolePath}>{t('settings.console')}</Button>
       <Button href="{consolePath}?{END_CLASS_PARAMETER}">{t('settings.end')}</Button>

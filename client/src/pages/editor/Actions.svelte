@@ -93,9 +93,11 @@
         {pickerText('slides')}
       </Button>
     </Row>
-    {#if playedLanguage !== null}<p class="text-s">
+    {#if playedLanguage !== null}
+      <p class="text-s">
         {t('playedIn', { language: englishName(playedLanguage) })}
-      </p>{/if}
+      </p>
+    {/if}
     <HomeworkLink label={pickerText('share.lesson')} link={homeworkLink(lesson)} />
     <p class="text-s">{t('shareText')}</p>
   </div>

@@ -94,7 +94,9 @@
   onDestroy(() => session.bots.stop());
 </script>
 
-<svelte:head><title>{t('pageTitle', { title })}</title></svelte:head>
+<svelte:head>
+  <title>{t('pageTitle', { title })}</title>
+</svelte:head>
 <svelte:window
   onstorage={() => draft.refresh()}
   onpageshow={() => draft.refresh()}

@@ -44,9 +44,11 @@
 {/if}
 
 <Dialog title={t('deleteTitle')} bind:open={() => doomed !== null, () => (doomed = null)}>
-  {#if doomed !== null}<p class="break-anywhere">
+  {#if doomed !== null}
+    <p class="break-anywhere">
       {t('deleteText', { title: summaryOf(doomed).title })}
-    </p>{/if}
+    </p>
+  {/if}
   <Row>
     <Button onclick={() => (doomed = null)}>{t('keep')}</Button>
     <Button tone="danger" onclick={remove}>{t('delete')}</Button>

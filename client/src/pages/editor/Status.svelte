@@ -55,9 +55,11 @@
     </Button>
   {/if}
   <Untranslated />
-  {#if draft.failure === null && verdict !== 'wrong'}<span class="text-soft">
+  {#if draft.failure === null && verdict !== 'wrong'}
+    <span class="text-soft">
       {t(fileCopies.isNeeded(draft.id) ? 'storedForNow' : 'stored')}
-    </span>{/if}
+    </span>
+  {/if}
 </div>
 
 <style>

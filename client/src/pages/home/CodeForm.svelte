@@ -33,9 +33,11 @@
     maxlength={200}
   />
   <Button type="submit">{t('join')}</Button>
-  {#if wrong}<p {id} class="callout tint-fail text-fail text-strong text-s" role="alert">
+  {#if wrong}
+    <p {id} class="callout tint-fail text-fail text-strong text-s" role="alert">
       {t('badCode')}
-    </p>{/if}
+    </p>
+  {/if}
 </form>
 
 <style>

@@ -72,7 +72,9 @@
   <div class="caption h-stack">
     <p class="text-s text-soft">{t('demo.bots')}</p>
     <Button onclick={press}>
-      {#snippet icon()}{#if view.isHealed}<Scissors size={20} />{:else}<Cable size={20} />{/if}{/snippet}
+      {#snippet icon()}
+        {#if view.isHealed}<Scissors size={20} />{:else}<Cable size={20} />{/if}
+      {/snippet}
       {t(view.isHealed ? 'demo.again' : 'demo.heal')}
     </Button>
   </div>

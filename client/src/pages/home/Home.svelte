@@ -30,7 +30,9 @@
 </script>
 
 <Page title={PRODUCT_NAME} wide>
-  {#snippet links()}{#if !isStaticSite}<CodeForm />{/if}{/snippet}
+  {#snippet links()}
+    {#if !isStaticSite}<CodeForm />{/if}
+  {/snippet}
   <div class="home v-stack contained gap-3">
     {#if !isStaticSite}<YourClass {classes} /><ExpiringClasses {classes} /><ReturningStudent />{/if}
     <YourHomework />

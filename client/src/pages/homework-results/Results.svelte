@@ -102,11 +102,15 @@
     {/if}
     <div class="summary h-stack h-wrap">
       <p role="status">
-        {#if dropsBeingRead > 0}{t('reading')}{:else if submissions.length > 0}{t('summary', {
+        {#if dropsBeingRead > 0}
+          {t('reading')}
+        {:else if submissions.length > 0}
+          {t('summary', {
             students: students.length,
             count: results.length,
             duplicates,
-          })}{/if}
+          })}
+        {/if}
       </p>
       {#if table.rows.length > 0}
         <Button

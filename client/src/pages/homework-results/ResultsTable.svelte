@@ -69,7 +69,9 @@
 
 {#snippet answer(mark: Question)}
   <b class={{ right: mark.isRight === true, wrong: mark.isRight === false }}>{verdictOf(mark)}</b>
-  {#if mark.answer !== null}<small title={mark.answer}><LessonText text={mark.answer} inline /></small>{/if}
+  {#if mark.answer !== null}
+    <small title={mark.answer}><LessonText text={mark.answer} inline /></small>
+  {/if}
 {/snippet}
 
 {#if isPaged}
@@ -105,12 +107,16 @@
           {t('table.finishedCount')} <small>{t('table.outOf', { count: table.parts.length })}</small>
         </th>
         {#if hasScores}<th scope="col">{t('table.right')}</th>{/if}
-        {#each subtotals as { title } (title)}<th scope="col" class="part">
+        {#each subtotals as { title } (title)}
+          <th scope="col" class="part">
             {t('table.rightIn', { title })}
-          </th>{/each}
-        {#each parts as part, index (index)}<th scope="col" class="part">
+          </th>
+        {/each}
+        {#each parts as part, index (index)}
+          <th scope="col" class="part">
             <LessonText text={part.title} inline />
-          </th>{/each}
+          </th>
+        {/each}
         {#each [...columns, ...designColumns] as { title, text }, index (index)}
           <th scope="col" class="question">
             <span><LessonText text={title} inline /></span>
@@ -126,7 +132,9 @@
           <th scope="row">
             <bdi translate="no">{row.name}</bdi>
             {#if row.needsCheck}<b class="check">{t('table.check')}</b>{/if}
-            {#if row.studentId !== ''}<small><bdi translate="no">{row.studentId}</bdi></small>{/if}
+            {#if row.studentId !== ''}
+              <small><bdi translate="no">{row.studentId}</bdi></small>
+            {/if}
             {#each row.notes as note, i (i)}<small class="note">{note}</small>{/each}
           </th>
           <td>{row.finished}</td>
@@ -162,9 +170,11 @@
                       />
                       <span>
                         {@render answer(alternative)}
-                        {#if conflict.chosen === null && position === 0}<small>
+                        {#if conflict.chosen === null && position === 0}
+                          <small>
                             <i>{t('table.countsForNow')}</i>
-                          </small>{/if}
+                          </small>
+                        {/if}
                       </span>
                     </label>
                   {/each}
@@ -181,13 +191,15 @@
         </tr>
       {/each}
     </tbody>
-    {#if hasScores}<tfoot>
+    {#if hasScores}
+      <tfoot>
         <tr>
           <th scope="row" colspan={3 + subtotals.length + parts.length}>{t('table.classRight')}</th>
           {#each columns as column (column)}<td>{scoreText(classScoreOf(table, column))}</td>{/each}
           <td colspan={designColumns.length + 1}></td>
         </tr>
-      </tfoot>{/if}
+      </tfoot>
+    {/if}
   </table>
 </section>
 

@@ -72,18 +72,24 @@
               <p><b>{t('evidence')}</b></p>
               <p class="text-s text-soft">{question.text}</p>
               <p>{happenedIn(question)}</p>
-              {#if question.by !== null}<p class="text-s text-soft">
+              {#if question.by !== null}
+                <p class="text-s text-soft">
                   {decidingRequestText(question.by)}
-                </p>{/if}
+                </p>
+              {/if}
               {#if question.why !== null}<p class="typed-lines">{question.why}</p>{/if}
             </div>
           {:else}
             <p class="text-s text-soft">{room === null ? '' : t('notTried')} {title}</p>
-            {#if isStaticSite}<Button size="s" href={soloLink(id)}>
+            {#if isStaticSite}
+              <Button size="s" href={soloLink(id)}>
                 {pickerText('tryAlone')}
-              </Button>{:else}<Button size="s" onclick={() => void play(id, title)}>
+              </Button>
+            {:else}
+              <Button size="s" onclick={() => void play(id, title)}>
                 {pickerText('teach')}
-              </Button>{/if}
+              </Button>
+            {/if}
           {/if}
         </details>
       {/each}

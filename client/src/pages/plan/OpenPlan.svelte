@@ -139,7 +139,11 @@
         <p class="text-s text-soft">{t('classCopy')}</p>
       {/if}
     {/snippet}
-    {#snippet belowParts()}{#if own !== null}<div><DeletePlanButton id={plan.id} /></div>{/if}{/snippet}
+    {#snippet belowParts()}
+      {#if own !== null}
+        <div><DeletePlanButton id={plan.id} /></div>
+      {/if}
+    {/snippet}
   </PlanView>
 {/if}
 

@@ -45,7 +45,9 @@
       <h1>{t('unopened')}</h1>
       <p class="break-anywhere">{text}</p>
       <p><a href={pathOf({ name: 'lessons' })}>{t('allPlans')}</a></p>
-      {#if isStored}<div><DeletePlanButton {id} /></div>{/if}
+      {#if isStored}
+        <div><DeletePlanButton {id} /></div>
+      {/if}
     </div>
   </Page>
 {/snippet}

@@ -52,12 +52,18 @@
 
 {#snippet heading()}
   <header>
-    {#if round !== null}<div class="board"><BoardThumbnail board={round.board} /></div>{/if}
+    {#if round !== null}
+      <div class="board"><BoardThumbnail board={round.board} /></div>
+    {/if}
     <div>
       <h3 class="text-l break-anywhere">
-        {#if part === null}<bdi>{itemTitle(item)}</bdi>{:else}<a href={pathOf({ name: 'lesson', id: part })}>
+        {#if part === null}
+          <bdi>{itemTitle(item)}</bdi>
+        {:else}
+          <a href={pathOf({ name: 'lesson', id: part })}>
             {itemTitle(item)}
-          </a>{/if}
+          </a>
+        {/if}
         <span class="text-s text-soft">{t('minutes', { minutes })}</span>
       </h3>
       <p class="text-soft">{goal}</p>

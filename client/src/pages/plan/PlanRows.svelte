@@ -42,9 +42,11 @@
             {#each notes as note (note.text)}
               <p class={note.kind === 'ask' ? 'text-strong' : 'text-soft'}>
                 <!-- Anybody can open a plan, so it must not promise privacy. -->
-                {#if note.title !== ''}<b class="text-accent">
+                {#if note.title !== ''}
+                  <b class="text-accent">
                     {note.kind === 'private' ? t('teacherNote') : note.title}
-                  </b>{/if}
+                  </b>
+                {/if}
                 {note.text}
               </p>
             {/each}

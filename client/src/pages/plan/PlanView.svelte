@@ -80,9 +80,12 @@
       />
     {/each}
   </section>
-  {#if task !== undefined}<p><Sentence parts={t.parts('atHome', { task })} /></p>{/if}
-  {#if plan.items.some((item) => item.kind === 'round' && item.part === REGIONS_ROUND.id)}<LargeClassNote
-    />{/if}
+  {#if task !== undefined}
+    <p><Sentence parts={t.parts('atHome', { task })} /></p>
+  {/if}
+  {#if plan.items.some((item) => item.kind === 'round' && item.part === REGIONS_ROUND.id)}
+    <LargeClassNote />
+  {/if}
 </PlanSheet>
 
 <style>

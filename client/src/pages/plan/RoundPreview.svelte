@@ -46,7 +46,9 @@
     <div class="board"><BoardThumbnail board={round.board} /></div>
     <div class="v-stack">
       <p>{t(`about.${id}`)}</p>
-      {#if meeting !== null}<p><a href={meetingPlanLink(meeting)}>{t('meetingPlan')}</a></p>{/if}
+      {#if meeting !== null}
+        <p><a href={meetingPlanLink(meeting)}>{t('meetingPlan')}</a></p>
+      {/if}
     </div>
   </div>
   <details class="card">

@@ -36,13 +36,19 @@
 <Button tone={isMain ? 'primary' : 'plain'} aria-disabled={starter.isOpening} {onclick}>
   {pickerText('teach')}
 </Button>
-{#if starter.failure !== null}<p class="text-fail text-strong break-anywhere" role="alert">
+{#if starter.failure !== null}
+  <p class="text-fail text-strong break-anywhere" role="alert">
     {starter.failure}
-  </p>{/if}
+  </p>
+{/if}
 <Dialog title={t('unready.title')} bind:open={isAsking}>
-  {#each unready as item (item.id)}<OwnLessonNotice {item} />{:else}<p role="status">
+  {#each unready as item (item.id)}
+    <OwnLessonNotice {item} />
+  {:else}
+    <p role="status">
       {t('unready.none')}
-    </p>{/each}
+    </p>
+  {/each}
   <Button tone={unready.length > 0 ? 'plain' : 'primary'} onclick={teach}>
     {unready.length > 0 ? t('unready.anyway') : pickerText('teach')}
   </Button>

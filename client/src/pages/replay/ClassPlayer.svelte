@@ -117,7 +117,9 @@
   );
 </script>
 
-<svelte:head><title>{title} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head>
+  <title>{title} · {PRODUCT_NAME}</title>
+</svelte:head>
 
 {#snippet controls(layout: GestureLayout)}
   {const cluster = $derived(playback.run?.view ?? null)}
@@ -162,11 +164,13 @@
     <PlayerBar
       {back}
       {title}
-      detail={students === 0
-        ? undefined
-        : isSample(id ?? '')
-          ? sampleText('text', { count: students })
-          : t('students', { count: students })}
+      detail={
+        students === 0
+          ? undefined
+          : isSample(id ?? '')
+            ? sampleText('text', { count: students })
+            : t('students', { count: students })
+      }
       {playback}
       inspection={buttons === undefined ? inspection : null}
       hasTimeline={slowMotion === null && !tools.isComparing}

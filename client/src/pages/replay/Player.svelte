@@ -76,24 +76,28 @@
 
 {#snippet screen(isImage: boolean)}
   {#if view !== null && run !== null && RunScreen !== 'failed' && RunScreen !== undefined}
-    {#key run}<RunScreen
+    {#key run}
+      <RunScreen
         {playback}
         {run}
         {view}
         choice={inspection.view}
         isWide={isWide || isImage}
         children={isImage ? undefined : controls}
-      />{/key}
+      />
+    {/key}
   {:else if step !== null && isImage}
     <StepScreen {chapter} {step} isStill isImage />
   {:else if step !== null}
     {const Step = $derived(isWide ? StepScreen : StepPage)}
-    {#key `${chapter.id}/${step.key}`}<Step
+    {#key `${chapter.id}/${step.key}`}
+      <Step
         {chapter}
         {step}
         isStill={playback.isPlaying && run !== null && followsFootage(step)}
         children={extraFor?.(step)}
-      />{/key}
+      />
+    {/key}
   {:else if RunScreen === 'failed'}
     <LoadFailed />
   {:else if opened === null || run !== null}

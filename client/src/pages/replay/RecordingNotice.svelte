@@ -22,9 +22,11 @@
     {/if}
   </div>
 {/if}
-{#if repairs.length > 0}<div class="text-s text-soft">
+{#if repairs.length > 0}
+  <div class="text-s text-soft">
     {t('repaired', { repairs: formatList(repairs) })}
-  </div>{/if}
+  </div>
+{/if}
 
 <style>
   div {

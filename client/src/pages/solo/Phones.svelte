@@ -10,12 +10,14 @@
 <div class="v-stack" style:--places={rack.shown.length}>
   {#each rack.statuses as _, index (index)}
     {const place = $derived(rack.shown.indexOf(index))}
-    {#if rack.mayLoad(index)}<iframe
+    {#if rack.mayLoad(index)}
+      <iframe
         class={{ hidden: place < 0, 'waited-for': rack.isWaitedFor(index) }}
         style:grid-column={Math.max(0, place) + 1}
         title={t('phoneTitle', { number: index + 1 })}
         src={paneUrl({ kind: 'phone', index })}
-      ></iframe>{/if}
+      ></iframe>
+    {/if}
   {/each}
 </div>
 

@@ -129,7 +129,9 @@
   }
 </script>
 
-<svelte:head><title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title></svelte:head>
+<svelte:head>
+  <title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title>
+</svelte:head>
 <svelte:window {onkeydown} />
 
 <div class={['room', { narrow: narrow.current, 'phone-view': isPhoneView }]}>

@@ -21,7 +21,9 @@
   $effect(() => (isSolo ? undefined : keepFocus()));
 </script>
 
-<svelte:head><title>{t('title', { code: room === null ? '' : formatRoomCode(room) })}</title></svelte:head>
+<svelte:head>
+  <title>{t('title', { code: room === null ? '' : formatRoomCode(room) })}</title>
+</svelte:head>
 
 <div>
   {#if wall !== null}

@@ -24,7 +24,9 @@
 </script>
 
 <g data-group={groupStyle(group).hue}>
-  {#each dotPaths(lit.filter(({ seat }) => !isNumbered(seat))) as { look, path, radius } (`${look} ${radius}`)}
+  {#each
+    dotPaths(lit.filter(({ seat }) => !isNumbered(seat))) as { look, path, radius } (`${look} ${radius}`)
+  }
     <path class="dots" d={path} stroke-width={2.5 * radius} data-flash={look} />
   {/each}
   {#each lit.filter(({ seat }) => isNumbered(seat)) as { node, look, seat } (node)}

@@ -17,7 +17,13 @@
   const [first, second] = $derived(layout.tiles);
 </script>
 
-{#if own !== undefined && link !== undefined && otherLinks.length === 0 && first !== undefined && second !== undefined}
+{#if
+  own !== undefined &&
+  link !== undefined &&
+  otherLinks.length === 0 &&
+  first !== undefined &&
+  second !== undefined
+}
   {const place = $derived(
     layout.isUpright
       ? { x: first.width - DIAMETER / 2, y: (first.y + first.height / 2 + second.y - second.height / 2) / 2 }

@@ -64,7 +64,9 @@
 >
   {#snippet copy(group, arrivals)}
     <AfterBacklog value={copies[group]} {arrivals}>
-      {#snippet children(shown)}{#if shown !== undefined}<ValueCopy {...shown} />{/if}{/snippet}
+      {#snippet children(shown)}
+        {#if shown !== undefined}<ValueCopy {...shown} />{/if}
+      {/snippet}
     </AfterBacklog>
   {/snippet}
   {#snippet counts(group, arrivals)}

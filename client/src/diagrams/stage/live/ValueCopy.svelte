@@ -44,18 +44,24 @@
     <div class={['values', { large: isLarge }]} data-side>
       {#each keys as { holding: { key, label }, versions } (key)}
         <p data-key={key}>
-          {#if label !== null}<bdi class="label text-soft"><LessonText text={label} inline /></bdi>{/if}
+          {#if label !== null}
+            <bdi class="label text-soft"><LessonText text={label} inline /></bdi>
+          {/if}
           {#each versions.slice(0, VERSIONS_MAX) as { values, node, count }, i (i)}
             {const colour = $derived(swatchOf(key, node))}
             <span class="version">
               {#if colour !== undefined}<i style:background={colour}></i>{/if}
               {#if versions.length > 1}{count}&nbsp;×{/if}
-              {#each values as value, j (j)}<span class="value"><ValueChip {value} /></span>{/each}
+              {#each values as value, j (j)}
+                <span class="value"><ValueChip {value} /></span>
+              {/each}
             </span>
           {/each}
-          {#if versions.length > VERSIONS_MAX}{stageText('moreValues', {
+          {#if versions.length > VERSIONS_MAX}
+            {stageText('moreValues', {
               count: versions.length - VERSIONS_MAX,
-            })}{/if}
+            })}
+          {/if}
         </p>
       {:else}
         <p class="text-soft">{t('noValues')}</p>
@@ -73,9 +79,9 @@
             <SceneIcon name={icon} />{request.outcome}
             {#each request.got as value, i (i)}<ValueChip {value} />{/each}
           </b>
-          {#if request.anomaly !== null}<b class="text-fail">
-              <SceneIcon name="anomaly" />{request.anomaly}
-            </b>{/if}
+          {#if request.anomaly !== null}
+            <b class="text-fail"><SceneIcon name="anomaly" />{request.anomaly}</b>
+          {/if}
         </li>
       {/each}
     </ul>

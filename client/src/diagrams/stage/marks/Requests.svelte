@@ -50,7 +50,9 @@
     >
       <b>
         {#if request.order !== null}<span class="order">{t('ordinal', { order: request.order })}</span>{/if}
-        {#if isNamed}<bdi class={{ order: !isLines }}><LessonText text={request.sender} inline />:</bdi>{/if}
+        {#if isNamed}
+          <bdi class={{ order: !isLines }}><LessonText text={request.sender} inline />:</bdi>
+        {/if}
         <span><LessonText text={request.label} inline /></span>
       </b>
       <div
@@ -58,11 +60,13 @@
         style:visibility={hiddenUnless(isAnswered || (state !== null && showsVerdicts))}
       >
         {#each request.notes as note, j (j)}<NoteLine {note} />{/each}
-        {#if request.meter !== null}<MeterView
+        {#if request.meter !== null}
+          <MeterView
             meter={request.meter}
             isInline={request.meter.kind === 'count'}
             countSoFar={state === null || isAnswered || showsVerdicts ? null : acknowledgementsOf(request)}
-          />{/if}
+          />
+        {/if}
       </div>
       {#if request.outcome !== null}
         <div class="outcome">
@@ -70,9 +74,11 @@
           {#if isLines && request.fate === 'waiting'}
             <b class="timer tabular" style:visibility="hidden"><SceneIcon name="waiting" />{timerText(ms)}</b>
           {/if}
-          {#if waitedMs !== null}<b class={['timer tabular', { passing: request.fate !== 'waiting' }]}>
+          {#if waitedMs !== null}
+            <b class={['timer tabular', { passing: request.fate !== 'waiting' }]}>
               <SceneIcon name="waiting" />{timerText(waitedMs)}
-            </b>{/if}
+            </b>
+          {/if}
           {#if request.fate !== 'waiting'}
             <div class="answer" style:visibility={hiddenUnless(isAnswered)}>
               <b class={{ wrong: isWrongRead }}>

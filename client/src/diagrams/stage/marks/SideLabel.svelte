@@ -41,9 +41,9 @@
       <LessonText text={label ?? ''} inline />
       {#each versions.slice(0, VERSIONS_MAX) as { values, node, count }, i (i)}
         <span class="version">
-          {#if colouredHolding(node)?.key === key && textsOf(node).length > 0}<i
-              style:background={swatches.get(textsOf(node)[0] ?? '')?.colour}
-            ></i>{/if}
+          {#if colouredHolding(node)?.key === key && textsOf(node).length > 0}
+            <i style:background={swatches.get(textsOf(node)[0] ?? '')?.colour}></i>
+          {/if}
           {#if versions.length > 1}{count}&nbsp;×{/if}
           {#each values as value, j (j)}
             <span class={{ large: keys.length === 1 && value.items === null }}>

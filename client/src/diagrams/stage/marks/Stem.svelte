@@ -71,9 +71,8 @@
 {#if ends !== null}
   <svg viewBox="0 0 1 1">
     {#each branches as branch, i (i)}<polyline points={svgPoints(branch)} fill="none" />{/each}
-    <polyline points={svgPoints([branches[0]?.at(-1) ?? ends[0], ends[1]])} /><polygon
-      points={svgPoints(headOf(ends))}
-    />
+    <polyline points={svgPoints([branches[0]?.at(-1) ?? ends[0], ends[1]])} />
+    <polygon points={svgPoints(headOf(ends))} />
   </svg>
 {/if}
 

@@ -49,9 +49,11 @@
 
 <div class={['copy', node.status, { large: isLarge }]}>
   {#each holdings as { key, label, store, values, pending, removed, hint, isChanged, was }, at (key)}
-    {#if store !== undefined && store !== holdings[at - 1]?.store}<div class="store">
+    {#if store !== undefined && store !== holdings[at - 1]?.store}
+      <div class="store">
         <LessonText text={store} inline />
-      </div>{/if}
+      </div>
+    {/if}
     <div
       class={[
         'row',
@@ -62,9 +64,11 @@
         },
       ]}
     >
-      {#if label !== null && values[0]?.thing !== 'cart' && values[0]?.thing !== 'chat'}<span class="key">
+      {#if label !== null && values[0]?.thing !== 'cart' && values[0]?.thing !== 'chat'}
+        <span class="key">
           <LessonText text={label} inline />
-        </span>{/if}
+        </span>
+      {/if}
       {#each values as value, i (i)}
         <div
           class={['value', { inline: value.tag?.badge?.text === '', versioned: value.clock !== undefined }]}
@@ -75,14 +79,18 @@
         </div>
       {/each}
       {#if pending !== undefined}<ValueChip value={pending} />{/if}
-      {#each removed ?? [] as item (item)}<s class="key"><LessonText text={item} inline /></s>{/each}
+      {#each removed ?? [] as item (item)}
+        <s class="key"><LessonText text={item} inline /></s>
+      {/each}
     </div>
-    {#if showsOldValues && was !== null && pending === undefined}<span class="key">
+    {#if showsOldValues && was !== null && pending === undefined}
+      <span class="key">
         <LessonText text={t('was', { value: was })} inline />
-      </span>{/if}
-    {#if hint?.tag}<div class="row hint iconless">
-        <ValueChip value={hint} /><NoteLine note={hint.tag} />
-      </div>{/if}
+      </span>
+    {/if}
+    {#if hint?.tag}
+      <div class="row hint iconless"><ValueChip value={hint} /><NoteLine note={hint.tag} /></div>
+    {/if}
   {/each}
   {#if explainsDashes && hasUncommitted(node)}<span class="key">{t('notCommitted')}</span>{/if}
   {#if isBlank && node.holdings.length > 0}<span class="key">{t('noCopy')}</span>{/if}
@@ -91,9 +99,11 @@
       {#each node.log as { label, text, valueLabel = text, state, index, term }, i (i)}
         <div class={isStrip ? 'value' : 'row iconless'}>
           <span class="key">
-            {#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{index === undefined
-                ? t('log')
-                : `#${index}`}{/if}
+            {#if state === 'rolled-back'}
+              <SceneIcon name="refused" />
+            {:else}
+              {index === undefined ? t('log') : `#${index}`}
+            {/if}
             <LessonText text={label ?? ''} inline />
           </span>
           <ValueChip value={{ text, label: valueLabel, state, items: null, isEmpty: false }} />

@@ -35,7 +35,9 @@
   ]}
   data-node={id}
 >
-  {#if node?.isClient}<span class="person"><SceneIcon name="client" /></span>{/if}
+  {#if node?.isClient}
+    <span class="person"><SceneIcon name="client" /></span>
+  {/if}
   <bdi translate="no"><LessonText text={label} inline /></bdi>
   {#if node?.isLeader}
     <svg class="crown" viewBox="-1.25 -1 2.5 1.85">

@@ -20,12 +20,16 @@
   data-tone={note.tone}
   style:color={TONE_COLOURS[note.tone]}
 >
-  {#if skew !== undefined}<span
+  {#if skew !== undefined}
+    <span
       class="face"
       style:--from="{Math.min(0, turn)}turn"
       style:--arc="{Math.abs(turn)}turn"
       style:--hand="{turn}turn"
-    ></span>{:else if icon !== undefined}<SceneIcon name={icon} />{/if}<LessonText {text} inline />
+    ></span>
+  {:else if icon !== undefined}
+    <SceneIcon name={icon} />
+  {/if}<LessonText {text} inline />
 </div>
 
 <style>

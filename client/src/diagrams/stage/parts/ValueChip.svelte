@@ -30,17 +30,18 @@
   style:--named={colour}
   style:--on-fill={colour === undefined ? undefined : inkOn(colour)}
 >
-  {#if isSwitch}<span class="switch"
-    ></span>{:else if thing === 'money' || thing === 'stock' || thing === 'likes'}<SceneIcon
-      name={thing}
-    />{/if}{#each items ?? [text] as item, i (i)}
+  {#if isSwitch}
+    <span class="switch"></span>
+  {:else if thing === 'money' || thing === 'stock' || thing === 'likes'}
+    <SceneIcon name={thing} />
+  {/if}{#each items ?? [text] as item, i (i)}
     {const sender = $derived(value.senders?.[i])}
     {const isBack = $derived(value.resurrected?.includes(item) === true)}
     {const shown = $derived(items === null ? shownText(value) : (value.itemLabels?.[i] ?? item))}
     <span class={['item', { back: isBack, short: widthOf(shown) <= SHORT_MAX }]}>
-      {#if sender}<span class="sender"><LessonText text={initial(sender)} inline /></span>{/if}<span
-        class="text"
-      >
+      {#if sender}
+        <span class="sender"><LessonText text={initial(sender)} inline /></span>
+      {/if}<span class="text">
         {#if isBack}<SceneIcon name="back" />{/if}<LessonText text={shown} inline />{state ===
           'uncommitted' && i === (items?.length ?? 1) - 1
           ? '?'

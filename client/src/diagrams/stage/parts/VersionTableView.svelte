@@ -11,11 +11,15 @@
 </script>
 
 <table class="tabular">
-  <caption class="text-soft">{table.title}</caption>
+  <caption class="text-soft">
+    {table.title}
+  </caption>
   <thead class="text-soft">
     <tr>
       <td></td>
-      {#each table.writers as { id, label } (id)}<th><LessonText text={label} inline /></th>{/each}
+      {#each table.writers as { id, label } (id)}
+        <th><LessonText text={label} inline /></th>
+      {/each}
       <td></td>
     </tr>
   </thead>

@@ -37,7 +37,9 @@
       <span><LessonText text={shownText(value)} inline /></span>
     </b>
   {/each}
-  {#each crosses as at, i (i)}<i style:left="{100 * at}%"><SceneIcon name="refused" /></i>{/each}
+  {#each crosses as at, i (i)}
+    <i style:left="{100 * at}%"><SceneIcon name="refused" /></i>
+  {/each}
 </div>
 
 <style>

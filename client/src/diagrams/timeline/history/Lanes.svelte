@@ -78,11 +78,15 @@
     {/each}
     {#each layout?.faults ?? [] as fault, i (i)}
       {const band = $derived(timeline.bands[fault.band])}
-      {#if band !== undefined}<div style={styleOf(fault)}><FaultLine {band} /></div>{/if}
+      {#if band !== undefined}
+        <div style={styleOf(fault)}><FaultLine {band} /></div>
+      {/if}
     {/each}
     {#each timeline.bands as band, i (i)}
       {const key = $derived(textKey('band', i))}
-      <div style={place(key)}><div data-text={key}><FaultLabel {band} /></div></div>
+      <div style={place(key)}>
+        <div data-text={key}><FaultLabel {band} /></div>
+      </div>
     {/each}
     {#each timeline.bars as bar (bar.id)}
       {const [inside, remarks] = $derived([textKey('bar', bar.id), textKey('remarks', bar.id)])}
@@ -96,9 +100,11 @@
           </span>
         </div>
       </div>
-      {#if !isToScale}<div style={place(remarks)}>
+      {#if !isToScale}
+        <div style={place(remarks)}>
           <div class="remarks" data-text={remarks}><Remarks {bar} /></div>
-        </div>{/if}
+        </div>
+      {/if}
     {/each}
     {#if timeline.copy !== null}
       <div style={place('copy')}><div class="name" data-text="copy">{t('copy')}</div></div>
@@ -115,9 +121,11 @@
     {#each layout?.times ?? [] as { x, y, text } (text)}
       <div class="moment text-faint" style="left:{x}em;top:{y}em">{text}</div>
     {/each}
-    {#if isToScale}<div style={place('axis')}>
+    {#if isToScale}
+      <div style={place('axis')}>
         <span class="text-soft" data-text="axis">{axisLabel(timeline)}</span>
-      </div>{/if}
+      </div>
+    {/if}
   </div>
   <div class="footer">
     {#each timeline.summary as note, i (i)}<NoteLine {note} />{/each}

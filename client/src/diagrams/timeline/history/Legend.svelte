@@ -15,19 +15,22 @@
 </script>
 
 {#if timeline.copy?.some(({ bar }) => bar !== null)}
-  <p><span class="mark"><span class="dot"></span></span>{t('key.dot')}</p>
+  <p>
+    <span class="mark"><span class="dot"></span></span>{t('key.dot')}
+  </p>
 {/if}
 {#if precedence !== null}
   <p class="text-fail">
-    <span class="mark"><span class="arrow"><OrderArrow /></span></span><LessonText
-      text={precedenceLabel(timeline, precedence)}
-      inline
-    />
+    <span class="mark">
+      <span class="arrow"><OrderArrow /></span>
+    </span><LessonText text={precedenceLabel(timeline, precedence)} inline />
   </p>
 {/if}
 {#each [true, false] as isOk (isOk)}
   {#if ticks.some((tick) => tick.isOk === isOk)}
-    <p><span class="mark"><Tick {isOk} /></span>{t(isOk ? 'key.succeeded' : 'key.failed')}</p>
+    <p>
+      <span class="mark"><Tick {isOk} /></span>{t(isOk ? 'key.succeeded' : 'key.failed')}
+    </p>
   {/if}
 {/each}
 

@@ -41,7 +41,9 @@
         <span><RequestBox request={{ isWrite: false, key: 'x', value: '1' }} /> {t('read')}</span>
         <span>{t('initial')}</span>
       {/each}
-      {#if chain.length > 0}<span class="text-accent"><b aria-hidden="true">→</b> {t('before')}</span>{/if}
+      {#if chain.length > 0}
+        <span class="text-accent"><b aria-hidden="true">→</b> {t('before')}</span>
+      {/if}
     </p>
   </div>
 </div>

@@ -18,7 +18,9 @@
     {/each}
   </span>
 {/each}
-{#if state.isLocked}<span><SceneIcon name="lock" />{t('locked')}</span>{/if}
+{#if state.isLocked}
+  <span><SceneIcon name="lock" />{t('locked')}</span>
+{/if}
 {#each state.notes as note, i (i)}<NoteLine {note} />{/each}
 
 <style>

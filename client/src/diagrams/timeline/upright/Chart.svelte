@@ -79,9 +79,11 @@
     <Centred at={x(event.lane)} {room}>
       <div class={['text', 'state', { locked: state.isLocked }]}>
         <!-- A chat's state has only its new messages. -->
-        {#if state.holdings[0]?.values[0]?.thing === 'chat'}+{:else if state.holdings[0]?.label === null}{t(
-            'has',
-          )}{/if}
+        {#if state.holdings[0]?.values[0]?.thing === 'chat'}
+          +
+        {:else if state.holdings[0]?.label === null}
+          {t('has')}
+        {/if}
         <StateLabel {state} />
       </div>
     </Centred>

@@ -54,9 +54,11 @@
       {/snippet}
       {#if ticks.length > 0}
         <div class="thin">
-          {#each ticks as { at, isOk }, i (i)}<div class="load" style:left="{100 * at}%">
+          {#each ticks as { at, isOk }, i (i)}
+            <div class="load" style:left="{100 * at}%">
               <Tick {isOk} />
-            </div>{/each}
+            </div>
+          {/each}
         </div>
       {/if}
     </HistoryLine>
@@ -75,7 +77,9 @@
             <HistoryLine indent={from} {drops}>
               {#snippet label()}
                 {@render time(at)}
-                {#if line.kind === 'request'}<b><LessonText text={senderOf(bar)} inline />:</b>{/if}
+                {#if line.kind === 'request'}
+                  <b><LessonText text={senderOf(bar)} inline />:</b>
+                {/if}
                 <RequestLabel {bar} />
                 {#if bar.got.length > 0}→{/if}
                 <Outcome {bar} />
@@ -103,9 +107,11 @@
               {@render time(at)}
               {#if !isNetworkBand(band)}<b>{laneName(timeline, band.sides.flat()[0] ?? '')}:</b>{/if}
               <FaultLabel {band} {isEnd} />
-              {#if !isEnd}<span class="text-soft">
+              {#if !isEnd}
+                <span class="text-soft">
                   <LessonText text={sidesLabel(timeline, band)} inline />
-                </span>{/if}
+                </span>
+              {/if}
             {/snippet}
           </HistoryLine>
         {/if}

@@ -20,9 +20,11 @@
     <tbody>
       <tr class="text-soft">
         <th class="text-accent" scope="col">{stageText(shown, summary)}</th>
-        {#each ['told', 'truth', 'wait'] as const as column (column)}<th scope="col">
+        {#each ['told', 'truth', 'wait'] as const as column (column)}
+          <th scope="col">
             {t(`column.${column}`)}
-          </th>{/each}
+          </th>
+        {/each}
       </tr>
       {#each [...reads.entries()].filter(([, [stage]]) => stage === shown) as [index, read] (index)}
         {const [, choice, verdict, told, truth, waitMs] = $derived(read)}

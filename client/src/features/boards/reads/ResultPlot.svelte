@@ -77,9 +77,11 @@
     {const { fresh, stale, medianMs } = $derived(summary.healthy[choice])}
     <header style:grid-column={index + 2}>
       <b>{t(`choice.${choice}`)}</b>
-      {#if fresh + stale > 0}<p class="text-soft">
+      {#if fresh + stale > 0}
+        <p class="text-soft">
           {plotText('plot.wait', { wait: waitText(medianMs) })}
-        </p>{/if}
+        </p>
+      {/if}
     </header>
     <div class="area" style:grid-column={index + 2}>
       <div

@@ -12,12 +12,15 @@
 <table class="tabular">
   <thead>
     <tr>
-      <td></td>{#each COLUMNS as column (column)}<th scope="col">{t(`column.${column}`)}</th>{/each}
+      <td></td>
+      {#each COLUMNS as column (column)}<th scope="col">{t(`column.${column}`)}</th>{/each}
     </tr>
   </thead>
   {#each STAGES as stage (stage)}
     <tbody>
-      <tr><th class="text-accent" colspan="6" scope="rowgroup">{stageText(stage, summary)}</th></tr>
+      <tr>
+        <th class="text-accent" colspan="6" scope="rowgroup">{stageText(stage, summary)}</th>
+      </tr>
       {#each CHOICES as choice (choice)}
         {const { fresh, stale, errors, medianMs, longestMs } = $derived(summary[stage][choice])}
         <tr class="choice">

@@ -8,4 +8,6 @@
   const { reasons = [], opening }: Props = $props();
 </script>
 
-{#if reasons.length > 0}<p><Sentence parts={whyParts(reasons, opening)} /></p>{/if}
+{#if reasons.length > 0}
+  <p><Sentence parts={whyParts(reasons, opening)} /></p>
+{/if}

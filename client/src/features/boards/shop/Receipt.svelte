@@ -51,7 +51,9 @@
     {/each}
   </ul>
 {/if}
-{#if errorReasons.length > 0}<p class="text-soft"><Sentence parts={whyParts(errorReasons)} /></p>{/if}
+{#if errorReasons.length > 0}
+  <p class="text-soft"><Sentence parts={whyParts(errorReasons)} /></p>
+{/if}
 {#each choiceTexts(receipt, trip.design) as text (text)}<p class="text-soft">{text}</p>{/each}
 
 <style>

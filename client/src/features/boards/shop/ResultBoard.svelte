@@ -65,13 +65,17 @@
         {#if feature === 'card' && overdrawnCards > 0}
           <p>{resultText('result.cardsReused', { count: overdrawnCards, coins: CARD_COINS })}</p>
         {/if}
-        {#if retried > 0}<p><Sentence parts={t.parts('harm.retried', { count: retried })} /></p>{/if}
+        {#if retried > 0}
+          <p><Sentence parts={t.parts('harm.retried', { count: retried })} /></p>
+        {/if}
         {#if total.tookEffect > 0}<p>{resultText('result.tookEffect', { count: total.tookEffect })}</p>{/if}
       </div>
       <div class="picture">
         {#if feature === 'price'}
           <div class="tags">
-            {#if anomalies > 0}<p>{t('receipt.told')}<PriceTag price={LIST_PRICE} isStale /></p>{/if}
+            {#if anomalies > 0}
+              <p>{t('receipt.told')}<PriceTag price={LIST_PRICE} isStale /></p>
+            {/if}
             <p>
               {anomalies > 0 ? t('receipt.truth') : ''}<PriceTag
                 price={result.hasPriceDropped ? SALE_PRICE : LIST_PRICE}

@@ -56,7 +56,9 @@
     {t(`${purpose}.text`)}
     {#if purpose === 'forget' && signInToken() !== null}{t('signsOut')}{/if}
   </p>
-  {#if links.length > 0}<p><b>{t('saveFirst')}</b></p>{/if}
+  {#if links.length > 0}
+    <p><b>{t('saveFirst')}</b></p>
+  {/if}
   {#each links as { code, name, url, mayBeOnlyCopy } (code)}
     <div class="v-stack contained gap-1">
       <p class="text-s break-anywhere">

@@ -39,7 +39,8 @@
 <div class="frame">
   <header class={{ isFinish }}>
     <div class="h-stack gap-1">
-      {#if onback !== undefined}<button
+      {#if onback !== undefined}
+        <button
           class="centered text-accent"
           type="button"
           aria-label={backLabel}
@@ -47,15 +48,15 @@
           {@attach guardTapsOnChange(() => phase)}
         >
           <Icon path={arrowLeft} />
-        </button>{/if}
+        </button>
+      {/if}
       <div class="titles">
         <h1>{title}</h1>
         <p class="h-stack text-xs text-soft">
           {subtitle}
-          {#if standing !== undefined}<LevelDots
-              level={standing.level}
-              isFinished={standing.isFinished}
-            />{/if}
+          {#if standing !== undefined}
+            <LevelDots level={standing.level} isFinished={standing.isFinished} />
+          {/if}
         </p>
       </div>
     </div>

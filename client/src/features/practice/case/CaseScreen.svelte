@@ -146,12 +146,9 @@
         ontap,
       }}
     />
-    {#if explanation !== null}<Feedback
-        {isRight}
-        {isFinish}
-        isBrowsing={explained !== leading}
-        {explanation}
-      />{/if}
+    {#if explanation !== null}
+      <Feedback {isRight} {isFinish} isBrowsing={explained !== leading} {explanation} />
+    {/if}
   {:else if view !== 'watch'}
     <WorkedExample {practiceCase} />
   {:else if explained !== null}

@@ -76,12 +76,18 @@
         {#if typeof item === 'number'}
           <Choice {choices} {item} layout="row"><b class="number">{item}</b></Choice>
         {:else}
-          <Choice {choices} {item} layout="tile"><span class="value"><Value value={item} /></span></Choice>
+          <Choice {choices} {item} layout="tile">
+            <span class="value"><Value value={item} /></span>
+          </Choice>
         {/if}
       {/each}
     </div>
   {/if}
-  {#if question.none !== undefined && figure.kind !== 'run' && (choices.ontap ?? choices.annotation) !== undefined}
+  {#if
+    question.none !== undefined &&
+    figure.kind !== 'run' &&
+    (choices.ontap ?? choices.annotation) !== undefined
+  }
     <Choice {choices} item={null} layout="row">{question.none}</Choice>
   {/if}
 </div>

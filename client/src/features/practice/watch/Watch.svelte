@@ -27,7 +27,9 @@
   <div class="controls">
     <p class="text-strong" role="status">
       <span class="text-soft">{t('step', { number: index + 1, of: steps.length })}</span>
-      {#each step?.sentences ?? [] as sentence, line (line)}{#if line > 0}<br />{/if}{sentence}{/each}
+      {#each step?.sentences ?? [] as sentence, line (line)}
+        {#if line > 0}<br />{/if}{sentence}
+      {/each}
     </p>
     {@render button()}
   </div>

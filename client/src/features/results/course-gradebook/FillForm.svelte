@@ -172,10 +172,12 @@
       rows={plan.onlyInFile.map(({ name, ids }) => [name, ids.join(', ')])}
     />
   </div>
-  {#if course.site !== null}<p>
+  {#if course.site !== null}
+    <p>
       {t('onlyFilledRows')}
       {course.site === 'moodle' ? t('moodleImport') : ''}
-    </p>{/if}
+    </p>
+  {/if}
 {/if}
 <div class="save h-stack h-wrap gap-3 text-s">
   <Button tone="primary" disabled={plan === null || plan.filled.length === 0} onclick={save}>

@@ -18,9 +18,11 @@
         <tbody>
           {#each rows as cells, row (row)}
             <tr>
-              {#each cells as text, column (column)}<td>
+              {#each cells as text, column (column)}
+                <td>
                   <bdi translate={column === 0 ? 'no' : 'yes'}>{text}</bdi>
-                </td>{/each}
+                </td>
+              {/each}
             </tr>
           {/each}
         </tbody>

@@ -21,7 +21,8 @@
   <p class="empty" role="status">{content.isLoading ? t('loading') : emptyText}</p>
 {:else}
   <div class={['sides', { both: side === undefined }]}>
-    {#if side !== 'cluster'}<div class="side node">
+    {#if side !== 'cluster'}
+      <div class="side node">
         <h3>{t('saw', { node: moment.move.node })}</h3>
         <div class="phone">
           <Fitted>
@@ -39,11 +40,14 @@
             </div>
           </Fitted>
         </div>
-      </div>{/if}
-    {#if side !== 'node'}<div class="side">
+      </div>
+    {/if}
+    {#if side !== 'node'}
+      <div class="side">
         <h3>{t('truth')}<span>{shownTeamTitle(content.cluster)}</span></h3>
         <Picture scene={moment.scene} {onmotion} />
-      </div>{/if}
+      </div>
+    {/if}
   </div>
 {/if}
 

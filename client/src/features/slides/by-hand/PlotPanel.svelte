@@ -42,9 +42,11 @@
     {#each ticks(damageMax) as tick (tick)}
       <div class="rule" style:bottom={y(tick)}><span class="tabular text-soft text-strong">{tick}</span></div>
     {/each}
-    {#each ticks(okMax) as tick (tick)}<span class="tick tabular text-soft text-strong" style:left={x(tick)}>
+    {#each ticks(okMax) as tick (tick)}
+      <span class="tick tabular text-soft text-strong" style:left={x(tick)}>
         {tick}
-      </span>{/each}
+      </span>
+    {/each}
     <div class="point ideal" style:left={x(panel.requests)} style:bottom={y(0)}>
       ★<small>{t('ideal')}</small>
     </div>

@@ -22,11 +22,11 @@
     </div>
   </PlotAxes>
   <ul>
-    <li>
-      <Marker />{t('yourTeams', { count: Math.max(...panels.map(({ clusters }) => clusters.length)) })}
-    </li>
+    <li><Marker />{t('yourTeams', { count: Math.max(...panels.map(({ clusters }) => clusters.length)) })}</li>
     {#each panels[0]?.bots ?? [] as { label }, i (i)}
-      <li><Marker bot={i} /><span><LessonText text={label} inline /></span></li>
+      <li>
+        <Marker bot={i} /><span><LessonText text={label} inline /></span>
+      </li>
     {/each}
   </ul>
 </div>

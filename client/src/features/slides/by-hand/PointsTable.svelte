@@ -21,11 +21,17 @@
 </script>
 
 <table>
-  {#if rows.length > ROWS_MAX}<caption>{t('bestOf', { shown: ROWS_MAX, teams: rows.length })}</caption>{/if}
+  {#if rows.length > ROWS_MAX}
+    <caption>
+      {t('bestOf', { shown: ROWS_MAX, teams: rows.length })}
+    </caption>
+  {/if}
   <thead>
     <tr>
       <th scope="col">{teamText('points')}</th>
-      {#each columns as label, i (i)}<th scope="col"><LessonText text={label} /></th>{/each}
+      {#each columns as label, i (i)}
+        <th scope="col"><LessonText text={label} /></th>
+      {/each}
     </tr>
   </thead>
   <tbody>

@@ -33,9 +33,11 @@
               {#each nodes as node (node)}
                 <span class={['node', { deciding: deciding.includes(node) }]}>
                   {node}
-                  {#if clusters.length === 1}<small>
+                  {#if clusters.length === 1}
+                    <small>
                       {deciding.includes(node) ? t('deciding') : '\u00a0'}
-                    </small>{/if}
+                    </small>
+                  {/if}
                 </span>
               {/each}
             </div>
@@ -49,9 +51,11 @@
   </Fitted>
   <div class="status">
     <p class="call" role="status">{content.isPlaying ? t('decide') : t('over')}</p>
-    {#if clusters.length > 1}<p class="tabular">
+    {#if clusters.length > 1}
+      <p class="tabular">
         {t('finishedTeams', { finished, of: clusters.length })}
-      </p>{/if}
+      </p>
+    {/if}
   </div>
 </div>
 

@@ -13,7 +13,9 @@
 <div>
   {#if content.scene === null}
     <Fitted>
-      <Card title={t('why')}><p class="why"><LessonText text={content.explanation} /></p></Card>
+      <Card title={t('why')}>
+        <p class="why"><LessonText text={content.explanation} /></p>
+      </Card>
     </Fitted>
   {:else}
     <Picture scene={content.scene} />
@@ -22,7 +24,9 @@
   {#if content.answer !== null}
     <Fitted maxHeight="calc(3.2 * var(--unit))">
       <p class="answer">
-        <b>{t('rightAnswer')}: <span><LessonText text={content.answer} inline /></span></b>
+        <b>
+          {t('rightAnswer')}: <span><LessonText text={content.answer} inline /></span>
+        </b>
       </p>
     </Fitted>
   {/if}

@@ -52,9 +52,11 @@
   });
 </script>
 
-{#snippet pageNumber()}<p class="tabular text-faint" style:font-size="var(--type-s)" data-page-number>
+{#snippet pageNumber()}
+  <p class="tabular text-faint" style:font-size="var(--type-s)" data-page-number>
     {page}
-  </p>{/snippet}
+  </p>
+{/snippet}
 
 <Frame
   where={[
@@ -63,9 +65,11 @@
     slide.run ?? '',
   ]}
   {headline}
-  size={content.kind === 'scene' && content.textOnly === undefined
-    ? sceneHeaderSizeOf(content)
-    : headerSizeOf(headline)}
+  size={
+    content.kind === 'scene' && content.textOnly === undefined
+      ? sceneHeaderSizeOf(content)
+      : headerSizeOf(headline)
+  }
   isSlide
   corner={page === null ? undefined : pageNumber}
 >

@@ -25,11 +25,14 @@
     {#if display.task !== null}<p>{trialText('team', { team: teamName(display.task.team + 1) })}</p>{/if}
     {@render choiceButtons()}
   {:else}
-    <TrialOutcome outcome={display.outcome} />{/if}
+    <TrialOutcome outcome={display.outcome} />
+  {/if}
 {:else if display.kind === 'prediction'}
-  {#if display.outcome === null}{@render choiceButtons()}{:else}<PredictionOutcome
-      outcome={display.outcome}
-    />{/if}
+  {#if display.outcome === null}
+    {@render choiceButtons()}
+  {:else}
+    <PredictionOutcome outcome={display.outcome} />
+  {/if}
 {:else if display.kind === 'quorum-design'}
   <DesignPhone values={display.task?.values} {answer} {onanswer} {ondraft} outcome={display.outcome} />
 {:else if display.kind === 'quorum-attack'}

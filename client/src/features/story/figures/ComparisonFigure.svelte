@@ -54,9 +54,11 @@
         </div>
       {/if}
       <div class="text">
-        {#if setup !== null}<p class="text-soft">
+        {#if setup !== null}
+          <p class="text-soft">
             {roundsOf(steps).includes(setup) ? roundTitle(setup.id, steps) : systemOrigin(setup, steps)}
-          </p>{/if}
+          </p>
+        {/if}
         <p class="name">{name}</p>
         {#each outcomeLines(strokes) as { outcome, text, isHarm } (outcome)}
           <p class={{ harm: isHarm }}><MarkIcon kind={outcome} /> {text}</p>

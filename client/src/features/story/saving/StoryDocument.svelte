@@ -14,7 +14,9 @@
       {#each steps as step, index (step.key)}
         <div class="sheet">
           <!-- Inside the first sheet, so that no page ends with a title. -->
-          {#if index === 0}<h2><LessonText text={title} scope={textScope} /></h2>{/if}
+          {#if index === 0}
+            <h2><LessonText text={title} scope={textScope} /></h2>
+          {/if}
           <StepView {step} />
         </div>
       {/each}

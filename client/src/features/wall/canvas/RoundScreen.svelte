@@ -124,9 +124,11 @@
 
 {#snippet aside()}
   {#if prediction !== null}<PredictionResult question={prediction} {isAnswerShown} />{/if}
-  {#if earlier !== undefined && whatIfParts !== null}<Fitted>
+  {#if earlier !== undefined && whatIfParts !== null}
+    <Fitted>
       <whatIfParts.OutcomeCard id="again" when="before" outcome={earlier} />
-    </Fitted>{/if}
+    </Fitted>
+  {/if}
   {#if cutMap !== null}<CutResult map={cutMap} />{/if}
 {/snippet}
 

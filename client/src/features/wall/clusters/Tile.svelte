@@ -59,9 +59,9 @@
         data-group={sides.length > 1 ? hueOf(side.groups) : undefined}
         style:flex-grow={side.nodes}
       >
-        {#if side.holds !== null}<span class="holds">
-            <i style:background={colours.get(side.holds)}></i>{side.holds}
-          </span>{/if}
+        {#if side.holds !== null}
+          <span class="holds"><i style:background={colours.get(side.holds)}></i>{side.holds}</span>
+        {/if}
       </span>
     {/each}
     {#if more > 0}<span class="more">+{more}</span>{/if}

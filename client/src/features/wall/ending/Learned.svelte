@@ -42,10 +42,14 @@
             <li>
               <p class="topic">
                 <LessonText text={title} {scope} inline />
-                {#if term !== null}<b class="text-accent"><LessonText text={term} {scope} inline /></b>{/if}
+                {#if term !== null}
+                  <b class="text-accent"><LessonText text={term} {scope} inline /></b>
+                {/if}
               </p>
               {#if lessons.length <= TAKEAWAYS_MAX && (takeaway ?? question) !== undefined}
-                {#if !takeaway}<p class="topic"><LessonText text={question ?? ''} {scope} /></p>{/if}
+                {#if !takeaway}
+                  <p class="topic"><LessonText text={question ?? ''} {scope} /></p>
+                {/if}
                 <p class="takeaway"><LessonText text={takeaway ?? answer} {scope} /></p>
               {/if}
             </li>
@@ -54,7 +58,9 @@
       </Fitted>
     </div>
     {#if podium !== null && hasPodium}
-      <div class="podium"><Fitted><Podium places={podium} /></Fitted></div>
+      <div class="podium">
+        <Fitted><Podium places={podium} /></Fitted>
+      </div>
     {/if}
     <div class="shares"><VoteChart {...shares} /></div>
     <div class="replays">

@@ -11,10 +11,14 @@
   {#each places as { right, names }, index (index)}
     <li class="place-{index + 1}">
       <div class="names">
-        {#each names.slice(0, NAMES_MAX) as name, place (place)}<p translate="no"><bdi>{name}</bdi></p>{/each}
-        {#if names.length > NAMES_MAX}<p class="more">
+        {#each names.slice(0, NAMES_MAX) as name, place (place)}
+          <p translate="no"><bdi>{name}</bdi></p>
+        {/each}
+        {#if names.length > NAMES_MAX}
+          <p class="more">
             {t('more', { count: names.length - NAMES_MAX })}
-          </p>{/if}
+          </p>
+        {/if}
       </div>
       <p class="step"><b>{index + 1}</b> {t('rightAnswers', { count: right })}</p>
     </li>

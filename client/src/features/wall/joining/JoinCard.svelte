@@ -33,12 +33,16 @@
     {#if chips.length > 0}
       <Fitted>
         <ul>
-          {#each chips as name, index (index)}<li class="tint-accent text-strong" translate="no">
+          {#each chips as name, index (index)}
+            <li class="tint-accent text-strong" translate="no">
               <bdi>{name}</bdi>
-            </li>{/each}
-          {#if chips.length < names.length}<li class="tint-accent text-strong">
+            </li>
+          {/each}
+          {#if chips.length < names.length}
+            <li class="tint-accent text-strong">
               {t('more', { count: names.length - chips.length })}
-            </li>{/if}
+            </li>
+          {/if}
         </ul>
       </Fitted>
     {:else if showsCluster}

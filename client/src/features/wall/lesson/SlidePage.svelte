@@ -16,6 +16,8 @@
   data-slide={slide.index}
   data-playing={'isPlaying' in slide.content && slide.content.isPlaying}
 >
-  {#if !isPreview}<h1 class="unseen"><LessonText text={slide.lesson.title} inline /></h1>{/if}
+  {#if !isPreview}
+    <h1 class="unseen"><LessonText text={slide.lesson.title} inline /></h1>
+  {/if}
   {@render children()}
 </svelte:element>

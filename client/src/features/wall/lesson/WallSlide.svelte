@@ -22,7 +22,9 @@
   const isFirstAct = $derived((classroom.summary?.act ?? 1) === 1);
 </script>
 
-{#if content.kind === 'lobby' && content.scene !== null && content.students > 0 && !isFirstAct && poll === null}
+{#if
+  content.kind === 'lobby' && content.scene !== null && content.students > 0 && !isFirstAct && poll === null
+}
   {const detail = $derived(t('stillJoined', { count: content.students }))}
   <Frame where={[t('nextLesson')]} headline={{ text: lesson.title, detail }} {join}>
     <Stage scene={content.scene} />

@@ -14,7 +14,9 @@
     <h2>{t('duringCut')}</h2>
     <div class={{ crowded: map.groups.length > 3 }}><SmallMap {map} isCaptioned /></div>
   </section>
-  {#snippet aside()}<div class="verdict"><Verdicts verdicts={[verdict]} /></div>{/snippet}
+  {#snippet aside()}
+    <div class="verdict"><Verdicts verdicts={[verdict]} /></div>
+  {/snippet}
 </ResultView>
 
 <style>

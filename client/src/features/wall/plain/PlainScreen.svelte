@@ -37,12 +37,16 @@
 {:else}
   <BoardScreen {wall} {join} {headlineOf}>
     {#snippet picture(cluster)}<LivePicture live={cluster} />{/snippet}
-    {#if cut !== null}<CutReveal {...cut} />{:else}
+    {#if cut !== null}
+      <CutReveal {...cut} />
+    {:else}
       <div>
         <LivePicture {live} showsMessages={showsMessages(classroom, live)} {awaitsResults} />
         <Sides {live} />
       </div>
-      {#if showsResult && hasVerdicts}<div class="aside"><Verdicts {verdicts} /></div>{/if}
+      {#if showsResult && hasVerdicts}
+        <div class="aside"><Verdicts {verdicts} /></div>
+      {/if}
     {/if}
   </BoardScreen>
 {/if}

@@ -10,5 +10,7 @@
 </script>
 
 <PollView {poll} title={wall.classroom.slide?.lesson.title ?? ''} {join} isPage>
-  {#snippet picture()}<Inset><mode.Screen {wall} {join} /></Inset>{/snippet}
+  {#snippet picture()}
+    <Inset><mode.Screen {wall} {join} /></Inset>
+  {/snippet}
 </PollView>

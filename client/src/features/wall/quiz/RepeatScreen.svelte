@@ -59,7 +59,9 @@
             right={rightIndexes(right)}
             scope={textScope}
           />
-          {#if why !== null}<p class="why"><LessonText text={why} scope={textScope} /></p>{/if}
+          {#if why !== null}
+            <p class="why"><LessonText text={why} scope={textScope} /></p>
+          {/if}
         </div>
       </Fitted>
     {:else if scene !== null}

@@ -31,8 +31,7 @@
       ),
     })}
   {/if}
-  {#if keyChange !== undefined && column.isCounted && countsRightAnswers}<br />{t(
-      'keyChange',
-      keyChange,
-    )}{/if}
+  {#if keyChange !== undefined && column.isCounted && countsRightAnswers}
+    <br />{t('keyChange', keyChange)}
+  {/if}
 </Correction>

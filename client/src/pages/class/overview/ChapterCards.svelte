@@ -30,7 +30,9 @@
             <a href={storyPath(classId, id)}><LessonText text={title} scope={textScope} inline /></a>
           </svelte:element>
           <Notes notes={outcomeOf(section)} />
-          {#each lines as line, i (i)}{#if line !== null}<p class="text-soft">{line}</p>{/if}{/each}
+          {#each lines as line, i (i)}
+            {#if line !== null}<p class="text-soft">{line}</p>{/if}
+          {/each}
         </div>
       </li>
     {/if}

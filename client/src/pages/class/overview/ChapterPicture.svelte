@@ -29,7 +29,9 @@
   <div class="scene"><StepFigure {figure} isStill isWide={false} /></div>
 {:else}
   <div class="figure">
-    <Fitted><div class="whole"><StepFigure {figure} isStill isWide={false} /></div></Fitted>
+    <Fitted>
+      <div class="whole"><StepFigure {figure} isStill isWide={false} /></div>
+    </Fitted>
   </div>
 {/if}
 

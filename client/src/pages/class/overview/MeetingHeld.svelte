@@ -40,9 +40,11 @@
     <div class="h-wrap">
       <Button size="s" href={replay}>{pageText('watch')}</Button>
       <Button size="s" aria-haspopup="dialog" onclick={() => (isSending = true)}>{t('held.send')}</Button>
-      {#if homework !== null}<Button size="s" href={setHomeworkLink(homework)}>
+      {#if homework !== null}
+        <Button size="s" href={setHomeworkLink(homework)}>
           {t('held.homework')}
-        </Button>{/if}
+        </Button>
+      {/if}
     </div>
   </div>
   <ChapterCards {classId} {sections} scores={overview.scores} />

@@ -78,11 +78,9 @@
   {#if question.practice !== undefined}<p class="text-s typed-lines">{question.rule.join('\n')}</p>{/if}
   {@render answer('wrong', wrongAnswer, commonestWrong.count)}
   {@render answer('right', happenedIn(question) ?? t('missed.anyRight'), right)}
-  {#if code !== null && missed.followUp !== undefined}<FollowUpButton
-      {code}
-      cue={missed.followUp}
-      title={question.text}
-    />{/if}
+  {#if code !== null && missed.followUp !== undefined}
+    <FollowUpButton {code} cue={missed.followUp} title={question.text} />
+  {/if}
 </li>
 
 <style>

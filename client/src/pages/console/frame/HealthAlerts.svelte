@@ -6,12 +6,16 @@
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 </script>
 
-{#if clusterConsole.live.problem !== null}<p class="text-fail text-strong callout tint-fail" role="alert">
+{#if clusterConsole.live.problem !== null}
+  <p class="text-fail text-strong callout tint-fail" role="alert">
     {t('problem', { why: clusterConsole.live.problem })}
-  </p>{/if}
-{#if clusterConsole.live.failure !== null}<p class="text-fail text-strong callout tint-fail" role="alert">
+  </p>
+{/if}
+{#if clusterConsole.live.failure !== null}
+  <p class="text-fail text-strong callout tint-fail" role="alert">
     {t('stopped', { why: clusterConsole.live.failure })}
-  </p>{/if}
+  </p>
+{/if}
 
 <style>
   p {

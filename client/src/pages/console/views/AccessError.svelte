@@ -67,9 +67,13 @@
   <div class="card v-stack gap-4">
     <h1 class="text-xl"><Sentence text={title} /></h1>
     <p class="break-anywhere">{text}</p>
-    {#if resumeError !== null}<p class="break-anywhere">
+    {#if resumeError !== null}
+      <p class="break-anywhere">
         {t('accessError.comesBack')}
-      </p>{:else if why === 'ended' && replay !== null}<ClassSummary id={classroomOf(replay)} isOver />{/if}
+      </p>
+    {:else if why === 'ended' && replay !== null}
+      <ClassSummary id={classroomOf(replay)} isOver />
+    {/if}
     {#if asksKey && onkey !== undefined}
       <form class="v-stack gap-4" onsubmit={enter}>
         <Field

@@ -130,15 +130,11 @@
       {status.kind === 'connecting' && status.failed ? t('unreachable') : t('opening')}
     </p>
   {:else}
-    {#if status.kind === 'gone'}<Gone
-        reason={status.reason}
-        recording={clusterConsole?.recording ?? null}
-        {reconnect}
-      />{:else if ending !== null && ending.lessons.length > 0}<PodiumBar
-        {cues}
-        {classId}
-        isShown={ending.podium !== null}
-      />{/if}
+    {#if status.kind === 'gone'}
+      <Gone reason={status.reason} recording={clusterConsole?.recording ?? null} {reconnect} />
+    {:else if ending !== null && ending.lessons.length > 0}
+      <PodiumBar {cues} {classId} isShown={ending.podium !== null} />
+    {/if}
     {#if clusterConsole !== null && isReady}<Views {clusterConsole} {wall} {key} {secret} {onrotated} />{/if}
   {/if}
 </div>

@@ -18,14 +18,12 @@
 <Refused {commands} control={LINK_CONTROL} />
 <Refused {commands} control={MOVE_CONTROL} />
 <Refused commands={cues} control="question" />
-{#if classroom.overlay !== 'ask' && classroom.overlay !== 'case'}<Refused
-    commands={cues}
-    control="ask"
-  />{/if}
+{#if classroom.overlay !== 'ask' && classroom.overlay !== 'case'}
+  <Refused commands={cues} control="ask" />
+{/if}
 <Refused commands={cues} control="merge" />
 <Refused commands={cues} control="round" />
 <Refused commands={classroom.plan} control={PLAN_CONTROL} />
-{#if classroom.overlay !== 'act' && classroom.overlay !== 'free-play' && classroom.overlay !== 'groups'}<Refused
-    commands={cues}
-    control="act"
-  />{/if}
+{#if classroom.overlay !== 'act' && classroom.overlay !== 'free-play' && classroom.overlay !== 'groups'}
+  <Refused commands={cues} control="act" />
+{/if}

@@ -67,18 +67,22 @@
       {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
     {/if}
     {#if activity.isLobby === true}<LobbyHint {classroom} {joinUrl} />{/if}
-    {#if waitingPoll !== null}<QuestionBar
+    {#if waitingPoll !== null}
+      <QuestionBar
         {classroom}
         question={waitingPoll}
         moves={waitingPollMovesOf(waitingPoll, classroom.cues)}
-      />{/if}
+      />
+    {/if}
     {#if isRound}<Decisions {classroom} canSkip />{/if}
     {#if status.length > 0}
       <div class="status text-s tabular" role="status">
         {#each status as line, index (index)}<p>{line}</p>{/each}
       </div>
     {/if}
-    {#if otherMoves.length > 0}<div class="h-wrap gap-1"><MoveButtons moves={otherMoves} /></div>{/if}
+    {#if otherMoves.length > 0}
+      <div class="h-wrap gap-1"><MoveButtons moves={otherMoves} /></div>
+    {/if}
     {#if hasReview}
       {#await loadReview() then { default: LobbyReview }}
         <LobbyReview {classroom} />

@@ -19,9 +19,11 @@
   <Button size="s" onclick={() => cues.podium(!isShown)}>
     {isShown ? t('podium.hide') : t('podium.show')}
   </Button>
-  {#if classId !== null}<Button size="s" href={classPath(classId, 'marks')} target="_blank">
+  {#if classId !== null}
+    <Button size="s" href={classPath(classId, 'marks')} target="_blank">
       {t('podium.marks')}
-    </Button>{/if}
+    </Button>
+  {/if}
   <Refused commands={cues} control="podium" />
 </section>
 

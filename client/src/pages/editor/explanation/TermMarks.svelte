@@ -61,7 +61,8 @@
               aria-labelledby="{elementId}-{term}"
               aria-describedby="{elementId}-{term}-definition"
               onchange={({ currentTarget }) =>
-                setMark(lesson, id, { term, isOn: currentTarget.checked, language: translation?.language })}
+                setMark(lesson, id, { term, isOn: currentTarget.checked, language: translation?.language })
+              }
             />
             <span>
               <span class="word" id="{elementId}-{term}" translate="no" {...writingOf(language)}>{text}</span>

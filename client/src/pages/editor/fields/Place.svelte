@@ -15,9 +15,9 @@
   data-problem={problem === null ? undefined : ''}
 >
   {@render children()}
-  {#if problem !== null}<p class="text-fail text-strong break-anywhere text-s">
-      {problem.where}: {problem.text}
-    </p>{/if}
+  {#if problem !== null}
+    <p class="text-fail text-strong break-anywhere text-s">{problem.where}: {problem.text}</p>
+  {/if}
 </div>
 
 <style>

@@ -15,6 +15,8 @@
   );
 </script>
 
-{#if fields.length > 0}<p class="text-faint break-anywhere text-xs">
+{#if fields.length > 0}
+  <p class="text-faint break-anywhere text-xs">
     {t('preserved', { fields: fields.join('; ') })}
-  </p>{/if}
+  </p>
+{/if}

@@ -55,7 +55,8 @@
           {value}
           {placeholder}
           {onblur}
-          oninput={({ currentTarget }) => onchange(currentTarget.value)}></textarea>
+          oninput={({ currentTarget }) => onchange(currentTarget.value)}
+        ></textarea>
       {:else}
         <input
           {id}

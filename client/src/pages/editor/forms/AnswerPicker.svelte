@@ -34,7 +34,9 @@
       <button type="button" class="h-stack" aria-pressed={answer === i} onclick={() => mark(i)}>
         <b>{choiceNumber(i)}</b>
         <span>{text}</span>
-        {#if answer === i}<i aria-hidden="true"><OutcomeMark outcome="ok" size={18} /></i>{/if}
+        {#if answer === i}
+          <i aria-hidden="true"><OutcomeMark outcome="ok" size={18} /></i>
+        {/if}
       </button>
     {/each}
   {:else}

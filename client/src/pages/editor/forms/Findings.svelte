@@ -33,7 +33,9 @@
     <p class="text-s text-soft">{t(session.isPlaying ? 'findings.playing' : 'findings.unplayable')}</p>
   {:else}
     <div class="v-stack contained gap-1 text-s break-anywhere">
-      {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
+      {#if scene !== null}
+        <div class="picture"><Picture {scene} /></div>
+      {/if}
       {#if held.length <= KEYS_MAX}
         {#each held as [key, values] (key)}<p>{describeHeld(key, values)}</p>{/each}
       {/if}

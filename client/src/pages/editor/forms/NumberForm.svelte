@@ -55,10 +55,9 @@
       {#if kind !== undefined && requests !== null}
         {const { which, outcome } = $derived(splitWhich(requests))}
         <RequestFilter {which} onchange={(changed) => set(kind, { ...changed, ...outcome })} />
-        {#if kind === 'ops'}<OutcomeFields
-            {outcome}
-            onchange={(changed) => set(kind, { ...which, ...changed })}
-          />{/if}
+        {#if kind === 'ops'}
+          <OutcomeFields {outcome} onchange={(changed) => set(kind, { ...which, ...changed })} />
+        {/if}
       {:else if measure !== undefined && 'held' in measure}
         <Select
           label={t('key')}

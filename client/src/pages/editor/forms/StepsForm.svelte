@@ -35,9 +35,11 @@
     {#each script.steps as step, index (index)}<StepForm {step} {index} />{/each}
     <Row>
       <Button size="s" onclick={add}>{t('addStep')}</Button>
-      {#if !isSorted}<Button size="s" onclick={() => script.steps.sort((a, b) => a.at - b.at)}>
+      {#if !isSorted}
+        <Button size="s" onclick={() => script.steps.sort((a, b) => a.at - b.at)}>
           {t('sort')}
-        </Button>{/if}
+        </Button>
+      {/if}
     </Row>
   </LongList>
   <Place at="script.until">

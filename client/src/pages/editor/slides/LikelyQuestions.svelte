@@ -43,7 +43,9 @@
     </div>
   </div>
 {/each}
-{#if faq.length < FAQ_MAX}<Row><Button size="s" onclick={add}>{t('faq.add')}</Button></Row>{/if}
+{#if faq.length < FAQ_MAX}
+  <Row><Button size="s" onclick={add}>{t('faq.add')}</Button></Row>
+{/if}
 
 <style>
   label {

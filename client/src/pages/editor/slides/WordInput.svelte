@@ -27,12 +27,14 @@
     {...hint !== undefined && { hint }}
     onchange={write}
   />
-  {#if problem !== null}<p class="text-fail text-strong break-anywhere text-s">
-      {label}: {problem.text}
-    </p>{/if}
-  {#if hasPrivateCharacter(value ?? '')}<p class="text-info text-strong text-s">
+  {#if problem !== null}
+    <p class="text-fail text-strong break-anywhere text-s">{label}: {problem.text}</p>
+  {/if}
+  {#if hasPrivateCharacter(value ?? '')}
+    <p class="text-info text-strong text-s">
       {t('privateCharacter')}
-    </p>{/if}
+    </p>
+  {/if}
 </div>
 
 <style>

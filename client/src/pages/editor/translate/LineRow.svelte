@@ -58,7 +58,8 @@
       {value}
       oninput={({ currentTarget }) => onchange(currentTarget.value)}
       onfocus={() => (entered = value)}
-      onblur={() => (entered = null)}></textarea>
+      onblur={() => (entered = null)}
+    ></textarea>
   </SideBySide>
   {#if problem !== undefined}
     <p class="text-s text-strong text-fail break-anywhere" id="{id}-note">{t('problem', { problem })}</p>

@@ -42,7 +42,9 @@
             <div>
               <p class="answer"><b>{question.answer}</b> <small>{question.group}</small></p>
               {#each question.reasons as reason (reason)}<p class="reason">{reason}</p>{/each}
-              {#if question.tickValues !== ''}<p class="reason"><i>{question.tickValues}</i></p>{/if}
+              {#if question.tickValues !== ''}
+                <p class="reason"><i>{question.tickValues}</i></p>
+              {/if}
             </div>
           {:else}
             <SheetQuestion {question} downLabel={paper.downLabel} barsNote={paper.barsNote} />

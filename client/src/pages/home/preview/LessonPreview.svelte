@@ -62,14 +62,18 @@
     {const given = $derived(words.slides?.['question']?.given)}
     <div class="preview">
       <header>
-        {#if place !== null}<p class="eyebrow">
+        {#if place !== null}
+          <p class="eyebrow">
             {t('position', { ...place, unit: unitTitle(place.unit) })}
-          </p>{/if}
+          </p>
+        {/if}
         <h1><LessonText text={lesson.title} {scope} /></h1>
         <p class="soft">{t('needs', { minutes, system: systemTitle, nodes: Number(script.nodes) })}</p>
-        {#if note !== null}<p class="text-s text-soft">
+        {#if note !== null}
+          <p class="text-s text-soft">
             {note}{#if file.source !== undefined}{` · ${pickerText('modelWritten')}`}{/if}
-          </p>{/if}
+          </p>
+        {/if}
       </header>
       <div class="actions card screen v-stack contained gap-4">
         <div class="buttons h-wrap">
@@ -101,17 +105,23 @@
         {/each}
         <h2>{t('question')}</h2>
         <p class="question"><LessonText text={words.question} {scope} /></p>
-        {#if given !== undefined}<p><LessonText text={given} {scope} /></p>{/if}
-        {#if setup !== null}<div class="picture"><Picture scene={setup} /></div>{/if}
+        {#if given !== undefined}
+          <p><LessonText text={given} {scope} /></p>
+        {/if}
+        {#if setup !== null}
+          <div class="picture"><Picture scene={setup} /></div>
+        {/if}
         {#if number !== undefined}
           {const { min, max } = $derived(number)}
           {const { unit = '' } = $derived(words)}
           <p>{unit === '' ? t('number', { min, max }) : t('numberWithUnit', { min, max, unit })}</p>
         {:else if words.choices.length > 0}
           <ol class="choices">
-            {#each words.choices as choice (choice)}<li>
+            {#each words.choices as choice (choice)}
+              <li>
                 <LessonText text={choice} {scope} inline />
-              </li>{/each}
+              </li>
+            {/each}
           </ol>
         {/if}
         <h2>{t('steps')}</h2>

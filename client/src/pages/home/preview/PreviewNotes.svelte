@@ -24,11 +24,17 @@
 
 <div class="notes">
   {#if right !== null}<p class="right">{t('right', { answer: right })}</p>{/if}
-  {#if words.headline !== undefined}<p><b>{words.headline}</b></p>{/if}
-  {#if result !== null}<div class="picture"><Picture scene={result} /></div>{/if}
+  {#if words.headline !== undefined}
+    <p><b>{words.headline}</b></p>
+  {/if}
+  {#if result !== null}
+    <div class="picture"><Picture scene={result} /></div>
+  {/if}
   <h3>{t('why')}</h3>
   <p>{words.explains}</p>
-  {#if words.term !== undefined}<p><b>{words.term.name}.</b> {words.term.definition}</p>{/if}
+  {#if words.term !== undefined}
+    <p><b>{words.term.name}.</b> {words.term.definition}</p>
+  {/if}
   <h3>{t('hint')}</h3>
   <p>{words.hint}</p>
   <h3>{t('notes')}</h3>
@@ -45,10 +51,12 @@
           />
         {/if}
         {#if say !== undefined}<p class="text-s text-soft">{t('say', { text: say })}</p>{/if}
-        {#each faq as entry (entry.question)}<p class="text-s text-soft">
+        {#each faq as entry (entry.question)}
+          <p class="text-s text-soft">
             <i>{entry.question}</i>
             {entry.answer}
-          </p>{/each}
+          </p>
+        {/each}
       </li>
     {/each}
   </ol>

@@ -50,11 +50,9 @@
               <span translate="no" class="mono">{code}</span> · {detailsOf(own)}
             </span>
           </a>
-          {#if canContinue(own) && own !== classes.main}<ContinueButton
-              {code}
-              progress={own.progress}
-              isMain={false}
-            />{/if}
+          {#if canContinue(own) && own !== classes.main}
+            <ContinueButton {code} progress={own.progress} isMain={false} />
+          {/if}
           <button
             class="centered text-soft"
             type="button"
@@ -69,11 +67,9 @@
     </ul>
   </section>
 {/if}
-{#if forgetting !== null}<ForgetDialog
-    purpose="forget"
-    codes={[forgetting]}
-    onclose={() => (forgetting = null)}
-  />{/if}
+{#if forgetting !== null}
+  <ForgetDialog purpose="forget" codes={[forgetting]} onclose={() => (forgetting = null)} />
+{/if}
 
 <style>
   section {

@@ -22,9 +22,13 @@
       <p class="text-s text-accent text-strong">{t('yourClass')}</p>
       <p class="name text-strong"><bdi>{ownClassName(own)}</bdi></p>
       <p class="text-soft" aria-live="polite">
-        {#if own.state === 'found'}{progressText(own.progress)}
-        {:else if own.state === 'gone'}{ownText('gone')}
-        {:else}{classes.isLoading ? common('loading') : t('unreachable')}{/if}
+        {#if own.state === 'found'}
+          {progressText(own.progress)}
+        {:else if own.state === 'gone'}
+          {ownText('gone')}
+        {:else}
+          {classes.isLoading ? common('loading') : t('unreachable')}
+        {/if}
       </p>
     </div>
     <div class="buttons h-stack h-wrap gap-3">
@@ -38,11 +42,9 @@
       {/if}
     </div>
   </section>
-  {#if isForgetting}<ForgetDialog
-      purpose="forget"
-      codes={[own.code]}
-      onclose={() => (isForgetting = false)}
-    />{/if}
+  {#if isForgetting}
+    <ForgetDialog purpose="forget" codes={[own.code]} onclose={() => (isForgetting = false)} />
+  {/if}
 {/if}
 
 <style>

@@ -204,7 +204,8 @@
         hasSelection={selected !== null}
         isFull={plan.items.length >= PLAN_ITEMS_MAX}
         onadd={(kind) =>
-          kind === 'pause' ? add({ id: newId(), kind, title: '', minutes: USUAL_PAUSE_MINUTES }) : open(kind)}
+          kind === 'pause' ? add({ id: newId(), kind, title: '', minutes: USUAL_PAUSE_MINUTES }) : open(kind)
+        }
       />
     </div>
   </div>

@@ -102,11 +102,9 @@
       {t('nextEvent')}
     </Button>
   </div>
-  {#if view?.knowledge != null}<KnowledgePanel
-      {view}
-      knowledge={view.knowledge}
-      entries={run.recording.entries}
-    />{/if}
+  {#if view?.knowledge != null}
+    <KnowledgePanel {view} knowledge={view.knowledge} entries={run.recording.entries} />
+  {/if}
   <Segmented
     label={t('panels')}
     hideLabel

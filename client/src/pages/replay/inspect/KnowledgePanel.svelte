@@ -63,10 +63,12 @@
           <dd>{view.leader ?? t('nobody')}</dd>
         </div>
       {/if}
-      {#each view.facts as [label, fact] (label)}<div>
+      {#each view.facts as [label, fact] (label)}
+        <div>
           <dt class="text-soft">{label}</dt>
           <dd>{name(String(fact))}</dd>
-        </div>{/each}
+        </div>
+      {/each}
     </dl>
     <h3>{t('data')}</h3>
     {#if keys.length === 0}<p>{t('noData')}</p>{/if}

@@ -65,9 +65,11 @@
             </td>
             <td>
               <span class={['mark', isRefusal ? 'ok' : OUTCOME_MARKS[kind]]} title={meaning}>{short}</span>
-              {#if kind !== 'pending'}<span class={{ mono: operation.error !== null }}>
+              {#if kind !== 'pending'}
+                <span class={{ mono: operation.error !== null }}>
                   {answerText(operation)}
-                </span>{/if}
+                </span>
+              {/if}
             </td>
             <td class="tabular">
               {operation.returned === null ? '' : duration(operation.returned - operation.invoked)}

@@ -29,11 +29,8 @@
 </script>
 
 <!-- As on the wall, the cards count afresh from the cut. -->
-{#snippet stage()}<ReadsCluster
-    {live}
-    since={view.at >= cutAt ? cutAt : from}
-    {regroupings}
-    {children}
-  />{/snippet}
+{#snippet stage()}
+  <ReadsCluster {live} since={view.at >= cutAt ? cutAt : from} {regroupings} {children} />
+{/snippet}
 
 {@render frame(headline, stage)}

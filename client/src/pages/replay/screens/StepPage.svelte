@@ -29,14 +29,20 @@
   <hgroup>
     <p class="text-accent text-s text-strong">
       <LessonText text={chapter.title} scope={chapter.textScope} inline />
-      {#if label !== undefined}· <span><LessonText text={label} inline /></span>{/if}
+      {#if label !== undefined}
+        · <span><LessonText text={label} inline /></span>
+      {/if}
     </p>
     <h2><LessonText text={heading} scope={textScope} /></h2>
-    {#if term}<p class={['text-strong', tone === 'fail' ? 'text-fail' : 'text-accent']}>
+    {#if term}
+      <p class={['text-strong', tone === 'fail' ? 'text-fail' : 'text-accent']}>
         <LessonText text={term} scope={textScope} />
-      </p>{/if}
+      </p>
+    {/if}
   </hgroup>
-  {#if figure !== undefined}<div><StepFigure {figure} {isStill} isWide={false} /></div>{/if}
+  {#if figure !== undefined}
+    <div><StepFigure {figure} {isStill} isWide={false} /></div>
+  {/if}
   {#if hasText(step) || children !== undefined}
     <div class="text"><StepText {step} />{@render children?.()}</div>
   {/if}

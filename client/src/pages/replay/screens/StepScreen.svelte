@@ -44,7 +44,9 @@
   <div class="text"><StepText step={rest} />{@render children?.()}</div>
 {/snippet}
 
-{#snippet fittedText()}<div class="large"><Fitted>{@render text()}</Fitted></div>{/snippet}
+{#snippet fittedText()}
+  <div class="large"><Fitted>{@render text()}</Fitted></div>
+{/snippet}
 
 {#if figure?.kind === 'comparison' && (figure.own?.outcomes?.length ?? 0) === 0}
   <ComparisonBoard
@@ -68,7 +70,9 @@
           <div class="scene"><StepFigure {figure} {isStill} isWide /></div>
         {:else if figure !== undefined}
           <div class="panel">
-            <Fitted><div class="figure"><StepFigure {figure} {isStill} isWide /></div></Fitted>
+            <Fitted>
+              <div class="figure"><StepFigure {figure} {isStill} isWide /></div>
+            </Fitted>
           </div>
         {/if}
         {#if isExplained}

@@ -36,9 +36,7 @@
 {#if isAlone}
   <SingleRecording source={recording} {request} hiddenPictures={loaded?.story.hiddenPictures ?? []} />
 {:else if loaded === null}
-  <Page title={t('theClass')}>
-    {#if hasLostLink}{@render notice()}{/if}<StoryStatus {loader} />
-  </Page>
+  <Page title={t('theClass')}>{#if hasLostLink}{@render notice()}{/if}<StoryStatus {loader} /></Page>
 {:else}
   <StoryPlayer
     {loaded}

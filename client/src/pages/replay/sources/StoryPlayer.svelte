@@ -37,7 +37,9 @@
   }
 </script>
 
-{#snippet save()}<div class="save"><SaveButton {loaded} request={reload} size="m" /></div>{/snippet}
+{#snippet save()}
+  <div class="save"><SaveButton {loaded} request={reload} size="m" /></div>
+{/snippet}
 
 {#snippet ending()}
   <div class="ending">

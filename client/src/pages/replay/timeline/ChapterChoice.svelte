@@ -36,7 +36,8 @@
   >
     {#each chapters as { id, textScope }, i (id)}
       {const marked = $derived(markLessonText(labels[i] ?? '', textScope))}
-      <option value={id} lang={marked?.lang} dir={marked?.dir}>{labels[i]}</option>{/each}
+      <option value={id} lang={marked?.lang} dir={marked?.dir}>{labels[i]}</option>
+    {/each}
   </select>
 {:else}
   <nav aria-label={t('chapters')} bind:this={row}>

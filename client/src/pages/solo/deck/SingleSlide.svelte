@@ -36,7 +36,9 @@
 </script>
 
 <svelte:window onmousedown={keepFocusOutside} />
-<svelte:head><title>{title}</title></svelte:head>
+<svelte:head>
+  <title>{title}</title>
+</svelte:head>
 
 <main {@attach playWhenVisible}>
   <h1 class="unseen"><LessonText text={title} inline /></h1>

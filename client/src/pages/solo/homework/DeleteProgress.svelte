@@ -24,7 +24,9 @@
 
 <Dialog title={t('clearTitle')} bind:open={isOpen} onclose={() => (hasFailed = false)}>
   <p>{t('clearText')}</p>
-  {#if hasFailed}<p role="alert"><b>{t('clearFailed')}</b></p>{/if}
+  {#if hasFailed}
+    <p role="alert"><b>{t('clearFailed')}</b></p>
+  {/if}
   <Button tone="danger" onclick={() => void clear()}>{t('clearConfirm')}</Button>
   <Button onclick={() => (isOpen = false)}>{t('cancel')}</Button>
 </Dialog>

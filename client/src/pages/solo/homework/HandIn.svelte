@@ -82,7 +82,8 @@
       rows="4"
       aria-label={t('resultText')}
       value={uncopied}
-      onfocus={(event) => event.currentTarget.select()}></textarea>
+      onfocus={(event) => event.currentTarget.select()}
+    ></textarea>
   {/if}
   <p class="soft text-s text-strong">{about ?? t('aboutFile')}</p>
 </form>

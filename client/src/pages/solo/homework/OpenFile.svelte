@@ -59,7 +59,9 @@
       {#if problem !== undefined}<p role="alert">{problem}</p>{/if}
       <p>{fileName === null ? t('openFile.anyFile') : t('openFile.named', { file: fileName })}</p>
       <FileButton label={t('openFile.choose')} onchoose={choose} />
-      {#if refusal !== null}<p role="alert"><b>{refusal}</b></p>{/if}
+      {#if refusal !== null}
+        <p role="alert"><b>{refusal}</b></p>
+      {/if}
     </div>
   </Page>
 {/if}

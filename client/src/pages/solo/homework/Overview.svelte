@@ -101,13 +101,15 @@
               {/if}
             </div>
             <!-- A finished skill has nothing to review. -->
-            {#if skill === null || !result?.isFinished}<Button
+            {#if skill === null || !result?.isFinished}
+              <Button
                 tone={lesson === unfinished[0] ? 'primary' : 'plain'}
                 aria-label={t('action', { action, title: lesson.title })}
                 onclick={() => onplay(lesson)}
               >
                 {action}
-              </Button>{/if}
+              </Button>
+            {/if}
           </li>
         {/each}
       </ol>
@@ -137,9 +139,9 @@
       {#if progress.reporter !== null && hasSkills}<p class="soft">{t('howSkillsInPackage')}</p>{/if}
       {#if progress.reporter !== null && unfinished.length > 0}<p class="soft">{t('resuming')}</p>{/if}
     {/if}
-    {#if FIXED_LANGUAGE === null}<LanguageChooser
-        whenItApplies={() => (hasStarted && unit !== 'skill' ? t('languageKept') : null)}
-      />{/if}
+    {#if FIXED_LANGUAGE === null}
+      <LanguageChooser whenItApplies={() => (hasStarted && unit !== 'skill' ? t('languageKept') : null)} />
+    {/if}
   </div>
 </Page>
 

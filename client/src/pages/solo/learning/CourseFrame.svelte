@@ -18,7 +18,9 @@
   const { title, detail, back, children, buttons }: Props = $props();
 </script>
 
-<svelte:head><title>{title} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head>
+  <title>{title} · {PRODUCT_NAME}</title>
+</svelte:head>
 
 <div class="frame">
   <WorkspaceBar {title} {detail} {back} />

@@ -116,9 +116,9 @@
               <Button
                 size="s"
                 aria-label={t('ending.action', { action, question: text })}
-                {...question.asked === undefined
-                  ? { href: part.href }
-                  : { onclick: () => (retrying = index) }}
+                {...
+                  question.asked === undefined ? { href: part.href } : { onclick: () => (retrying = index) }
+                }
               >
                 {action}
               </Button>

@@ -79,16 +79,19 @@
     {#if round !== null}<Paragraphs paragraphs={[t(`reason.${round.id}`)]} />{/if}
     {#if number !== null}
       <div class="parts" aria-hidden="true">
-        {#each LEARNING_PATH as part (part)}<i class={{ finished: learningRecord.isFinished(part) }}
-          ></i>{/each}
+        {#each LEARNING_PATH as part (part)}
+          <i class={{ finished: learningRecord.isFinished(part) }}></i>
+        {/each}
       </div>
     {/if}
     {#if score.of > 0}
       <p class="text-soft">
         {t('done.score', score)}
-        {#if next !== null && score.right < score.of}{t('done.retryLater', {
+        {#if next !== null && score.right < score.of}
+          {t('done.retryLater', {
             count: score.of - score.right,
-          })}{/if}
+          })}
+        {/if}
       </p>
     {/if}
     {#if nextSkill !== null}
@@ -102,9 +105,11 @@
       {#if next !== null}
         <p class="text-soft">
           <LessonText
-            text={nextNumber === null
-              ? t('skills.thenLesson', { title: next.title })
-              : t('skills.thenPart', { number: nextNumber, title: next.title })}
+            text={
+              nextNumber === null
+                ? t('skills.thenLesson', { title: next.title })
+                : t('skills.thenPart', { number: nextNumber, title: next.title })
+            }
           />
         </p>
       {/if}

@@ -41,7 +41,9 @@
           <b class={['centered text-s tabular', { finished: isFinished }]}>
             {#if isFinished}
               <Icon path={check} size={16} /><span class="unseen">{t('finished')}</span>
-            {:else}{partNumberOf(part.id) ?? ''}{/if}
+            {:else}
+              {partNumberOf(part.id) ?? ''}
+            {/if}
           </b>
           <span class="title"><LessonText text={part.title} inline /></span>
           <span class="status text-s text-soft">{statusOf(part)}</span>

@@ -25,7 +25,9 @@
       ? t('skills.all')
       : t('skills.totals', { count: finishedSkills, of: SKILL_IDS.length })}
   </a>
-  {#if missedSkills.length > 0}<div class="skills"><SkillList skills={missedSkills} /></div>{/if}
+  {#if missedSkills.length > 0}
+    <div class="skills"><SkillList skills={missedSkills} /></div>
+  {/if}
   <a class="text-strong" href={pathOf({ name: 'revision' })}>{t('ending.revision')}</a>
 </section>
 

@@ -70,10 +70,11 @@
 {#snippet picture(figure: Figure | null | undefined)}
   {#if figure}
     <PictureBox>
-      {#if 'scene' in figure}<Picture
-          scene={figure.scene}
-          prefersCompact={isNarrow.current}
-        />{:else}<ExerciseWall display={figure.exercise} />{/if}
+      {#if 'scene' in figure}
+        <Picture scene={figure.scene} prefersCompact={isNarrow.current} />
+      {:else}
+        <ExerciseWall display={figure.exercise} />
+      {/if}
     </PictureBox>
   {/if}
 {/snippet}

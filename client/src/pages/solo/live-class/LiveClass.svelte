@@ -123,7 +123,9 @@
   }
 </script>
 
-<svelte:head><title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title></svelte:head>
+<svelte:head>
+  <title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title>
+</svelte:head>
 <svelte:window {onkeydown} />
 
 <div class={['live-class', { narrow: narrow.current }]} data-shown={shown}>
@@ -154,13 +156,15 @@
   </main>
   <aside class="phone" aria-label={t('phone')}>
     <h2 class="text-s text-soft"><Sentence parts={t.parts('phoneCaption', { node: node ?? '' })} /></h2>
-    {#key language.chosen}<iframe
+    {#key language.chosen}
+      <iframe
         bind:this={phoneFrame}
         title={t('phone')}
         src={paneUrl({ kind: 'phone', index: 0 })}
         {@attach whenShown(() => (hasPhone = true))}
         {@attach () => () => (scrollToUnread = null)}
-      ></iframe>{/key}
+      ></iframe>
+    {/key}
   </aside>
   {#if opened !== null}
     {#key opened}<iframe class="page" title={t('story')} src={paneUrl(opened)}></iframe>{/key}

@@ -11,8 +11,14 @@
   const pieces = $derived(splitAtTerms(parts.map(({ text }) => text)));
 </script>
 
-{#each parts as { isBold, isName }, i (i)}<svelte:element this={isBold ? 'strong' : 'span'}>
-    {#each pieces[i] ?? [] as { text, term }, j (j)}{#if term === null}<Sentence
-          parts={[{ text, isName, isBold: false }]}
-        />{:else}<TermButton {term} {text} isKnown onopen={() => onterm(term)} />{/if}{/each}
-  </svelte:element>{/each}
+{#each parts as { isBold, isName }, i (i)}
+  <svelte:element this={isBold ? 'strong' : 'span'}>
+    {#each pieces[i] ?? [] as { text, term }, j (j)}
+      {#if term === null}
+        <Sentence parts={[{ text, isName, isBold: false }]} />
+      {:else}
+        <TermButton {term} {text} isKnown onopen={() => onterm(term)} />
+      {/if}
+    {/each}
+  </svelte:element>
+{/each}

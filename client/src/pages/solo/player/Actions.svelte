@@ -136,7 +136,9 @@
         data-reads-on={offersReading || undefined}
         onclick={press}
       >
-        {#snippet icon()}{#if offersReading}<ArrowDown size={20} aria-hidden="true" />{/if}{/snippet}
+        {#snippet icon()}
+          {#if offersReading}<ArrowDown size={20} aria-hidden="true" />{/if}
+        {/snippet}
         {primary.label}
       </Button>
     </div>

@@ -99,7 +99,9 @@
   }
 </script>
 
-<svelte:head><title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title></svelte:head>
+<svelte:head>
+  <title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title>
+</svelte:head>
 
 <div class={['player', { cover: index === 0 }]}>
   <RoomHeader

@@ -50,7 +50,12 @@
   <ScoreStep content={display.content} />
 {:else if display.kind === 'question'}
   <QuestionStep content={display.content} {isSelfContained} />
-{:else if display.kind === 'pictured-result' || display.kind === 'result' || display.kind === 'votes' || display.kind === 'term'}
+{:else if
+  display.kind === 'pictured-result' ||
+  display.kind === 'result' ||
+  display.kind === 'votes' ||
+  display.kind === 'term'
+}
   <ResultStep content={display.content} />
 {:else if display.kind === 'compare'}
   <CompareStep content={display.content} />

@@ -31,7 +31,9 @@
   });
 </script>
 
-<svelte:head><title>{t('mix.title')} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head>
+  <title>{t('mix.title')} · {PRODUCT_NAME}</title>
+</svelte:head>
 
 {#if mix !== null && open !== undefined}
   {const position = $derived({ number: mix.position + 1, of: mix.cases.length })}

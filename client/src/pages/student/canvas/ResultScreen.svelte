@@ -67,7 +67,9 @@
     />
   {/snippet}
   <div>
-    {#if taskHeading !== undefined && !hasOnlyWatched}<p><b>{summary}</b></p>{/if}
+    {#if taskHeading !== undefined && !hasOnlyWatched}
+      <p><b>{summary}</b></p>
+    {/if}
     <UndeliveredNotice
       requests={[
         ...(undelivered.hasPlan ? [roundText('undelivered.plan')] : []),
@@ -78,10 +80,9 @@
       <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
     {/each}
     {#if down !== undefined}<p>{downText(down, 'strokes')}</p>{/if}
-    {#if !hasNoneArrived}<Why
-        reasons={view.reasons}
-        opening={hasOnlyWatched ? taskText('watched') : undefined}
-      />{/if}
+    {#if !hasNoneArrived}
+      <Why reasons={view.reasons} opening={hasOnlyWatched ? taskText('watched') : undefined} />
+    {/if}
     {#if question?.prediction?.whatIf !== undefined}
       <PredictionResult question={withAnswer(question, question.mine, view.whatIf?.answer ?? null)} />
     {:else if question?.prediction !== undefined && question.is === 'graded'}

@@ -21,9 +21,11 @@
 </script>
 
 <p class={warning === '' ? summary?.kind : 'warning'} data-testid="stroke-line">
-  {#if warning === '' && summary !== null}<MarkIcon
+  {#if warning === '' && summary !== null}
+    <MarkIcon
       kind={summary.kind === 'sending' ? 'waiting' : summary.kind === 'contested' ? 'unclear' : summary.kind}
-    />{/if}
+    />
+  {/if}
   {text}
 </p>
 

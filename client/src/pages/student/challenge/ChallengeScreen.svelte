@@ -53,7 +53,9 @@
   });
 </script>
 
-<svelte:head><title>{plotText('name')} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head>
+  <title>{plotText('name')} · {PRODUCT_NAME}</title>
+</svelte:head>
 
 <SystemBanner connection={student.connection} />
 <Workbench {workspace} ontest={(source) => void entry.enter(round, source)}>

@@ -102,7 +102,9 @@
 {/snippet}
 
 {#snippet explain()}
-  {#if step?.explanation}{#key step.slide}<ExplainButton explanation={step.explanation} />{/key}{/if}
+  {#if step?.explanation}
+    {#key step.slide}<ExplainButton explanation={step.explanation} />{/key}
+  {/if}
 {/snippet}
 
 {#snippet status()}
@@ -120,9 +122,11 @@
     {#if turn?.isSittingOut === true}{@render sittingOut()}{/if}
     <p class="label">
       <span>{teamTitle(student.seat.part?.cluster ?? 1)}</span>
-      {#if points.length > 1}<span>
+      {#if points.length > 1}
+        <span>
           {t('total', { points: pointsText(points.reduce((sum, one) => sum + one)) })}
-        </span>{/if}
+        </span>
+      {/if}
     </p>
     <h2><LessonText text={latest?.label ?? t('yourMoves')} /></h2>
     {#if latest === undefined}<p>{t('loading')}</p>{:else}<RoundReport round={latest} />{/if}
@@ -138,17 +142,23 @@
   <main>
     {@render status()}
     <h2>{stage === 'played' ? t('played') : t('ready')}</h2>
-    {#if stage === 'playing'}<p class="soft">
+    {#if stage === 'playing'}
+      <p class="soft">
         {turn?.isWaiting === true ? t('waiting') : t('readyText')}
-      </p>{/if}
-    {#if caption !== null}<p><LessonText text={caption} /></p>{/if}
+      </p>
+    {/if}
+    {#if caption !== null}
+      <p><LessonText text={caption} /></p>
+    {/if}
     {#if step?.nodeSince != null && lesson.activity !== null && student.seat.nodeView !== null}
       <LessonNode {lesson} activity={lesson.activity} nodeView={student.seat.nodeView} />
     {/if}
     {#if made.length > 0}
       <section class="card">
         <h3 class="eyebrow">{t('yourMoves')}</h3>
-        {#each made as text, i (i)}<p class={{ soft: i > 0 }}><LessonText {text} inline /></p>{/each}
+        {#each made as text, i (i)}
+          <p class={{ soft: i > 0 }}><LessonText {text} inline /></p>
+        {/each}
       </section>
     {/if}
     {@render explain()}
@@ -161,7 +171,9 @@
       {#if made.length > 0}
         <details class="card">
           <summary><LessonText text={outcome ?? ''} inline /></summary>
-          {#each made.slice(1) as text, i (i)}<p class="soft"><LessonText {text} inline /></p>{/each}
+          {#each made.slice(1) as text, i (i)}
+            <p class="soft"><LessonText {text} inline /></p>
+          {/each}
         </details>
       {/if}
     {/if}

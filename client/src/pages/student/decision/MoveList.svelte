@@ -16,15 +16,21 @@
     {const text = $derived(wordDecision(move, move.node))}
     <li class={['card', { damaging: move.caused.length > 0 }]}>
       <b><LessonText text={ownDeedText(move)} inline /></b>
-      {#each move.caused as damage, j (j)}<p class="damage text-s text-soft">
+      {#each move.caused as damage, j (j)}
+        <p class="damage text-s text-soft">
           <LessonText text={t('caused', { damage: describeDamage(damage) })} inline />
-        </p>{/each}
-      {#each move.nearby as damage, j (j)}<p class="text-s text-soft">
+        </p>
+      {/each}
+      {#each move.nearby as damage, j (j)}
+        <p class="text-s text-soft">
           <LessonText text={t('nearby', { damage: describeDamage(damage) })} inline />
-        </p>{/each}
-      {#if move.caused.length + move.nearby.length === 0}<p class="text-s text-soft">
+        </p>
+      {/each}
+      {#if move.caused.length + move.nearby.length === 0}
+        <p class="text-s text-soft">
           <LessonText text={text.option(move.option).effect} inline />
-        </p>{/if}
+        </p>
+      {/if}
     </li>
   {:else}
     <li>{t('noMoves')}</li>

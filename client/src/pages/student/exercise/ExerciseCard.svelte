@@ -30,9 +30,11 @@
   {@render premise()}
 {/if}
 <ExerciseForm {exercise} {voting} />
-{#if !exercise.isRevealed}<p class={['text-s text-soft', { warning: voting.needsAttention }]} role="status">
+{#if !exercise.isRevealed}
+  <p class={['text-s text-soft', { warning: voting.needsAttention }]} role="status">
     {status}
-  </p>{/if}
+  </p>
+{/if}
 
 <style>
   h2 {

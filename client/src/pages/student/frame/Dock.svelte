@@ -33,7 +33,9 @@
   {:else if latest !== undefined}
     <div class="latest"><RequestOutcome record={latest} now={seat.clock.now} form="brief" /></div>
   {/if}
-  {#if buttons !== undefined}{@render buttons()}{:else}
+  {#if buttons !== undefined}
+    {@render buttons()}
+  {:else}
     <!-- The form stays: what somebody was typing is there when time goes on. -->
     {#key nodeView.workload.id}
       <OperationForm

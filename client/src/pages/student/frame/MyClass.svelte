@@ -71,13 +71,17 @@
       <p class="text-s text-soft">{savingText('earlierAnswers')}</p>
     {/if}
     <StorySummary {loaded} {target} />
-    {#if isOver || loaded.story.chapters.some((chapter) => chapter.kind === 'lesson' && chapter.learned !== null)}
+    {#if
+      isOver || loaded.story.chapters.some((chapter) => chapter.kind === 'lesson' && chapter.learned !== null)
+    }
       <Button wide href={pathOf({ name: 'revision' })} {target}>{storyText('revision')}</Button>
     {/if}
   {/if}
-  {#if isOver}<Button wide href={pathOf({ name: 'interview', code })}>
+  {#if isOver}
+    <Button wide href={pathOf({ name: 'interview', code })}>
       {questionText('interview')}
-    </Button>{/if}
+    </Button>
+  {/if}
 </div>
 
 <style>

@@ -42,9 +42,11 @@
   </div>
   <div class="peers v-stack contained gap-3"><Facts {nodeView} /></div>
   <div class="did"><History {seat} {nodeView} /></div>
-  {#if moment === null}<div class="messages">
+  {#if moment === null}
+    <div class="messages">
       <MessageList entries={nodeView.messages} now={nodeView.now} node={nodeView} />
-    </div>{/if}
+    </div>
+  {/if}
   {#if !student.ended}
     {#if lesson.card !== null}
       <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt onplay={onback} /></div>

@@ -77,13 +77,17 @@
   {#if !isSolo}
     <StudentIdForm {student} />
     <div class="leave v-stack">
-      {#if !browserStudent.isExtraSeat}<Button onclick={() => (exit = 'clear')}>
+      {#if !browserStudent.isExtraSeat}
+        <Button onclick={() => (exit = 'clear')}>
           {t('switchStudent')}
-        </Button>{/if}
+        </Button>
+      {/if}
       <Button onclick={() => (exit = 'leave')}>{t('leave')}</Button>
-      {#if !student.ended}<Button tone="danger" onclick={() => (exit = 'erase')}>
+      {#if !student.ended}
+        <Button tone="danger" onclick={() => (exit = 'erase')}>
           {t('erase.open')}
-        </Button>{/if}
+        </Button>
+      {/if}
     </div>
     <LanguageChooser whenItApplies={whenLanguageApplies} />
   {/if}

@@ -81,20 +81,22 @@
       <span translate="no" class="name text-soft">{student.seat.summary?.name ?? ''}</span>
     </h1>
     <p class={['group text-soft text-strong text-xs', { steady: badge !== null }]}>
-      {#each places as place, index (index)}<span>
-          {index === 0 ? '' : '· '}<LessonText text={place} inline />
-        </span>{/each}
+      {#each places as place, index (index)}
+        <span>{index === 0 ? '' : '· '}<LessonText text={place} inline /></span>
+      {/each}
     </p>
   </div>
   {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}
-  {#if !isAlone}<p
+  {#if !isAlone}
+    <p
       class={[
         'line h-stack text-soft text-strong text-xs',
         { online: connection.online && !connection.isSlow },
       ]}
     >
       <span class="dot" aria-hidden="true"></span>{word}
-    </p>{/if}
+    </p>
+  {/if}
   <button class="centered" type="button" aria-label={t('menu')} onclick={openMenu}>
     <Icon path={menu} size={24} />
   </button>

@@ -147,9 +147,15 @@
     {/await}
   {:else}
     <Button type="submit" tone="primary" size="l" wide disabled={joining}>
-      {#if waiting}<span>{t('asking')}</span>{:else if joining}<span>{t('joining')}</span>{:else}<span>
+      {#if waiting}
+        <span>{t('asking')}</span>
+      {:else if joining}
+        <span>{t('joining')}</span>
+      {:else}
+        <span>
           {t('join')}
-        </span>{/if}
+        </span>
+      {/if}
     </Button>
     <p class="text-s text-faint">
       {t('returning')}

@@ -21,10 +21,12 @@
 </script>
 
 <section class="break-anywhere" aria-label={t('yourTurn')}>
-  {#if showsPrompt}<p class="prompt">
+  {#if showsPrompt}
+    <p class="prompt">
       <b>{t('yourTurn')}.</b>
       <span><LessonText text={card.prompt ?? ''} inline /></span>
-    </p>{/if}
+    </p>
+  {/if}
   <p class="progress text-s text-strong" role="status">
     {#if lesson.progress !== null}{t(lesson.progress === 'retrying' ? 'tapRetrying' : 'tapSending')}{/if}
   </p>

@@ -87,15 +87,19 @@
 {/snippet}
 
 {#snippet given()}
-  {#if step?.given}<p class="given text-accent">
+  {#if step?.given}
+    <p class="given text-accent">
       <b>{t('given')}</b>
       <span><LessonText text={step.given} inline /></span>
-    </p>{/if}
+    </p>
+  {/if}
 {/snippet}
 
 {#snippet explain()}
   {#if explanation !== undefined}
-    {#key slide}<div class="explain"><ExplainButton {explanation} /></div>{/key}
+    {#key slide}
+      <div class="explain"><ExplainButton {explanation} /></div>
+    {/key}
   {/if}
 {/snippet}
 
@@ -127,11 +131,9 @@
         <loaded.default exercise={focus.exercise} {voting} premise={given} />
       {:catch}
         <!-- The choice alone is a valid answer. -->
-        {#if voting.openQuestion !== null}<QuestionCard
-            question={voting.openQuestion}
-            {voting}
-            premise={given}
-          />{/if}
+        {#if voting.openQuestion !== null}
+          <QuestionCard question={voting.openQuestion} {voting} premise={given} />
+        {/if}
       {/await}
     {:else if result !== null}
       <ResultCard {result} takesVotes={focus.kind !== 'result' || focus.takesVotes} {markNote} />
@@ -141,13 +143,17 @@
       {@render heading(voteText(focus.isReached ? 'goalVerdict.right' : 'goal'), focus.text)}
       {#if !focus.isReached}
         {@render given()}
-        {#if step?.goal}<p class="text-s text-soft"><LessonText text={partnersText(step.goal)} /></p>{/if}
+        {#if step?.goal}
+          <p class="text-s text-soft"><LessonText text={partnersText(step.goal)} /></p>
+        {/if}
       {/if}
     {:else if focus.kind === 'watch'}
       {const caption = $derived(captionHeadline(activity.caption ?? t('watch')))}
       <div class="v-stack contained gap-1">
         {@render heading(activity.lesson.title, caption.text)}
-        {#if caption.detail}<p class="text-s"><LessonText text={caption.detail} /></p>{/if}
+        {#if caption.detail}
+          <p class="text-s"><LessonText text={caption.detail} /></p>
+        {/if}
       </div>
     {:else if activity.section === 'lobby'}
       {@render heading(activity.lesson.title, t('joined'))}
@@ -163,8 +169,12 @@
       {const caption = $derived(captionHeadline(step?.heading ?? activity.caption ?? title))}
       <div class="slide-text v-stack contained gap-1">
         {@render heading(label, caption.text)}
-        {#if caption.detail}<p><LessonText text={caption.detail} /></p>{/if}
-        {#if step?.body !== undefined}<p><LessonText text={step.body} /></p>{/if}
+        {#if caption.detail}
+          <p><LessonText text={caption.detail} /></p>
+        {/if}
+        {#if step?.body !== undefined}
+          <p><LessonText text={step.body} /></p>
+        {/if}
         {@render given()}
         {#if step?.outcome}
           <!-- Its room is kept, so that the figure does not move when it appears. -->
@@ -191,11 +201,9 @@
       <!-- The wall shows it too, and above the choices it would push them off the screen. -->
       {#key slide}<StepFigure figure={step.figure} node={nodeView.id} isPremise />{/key}
     {:else if step?.figure && playsFigure}
-      {#key slide}<StepFigure
-          figure={step.figure}
-          node={nodeView.id}
-          onrest={() => (restedSlide = slide)}
-        />{/key}
+      {#key slide}
+        <StepFigure figure={step.figure} node={nodeView.id} onrest={() => (restedSlide = slide)} />
+      {/key}
     {/if}
     <!-- Among a goal's pinned buttons, it would cover the node's copy. -->
     {#if focus.kind === 'goal'}{@render explain()}{/if}

@@ -26,9 +26,9 @@
 <figure class={['v-stack contained gap-1', { premise: isPremise }]}>
   <figcaption class="text-xs text-soft text-strong">
     <LessonText
-      text={figure.kind === 'scene' && figure.run !== null
-        ? t('runOnWall', { run: figure.run })
-        : t('onWall')}
+      text={
+        figure.kind === 'scene' && figure.run !== null ? t('runOnWall', { run: figure.run }) : t('onWall')
+      }
     />
   </figcaption>
   {#await loading}

@@ -28,11 +28,15 @@
   {const scene = $derived(figure.hasOwnNode ? markNode(figure.scene, node) : figure.scene)}
   {const ring = $derived(spokenRing(scene))}
   <Picture {scene} />
-  {#if ring !== null}<p class="unseen"><LessonText text={ring} inline /></p>{/if}
+  {#if ring !== null}
+    <p class="unseen"><LessonText text={ring} inline /></p>
+  {/if}
 {:else if figure.kind === 'scene'}
   <div class="growing"><Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} /></div>
 {:else if figure.kind === 'reveal'}
-  <div class="reveal"><Canvas><ExerciseWall display={figure.display} /></Canvas></div>
+  <div class="reveal">
+    <Canvas><ExerciseWall display={figure.display} /></Canvas>
+  </div>
 {:else}
   <div class="table">
     <Fitted maxHeight="100rem"><CompareTable columns={columnsOf(figure.checks)} runs={figure.runs} /></Fitted>

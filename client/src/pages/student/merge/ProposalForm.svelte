@@ -88,10 +88,12 @@
       <Button onclick={read}>{t('readAgain')}</Button>
     {:else if isSet}
       <ol class="text-s text-soft">
-        {#each versions as version, i (i)}<li>
+        {#each versions as version, i (i)}
+          <li>
             <b>{t('version', { number: i + 1 })}</b>
             {valueText(version)}
-          </li>{/each}
+          </li>
+        {/each}
       </ol>
     {/if}
     <fieldset disabled={status === 'sending'}>
@@ -109,15 +111,19 @@
             onchange={() => toggle(item)}
           />
           <bdi>{valueText(item)}</bdi>
-          {#if isSet && versions.length > 1}<small class="text-s text-soft">
+          {#if isSet && versions.length > 1}
+            <small class="text-s text-soft">
               {whereText(numbers, versions.length)}
-            </small>{/if}
+            </small>
+          {/if}
           {#if stake !== undefined}
             <span class="stake">
               {t('stake', { request: requestLabel(stake) })}
-              {#if keep.includes(item) === (stake.kind === 'remove')}<b class="text-fail">
+              {#if keep.includes(item) === (stake.kind === 'remove')}
+                <b class="text-fail">
                   {t('undoesStake')}
-                </b>{/if}
+                </b>
+              {/if}
             </span>
           {/if}
         </label>

@@ -98,7 +98,9 @@
   onDestroy(() => wakeLock.stop());
 </script>
 
-<svelte:head><title>{nodeView?.id ?? ''} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head>
+  <title>{nodeView?.id ?? ''} · {PRODUCT_NAME}</title>
+</svelte:head>
 
 {#if glossary.Dialog !== null && nodeView !== null}
   <glossary.Dialog

@@ -44,9 +44,11 @@
       <b class="word text-s"><Term text={outcomeName(outcome.kind)} of={outcome.kind} /></b>
       {#if isEntry || isPending}<span class="time tabular text-s text-faint">{time}</span>{/if}
     </p>
-    {#if result !== '' && (isEntry || !returnsValue(record.kind))}<p class="result text-strong">
+    {#if result !== '' && (isEntry || !returnsValue(record.kind))}
+      <p class="result text-strong">
         {result}
-      </p>{/if}
+      </p>
+    {/if}
     {#if isEntry && (outcome.kind === 'failed' || outcome.kind === 'unknown')}<p>{sentence}</p>{/if}
     {#if reason !== ''}<p class="reason text-s">{reason}</p>{/if}
     {#if record.error !== null}

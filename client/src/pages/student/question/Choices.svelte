@@ -46,7 +46,9 @@
       >
         <b class={['centered', { blank: !isNumbered }]}>{isNumbered ? index + 1 : ''}</b>
         <span class="text"><LessonText {text} inline /></span>
-        {#if index === mine}<span class="tick centered"><Icon path={check} size={16} /></span>{/if}
+        {#if index === mine}
+          <span class="tick centered"><Icon path={check} size={16} /></span>
+        {/if}
       </button>
     </li>
   {/each}

@@ -26,8 +26,11 @@
     <details class="card">
       <summary class="truncate">
         {#if question.is !== 'graded'}
-          {#if mine === null}{t('didNotVote')}{:else}<b>{t('label.yourAnswer')}</b>
-            <span><LessonText text={mine} inline /></span>{/if}
+          {#if mine === null}
+            {t('didNotVote')}
+          {:else}
+            <b>{t('label.yourAnswer')}</b> <span><LessonText text={mine} inline /></span>
+          {/if}
         {:else if verdict === 'neutral'}
           <b>{t('label.result')}</b> <span><LessonText text={headline} inline /></span>
         {:else if question.kind === 'goal'}

@@ -27,7 +27,9 @@
       {takesVotes || verdict === 'neutral' ? t(`verdict.${verdict}`) : t(`goalVerdict.${verdict}`)}
     </h2>
     {#if result.mine !== null}
-      <p class="text-s">{t('label.yourAnswer')} <bdi><LessonText text={result.mine} inline /></bdi></p>
+      <p class="text-s">
+        {t('label.yourAnswer')} <bdi><LessonText text={result.mine} inline /></bdi>
+      </p>
     {:else if takesVotes}
       <p class="text-s">{t('didNotVote')}</p>
     {/if}

@@ -26,7 +26,9 @@
       {/snippet}
     </QuestionCard>
     <!-- The wall has it too, so it comes after the choices and cannot push them off the screen. -->
-    {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
+    {#if scene !== null}
+      <div class="picture"><Picture {scene} /></div>
+    {/if}
   </main>
 {/if}
 

@@ -44,7 +44,9 @@
     <p class="text-s">{voteText('earlierVote')}</p>
   {/if}
   {#if result.reads.length > 0}<OwnReads {result} summary={result.summary} />{/if}
-  {#if !hasNoneArrived}<div class="text-s"><Why reasons={result.reasons} /></div>{/if}
+  {#if !hasNoneArrived}
+    <div class="text-s"><Why reasons={result.reasons} /></div>
+  {/if}
   <p class="text-s"><b>{t('wholeClass')}</b><br />{resultHeadline(result.summary).text}</p>
   <p class="callout tint-accent text-s">{t('takeaway')}</p>
 </RoundFrame>

@@ -14,11 +14,11 @@
 
 <section class="card v-stack" id="history" aria-labelledby="history-title">
   <h2 class="eyebrow" id="history-title">{t('history')}</h2>
-  {#if nodeView.operations.length === 0 && seat.pendingRequests.list.length === 0}<p
-      class="text-s text-faint"
-    >
+  {#if nodeView.operations.length === 0 && seat.pendingRequests.list.length === 0}
+    <p class="text-s text-faint">
       {t('historyEmpty')}
-    </p>{/if}
+    </p>
+  {/if}
   <ol>
     {#each seat.pendingRequests.list.toReversed() as pending (pending.ref)}
       <li><Sending {pending} ondismiss={() => seat.pendingRequests.dismiss(pending.ref)} /></li>

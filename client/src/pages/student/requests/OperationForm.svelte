@@ -177,11 +177,11 @@
         disabled={!enabled}
         onclick={index === 0 ? undefined : () => perform(kind)}
       >
-        {requestVerb(kind)}{#if noteFor(kind) !== ''}<small
-            translate={isTakenByNodes(workload) ? 'no' : 'yes'}
-          >
+        {requestVerb(kind)}{#if noteFor(kind) !== ''}
+          <small translate={isTakenByNodes(workload) ? 'no' : 'yes'}>
             {noteFor(kind)}
-          </small>{/if}
+          </small>
+        {/if}
       </Button>
     {/each}
     {#if others.length > 0}

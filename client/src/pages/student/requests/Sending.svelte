@@ -21,9 +21,11 @@
       <span class="request text-strong break-anywhere">{operationText(pending.request)}</span>
       <b>{word}</b>
     </p>
-    {#if pending.refused !== null}<p class="why text-s text-soft" role="alert">
+    {#if pending.refused !== null}
+      <p class="why text-s text-soft" role="alert">
         {failureText({ code: pending.refused })}
-      </p>{/if}
+      </p>
+    {/if}
   </div>
   {#if pending.refused !== null}
     <button class="centered" type="button" aria-label={t('dismiss')} onclick={ondismiss}>

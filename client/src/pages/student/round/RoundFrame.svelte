@@ -65,9 +65,11 @@
   >
     {@render children?.()}
   </div>
-  {#if buttons !== undefined}<footer {@attach guardTapsOnChange(() => tapKey)}>
+  {#if buttons !== undefined}
+    <footer {@attach guardTapsOnChange(() => tapKey)}>
       {@render buttons()}
-    </footer>{/if}
+    </footer>
+  {/if}
 </div>
 
 <style>

@@ -55,11 +55,15 @@
   >
     <div class="comparison v-stack contained gap-1">
       <div {@attach narrate}>
-        {#if change === null}<p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>{:else}<p>
+        {#if change === null}
+          <p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>
+        {:else}
+          <p>
             <b class="text-accent">{change.detail}</b>
             {text}
             {detail}
-          </p>{/if}
+          </p>
+        {/if}
       </div>
       <ComparisonBoard
         comparison={harms}
@@ -82,7 +86,9 @@
     speaksStatus
   >
     <UndeliveredNotice requests={[...missedDesign, ...missedErrands]} />
-    {#if !hasNoneArrived}<div><Receipt {receipt} {trip} reasons={content.reasons} /></div>{/if}
+    {#if !hasNoneArrived}
+      <div><Receipt {receipt} {trip} reasons={content.reasons} /></div>
+    {/if}
   </RoundFrame>
 {/if}
 

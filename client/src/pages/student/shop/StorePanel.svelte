@@ -25,8 +25,9 @@
 </script>
 
 <NodePanel nodeView={store} {traffic} text={note || workText(store.work)}>
-  {#if feature === undefined}<b>{shopText(`choice.${choice}`)}</b>{:else}<FeatureTitle
-      {feature}
-      {choice}
-    />{/if}
+  {#if feature === undefined}
+    <b>{shopText(`choice.${choice}`)}</b>
+  {:else}
+    <FeatureTitle {feature} {choice} />
+  {/if}
 </NodePanel>

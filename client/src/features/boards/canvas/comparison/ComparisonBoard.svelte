@@ -47,9 +47,11 @@
           {const setup = $derived(roundOfRun(comparison.runs, place))}
           <li>
             <hgroup>
-              {#if setup}<p class="text-soft">
+              {#if setup}
+                <p class="text-soft">
                   {systemOrigin(setup, steps)}
-                </p>{/if}
+                </p>
+              {/if}
               <h2>{policyName(run.system) ?? run.system}</h2>
             </hgroup>
             <div class="room">

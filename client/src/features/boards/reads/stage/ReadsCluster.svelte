@@ -29,14 +29,17 @@
     feed={live.pastView === null ? live.feed : null}
     {names}
     statusText={(service, { obstacle }) =>
-      t(service === 'partly' && obstacle === 'no-majority' ? 'status.noMajority' : `status.${service}`)}
+      t(service === 'partly' && obstacle === 'no-majority' ? 'status.noMajority' : `status.${service}`)
+    }
     leastService="partly"
     copyShape="full"
     {children}
   >
     {#snippet copy(group, arrivals)}
       <AfterBacklog value={sides[group]} {arrivals}>
-        {#snippet children(side)}{#if side !== undefined}<SideReads {side} />{/if}{/snippet}
+        {#snippet children(side)}
+          {#if side !== undefined}<SideReads {side} />{/if}
+        {/snippet}
       </AfterBacklog>
     {/snippet}
   </ClusterView>

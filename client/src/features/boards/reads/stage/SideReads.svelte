@@ -32,9 +32,11 @@
       <div class="reads" data-choice={choice}>
         <p class="title">
           <b>{readsText(`choice.${choice}`)}</b>
-          {#if counts.medianMs !== null}<span class="text-soft">
+          {#if counts.medianMs !== null}
+            <span class="text-soft">
               {t('waits', { wait: waitText(counts.medianMs) })}
-            </span>{/if}
+            </span>
+          {/if}
         </p>
         <p class={['counts', { several: kinds.length > 1 }]}>
           {#each kinds.length === 0 ? (['answers'] as const) : kinds as kind (kind)}

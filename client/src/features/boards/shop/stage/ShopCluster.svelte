@@ -68,7 +68,8 @@
                 {/each}
               </div>
             </section>
-          {/if}{/snippet}
+          {/if}
+        {/snippet}
       </AfterBacklog>
     {/snippet}
   </ClusterView>

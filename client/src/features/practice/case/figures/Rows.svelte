@@ -50,12 +50,11 @@
       {#each cells as cell, index (index)}
         <span class="cell h-stack gap-1">{@render content(cell, figure.headings[index])}</span>
       {/each}
-      {#if cells.some((cell) => cell.kind === 'node' && cell.isDown)}<b
-          class="down text-fail"
-          aria-hidden="true"
-        >
+      {#if cells.some((cell) => cell.kind === 'node' && cell.isDown)}
+        <b class="down text-fail" aria-hidden="true">
           {t('down')}
-        </b>{/if}
+        </b>
+      {/if}
     </Choice>
   {/each}
 </div>

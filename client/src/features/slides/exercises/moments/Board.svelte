@@ -97,7 +97,11 @@
         {#snippet label()}
           <span>
             {#each t.parts('action', action) as { text, isBold }, j (j)}
-              {#if isBold}<b><LessonText {text} inline /></b>{:else}<LessonText {text} inline />{/if}
+              {#if isBold}
+                <b><LessonText {text} inline /></b>
+              {:else}
+                <LessonText {text} inline />
+              {/if}
             {/each}
           </span>
           {#if onmove === undefined && (held?.value ?? null) !== value}

@@ -44,9 +44,13 @@
       onmove={(index, slot) => (draft = moveMoment(requests, placement, index, slot))}
     />
     <p class="text-s text-soft" aria-live="polite">
-      {#if sent === null || isSent}{t('instruction')}{:else}<strong class="text-info">
+      {#if sent === null || isSent}
+        {t('instruction')}
+      {:else}
+        <strong class="text-info">
           {t('unsent')}
-        </strong>{/if}
+        </strong>
+      {/if}
     </p>
     <div class="buttons v-stack contained">
       <Button

@@ -15,9 +15,9 @@
       <VoteChart
         layout="strip"
         label={t('counts')}
-        choices={results.isPossible
-          ? [t('solved'), t('misplaced'), t('impossible')]
-          : [t('yes'), t('impossible')]}
+        choices={
+          results.isPossible ? [t('solved'), t('misplaced'), t('impossible')] : [t('yes'), t('impossible')]
+        }
         counts={[results.isPossible ? [solved, misplaced, impossible] : [misplaced, impossible]]}
         right={[results.isPossible ? 0 : 1]}
       />

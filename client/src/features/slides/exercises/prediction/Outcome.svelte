@@ -17,7 +17,9 @@
   <p><Sentence parts={t.parts('chose', { option: isolate(choices[chosen] ?? '') })} /></p>
 {/if}
 {#if chosen !== right}
-  <p>{voteText('rightAnswer')} <b><LessonText text={choices[right] ?? ''} inline /></b></p>
+  <p>
+    {voteText('rightAnswer')} <b><LessonText text={choices[right] ?? ''} inline /></b>
+  </p>
 {/if}
 <div><Picture {scene} /></div>
 

@@ -50,11 +50,13 @@
 {#if outcome !== null}
   {const { made, received } = $derived(outcome)}
   {#if made !== null}{@render result(t('made', { isStale: made.isStale }), made, made.isStale)}{/if}
-  {#if received !== null}{@render result(
+  {#if received !== null}
+    {@render result(
       t('received', { isBot: received.isBot, isStale: received.isStale }),
       received,
       !received.isStale,
-    )}{/if}
+    )}
+  {/if}
 {:else if task !== null}
   {const { isBot, written, reads } = $derived(task)}
   <Toggles

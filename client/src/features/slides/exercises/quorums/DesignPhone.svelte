@@ -53,6 +53,8 @@
   <QuorumCopies written={outcome.design.written} {values} />
   <p>{t('designed', { copies: formatList(outcome.design.written) })}</p>
 {/if}
-{#if answer !== null && !isDraft}<p>
+{#if answer !== null && !isDraft}
+  <p>
     <b>{t('cost', { w: written.length, r: reads, count: written.length + reads })}</b>
-  </p>{/if}
+  </p>
+{/if}

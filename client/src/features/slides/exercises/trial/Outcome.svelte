@@ -19,7 +19,9 @@
   <p><Sentence parts={t.parts(team === null ? 'chose' : 'teamChose', choice)} /></p>
 {/if}
 {#if rightAnswer !== undefined}
-  <p>{voteText('rightAnswer')} <b><LessonText text={rightAnswer} inline /></b></p>
+  <p>
+    {voteText('rightAnswer')} <b><LessonText text={rightAnswer} inline /></b>
+  </p>
 {/if}
 {#if option !== null}
   <dl class="card">
@@ -28,9 +30,11 @@
       <dd><Mark isGood={passes} {text} /></dd>
     {/each}
   </dl>
-  {#if option.cases.length > 1}<p>
+  {#if option.cases.length > 1}
+    <p>
       <LessonText text={t('pictured', { label: option.cases[option.pictured]?.label ?? '' })} inline />
-    </p>{/if}
+    </p>
+  {/if}
   <div><Picture scene={option.scene} /></div>
 {:else if team !== null}
   <p>{t('noTeamChoice')}</p>

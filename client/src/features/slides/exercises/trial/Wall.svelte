@@ -27,12 +27,16 @@
     <thead>
       <tr>
         <th class="text-soft text-strong" scope="col" aria-label={t('option')}></th>
-        {#if hasVotes}<th scope="col" class="who text-soft text-strong">
+        {#if hasVotes}
+          <th scope="col" class="who text-soft text-strong">
             {results.options[0]?.teams === null ? t('votes') : t('teams')}
-          </th>{/if}
-        {#each results.cases as label, i (i)}<th class="text-soft text-strong" scope="col">
+          </th>
+        {/if}
+        {#each results.cases as label, i (i)}
+          <th class="text-soft text-strong" scope="col">
             <LessonText text={label} />
-          </th>{/each}
+          </th>
+        {/each}
       </tr>
     </thead>
     <tbody>

@@ -46,9 +46,11 @@
               {#if vote?.answered}<Turnout {...vote.answered} />{/if}
               <p class="text-soft">{mergeText('tieBreak')}</p>
             {:else}
-              {#if ruling.basis !== 'most-votes'}<p class="text-soft">
+              {#if ruling.basis !== 'most-votes'}
+                <p class="text-soft">
                   {mergeText(`basis.${ruling.basis}`)}
-                </p>{/if}
+                </p>
+              {/if}
               <RuleCosts costs={board.costs} pairs={board.pairs} />
             {/if}
           {/if}

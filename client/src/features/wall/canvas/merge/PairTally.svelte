@@ -46,7 +46,9 @@
       {const kind = $derived(
         pair.stage === 'conflict' || pair.stage === 'settled' ? MARKS[pair.stage] : 'waiting',
       )}
-      <li class={kind}><MarkIcon {kind} /><span><Sentence parts={exampleText(pair)} /></span></li>
+      <li class={kind}>
+        <MarkIcon {kind} /><span><Sentence parts={exampleText(pair)} /></span>
+      </li>
     {/each}
   </ul>
 {/if}

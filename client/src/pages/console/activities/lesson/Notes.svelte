@@ -76,9 +76,11 @@
 {#if waiting.length > 0}
   <section class="waiting callout">
     <h2>{t('waitingFor')}</h2>
-    {#each waiting as { card, names } (card)}<p>
+    {#each waiting as { card, names } (card)}
+      <p>
         <b><LessonText text={card} inline />:</b> <bdi translate="no">{names}</bdi>
-      </p>{/each}
+      </p>
+    {/each}
   </section>
 {/if}
 <!-- The projector may still mirror this screen in the lobby, and the answers would give the lesson away. -->

@@ -31,7 +31,9 @@
   {#if question.expected === null}
     <p>{t('noExpected')}</p>
   {:else}
-    <p><strong>{t('expected')}:</strong> <span><LessonText text={question.expected} inline /></span></p>
+    <p>
+      <strong>{t('expected')}:</strong> <span><LessonText text={question.expected} inline /></span>
+    </p>
   {/if}
 {/if}
 

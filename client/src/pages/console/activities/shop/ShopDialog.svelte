@@ -53,9 +53,11 @@
               onchange={({ currentTarget }) => overrule(feature, currentTarget)}
             >
               <option value="">{t('asVoted')}</option>
-              {#each CHOICES as one (one)}<option value={one} translate="no">
+              {#each CHOICES as one (one)}
+                <option value={one} translate="no">
                   {one.toUpperCase()}
-                </option>{/each}
+                </option>
+              {/each}
             </select>
           </label>
         {:else}

@@ -44,12 +44,19 @@
     <p class="break-anywhere">{status.message}</p>
   {:else}
     <p role="status" class={['break-anywhere', { failure: status.state === 'failed' }]}>
-      {#if status.state === 'on'}{t('on')} <b translate="no">{status.url}</b>
-      {:else if status.state === 'starting'}{t('starting')}
-      {:else if status.state === 'failed' && status.isBusy === true}{t('busy')}
-      {:else if sharedUrlOf(status) !== null}{t('interrupted')}
-      {:else if status.state === 'failed'}{status.message}
-      {:else}{t('offer')}{/if}
+      {#if status.state === 'on'}
+        {t('on')} <b translate="no">{status.url}</b>
+      {:else if status.state === 'starting'}
+        {t('starting')}
+      {:else if status.state === 'failed' && status.isBusy === true}
+        {t('busy')}
+      {:else if sharedUrlOf(status) !== null}
+        {t('interrupted')}
+      {:else if status.state === 'failed'}
+        {status.message}
+      {:else}
+        {t('offer')}
+      {/if}
     </p>
     <p class="break-anywhere text-s text-soft">
       <b>{t('carrier')}</b>

@@ -50,9 +50,11 @@
             <Button
               size="s"
               disabled={clusterConsole.commands.isPending(control)}
-              aria-label={isOver
-                ? momentText('showWallNamed', { time: clockTime(at), text: moment.text })
-                : momentText('showNamed', { time: clockTime(at), text: moment.text })}
+              aria-label={
+                isOver
+                  ? momentText('showWallNamed', { time: clockTime(at), text: moment.text })
+                  : momentText('showNamed', { time: clockTime(at), text: moment.text })
+              }
               onclick={() => void show(at)}
             >
               {isOver ? momentText('showWall') : momentText('show')}

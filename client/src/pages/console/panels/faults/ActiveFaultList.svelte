@@ -42,9 +42,11 @@
         <li>
           <div class="what">
             <strong class="text-s break-anywhere">{text}</strong>
-            {#if fault.made !== null}<span class="since tabular text-xs text-faint">
+            {#if fault.made !== null}
+              <span class="since tabular text-xs text-faint">
                 {t('since', { time: seconds(fault.made.at) })}
-              </span>{/if}
+              </span>
+            {/if}
           </div>
           <Button size="s" aria-label={t('undoNamed', { fault: text })} onclick={() => undo(fault)}>
             {#snippet icon()}<Undo2 size={16} />{/snippet}

@@ -37,7 +37,8 @@
             clusterConsole.commands.send(
               'arrange',
               ...arrange(arrangement, clusterConsole.nodes, clusterConsole.groups),
-            )}
+            )
+          }
         >
           {t(`arrangements.${arrangement}`)}
         </Button>
@@ -61,7 +62,8 @@
               value={null}
               empty={t('empty')}
               onchange={(node: string) =>
-                clusterConsole.commands.send('group', { kind: 'move', node, group: group.name })}
+                clusterConsole.commands.send('group', { kind: 'move', node, group: group.name })
+              }
             />
             <Button
               size="s"

@@ -24,9 +24,11 @@
   <p>{t('kill.ask')}</p>
   <p>{t('kill.sees')}</p>
   <ul>
-    {#each ['lease', 'token', 'log'] as const as part (part)}<li>
+    {#each ['lease', 'token', 'log'] as const as part (part)}
+      <li>
         <Sentence parts={t.parts(`kill.part.${part}`)} />
-      </li>{/each}
+      </li>
+    {/each}
   </ul>
   <p>{t('kill.others')}</p>
   <Refused commands={clusterConsole.commands} control="kill" />

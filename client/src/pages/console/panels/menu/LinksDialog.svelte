@@ -64,12 +64,14 @@
     {/if}
     <Refused commands={clusterConsole.commands} control="rotate" />
   </section>
-  {#if !isSolo}<KeyOnDevice code={clusterConsole.classroom.code} {secret} />
+  {#if !isSolo}
+    <KeyOnDevice code={clusterConsole.classroom.code} {secret} />
     <section>
       <Button href={classPath(classroomOf(clusterConsole.recording))} target="_blank">
         {t('links.manage')}
       </Button>
-    </section>{/if}
+    </section>
+  {/if}
   <section><ThemeSwitch /></section>
 </Dialog>
 

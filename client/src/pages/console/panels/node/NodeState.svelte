@@ -52,9 +52,11 @@
           <tr class={{ siblings: values.length > 1 }}>
             <th scope="row">{displayName(key)}</th>
             <td>
-              {#if values.length > 1}<span class="count text-info text-strong">
+              {#if values.length > 1}
+                <span class="count text-info text-strong">
                   {t('siblings', { count: values.length })}
-                </span>{/if}
+                </span>
+              {/if}
               {#each values as value, index (index)}<span class="value">{valueText(value)}</span>{/each}
             </td>
             <td class="mono text-xs text-soft" lang="en">{version}</td>

@@ -40,7 +40,9 @@
           <td class="at tabular text-xs text-faint">{seconds(operation.invoked)}</td>
           {#if !hideNode}
             <td class="node text-strong">
-              {#if onselect === undefined}{operation.node}{:else}
+              {#if onselect === undefined}
+                {operation.node}
+              {:else}
                 <button type="button" onclick={() => onselect(operation.node)}>{operation.node}</button>
               {/if}
             </td>

@@ -47,9 +47,9 @@
       {:else}
         <p>{t('decisions.nobody')}</p>
       {/if}
-      {#if deciding.sittingOut.length > 0}<p>
-          <b>{t('decisions.sittingOut')}</b> <bdi translate="no">{namesOf(deciding.sittingOut)}</bdi>
-        </p>{/if}
+      {#if deciding.sittingOut.length > 0}
+        <p><b>{t('decisions.sittingOut')}</b> <bdi translate="no">{namesOf(deciding.sittingOut)}</bdi></p>
+      {/if}
       {#if refusal !== null}<p role="alert">{refusal}</p>{/if}
     </div>
     {#if canSkip}

@@ -44,7 +44,9 @@
 
 <div class="v-stack">
   <Readiness {clusterConsole} />
-  {#if mayBeOffline}<div class="h-wrap"><RemoveOffline {clusterConsole} control="remove offline" /></div>{/if}
+  {#if mayBeOffline}
+    <div class="h-wrap"><RemoveOffline {clusterConsole} control="remove offline" /></div>
+  {/if}
   {#if clusterConsole.nodes.length > MANY}
     <input type="search" aria-label={t('filter')} placeholder={t('filter')} bind:value={sought} />
   {/if}
@@ -61,13 +63,17 @@
       <li class="none text-s text-faint">{t('noMatch')}</li>
     {/each}
   </ul>
-  {#if rows.length > ROWS_MAX}<p class="none text-s text-faint">
+  {#if rows.length > ROWS_MAX}
+    <p class="none text-s text-faint">
       {t('more', { count: rows.length - ROWS_MAX })}
-    </p>{/if}
-  {#if clusterConsole.class?.locked}<p class="text-s text-faint">
+    </p>
+  {/if}
+  {#if clusterConsole.class?.locked}
+    <p class="text-s text-faint">
       {t('lock.locked')}
       {t('lock.text')}
-    </p>{/if}
+    </p>
+  {/if}
   {#if clusterConsole.live.readiness.blocked > 0}
     <p class="blocked">
       {t('blockedCount', { count: clusterConsole.live.readiness.blocked })}

@@ -101,9 +101,11 @@
       <label class="who">
         {t('who')}
         <select bind:value={() => sharer.person, (person: string) => (chosen = person)}>
-          {#each sharers as { person, name: each } (person)}<option value={person} translate="no">
+          {#each sharers as { person, name: each } (person)}
+            <option value={person} translate="no">
               {each}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       </label>
     {/if}
@@ -121,10 +123,7 @@
       {/if}
     </div>
     {#if isPerson}
-      <p class="text-xs text-soft">
-        {t('remove')}: {removeText}
-        {t('block')}: {t('blockText')}
-      </p>
+      <p class="text-xs text-soft">{t('remove')}: {removeText} {t('block')}: {t('blockText')}</p>
     {/if}
     <MoveTo {clusterConsole} node={row.node} />
   {/if}

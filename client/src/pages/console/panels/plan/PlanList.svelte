@@ -63,10 +63,11 @@
     {const action = $derived(isDone ? t('again') : t(isAsked(item) ? 'ask' : 'start'))}
     <li class={['h-stack gap-3', { done: isDone }]} aria-current={isCurrent ? 'step' : undefined}>
       <span class="icon">
-        {#if isDone}<Check size={20} role="img" aria-label={t('started')} />{:else}<Icon
-            size={20}
-            aria-hidden="true"
-          />{/if}
+        {#if isDone}
+          <Check size={20} role="img" aria-label={t('started')} />
+        {:else}
+          <Icon size={20} aria-hidden="true" />
+        {/if}
       </span>
       <div class="break-anywhere">
         <p class={isDone ? 'text-soft' : 'text-strong'}><LessonText text={title} inline /></p>

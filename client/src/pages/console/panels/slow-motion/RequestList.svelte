@@ -54,9 +54,11 @@
   {t('node')}
   <select bind:value={node}>
     <option value="">{t('node.all')}</option>
-    {#each live.simulation?.world.nodes.filter((one) => senders.has(one)) ?? [] as one (one)}<option>
+    {#each live.simulation?.world.nodes.filter((one) => senders.has(one)) ?? [] as one (one)}
+      <option>
         {one}
-      </option>{/each}
+      </option>
+    {/each}
   </select>
 </label>
 <div class="v-stack gap-1 contained">
@@ -69,6 +71,8 @@
     </Button>
   {/each}
 </div>
-{#if matching.length > listed.length}<p class="text-s text-soft">
+{#if matching.length > listed.length}
+  <p class="text-s text-soft">
     {t('more', { count: matching.length - listed.length })}
-  </p>{/if}
+  </p>
+{/if}

@@ -62,7 +62,9 @@
   });
 </script>
 
-<svelte:head><title>{homeworkText('pageTitle', { title })} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head>
+  <title>{homeworkText('pageTitle', { title })} · {PRODUCT_NAME}</title>
+</svelte:head>
 <svelte:window {onstorage} />
 
 <!-- A new editor, because Undo would bring a deleted program back. -->

@@ -21,9 +21,11 @@
 <div class={['strip', mark]} data-mark={mark}>
   {#if mark !== 'none'}<p class="unseen">{t(`mark.${mark}`)}</p>{/if}
   <p class="own">
-    {#if isRight !== null}<span class={{ pending: isPending }}>
+    {#if isRight !== null}
+      <span class={{ pending: isPending }}>
         <Icon path={isRight ? check : x} size={18} />
-      </span>{/if}
+      </span>
+    {/if}
     <bdi><LessonText {text} inline /></bdi>
   </p>
   {#if isRight === false && rightAnswer !== null}

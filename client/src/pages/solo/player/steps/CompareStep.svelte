@@ -27,7 +27,9 @@
 </script>
 
 {#snippet outcome()}<Outcome text={content.outcome ?? ''} />{/snippet}
-{#snippet closing()}{#if content.term !== null}<Term term={content.term} />{/if}{/snippet}
+{#snippet closing()}
+  {#if content.term !== null}<Term term={content.term} />{/if}
+{/snippet}
 
 <Step
   outcome={content.outcome === null ? undefined : outcome}
@@ -40,10 +42,12 @@
         <section class="card">
           <h3><LessonText text={labels.join(' · ')} /></h3>
           {#if scene !== null}<ScenePicture {scene} />{/if}
-          {#each cells as cell, j (j)}<p class="check">
+          {#each cells as cell, j (j)}
+            <p class="check">
               <bdi class="text-soft"><LessonText text={columns[j] ?? ''} inline /></bdi>
               <Verdict {cell} />
-            </p>{/each}
+            </p>
+          {/each}
         </section>
       {/each}
     </div>

@@ -60,11 +60,15 @@
         <p class="builds h-wrap">
           {t('buildsOn')}
           {#each place.buildsOn as { title, href, open }, i (i)}
-            {#if open !== undefined}<button type="button" onclick={open}>
+            {#if open !== undefined}
+              <button type="button" onclick={open}>
                 <LessonText text={title} inline />
               </button>
-            {:else if href !== undefined}<a {href}><LessonText text={title} inline /></a>
-            {:else}<b><LessonText text={title} inline /></b>{/if}
+            {:else if href !== undefined}
+              <a {href}><LessonText text={title} inline /></a>
+            {:else}
+              <b><LessonText text={title} inline /></b>
+            {/if}
           {/each}
         </p>
       {/if}

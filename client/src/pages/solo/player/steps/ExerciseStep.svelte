@@ -33,9 +33,11 @@
 </script>
 
 {#snippet picture()}
-  {#if scene === null}<PictureBox><ExerciseWall display={exercise.display} /></PictureBox>{:else}<ScenePicture
-      {scene}
-    />{/if}
+  {#if scene === null}
+    <PictureBox><ExerciseWall display={exercise.display} /></PictureBox>
+  {:else}
+    <ScenePicture {scene} />
+  {/if}
 {/snippet}
 {#snippet form()}
   {#if own !== undefined}<ExerciseForm exercise={withoutTeam(own)} voting={play.voter.voting} />{/if}

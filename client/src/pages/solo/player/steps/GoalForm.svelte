@@ -29,9 +29,7 @@
       </Button>
     {/each}
   </div>
-  {#if seat.nodeView !== null}{#key seat}<Dock
-        {seat}
-        nodeView={seat.nodeView}
-        enabled={canOperate}
-      />{/key}{/if}
+  {#if seat.nodeView !== null}
+    {#key seat}<Dock {seat} nodeView={seat.nodeView} enabled={canOperate} />{/key}
+  {/if}
 </div>

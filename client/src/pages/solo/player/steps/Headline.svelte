@@ -21,9 +21,11 @@
 </script>
 
 <LessonText {text} heading={{ level: 2, class: 'step-headline' }}>
-  {#each parts as { text, isStressed }, i (i)}<span class={{ stressed: isStressed }}>
+  {#each parts as { text, isStressed }, i (i)}
+    <span class={{ stressed: isStressed }}>
       <LessonText {text} inline />
-    </span>{/each}
+    </span>
+  {/each}
 </LessonText>
 
 <style>

@@ -15,7 +15,9 @@
 
 <div class="v-stack gap-1" data-prediction>
   <p class="text-soft">
-    {#if !isMarked}<b><LessonText text={t('yourPrediction', { answer })} /></b>{/if}
+    {#if !isMarked}
+      <b><LessonText text={t('yourPrediction', { answer })} /></b>
+    {/if}
     <LessonText text={question} />
   </p>
   {#if isMarked}

@@ -76,7 +76,9 @@
     />
   {/if}
 {/snippet}
-{#snippet closing()}{#if term !== null}<Term {term} />{/if}{/snippet}
+{#snippet closing()}
+  {#if term !== null}<Term {term} />{/if}
+{/snippet}
 
 <Step
   picture={scene === null ? undefined : picture}
@@ -93,10 +95,8 @@
     {:else if beat !== 'term' && mine !== null}
       <AnswerStrip text={t('yourAnswer', { answer: mine })} {isRight} {rightAnswer} {isPending} />
     {/if}
-    {#if headline !== ''}<Headline
-        text={headline}
-        isQuestion={headline === question.text}
-        isGoal={question.kind === 'goal'}
-      />{/if}
+    {#if headline !== ''}
+      <Headline text={headline} isQuestion={headline === question.text} isGoal={question.kind === 'goal'} />
+    {/if}
   {/snippet}
 </Step>

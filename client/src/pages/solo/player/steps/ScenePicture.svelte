@@ -24,7 +24,9 @@
   });
 </script>
 
-{#if run !== null}<b class="text-soft"><LessonText text={run} inline /></b>{/if}
+{#if run !== null}
+  <b class="text-soft"><LessonText text={run} inline /></b>
+{/if}
 <PictureBox>
   <Picture {scene} prefersCompact={place.prefersCompact} onmotion={(isMoving) => onmotion?.(isMoving)} />
 </PictureBox>

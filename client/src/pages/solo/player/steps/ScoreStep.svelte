@@ -41,14 +41,18 @@
         <thead>
           <tr>
             <td></td>
-            {#each COUNTS as count (count)}<th scope="col">
+            {#each COUNTS as count (count)}
+              <th scope="col">
                 <LessonText text={content.labels[count]} />
-              </th>{/each}
+              </th>
+            {/each}
           </tr>
         </thead>
         {#each rounds as { label, rows }, i (i)}
           <tbody>
-            <tr><th scope="rowgroup" colspan="3"><LessonText text={label} /></th></tr>
+            <tr>
+              <th scope="rowgroup" colspan="3"><LessonText text={label} /></th>
+            </tr>
             {#each rows as row, j (j)}
               <tr class={{ own: row.isOwn }}>
                 <th scope="row"><LessonText text={row.label} /></th>
@@ -59,7 +63,8 @@
             {/each}
           </tbody>
         {/each}
-      </table>{/if}
+      </table>
+    {/if}
     {#if content.isLoading}<p role="status">{t('replaying')}</p>{/if}
   {/snippet}
 </Step>

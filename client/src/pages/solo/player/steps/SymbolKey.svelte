@@ -13,7 +13,9 @@
 <details class="symbols">
   <summary>{t('symbols')}</summary>
   <ul class="v-stack gap-1">
-    {#each symbols as symbol (symbol)}<li><Sentence parts={t.parts(`symbol.${symbol}`)} /></li>{/each}
+    {#each symbols as symbol (symbol)}
+      <li><Sentence parts={t.parts(`symbol.${symbol}`)} /></li>
+    {/each}
   </ul>
 </details>
 

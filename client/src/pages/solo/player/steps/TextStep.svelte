@@ -7,7 +7,9 @@
   const { caption, body }: { readonly caption: string; readonly body: string | null } = $props();
 </script>
 
-{#snippet text()}<p><LessonText text={body ?? ''} /></p>{/snippet}
+{#snippet text()}
+  <p><LessonText text={body ?? ''} /></p>
+{/snippet}
 
 <Step outcome={body === null ? undefined : text}>
   {#snippet lead()}<Headline text={caption} />{/snippet}

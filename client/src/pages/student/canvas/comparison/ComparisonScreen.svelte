@@ -62,9 +62,11 @@
           {#if vote === null}
             <div class="system">
               <SystemCard {run} {size} {group} />
-              {#if choices.length > 0}<div class="votes">
+              {#if choices.length > 0}
+                <div class="votes">
                   <VoteChart {...votesForSystem(choices, place)} />
-                </div>{/if}
+                </div>
+              {/if}
             </div>
           {:else}
             <button

@@ -50,7 +50,9 @@
             <Sentence parts={t.parts(`hub.${hub.kind}`, { count: nodeView.peers.length, node: hub.id })} />
           </p>
         {/if}
-        {#if quorum !== null}<p><Sentence parts={t.parts('quorum', quorum)} /></p>{/if}
+        {#if quorum !== null}
+          <p><Sentence parts={t.parts('quorum', quorum)} /></p>
+        {/if}
       </section>
       <section class="card v-stack">
         <h2 class="eyebrow">{t('strokes')}</h2>
@@ -58,12 +60,16 @@
           <p>
             <b>{placeText(stroke.cell, size)}</b>
             {t(`stroke.${stroke.answer}`)}
-            {#if stroke.waitedMs >= 1000}{t('stroke.waited', {
+            {#if stroke.waitedMs >= 1000}
+              {t('stroke.waited', {
                 seconds: longestWaitInSeconds([stroke]),
-              })}{/if}
-            {#if stroke.error !== null && stroke.answer !== 'taken'}<code class="text-fail" lang="en">
+              })}
+            {/if}
+            {#if stroke.error !== null && stroke.answer !== 'taken'}
+              <code class="text-fail" lang="en">
                 {stroke.error}
-              </code>{/if}
+              </code>
+            {/if}
           </p>
         {:else}
           <p>{t('strokes.none')}</p>

@@ -43,7 +43,9 @@
 <RoundFrame {heading}>
   {#snippet picture()}<MergePicture {student} {view} {cells} {cell} />{/snippet}
   <Card>
-    {#each others as rival (rival.value)}<p><Sentence parts={timingText(own, rival)} /></p>{/each}
+    {#each others as rival (rival.value)}
+      <p><Sentence parts={timingText(own, rival)} /></p>
+    {/each}
     {#if onlyRival !== undefined}<p class="aside text-soft">{t('unheard')}</p>{/if}
   </Card>
   <ChoiceButtons
@@ -56,10 +58,15 @@
     onchoose={choose}
   />
   <p class="status text-soft" role="status">
-    {#if unsent !== null}{t('status.sending')}
-    {:else if failure !== null}{failureText(failure)}
-    {:else if merge.isCut}{t('status.cut')}
-    {:else}<Sentence parts={waitingText(pair)} />{/if}
+    {#if unsent !== null}
+      {t('status.sending')}
+    {:else if failure !== null}
+      {failureText(failure)}
+    {:else if merge.isCut}
+      {t('status.cut')}
+    {:else}
+      <Sentence parts={waitingText(pair)} />
+    {/if}
   </p>
 </RoundFrame>
 

@@ -17,7 +17,9 @@
 </script>
 
 {#if agreed === null}
-  <Card><p>{t('unpaired.what')} <b>{t('guess', { count })}</b></p></Card>
+  <Card>
+    <p>{t('unpaired.what')} <b>{t('guess', { count })}</b></p>
+  </Card>
   <ChoiceButtons
     options={guesses.map((range, value) => ({
       value,

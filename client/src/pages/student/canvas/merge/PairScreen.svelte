@@ -26,7 +26,9 @@
   {#if guess !== undefined}
     {@render guess()}
   {:else if pair !== null}
-    <Card><p><Sentence parts={joinSentences(sentences)} /></p></Card>
+    <Card>
+      <p><Sentence parts={joinSentences(sentences)} /></p>
+    </Card>
   {/if}
   <p class="next text-soft">{merge.isCut ? t('status.cut') : t('next', { count: merge.cost.open })}</p>
 </RoundFrame>

@@ -41,9 +41,11 @@
     <p role="status"><b>{status}</b></p>
     <p>{mergeText('tieBreak')}</p>
   </div>
-  {#if pair !== null}<OutcomeCard
-      {pair}
-    />{:else if merge.otherPairs?.agreed !== null}{@render guess?.()}{/if}
+  {#if pair !== null}
+    <OutcomeCard {pair} />
+  {:else if merge.otherPairs?.agreed !== null}
+    {@render guess?.()}
+  {/if}
 </RoundFrame>
 
 <style>

@@ -6,7 +6,9 @@
   const props: ComponentProps<typeof SmallMap> = $props();
 </script>
 
-<div class="room"><div class="map"><SmallMap {...props} /></div></div>
+<div class="room">
+  <div class="map"><SmallMap {...props} /></div>
+</div>
 
 <style>
   .room {

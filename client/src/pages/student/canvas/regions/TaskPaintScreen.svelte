@@ -13,7 +13,9 @@
   const idleHeading = $derived(hasCrown ? t('crown') : task?.isSettling === true ? t('settling') : undefined);
 </script>
 
-{#snippet cover()}<div class="centered" data-crown><Icon path={crown} size={40} /></div>{/snippet}
+{#snippet cover()}
+  <div class="centered" data-crown><Icon path={crown} size={40} /></div>
+{/snippet}
 
 <PaintScreen {...props} {idleHeading} cover={hasCrown ? cover : undefined} />
 

@@ -94,7 +94,9 @@
       </div>
     </div>
     <ul class="unseen">
-      {#each describeKnowledge(knowledge) as fact, i (i)}<li><LessonText text={fact} inline /></li>{/each}
+      {#each describeKnowledge(knowledge) as fact, i (i)}
+        <li><LessonText text={fact} inline /></li>
+      {/each}
     </ul>
   </div>
   <p><LessonText text={line.text} /></p>

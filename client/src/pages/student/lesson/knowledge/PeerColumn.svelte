@@ -32,7 +32,9 @@
       <div class={['told', { earlier: told.isEarlier }]}>
         {#if told.isEarlier}<span>{t('peer.earlier')}</span>{/if}
         {#if told.word !== null}<b class={{ 'text-accent': !told.isEarlier }}>{told.word}</b>{/if}
-        {#if told.key !== null}<bdi><LessonText text={told.key} inline /></bdi>{/if}
+        {#if told.key !== null}
+          <bdi><LessonText text={told.key} inline /></bdi>
+        {/if}
         {#each told.values as value, i (i)}<ValueChip {value} />{/each}
       </div>
     {:else if !isSilent && peer.placeholder !== null}

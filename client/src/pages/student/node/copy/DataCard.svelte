@@ -70,13 +70,16 @@
   >
     {#snippet details({ key, values, version })}
       <div class="v-stack contained gap-1 text-s text-soft">
-        {#if version !== ''}<p class="mono"><Term text={version} kind="version" of={key} /></p>{/if}
+        {#if version !== ''}
+          <p class="mono"><Term text={version} kind="version" of={key} /></p>
+        {/if}
         {#if values.length > 1}
           <p><b class="text-info">{t('siblings', { count: values.length })}</b></p>
           <p>{t('siblingsText')}</p>
           {#if !isReadOnly && systemFor(nodeView.system, key).canMerge}
             <Button tone="primary" onclick={() => merge(key)} disabled={!canMerge}>
-              {#snippet icon()}<Icon path={gitMerge} size={20} />{/snippet}{t('merge')}
+              {#snippet icon()}<Icon path={gitMerge} size={20} />{/snippet}
+              {t('merge')}
             </Button>
           {/if}
           {#if hasFailed}<p role="alert">{common('loadFailed')}</p>{/if}

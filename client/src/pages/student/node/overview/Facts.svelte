@@ -16,9 +16,13 @@
 {#if nodeView.up}
   <section class="card v-stack text-s" aria-label={t('peers')}>
     <h2 class="eyebrow">{t('peers')}</h2>
-    {#if work.heard.size + work.silent.size > 0}<Peers {nodeView} isLarge />{:else}<p>
+    {#if work.heard.size + work.silent.size > 0}
+      <Peers {nodeView} isLarge />
+    {:else}
+      <p>
         {t('peersNone')}
-      </p>{/if}
+      </p>
+    {/if}
   </section>
   {#if view.facts.length > 0 || view.term !== null}
     {#await internalState then { default: InternalState }}

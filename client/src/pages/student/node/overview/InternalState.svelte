@@ -11,9 +11,9 @@
 <section class="card v-stack text-s" aria-label={t('facts')}>
   <h2 class="eyebrow">{t('facts')}</h2>
   <ul class="h-wrap break-anywhere text-soft" style:column-gap="var(--space-4)">
-    {#if view.term !== null}<li>
-        <Term text={t('term')} of="term" /> <b class="tabular">{view.term}</b>
-      </li>{/if}
+    {#if view.term !== null}
+      <li><Term text={t('term')} of="term" /> <b class="tabular">{view.term}</b></li>
+    {/if}
     {#each view.facts as note (note[0])}
       {const translated = $derived(translateNote(note))}
       {const [label, text] = $derived(translated ?? note)}

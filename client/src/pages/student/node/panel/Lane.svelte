@@ -16,11 +16,11 @@
     {#if transfer !== null}
       {#key transfer.id}
         <span class="carrier">
-          {#if transfer.group === undefined}<i></i>{:else}<GroupShape
-              group={transfer.group}
-              size={20}
-              letter={false}
-            />{/if}
+          {#if transfer.group === undefined}
+            <i></i>
+          {:else}
+            <GroupShape group={transfer.group} size={20} letter={false} />
+          {/if}
         </span>
       {/key}
     {/if}

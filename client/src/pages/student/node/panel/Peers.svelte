@@ -43,9 +43,11 @@
         <span translate="no">{names[i]}</span>{#if isLarge && silent.has(id)}: {t('noAnswer')}{/if}
       </li>
     {/each}
-    {#if ids.length > namesMax}<li class="text-soft text-strong">
+    {#if ids.length > namesMax}
+      <li class="text-soft text-strong">
         {t('peersMore', { count: ids.length - namesMax })}
-      </li>{/if}
+      </li>
+    {/if}
   </ul>
 {:else}
   <svg viewBox="-0.5 -0.5 {Math.ceil(ids.length / rows)} {rows}">

@@ -71,16 +71,22 @@
   </RoundFrame>
 {:else}
   <RoundFrame
-    heading={hasNoneArrived
-      ? roundText('undelivered.heading')
-      : t(isNodeOnly ? 'atNode' : worst === 'fine' ? fineHeading : `heading.${worst}`)}
+    heading={
+      hasNoneArrived
+        ? roundText('undelivered.heading')
+        : t(isNodeOnly ? 'atNode' : worst === 'fine' ? fineHeading : `heading.${worst}`)
+    }
     tone={worst === 'idle' ? 'plain' : worst === 'fine' ? 'ok' : 'fail'}
     {buttons}
   >
     <UndeliveredNotice requests={undelivered.map(({ request }) => operationText(request))} />
-    {#if runs.length > 0}<p {@attach speak(conclusion)}><b>{headline.text}</b> {headline.detail}</p>{/if}
+    {#if runs.length > 0}
+      <p {@attach speak(conclusion)}><b>{headline.text}</b> {headline.detail}</p>
+    {/if}
     {#if !hasNoneArrived}<Why {reasons} />{/if}
-    {#each lines.toSorted((a, b) => Number(harmOf(b) !== null) - Number(harmOf(a) !== null)) as line (line.id)}
+    {#each
+      lines.toSorted((a, b) => Number(harmOf(b) !== null) - Number(harmOf(a) !== null)) as line (line.id)
+    }
       {const { operation } = $derived(line)}
       <section class="card">
         <h3>{operationText(operation)}</h3>
@@ -90,12 +96,15 @@
           <dt class="text-soft">{t('true')}</dt>
           <dd class={['text-strong', { 'text-fail': harmOf(line) !== null }]}>
             {truthText(operation, line)}
-            {#if (line.isUnserved ?? line.isUnservedByCrash ?? line.isUnservedBySlowLink) && operation.class === 'ok'}{t(
-                'waited',
-              )}{/if}
-            {#if line.isContradicted && line.truth !== 'overcounted' && line.truth !== 'dirty'}{t(
-                'contradicted',
-              )}{/if}
+            {#if
+              (line.isUnserved ?? line.isUnservedByCrash ?? line.isUnservedBySlowLink) &&
+              operation.class === 'ok'
+            }
+              {t('waited')}
+            {/if}
+            {#if line.isContradicted && line.truth !== 'overcounted' && line.truth !== 'dirty'}
+              {t('contradicted')}
+            {/if}
           </dd>
         </dl>
       </section>

@@ -77,9 +77,11 @@
       </li>
     {/each}
   </ul>
-  {#if isPlanning && canvas.regions !== undefined}<p class="rule">
+  {#if isPlanning && canvas.regions !== undefined}
+    <p class="rule">
       {regionsText(`rule.${canvas.regions.setup}`)}
-    </p>{/if}
+    </p>
+  {/if}
 </div>
 
 <style>

@@ -22,9 +22,11 @@
   <thead>
     <tr>
       <td></td>
-      {#each results.cases as label, i (i)}<th scope="col" class="text-soft">
+      {#each results.cases as label, i (i)}
+        <th scope="col" class="text-soft">
           <LessonText text={label} />
-        </th>{/each}
+        </th>
+      {/each}
     </tr>
   </thead>
   <tbody>

@@ -1,9 +1,17 @@
+import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
+import { builtInPlan } from '#shared/plans/built-in-plans.ts';
+import { readFixture } from '../support/fixture-files.ts';
+import { EXAMPLE } from '../teaching/example.ts';
 import { Medium, openMemoryStore } from '../teaching/memory-store.ts';
 
 const ID = 'a-class';
 const QUESTION = { text: 'Which?', choices: [{ text: 'This' }, { text: 'That' }] };
+const QUESTION_PLAN = {
+  ...builtInPlan('class-1'),
+  items: [{ id: 'q', kind: 'question', question: QUESTION }],
+};
 
 async function openClass(students: number) {
   const medium = new Medium();
@@ -182,4 +190,81 @@ test('a student is found after many others have joined and left', async () => {
     roster.remove((await roster.sit({ cluster: ID, node: 'n1' }, { name: 'Visitor' }, `visit-${i}`)).person);
   for (let i = 0; i < 1100; i++) await visit(i);
   expect([roster.find(seated[0].token), roster.lookalikesOf({ name: 'Visitor' })]).toEqual(['p1', []]);
+});
+
+test('a change that could not be read back is refused, and the class goes on', async () => {
+  const { store, stored, ask, vote } = await openClass(2);
+  await ask();
+  const unreadable = [
+    () => stored.history.changeCurrent(() => ({ sittings: [{ at: -1, people: [] }] })),
+    () => stored.history.conclude(1, [{ cluster: ID }]),
+    () => stored.roster.markSeen(['p2'], Infinity),
+    () => stored.details.set({ keepDays: 0.5 }),
+  ];
+  for (const change of unreadable) await expect(change()).rejects.toThrow('could not be read back');
+  await vote('p1');
+  expect(await votesIn(store)).toEqual([{ p1: 1 }]);
+});
+
+test('a plan that starts a question’s item asks nothing, and is read back', async () => {
+  const { store, stored, ask } = await openClass(1);
+  const reread = async () => (await StoredClassroom.load(store, ID)).plan.current;
+  await stored.plan.set(QUESTION_PLAN, null, 'q');
+  expect(await reread()).toEqual({ teachingPlan: QUESTION_PLAN, started: ['q'] });
+  await ask();
+  await stored.plan.set(QUESTION_PLAN, null, 'q');
+  expect(await reread()).toEqual({ teachingPlan: QUESTION_PLAN, started: ['q'] });
+});
+
+test('a class that release 2.0.0 stored with the question index -1 opens with its marks', async () => {
+  const text = String(
+    readFixture(
+      path.join(
+        import.meta.dirname,
+        '../fixtures/releases/2.0.0/backup/data/2027-01-08-gbkndxfk.people.json',
+      ),
+    ),
+  );
+  const plan = { teachingPlan: QUESTION_PLAN, started: ['q'] };
+  const damage = { is: 'members', set: { plan: { ...plan, asked: { item: 'q', index: -1 } } } };
+  const load = (file: string) => {
+    const medium = new Medium();
+    medium.sides.set(ID, file);
+    return StoredClassroom.load(openMemoryStore(medium), ID);
+  };
+  const [sound, damaged] = [await load(text), await load(`${text}${JSON.stringify(damage)}\n`)];
+  expect(sound.questions.current.asked.length * sound.headcount).toBeGreaterThan(0);
+  expect(damaged.questions.current).toEqual(sound.questions.current);
+  expect(damaged.roster.withFormer).toEqual(sound.roster.withFormer);
+  expect(damaged.plan.current).toEqual(plan);
+  await damaged.save();
+});
+
+test('the number of an erased student is not issued again after a restart', async () => {
+  const { store, stored } = await openClass(3);
+  await stored.roster.remove('p3', { keepsMarks: false });
+  const { roster } = await StoredClassroom.load(store, ID);
+  const { person } = await roster.sit({ cluster: ID, node: 'n9' }, { name: 'Newcomer' }, 'newcomer');
+  expect(await roster.remove('p3', { keepsMarks: false })).toBe(false);
+  expect(roster.all).toEqual(['p1', 'p2', person]);
+});
+
+test('a lesson that is given again is stored and loaded once, and an edited one is kept beside it', async () => {
+  const { medium, store, stored } = await openClass(0);
+  const edited = { ...EXAMPLE, words: { ...EXAMPLE.words, hint: 'An edited hint.' } };
+  const given = [EXAMPLE, EXAMPLE, edited, EXAMPLE, EXAMPLE];
+  for (const [i, lesson] of given.entries()) {
+    const act = { clusters: [`${ID}-${i + 2}-1`], overflow: 'refuse', ref: null };
+    await stored.history.start(act, new Map(), structuredClone(lesson));
+    await stored.lesson.change(i + 2, ({ position, questions }) => ({
+      position: { ...position, reached: 1 },
+      questions,
+    }));
+  }
+  expect(medium.sides.get(ID).split(JSON.stringify(EXAMPLE.words.interview)).length - 1).toBe(2);
+  for (const { history } of [stored, await StoredClassroom.load(store, ID)]) {
+    const lessons = given.map((_, i) => history.positionOf(i + 2).lesson);
+    expect(lessons).toMatchObject(given);
+    expect(new Set(lessons).size).toBe(2);
+  }
 });

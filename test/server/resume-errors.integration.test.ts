@@ -123,7 +123,7 @@ test('a recording that cannot be read is named once, and hides no other', async 
 });
 
 test('a people file of a newer version is named, and left as it is', async () => {
-  await edit(people(one()), (text) => text.replace('"version":3', '"version":4'));
+  await edit(people(one()), (text) => text.replace(/"version":\d+/, '"version":99'));
   const before = await readFile(people(one()), 'utf8');
   const app = await startApp({ folder });
   expect(await ask(app, one())).toMatchObject({ obstacle: { kind: 'people' } });

@@ -30,7 +30,8 @@ test.each([true, false])(
     await room.cue({ kind: 'ready-setup', setup: 'split-brain' });
     const { id } = room.classroom;
     const { sides } = room.medium;
-    const file = JSON.parse(serializeClassroomFile(parseClassroomFile(sides.get(id), id)));
+    const current = JSON.parse(serializeClassroomFile(parseClassroomFile(sides.get(id), id)));
+    const file = { ...current, version: 3, lessons: undefined, highestPerson: undefined };
     file.acts[1].canvas.skipsMotion = skipsMotion;
     sides.set(id, JSON.stringify(file));
     await room.restart('kill');

@@ -14,6 +14,7 @@ import type { PersonId } from '#server/clusters/seats/connection.ts';
 import { withItemStarted, withPlanOnAct } from './class-plan.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { Act, ActLesson, ClassroomState, NodeAddress, Student } from './classroom-state.ts';
+import { sharedLesson } from './lesson-table.ts';
 import { talliedIn } from './presence.ts';
 import type { RoundOrigin } from './round-history.ts';
 import type { StoredResult } from './stored-result.ts';
@@ -93,7 +94,7 @@ export class ActHistory {
     unchecked?: readonly string[],
     item?: string,
   ): Promise<void> {
-    const { label, position } = lessonState(lesson, unchecked);
+    const { label, position } = lessonState(lesson && sharedLesson(this.#file.state, lesson), unchecked);
     return this.#file.change((state) => {
       const students = [...state.students].flatMap(([person, student]): [PersonId, Student][] => {
         const place = places.get(person);

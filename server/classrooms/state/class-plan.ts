@@ -1,4 +1,4 @@
-import { beginsAct } from '#shared/plans/next-item.ts';
+import { beginsAct, isAsked } from '#shared/plans/next-item.ts';
 import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
@@ -41,7 +41,7 @@ export class ClassPlan {
   }
 }
 
-/** Call it once the item's act or question is in the state. An item that the plan no longer has marks nothing. */
+/** Call it once the item's act is in the state. An item that the plan no longer has marks nothing. */
 export function withItemStarted(state: ClassroomState, id: string | undefined): ClassroomState {
   const item = state.plan?.teachingPlan.items.find((one) => one.id === id);
   if (state.plan === undefined || item === undefined) return state;
@@ -49,7 +49,16 @@ export function withItemStarted(state: ClassroomState, id: string | undefined): 
   if (beginsAct(item)) return withPlanOnAct({ ...state, plan });
   return item.kind === 'pause'
     ? { ...state, plan: { ...plan, pause: { item: item.id, act: state.acts.length } } }
-    : { ...state, plan: { ...plan, asked: { item: item.id, index: state.questions.asked.length - 1 } } };
+    : { ...state, plan };
+}
+
+/** Call it once the item's question is in the state. */
+export function withItemAsked(state: ClassroomState, id: string | undefined): ClassroomState {
+  const started = withItemStarted(state, id);
+  const item = started.plan?.teachingPlan.items.find((one) => one.id === id);
+  const index = state.questions.shown;
+  if (started.plan === undefined || item === undefined || !isAsked(item) || index === null) return started;
+  return { ...started, plan: { ...started.plan, asked: { item: item.id, index } } };
 }
 
 /** Notes the plan on the current act, so that the class's page can name its meeting after the plan has been replaced. */

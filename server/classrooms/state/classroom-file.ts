@@ -1,6 +1,7 @@
 import { mayBeWritten, StoreError, type Store } from '#server/stores/store.ts';
 import type { ClassroomState } from './classroom-state.ts';
 import {
+  checkState,
   codeIn,
   faultIn,
   parseClassroomFile,
@@ -154,10 +155,12 @@ export class ClassroomFile {
   }
 
   async #save(next: ClassroomState, mayAppend: boolean): Promise<void> {
-    const size = mayAppend ? this.#size : null;
+    const size = this.#size;
+    // Both calls throw for a state that could not be read back.
+    if (size === null) checkState(next);
+    const line = size && serializeChange(this.#state, next);
     this.#size = null;
-    if (size !== null) {
-      const line = serializeChange(this.#state, next);
+    if (mayAppend && size !== null && line !== null) {
       const bytes = size.bytes + bytesOf(line);
       if (bytes <= size.limit && (await this.#store.appendSide(this.id, line, size.bytes))) {
         this.#size = { bytes, limit: size.limit };

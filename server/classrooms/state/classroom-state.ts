@@ -169,6 +169,8 @@ export type ClassroomState = {
   /** For the goals that release 1.1.0 or an earlier one has set, which stored no meetings. */
   readonly earlierGoals: GoalSeats;
   readonly lesson: LessonPosition | null;
+  /** The highest person number that was ever issued. None is reused, so a repeated request cannot reach somebody else. */
+  readonly highestPerson: number;
   readonly students: ReadonlyMap<PersonId, Student>;
   readonly former: ReadonlyMap<PersonId, FormerStudent>;
   readonly blocked: ReadonlySet<string>;

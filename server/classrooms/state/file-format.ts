@@ -1,11 +1,15 @@
 import * as v from 'valibot';
+import { failInvariant } from '#shared/base/assert.ts';
 import { difference, patch, type Delta } from '#shared/base/delta.ts';
 import { skeletonOf } from '#shared/classroom/lookalikes.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
-import type { Act, ClassroomState, Student } from './classroom-state.ts';
-import { AnyVersion, Code, VERSION, type Version3 } from './file-versions.ts';
+import type { Act, ActLesson, ClassroomState, Student } from './classroom-state.ts';
+import { AnyVersion, Code, VERSION, type Version4 } from './file-versions.ts';
 import { earlierGoalsOf } from './meetings/earlier-goals.ts';
-import { migrate } from './migrations.ts';
+import { LessonTable } from './lesson-table.ts';
+import { highestPersonIn, migrate } from './migrations.ts';
+import { assertReadable, changedPartsOf } from './read-back.ts';
 import { readRound, roundFields } from './round-fields.ts';
 
 const WithCode = v.object({ code: Code });
@@ -16,11 +20,20 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
   const parsed = v.safeParse(AnyVersion, withChanges(splitFile(text)));
   if (!parsed.success) return null;
   const file = migrate(parsed.output, id);
-  const { code, secret, offered = [], namesShown, joinUrl = null, asked, shown, lesson } = file;
+  const { code, secret, offered = [], namesShown, joinUrl = null, asked, shown } = file;
+  const positions = [file.lesson, ...file.acts.map((act) => act.lesson?.position)];
+  if (positions.some((position) => position && position.lesson >= file.lessons.length)) return null;
+  const withLesson = <T extends { lesson: number }>(position: T): Omit<T, 'lesson'> & { lesson: Lesson } => ({
+    ...position,
+    lesson: file.lessons[position.lesson] ?? failInvariant('a position names a stored lesson'),
+  });
   const acts = file.acts.map((stored): Act => {
-    const { ref = null, results = null, lesson: label = null, canvas: _, ...act } = stored;
+    const { ref = null, results = null, lesson: storedLabel, canvas: _, ...act } = stored;
     const round = readRound(stored);
-    return { ...act, ref, results, lesson: label, ...(round && { round }) };
+    const common = { ...act, ref, results, ...(round && { round }) };
+    if (storedLabel === undefined) return { ...common, lesson: null };
+    const { position, ...label } = storedLabel;
+    return { ...common, lesson: { ...label, ...(position && { position: withLesson(position) }) } };
   });
   const students = file.people.map((stored): [PersonId, Student] => {
     const { id: person, name, ref = null, missedGoals: _missed, awaySince: _away, ...rest } = stored;
@@ -33,7 +46,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     namesShown,
     joinUrl,
     acts,
-    lesson,
+    lesson: file.lesson && withLesson(file.lesson),
     ...(file.usedOrigin === undefined ? {} : { usedOrigin: file.usedOrigin }),
     ...(file.language === undefined ? {} : { language: file.language }),
     ...(file.lessonLanguage === undefined ? {} : { lessonLanguage: file.lessonLanguage }),
@@ -46,6 +59,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     marking: file.marking ?? null,
     meetings: file.meetings ?? [],
     earlierGoals: file.meetings === undefined ? earlierGoalsOf(file) : (file.earlierGoals ?? {}),
+    highestPerson: file.highestPerson ?? highestPersonIn(file, acts),
     students: new Map(students),
     former: new Map(file.former?.map(({ id: person, missedGoals: _, ...student }) => [person, student])),
     blocked: new Set(file.blocked),
@@ -56,20 +70,32 @@ export function serializeClassroomFile(state: ClassroomState): string {
   return JSON.stringify(contentOf(state));
 }
 
-/** The line that turns a file with the state `before` into one with the state `after`. */
-export function serializeChange(before: ClassroomState, after: ClassroomState): string {
+/** Throws if a file with this state could not be read. */
+export function checkState(state: ClassroomState): void {
+  assertReadable(contentOf(state));
+}
+
+/**
+ * The line that turns a file with the state `before` into one with the state `after`. Null if no line can express the
+ * change. Throws if what has changed could not be read.
+ */
+export function serializeChange(before: ClassroomState, after: ClassroomState): string | null {
   // A vote should not cost a comparison of every student.
   const skipped = {
     ...(before.students === after.students ? { students: new Map() } : {}),
     ...(before.former === after.former ? { former: new Map() } : {}),
   };
-  return JSON.stringify(
-    difference(contentOf({ ...before, ...skipped }), contentOf({ ...after, ...skipped })),
-  );
+  const [older, newer] = [contentOf({ ...before, ...skipped }), contentOf({ ...after, ...skipped })];
+  const delta = difference(older, newer);
+  assertReadable(changedPartsOf(newer, delta));
+  const line = JSON.stringify(delta);
+  // The reader refuses a change to a key such as `toString`, which a whole state may have.
+  return withChanges({ base: older, changes: [line] }) === null ? null : line;
 }
 
-function contentOf(state: ClassroomState): Version3 {
+function contentOf(state: ClassroomState): Version4 {
   const { code, secret, offered, namesShown, joinUrl, acts, questions, lesson, students, blocked } = state;
+  const table = new LessonTable();
   return {
     version: VERSION,
     code,
@@ -132,7 +158,7 @@ function contentOf(state: ClassroomState): Version3 {
         ...(tasks === undefined ? {} : { tasks: [...tasks] }),
         ...(dropOuts === undefined ? {} : { dropOuts: [...dropOuts] }),
         ...(cellMerge === undefined ? {} : { cellMerge }),
-        ...(label === null ? {} : { lesson: { ...label, roles: [...label.roles] } }),
+        ...(label === null ? {} : { lesson: storedLabelOf(label, table) }),
         ...(challenge === undefined ? {} : { challenge }),
       }),
     ),
@@ -141,7 +167,9 @@ function contentOf(state: ClassroomState): Version3 {
     ...(state.marking !== null && { marking: state.marking }),
     meetings: [...state.meetings],
     ...(Object.keys(state.earlierGoals).length > 0 && { earlierGoals: state.earlierGoals }),
-    lesson,
+    lesson: lesson && table.indexed(lesson),
+    lessons: table.lessons,
+    highestPerson: state.highestPerson,
     people: [...students].map(
       ([
         id,
@@ -188,10 +216,17 @@ function contentOf(state: ClassroomState): Version3 {
   };
 }
 
+function storedLabelOf(
+  { position, ...label }: ActLesson,
+  table: LessonTable,
+): Version4['acts'][number]['lesson'] {
+  return { ...label, roles: [...label.roles], ...(position && { position: table.indexed(position) }) };
+}
+
 function detailsOf({
   name,
   keepDays,
-}: Pick<ClassroomState, 'name' | 'keepDays'>): Pick<Version3, 'name' | 'keepDays'> {
+}: Pick<ClassroomState, 'name' | 'keepDays'>): Pick<Version4, 'name' | 'keepDays'> {
   return {
     ...(typeof name === 'string' ? { name } : {}),
     ...(typeof keepDays === 'number' ? { keepDays } : {}),

@@ -109,38 +109,41 @@ const STUDENT_DETAILS = {
   isReturning: v.optional(v.boolean()),
 };
 
-/** The version that is written: a lesson by its slides, with questions of its own. */
+/** Release 2.0.0 stored the index -1 if a question's item was started before the class had a question. */
+const Version3Plan = v.strictObject({
+  ...StoredPlan.entries,
+  asked: v.optional(v.strictObject({ item: v.string(), index: v.union([Count, v.literal(-1)]) })),
+});
+
+const Version3Act = v.strictObject({
+  ...ACT,
+  lesson: v.optional(ActLesson),
+  plan: v.optional(ActPlan),
+  setup: v.optional(SetupIdSchema),
+  paintingSteps: v.optional(PaintingSteps),
+  opensIn: v.optional(v.picklist(['lobby', 'warm-up'])),
+  played: v.optional(v.strictObject({ system: v.string(), workload: v.string() })),
+  sittings: v.optional(v.array(v.strictObject({ at: Count, people: v.array(PersonId) }))),
+  round: v.optional(StoredRound),
+  stepEnds: v.optional(v.array(StepEnd)),
+  whatIf: v.optional(ActWhatIf),
+  returnsTo: v.optional(RoundOrigin),
+  merge: v.optional(MergeRound),
+  canvas: v.optional(StoredCanvasRound),
+  comparison: v.optional(Comparison),
+  strokeOutcomes: v.optional(StrokeOutcomes),
+  rounds: v.optional(v.array(RoundRecord)),
+  tasks: v.optional(v.array(TaskRecord)),
+  dropOuts: v.optional(v.array(DropOutRecord)),
+  cellMerge: v.optional(CellMerge),
+  challenge: v.nullish(ChallengeRound),
+});
+
+/** Releases 0.3 to 2.0: a lesson by its slides, with questions of its own. */
 const Version3 = v.strictObject({
   version: v.literal(3),
   ...COMMON,
-  acts: v.pipe(
-    v.array(
-      v.strictObject({
-        ...ACT,
-        lesson: v.optional(ActLesson),
-        plan: v.optional(ActPlan),
-        setup: v.optional(SetupIdSchema),
-        paintingSteps: v.optional(PaintingSteps),
-        opensIn: v.optional(v.picklist(['lobby', 'warm-up'])),
-        played: v.optional(v.strictObject({ system: v.string(), workload: v.string() })),
-        sittings: v.optional(v.array(v.strictObject({ at: Count, people: v.array(PersonId) }))),
-        round: v.optional(StoredRound),
-        stepEnds: v.optional(v.array(StepEnd)),
-        whatIf: v.optional(ActWhatIf),
-        returnsTo: v.optional(RoundOrigin),
-        merge: v.optional(MergeRound),
-        canvas: v.optional(StoredCanvasRound),
-        comparison: v.optional(Comparison),
-        strokeOutcomes: v.optional(StrokeOutcomes),
-        rounds: v.optional(v.array(RoundRecord)),
-        tasks: v.optional(v.array(TaskRecord)),
-        dropOuts: v.optional(v.array(DropOutRecord)),
-        cellMerge: v.optional(CellMerge),
-        challenge: v.nullish(ChallengeRound),
-      }),
-    ),
-    v.minLength(1),
-  ),
+  acts: v.pipe(v.array(Version3Act), v.minLength(1)),
   asked: v.array(AskedQuestion),
   shown: v.nullable(Count),
   /** Missing up to release 1.2.0. */
@@ -156,7 +159,7 @@ const Version3 = v.strictObject({
   lessonLanguage: v.optional(LanguageTag),
   skipsMotion: v.optional(v.literal(true)),
   decisionSeconds: v.optional(DecisionSeconds),
-  plan: v.optional(StoredPlan),
+  plan: v.optional(Version3Plan),
   lesson: v.nullable(LessonPosition),
   people: v.array(
     v.strictObject({
@@ -182,5 +185,32 @@ const Version3 = v.strictObject({
 });
 export type Version3 = v.InferOutput<typeof Version3>;
 
-export const VERSION = 3;
-export const AnyVersion = v.variant('version', [Version1, Version2, Version3]);
+/** An index into the file's `lessons`. */
+const LessonIndex = Count;
+
+const Version4Act = v.strictObject({
+  ...Version3Act.entries,
+  canvas: v.optional(CanvasRound),
+  lesson: v.optional(
+    v.strictObject({
+      ...ActLesson.entries,
+      position: v.optional(v.strictObject({ lesson: LessonIndex, reached: Count })),
+    }),
+  ),
+});
+
+/** The version that is written: a lesson is stored once, however many acts have given it. */
+export const Version4 = v.strictObject({
+  ...Version3.entries,
+  version: v.literal(4),
+  lessons: v.array(Lesson),
+  acts: v.pipe(v.array(Version4Act), v.minLength(1)),
+  lesson: v.nullable(v.strictObject({ ...LessonPosition.entries, lesson: LessonIndex })),
+  plan: v.optional(StoredPlan),
+  /** If it is missing, it is the highest number that the file mentions. */
+  highestPerson: v.optional(Count),
+});
+export type Version4 = v.InferOutput<typeof Version4>;
+
+export const VERSION = 4;
+export const AnyVersion = v.variant('version', [Version1, Version2, Version3, Version4]);

@@ -2,12 +2,51 @@ import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts
 import type { LessonPosition } from '#shared/teaching/progress/lesson-progress.ts';
 import { planOf, rolesOf } from '#shared/teaching/planning/plan.ts';
 import { pointsOf } from '#shared/teaching/planning/points.ts';
-import type { Version1, Version2, Version3 } from './file-versions.ts';
+import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
+import type { Act } from './classroom-state.ts';
+import type { Version1, Version2, Version3, Version4 } from './file-versions.ts';
+import { LessonTable } from './lesson-table.ts';
+import { participantsOf } from './participants.ts';
+import { numberOf } from './records.ts';
+import type { StoredPlan } from './stored-plan.ts';
 
 /** `id`: the classroom's, which is that of its first recording. */
-export function migrate(file: Version1 | Version2 | Version3, id: string): Version3 {
-  if (file.version === 1) return fromVersion2(fromVersion1(file, id));
-  return file.version === 2 ? fromVersion2(file) : withMotionInClass(file);
+export function migrate(file: Version1 | Version2 | Version3 | Version4, id: string): Version4 {
+  if (file.version === 1) return migrate(fromVersion1(file, id), id);
+  if (file.version === 2) return migrate(fromVersion2(file), id);
+  return file.version === 3 ? fromVersion3(withMotionInClass(file)) : file;
+}
+
+/** The highest person number in a file that did not store it. */
+export function highestPersonIn({ people, former = [], asked }: Version4, acts: readonly Act[]): number {
+  const voters = asked
+    .map(votedQuestion)
+    .flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
+  const participants = acts.flatMap(participantsOf).flatMap((sitting) => sitting.people);
+  const records = [...people, ...former].map(({ id }) => id);
+  return [...records, ...voters, ...participants].reduce((max, id) => Math.max(max, numberOf(id)), 0);
+}
+
+function fromVersion3({ plan, ...file }: Version3): Version4 {
+  const table = new LessonTable();
+  const acts = file.acts.map(({ lesson: label, ...act }) => {
+    if (label === undefined) return act;
+    const { position, ...rest } = label;
+    return { ...act, lesson: { ...rest, ...(position && { position: table.indexed(position) }) } };
+  });
+  const lesson = file.lesson && table.indexed(file.lesson);
+  return {
+    ...file,
+    version: 4,
+    lessons: table.lessons,
+    acts,
+    lesson,
+    ...(plan && { plan: repairedPlan(plan) }),
+  };
+}
+
+function repairedPlan({ asked, ...plan }: NonNullable<Version3['plan']>): StoredPlan {
+  return asked === undefined || asked.index === -1 ? plan : { ...plan, asked };
 }
 
 /** The canvas had a switch of its own for the wall's animations, which each round passed on to the next. */

@@ -7,7 +7,7 @@ import {
   type Vote,
 } from '#shared/teaching/questions/question-events.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
-import { withItemStarted } from './class-plan.ts';
+import { withItemAsked } from './class-plan.ts';
 import type { Change, ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
 import { withFirstAttempts } from './marks/repeated-questions.ts';
@@ -50,7 +50,7 @@ export class QuestionLog {
     let refused: Refused | null = null;
     await this.#file.append((state) => {
       const next = reduce(state, event);
-      if (!('refusal' in next)) return next === state ? state : withItemStarted(next, item);
+      if (!('refusal' in next)) return next === state ? state : withItemAsked(next, item);
       refused = next;
       return state;
     });

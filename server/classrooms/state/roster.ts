@@ -2,7 +2,6 @@ import type { Table } from '#shared/base/table.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { countedVotes, votesOfPresent } from '#shared/teaching/questions/question-events.ts';
-import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import { hashSecret, newSecret } from '#server/base/secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
@@ -10,7 +9,6 @@ import type { ClassroomState, FormerStudent, NodeAddress, Student } from './clas
 import { eraseStudent, withdrawStudent } from './departures.ts';
 import type { Identity } from './likeness.ts';
 import { freeName, isUnrelated, lookalikesOf, type Lookalike } from './namesakes.ts';
-import { participantsOf } from './participants.ts';
 import { indexPlaces, type PlaceIndex } from './place-index.ts';
 import { hasSeat, presenceIn, talliedIn, votersOf, withOneIdPerStudent } from './presence.ts';
 import { numberOf, recordIn, studentOf, withLineage, type Lineage, type People } from './records.ts';
@@ -39,7 +37,7 @@ export class Roster {
   readonly storyKeys: StoryKeys;
   readonly #file: ClassroomFile;
   readonly #table: StudentTable;
-  /** The highest person number so far. The number of someone who has left is never reused. */
+  /** The highest person number so far, including joins that are still being written. */
   #count: number;
   #people: (People & { readonly groups: readonly (readonly PersonId[])[] }) | null = null;
   #index: { readonly of: Students; readonly byPlace: PlaceIndex } | null = null;
@@ -48,15 +46,7 @@ export class Roster {
     this.#file = file;
     this.#table = new StudentTable(file);
     this.storyKeys = new StoryKeys(file, this.#table);
-    const { students, former, questions, acts } = file.state;
-    const voters = questions.asked
-      .map(votedQuestion)
-      .flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
-    const participants = acts.flatMap(participantsOf).flatMap(({ people }) => people);
-    this.#count = [...students.keys(), ...former.keys(), ...voters, ...participants].reduce(
-      (max, id) => Math.max(max, numberOf(id)),
-      0,
-    );
+    this.#count = file.state.highestPerson;
   }
 
   get all(): PersonId[] {
@@ -232,7 +222,7 @@ export class Roster {
           isUnconfirmedAt(before.students.get(other), place),
         ),
       ];
-      const state = leftBehind.reduce(withdrawStudent, before);
+      const state = { ...leftBehind.reduce(withdrawStudent, before), highestPerson: numberOf(person) };
       return this.#table.put(state, person, {
         ...arrival,
         ...freeName(state, person, arrival, this.#table.index),

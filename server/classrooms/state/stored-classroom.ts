@@ -11,6 +11,7 @@ import type { Act, ClassroomState } from './classroom-state.ts';
 import { DecisionLimit } from './decision-limit.ts';
 import { InstructorKeys } from './instructor-keys.ts';
 import { LessonProgress } from './lesson-progress.ts';
+import { lessonsOf } from './lesson-table.ts';
 import { ClassMarking } from './marks/class-marking.ts';
 import { earlierMarkingOf } from './marks/earlier-marking.ts';
 import { DEFAULT_MARKING } from './marks/marking.ts';
@@ -77,6 +78,7 @@ export class StoredClassroom {
       meetings: [],
       earlierGoals: {},
       lesson: position,
+      highestPerson: 0,
       students: new Map(),
       former: new Map(),
       blocked: new Set(),
@@ -127,7 +129,6 @@ export class StoredClassroom {
   }
 }
 
-function lessonLanguagesOf({ acts, lesson }: ClassroomState): Set<string> {
-  const positions = [lesson, ...acts.map((act) => act.lesson?.position)];
-  return new Set(positions.flatMap((position) => position?.lesson.language ?? []));
+function lessonLanguagesOf(state: ClassroomState): Set<string> {
+  return new Set(lessonsOf(state).flatMap(({ language }) => language ?? []));
 }

@@ -18,6 +18,7 @@ import {
   healNetwork,
   notesOf,
   showAllControls,
+  showControlGroup,
   tryWhatIf,
 } from '../support/dashboard.ts';
 import { sweepCases, sweepRow } from '../support/sweep.ts';
@@ -41,7 +42,7 @@ const says = (page: Page, text: string): Promise<void> =>
   page.getByRole('region', { name: 'Cluster status' }).getByText(text).first().waitFor();
 
 async function changeSystem(page: Page, title: string, workload?: string): Promise<void> {
-  await showAllControls(page);
+  await showControlGroup(page, 'Analysis');
   await button(page, 'Change system').click();
   const dialog = page.getByRole('dialog', { name: 'Change system' });
   const system = dialog.getByRole('radio', { name: title });
@@ -221,7 +222,7 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await guideSays(/“Write green” from B replaced “Write red” from A/);
 
   await expectFewControls(page);
-  await showAllControls(page);
+  await showControlGroup(page, 'Time');
   const slider = page.getByRole('slider', { name: 'Look back' });
   const diverged = await page.getByTitle('Diverged').boundingBox();
   await slider.hover();
@@ -333,7 +334,7 @@ test.each(sweepRow(['one screen', 'the presenter view'], 0))(
     await check('lesson’s question', '1 of 1 answered');
 
     if (view === 'one screen') {
-      await showAllControls(page);
+      await showControlGroup(page, 'Analysis');
       await button(page, 'What if we cut here?').click();
       await button(page, 'All controls').click();
     } else await tryWhatIf(page, 'What if we cut here?');
@@ -398,7 +399,7 @@ test('one screen has the wall’s text in free play, a challenge and a lesson’
   await teacher.press(button(page, 'Crash, keep disk'));
   await button(page, /^n1, .*crashed/).waitFor();
   await page.keyboard.press('Escape');
-  await showAllControls(page);
+  await showControlGroup(page, 'Faults');
   await button(page, /^Undo: /).click();
   await button(page, /^n1, .*crashed/).waitFor({ state: 'detached' });
   await button(page, 'All controls').click();

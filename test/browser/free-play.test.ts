@@ -12,7 +12,7 @@ import {
   fromMenu,
   healNetwork,
   openTab,
-  showAllControls,
+  showControlGroup,
 } from '../support/dashboard.ts';
 import { CUT, HEAL, request } from '../support/guided-run.ts';
 import { IS_FULL_SWEEP, sweepRow } from '../support/sweep.ts';
@@ -142,7 +142,7 @@ test('on plain http the private link is copied, and Cut, Heal and Undo do what t
   await expect.poll(() => page.locator('#pasted').inputValue()).toContain(opened.room.secret);
   await page.locator('#pasted').evaluate((field) => field.remove());
 
-  await showAllControls(page);
+  await showControlGroup(page, 'Time');
   // The cut, the heal and the second cut then share one instant, which the replay must be able to draw.
   await page.getByRole('button', { name: /^Pause/ }).click();
   await page.getByRole('button', { name: /^Resume/ }).waitFor();

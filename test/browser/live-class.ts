@@ -5,6 +5,7 @@ import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
 import { join, type Seated } from '../support/browser-line.ts';
 import type { SteppedStage } from '../support/browser-stepped.ts';
+import type { ControlGroup } from '../support/dashboard.ts';
 import { inPseudoLanguage, pseudo } from '../support/pseudo-language.ts';
 import { Teacher } from '../support/teacher.ts';
 
@@ -79,8 +80,9 @@ export class LiveClass {
   }
 
   /** Presses a button behind “All controls”, and leaves them closed. `then` answers a dialog that it opens. */
-  async pressInAllControls(name: string, then?: () => Promise<void>): Promise<void> {
+  async pressInAllControls(group: ControlGroup, name: string, then?: () => Promise<void>): Promise<void> {
     await this.press('All controls');
+    await this.console.getByRole('tab', { name: this.text(group) }).click();
     await this.press(name);
     await then?.();
     await this.press('All controls');

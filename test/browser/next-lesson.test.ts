@@ -17,7 +17,7 @@ test('the live class leads to Three regions with the same students', async () =>
   await live.othersPaint([]);
   await live.heal();
   await live.press('Reveal');
-  await live.pressInAllControls('Compare three systems');
+  await live.press('Compare three systems');
   for (const use of ['concert seats', 'shared drawing']) {
     await live.press(`Vote: ${use}`);
     await live.press('Show the votes');

@@ -122,7 +122,8 @@ test(
     const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
     const step = (name: string) =>
       page.locator('[aria-current=step]').getByText(name, { exact: true }).waitFor();
-    await meeting.teachUntil(/^Watch one in slow motion/);
+    await meeting.teachUntil(/^Next: Split brain/);
+    await button('Watch one in slow motion').waitFor();
     const result = await wall.getByRole('main').innerText();
     const expectSameResult = () => expect.poll(() => wall.getByRole('main').innerText()).toBe(result);
 
@@ -141,7 +142,7 @@ test(
 
     await stage.clock.request(() => tryWhatIf(page, 'What if the leader is on the small side?'));
     await step('Predict');
-    await meeting.teachUntil(/^Watch one in slow motion|^Return to Losing the quorum/);
+    await meeting.teachUntil(/^Return to Losing the quorum/);
     await stage.clock.request(() => button('Return to Losing the quorum').click());
     await expectSameResult();
     await meeting.check();

@@ -50,7 +50,9 @@ test('free play has no text outside the catalogues on the wall or the console', 
     await check(name, page);
     await page.keyboard.press('Escape');
   }
+  const chooseGroup = (name: string) => page.getByRole('tab', { name: pseudo(name), exact: true }).click();
   await button(page, 'All controls').click();
+  await chooseGroup('Analysis');
   await button(page, 'Change system').click();
   await button(page, 'Start this system').waitFor();
   await check('change system', page);
@@ -65,12 +67,17 @@ test('free play has no text outside the catalogues on the wall or the console', 
   }
   await shows(wall, 'each without asking the other');
   await check('split brain');
-  for (const drawer of ['More faults', 'People', 'Check this run']) {
+  const drawers = { Faults: 'More faults', People: 'Student list', Analysis: 'Check this run' };
+  for (const [group, drawer] of Object.entries(drawers)) {
+    await chooseGroup(group);
     await button(page, drawer).click();
-    for (const tab of await page.getByRole('tab').all()) {
+    for (const tab of await page
+      .getByRole('tablist', { name: pseudo(drawer) })
+      .getByRole('tab')
+      .all()) {
       await tab.click();
       const name = await tab.getAttribute('id');
-      if (name === 'drawer-node') await page.getByRole('tabpanel').getByRole('combobox').selectOption('n1');
+      if (name === 'drawer-node') await page.locator('#drawer').getByRole('combobox').selectOption('n1');
       // A worker checks the run, and its tables appear only then.
       if (name === 'drawer-judge') await page.getByRole('table', { name: pseudo('By group') }).waitFor();
       await check(name, page);
@@ -96,6 +103,7 @@ test('free play has no text outside the catalogues on the wall or the console', 
   await button(page, 'Write the class’s choice').click();
   await shows(wall, 'The class’s merge kept');
   await check('merged');
+  await chooseGroup('Time');
   await page.getByRole('slider').press('Home');
   await shows(wall, 'As it was at');
   await check('rewind');

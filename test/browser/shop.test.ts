@@ -30,6 +30,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   await wall.getByText('Teacher’s choice', { exact: true }).waitFor();
   await press(console, 'Done');
   await press(console, 'All controls');
+  await console.getByRole('tab', { name: 'Time' }).click();
   await console.getByLabel('Skip animations on the wall').click();
   await wall.locator('html[data-still]').waitFor();
   await press(console, 'All controls');

@@ -22,7 +22,7 @@ export async function playThreeRounds(live: LiveClass, reached: Checkpoint): Pro
 
 async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
   const { phone, wall } = live;
-  await live.pressInAllControls('Show names on the wall');
+  await live.pressInAllControls('People', 'Show names on the wall');
   await wall.getByText('Student 0').first().waitFor();
   await reached('lobby');
   await live.press('Start painting');
@@ -30,9 +30,9 @@ async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.tap(live.button(phone, 'Pick for me'));
   await live.shows(phone, '1 cell confirmed as yours.');
   await reached('warm-up');
-  await live.pressInAllControls('Hide picture');
+  await live.pressInAllControls('People', 'Hide picture');
   await live.shows(phone, 'Your teacher has hidden the picture');
-  await live.pressInAllControls('Clear picture');
+  await live.pressInAllControls('People', 'Clear picture');
   await wall
     .getByRole('img', { name: live.text('copy of the picture: 0 of') })
     .first()
@@ -90,7 +90,7 @@ async function loseTheQuorum(live: LiveClass, reached: Checkpoint): Promise<void
   await live.shows(phone, 'You predicted it.');
   await live.shows(wall, 'predicted it.');
   await reached('reveal 1');
-  await live.pressInAllControls('Clear picture', async () => {
+  await live.pressInAllControls('People', 'Clear picture', async () => {
     await live.heading(live.console, 'Clear the picture?');
     await reached('clear');
     await live.press('Keep the round');
@@ -170,7 +170,7 @@ async function watchInSlowMotion(live: LiveClass, reached: Checkpoint): Promise<
   await stage.clock.request(() => picker.click());
   await live.shows(wall, 'Slow motion');
   const requests = live.console.getByRole('dialog').getByRole('button', { name: /^n\d+:/ });
-  await live.pressInAllControls('Slow motion of any request…', async () => {
+  await live.pressInAllControls('Analysis', 'Slow motion of any request…', async () => {
     await stage.clock.request(() => requests.first().click());
   });
   await live.shows(wall, 'Slow motion');

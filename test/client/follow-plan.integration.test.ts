@@ -211,8 +211,6 @@ test.each([
     if (index > 0) {
       const { act } = classroom.summary;
       await planned.restart();
-      // A restarted server offers the slow motion again.
-      await planned.playToEnd();
       await planned.press();
       expect(classroom.summary.act).toBe(act + 1);
     }

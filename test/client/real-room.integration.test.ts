@@ -24,9 +24,6 @@ const STEPS = [
   ...['Next: Merging a conflict', ...ROUND],
 ];
 
-/** These teachers let a slow motion play by itself. */
-const SLOW_MOTION = ['Watch one in slow motion', 'Back to the result'];
-
 /** A seeded whole number below `count`. */
 type Draw = (count: number) => number;
 
@@ -52,7 +49,7 @@ class Teacher {
     const button = [...this.#buttons.querySelectorAll('button')].at(-1);
     const label = button.textContent.trim();
     if (label !== this.#label) [this.#label, this.#lookAt] = [label, now + 6000 + this.draw(600)];
-    if (this.#tap === null && now >= this.#lookAt && [...STEPS, ...SLOW_MOTION].includes(label)) {
+    if (this.#tap === null && now >= this.#lookAt && STEPS.includes(label)) {
       this.#tap = { at: now + this.draw(800), label };
       this.#lookAt = now + 3000;
     }
@@ -125,9 +122,6 @@ class Student {
 
 const sorted = (numbers: Iterable<number>): number[] => [...numbers].sort((a, b) => a - b);
 
-/** A console also sets the pace of a slow motion, without anybody pressing a button. */
-const isPress = ({ ref, cue }): boolean => ref !== undefined && cue?.kind !== 'slow-motion-pace';
-
 /** What the wall, whose connection is never late, has been told. */
 function watchWall({ wallConnection }: SlowRoom) {
   const wall = { faults: [], phases: [], tallies: new Map<number, number[]>() };
@@ -167,14 +161,12 @@ test.each(SEEDS)(
       await room.pass(STEP_MS);
       for (const { device, intents } of teachers)
         for (const { payload, answer } of device.line.exchanges)
-          if (answer.ok && isPress(payload)) steps.set(payload.ref, intents.get(payload.seen.press));
+          if (answer.ok && payload.ref !== undefined) steps.set(payload.ref, intents.get(payload.seen.press));
     }
     // Whatever is still held back arrives now.
     await room.pass(30_000);
 
-    expect([...steps.values()]).toEqual(
-      STEPS.flatMap((step) => (/^Next: [A-Z]/.test(step) ? [...SLOW_MOTION, step] : step)),
-    );
+    expect([...steps.values()]).toEqual(STEPS);
     expect(wall.faults).toEqual(['cut', 'heal', 'cut', 'heal', 'cut', 'heal']);
     const phases = [1, 2, 3].flatMap((act) =>
       ['predict', 'paint', 'catch-up', 'reveal'].map((one) => `${act} ${one}`),

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
@@ -92,8 +92,12 @@ test('a clicker leads a round in the chosen groups, one step for each press, and
   }
   await pass(2000);
   const press = async (label: string | RegExp) => (button(label), await after(key('PageDown')));
-  for (const label of ['Heal the network', 'Skip the wait', 'Reveal', 'Watch one in slow motion'])
-    await press(label);
+  for (const label of ['Heal the network', 'Skip the wait', 'Reveal']) await press(label);
+  // The large button leads on, and the slow motion stands beside it.
+  const bar = within(screen.getByRole('group', { name: 'Round controls' })).getAllByRole('button');
+  expect(bar.at(-1)).toBe(button('Next: Merging a conflict'));
+  expect(bar).toContain(button('Watch one in slow motion'));
+  await after(click('Watch one in slow motion'));
   for (let steps = 0; screen.queryByRole('button', { name: 'Next step' }) !== null; steps++) {
     expect(steps).toBeLessThan(10);
     await press('Next step');
@@ -102,7 +106,9 @@ test('a clicker leads a round in the chosen groups, one step for each press, and
   expect(screen.getAllByRole('button', { name: 'Back to the result' })).toHaveLength(2);
   await after(key('PageDown'));
 
-  classroom.setOverlay('slow-motion', true);
+  await click('All controls');
+  await fireEvent.click(screen.getByRole('tab', { name: 'Analysis' }));
+  await click('Slow motion of any request…');
   await pass();
   const listed = await screen.findAllByRole('button', { name: /^n\d+:/ });
   expect(listed[0].textContent).toMatch(/ lost, /);
@@ -111,6 +117,26 @@ test('a clicker leads a round in the chosen groups, one step for each press, and
   await pass();
   await press('Next: Merging a conflict');
   expect([classroom.setup, sides()]).toEqual(['merge', ['ABCD']]);
+});
+
+test('All controls shows one group at a time, and a link tool that is out of sight does not apply', async () => {
+  const { connected, after } = await openConsole(setupForm(setupOf('split-brain'), 0));
+  await after(key('PageDown'));
+  await click('All controls');
+  await fireEvent.click(screen.getByRole('radio', { name: 'One way' }));
+  const groups = {
+    Faults: ['More faults', 'Undo'],
+    Time: ['Pause time'],
+    People: ['Student list', 'Show names on the wall', 'Hide picture', 'Clear picture'],
+    Analysis: ['Check this run', 'Change system'],
+  };
+  for (const [name, labels] of Object.entries(groups)) {
+    await fireEvent.click(screen.getByRole('tab', { name }));
+    const shown = within(screen.getByRole('tabpanel', { name })).getAllByRole('button');
+    expect(shown.map(({ textContent }) => textContent.trim())).toEqual(labels);
+    expect(screen.queryByRole('slider') !== null).toBe(name === 'Time');
+    expect(connected.clusterConsole.links.activeTool === 'cut').toBe(name !== 'Faults');
+  }
 });
 
 test('the large button works while the closing of a vote is still on its way', async () => {

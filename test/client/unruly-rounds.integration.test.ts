@@ -8,7 +8,6 @@ import {
 } from './unruly-round-checks.ts';
 import { ROUNDS, STEP_MS, UnrulyRound } from './unruly-round.ts';
 
-/** A slow motion takes one press for each of its steps. */
 const PRESSES_MAX = 40;
 /** The longest time for which the large button may be disabled. */
 const WAIT_MAX_MS = 30_000;

@@ -3,13 +3,15 @@ import { expect } from 'vitest';
 
 type Console = Page | FrameLocator;
 
+export type ControlGroup = 'Faults' | 'Time' | 'People' | 'Analysis';
+
 const DRAWER_OF = {
-  Cut: 'More faults',
-  Node: 'More faults',
-  Advanced: 'More faults',
-  Students: 'People',
-  Judge: 'Check this run',
-  Requests: 'Check this run',
+  Cut: ['Faults', 'More faults'],
+  Node: ['Faults', 'More faults'],
+  Advanced: ['Faults', 'More faults'],
+  Students: ['People', 'Student list'],
+  Judge: ['Analysis', 'Check this run'],
+  Requests: ['Analysis', 'Check this run'],
 } as const;
 
 /** Opens the console's second level, unless it is open. `name` is the button's label in the page's language. */
@@ -17,6 +19,18 @@ export async function showAllControls(page: Console, name: string | RegExp = 'Al
   const button = page.getByRole('button', { name }).and(page.locator('[aria-expanded]'));
   await button.waitFor();
   if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+}
+
+/** Opens “All controls”, and chooses one of its groups. */
+export async function showControlGroup(page: Console, group: ControlGroup): Promise<void> {
+  const tab = page.getByRole('tab', { name: group, exact: true });
+  await tab
+    .or(page.getByRole('button', { name: 'All controls' }))
+    .first()
+    .waitFor();
+  // Played alone, the console always shows its controls.
+  if (!(await tab.isVisible())) await showAllControls(page);
+  await tab.click();
 }
 
 const CONTROLS =
@@ -106,13 +120,15 @@ export async function tryWhatIf(page: Console, question: string): Promise<void> 
 
 /** Opens a tab of one of the console's drawers, and returns its panel. */
 export async function openTab(page: Console, tab: keyof typeof DRAWER_OF): Promise<Locator> {
-  const drawer = page.getByRole('button', { name: DRAWER_OF[tab], exact: true });
+  const [group, name] = DRAWER_OF[tab];
+  const drawer = page.getByRole('button', { name, exact: true });
   await drawer
+    .or(page.getByRole('tab', { name: group, exact: true }))
     .or(page.getByRole('button', { name: 'All controls' }))
     .first()
     .waitFor();
   // The console of a class that has ended has only one level.
-  if (!(await drawer.isVisible())) await showAllControls(page);
+  if (!(await drawer.isVisible())) await showControlGroup(page, group);
   await drawer.waitFor();
   if ((await drawer.getAttribute('aria-expanded')) === 'false') await drawer.click();
   await page.getByRole('tab', { name: tab, exact: true }).click();

@@ -144,7 +144,7 @@ export const t = defineMessages({
   'absent.removed': 'Offline students were removed. They keep their marks, and get a seat if they reconnect.',
 
   'drawer.faults': 'More faults',
-  'drawer.people': 'People',
+  'drawer.people': 'Student list',
   'drawer.check': 'Check this run',
   notEverywhere: 'Failed in {count, plural, one {cluster} other {clusters}} {clusters}: {reason}.',
 

@@ -8,6 +8,7 @@ import type { ClickerTarget } from '#client/src/features/slides/clicker-keys.ts'
 import type { PlanPlayer } from '#client/src/features/wall/state/gestures.ts';
 import type { QuestionView } from '#client/src/text/questions.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+import type { ControlGroup } from '../state/control-groups.ts';
 import type { Inspection } from '../state/inspect.ts';
 
 export type ConsoleProps = { readonly clusterConsole: ClusterConsole };
@@ -71,6 +72,9 @@ export type CopiedNode = {
   readonly oncommand: (command: ClusterCommand) => void;
 };
 
+/** An activity's own part of “All controls”, and the group in which it stands. */
+export type OwnControls = { readonly group: ControlGroup; readonly Controls: Component<ConsoleProps> };
+
 /** All that the console knows of a lesson, round or challenge at one moment. The laptop and the single screen draw it. */
 export type Activity = {
   readonly title: string;
@@ -90,7 +94,7 @@ export type Activity = {
   /** Stands beside Back. */
   readonly Tools?: Component<ConsoleProps> | undefined;
   /** The activity's own part of “All controls”. */
-  readonly Controls?: Component<ConsoleProps> | undefined;
+  readonly ownControls?: OwnControls | undefined;
   /** A dialog that one of the moves opens. */
   readonly Dialog?: Component<ConsoleProps> | undefined;
 

@@ -13,6 +13,7 @@ import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
 import { alwaysShowsAllControls } from '#client/src/ui/site.ts';
 import { paceSlowMotions } from './slow-motion-pace.ts';
 import { ClassPlan } from './plan/class-plan.svelte.ts';
+import type { ControlGroup } from './control-groups.ts';
 import { Cues } from './cues.svelte.ts';
 import { Drawer } from './drawer.svelte.ts';
 import { Presses } from './presses.svelte.ts';
@@ -63,6 +64,7 @@ export class ConsoleClassroom extends ClassroomState {
   readonly fetchOverview: () => Promise<ClassOverview>;
   /** Whether the teacher has opened the controls that most classes do not need. Played alone, they open the console. */
   showsAllControls = $state(alwaysShowsAllControls());
+  controlGroup: ControlGroup = $state('faults');
   /** Whether commands go to all clusters or only to the one in view. */
   reach: 'all' | 'one' = $state('all');
   /** The lesson being given; null in free play and after the class. */
@@ -106,6 +108,10 @@ export class ConsoleClassroom extends ClassroomState {
   /** The class sees this screen, so it shows the wall. */
   get isPresenting(): boolean {
     return this.#view === 'mirror';
+  }
+
+  showsControlGroup(group: ControlGroup): boolean {
+    return this.showsAllControls && this.controlGroup === group;
   }
 
   /** A dialog's close event arrives late, possibly after another dialog has opened. */

@@ -9,7 +9,7 @@ import type { Commands } from './commands.svelte.ts';
 export const LINK_CONTROL = 'map';
 
 type EditedCluster = {
-  readonly classroom: { readonly showsAllControls: boolean };
+  readonly classroom: { showsControlGroup(group: 'faults'): boolean };
   readonly live: LiveCluster;
   readonly commands: Commands;
   perform(control: string, command: ClusterCommand): Promise<boolean>;
@@ -26,7 +26,7 @@ export class LinkEditor {
 
   /** The tools are among “All controls”, and one that is out of sight must not apply. */
   get activeTool(): LinkTool {
-    return this.#console.classroom.showsAllControls ? this.tool : 'cut';
+    return this.#console.classroom.showsControlGroup('faults') ? this.tool : 'cut';
   }
 
   /** Undefined while the class looks at a past moment, whose links cannot be changed. */

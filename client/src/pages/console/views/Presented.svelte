@@ -58,10 +58,15 @@
     {#if activity.hasClusterTools}<LookBack {clusterConsole} />{/if}
     {#if classroom.showsAllControls}
       <AllControls {...props}>
-        <MoveButtons moves={otherMoves} />
-        <Decisions {classroom} canSkip={classroom.lesson === null} />
-        <Absent {clusterConsole} />
-        {#if (classroom.summary?.waiting ?? 0) > 0}<Crowd {classroom} />{/if}
+        {#snippet children(group)}
+          {#if group === 'people'}
+            <Decisions {classroom} canSkip={classroom.lesson === null} />
+            <Absent {clusterConsole} />
+            {#if (classroom.summary?.waiting ?? 0) > 0}<Crowd {classroom} />{/if}
+          {:else if group === 'analysis'}
+            <MoveButtons moves={otherMoves} />
+          {/if}
+        {/snippet}
       </AllControls>
     {/if}
   {/snippet}

@@ -9,5 +9,5 @@ export const canvasBoard: ConsoleBoard = {
   stepOf: roundStepOf,
   statusOf: (clusterConsole) => [turnoutOf(clusterConsole), shapeNoteOf(clusterConsole)],
   Details: PlayAlone,
-  Controls: PictureControls,
+  ownControls: { group: 'people', Controls: PictureControls },
 };

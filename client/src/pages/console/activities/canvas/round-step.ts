@@ -119,11 +119,8 @@ function dropOutMoves({ clusterConsole, simulation, cue }: CanvasContext): Move[
 }
 
 /** A class that is short of time can compare the systems before it has played them all. */
-function earlyComparison({ clusterConsole, canvas, cue }: CanvasContext): Move[] {
-  if (!hasComparison(canvas.paintingSteps)) return [];
-  const { showsAllControls, slowMotion } = clusterConsole.classroom;
-  // While a slow motion is offered, the next round has the place beside the large button.
-  return showsAllControls || slowMotion?.isSuggested !== true ? [labelled('compare', cue('compare'))] : [];
+function earlyComparison({ canvas, cue }: CanvasContext): Move[] {
+  return hasComparison(canvas.paintingSteps) ? [labelled('compare', cue('compare'))] : [];
 }
 
 function dropOutStep({ simulation, cue }: CanvasContext, onward: Move): RoundStep {

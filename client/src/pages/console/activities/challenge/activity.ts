@@ -35,7 +35,9 @@ export const start: StartActivity =
       },
       notes: [{ title: t('next'), text: adviceOf(plot) }],
       status: [t('ungraded')],
-      ...(isPresenting ? { Controls: ChallengeControls } : { Details: ChallengeControls }),
+      ...(isPresenting
+        ? { ownControls: { group: 'faults', Controls: ChallengeControls } }
+        : { Details: ChallengeControls }),
       network: null,
       hasClusterTools: false,
       Picture: ChallengePicture,

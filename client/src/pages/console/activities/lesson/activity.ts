@@ -48,7 +48,7 @@ export const startLesson: StartActivity = (clusterConsole) => {
       buttons: { ...buttons, moves: [...buttons.moves, ...closingMoves(classroom, buttons.main)] },
       clicker,
       Tools: LessonTools,
-      Controls: LessonControls,
+      ownControls: { group: 'faults', Controls: LessonControls },
       Details: LessonDetails,
       questions: isLobby ? [] : [...(offersCopy ? [whatIfQuestion(classroom)] : []), ...notes.faq],
       // A real cut changes the lesson's run, so only “All controls” offers one.

@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
 import type { LeastService } from '#client/src/diagrams/map/model.ts';
-import type { ConsoleProps, Move } from '../../frame/activity.ts';
+import type { ConsoleProps, Move, OwnControls } from '../../frame/activity.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
 
 /** What the large button does in a round, and what else the teacher can do now, most useful first. */
@@ -18,7 +18,7 @@ export type ConsoleBoard = {
   /** Stands below the notes. */
   readonly Details?: Component<ConsoleProps>;
   /** The board's own part of “All controls”. */
-  readonly Controls?: Component<ConsoleProps>;
+  readonly ownControls?: OwnControls;
   /** Shown while `isBoardDialogOpen`. */
   readonly Dialog?: Component<ConsoleProps>;
   /** The service that any running node gives, if it depends on the round. */

@@ -3,16 +3,14 @@ import { stepName } from '#client/src/features/round/step-names.ts';
 import type { Move, Steps } from '../../frame/activity.ts';
 import { t as frameText } from '../../frame/messages.ts';
 import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
-import { t } from './messages.ts';
 
-/** The round's named steps. The slow motion lies over the result, so it follows that step. */
-export function stripOf({ steps, slowMotion }: ConsoleClassroom): Steps | null {
+/** The round's named steps. A slow motion is optional, and belongs to the result. */
+export function stripOf({ steps }: ConsoleClassroom): Steps | null {
   if (steps === null) return null;
-  const all = steps.all.flatMap((step) => (step === 'result' ? [step, 'slow-motion' as const] : [step]));
-  const reached = all.indexOf(slowMotion?.shown ? 'slow-motion' : steps.current);
+  const reached = steps.all.indexOf(steps.current);
   return {
-    names: all.map((step) => (step === 'slow-motion' ? t('slowMotion') : stepName(step))),
-    current: steps.shown === null ? reached : all.indexOf(steps.shown),
+    names: steps.all.map((step) => stepName(step)),
+    current: steps.shown === null ? reached : steps.all.indexOf(steps.shown),
     reached,
   };
 }

@@ -40,7 +40,6 @@ export const t = defineMessages({
   controls: 'Round controls',
   presentMap: 'This is the network now. Tap a link to cut it.',
   cutClosesVote: 'A tap on a link cuts it, and closes the vote.',
-  slowMotion: 'Slow motion',
   'whatIf.return': 'Return to {title}',
   'whatIf.hint': 'This is a what-if. It earns no marks, and the first result stays as it is.',
 });

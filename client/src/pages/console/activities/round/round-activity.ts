@@ -32,6 +32,7 @@ export function roundActivity(board: ConsoleBoard): StartActivity {
       const step = presentStep(board, clusterConsole);
       const back = backMove(classroom);
       const steps = stripOf(classroom);
+      const stage = classroom.slowMotion?.shown ? 'slow-motion' : steps?.current;
       const teaching = readNotes();
       return {
         title:
@@ -41,7 +42,7 @@ export function roundActivity(board: ConsoleBoard): StartActivity {
         setupNames: setupNamesOf(clusterConsole),
         facts: factsOf(clusterConsole),
         steps,
-        position: `${clusterConsole.recording} ${steps?.current} ${isCutAfterReveal(clusterConsole)}`,
+        position: `${clusterConsole.recording} ${stage} ${isCutAfterReveal(clusterConsole)}`,
         isLobby: !hasActivityStarted(classroom, live),
         buttons: {
           label: t('controls'),
@@ -57,7 +58,7 @@ export function roundActivity(board: ConsoleBoard): StartActivity {
           },
         },
         clicker: presses.clicker(step, back),
-        Controls: board.Controls,
+        ownControls: board.ownControls,
         Dialog: board.Dialog,
         status: statusOf(board, step, clusterConsole),
         notes: teaching?.notes ?? [],
@@ -102,6 +103,6 @@ function isCutAfterReveal({ classroom: { progress }, live: { simulation } }: Clu
 
 /** “All controls” has its own button for this. */
 function resumeMoves({ class: state, classroom, commands }: ClusterConsole): Move[] {
-  if (state?.held !== true || classroom.showsAllControls) return [];
+  if (state?.held !== true || classroom.showsControlGroup('time')) return [];
   return [{ label: frameText('resume'), press: () => commands.send(CONTROL, { kind: 'hold', held: false }) }];
 }

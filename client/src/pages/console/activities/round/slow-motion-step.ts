@@ -5,30 +5,19 @@ import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
 import { t } from '../../panels/slow-motion/messages.ts';
 
 /**
- * After a reveal with harm, the large button offers a slow motion once, and the board's own step waits beside it. While
- * one is on the wall, the button steps through it.
+ * After a reveal with harm, a slow motion is offered beside the large button, so that a clicker leads on without it.
+ * While one is on the wall, the large button steps through it.
  */
 export function withSlowMotion(step: RoundStep, classroom: ConsoleClassroom): RoundStep {
-  const { slowMotion, phase, cues, showsAllControls } = classroom;
+  const { slowMotion, phase, cues } = classroom;
   if (slowMotion === null) return step;
   if (slowMotion.shown !== null) return stepThrough(slowMotion.shown, classroom);
-  if (phase !== 'reveal') return step;
-  const { options = [], hint: _, ...onward } = step;
-  const more = showsAllControls ? [chooseMove(classroom)] : [];
-  if (!slowMotion.isSuggested || step.press === undefined) return { ...step, options: [...options, ...more] };
-  return {
-    label: t('watch'),
-    press: () => cues.slowMotion({}),
-    options: [onward, ...options, ...more],
-  };
+  if (phase !== 'reveal' || !slowMotion.isSuggested) return step;
+  const watch: Move = { label: t('watch'), press: () => cues.slowMotion({}) };
+  return { ...step, options: [watch, ...(step.options ?? [])] };
 }
 
-function chooseMove(classroom: ConsoleClassroom): Move {
-  return { label: t('choose'), press: () => (classroom.overlay = 'slow-motion') };
-}
-
-function stepThrough({ journey, step, isPlaying }: ShownJourney, classroom: ConsoleClassroom): RoundStep {
-  const { cues, showsAllControls } = classroom;
+function stepThrough({ journey, step, isPlaying }: ShownJourney, { cues }: ConsoleClassroom): RoundStep {
   const close: Move = { label: t('close'), press: () => cues.slowMotionStep(null) };
   const isLast = step === journey.steps.length - 1;
   const pause: Move = isPlaying
@@ -39,6 +28,6 @@ function stepThrough({ journey, step, isPlaying }: ShownJourney, classroom: Cons
   return {
     ...next,
     hint: isPlaying ? t('playing') : undefined,
-    options: [close, pause, ...(showsAllControls ? [chooseMove(classroom)] : [])],
+    options: [close, pause],
   };
 }

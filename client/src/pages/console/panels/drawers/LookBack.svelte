@@ -8,6 +8,6 @@
   const { classroom, rewinder } = $derived(clusterConsole);
 </script>
 
-{#if classroom.lesson === null && (classroom.showsAllControls || rewinder.at !== null)}
+{#if classroom.lesson === null && rewinder.at !== null && !classroom.showsControlGroup('time')}
   <Rewind {clusterConsole} />
 {/if}

@@ -15,6 +15,11 @@ export const t = defineMessages({
   'tabs.diagram': 'Space-time diagram',
   'tabs.results': 'Acts so far',
 
+  'group.faults': 'Faults',
+  'group.time': 'Time',
+  'group.people': 'People',
+  'group.analysis': 'Analysis',
+
   'time.title': 'Time',
   'time.step': 'Step',
   'time.stepText': 'Step runs the next event of the cluster in view, while time is paused.',

@@ -170,6 +170,12 @@ describe('the teacher’s table', () => {
     expect(table.warnings).toEqual([expect.stringContaining('right in some files and wrong in others')]);
   });
 
+  test('keeps all marks of a lesson that has an exercise on every slide', async () => {
+    const long = lesson('a', ...Array.from({ length: 42 }, () => true));
+    const [{ result: file }] = await read(JSON.stringify(result('Zoë', 'z', 9, long)));
+    expect(tableOf([result('Zoë', 'z', 8, lesson('a', true)), file]).rows[0].right).toBe(42);
+  });
+
   test('keeps two questions with the same text apart', () => {
     const questions = lesson('a', true, false).questions.map((question) => ({ ...question, text: 'Again?' }));
     const files = [1, 2].map((count) =>

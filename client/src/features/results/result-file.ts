@@ -9,7 +9,8 @@ import { slugOf } from '#client/src/text/slug.ts';
 export const RESULT_FORMAT = 'quorum-call-homework';
 export const RESULT_VERSION = 1;
 export const NAME_MAX = 80;
-const QUESTIONS_MAX = 10;
+/** A lesson can have an exercise on each of its 40 slides, besides its prediction and its closing question. */
+const QUESTIONS_MAX = 42;
 
 const Text = v.pipe(v.string(), v.maxLength(2000));
 
@@ -31,7 +32,7 @@ export const LessonResult = v.object({
   isFinished: v.boolean(),
   /** How many questions the whole lesson has. Releases up to 1.2.0 did not record it. */
   questionCount: v.optional(v.pipe(Count, v.maxValue(100))),
-  /** The questions that have been graded. `answer` is null for a goal, and `isRight` where no answer is right. */
+  /** The questions that have been answered. `answer` is null for a goal, and `isRight` until the run has decided it. */
   questions: v.pipe(
     v.array(
       v.object({
@@ -104,10 +105,14 @@ export function designsOf({ version, designs = [] }: LessonResult): Map<string, 
   return new Map(designs.map((design) => [questionKey(version, design.text), design]));
 }
 
-/** Combines two results for one version of a lesson. The first answer to a question stands, and so does the first design. */
+/** Combines two results for one version of a lesson. A question's first mark stands, and so does the first design. */
 export function mergeResults(earlier: LessonResult, later: LessonResult): LessonResult {
-  const known = questionsOf(earlier);
-  const added = [...questionsOf(later)].flatMap(([key, question]) => (known.has(key) ? [] : question));
+  const questions = questionsOf(earlier);
+  for (const [key, question] of questionsOf(later)) {
+    const known = questions.get(key);
+    const isFirstMark = known?.isRight === null && question.isRight !== null;
+    if (known === undefined || isFirstMark) questions.set(key, question);
+  }
   const knownDesigns = designsOf(earlier);
   const addedDesigns = [...designsOf(later)].flatMap(([key, design]) =>
     knownDesigns.has(key) ? [] : design,
@@ -122,7 +127,7 @@ export function mergeResults(earlier: LessonResult, later: LessonResult): Lesson
     ...(practice !== undefined && { practice }),
     version: earlier.version ?? later.version,
     isFinished: earlier.isFinished || later.isFinished,
-    questions: [...earlier.questions, ...added].slice(0, QUESTIONS_MAX),
+    questions: [...questions.values()].slice(0, QUESTIONS_MAX),
   };
 }
 

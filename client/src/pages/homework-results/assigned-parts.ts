@@ -87,14 +87,15 @@ export class Part {
   #questionCountIn(version: Version): number {
     const results = this.#results.filter((result) => result.version === version);
     const answers = results.flatMap((result) => [...questionsOf(result)]);
-    const reached = new Set(answers.map(([key]) => key));
     const graded = new Set(answers.flatMap(([key, { isRight }]) => (isRight === null ? [] : key)));
-    // Files of releases up to 1.2.0 do not state the count, but a finished lesson has all its questions.
-    const unstated = results.some(({ isFinished }) => isFinished) ? 0 : this.#builtInCount;
+    const finished = results.filter(({ isFinished }) => isFinished);
+    const settled = new Set([...graded, ...finished.flatMap((result) => [...questionsOf(result).keys()])]);
+    // A file may not state the count, but a finished lesson has all its questions.
+    const unstated = finished.length > 0 ? 0 : this.#builtInCount;
     const stated =
       results.find(({ questionCount }) => questionCount !== undefined)?.questionCount ?? unstated;
-    // A question that no run has decided could earn nobody a mark.
-    return graded.size + Math.max(0, stated - reached.size);
+    // A question that no finished run has decided could earn nobody a mark.
+    return graded.size + Math.max(0, stated - settled.size);
   }
 }
 

@@ -9,7 +9,7 @@ import { entry } from './entry.ts';
 /** A student's work on one version of a lesson. */
 export type Attempt = {
   result: LessonResult;
-  /** By question, and then by browser: the first answer. The earliest comes first. */
+  /** By question, and then by browser: the first answer that has a mark. The earliest comes first. */
   readonly answers: Map<string, Map<string, Question>>;
 };
 
@@ -26,6 +26,7 @@ export class Attempts {
     if (earlier === undefined) this.all.push(attempt);
     else earlier.result = mergeResults(earlier.result, result);
     for (const [key, answer] of questionsOf(result)) {
+      if (answer.isRight === null) continue;
       const byBrowser = entry(attempt.answers, key, () => new Map());
       const first = entry(byBrowser, browser, () => answer);
       this.hasChangedAnswer ||= isOtherAnswer(first, answer);
@@ -59,6 +60,6 @@ function isSameVersion(a: LessonResult, b: LessonResult): boolean {
   const others = questionsOf(b);
   return [...questionsOf(a)].every(([key, { answer, isRight }]) => {
     const other = others.get(key);
-    return other?.answer !== answer || other.isRight === isRight;
+    return other?.answer !== answer || other.isRight === null || other.isRight === isRight;
   });
 }

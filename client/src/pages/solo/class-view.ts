@@ -25,7 +25,13 @@ export type ClassViewProps = {
   readonly onstartover: () => void;
 };
 
-/** Homework leads back to its own list, and never to the teacher's lessons, which have the answers. */
-export function backControlOf({ homework, learning }: ClassViewProps): BackControl | undefined {
-  return homework === null ? learning?.back : { onclick: homework.onleave, label: homeworkText('homework') };
+/**
+ * Homework leads back to its own list, and never to the teacher's lessons, which have the answers. `leave` reports the
+ * latest answers first.
+ */
+export function backControlOf(
+  { homework, learning }: ClassViewProps,
+  leave: () => void,
+): BackControl | undefined {
+  return homework === null ? learning?.back : { onclick: leave, label: homeworkText('homework') };
 }

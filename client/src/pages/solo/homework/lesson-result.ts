@@ -3,13 +3,11 @@ import type { LiveRound } from '#shared/lessons/courses.ts';
 import { liveRoundTitle } from '#shared/lessons/titles.ts';
 import { decodeAnswer } from '#shared/teaching/exercises/answer.ts';
 import { designOf } from '#shared/teaching/exercises/quorum-sets.ts';
-import type { ExerciseActivity, Section, Slide } from '#shared/teaching/slide.ts';
+import type { ExerciseActivity, Slide } from '#shared/teaching/slide.ts';
 import { currentLanguage, inEnglish, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { ownAnswerText } from '#client/src/text/questions.ts';
 import type { LessonResult, OwnDesign, Question } from '#client/src/features/results/result-file.ts';
-
-const AFTER_GRADING: readonly Section[] = ['result', 'fix', 'apply', 'summary'];
 
 /** Result files have these, and marks of different versions are kept apart. Change one only with the round's questions. */
 const ROUND_VERSIONS: Readonly<Record<LiveRound['id'], string>> = {
@@ -32,12 +30,11 @@ export function lessonResultOf(
   exercise: ExerciseActivity | null = null,
 ): LessonResult {
   const design = exercise && ownDesignOf(exercise, questions);
-  const graded = AFTER_GRADING.includes(slide.section) ? questions.filter(({ gradable }) => gradable) : [];
   return {
     id: slide.lesson.id,
     title: slide.lesson.sourceTitle ?? slide.lesson.title,
     isFinished: slide.index === slide.count - 1,
-    questions: graded.map(markOf),
+    questions: questions.filter(({ gradable }) => gradable).map(markOf),
     ...(design !== null && { designs: [design] }),
   };
 }
@@ -55,9 +52,18 @@ export function liveRoundResultOf(
     title: inEnglish(() => liveRoundTitle(round.id)),
     version: ROUND_VERSIONS[round.id],
     isFinished,
-    questions: questions.filter(({ gradable, isRight }) => gradable && isRight !== null).map(markOf),
+    questions: predictionsOf(questions).map(markOf),
     ...(choices !== null && { designs: [{ text: SHOP_DESIGN, answer: choices.join(', ') }] }),
   };
+}
+
+/** A prediction that its painting did not decide is asked again, and then only the later answer is reported. */
+function predictionsOf(questions: readonly PastQuestion[]): PastQuestion[] {
+  const answered = questions.filter(({ gradable, mine }) => gradable && (mine?.at(-1) ?? null) !== null);
+  return answered.filter(
+    ({ number, text, isRight }) =>
+      isRight !== null || !answered.some((later) => later.number > number && later.text === text),
+  );
 }
 
 /** Null for an exercise that earns a mark, or in which nothing is designed. */

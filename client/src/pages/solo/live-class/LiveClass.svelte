@@ -132,7 +132,7 @@
   <RoomHeader
     {title}
     detail={detail === '' ? undefined : detail}
-    back={backControlOf(props)}
+    back={backControlOf(props, leave)}
     isCompact
     onresults={homework && leave}
     onstartover={props.onstartover}

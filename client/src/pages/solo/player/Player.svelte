@@ -64,8 +64,10 @@
 
   /** The student's seat may learn of a reveal after the slide has changed. */
   const revealedQuestion = $derived(play.revealedExercise?.question);
+  /** A question can be graded in the middle of a slide, and the student may close the tab there. */
+  const questionState = $derived(play.voter.voting.question?.is);
   $effect(() => {
-    void revealedQuestion;
+    void [revealedQuestion, questionState];
     if (index !== undefined) void untrack(reportResult);
   });
   $effect(() => {
@@ -107,9 +109,9 @@
   <RoomHeader
     {title}
     {detail}
-    back={backControlOf(props)}
+    back={backControlOf(props, finish)}
     isCompact={index !== 0}
-    onresults={homework?.onleave ?? null}
+    onresults={homework && finish}
     onstartover={props.onstartover}
   >
     {#if isSeated && progress !== null && index !== 0 && !isNarrow.current}

@@ -61,6 +61,18 @@ export class PersonName {
     return this.isShortFor(other) || other.isShortFor(this);
   }
 
+  /** Whether they differ at most in spelling or word order. */
+  isSameAs(other: PersonName): boolean {
+    return this.text === other.text || this.keys.some((key) => other.keys.includes(key));
+  }
+
+  /** Whether each word of `search` occurs in this name, also inside a word. False if `search` has no words. */
+  includes(search: PersonName): boolean {
+    const occurs = (word: Word): boolean =>
+      word.some((spelling) => this.#terms.some((term) => term.includes(spelling)));
+    return search.#words.length > 0 && search.#words.every(occurs);
+  }
+
   countSharedParts(other: PersonName): number {
     return [...this.parts].filter((part) => other.parts.has(part)).length;
   }

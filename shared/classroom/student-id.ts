@@ -22,7 +22,7 @@ export function isPlaceholderId(id: string): boolean {
 }
 
 /** An ID without case, Brightspace's `#`, or the `'` and `="…"` that keep it as text in a spreadsheet. */
-function plainId(id: string): string {
+export function plainId(id: string): string {
   return asciiDigits(id.normalize('NFKC'))
     .replace(/[\s\p{Cf}]/gu, '')
     .replace(/^="(.*)"$/, '$1')

@@ -21,3 +21,18 @@ test('records that may be the student’s are listed, and only those of their ro
     ['namesake', false],
   ]);
 });
+
+test.each([
+  ['Ben O’Brien', "ben o'brien"],
+  ['José Núñez', 'Nunez, Jose'],
+  ['🦊', '🦊'],
+])('erasing %s offers the record of %s, and no classmate', (name, other) => {
+  const records = [name, other, 'Ben', 'José Díaz', '🐻'].map((text, row) => ({
+    person: `p${row}`,
+    name: text,
+    row,
+    answers: 1,
+    hasLeft: true,
+  }));
+  expect(relatedRecords(records[0], records)).toEqual(records.slice(0, 2));
+});

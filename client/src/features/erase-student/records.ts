@@ -1,3 +1,4 @@
+import { PersonName } from '#shared/classroom/person-name.ts';
 import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
 import type { StudentRecord } from '#shared/wire/gradebook.ts';
 
@@ -5,8 +6,11 @@ import type { StudentRecord } from '#shared/wire/gradebook.ts';
 export function relatedRecords(chosen: StudentRecord, all: readonly StudentRecord[]): StudentRecord[] {
   const others = all.filter(({ person }) => person !== chosen.person);
   const row = [chosen, ...others.filter((other) => other.row === chosen.row)];
-  const resemblesRow = (other: StudentRecord): boolean =>
-    row.some((own) => haveSameId(own, other) || own.name.toLowerCase() === other.name.toLowerCase());
+  const names = row.map(({ name }) => new PersonName(name));
+  const resemblesRow = (other: StudentRecord): boolean => {
+    const otherName = new PersonName(other.name);
+    return row.some((own) => haveSameId(own, other)) || names.some((name) => name.isSameAs(otherName));
+  };
   return [...row, ...others.filter((other) => other.row !== chosen.row && resemblesRow(other))];
 }
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { nameSearch } from '#shared/classroom/name-search.ts';
   import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import Button from '#client/src/ui/Button.svelte';
   import LessonText from '#client/src/ui/LessonText.svelte';
@@ -10,7 +11,6 @@
     type Conflict,
     type ResultsTable,
   } from './results-table.ts';
-  import { plainName } from './students.ts';
   import { t } from './messages.ts';
 
   type Props = {
@@ -33,12 +33,10 @@
     Math.max(ROWS_PER_PAGE.min, Math.min(ROWS_PER_PAGE.max, Math.floor(CELLS_PER_PAGE / width))),
   );
   const isPaged = $derived(table.rows.length > pageSize);
-  const wanted = $derived(isPaged ? plainName(query.trim()) : '');
+  const isWanted = $derived(nameSearch(isPaged ? query : ''));
   const found = $derived(
-    table.rows.filter(({ name, studentId, conflicts }) =>
-      [name, studentId, conflicts.size > 0 ? t('table.check') : ''].some((text) =>
-        plainName(text).includes(wanted),
-      ),
+    table.rows.filter(
+      (row) => isWanted(row) || (row.conflicts.size > 0 && isWanted({ name: t('table.check') })),
     ),
   );
   const lastPage = $derived(Math.max(0, Math.ceil(found.length / pageSize) - 1));

@@ -38,7 +38,7 @@ export function rosterOf(all: readonly ResultFile[]): Roster {
 }
 
 /** A name without what depends on the keyboard. Accents stay: Hùng and Hưng may share a computer. */
-export function plainName(name: string): string {
+function plainName(name: string): string {
   return asciiDigits(name.normalize('NFKC'))
     .toLowerCase()
     .replace(/\p{Cf}/gu, '')

@@ -1,3 +1,4 @@
+import { nameSearch } from '#shared/classroom/name-search.ts';
 import { currentLanguage } from '#shared/text/catalogue.ts';
 import type { MarksColumn, MarksRow, MarksTable } from '#shared/wire/marks.ts';
 import { t } from './messages.ts';
@@ -35,11 +36,8 @@ export function sortedByName(rows: readonly MarksRow[]): MarksRow[] {
   return rows.toSorted((a, b) => collator.compare(a.name, b.name));
 }
 
-/** The rows whose name or ID contains the query, ignoring case and accents. */
 export function rowsMatching(rows: readonly MarksRow[], query: string): MarksRow[] {
-  const plain = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-  const wanted = plain(query.trim());
-  return rows.filter((row) => plain(nameWithId(row)).includes(wanted));
+  return rows.filter(nameSearch(query));
 }
 
 export function nameWithId({ name, studentId }: Pick<MarksRow, 'name' | 'studentId'>): string {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { nameSearch } from '#shared/classroom/name-search.ts';
   import BotsChoice from './BotsChoice.svelte';
   import BotsSwitch from './BotsSwitch.svelte';
   import { t } from './messages.ts';
@@ -27,11 +28,8 @@
   /** Real time, updated every second while anybody is away, for the absence timers. */
   let clock = $state(Date.now());
   const rows = $derived.by(() => {
-    const text = sought.trim().toLowerCase();
-    if (text === '') return clusterConsole.roster;
-    return clusterConsole.roster.filter(
-      ({ node, name }) => node.toLowerCase().includes(text) || (name ?? '').toLowerCase().includes(text),
-    );
+    const isSought = nameSearch(sought);
+    return clusterConsole.roster.filter(({ node, name }) => isSought({ name: name ?? '', studentId: node }));
   });
 
   $effect(() => {

@@ -8,6 +8,7 @@ export const t = defineMessages({
   answer: 'Answer: {answer}',
   'instruction.set': 'Tick all that apply.',
   'instruction.one': 'Tick one.',
+  'instruction.wholeSet': 'Choose the answer that is right and complete.',
   'instruction.number': 'Answer with a number.',
   downNode: '{node} (down)',
   'sides.note': 'No message crosses from one side of the partition to another.',

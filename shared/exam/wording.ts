@@ -1,4 +1,4 @@
-import { keyOf, type PracticeCase } from '#shared/practice/cases.ts';
+import { isSameAnswer, keyOf, type PracticeCase } from '#shared/practice/cases.ts';
 import { explainKey } from '#shared/practice/feedback.ts';
 import type { Figure } from '#shared/practice/figure.ts';
 import { skillTitle } from '#shared/practice/skill-ids.ts';
@@ -10,6 +10,7 @@ import type { MessagePart } from '#shared/text/message-types.ts';
 import type { Exam } from './draw-exam.ts';
 import { tableOf, type FigureTable } from './figure-table.ts';
 import { t } from './messages.ts';
+import { wholeAnswersOf } from './whole-answers.ts';
 
 export type ExamChoice = {
   readonly label: string;
@@ -44,9 +45,7 @@ export function wordQuestion(practiceCase: PracticeCase): ExamQuestion {
   const { rule, ruleWithoutPicture = rule, goal, text, figure, none, hintWithoutPicture } = skill.pose(given);
   const [items, key] = [skill.items(given), keyOf(practiceCase)];
   const form = items.every((item) => typeof item === 'number') ? 'number' : skill.form;
-  const labelOf = (item: Item): string => skill.itemLabel?.(given, item) ?? valueName(String(item));
-  const choices = choicesOf(items, key, none, labelOf);
-  const rightLabels = choices.filter(({ isRight }) => isRight).map(({ label }) => label);
+  const choices = choicesOf(items, key, none, (item) => itemLabel(practiceCase, item));
   return {
     group: t('group', { skill: skillTitle(id), level }),
     rule: ruleWithoutPicture,
@@ -57,9 +56,42 @@ export function wordQuestion(practiceCase: PracticeCase): ExamQuestion {
     form,
     choices: form === 'number' ? [] : choices,
     none: none ?? null,
-    answer: (key.length === 0 ? none : skill.answerLabel?.(given, key)) ?? formatList(rightLabels, 'commas'),
+    answer: answerLabel(practiceCase, key),
     reasons: explainKey(practiceCase),
   };
+}
+
+/** Like `wordQuestion`, but a set is asked for as one choice among whole sets, so that nobody can tick everything. */
+export function wordAsSingleChoice(practiceCase: PracticeCase): ExamQuestion {
+  const question = wordQuestion(practiceCase);
+  if (question.form !== 'set') return question;
+  const key = keyOf(practiceCase);
+  const choices = wholeAnswersOf(practiceCase).map((answer) => ({
+    label: answerLabel(practiceCase, answer),
+    isRight: isSameAnswer(answer, key),
+    sharedBy: 1,
+  }));
+  const { hintWithoutPicture } = SKILLS[practiceCase.skill].pose(practiceCase.case);
+  const instruction = joinSentences(t('instruction.wholeSet'), hintWithoutPicture);
+  return { ...question, instruction, form: 'one', choices, none: null };
+}
+
+function itemLabel({ skill, case: given }: PracticeCase, item: Item): string {
+  return SKILLS[skill].itemLabel?.(given, item) ?? valueName(String(item));
+}
+
+function answerLabel(practiceCase: PracticeCase, answer: Answer): string {
+  const { skill: id, case: given } = practiceCase;
+  const skill = SKILLS[id];
+  const special = answer.length === 0 ? skill.pose(given).none : skill.answerLabel?.(given, answer);
+  const chosen = skill.items(given).filter((item) => answer.includes(item));
+  return (
+    special ??
+    formatList(
+      chosen.map((item) => itemLabel(practiceCase, item)),
+      'commas',
+    )
+  );
 }
 
 /**

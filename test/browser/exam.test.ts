@@ -217,8 +217,8 @@ test('an exported site saves both question banks, and says when a skill has too 
     (await download(page, 'Export for Moodle')).toString(),
     strFromU8(unzipSync(await download(page, 'Export for Canvas'))['quiz.xml']),
   ];
-  await page.getByText('set “Attempts allowed” to 1').waitFor();
-  await page.getByText('untick “Let Students See Their Quiz Responses”').waitFor();
+  await page.getByText('Set “Attempts allowed” to 1').waitFor();
+  await page.getByText('a quiz with one attempt, which hides the answers').waitFor();
   expect(banks).toEqual([moodleXml(exam), qtiXml(exam)]);
   const isWellFormed = (xml: string) =>
     new DOMParser().parseFromString(xml, 'application/xml').querySelector('parsererror') === null;

@@ -27,19 +27,41 @@ function strategiesFor(
   return { 'all choices': [[...choices]], 'all items': [items], ...single, 'coin flips': everySubset };
 }
 
+/** In Canvas, only one choice can be ticked. A choice is typical if it has much in common with the others. */
+function singleChoiceStrategies(choices: readonly string[]): Record<string, string[][]> {
+  const partsOf = (choice: string) => new Set(choice.split(', '));
+  const best = (score: (choice: string) => number) =>
+    choices.filter((choice) => score(choice) === Math.max(...choices.map(score))).map((choice) => [choice]);
+  return {
+    first: [[choices[0]]],
+    last: [[choices.at(-1)]],
+    'any one': choices.map((choice) => [choice]),
+    'most items': best((choice) => partsOf(choice).size),
+    'fewest items': best((choice) => -partsOf(choice).size),
+    'most typical': best(
+      (choice) => -mean(choices.map((other) => partsOf(choice).symmetricDifference(partsOf(other)).size)),
+    ),
+  };
+}
+
 describe.each(SKILL_IDS)('%s', (skill) => {
   const exam = examOf({ skills: [skill], count: QUESTIONS, seed: '14' });
   const { form } = SKILLS[skill];
 
   /** For each strategy, its expected mark in each question. */
-  function marksOf(site: string, questions: readonly ImportedQuestion[]): Record<string, number[]> {
+  function marksOf(
+    site: 'Moodle' | 'Canvas',
+    questions: readonly ImportedQuestion[],
+  ): Record<string, number[]> {
     const marks: Record<string, number[]> = {};
     for (const [index, { choices, mark }] of questions.entries()) {
       const given = exam.versions[0][index].case;
       const items = SKILLS[skill]
         .items(given)
         .map((item) => SKILLS[skill].itemLabel?.(given, item) ?? String(item));
-      const strategies = strategiesFor(form, items, choices.length > 0 ? choices : items);
+      const offered = choices.length > 0 ? choices : items;
+      const strategies =
+        site === 'Canvas' ? singleChoiceStrategies(offered) : strategiesFor(form, items, offered);
       for (const [name, answers] of Object.entries(strategies))
         (marks[name] ??= []).push(mean(answers.map((answer) => mark(answer))));
     }
@@ -59,9 +81,10 @@ describe.each(SKILL_IDS)('%s', (skill) => {
     for (const [name, all] of Object.entries(marks)) expect(mean(all), name).toBeLessThan(0.5);
   });
 
-  test('in Canvas, ticking everything never earns a whole point, and no strategy earns half the marks', () => {
-    const marks = marksOf('Canvas', importIntoCanvas(qtiXml(exam)).questions);
-    if (form === 'set') expect(Math.max(...marks['all choices'], ...marks['all items'])).toBeLessThan(0.9);
-    for (const [name, all] of Object.entries(marks)) expect(mean(all), name).toBeLessThan(0.5);
+  test('in Canvas, nobody can tick everything, and no strategy earns a third of the marks', () => {
+    const { questions } = importIntoCanvas(qtiXml(exam));
+    const marks = marksOf('Canvas', questions);
+    expect(questions.map(({ type }) => type)).not.toContain('multiple_answers_question');
+    for (const [name, all] of Object.entries(marks)) expect(mean(all), name).toBeLessThan(1 / 3);
   });
 });

@@ -115,17 +115,29 @@ function canvasQuestion(item: Element, group: string): ImportedQuestion {
     const margin = Number(at(condition, 'or', 'and', 'varlte').textContent) - exact;
     return { ...common, choices: [], mark: ([given]) => Number(Math.abs(Number(given) - exact) <= margin) };
   }
-  // The importer takes a choice to be right if it is tested outside a `not`.
-  const rightIdents = childrenOf(at(condition, 'and') ?? condition, 'varequal').map(
-    (test) => test.textContent,
-  );
+  const rightIdents = childrenOf(condition, 'varequal').map((test) => test.textContent);
   const labels = childrenOf(at(item, 'presentation', 'response_lid', 'render_choice'), 'response_label');
   const textOf = (label: Element) => at(label, 'material', 'mattext').textContent;
   const right = labels.filter((label) => rightIdents.includes(label.getAttribute('ident'))).map(textOf);
   return {
     ...common,
     choices: labels.map(textOf),
-    // Like `UserAnswer#score`: a wrong tick costs as much as a right one earns.
-    mark: (given) => Math.max(0, sum(given.map((label) => (right.includes(label) ? 1 : -1))) / right.length),
+    // Its choices are radio buttons.
+    mark: (given) => Number(given.length === 1 && right.includes(given[0])),
   };
+}
+
+/** Like `post_process_assessments`: the settings that Canvas finds for the quiz in an unpacked ZIP file. */
+export function canvasSettingsIn(files: Readonly<Record<string, string>>): Record<string, string> {
+  const resources = [...parse(files['imsmanifest.xml']).querySelectorAll('resource')];
+  const filesOf = (type: string) =>
+    resources
+      .filter((resource) => resource.getAttribute('type').endsWith(type))
+      .flatMap((resource) => childrenOf(resource, 'file').map((file) => file.getAttribute('href')));
+  const ident = parse(files[filesOf('imsqti_xmlv1p2')[0]]).querySelector('assessment').getAttribute('ident');
+  const path = filesOf('learning-application-resource').find(
+    (href) => href === `${ident}/assessment_meta.xml`,
+  );
+  const settings = path === undefined ? [] : [...parse(files[path]).documentElement.children];
+  return Object.fromEntries(settings.map(({ tagName, textContent }) => [tagName, textContent]));
 }

@@ -8,7 +8,7 @@ import { keyOf, type PracticeCase } from '#shared/practice/cases.ts';
 import { explainKey } from '#shared/practice/feedback.ts';
 import { SKILL_IDS, skillTitle, type SkillId } from '#shared/practice/skill-ids.ts';
 import { SKILLS } from '#shared/practice/skills.ts';
-import { importIntoCanvas, importIntoMoodle, parse } from './course-sites.ts';
+import { canvasSettingsIn, importIntoCanvas, importIntoMoodle, parse } from './course-sites.ts';
 import { examOf } from './support.ts';
 
 const TITLE = '/Quiz <b>1/2</b> & "more" ]]>/';
@@ -20,31 +20,38 @@ function rightLabels(drawn: PracticeCase): string[] {
   return key.length === 0 ? [SKILLS[drawn.skill].pose(drawn.case).none] : key;
 }
 
+/** Canvas has one choice for a whole set. */
+function wholeAnswer(drawn: PracticeCase): string[] {
+  const [skill, key] = [SKILLS[drawn.skill], keyOf(drawn)];
+  const inOrder = skill.items(drawn.case).filter((item) => key.includes(item));
+  if (key.length === 0 || skill.form === 'one') return rightLabels(drawn);
+  return [skill.answerLabel?.(drawn.case, key) ?? inOrder.join(', ')];
+}
+
 describe.each([
   {
     site: 'Moodle',
     importBank: (bank) => importIntoMoodle(moodleXml(bank)),
     types: { set: 'multichoice single=false', one: 'multichoice single=true', number: 'numerical' },
-    markForEverything: () => 0,
+    answerTo: rightLabels,
   },
   {
     site: 'Canvas',
     importBank: (bank) => importIntoCanvas(qtiXml(bank)),
     types: {
-      set: 'multiple_answers_question',
+      set: 'multiple_choice_question',
       one: 'multiple_choice_question',
       number: 'numerical_question',
     },
-    markForEverything: (right: number, wrong: number) => Math.max(0, (right - wrong) / right),
+    answerTo: wholeAnswer,
   },
-])('$site', ({ importBank, types, markForEverything }) => {
+])('$site', ({ importBank, types, answerTo }) => {
   const imported = importBank(exam);
   const pairs = cases.map((drawn, index) => ({
     drawn,
-    right: rightLabels(drawn),
+    right: answerTo(drawn),
     ...imported.questions[index],
   }));
-  const sets = pairs.filter(({ type }) => type === types.set);
 
   test('has the title as it was typed, and each question in the group of its skill and level', () => {
     expect(imported.title).toBe(TITLE);
@@ -82,18 +89,8 @@ describe.each([
     for (const { right, mark } of pairs) expect(mark(right)).toBeGreaterThan(0.999999);
   });
 
-  test('gives a share of the marks for a part of the answer', () => {
-    const withSeveral = sets.filter(({ right }) => right.length > 1);
-    expect(withSeveral.length).toBeGreaterThan(20);
-    for (const { right, mark } of withSeveral)
-      expect(mark(right.slice(1))).toBeCloseTo(1 - 1 / right.length, 5);
-  });
-
-  test('never gives full marks for ticking everything', () => {
-    for (const { right, choices, mark } of sets) {
-      expect(mark(choices)).toBeLessThan(0.9);
-      expect(mark(choices)).toBeCloseTo(markForEverything(right.length, choices.length - right.length), 5);
-    }
+  test('has no choice twice', () => {
+    for (const { choices } of pairs) expect([...new Set(choices)]).toEqual(choices);
   });
 
   test('gives nothing for a wrong choice or number', () => {
@@ -102,6 +99,29 @@ describe.each([
       const others = type === types.number ? [String(number - 1), String(number + 1)] : choices;
       for (const wrong of others.filter((label) => !right.includes(label))) expect(mark([wrong])).toBe(0);
     }
+  });
+});
+
+test('Moodle gives a share of the marks for a part of the answer, and nothing for ticking everything', () => {
+  const sets = importIntoMoodle(moodleXml(exam))
+    .questions.map((question, index) => ({ ...question, right: rightLabels(cases[index]) }))
+    .filter(({ type }) => type === 'multichoice single=false');
+  const withSeveral = sets.filter(({ right }) => right.length > 1);
+  expect(withSeveral.length).toBeGreaterThan(20);
+  for (const { right, mark } of withSeveral)
+    expect(mark(right.slice(1))).toBeCloseTo(1 - 1 / right.length, 5);
+  for (const { choices, mark } of sets) expect(mark(choices)).toBeCloseTo(0, 5);
+});
+
+test('Canvas imports a graded quiz with one attempt, which shows students neither answers nor feedback', () => {
+  const files = Object.entries(unzipSync(qtiPackage(examOf({ count: 8 }))));
+  expect(
+    canvasSettingsIn(Object.fromEntries(files.map(([name, bytes]) => [name, strFromU8(bytes)]))),
+  ).toEqual({
+    quiz_type: 'assignment',
+    hide_results: 'always',
+    show_correct_answers: 'false',
+    allowed_attempts: '1',
   });
 });
 

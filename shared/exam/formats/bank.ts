@@ -8,8 +8,8 @@ export type QuestionGroup = {
   readonly questions: readonly (ExamQuestion & { readonly name: string })[];
 };
 
-export function groupsOf({ versions }: Exam): QuestionGroup[] {
-  const groups = groupBy(versions.flat().map(wordQuestion), ({ group }) => group);
+export function groupsOf({ versions }: Exam, word = wordQuestion): QuestionGroup[] {
+  const groups = groupBy(versions.flat().map(word), ({ group }) => group);
   return [...groups].map(([name, questions]) => ({
     name,
     questions: questions.map((question, index) => {

@@ -3,16 +3,18 @@
 import { strToU8, zipSync } from 'fflate';
 import { digest } from '#shared/base/digest.ts';
 import type { Exam } from '../draw-exam.ts';
-import { bankTitleOf, type ExamQuestion } from '../wording.ts';
+import { bankTitleOf, wordAsSingleChoice, type ExamQuestion } from '../wording.ts';
 import { groupsOf, type QuestionGroup } from './bank.ts';
 import { element, lines, xmlDocument, type Markup } from './markup.ts';
 import { feedbackHtml, questionHtml } from './question-html.ts';
 
-const QUESTION_TYPES = {
-  set: 'multiple_answers_question',
-  one: 'multiple_choice_question',
-  number: 'numerical_question',
-} as const satisfies Record<ExamQuestion['form'], string>;
+/** By default, Canvas shows students the answers and the feedback as soon as they submit. */
+const QUIZ_SETTINGS = {
+  quiz_type: 'assignment',
+  hide_results: 'always',
+  show_correct_answers: 'false',
+  allowed_attempts: '1',
+};
 
 const RESPONSE = 'response1';
 /** Canvas takes the kind of a feedback from its identifier. */
@@ -23,33 +25,63 @@ const ZIP_DATE = '2000-01-01T12:00';
 
 /** One quiz, which draws one question from each group. In the current language. */
 export function qtiXml(exam: Exam): string {
-  const [title, groups] = [bankTitleOf(exam), groupsOf(exam)];
+  return quizOf(exam).xml;
+}
+
+function quizOf(exam: Exam): { readonly ident: string; readonly xml: string } {
+  // In Canvas's question with several answers, ticking everything earns most of the point if most choices are right.
+  const [title, groups] = [bankTitleOf(exam), groupsOf(exam, wordAsSingleChoice)];
   // Canvas overwrites what it has imported under the same identifier, so another quiz needs other ones.
   const ident = `quiz_${digest([title, groups])}`;
   const sections = groups.map((group, index) => section(group, `${ident}_${index + 1}`));
-  return xmlDocument(
+  const xml = xmlDocument(
     element(
       'questestinterop',
       { xmlns: 'http://www.imsglobal.org/xsd/ims_qtiasiv1p2' },
       element('assessment', { ident, title }, element('section', { ident: 'root_section' }, lines(sections))),
     ),
   );
+  return { ident, xml };
 }
 
 /** The ZIP file that Canvas imports. */
 export function qtiPackage(exam: Exam): Uint8Array<ArrayBuffer> {
-  const resource = element(
-    'resource',
-    { identifier: 'quiz', type: 'imsqti_xmlv1p2', href: QUIZ_FILE },
-    element('file', { href: QUIZ_FILE }),
+  const { ident, xml } = quizOf(exam);
+  // Canvas looks for a quiz's settings only in the folder that is named after it.
+  const settingsFile = `${ident}/assessment_meta.xml`;
+  const settings = element(
+    'quiz',
+    { identifier: ident, xmlns: 'http://canvas.instructure.com/xsd/cccv1p0' },
+    lines(Object.entries(QUIZ_SETTINGS).map(([name, value]) => element(name, {}, value))),
   );
+  const resources = [
+    element(
+      'resource',
+      { identifier: 'quiz', type: 'imsqti_xmlv1p2', href: QUIZ_FILE },
+      element('file', { href: QUIZ_FILE }),
+      element('dependency', { identifierref: 'settings' }),
+    ),
+    element(
+      'resource',
+      {
+        identifier: 'settings',
+        type: 'associatedcontent/imscc_xmlv1p1/learning-application-resource',
+        href: settingsFile,
+      },
+      element('file', { href: settingsFile }),
+    ),
+  ];
   const manifest = element(
     'manifest',
     { identifier: 'manifest', xmlns: 'http://www.imsglobal.org/xsd/imscp_v1p1' },
     element('organizations', {}),
-    element('resources', {}, resource),
+    element('resources', {}, ...resources),
   );
-  const files = { 'imsmanifest.xml': strToU8(xmlDocument(manifest)), [QUIZ_FILE]: strToU8(qtiXml(exam)) };
+  const files = {
+    'imsmanifest.xml': strToU8(xmlDocument(manifest)),
+    [QUIZ_FILE]: strToU8(xml),
+    [settingsFile]: strToU8(xmlDocument(settings)),
+  };
   return new Uint8Array(zipSync(files, { mtime: ZIP_DATE }));
 }
 
@@ -73,7 +105,10 @@ function item(question: ExamQuestion, title: string, ident: string): Markup {
   const metadata = element(
     'qtimetadata',
     {},
-    metadataField('question_type', QUESTION_TYPES[question.form]),
+    metadataField(
+      'question_type',
+      question.form === 'number' ? 'numerical_question' : 'multiple_choice_question',
+    ),
     metadataField('points_possible', '1'),
   );
   const feedback = element('flow_mat', {}, material('text/html', feedbackHtml(question)));
@@ -90,7 +125,7 @@ function item(question: ExamQuestion, title: string, ident: string): Markup {
 }
 
 function response({ form, choices }: ExamQuestion): Markup {
-  const attributes = { ident: RESPONSE, rcardinality: form === 'set' ? 'Multiple' : 'Single' };
+  const attributes = { ident: RESPONSE, rcardinality: 'Single' };
   if (form === 'number') {
     const blank = element(
       'render_fib',
@@ -129,14 +164,7 @@ function marking(question: ExamQuestion): Markup {
 function rightAnswer({ form, choices, answer }: ExamQuestion): Markup {
   const compare = (operator: string, value: string): Markup =>
     element(operator, { respident: RESPONSE }, value);
-  const isTicked = (index: number): Markup => compare('varequal', choiceIdent(index));
-  if (form === 'one') return isTicked(choices.findIndex(({ isRight }) => isRight));
-  if (form === 'set') {
-    const conditions = choices.map(({ isRight }, index) =>
-      isRight ? isTicked(index) : element('not', {}, isTicked(index)),
-    );
-    return element('and', {}, ...conditions);
-  }
+  if (form !== 'number') return compare('varequal', choiceIdent(choices.findIndex(({ isRight }) => isRight)));
   const isWithinNoMargin = element('and', {}, compare('vargte', answer), compare('varlte', answer));
   return element('or', {}, compare('varequal', answer), isWithinNoMargin);
 }

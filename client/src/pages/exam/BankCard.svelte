@@ -71,7 +71,6 @@
       {/if}
     </p>
   {/if}
-  <p class="text-s text-strong">{t('bank.settings')}</p>
   <p class="text-s"><Sentence parts={t.parts('bank.settings.moodle')} /></p>
   <p class="text-s"><Sentence parts={t.parts('bank.settings.qti')} /></p>
   {#if settings.title.trim() !== ''}<p class="text-s text-soft">{t('bank.sameTitle')}</p>{/if}

@@ -44,11 +44,9 @@ export const t = defineMessages({
   'bank.heading': 'For a course site',
   'bank.count': 'Questions in the bank',
   'bank.text': 'The site draws from the bank for each student, and marks the answers.',
-  'bank.settings': 'Without these quiz settings, students can read the answers:',
   'bank.settings.moodle':
-    '<b>Moodle:</b> set “Attempts allowed” to 1, and set a closing date. Under “Review options”, untick everything except in the column “After the quiz is closed”.',
-  'bank.settings.qti':
-    '<b>Canvas:</b> untick “Let Students See Their Quiz Responses” and “Allow Multiple Attempts”.',
+    '<b>Moodle</b> shows students the answers unless you change the quiz’s settings. Set “Attempts allowed” to 1, and set a closing date. Under “Review options”, untick everything except in the column “After the quiz is closed”.',
+  'bank.settings.qti': '<b>Canvas</b> gets a quiz with one attempt, which hides the answers.',
   'bank.sameTitle': 'Moodle merges banks that have the same title, so give each bank its own.',
   'bank.moodle': 'Export for Moodle',
   'bank.qti': 'Export for Canvas',

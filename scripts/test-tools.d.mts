@@ -3,6 +3,7 @@ type Tool = { readonly title: string; readonly variable: string };
 
 export const BROWSER: Tool;
 export const HAPROXY: Tool;
+export const NGINX: Tool;
 export const WEBKIT_DRIVER: Tool;
 export const XVFB: Tool;
 export const REDIS: Tool;

@@ -46,6 +46,15 @@ export const HAPROXY = {
   packages: { apt: 'haproxy', brew: 'haproxy' },
 };
 
+export const NGINX = {
+  title: 'nginx 1.20 or newer',
+  // nginx itself reads the variable NGINX, as a list of inherited sockets.
+  variable: 'NGINX_BINARY',
+  commands: ['nginx'],
+  applications: { linux: ['nginx'] },
+  packages: { apt: 'nginx', brew: 'nginx' },
+};
+
 export const WEBKIT_DRIVER = {
   title: 'WebKitGTK with its WebDriver (Linux only)',
   variable: 'WEBKIT_DRIVER',

@@ -9,7 +9,7 @@ import path from 'node:path';
 import { ensureBuilt, ensureInstalled, fail, root } from './prepare.mjs';
 import { testsAffectedSince } from './support/affected-tests.mjs';
 import { failedTests } from './support/failed-tests.mjs';
-import { BROWSER, HAPROXY, locate, REDIS, WEBKIT_DRIVER, XVFB } from './test-tools.mjs';
+import { BROWSER, HAPROXY, locate, NGINX, REDIS, WEBKIT_DRIVER, XVFB } from './test-tools.mjs';
 
 /** The projects of vitest.config.ts that make up each suite. */
 const SUITES = {
@@ -19,7 +19,7 @@ const SUITES = {
 };
 /** The programs that a project needs besides Node. These projects also need a build. */
 const TOOLS = {
-  integration: [REDIS, HAPROXY],
+  integration: [REDIS, HAPROXY, NGINX],
   browser: BROWSER,
   webkit: [WEBKIT_DRIVER, XVFB],
   sweeps: [REDIS, HAPROXY],

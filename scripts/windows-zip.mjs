@@ -28,7 +28,9 @@ const README = `Quorum Call for Windows
    quorum-call.cmd. If you have already extracted the file, extract it again afterwards.
 2. Extract the whole ZIP file.
 3. Double-click quorum-call.cmd. If the firewall asks, allow Node.js, or phones cannot connect.
-4. Open http://localhost:3000/ in your browser. That page links to the manual.
+4. Open the address that the window shows after "Open a classroom": hold Ctrl and click it, or copy it into your
+   browser. That page links to the manual. Plain http://localhost:3000/ also works for teaching, but cannot list other
+   browsers' classes or share the server over the internet.
 
 Keep the window open during class. Press Ctrl-C in it to stop.
 A click in the window can select text, which pauses the class for everybody. Press Esc in the window to resume.

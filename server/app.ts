@@ -1,6 +1,8 @@
 import { createServer, type Server } from 'node:http';
 import type { Socket } from 'node:net';
 import express from 'express';
+import type { Operator } from './access/operator.ts';
+import { revokedInFolder } from './access/revoked-in-folder.ts';
 import type { Registry } from './registry/registry.ts';
 import type { Clock } from './base/clock.ts';
 import type { Config } from './config.ts';
@@ -47,6 +49,7 @@ export interface AppDeps {
 export interface App {
   readonly http: Server;
   readonly registry: Registry;
+  readonly operator: Operator;
   readonly tunnel: Tunnel | null;
   /** Resolves to the port. */
   listen(): Promise<number>;
@@ -105,6 +108,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     store,
     startThread: deps.startThread,
     sharing,
+    revokedTokens: sharing?.revokedTokens ?? (await revokedInFolder(config.DATA_DIR, clock)),
     classroomGauge: metrics.classroom,
     gauge: metrics.gauge,
     handlers: deps.handlers ?? HANDLERS,
@@ -117,7 +121,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     }),
     joinUrls: (code, openedAt) => joinAddresses(studentAddresses(openedAt), code),
   });
-  const { registry, guard, signIn, library, pool } = service;
+  const { registry, guard, signIn, operator, library, pool } = service;
   metrics.watch(registry);
   // Protects running classes. If there are none, even a slow machine may open one.
   const overload = () =>
@@ -169,6 +173,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     registry,
     guard,
     signIn,
+    operator,
     library,
     pool,
     owners,
@@ -187,6 +192,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
   return {
     http,
     registry,
+    operator,
     tunnel,
     addresses: () => serverAddresses(settings()),
     metrics: () => metrics.text(),

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { createApp, type App } from './app.ts';
-import { banner, tunnelNotice } from './network/startup-banner.ts';
+import { banner, signOutNotice, tunnelNotice, type StartupInfo } from './network/startup-banner.ts';
 import { realClock } from './base/clock.ts';
 import { ConfigError, readConfig } from './config.ts';
 import { createLog } from './monitoring/create-log.ts';
@@ -76,7 +76,18 @@ async function start(): Promise<void> {
   const port = await app.listen();
   const where = REDIS_URL === undefined ? folder : describeRedis(REDIS_URL);
   const hasPassword = config.INSTRUCTOR_PASSWORD !== undefined;
-  console.log(banner({ addresses: app.addresses(), port, where, hasPassword, isTerminal }));
+  // Redirected output is a log, which others may read. With Redis, a request may reach a server that lacks the token.
+  const hasOperator = process.stdout.isTTY && REDIS_URL === undefined;
+  const withNewToken = (): StartupInfo => ({
+    addresses: app.addresses(),
+    port,
+    where,
+    hasPassword,
+    operatorToken: hasOperator ? app.operator.issueToken() : null,
+    isTerminal,
+  });
+  console.log(banner(withNewToken()));
+  app.operator.onSignOut(() => console.log(`\n${signOutNotice(withNewToken())}`));
   if (process.argv.includes('--share')) app.tunnel?.start();
 }
 

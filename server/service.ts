@@ -1,5 +1,6 @@
 import { platform } from '#platform';
-import { SignIn } from './access/sign-in.ts';
+import { Operator } from './access/operator.ts';
+import { SignIn, type RevokedTokens } from './access/sign-in.ts';
 import { Registry } from './registry/registry.ts';
 import type { ClassroomDeps } from './classrooms/classroom-deps.ts';
 import { LessonLibrary } from './classrooms/teaching/lesson-library.ts';
@@ -28,6 +29,8 @@ export interface ServiceDeps {
   readonly startThread: StartThread;
   /** Null if this server does not share its classes. */
   readonly sharing: Sharing | null;
+  /** Only a service with a password needs it. */
+  readonly revokedTokens?: RevokedTokens;
   readonly classroomGauge: ClusterGauge;
   readonly gauge: SocketGauge;
   readonly handlers: Handlers;
@@ -41,6 +44,7 @@ export interface Service {
   readonly registry: Registry;
   readonly guard: CodeGuessLimiter;
   readonly signIn: SignIn;
+  readonly operator: Operator;
   readonly library: LessonLibrary;
   readonly pool: JobPool;
   /** Why recordings cannot be written at present; null when they can. */
@@ -101,7 +105,7 @@ export function createService(deps: ServiceDeps): Service {
         sequencer.cannotRecord(reason);
   });
   const guard = new CodeGuessLimiter(clock, config.FAILED_CODES_PER_MINUTE);
-  const signIn = new SignIn(config.INSTRUCTOR_PASSWORD, clock);
+  const signIn = new SignIn(config.INSTRUCTOR_PASSWORD, clock, deps.revokedTokens);
   const gateway = new Gateway({ clock, log, registry, guard, signIn, handlers, gauge });
   const transport = deps.transport(gateway);
   const housekeeping = new Housekeeping({ registry, clock, log, policy: retentionOf(config) });
@@ -109,6 +113,7 @@ export function createService(deps: ServiceDeps): Service {
     registry,
     guard,
     signIn,
+    operator: new Operator(),
     library,
     pool,
     get storeProblem() {

@@ -7,8 +7,7 @@ import { ROUTE_SECTIONS } from '#server/http/routes/index.ts';
 const CALLERS: Readonly<Partial<Record<Access, string>>> = {
   anyone: 'Anyone',
   'signed-in': 'Anyone, or only a signed-in instructor if the server has a password',
-  operator:
-    "[The server's own computer](../operating/access.md#the-servers-own-computer), or only a signed-in instructor if the server has a password",
+  operator: 'A signed-in instructor, or [the operator](../operating/access.md#the-operator)',
   password: 'A signed-in instructor',
   member: 'Anyone, or only [members](#authorisation) if the server has a password',
   instructor: "The class's instructor",
@@ -47,7 +46,7 @@ An error has the form \`{"error": {"code": "no-room", "message": "…"}}\`. Matc
 |---|---|---|
 | 400, 413, 415 | \`malformed\` | The JSON or URL is invalid, the body is too large, or its encoding is unsupported. |
 | 401 | \`sign-in\` | The server has a password, and the request has no proof that this route accepts. |
-| 403 | \`not-allowed\` | The route needs the class's secret or the server's own computer, or is closed at a [shared address](../operating/access.md#sharing-over-the-internet), or the \`Host\` header is not a name of this server ([set \`PUBLIC_URL\`](../operating/access.md#reverse-proxy)). |
+| 403 | \`not-allowed\` | The route needs the class's secret or [the operator](../operating/access.md#the-operator), or is closed at a [shared address](../operating/access.md#sharing-over-the-internet), or the \`Host\` header is not a name of this server ([set \`PUBLIC_URL\`](../operating/access.md#reverse-proxy)). |
 | 404 | \`not-found\` | There is no such route under \`/api\`. |
 | 429 | \`too-fast\` | This IP address sent too many wrong codes, secrets or passwords. See [rate limits](../operating/access.md#rate-limits). |
 | 500 | \`internal\` | A server bug. The log has the details. |
@@ -102,10 +101,11 @@ await call('GET', \`/api/classes/\${id}/export\`, secret);
 for (const path of ['/api/classes', '/api/recordings', \`/api/classes/\${id}\`]) await call('GET', path, token);
 const recovered = await call('POST', \`/api/classes/\${id}/link\`, token);
 
-// Erase a student, delete a recording, and delete the class.
+// Erase a student, delete a recording, delete the class, and sign out.
 await call('DELETE', \`/api/classrooms/\${code}/students?person=p1\`, recovered.secret);
 await call('DELETE', \`/api/recordings/\${recordings[0].id}\`, recovered.secret);
 await call('DELETE', \`/api/classes/\${id}\`, recovered.secret);
+await call('DELETE', '/api/sign-in', token);
 \`\`\``;
 
 /** docs/reference/http.md */

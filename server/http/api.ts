@@ -39,6 +39,7 @@ async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiRe
     param: decodeParam(match.pattern.exec(path)?.[1] ?? ''),
     query: new URLSearchParams(query.join('?')),
     bearer: v.is(Token, credential) ? credential : null,
+    credential,
     address: request.address,
     source: request.source,
     signal: request.signal,
@@ -46,7 +47,7 @@ async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiRe
   };
   const { route } = match;
   const respond = async (): Promise<ApiResponse> => {
-    await authorize(context, route, routed, credential);
+    await authorize(context, route, routed);
     return route.handle(context, routed);
   };
   return route.isPaced === true ? context.pacer.run(respond) : respond();

@@ -1,50 +1,48 @@
 import { unreachable } from '#shared/base/assert.ts';
 import { roleIn } from '#server/access/class-access.ts';
-import { expectsProxy } from '#server/access/request-source.ts';
 import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
 import type { ApiContext, ApiRoute } from './context.ts';
-import { noPassword, tooManyPasswords } from './errors.ts';
+import { noPassword, onlyForJoining, tooManyPasswords } from './errors.ts';
 import { classByCode, classById, wrongProof } from './find-class.ts';
 import { ApiError, type RouteRequest } from './route.ts';
 
-/** Enforces a route's `access`. `credential`: the bearer token as it was sent. Throws ApiError. */
-export async function authorize(
-  context: ApiContext,
-  route: ApiRoute,
-  request: RouteRequest,
-  credential: string | null,
-): Promise<void> {
-  const { signIn, registry } = context;
-  const requireSignIn = (message: string): void => {
+/** Enforces a route's `access`. Throws ApiError. */
+export async function authorize(context: ApiContext, route: ApiRoute, request: RouteRequest): Promise<void> {
+  const { signIn, operator, registry } = context;
+  const { credential } = request;
+  const requireSignIn = async (message: string): Promise<void> => {
     const isClassProof = () =>
       registry.classrooms.some(({ stored }) => roleIn(stored, request.bearer) !== null);
     const verdict =
-      credential === null ? 'wrong' : signIn.checkBearer(credential, request.address, isClassProof);
+      credential === null ? 'wrong' : await signIn.checkBearer(credential, request.address, isClassProof);
     if (verdict === 'too-fast') throw tooManyPasswords();
     if (verdict === 'wrong') throw new ApiError(401, 'sign-in', message);
   };
   const isPublic = request.source === 'tunnel';
+  const isOperator = (): boolean => !isPublic && operator.isSession(request.bearer);
   switch (route.access) {
     case 'anyone':
       return;
     case 'signed-in':
     case 'password':
-      if (signIn.isRequired) requireSignIn('Sign in with the teacher password to do this.');
+      if (signIn.isRequired) await requireSignIn('Sign in with the teacher password to do this.');
       else if (route.access === 'password') throw noPassword();
-      else if (isPublic)
-        throw new ApiError(
-          403,
-          'not-allowed',
-          'This shared address is only for joining a class. Do this on the computer that runs Quorum Call.',
-        );
+      else if (isPublic) throw onlyForJoining();
       return;
     case 'operator':
+      if (request.source === 'in-process' || isOperator()) return;
       if (signIn.isRequired) return requireSignIn('Sign in with the teacher password to do this.');
-      if (request.source === 'local' && !expectsProxy(context.config)) return;
       throw new ApiError(
         403,
         'not-allowed',
-        "Only the server's own computer may list all classes, at localhost and on a server without a proxy. To list them from here, set INSTRUCTOR_PASSWORD and sign in.",
+        "Only the operator may list all classes. Open the address that the server's terminal shows, or set INSTRUCTOR_PASSWORD and sign in.",
+      );
+    case 'terminal':
+      if (isOperator()) return;
+      throw new ApiError(
+        403,
+        'not-allowed',
+        "Only the operator may do this. Open the address that the server's terminal shows.",
       );
     case 'member':
       if (!signIn.isRequired && !isPublic) return;
@@ -58,11 +56,6 @@ export async function authorize(
       return requireSignIn(
         "This is only for the class's own students and for instructors who have signed in.",
       );
-    case 'local-instructor':
-      // Anyone on the network may be able to open a class, and so become an instructor.
-      if (request.source !== 'local')
-        throw new ApiError(403, 'not-allowed', "This works only on the server's own computer, at localhost.");
-      return authorize(context, { ...route, access: 'instructor' }, request, credential);
     case 'student':
     case 'instructor': {
       const role = roleIn(await classOf(context, route, request), request.bearer);
@@ -72,7 +65,7 @@ export async function authorize(
           ? "This needs a student's seat token."
           : "This needs the secret from the class's private link.";
       // A valid token is no guess, even where it opens nothing.
-      const isValid = role !== null || signIn.isValidToken(credential ?? '');
+      const isValid = role !== null || (await signIn.isValidToken(credential ?? ''));
       throw isValid ? new ApiError(403, 'not-allowed', message) : await wrongProof(context, request, message);
     }
     case 'story-link': {

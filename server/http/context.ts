@@ -1,4 +1,5 @@
 import type { TunnelStatus } from '#shared/wire/tunnel.ts';
+import type { Operator } from '#server/access/operator.ts';
 import type { SignIn } from '#server/access/sign-in.ts';
 import type { LessonLibrary } from '#server/classrooms/teaching/lesson-library.ts';
 import { realClock, type Clock } from '#server/base/clock.ts';
@@ -30,6 +31,7 @@ export interface ApiDeps {
   readonly registry: Registry;
   readonly guard: CodeGuessLimiter;
   readonly signIn: SignIn;
+  readonly operator: Operator;
   readonly library: LessonLibrary;
   readonly pool: JobPool;
   /** Null if this is the only server. */

@@ -26,6 +26,13 @@ export const noPassword = (): ApiError =>
     'This server has no teacher password. Its operator can set INSTRUCTOR_PASSWORD.',
   );
 
+export const onlyForJoining = (): ApiError =>
+  new ApiError(
+    403,
+    'not-allowed',
+    'This shared address is only for joining a class. Do this on the computer that runs Quorum Call.',
+  );
+
 export const noSuchClass = (): ApiError =>
   new ApiError(404, 'not-found', 'There is no class with this ID. It may have expired or been deleted.');
 

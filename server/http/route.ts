@@ -35,6 +35,8 @@ export interface RouteRequest extends Pick<ApiRequest, 'address' | 'source' | 's
   readonly query: URLSearchParams;
   /** The bearer token, if it has the form of a secret or a seat token. */
   readonly bearer: string | null;
+  /** The bearer token as it was sent, which may also be a sign-in token or the password. */
+  readonly credential: string | null;
   /** Reads the JSON body, up to the route's size limit. */
   readJson(): Promise<unknown>;
 }
@@ -43,11 +45,11 @@ export interface RouteRequest extends Pick<ApiRequest, 'address' | 'source' | 's
  * Who may call a route. The path's parameter names the class.
  *
  * - `signed-in`: anyone, unless INSTRUCTOR_PASSWORD is set or the request came through the tunnel.
- * - `operator`: a signed-in instructor or, if no password is set, only the server's own computer.
+ * - `operator`: a signed-in instructor, or the browser that has opened the address in the server's terminal.
+ * - `terminal`: only that browser.
  * - `password`: only a signed-in instructor, and so nobody if no password is set.
  * - `member`: like `signed-in`, and also the class's instructor and students.
  * - `instructor`: only the holder of the class's secret.
- * - `local-instructor`: the same, and only from the server's own computer.
  * - `student`: only the holder of one of its seat tokens.
  * - `story-link`: only the holder of the link to one student's story.
  */
@@ -55,10 +57,10 @@ export type Access =
   | 'anyone'
   | 'signed-in'
   | 'operator'
+  | 'terminal'
   | 'password'
   | 'member'
   | 'instructor'
-  | 'local-instructor'
   | 'student'
   | 'story-link';
 

@@ -1,6 +1,10 @@
 import { renderUnicodeCompact } from 'uqr';
+import { OPERATOR_FRAGMENT } from '#shared/wire/operator.ts';
 import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelStatus } from '#shared/wire/tunnel.ts';
 import { isLoopback } from './urls.ts';
+
+const OPERATOR_NOTE =
+  'Keep that address to yourself. The first browser to open it can list all classes and share the server.';
 
 /** What the startup banner shows. */
 export interface StartupInfo {
@@ -11,19 +15,22 @@ export interface StartupInfo {
   readonly where: string;
   /** Whether INSTRUCTOR_PASSWORD is set. */
   readonly hasPassword: boolean;
+  /** Null if this start has none. */
+  readonly operatorToken: string | null;
   /** False if output is redirected to a file, which cannot show colours. */
   readonly isTerminal: boolean;
 }
 
 /** Says where to open a classroom, where students join, and where recordings are stored. */
-export function banner({ addresses, port, where, hasPassword, isTerminal }: StartupInfo): string {
+export function banner(info: StartupInfo): string {
+  const { addresses, port, where, hasPassword, operatorToken, isTerminal } = info;
   const [first = `http://localhost:${port}`] = addresses;
-  const open = addresses.find(isLoopback) ?? first;
   const lines = [
     '',
     'Quorum Call is running.',
     '',
-    `Open a classroom:  ${open}/`,
+    `Open a classroom:  ${addressToOpen(info)}`,
+    ...(operatorToken === null ? [] : [OPERATOR_NOTE]),
     '',
     'Students join with their code at',
     ...addresses.map((address) => `  ${address}/`),
@@ -44,6 +51,17 @@ export function banner({ addresses, port, where, hasPassword, isTerminal }: Star
     );
   }
   return lines.join('\n');
+}
+
+/** What the terminal says when the operator has signed out. `info` has the next token. */
+export function signOutNotice(info: StartupInfo): string {
+  return `You have signed out. To sign in again, open ${addressToOpen(info)}\n${OPERATOR_NOTE}`;
+}
+
+/** Browsers never send the part after #, so the token reaches no proxy's log. */
+function addressToOpen({ addresses, port, operatorToken }: StartupInfo): string {
+  const address = addresses.find(isLoopback) ?? addresses[0] ?? `http://localhost:${port}`;
+  return `${address}/${operatorToken === null ? '' : OPERATOR_FRAGMENT + operatorToken}`;
 }
 
 /** What the terminal says when sharing starts, fails or stops. */

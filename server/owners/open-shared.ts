@@ -1,5 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
 import os from 'node:os';
+import { revokedInRedis } from '#server/access/revoked-in-redis.ts';
 import type { Clock } from '#server/base/clock.ts';
 import type { Log } from '#server/monitoring/log.ts';
 import { storeErrorOf } from '#server/stores/redis-retry.ts';
@@ -48,6 +49,7 @@ export async function openShared(
     owners,
     codes: new RedisCodes(line),
     assets,
+    revokedTokens: revokedInRedis(line, clock),
     get name() {
       return name;
     },

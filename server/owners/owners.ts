@@ -1,3 +1,4 @@
+import type { RevokedTokens } from '#server/access/sign-in.ts';
 import type { Codes } from './codes.ts';
 
 /**
@@ -59,6 +60,7 @@ export type Sharing = {
   readonly owners: SharedOwners;
   readonly codes: Codes;
   readonly assets: SharedAssets;
+  readonly revokedTokens: RevokedTokens;
   /** Identifies this process to operators. */
   readonly name: string;
   /** Call once the server listens on `port`; it can then own classes. Throws if other processes cannot reach it. */

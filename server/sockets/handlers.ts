@@ -122,7 +122,7 @@ export const HANDLERS: Handlers = {
     return { ok: true, secret: await visitor.classroom.consoles.rotate(visitor.connection) };
   },
 
-  kill({ classroom, signIn }, payload) {
+  async kill({ classroom, signIn }, payload) {
     const { killServer } = classroom.instructorActions;
     if (killServer === null)
       return refusal(
@@ -130,7 +130,7 @@ export const HANDLERS: Handlers = {
         'killing this server is disabled: see KILLABLE in docs/operating/configuration.md',
         'kill-disabled',
       );
-    if (signIn.isRequired && !signIn.isValidToken(payload.signIn ?? ''))
+    if (signIn.isRequired && !(await signIn.isValidToken(payload.signIn ?? '')))
       return refusal(
         'not-allowed',
         'Sign in with the teacher password to kill the server.',

@@ -94,9 +94,9 @@ export class SoloHost {
         return { close: () => Promise.resolve() };
       },
     });
-    const { registry, guard, signIn, library, pool } = this.#service;
+    const { registry, guard, signIn, operator, library, pool } = this.#service;
     const alone = { owners: null, monitor: null, tunnel: null, overload: () => null };
-    this.#api = createApi({ config, clock, log, registry, guard, signIn, library, pool, ...alone });
+    this.#api = createApi({ config, clock, log, registry, guard, signIn, operator, library, pool, ...alone });
     this.#service.start();
     this.#start(request).then(
       async (keys) => post({ kind: 'started', keys, lesson: await this.#begunLesson(keys) }),
@@ -276,7 +276,7 @@ export class SoloHost {
       url,
       authorization,
       address: LOCAL_ADDRESS,
-      source: 'local',
+      source: 'in-process',
       signal: new AbortController().signal,
       readJson: () => Promise.resolve(body === undefined ? undefined : (JSON.parse(body) as unknown)),
     });

@@ -19,6 +19,11 @@ export function assetKey(path: string): string {
   return key(`asset:${path}`);
 }
 
+/** Empty string that expires: a sign-in token that has been signed out, by its hash. */
+export function revokedTokenKey(hash: string): string {
+  return key(`signed-out:${hash}`);
+}
+
 /** String that expires: a classroom's lease. Its value is the owner's fencing token. */
 export function ownerKey(classroom: string): string {
   return key(`owner:${classroom}`);

@@ -25,8 +25,7 @@ export function sharedUrlOf(status: TunnelStatus): string | null {
   return status.state === 'on' || status.state === 'failed' ? (status.url ?? null) : null;
 }
 
-/** `canControl`: whether this caller may start and stop the tunnel. */
-export const TunnelReply = v.object({ status: TunnelStatus, canControl: v.boolean() });
+export const TunnelReply = v.object({ status: TunnelStatus });
 export type TunnelReply = v.InferOutput<typeof TunnelReply>;
 
 /** Leaves a margin below the 200 concurrent requests that a Cloudflare quick tunnel allows. */

@@ -12,6 +12,8 @@ const STUDENTS = 30;
 const RECORDINGS = 3;
 const ROUNDS = 3;
 const FORM = { system: 'single-copy', nodes: STUDENTS };
+/** Listing all classes needs the password. */
+const LOCKED = { INSTRUCTOR_PASSWORD: 'benchmark' };
 
 /** All classes share the secret. */
 type Taught = { readonly classes: readonly StoredCopy[]; readonly secret: string };
@@ -38,7 +40,7 @@ function teachClasses(): Promise<Taught> {
 }
 
 function measureFolder(taught: Taught): Promise<Row[]> {
-  const server = new Server({});
+  const server = new Server(LOCKED);
   storeInFolder(server.folder, taught.classes);
   return measure('folder', server, taught);
 }
@@ -48,7 +50,7 @@ async function measureRedis(taught: Taught): Promise<Row[]> {
   const redis = await startRedisIn(folder);
   try {
     await storeInRedis(redis.url, taught.classes);
-    return await measure('Redis', new Server({ REDIS_URL: redis.url }), taught);
+    return await measure('Redis', new Server({ ...LOCKED, REDIS_URL: redis.url }), taught);
   } finally {
     await redis.signal('SIGTERM');
     rmSync(folder, { recursive: true, force: true });
@@ -78,7 +80,7 @@ async function measure(store: string, server: Server, { classes, secret }: Taugh
         ['one class, by its ID', `/api/classes/${id}`],
       ] as const) {
         const askedAt = performance.now();
-        await get(route);
+        await get(route, { authorization: `Bearer ${LOCKED.INSTRUCTOR_PASSWORD}` });
         note(figure, askedAt);
       }
       await server.kill();

@@ -35,7 +35,7 @@ describe('below a path of another server', () => {
     await operate(ana, 'Write', 'green');
     await latestOperation(ana, /OK/);
 
-    // Behind a proxy, a browser lists only its own classes.
+    // A browser that is not the operator's lists only its own classes.
     await teacher.goto(`${url}/recordings`);
     await teacher.locator(`a[href="/quorum/replay/${room.id}"]`).first().click();
     await teacher.waitForURL(`${url}/replay/${room.id}*`);

@@ -5,6 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { PHONE } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { signInAsOperator } from '../support/browser-operator.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { hostExportedSite } from '../support/static-host.ts';
 
@@ -41,14 +42,16 @@ describe('the pages around a class', () => {
       `recordings/${id}.jsonl`,
     );
 
-    const stranger = await opened.page('/recordings', DESKTOP);
-    await stranger.getByRole('link', { name: 'CS 425', exact: true }).click();
-    await stranger.getByRole('link', { name: 'Settings' }).click();
-    await stranger.getByText('Is this your class?').waitFor();
-    await expectNow(stranger.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
-    await stranger.goBack();
-    await stranger.goBack();
-    await stranger.getByRole('heading', { name: 'Classes', level: 1 }).waitFor();
+    const operator = await stage.newPage(DESKTOP);
+    await signInAsOperator(operator, opened.origin, stage.server);
+    await operator.getByRole('link', { name: 'Classes', exact: true }).click();
+    await operator.getByRole('link', { name: 'CS 425', exact: true }).click();
+    await operator.getByRole('link', { name: 'Settings' }).click();
+    await operator.getByText('Is this your class?').waitFor();
+    await expectNow(operator.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
+    await operator.goBack();
+    await operator.goBack();
+    await operator.getByRole('heading', { name: 'Classes', level: 1 }).waitFor();
 
     await teacher.getByRole('link', { name: 'Settings' }).click();
     await teacher.getByRole('button', { name: 'Delete class' }).click();

@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { english } from '#shared/lessons/english/index.ts';
-import { request } from '../support/api.ts';
+import { operatorSessionOf, request } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { join } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
@@ -70,7 +70,9 @@ test(
     await page.getByRole('dialog').getByText(english[BEGUN].title).waitFor();
     await stage.clock.request(() => press('Switch lesson'));
     await stage.clock.until('the other lesson', () => teacher.view().slide.lesson.id === OTHER);
-    expect((await request(origin, 'GET /api/classes')).body.classes).toHaveLength(1);
+    expect(
+      (await request(origin, 'GET /api/classes', operatorSessionOf(stage.server))).body.classes,
+    ).toHaveLength(1);
 
     await page.goto('about:blank');
     await stage.clock.server.during(

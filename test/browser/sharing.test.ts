@@ -4,6 +4,7 @@ import { request } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { BrowserSession } from '../support/browser-session.ts';
 import { BrowserClass, join } from '../support/browser.ts';
+import { signInAsOperator } from '../support/browser-operator.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { fromMenu } from '../support/dashboard.ts';
 import { LOG, SHARED_HOST, startEdge, startShareableApp } from '../support/tunnel.ts';
@@ -15,14 +16,14 @@ const session = new BrowserSession();
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 /** A console whose lobby has been empty for a minute. */
-async function openEmptyLobby(form: object, host: string) {
+async function openEmptyLobby(form: object) {
   // The page's clock jumps, which must not look like a lost connection.
   const server = await startShareableApp({
     root: process.cwd(),
     env: { PING_INTERVAL_MS: '60000', PING_TIMEOUT_MS: '60000' },
   });
   const { body: room } = await server.wait(request(server.url, 'POST /api/classrooms', null, form));
-  const local = new BrowserClass(session.browser, server.url.replace('127.0.0.1', host), room);
+  const local = new BrowserClass(session.browser, server.url, room);
   const page = await local.page(room.consoleUrl, LAPTOP, (context) => context.clock.install());
   await server.wait(
     page
@@ -37,8 +38,11 @@ async function openEmptyLobby(form: object, host: string) {
 }
 
 test("a teacher shares from a lesson's empty lobby, a student joins there, and the console reports a lost address", async () => {
-  const { server, room, page } = await openEmptyLobby({ lesson: '05-both-said-yes' }, '127.0.0.1');
+  const { server, room, page } = await openEmptyLobby({ lesson: '05-both-said-yes' });
   await page.getByText('Traffic passes through Cloudflare').waitFor();
+  const otherTab = await page.context().newPage();
+  await signInAsOperator(otherTab, server.url, server.app);
+  await otherTab.close();
   await button(page, 'Share through Cloudflare').click();
   await server.log(await server.nextRun(), LOG.offline);
   await page.getByText(/offline or blocks it/).waitFor();
@@ -88,8 +92,8 @@ test("a teacher shares from a lesson's empty lobby, a student joins there, and t
   expect(server.tunnel.status.state).toBe('off');
 });
 
-test("free play's empty lobby offers help too, but no sharing to a console on another computer", async () => {
-  const { page } = await openEmptyLobby({ system: 'etcd', nodes: 3 }, 'classroom.test');
-  await page.getByText(/on the server’s own computer/).waitFor();
+test("free play's empty lobby offers help too, but no sharing without the address from the terminal", async () => {
+  const { page } = await openEmptyLobby({ system: 'etcd', nodes: 3 });
+  await page.getByText(/printed in its terminal/).waitFor();
   await expectNow(button(page, 'Share through Cloudflare').count()).toBe(0);
 });

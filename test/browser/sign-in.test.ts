@@ -1,9 +1,10 @@
 import type { Page } from 'playwright-core';
-import { describe, test } from 'vitest';
-import { openSignedIn, PASSWORD } from '../support/api.ts';
+import { describe, expect, test } from 'vitest';
+import { openSignedIn, PASSWORD, request } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { join } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { signInAsOperator } from '../support/browser-operator.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { foundInBrowser } from '../support/leftovers.ts';
 
@@ -13,6 +14,48 @@ async function signIn(page: Page, password = PASSWORD): Promise<void> {
   await page.getByLabel('Teacher password').fill(password);
   await page.keyboard.press('Enter');
 }
+
+describe('a server without a password', () => {
+  const stage = new SteppedStage();
+
+  test('lists every class for the one browser that opened the address from its terminal', async () => {
+    const { origin } = await stage.open({ system: 'single-copy', nodes: 3 });
+    const classIn = (page: Page) => page.getByRole('link', { name: /^Class of/ });
+    const hintIn = (page: Page) => page.getByText('printed in its terminal');
+    const openList = (page: Page) => page.goto(`${origin}/recordings`);
+    const [page, other] = [await stage.newPage(DESKTOP), await stage.newPage(DESKTOP)];
+
+    const address = await signInAsOperator(page, origin, stage.server);
+    expect(page.url()).toBe(`${origin}/`);
+    await openList(page);
+    await classIn(page).waitFor();
+    await expectNow(hintIn(page).count()).toBe(0);
+
+    await other.goto(address);
+    await other.getByRole('dialog').getByText('works in one browser only').waitFor();
+    await expectAccessible(other);
+    await other.getByRole('dialog').getByRole('button', { name: 'Continue' }).click();
+    await openList(other);
+    await hintIn(other).waitFor();
+    await expectNow(classIn(other).count()).toBe(0);
+
+    // After a restart, the new address is pasted into a tab that shows the start page.
+    await stage.server.restart(0);
+    await page.reload();
+    await hintIn(page).waitFor();
+    await page.goto(origin);
+    await page.getByRole('heading', { level: 1 }).waitFor();
+    await signInAsOperator(page, origin, stage.server);
+    await openList(page);
+    await classIn(page).waitFor();
+
+    const session = await page.evaluate(() => localStorage.getItem('quorum-call:operator'));
+    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByRole('button', { name: 'Forget the keys and sign out' }).click();
+    await expect.poll(() => stage.server.operator.isSession(session)).toBe(false);
+    await expectNow(foundInBrowser(page.context(), [session])).toEqual([]);
+  });
+});
 
 describe('a server with a teacher password', () => {
   const stage = new SteppedStage({ INSTRUCTOR_PASSWORD: PASSWORD });
@@ -29,8 +72,10 @@ describe('a server with a teacher password', () => {
     await signIn(page);
     await storedClass.waitFor();
     await page.reload();
+    const token = await page.evaluate(() => localStorage.getItem('quorum-call:sign-in'));
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByRole('button', { name: 'Forget the keys and sign out' }).click();
+    await expect.poll(async () => (await request(opened.origin, 'GET /api/classes', token)).status).toBe(401);
     await page.goto(`${opened.origin}/recordings`);
     await page.getByRole('button', { name: 'Sign in' }).click();
     await page.getByLabel('Teacher password').press('Escape');

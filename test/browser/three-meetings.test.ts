@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { english } from '#shared/lessons/english/index.ts';
 import { builtInPlan, MEETING_PLAN_IDS } from '#shared/plans/built-in-plans.ts';
-import { request } from '../support/api.ts';
+import { operatorSessionOf, request } from '../support/api.ts';
 import { connectStudent, join } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { WillingStudents } from '../support/browser-students.ts';
@@ -120,9 +120,9 @@ test(
     await page.getByRole('heading', { name: 'The core course is complete' }).waitFor();
     await photograph(page, 'after meeting 3');
 
-    expect((await request(origin, 'GET /api/classes')).body.classes).toMatchObject([
-      { name: NAME, students: 3 },
-    ]);
+    expect(
+      (await request(origin, 'GET /api/classes', operatorSessionOf(stage.server))).body.classes,
+    ).toMatchObject([{ name: NAME, students: 3 }]);
     const { given } = (await request(origin, `GET /api/classrooms/${code}/progress`, secret)).body;
     expect([...new Set(given)]).toEqual(MEETING_PARTS.flat());
 

@@ -7,7 +7,7 @@ import { ROUTES } from '#server/http/routes/index.ts';
 import { HANDLERS } from '#server/sockets/handlers.ts';
 import { SignIn } from '#server/access/sign-in.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
-import { openSignedIn, PASSWORD, request } from '../support/api.ts';
+import { openSignedIn, operatorSessionOf, PASSWORD, request } from '../support/api.ts';
 import { startApp, until } from '../support/app.ts';
 import {
   BrowserLine,
@@ -26,7 +26,7 @@ const LOCKED = { INSTRUCTOR_PASSWORD: PASSWORD };
 /** Time stands still for the rate limits, so no test depends on how fast it runs. */
 const frozen = { ...realClock, now: () => 0 };
 
-/** The table in the manual: for each route, the verdict for a visitor, student, instructor and signed-in caller. */
+/** The table in the manual: for each route, the verdict for a visitor, student, instructor, signed-in caller and operator. */
 const TABLE = readFileSync(new URL('../../docs/operating/access.md', import.meta.url), 'utf8')
   .split('\n')
   .filter((line) => /^\|.*\| (yes|no|open) \|$/.test(line))
@@ -37,6 +37,7 @@ const TABLE = readFileSync(new URL('../../docs/operating/access.md', import.meta
 
 const BODIES = {
   'POST /api/sign-in': { password: PASSWORD },
+  'POST /api/operator': { token: 'not the token' },
   'POST /api/classrooms': { system: 'single-copy', nodes: 3 },
   'POST /api/classrooms/:code/lesson': { lesson: 'no-such-lesson', ref: newRef() },
   'POST /api/classrooms/:code/teaching-plan': { teachingPlan: { version: 1, id: 'a', title: '', items: [] } },
@@ -57,7 +58,7 @@ async function startBehindEdge(options) {
   const { app, url } = await startApp({ ...options, tunnel });
   app.tunnel.start();
   await until('the second port is open', () => target !== undefined);
-  return { url, edge: await startEdge(target) };
+  return { app, url, edge: await startEdge(target) };
 }
 
 describe('who can do what', () => {
@@ -77,8 +78,7 @@ describe('who can do what', () => {
     // Six seconds between requests keep the wrong proofs below the password limit.
     let now = 0;
     const clock = { ...realClock, now: () => realClock.now() + now };
-    const { url, edge = url } = await (isShared ? startBehindEdge : startApp)({ env, clock });
-    const { token } = (await request(url, 'POST /api/sign-in', null, { password: PASSWORD })).body;
+    const { app, url, edge = url } = await (isShared ? startBehindEdge : startApp)({ env, clock });
     const other = await openSignedIn(url);
     const open = async () => {
       const room = await openSignedIn(url);
@@ -90,19 +90,25 @@ describe('who can do what', () => {
     let room = await open();
     for (const { route, verdicts } of TABLE) {
       if (!isLocked && route === 'POST /api/sign-in') continue;
+      // One of the routes signs out.
+      const { token } = (await request(url, 'POST /api/sign-in', null, { password: PASSWORD })).body;
       const path = route
         .replace('lessons/:id', 'lessons/01-who-may-write')
         .replace(/^DELETE .+\/students$/, '$&?person=p1')
         .replace(':code', room.code)
         .replace(':id', room.id);
-      const [visitor, student, instructor, signedIn] = verdicts;
+      const [visitor, student, instructor, signedIn, operator] = verdicts;
       // /questions refuses a proof from another class, rather than silently leaving out the caller's own votes.
       const callers = [
         [null, visitor],
         [room.token, student],
       ];
       if (!route.endsWith('/questions'))
-        callers.push([other.secret, visitor], [room.storyKey, route.includes('/linked-') ? 'yes' : visitor]);
+        callers.push(
+          [other.secret, visitor],
+          [operatorSessionOf(app), isShared ? visitor : operator],
+          [room.storyKey, route.includes('/linked-') ? 'yes' : visitor],
+        );
       callers.push(
         ...(isLocked
           ? [
@@ -116,8 +122,7 @@ describe('who can do what', () => {
       for (const [bearer, verdict] of callers) {
         now += 6000;
         const { status } = await request(edge, path, bearer, BODIES[route]);
-        const needsNoPassword = ['open', 'open, local'].includes(verdict) && !isLocked;
-        const isAllowed = verdict === 'yes' || (!isShared && (verdict === 'local' || needsNoPassword));
+        const isAllowed = verdict === 'yes' || (verdict === 'open' && !isLocked && !isShared);
         const lacksInput = /^POST .+:code\/(?:lesson|challenge)$|-journey$/.test(route);
         const allowed = lacksInput ? [400] : [200, 201, 204];
         expect(isAllowed ? allowed : [401, 403], `${route} with ${bearer}`).toContain(status);
@@ -149,11 +154,27 @@ describe('who can do what', () => {
   });
 
   test('the start-up message says what is open', () => {
-    const started = { addresses: ['http://10.0.0.2:3000'], port: 3000, where: 'data', isTerminal: false };
+    const started = {
+      addresses: ['http://10.0.0.2:3000'],
+      port: 3000,
+      where: 'data',
+      operatorToken: null,
+      isTerminal: false,
+    };
     expect(banner({ ...started, hasPassword: false })).toMatch(
       /^Anyone .* open classes .* INSTRUCTOR_PASSWORD/m,
     );
     expect(banner({ ...started, hasPassword: true })).not.toContain('Anyone');
+  });
+
+  test('only the address to open has the operator’s token, and the QR code does not', () => {
+    const addresses = ['http://10.0.0.2:3000', 'http://localhost:3000'];
+    const linesWith = (operatorToken) =>
+      banner({ addresses, port: 3000, where: 'data', operatorToken, isTerminal: true }).split('\n');
+    const other = linesWith('another');
+    expect(linesWith('token').filter((line) => !other.includes(line))).toEqual([
+      'Open a classroom:  http://localhost:3000/#operator=token',
+    ]);
   });
 });
 
@@ -162,13 +183,13 @@ describe('signing in', () => {
     const clock = new FakeClock();
     const { token } = new SignIn(PASSWORD, clock).issueToken();
     const peer = new SignIn(PASSWORD, clock);
-    expect(new SignIn('a changed password', clock).isValidToken(token)).toBe(false);
-    expect(new SignIn(undefined, clock).isValidToken(token)).toBe(false);
-    expect(peer.isValidToken(token.replace(/\.1/, '.2'))).toBe(false);
+    expect(await new SignIn('a changed password', clock).isValidToken(token)).toBe(false);
+    expect(await new SignIn(undefined, clock).isValidToken(token)).toBe(false);
+    expect(await peer.isValidToken(token.replace(/\.1/, '.2'))).toBe(false);
     await clock.pass(11 * 3600_000);
-    expect(peer.isValidToken(token)).toBe(true);
+    expect(await peer.isValidToken(token)).toBe(true);
     await clock.pass(3600_000);
-    expect(peer.isValidToken(token)).toBe(false);
+    expect(await peer.isValidToken(token)).toBe(false);
   });
 
   test('wrong passwords are limited, while existing sign-ins keep working', async () => {

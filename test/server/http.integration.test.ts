@@ -4,6 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { realClock } from '#server/base/clock.ts';
 import { readRecording } from '#shared/recording/read.ts';
 import { findSystem } from '#shared/systems/index.ts';
+import { operatorSessionOf, request } from '../support/api.ts';
 import { openClass, startApp, temporaryFolder, until } from '../support/app.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 import { FakeClock } from '../support/clock.ts';
@@ -25,7 +26,7 @@ async function post(
 
 describe('opening and finding a classroom', () => {
   test('what is opened can be found, joined and listed', async () => {
-    const { url } = await startApp();
+    const { app, url } = await startApp();
     const room = await openClass(url, {
       system: 'dynamo',
       nodes: 7,
@@ -43,7 +44,7 @@ describe('opening and finding a classroom', () => {
       open: true,
       ended: false,
     });
-    const { recordings } = (await (await fetch(`${url}/api/recordings`)).json()) as { recordings: object[] };
+    const { recordings } = (await request(url, 'GET /api/recordings', operatorSessionOf(app))).body;
     expect(recordings).toMatchObject([
       { id: room.id, system: 'dynamo', nodes: 7, live: true, damaged: null },
     ]);
@@ -160,7 +161,7 @@ describe('opening and finding a classroom', () => {
 
 describe('recordings and what is beside them', () => {
   test('[P2] deleting needs the secret of that classroom, and leaves nothing', async () => {
-    const { url, folder } = await startApp();
+    const { app, url, folder } = await startApp();
     const [room, other] = [await openClass(url), await openClass(url)];
     const teacher = await connectInstructor(url, room.code, room.secret);
     const ana = await join(url, room.code, 'Ana');
@@ -176,9 +177,7 @@ describe('recordings and what is beside them', () => {
     expect((await readdir(folder)).filter((name) => name.includes(room.id))).toEqual([]);
     expect((await fetch(`${url}/api/recordings/${room.id}`)).status).toBe(404);
     expect((await fetch(`${url}/api/classrooms/${room.code}`)).status).toBe(404);
-    const { recordings } = (await (await fetch(`${url}/api/recordings`)).json()) as {
-      recordings: { id: string }[];
-    };
+    const { recordings } = (await request(url, 'GET /api/recordings', operatorSessionOf(app))).body;
     expect(recordings.map(({ id }) => id)).toEqual([other.id]);
     // Whatever was under way when it went must not bring a file back.
     await fetch(`${url}/api/classrooms/${other.code}`);

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { connectRedis } from '#server/stores/redis.ts';
 import { builtInPlan } from '#shared/plans/built-in-plans.ts';
-import { request } from '../support/api.ts';
+import { PASSWORD, request } from '../support/api.ts';
 import { openClass, until } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { startRedis } from '../support/redis-server.ts';
@@ -50,12 +50,14 @@ test('a server on Redis that is killed comes back with its class, and with what 
       .map((name) => `quorum-call:${name}`)
       .sort(),
   );
-  const third = await startServerProcess({ REDIS_URL: redis.url });
-  const listed = (await (await fetch(`${third.url}/api/recordings`)).json()) as {
-    recordings: { id: string }[];
-  };
+  const third = await startServerProcess({ REDIS_URL: redis.url, INSTRUCTOR_PASSWORD: PASSWORD });
+  const listed = (await request(third.url, 'GET /api/recordings', PASSWORD)).body;
   expect(listed.recordings.map(({ id }) => id)).toEqual([room.id]);
-  const text = await (await fetch(`${third.url}/api/recordings/${room.id}`)).text();
+  const text = await (
+    await fetch(`${third.url}/api/recordings/${room.id}`, {
+      headers: { authorization: `Bearer ${PASSWORD}` },
+    })
+  ).text();
   expect(text.split('\n').length).toBeGreaterThan(4);
   const removed = await fetch(`${third.url}/api/recordings/${room.id}`, {
     method: 'DELETE',

@@ -7,6 +7,7 @@ import { unpackSimulation } from '#shared/wire/whole.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { readRecording } from '#shared/recording/read.ts';
 import type { Store } from '#server/stores/store.ts';
+import { operatorSessionOf, request } from '../support/api.ts';
 import { openClass, startApp, temporaryFolder, until } from '../support/app.ts';
 import {
   BrowserLine,
@@ -171,9 +172,7 @@ describe('the server comes back', () => {
     const download = await (await fetch(`${second.url}/api/recordings/${flipped.id}`)).text();
     expect(bytes.toString().startsWith(download)).toBe(true);
     expect(readRecording(download).damage).toBeNull();
-    const list = (await (await fetch(`${second.url}/api/recordings`)).json()) as {
-      recordings: { id: string; damaged: unknown }[];
-    };
+    const list = (await request(second.url, 'GET /api/recordings', operatorSessionOf(second.app))).body;
     expect(list.recordings.find(({ id }) => id === flipped.id)?.damaged).toMatch(/line \d/);
   });
 

@@ -2,6 +2,7 @@ import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { operatorSessionOf, request } from '../support/api.ts';
 import {
   openClass,
   startApp,
@@ -43,10 +44,8 @@ async function ask({ url }: TestApp, room: OpenedClass) {
 }
 
 /** A class as the list of recordings has it. */
-async function listed({ url }: TestApp, { id }: OpenedClass): Promise<object | undefined> {
-  const { recordings } = (await (await fetch(`${url}/api/recordings`)).json()) as {
-    recordings: { id: string }[];
-  };
+async function listed({ app, url }: TestApp, { id }: OpenedClass): Promise<object | undefined> {
+  const { recordings } = (await request(url, 'GET /api/recordings', operatorSessionOf(app))).body;
   return recordings.find((recording) => recording.id === id);
 }
 

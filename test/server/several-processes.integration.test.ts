@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
+import { openSignedIn, PASSWORD, request } from '../support/api.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { Fleet } from '../support/several/fleet.ts';
@@ -28,11 +29,11 @@ test('an instructor kills the real server, where its settings say so, and the cl
 });
 
 test('every server lists a class as live that one of them has', async () => {
-  const fleet = await Fleet.start(2);
-  const { id, code } = await openClass(fleet.url);
+  const fleet = await Fleet.start(2, { INSTRUCTOR_PASSWORD: PASSWORD });
+  const { id, code } = await openSignedIn(fleet.url);
   await join(fleet.url, code);
   for (const { server } of fleet.members) {
-    const { recordings } = await (await fetch(`${server.url}/api/recordings`)).json();
+    const { recordings } = (await request(server.url, 'GET /api/recordings', PASSWORD)).body;
     expect(recordings).toMatchObject([{ id, live: true }]);
   }
 });

@@ -1,13 +1,12 @@
 import { once } from 'node:events';
 import { copyFileSync, renameSync } from 'node:fs';
 import http from 'node:http';
-import net from 'node:net';
 import path from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { realClock } from '#server/base/clock.ts';
 import { ROUTES } from '#server/http/routes/index.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
-import { request } from '../support/api.ts';
+import { operatorSessionOf, request } from '../support/api.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import {
   BrowserLine,
@@ -17,7 +16,8 @@ import {
   newRef,
   studentHello,
 } from '../support/browser-line.ts';
-import { startPlainProxy } from '../support/plain-proxy.ts';
+import { runHaproxy } from '../support/haproxy.ts';
+import { runNginx } from '../support/nginx.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -108,30 +108,21 @@ function connectFrom(app, address) {
   app.http.closeIdleConnections();
 }
 
-async function listening(server) {
-  onTestFinished(() => void server.close());
-  if (!server.listening) await once(server.listen(0, '127.0.0.1'), 'listening');
-  return server.address().port;
+async function viaNginx({ url }) {
+  // This is the default since nginx 1.29.7. Debian's nginx is older.
+  return clientAt(portOf(await runNginx(`proxy_pass ${url}; proxy_http_version 1.1;`)));
 }
 
-/** What nginx makes of a bare `proxy_pass`: HTTP/1.0, the server's own address as the host, and no further header. */
-function http10Proxy(port) {
-  return net.createServer((visitor) => {
-    const server = net.connect(port, '127.0.0.1');
-    visitor.on('data', (bytes) => {
-      const rewritten = String(bytes)
-        .replace(' HTTP/1.1\r\n', ' HTTP/1.0\r\n')
-        .replace(/^Host: .*/im, `Host: 127.0.0.1:${port}`)
-        .replace(/^Connection: .*/im, 'Connection: close');
-      server.write(rewritten);
-    });
-    visitor.on('error', () => server.destroy());
-    server.pipe(visitor);
-  });
+async function viaHaproxy({ url }, mode) {
+  const proxy = await runHaproxy(
+    (port) => `listen bare
+  mode ${mode}
+  bind 127.0.0.1:${port}
+  server app ${new URL(url).host}
+`,
+  );
+  return clientAt(portOf(proxy));
 }
-
-const viaPlainProxy = async ({ url }) =>
-  clientAt(await listening(await startPlainProxy('/', () => portOf(url))));
 
 const onWiFi = ({ app, url }) => {
   connectFrom(app, '192.0.2.7');
@@ -139,45 +130,23 @@ const onWiFi = ({ app, url }) => {
 };
 
 describe('a stranger without a code or key learns nothing about a class', () => {
-  test('whereas the same calls at the server’s own computer find what was typed', async () => {
-    const { url } = await startApp();
+  test('whereas the same calls by the operator find what was typed', async () => {
+    const { app, url } = await startApp();
     await teachMarkedClass(url);
-    const replies = (await crawl(clientAt(portOf(url)))).join('\n');
+    const replies = (await crawl(clientAt(portOf(url)), { bearer: operatorSessionOf(app) })).join('\n');
     expect(
       ['class', 'question', 'yes', 'key', 'value'].filter((typed) => !replies.includes(`${MARKER}-${typed}`)),
     ).toEqual([]);
   });
 
   test.each([
-    ['on the same Wi-Fi', {}, onWiFi],
-    [
-      'who claims to be at localhost',
-      {},
-      ({ app, url }) => {
-        connectFrom(app, '::ffff:192.0.2.7');
-        return clientAt(portOf(url), { host: 'localhost', origin: 'http://localhost' });
-      },
-    ],
-    [
-      'whose page has a local name that leads to the teacher’s computer',
-      {},
-      ({ url }) => clientAt(portOf(url), { host: 'printer.local' }),
-    ],
-    [
-      'behind a proxy or tunnel on the server’s computer that adds a header',
-      {},
-      ({ url }) => clientAt(portOf(url), { 'x-forwarded-for': '127.0.0.1' }),
-    ],
-    ['behind a bare nginx', {}, async ({ url }) => clientAt(await listening(http10Proxy(portOf(url))))],
-    ['behind a proxy that only PUBLIC_URL reveals', { PUBLIC_URL: 'https://class.example' }, viaPlainProxy],
-    [
-      'behind a proxy that only ALLOWED_ORIGINS reveals',
-      { ALLOWED_ORIGINS: 'https://class.example' },
-      viaPlainProxy,
-    ],
-    ['behind a proxy that only TRUSTED_PROXIES reveals', { TRUSTED_PROXIES: '1' }, viaPlainProxy],
-  ])('%s', async (_, env, arrive) => {
-    const server = await startApp({ env });
+    ['on the same Wi-Fi', onWiFi],
+    ['on the server’s own computer', ({ url }) => clientAt(portOf(url))],
+    ['behind a bare nginx', viaNginx],
+    ['behind a bare HAProxy', (server) => viaHaproxy(server, 'http')],
+    ['behind a forwarder of TCP connections, as ssh -R is', (server) => viaHaproxy(server, 'tcp')],
+  ])('%s', async (_, arrive) => {
+    const server = await startApp();
     const room = await teachMarkedClass(server.url);
     const send = await arrive(server);
     expect((await send('GET', '/api/systems')).status).toBe(200);

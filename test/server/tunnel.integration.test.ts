@@ -2,9 +2,8 @@ import { createServer as createHttpServer } from 'node:http';
 import { existsSync } from 'node:fs';
 import http from 'node:http';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { sourceOf } from '#server/access/request-source.ts';
 import { cloudflared } from '#server/tunnel/cloudflared.ts';
-import { PASSWORD, request } from '../support/api.ts';
+import { operatorSessionOf, PASSWORD, request } from '../support/api.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import {
   BrowserLine,
@@ -39,12 +38,14 @@ describe('the launcher', () => {
   test('is off until asked, starts once, and shows the address only after a delay and a health check', async () => {
     vi.stubEnv('TUNNEL_NAME', 'another');
     onTestFinished(() => void vi.unstubAllEnvs());
-    const { url, tunnel, clock, launch, probe, nextRun, log, wait, stop } = await startShareableApp();
+    const { app, url, tunnel, clock, launch, probe, nextRun, log, wait, stop } = await startShareableApp();
     const room = await openClass(url);
-    const send = async (method) =>
-      (await request(url, `${method} /api/classrooms/${room.code}/tunnel`, room.secret)).body;
-    expect(await send('GET')).toEqual({ status: { state: 'off' }, canControl: true });
-    await Promise.all([send('POST'), send('POST')]);
+    const read = async () =>
+      (await request(url, `GET /api/classrooms/${room.code}/tunnel`, room.secret)).body;
+    expect(await read()).toEqual({ status: { state: 'off' } });
+    const session = operatorSessionOf(app);
+    const start = () => request(url, 'POST /api/tunnel', session);
+    await Promise.all([start(), start()]);
     const run = await nextRun();
     expect(launch).toHaveBeenCalledOnce();
     expect(run.args.join(' ')).toMatch(
@@ -60,7 +61,7 @@ describe('the launcher', () => {
     await clock.pass(2000);
     expect(tunnel.status.state).toBe('starting');
     await clock.pass(15_000);
-    expect((await send('GET')).status).toEqual({ state: 'on', url: SHARED_URL });
+    expect((await read()).status).toEqual({ state: 'on', url: SHARED_URL });
 
     await wait(stop());
     await run.ended();
@@ -240,9 +241,9 @@ describe('the second port', () => {
     expect(await statusOf(`${run.target}/healthz`, { host })).toBe(200);
     expect(await statusOf(`${run.target}/healthz`, { host: 'localhost' })).toBe(403);
     expect(await new BrowserLine(run.target, 'ZZZZZZ', studentHello()).refused()).toBe('websocket error');
-    expect(await statusOf(`${run.target}/api/recordings`, { host })).toBe(403);
-    expect(await statusOf(`${url}/api/recordings`, { host })).toBe(403);
-    expect(await statusOf(`${url}/api/recordings`, {})).toBe(200);
+    expect(await statusOf(`${run.target}/metrics`, { host })).toBe(403);
+    expect(await statusOf(`${url}/metrics`, { host })).toBe(403);
+    expect(await statusOf(`${url}/metrics`, {})).toBe(200);
   });
 
   test("limits each visitor by the last forwarded address, and leaves the teacher's sign-in alone", async () => {
@@ -257,24 +258,6 @@ describe('the second port', () => {
     expect(await attempt(PASSWORD, '192.0.2.1')).toBe(429);
     expect(await attempt(PASSWORD, '192.0.2.2')).toBe(200);
     expect((await request(url, 'GET /metrics', PASSWORD)).status).toBe(200);
-  });
-
-  test('cannot be opened by an instructor on another computer', async () => {
-    const { url, tunnel } = await startShareableApp();
-    const room = await openClass(url);
-    for (const proxied of [
-      { 'x-forwarded-for': '127.0.0.1' },
-      { forwarded: 'for=192.0.2.1' },
-      { host: 'laptop.test' },
-      { origin: 'http://laptop.test' },
-    ]) {
-      const headers = { ...proxied, authorization: `Bearer ${room.secret}` };
-      expect(await statusOf(`${url}/api/classrooms/${room.code}/tunnel`, headers, 'POST')).toBe(403);
-    }
-    expect(tunnel.status.state).toBe('off');
-    const from = (remoteAddress) =>
-      sourceOf({ socket: { remoteAddress }, headers: { host: 'localhost:3000' } });
-    expect(['192.0.2.1', '::1', '::ffff:127.0.0.1'].map(from)).toEqual(['network', 'local', 'local']);
   });
 
   test('carries a whole lesson for 30 students through HAProxy, and the class outlives it', async () => {

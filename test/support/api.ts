@@ -1,3 +1,5 @@
+import type { Operator } from '#server/access/operator.ts';
+
 /** One request to the HTTP API. `body` of the result is parsed if it is JSON. */
 export async function request(url: string, route: string, bearer: string | null = null, json?: unknown) {
   const [method, path] = route.split(' ');
@@ -21,4 +23,9 @@ export async function openSignedIn(url: string, form: object = { system: 'single
   const { status, body } = await request(url, 'POST /api/classrooms', PASSWORD, form);
   if (status !== 201) throw new Error(`${status} ${JSON.stringify(body)}`);
   return body;
+}
+
+/** The bearer token of a browser that has opened the address in this server's terminal. It replaces any earlier one. */
+export function operatorSessionOf({ operator }: { readonly operator: Operator }): string {
+  return operator.redeem(operator.issueToken());
 }

@@ -49,6 +49,10 @@ class SteppedServer implements TestServer {
     return this.#started.dataDir;
   }
 
+  get operator(): Server['operator'] {
+    return this.#started.operator;
+  }
+
   async start(): Promise<void> {
     const { randomInt } = platform;
     vi.spyOn(platform, 'randomInt').mockImplementation((bound) =>

@@ -1,10 +1,8 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { onTestFinished } from 'vitest';
 import { find, HAPROXY } from '#scripts/test-tools.mjs';
-import { temporaryFolder, until } from './app.ts';
+import { temporaryFolder } from './app.ts';
+import { runProxy } from './proxy-process.ts';
 import { freePort } from './redis-process.ts';
 
 /** A real HAProxy with the shipped configuration, in which loopback ports replace Docker's DNS. It ends with its test. */
@@ -29,18 +27,5 @@ export async function runHaproxy(configure: (port: number) => string): Promise<s
   await writeFile(file, configure(port));
 
   const program = process.env['HAPROXY'] ?? find(HAPROXY, process) ?? 'haproxy';
-  const child = spawn(program, ['-db', '-n', '200', '-f', file]);
-  let output = '';
-  child.stderr.on('data', (bytes: Buffer) => (output += bytes.toString()));
-  await once(child, 'spawn');
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const url = `http://127.0.0.1:${port}`;
-  await until('HAProxy listens', () => {
-    if (child.exitCode !== null) throw new Error(`haproxy: ${output}`);
-    return fetch(url).then(
-      () => true,
-      () => false,
-    );
-  });
-  return url;
+  return runProxy(program, ['-db', '-n', '200', '-f', file], port);
 }

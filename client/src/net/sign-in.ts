@@ -1,27 +1,60 @@
 import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
 import { sendRequest, wrapRequests } from './transport.ts';
 
-const STORAGE_KEY = 'sign-in';
+/** A proof that this browser keeps until it signs out. */
+class StoredProof {
+  readonly name: string;
+  /** For browsers without storage. */
+  #fallback: string | null = null;
 
-/** A fallback for browsers without storage. */
-let fallbackToken: string | null = null;
+  constructor(name: string) {
+    this.name = name;
+  }
+
+  get value(): string | null {
+    return readStorage(this.name) ?? this.#fallback;
+  }
+
+  set(value: string | null): void {
+    writeStorage(this.name, value);
+    this.#fallback = readStorage(this.name) === value ? null : value;
+  }
+}
+
+const passwordToken = new StoredProof('sign-in');
+/** What the address in the server's terminal gives. It is kept apart, because a password does not replace it. */
+export const operatorSession = new StoredProof('operator');
+const PROOFS = [passwordToken, operatorSession];
+
 let prompt: (() => Promise<boolean>) | null = null;
 
 export function signInToken(): string | null {
-  return readStorage(STORAGE_KEY) ?? fallbackToken;
+  return passwordToken.value;
 }
 
-/** Null signs out. */
 export function setSignInToken(token: string | null): void {
-  writeStorage(STORAGE_KEY, token);
-  fallbackToken = readStorage(STORAGE_KEY) === token ? null : token;
+  passwordToken.set(token);
+}
+
+/** Whether this browser has signed in with the password, or as the operator. */
+export function isSignedIn(): boolean {
+  return PROOFS.some(({ value }) => value !== null);
+}
+
+/** Forgets both proofs, and has the server revoke them, so that no copy works either. */
+export function signOut(): void {
+  for (const proof of PROOFS) {
+    if (proof.value === null) continue;
+    // Somebody who is leaving closes the tab next, and must not have to wait for a server that is down.
+    fetchWith(proof.value, '/api/sign-in', { method: 'DELETE', keepalive: true }).catch(() => undefined);
+    proof.set(null);
+  }
 }
 
 /** Whether this event says that another tab has signed out. */
 export function isSignOutEvent(event: Event): boolean {
-  return (
-    event instanceof StorageEvent && event.newValue === null && event.key?.endsWith(STORAGE_KEY) === true
-  );
+  if (!(event instanceof StorageEvent) || event.newValue !== null) return false;
+  return PROOFS.some(({ name }) => event.key?.endsWith(name) === true);
 }
 
 /** Registers the page's sign-in form. `showForm` resolves to false if the user closes it. */

@@ -11,7 +11,7 @@ const EARLIER_RELEASES = [
 ];
 
 const RELEASED_INTERFACES = [
-  ...integration('server', 'access', 'class', 'commands', 'doors', 'http', 'lesson', 'strangers'),
+  ...integration('server', 'access', 'class', 'commands', 'doors', 'http', 'lesson', 'operator', 'strangers'),
   'test/programs/',
   ...integration('teaching', 'private-notes'),
   ...integration('recording', 'programs'),

@@ -74,9 +74,9 @@ export class BotClass {
         return { close: () => Promise.resolve() };
       },
     });
-    const { registry, guard, signIn, library, pool } = this.#service;
+    const { registry, guard, signIn, operator, library, pool } = this.#service;
     const alone = { owners: null, monitor: null, tunnel: null, overload: () => null };
-    this.#api = createApi({ ...deps, registry, guard, signIn, library, pool, ...alone });
+    this.#api = createApi({ ...deps, registry, guard, signIn, operator, library, pool, ...alone });
   }
 
   static async open(setup: SetupId, students: number): Promise<BotClass> {
@@ -157,7 +157,7 @@ export class BotClass {
         url,
         authorization: `Bearer ${this.#keys.secret}`,
         address: LOCAL_ADDRESS,
-        source: 'local',
+        source: 'in-process',
         signal: new AbortController().signal,
         readJson: () => Promise.resolve(body),
       }),

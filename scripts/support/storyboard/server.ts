@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import type { Server as HttpServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import type { Operator } from '#server/access/operator.ts';
 import { createApp } from '#server/app.ts';
 import { readConfig } from '#server/config.ts';
 import { createLog } from '#server/monitoring/create-log.ts';
@@ -16,6 +17,7 @@ export type Server = {
   readonly dataDir: string;
   readonly clock: SteppedClock;
   readonly registry: Registry;
+  readonly operator: Operator;
   /** Stops this server, and starts another on its port and folder, at a date that is `laterMs` later. */
   restart(laterMs: number): Promise<Server>;
   stop(): Promise<void>;
@@ -56,6 +58,7 @@ export async function startServer(
     dataDir: folder,
     clock,
     registry: app.registry,
+    operator: app.operator,
     async restart(laterMs) {
       await clock.during('the server to stop', app.close());
       clock.skip(laterMs);

@@ -9,6 +9,7 @@
   import Page from '#client/src/ui/Page.svelte';
   import { isSolo, isStaticSite } from '#client/src/ui/site.ts';
   import DropFile from '#client/src/features/recording-file/DropFile.svelte';
+  import { t as signInText } from '#client/src/features/sign-in/messages.ts';
   import ClassCard from './ClassCard.svelte';
   import { ClassSource } from './class-source.svelte.ts';
   import { t } from './messages.ts';
@@ -54,6 +55,7 @@
       {/await}
     </ul>
     {#if hasStore && !needsSignIn}<ShowMore {list} />{/if}
+    {#if source.isOwnOnly}<p class="text-s text-soft">{signInText('operator.toList')}</p>{/if}
     <p class="text-s text-soft">{t('file.hint')}</p>
   </div>
 </Page>

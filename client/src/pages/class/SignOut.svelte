@@ -3,7 +3,7 @@
   import { displayCode, recentClassrooms } from '#client/src/features/own-classes/recent.ts';
   import { t as signInText } from '#client/src/features/sign-in/messages.ts';
   import { codesInBrowser } from '#client/src/net/instructor-key.ts';
-  import { signInToken } from '#client/src/net/sign-in.ts';
+  import { isSignedIn } from '#client/src/net/sign-in.ts';
   import Button from '#client/src/ui/Button.svelte';
 
   /** Shown whenever this browser has anything of a teacher's, because keys work without a sign-in. */
@@ -13,7 +13,7 @@
   let isAsking = $state(false);
 </script>
 
-{#if signInToken() !== null || storedCodes().length > 0}
+{#if isSignedIn() || storedCodes().length > 0}
   <Button tone="quiet" aria-haspopup="dialog" onclick={() => (isAsking = true)}>
     {signInText('signOut')}
   </Button>

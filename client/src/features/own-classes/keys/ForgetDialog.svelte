@@ -1,7 +1,7 @@
 <script lang="ts">
   import { PRINTED_EXAM_PREFIX } from '../stored-exams.ts';
   import { InstructorKey } from '#client/src/net/instructor-key.ts';
-  import { setSignInToken, signInToken } from '#client/src/net/sign-in.ts';
+  import { isSignedIn, signOut } from '#client/src/net/sign-in.ts';
   import Button from '#client/src/ui/Button.svelte';
   import CopyText from '#client/src/ui/CopyText.svelte';
   import Dialog from '#client/src/ui/Dialog.svelte';
@@ -43,8 +43,8 @@
 
   function forget(): void {
     if (printedExams > 0 && forgetsExams) removeStorage(PRINTED_EXAM_PREFIX);
-    // Anybody who is signed in could recover the key.
-    setSignInToken(null);
+    // Anybody who is signed in could recover the key, or find the class in the list.
+    signOut();
     teacherKeys.forget(codes);
     onclose();
     if (router.route.name !== 'home') router.go(pathOf({ name: 'home' }), 'replace');
@@ -54,7 +54,7 @@
 <Dialog open title={t(`${purpose}.title`)} {onclose}>
   <p>
     {t(`${purpose}.text`)}
-    {#if purpose === 'forget' && signInToken() !== null}{t('signsOut')}{/if}
+    {#if purpose === 'forget' && isSignedIn()}{t('signsOut')}{/if}
   </p>
   {#if links.length > 0}
     <p><b>{t('saveFirst')}</b></p>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelReply } from '#shared/wire/tunnel.ts';
+  import { operatorSession } from '#client/src/net/sign-in.ts';
   import { requestTunnel, type TunnelAction } from '#client/src/net/tunnel.ts';
   import Button from '#client/src/ui/Button.svelte';
   import ConfirmButton from '#client/src/ui/ConfirmButton.svelte';
@@ -12,6 +13,8 @@
   const POLL_MS = 1000;
 
   let reply = $state.raw<TunnelReply | null>(null);
+  /** Read again with each reply, because the operator may sign in from another tab. */
+  let canControl = $state(false);
   let failure = $state<string | null>(null);
   /** Only the latest request counts, so that a slow poll cannot undo a click. */
   let pending: Promise<TunnelReply | string> | null = null;
@@ -25,6 +28,7 @@
     const result = await request;
     if (pending !== request) return;
     pending = null;
+    canControl = operatorSession.value !== null;
     failure = typeof result === 'string' ? result : null;
     reply = typeof result === 'string' ? null : result;
   }
@@ -39,7 +43,7 @@
 <h3>{t('sharing')}</h3>
 {#if failure !== null}<p class="failure break-anywhere" role="alert">{failure}</p>{/if}
 {#if reply !== null}
-  {const { status, canControl } = $derived(reply)}
+  {const { status } = $derived(reply)}
   {#if status.state === 'unavailable'}
     <p class="break-anywhere">{status.message}</p>
   {:else}
@@ -63,7 +67,7 @@
       {t('limits', { max: TUNNEL_STUDENTS_MAX })}
     </p>
     {#if !canControl}
-      <p class="break-anywhere">{t('localOnly')}</p>
+      <p class="break-anywhere">{t('operatorOnly')}</p>
     {:else if status.state === 'starting' || sharedUrlOf(status) !== null}
       <ConfirmButton
         words={{

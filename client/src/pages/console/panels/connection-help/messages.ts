@@ -24,7 +24,8 @@ export const t = defineMessages({
   busy: 'The shared address is overloaded: Cloudflare allows only 200 requests at once. Ask students to close spare tabs and not to reload. Keep sharing, and they reconnect by themselves.',
   interrupted:
     'The shared address has stopped answering. Check the server’s internet connection, or connect it to a phone’s hotspot. If the address answers again, students reconnect by themselves.',
-  localOnly: 'To start or stop sharing, open your private link on the server’s own computer, at localhost.',
+  operatorOnly:
+    'Only whoever runs the server can start or stop sharing. If that is you, open the whole address that it printed in its terminal, and teach in that browser.',
   lost: 'The previous shared address no longer works. Students who used it must scan the new QR code and join again.',
   unreachable: 'Couldn’t reach the server. Check that it is running.',
   crowded:

@@ -84,7 +84,7 @@ export function createService(deps: ServiceDeps): Service {
       pool,
       store,
     },
-    { roomsMax: config.MAX_CLASSROOMS, unloadAfterMs: config.UNLOAD_AFTER_MS },
+    { roomsMax: config.MAX_CLASSROOMS, unloadAfterMs: config.UNLOAD_AFTER_MS, heap: platform.heap },
     deps.sharing,
   );
   deps.sharing?.owners.listen({

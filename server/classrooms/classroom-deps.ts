@@ -14,6 +14,8 @@ export interface ClassroomDeps extends ClusterDeps {
   readonly killServer: (() => void) | null;
   /** Nodes that one cluster may have, and all clusters of an act together. */
   readonly nodesMax: NodeLimits;
+  /** Whether the server has the memory for a class's next act. */
+  readonly hasMemory: () => boolean;
   readonly library: LessonLibrary;
   readonly pool: JobPool;
 }

@@ -103,7 +103,18 @@ export function createCore(
   const newJobs = (): Jobs => pool.jobsFor({ kind: 'class', id });
   const act = new CurrentAct(stored, opened, { ...deps, jobs: newJobs() }, listener.clusters);
   const seated = (): readonly SeatedCluster[] => act.seated;
-  const acts = new Acts({ id, roster, history, lesson, store, clock, nodesMax, seated, ...listener.acts });
+  const acts = new Acts({
+    id,
+    roster,
+    history,
+    lesson,
+    store,
+    clock,
+    nodesMax,
+    hasMemory: deps.hasMemory,
+    seated,
+    ...listener.acts,
+  });
   const screenConnections = new ScreenConnections();
   const consoles = new Consoles(keys, screenConnections, clock);
   const joinUrls = (): string[] => {

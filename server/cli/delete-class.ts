@@ -27,7 +27,10 @@ Exit status: 0 ok, 1 no such class, 2 a wrong option, or the server or store can
 await runProgram(MANUAL, (args) => {
   const { values, wanted } = readClassArguments(MANUAL, args);
   if (values.server !== undefined) return deleteOnServer(values.server, wanted);
-  const use = { role: 'source', folderAccess: wanted === undefined ? 'unlocked' : 'locked' } as const;
+  const use = {
+    role: 'source',
+    folderAccess: wanted === undefined ? 'unlocked' : 'locked-to-delete',
+  } as const;
   return reportingStoreErrors(() =>
     withPlace<object>(storeLocation(values), use, (place) =>
       wanted === undefined ? classesIn(place.store) : deleteInStore(place, wanted),
@@ -47,10 +50,8 @@ async function deleteOnServer(address: string, wanted: string | undefined): Prom
 }
 
 async function deleteInStore(place: TransferEndpoint, wanted: string): Promise<object> {
-  const { classes } = await listClasses(place, [
-    ...(await place.active.list()),
-    ...(await listSetAside(place)),
-  ]);
+  const active = await place.active.list();
+  const { classes } = await listClasses(place, [...active, ...(await listSetAside(place))]);
   const matches = [];
   for (const id of classes.has(wanted) ? [wanted] : classes.keys()) {
     const people = (await place.active.readSide(id)) ?? (await place.setAside.readSide(id));
@@ -63,7 +64,10 @@ async function deleteInStore(place: TransferEndpoint, wanted: string): Promise<o
     const ids = matches.map(({ id }) => id).join(', ');
     throw new ProgramError(2, `Several classes have the code ${wanted}. Name one by its ID: ${ids}`);
   }
-  await place.hold(found.id, () => deleteClass(place.store, found.id));
+  const known = [...active, ...(await place.setAside.list())]
+    .map(({ id }) => id.replace(/-rest$/, ''))
+    .filter((id) => classroomOf(id) === found.id);
+  await place.hold(found.id, () => deleteClass(place.store, found.id, known));
   return { deleted: found };
 }
 

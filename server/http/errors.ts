@@ -1,5 +1,5 @@
 import { describeError, type Log } from '#server/monitoring/log.ts';
-import { RetryableError } from '#server/registry/not-now.ts';
+import { RetryableError, TooManyClassrooms } from '#server/registry/not-now.ts';
 import { StoreError } from '#server/stores/store.ts';
 import { ApiError } from './route.ts';
 
@@ -51,6 +51,7 @@ export const malformed = (status: number): ApiError =>
 export function toApiError(error: unknown, log: Log): ApiError {
   if (error instanceof ApiError) return error;
   if (error instanceof RetryableError) return new ApiError(503, 'draining', error.message);
+  if (error instanceof TooManyClassrooms) return new ApiError(503, 'crowded', error.message);
   if (error instanceof StoreError) {
     log.error({ reason: error.message }, 'request failed: storage error');
     return new ApiError(503, 'cannot-record', error.message);

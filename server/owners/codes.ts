@@ -14,4 +14,6 @@ export interface Codes {
   remove(id: string): void;
   /** Loads the codes of existing classes. */
   read(): Promise<void>;
+  /** Looks for classes that were restored or copied in since then. */
+  rescan(): Promise<void>;
 }

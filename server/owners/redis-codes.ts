@@ -43,6 +43,10 @@ export class RedisCodes implements Codes {
     return Promise.resolve();
   }
 
+  rescan(): Promise<void> {
+    return Promise.resolve();
+  }
+
   async #request(command: readonly string[]): Promise<Reply> {
     try {
       return await this.#redis.send(command);

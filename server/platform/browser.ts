@@ -8,6 +8,7 @@ const UINT32_RANGE = 2 ** 32;
 export const platform: Platform = {
   // The worker's store keeps no restart snapshots, so builds need not be told apart.
   programId: 'browser',
+  heap: null,
   createSha256() {
     const hash = sha256.create();
     return { update: (text) => void hash.update(utf8ToBytes(text)), digest: () => hash.digest() };

@@ -4,12 +4,14 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { programDigest } from './build-info.ts';
 import { projectRoot } from './project-root.ts';
+import { nodeHeap } from './node-heap.ts';
 import type { Platform } from './platform.ts';
 
 /** Released engines are kept with the pages, because browsers load the same files. */
 const ENGINE_FOLDERS = ['client/public/engines', 'dist/client/engines'];
 
 export const platform: Platform = {
+  heap: nodeHeap(),
   programId: programDigest(),
   createSha256: () => createHash('sha256'),
   randomBytes: (count) => randomBytes(count),

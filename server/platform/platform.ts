@@ -5,6 +5,8 @@
 export interface Platform {
   /** Identifies this build. A restart snapshot is used only by the build that wrote it. */
   readonly programId: string;
+  /** Null where it cannot be measured. */
+  readonly heap: Heap | null;
   createSha256(): Sha256;
   randomBytes(count: number): Uint8Array;
   /** A uniform, unpredictable integer from 0 to `bound - 1`. */
@@ -20,4 +22,11 @@ export interface Platform {
 export interface Sha256 {
   update(text: string): void;
   digest(): Uint8Array;
+}
+
+/** The JavaScript heap, in bytes. `used` includes garbage until `collect` is called. */
+export interface Heap {
+  readonly limit: number;
+  used(): number;
+  collect(): void;
 }

@@ -1,10 +1,13 @@
 import { RecentMap } from '#server/base/recent-map.ts';
 import { ClassroomFile } from '#server/classrooms/state/classroom-file.ts';
-import { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
+import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
 import type { Store } from '#server/stores/store.ts';
 
 /** `stored` refuses changes, and is null if the file is missing or damaged. A damaged file may still have a `code`. */
 export type CachedClassroom = { readonly code: string | null; readonly stored: StoredClassroom | null };
+
+/** Null if the file is missing or damaged. Throws StoreError and OutOfMemory. */
+export type LoadStored = (id: string) => Promise<StoredClassroom | null>;
 
 type Entry = { readonly stamp: string; readonly loaded: Promise<CachedClassroom> };
 
@@ -20,14 +23,16 @@ const CLASSES_MAX = 32;
  */
 export class ClassroomCache {
   readonly #store: Store;
+  readonly #loadStored: LoadStored;
   readonly #entries = new RecentMap<Entry>(CLASSES_MAX);
   readonly #stampReads = new Map<string, StampRead>();
 
-  constructor(store: Store) {
+  constructor(store: Store, loadStored: LoadStored) {
     this.#store = store;
+    this.#loadStored = loadStored;
   }
 
-  /** Throws StoreError. */
+  /** Throws StoreError and OutOfMemory. */
   async get(id: string): Promise<CachedClassroom> {
     // The stamp comes first, so that a write during the load makes the entry stale.
     const stamp = await this.#stampOf(id);
@@ -63,7 +68,7 @@ export class ClassroomCache {
   }
 
   async #load(id: string): Promise<CachedClassroom> {
-    const stored = await StoredClassroom.load(this.#store, id);
+    const stored = await this.#loadStored(id);
     await stored?.close();
     return { stored, code: stored?.code ?? (await ClassroomFile.codeOf(this.#store, id)) };
   }

@@ -24,9 +24,9 @@ export class CodeIndex implements Codes {
   #isRead = false;
   /** Recordings whose list of people is missing or unreadable. An operator may restore it or fix its permissions. */
   readonly #codeless = new Set<StoredRecording>();
-  /** Classes that need no second look when the store is scanned for restored ones. */
-  readonly #seen = new Set<string>();
-  #rescan: Promise<void> | null = null;
+  /** Classes that need no second look when the store is scanned for restored ones, with their codes. */
+  readonly #seen = new Map<string, RoomCode | null>();
+  #findingRestored: Promise<void> | null = null;
   /** Callbacks waiting for the next side file to be read. */
   #waiting: (() => void)[] = [];
 
@@ -38,16 +38,15 @@ export class CodeIndex implements Codes {
 
   add(code: RoomCode, id: string): void {
     this.#known.set(code, { id, lastUsed: Infinity });
-    this.#seen.add(id);
+    this.#seen.set(id, code);
   }
 
   remove(id: string): void {
+    const code = this.#seen.get(id) ?? null;
     this.#seen.delete(id);
-    for (const [code, known] of this.#known) {
-      if (known.id !== id) continue;
-      this.#known.delete(code);
-      this.#reserved.add(code);
-    }
+    if (code === null || this.#known.get(code)?.id !== id) return;
+    this.#known.delete(code);
+    this.#reserved.add(code);
   }
 
   async find(code: RoomCode): Promise<Known | undefined> {
@@ -57,13 +56,13 @@ export class CodeIndex implements Codes {
       await Promise.race([more, this.read()]);
     }
     if (!this.#known.has(code)) for (const one of [...this.#codeless]) await this.#readOne(one);
-    if (!this.#known.has(code) && wasRead) await (this.#rescan ??= this.#readNew());
+    if (!this.#known.has(code) && wasRead) await this.#findRestored();
     return this.#known.get(code);
   }
 
   async take(id: string): Promise<RoomCode> {
     await this.read();
-    await (this.#rescan ??= this.#readNew());
+    await this.#findRestored();
     let code = drawRoomCode(drawBelow);
     while (this.#known.has(code) || this.#reserved.has(code)) code = drawRoomCode(drawBelow);
     this.add(code, id);
@@ -79,9 +78,14 @@ export class CodeIndex implements Codes {
     return this.#reading;
   }
 
+  /** A store that cannot be listed has no classes to offer. */
+  async rescan(): Promise<void> {
+    await this.#readUnseen().catch(() => undefined);
+  }
+
   async #read(): Promise<void> {
     const withoutCode = await this.#readUnseen();
-    for (const id of withoutCode) this.#seen.add(id);
+    for (const id of withoutCode) this.#seen.set(id, null);
     for (const id of withoutCode.slice(0, CODELESS_MAX)) await this.#onWithoutCode(id);
     await this.#reserveSetAside();
     this.#isRead = true;
@@ -97,16 +101,18 @@ export class CodeIndex implements Codes {
     }
   }
 
-  /** Finds classes that were restored while the server ran. A store that cannot be listed has none to offer. */
-  async #readNew(): Promise<void> {
-    await this.#readUnseen().catch(() => undefined);
-    this.#rescan = null;
+  /** Scans the store only after a restore, because a scan costs as much as there are classes. */
+  #findRestored(): Promise<void> {
+    const find = async (): Promise<void> => {
+      if ((await this.#store.takeRestoreNotice?.()) === true) await this.rescan();
+    };
+    return (this.#findingRestored ??= find().finally(() => (this.#findingRestored = null)));
   }
 
   /** Returns the classes that have no code. */
   async #readUnseen(): Promise<string[]> {
     const newest = new Map<string, StoredRecording>();
-    for (const recording of await this.#store.list((id) => !this.#seen.has(classroomOf(id)))) {
+    for (const recording of await this.#store.list()) {
       const id = classroomOf(recording.id);
       if (!newest.has(id) && !this.#seen.has(id)) newest.set(id, { ...recording, id });
     }
@@ -129,7 +135,7 @@ export class CodeIndex implements Codes {
       return false;
     }
     this.#codeless.delete(recording);
-    this.#seen.add(id);
+    this.#seen.set(id, code);
     // If two share a code, as after a manual copy, the most recently used wins.
     if ((this.#known.get(code)?.lastUsed ?? -Infinity) < touched)
       this.#known.set(code, { id, lastUsed: touched });

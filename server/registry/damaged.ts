@@ -9,7 +9,8 @@ import {
   type Store,
 } from '#server/stores/store.ts';
 import { ClassroomFile } from '#server/classrooms/state/classroom-file.ts';
-import { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
+import type { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
+import type { LoadStored } from './classroom-cache.ts';
 
 /** Why a recording cannot resume, and how many of its bytes are valid (null: all). */
 export type DamagedRecording = {
@@ -31,11 +32,13 @@ const OVERLAP = 64;
 /** Recordings that cannot resume. Each is logged once and left unchanged. */
 export class DamagedRecordings {
   readonly #store: Store;
+  readonly #loadStored: LoadStored;
   readonly #log: Log;
   /** `stamp`: identifies the state of the files when the damage was found. */
   readonly #known = new Map<string, DamagedRecording & { readonly stamp: string }>();
 
-  constructor(store: Store, log: Log) {
+  constructor(store: Store, loadStored: LoadStored, log: Log) {
+    this.#loadStored = loadStored;
     this.#store = store;
     this.#log = log;
   }
@@ -67,7 +70,7 @@ export class DamagedRecordings {
   /** A recording's list of people, or null if unreadable. `isClass`: a code has led to the recording before. */
   async loadPeople(id: string, isClass: boolean): Promise<StoredClassroom | null> {
     try {
-      const people = await StoredClassroom.load(this.#store, id);
+      const people = await this.#loadStored(id);
       if (people !== null) return people;
       const fault = await ClassroomFile.faultOf(this.#store, id);
       if (fault === null && !isClass && !(await this.#isUnfinished(id))) {

@@ -23,3 +23,10 @@ export class ServedElsewhere extends RetryableError {
     super('another server has just opened this class: try again in a moment');
   }
 }
+
+/** The heap is too full to load another class. */
+export class OutOfMemory extends TooManyClassrooms {
+  constructor() {
+    super('the server has no memory left for another class: try again in a few minutes');
+  }
+}

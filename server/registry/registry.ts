@@ -7,16 +7,25 @@ import { describeError } from '#server/monitoring/log.ts';
 import { drawBelow } from '#server/base/secrets.ts';
 import { alone } from '#server/owners/alone.ts';
 import type { Owners, Sharing } from '#server/owners/owners.ts';
+import type { Heap } from '#server/platform/platform.ts';
+import { findRecordings } from '#server/stores/class-recordings.ts';
 import { deleteClass } from '#server/stores/delete-class.ts';
-import { StoreError, StoreUnavailable, type Pause, type Store } from '#server/stores/store.ts';
+import {
+  StoreError,
+  StoreUnavailable,
+  type Pause,
+  type Store,
+  type StoredRecording,
+} from '#server/stores/store.ts';
 import { startClass, type ClassOptions } from '#server/classrooms/setup/start-class.ts';
 import { Classroom } from '#server/classrooms/classroom.ts';
 import { ClassroomCache } from './classroom-cache.ts';
 import { CodeIndex } from './code-index.ts';
 import type { Codes, Known } from '#server/owners/codes.ts';
 import { DamagedRecordings } from './damaged.ts';
-import { Draining, ServedElsewhere, TooManyClassrooms } from './not-now.ts';
+import { Draining, OutOfMemory, ServedElsewhere, TooManyClassrooms } from './not-now.ts';
 import { LoadQueue } from './load-queue.ts';
+import { MemoryBudget, type MemoryUse } from './memory-budget.ts';
 import type { ClassroomDeps } from '#server/classrooms/classroom-deps.ts';
 import { restoreResults } from '#server/classrooms/acts/act-results.ts';
 import { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
@@ -28,7 +37,12 @@ import { KeyedMutex } from './keyed-mutex.ts';
 /** Reconnections are spread over this time: longer if the server must restart first than if another is running. */
 const RETURN_MS = { alone: 3000, shared: 300 };
 
-export type RegistrySettings = { readonly roomsMax: number; readonly unloadAfterMs: number };
+/** Without `heap`, only `roomsMax` limits the classes in memory. */
+export type RegistrySettings = {
+  readonly roomsMax: number;
+  readonly unloadAfterMs: number;
+  readonly heap?: Heap | null;
+};
 
 /**
  * This server's classrooms: creates them, finds them by code, loads them from disk and unloads them when idle.
@@ -51,19 +65,27 @@ export class Registry {
   readonly #loadQueue: LoadQueue;
   readonly #reopener: Reopener;
   readonly #mutex = new KeyedMutex();
+  readonly #memory: MemoryBudget;
+  #unloading: Promise<boolean> | null = null;
   #isDraining = false;
   readonly #isShared: boolean;
   /** Milliseconds until a disconnected browser reconnects. */
   readonly #spread = () => drawBelow(this.#isShared ? RETURN_MS.shared : RETURN_MS.alone);
 
-  constructor(store: Store, parts: ClassroomDeps, settings: RegistrySettings, sharing: Sharing | null) {
+  constructor(
+    store: Store,
+    parts: Omit<ClassroomDeps, 'hasMemory'>,
+    settings: RegistrySettings,
+    sharing: Sharing | null,
+  ) {
     this.store = store;
-    this.damaged = new DamagedRecordings(store, parts.log);
-    this.#deps = parts;
+    this.damaged = new DamagedRecordings(store, (id) => this.#loadStored(id), parts.log);
+    this.#memory = new MemoryBudget(settings.heap ?? null, parts.clock, () => this.#cache.clear());
+    this.#deps = { ...parts, hasMemory: () => this.#memory.hasRoomTo('continue') };
     this.#settings = settings;
     this.#owners = sharing?.owners ?? alone;
     this.#codes = sharing?.codes ?? new CodeIndex(store, (id) => this.damaged.loadPeople(id, false));
-    this.#cache = new ClassroomCache(store);
+    this.#cache = new ClassroomCache(store, (id) => this.#loadStored(id));
     this.#isShared = sharing !== null;
     this.#loadQueue = new LoadQueue(parts.clock);
     this.#reopener = new Reopener(store, this.damaged, parts.log);
@@ -83,6 +105,11 @@ export class Registry {
     this.#codes.read().catch((error: unknown) => {
       this.#deps.log.error(describeError(error), 'cannot read the room codes of stored classes');
     });
+  }
+
+  /** Learns the codes of classes that were restored or copied into the store. */
+  rescan(): Promise<void> {
+    return this.#codes.rescan();
   }
 
   /** Throws TooManyClassrooms, StoreError, Draining. */
@@ -131,6 +158,15 @@ export class Registry {
   /** A class for reading, open or not; `edit` changes one. Null if its file is missing or damaged. Throws StoreError. */
   async read(id: string): Promise<StoredClassroom | null> {
     return this.classroomOf(id)?.stored ?? (await this.#cache.get(id)).stored;
+  }
+
+  /** The stored recordings of a class, newest first, even if its file cannot be read. Throws StoreError. */
+  async recordingsOf(id: string): Promise<StoredRecording[]> {
+    const stored = await this.read(id).catch((error: unknown) => {
+      if (error instanceof StoreError && !(error instanceof StoreUnavailable)) return null;
+      throw error;
+    });
+    return (await findRecordings(this.store, id, recordingsIn(stored))).found;
   }
 
   /** A shared code stays reserved after its class is deleted, so only the class's file shows that it is in use. */
@@ -207,7 +243,8 @@ export class Registry {
         this.#open.delete(classroom.code);
         await this.#close(classroom);
       }
-      for (const recording of await deleteClass(this.store, id)) this.damaged.forget(recording);
+      const known = recordingsIn(classroom?.stored ?? (await this.read(id)));
+      for (const recording of await deleteClass(this.store, id, known)) this.damaged.forget(recording);
       this.#codes.remove(id);
     });
     this.#deps.log.info({ classroom: id }, 'deleted a class');
@@ -222,16 +259,16 @@ export class Registry {
   /** Changes a class's file, whether or not the class is in memory. Null if there is no such file. Throws RetryableError. */
   edit<T>(id: string, change: (stored: StoredClassroom) => Promise<T>): Promise<T | null> {
     return this.#asOwner(id, async () => {
-      const stored = this.classroomOf(id)?.stored ?? (await StoredClassroom.load(this.store, id));
+      const stored = this.classroomOf(id)?.stored ?? (await this.#loadStored(id));
       return stored === null ? null : change(stored);
     });
   }
 
   /** Whether a classroom has recordings besides this one. */
   async #hasOthers(id: string, recording: string): Promise<boolean> {
-    const stored = await StoredClassroom.load(this.store, id);
-    const others =
-      stored?.history.all.flatMap(({ clusters }) => clusters).filter((one) => one !== recording) ?? [];
+    const others = recordingsIn(await StoredClassroom.load(this.store, id)).filter(
+      (one) => one !== recording,
+    );
     for (const other of others) if ((await this.store.firstLine(other)) !== undefined) return true;
     return false;
   }
@@ -244,6 +281,8 @@ export class Registry {
       if (connected > 0) continue;
       if (ended || idleMs >= this.#settings.unloadAfterMs) await this.#letGo(classroom);
     }
+    // Running classes grow.
+    if (this.#idleClassrooms.length > 0 && !this.#memory.hasRoomTo('open')) await this.#unloadIdle();
   }
 
   /** Reopens classes that a disk failure stopped. They resume from what was stored. */
@@ -302,6 +341,8 @@ export class Registry {
     const open = (pause: Pause) => {
       const goOn = async () => {
         this.#refuseWhenDraining();
+        // A long recording takes memory as it is read.
+        await this.#freeMemoryTo('continue');
         await pause();
       };
       return this.#asOwner(id, () => this.#openNow(id, goOn, jobs));
@@ -351,13 +392,48 @@ export class Registry {
     return classroom;
   }
 
-  /** Frees a slot in memory if necessary, by unloading the classroom that has been idle longest. */
+  /** Frees a slot and memory for another class if necessary, by unloading those that have been idle longest. */
   async #makeRoom(): Promise<void> {
+    await this.#freeMemoryTo('open');
     if (this.#open.size < this.#settings.roomsMax) return;
-    const idle = this.classrooms.filter(({ act }) => act.connected === 0);
-    const longest = idle.sort((a, b) => b.act.idleMs - a.act.idleMs)[0];
+    const [longest] = this.#idleClassrooms;
     if (longest === undefined) throw new TooManyClassrooms('every classroom in memory is in use');
     await this.#letGo(longest);
+  }
+
+  async #freeMemoryTo(use: MemoryUse): Promise<void> {
+    while (!this.#memory.hasRoomTo(use)) if (!(await this.#unloadIdle())) throw new OutOfMemory();
+  }
+
+  /** Loads a classroom file, and unloads idle classes if it would not fit. */
+  async #loadStored(id: string): Promise<StoredClassroom | null> {
+    const admit = (bytes: number): void => {
+      if (!this.#memory.hasRoomTo('continue', bytes)) throw new OutOfMemory();
+    };
+    for (;;) {
+      try {
+        return await StoredClassroom.load(this.store, id, admit);
+      } catch (error) {
+        if (!(error instanceof OutOfMemory) || !(await this.#unloadIdle())) throw error;
+      }
+    }
+  }
+
+  /** Those that nobody is connected to, the longest idle first. */
+  get #idleClassrooms(): Classroom[] {
+    return this.classrooms
+      .filter(({ act }) => act.connected === 0)
+      .sort((a, b) => b.act.idleMs - a.act.idleMs);
+  }
+
+  /** Unloads half of the idle classes, because each measurement of the freed memory is slow. False if there are none. */
+  #unloadIdle(): Promise<boolean> {
+    const unload = async (): Promise<boolean> => {
+      const idle = this.#idleClassrooms;
+      await Promise.all(idle.slice(0, Math.ceil(idle.length / 2)).map((classroom) => this.#letGo(classroom)));
+      return idle.length > 0;
+    };
+    return (this.#unloading ??= unload().finally(() => (this.#unloading = null)));
   }
 
   /** Unloads a classroom. It can no longer be found, and its recording can be reopened once it is fully written. */
@@ -365,6 +441,7 @@ export class Registry {
     this.#open.delete(classroom.code);
     return this.#mutex.take(classroom.id, async () => {
       await this.#close(classroom);
+      this.#memory.released();
       this.#cache.forget(classroom.id);
       await this.#owners.leave(classroom.id);
     });
@@ -378,4 +455,8 @@ export class Registry {
       this.#deps.log.error({ recording: classroom.id, reason }, 'failed to close a recording');
     }
   }
+}
+
+function recordingsIn(stored: StoredClassroom | null): string[] {
+  return stored?.history.all.flatMap(({ clusters }) => clusters) ?? [];
 }

@@ -22,7 +22,8 @@ export class Housekeeping {
 
   start(): void {
     const { clock, registry } = this.#deps;
-    const retain = () => this.#safely(() => this.#retention.sweep());
+    // The rescan finds classes that an operator has copied into the folder by hand.
+    const retain = () => this.#safely(() => this.#retention.sweep().finally(() => registry.rescan()));
     this.#cancels.push(
       clock.every(SWEEP_EVERY_MS, () => this.#safely(() => registry.sweep())),
       clock.every(REOPEN_EVERY_MS, () => this.#safely(() => registry.reopenStopped())),

@@ -150,11 +150,11 @@ export class Retention {
     const { registry, log } = this.#deps;
     const { store } = registry;
     const aside = await store.aside.list();
-    const ids = new Set(aside.map(({ id }) => classroomOf(id)));
-    const partlyActive = usageByClass(await store.list((id) => ids.has(classroomOf(id))));
+    if (aside.length === 0) return;
+    const active = new Map(usageByClass(await store.list()).map((usage) => [usage.id, usage]));
     let [deleted, misdated, kept] = [0, 0, 0];
     for (const { id, touched } of aside) {
-      const rest = partlyActive.find((usage) => usage.id === classroomOf(id));
+      const rest = active.get(classroomOf(id));
       // A crash can leave a class partly set aside. If it has been used since, it needs all its recordings.
       const isKept =
         rest === undefined ? await this.#neverExpires(id) : (await this.#statusOf(rest, now)) === 'kept';
@@ -170,6 +170,7 @@ export class Retention {
         deleted++;
       }
     }
+    if (kept + misdated > 0) await registry.rescan();
     if (kept > 0) log.warn({ recordings: kept }, 'restored recordings of classes that are no longer expired');
     if (misdated > 0)
       log.warn({ recordings: misdated }, 'restored recordings that were set aside under a wrong system date');

@@ -85,7 +85,7 @@ export function chunkStore(files: ChunkFiles, clock: Clock): Store {
     close: nothing,
   });
   return {
-    list(isWanted = () => true) {
+    list(ids) {
       const names = files.names.filter((file) => file.startsWith(RECORDING)).reverse();
       // Listed as touched just now, so that retention never deletes somebody's homework.
       const touched = clock.wall();
@@ -94,7 +94,7 @@ export function chunkStore(files: ChunkFiles, clock: Clock): Store {
         bytes: files.size(file),
         touched,
       }));
-      return Promise.resolve(all.filter(({ id }) => isWanted(id)));
+      return Promise.resolve(all.filter(({ id }) => ids?.includes(id) ?? true));
     },
     async create(id, lines) {
       await files.write(RECORDING + id, textOf(lines));

@@ -4,7 +4,7 @@ import type { LogFile } from './file-log.ts';
 /** The file system calls that the store uses. Tests substitute an implementation that injects faults. */
 export type Disk = Pick<
   typeof fs,
-  'readFile' | 'rename' | 'rm' | 'rmdir' | 'readdir' | 'stat' | 'mkdir' | 'utimes'
+  'readFile' | 'rename' | 'rm' | 'rmdir' | 'readdir' | 'stat' | 'statfs' | 'mkdir' | 'utimes'
 > & {
   open(
     file: string,

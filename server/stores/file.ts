@@ -7,14 +7,17 @@ import { FileLog, type LogFile } from './file-log.ts';
 import { lockFolder, type FolderLock } from './folder-lock.ts';
 import { FolderVersion } from './folder-version.ts';
 import { FolderWatch } from './folder-watch.ts';
+import { checkFreeSpace } from './free-space.ts';
 import { RecoverableFile, type Handle } from './recoverable-file.ts';
 import { SetAside } from './set-aside.ts';
 import { AT_ONCE, isResumable, readStored } from './read-stored.ts';
 import { firstLineOf } from './read-text.ts';
 import { checkedId, isId } from './recording-name.ts';
 import { replaceFile, temporary } from './replace-file.ts';
+import { takeRestoreNotice } from './restore-notice.ts';
 import { recoverTail } from './safe-end.ts';
 import {
+  isDiskFull,
   mayBeWritten,
   reasonOf,
   StoreError,
@@ -41,6 +44,12 @@ export async function openFileStore(
   } catch (error) {
     if (error instanceof StoreError) throw error;
     const reason = reasonOf(error);
+    if (isDiskFull(error)) {
+      throw new StoreError(
+        'unwritable',
+        `DATA_DIR: the disk of ${folder} is full (${reason}). Free some space, for example with "quorum-call delete-class", which lists the classes and deletes the one that you name.`,
+      );
+    }
     const why = NO_FOLDER.has(reason)
       ? 'is not a folder, or its path contains a file.'
       : `is not writable: ${reason}. Fix its permissions or choose another folder.`;
@@ -79,18 +88,16 @@ class FileStore implements Store {
     this.#watch.onChange(listener);
   }
 
-  async list(isWanted: (id: string) => boolean = () => true): Promise<StoredRecording[]> {
-    const all = await this.#disk.readdir(this.#folder).catch((error: unknown) => {
-      throw fileError('unreadable', this.#folder, 'be read', error);
-    });
-    const ids = all
-      .filter((name) => name.endsWith('.jsonl'))
-      .map((name) => name.slice(0, -'.jsonl'.length))
-      .filter((id) => isId(id) && isWanted(id));
+  async list(wanted?: readonly string[]): Promise<StoredRecording[]> {
+    const ids = (wanted ?? (await this.#allIds())).filter(isId);
     const found: StoredRecording[] = [];
     for (let from = 0; from < ids.length; from += STATS_AT_ONCE) {
       const group = ids.slice(from, from + STATS_AT_ONCE).map(async (id) => {
-        const stat = await this.#disk.stat(this.#recordingFile(id)).catch(() => undefined);
+        const stat = await this.#disk.stat(this.#recordingFile(id)).catch((error: unknown) => {
+          // One bad file must not hide the others. Whoever names a recording must not be told that it is gone.
+          if (wanted === undefined || isMissing(error)) return undefined;
+          throw fileError('unreadable', this.#recordingFile(id), 'be read', error);
+        });
         return stat === undefined ? [] : [{ id, bytes: stat.size, touched: stat.mtimeMs }];
       });
       found.push(...(await Promise.all(group)).flat());
@@ -103,6 +110,7 @@ class FileStore implements Store {
     await this.#verify();
     let opened: LogFile | undefined;
     try {
+      await checkFreeSpace(this.#disk, this.#folder, id);
       const handle = await this.#disk.open(file, 'wx+');
       opened = handle;
       opened = await this.#makeRecoverable(id, handle);
@@ -225,9 +233,20 @@ class FileStore implements Store {
     return stats.map((stat) => stat?.ctimeMs ?? 'none').join(' ');
   }
 
+  takeRestoreNotice(): Promise<boolean> {
+    return takeRestoreNotice(this.#disk, this.#folder);
+  }
+
   async close(): Promise<void> {
     this.#watch.stop();
     await this.#lock.release();
+  }
+
+  async #allIds(): Promise<string[]> {
+    const names = await this.#disk.readdir(this.#folder).catch((error: unknown) => {
+      throw fileError('unreadable', this.#folder, 'be read', error);
+    });
+    return names.filter((name) => name.endsWith('.jsonl')).map((name) => name.slice(0, -'.jsonl'.length));
   }
 
   /** Wraps an open recording so that it and its classroom file are restored if they are deleted. */

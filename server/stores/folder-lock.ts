@@ -1,5 +1,6 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { newSecret } from '#server/base/secrets.ts';
 import {
   beatLine,
@@ -131,15 +132,16 @@ export async function acquireLockFile(folder: string, place: ProcessLocation): P
   const file = entryFile(folder, name);
   const first = `${JSON.stringify(await describeThis(place))}\n`;
   const lockFile = { file, at: Buffer.byteLength(first), fromSilent: false };
-  await fs.writeFile(file, first + beatLine(false, machineMs()), { flag: 'wx' });
   try {
+    // On a full disk this leaves an empty file.
+    await fs.writeFile(file, first + beatLine(false, machineMs()), { flag: 'wx' });
     await removeOldLock(folder, place);
     let fromSilent = false;
     for (;;) {
       const others = (await namesAt(folder)).filter((other) => other !== name);
       if (others.length === 0) break;
       for (const other of others) {
-        const status = await entryStatusOf(entryFile(folder, other), place, lockFile);
+        const status = await entryStatusOf(entryFile(folder, other), place, () => sleepAndBeat(lockFile));
         if (status === 'silent') fromSilent = true;
         if (status === 'dead' || status === 'silent') await evict(entryFile(folder, other));
         if (typeof status === 'string') continue;
@@ -154,9 +156,22 @@ export async function acquireLockFile(folder: string, place: ProcessLocation): P
     await beat(file, lockFile.at, true);
     return { ...lockFile, fromSilent };
   } catch (error) {
-    await fs.rm(file, { force: true });
+    await fs.rm(file, { force: true }).catch(() => undefined);
     if (error instanceof StoreError || reasonOf(error) !== 'ENOENT') throw error;
     throw new StoreError('broken', `DATA_DIR: another server locked ${folder} while this one was starting.`);
+  }
+}
+
+/** Throws a StoreError that names the holder, if a live server has locked the folder. It needs no free space. */
+export async function checkNoHolder(folder: string): Promise<void> {
+  const place = await placeOfThis();
+  for (const name of await namesAt(folder)) {
+    const status = await entryStatusOf(entryFile(folder, name), place, () => sleep(POLL_EVERY_MS));
+    if (typeof status !== 'string') throw inUse(folder, status.holder, place);
+    if (status !== 'silent') continue;
+    // As in a takeover, a frozen holder must not write when it wakes.
+    await evict(entryFile(folder, name));
+    await sleep(2 * HEARTBEAT_VALID_MS);
   }
 }
 
@@ -170,7 +185,7 @@ async function evict(file: string): Promise<void> {
 
 /** Sleeps, then writes a heartbeat so that other servers see that this one is alive. */
 async function sleepAndBeat(ownLock: Taken, ms = POLL_EVERY_MS): Promise<void> {
-  await new Promise((resolve) => setTimeout(resolve, ms));
+  await sleep(ms);
   await beat(ownLock.file, ownLock.at, false);
 }
 
@@ -181,7 +196,7 @@ async function sleepAndBeat(ownLock: Taken, ms = POLL_EVERY_MS): Promise<void> {
 async function entryStatusOf(
   file: string,
   place: ProcessLocation,
-  ownLock: Taken,
+  pause: () => Promise<void>,
 ): Promise<Entry | 'dead' | 'silent' | 'gone'> {
   const startedAt = machineMs();
   let seen: string | null = null;
@@ -196,7 +211,7 @@ async function entryStatusOf(
     const silentSince = isHere ? Math.min(startedAt, entry.beat) : startedAt;
     if (machineMs() - silentSince >= (isHere ? LOCAL_TIMEOUT_MS : REMOTE_TIMEOUT_MS)) return 'silent';
     seen = text;
-    await sleepAndBeat(ownLock);
+    await pause();
   }
 }
 

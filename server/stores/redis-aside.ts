@@ -16,9 +16,9 @@ export class RedisAside implements Aside {
     return this.#order({ verb: 'set-aside', log: id, at: now, people });
   }
 
-  async list(): Promise<{ id: string; touched: number }[]> {
+  async list(ids?: readonly string[]): Promise<{ id: string; touched: number }[]> {
     const { reader, clock } = this.#deps;
-    return readWithRetry(clock, 'the list of recordings set aside', () => reader.list('aside'));
+    return readWithRetry(clock, 'the list of recordings set aside', () => reader.list('aside', ids));
   }
 
   async readSide(id: string): Promise<string | undefined> {

@@ -19,8 +19,8 @@ type SideData = 'people' | 'peopleAside' | 'bookmark';
 
 /** Reads that need no lease. Methods throw RedisRefusal or RedisNoReply. */
 export interface RecordingReader {
-  /** Newest first. */
-  list(where: 'here' | 'aside'): Promise<StoredRecording[]>;
+  /** Newest first. With `ids`, only those. */
+  list(where: 'here' | 'aside', ids?: readonly string[]): Promise<StoredRecording[]>;
   /** `bytesMax`: how many bytes are needed from the start of the recording; null for all. */
   find(log: string, bytesMax: number | null): Promise<RecordingBytes | null>;
   /** The compressed bytes in `[from, to)`. They are append-only, so they can be read in several calls. */
@@ -43,7 +43,14 @@ return { size, call('STRLEN', packed), call('STRLEN', text), wanted > 0 and call
 
 const LIST = new RedisScript(`
 local call = redis.call
-local found = call('ZREVRANGE', KEYS[1], 0, -1, 'WITHSCORES')
+local found = ARGV[2] == 'all' and call('ZREVRANGE', KEYS[1], 0, -1, 'WITHSCORES') or {}
+for i = 3, #ARGV do
+  local touched = call('ZSCORE', KEYS[1], ARGV[i])
+  if touched then
+    found[#found + 1] = ARGV[i]
+    found[#found + 1] = touched
+  end
+end
 local all = {}
 for i = 1, #found, 2 do
   local size = tonumber(call('HGET', KEYS[2], found[i]) or 0) + call('STRLEN', ARGV[1] .. found[i])
@@ -70,13 +77,15 @@ export class RedisRecordingReader implements RecordingReader {
     this.#redis = redis;
   }
 
-  async list(where: 'here' | 'aside'): Promise<StoredRecording[]> {
+  async list(where: 'here' | 'aside', ids?: readonly string[]): Promise<StoredRecording[]> {
     const keys = [where === 'aside' || this.#isAside ? ASIDE : TOUCHED, SIZES];
-    const found = await LIST.run(this.#redis, keys, [keysOf('').text]);
-    return listOf(found).map((entry) => {
+    const selection = ids === undefined ? ['all'] : ['only', ...ids];
+    const found = await LIST.run(this.#redis, keys, [keysOf('').text, ...selection]);
+    const recordings = listOf(found).map((entry) => {
       const [id, touched, bytes] = listOf(entry);
       return { id: String(id), bytes: Number(bytes), touched: Number(String(touched)) };
     });
+    return recordings.sort((a, b) => b.touched - a.touched);
   }
 
   async find(log: string, bytesMax: number | null): Promise<RecordingBytes | null> {

@@ -51,9 +51,8 @@ export class RedisStore implements Store {
     this.#watch.onChange(listener);
   }
 
-  async list(isWanted: (id: string) => boolean = () => true): Promise<StoredRecording[]> {
-    const all = await this.#read('the list of recordings', () => this.#deps.reader.list('here'));
-    return all.filter(({ id }) => isWanted(id));
+  list(ids?: readonly string[]): Promise<StoredRecording[]> {
+    return this.#read('the list of recordings', () => this.#deps.reader.list('here', ids));
   }
 
   async create(id: string, lines: readonly string[]): Promise<RecordingLog> {

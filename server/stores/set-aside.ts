@@ -62,16 +62,14 @@ export class SetAside implements Aside {
     }
   }
 
-  async list(): Promise<{ id: string; touched: number }[]> {
-    const names = await this.#disk.readdir(this.#folder).catch(unlessMissing<string[]>([]));
+  async list(wanted?: readonly string[]): Promise<{ id: string; touched: number }[]> {
+    const statOf = (file: string) => this.#disk.stat(file).catch(() => null);
     const found = [];
-    for (const name of names.filter((one) => one.endsWith(EXTENSION))) {
-      const id = name.slice(0, -EXTENSION.length);
-      const dated = names.includes(id + MARKER_EXTENSION)
-        ? this.#markerOf(id)
-        : path.join(this.#folder, name);
-      const stat = await this.#disk.stat(dated).catch(() => null);
-      if (stat !== null) found.push({ id, touched: stat.mtimeMs });
+    for (const id of wanted ?? (await this.#allIds())) {
+      const recording = await statOf(path.join(this.#folder, id + EXTENSION));
+      if (recording === null) continue;
+      const marker = await statOf(this.#markerOf(id));
+      found.push({ id, touched: (marker ?? recording).mtimeMs });
     }
     return found;
   }
@@ -106,6 +104,11 @@ export class SetAside implements Aside {
   async renew(id: string, now: number): Promise<void> {
     await this.#verify();
     await this.#setModifiedTime(path.join(this.#dataFolder, id + EXTENSION), now);
+  }
+
+  async #allIds(): Promise<string[]> {
+    const names = await this.#disk.readdir(this.#folder).catch(unlessMissing<string[]>([]));
+    return names.filter((name) => name.endsWith(EXTENSION)).map((name) => name.slice(0, -EXTENSION.length));
   }
 
   #setModifiedTime(file: string, now: number): Promise<void> {

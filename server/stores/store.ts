@@ -13,8 +13,8 @@ import type { RecordingPosition, RecordingReadResult } from '#shared/recording/r
  * S7 Reading a recording from a later position still detects corruption before that position.
  */
 export interface Store {
-  /** The recordings, most recently written first. A store may hold many thousands, so pass `isWanted` if you can. */
-  list(isWanted?: (id: string) => boolean): Promise<StoredRecording[]>;
+  /** The recordings, most recently written first. With `ids`, only those: the cost then does not depend on the others. */
+  list(ids?: readonly string[]): Promise<StoredRecording[]>;
   /** Creates a recording. Resolves when its first lines are durable. */
   create(id: string, lines: readonly string[]): Promise<RecordingLog>;
   /** Opens a recording for appending; undefined if it does not exist. */
@@ -44,6 +44,8 @@ export interface Store {
   /** Deletes a recording and its restart snapshot and, if `withSide`, the side file. */
   remove(id: string, withSide: boolean): Promise<void>;
   readonly aside: Aside;
+  /** Whether another program has restored a class since the last call. Only for a store that has no index of codes. */
+  takeRestoreNotice?(): Promise<boolean>;
   /** The listener gets the reason when the store becomes unwritable, even while idle, and null when it recovers. */
   onProblem?(listener: (reason: string | null) => void): void;
   close(): Promise<void>;
@@ -59,8 +61,8 @@ export interface Aside {
    * with its old modification time, or set aside as of `now`.
    */
   put(id: string, side: 'with it' | 'deleted' | 'stays', now: number): Promise<void>;
-  /** `touched` is when the recording was set aside. */
-  list(): Promise<Pick<StoredRecording, 'id' | 'touched'>[]>;
+  /** `touched` is when the recording was set aside. `ids`: as in `Store.list`. */
+  list(ids?: readonly string[]): Promise<Pick<StoredRecording, 'id' | 'touched'>[]>;
   /** The classroom file that was set aside with a class. */
   readSide(id: string): Promise<string | undefined>;
   /** Makes a recording active again, with `now` as its modification time. */
@@ -133,6 +135,11 @@ export function reasonOf(error: unknown): string {
   const code = (error as { code?: unknown }).code;
   if (typeof code === 'string') return code;
   return error instanceof Error ? error.message : 'unknown';
+}
+
+/** Whether a file system call failed because the disk or the user's quota is full. */
+export function isDiskFull(error: unknown): boolean {
+  return ['ENOSPC', 'EDQUOT'].includes(reasonOf(error));
 }
 
 /** Whether a restart may find what a failed write tried to store. */

@@ -19,6 +19,8 @@ export const REFUSAL_REASONS = {
   'class-closed': [],
   'unknown-cluster': [],
   'too-many-acts': ['max'],
+  'class-too-large': ['max'],
+  'out-of-memory': [],
   'too-many-nodes': ['nodes', 'max'],
   'too-many-clusters': ['max'],
   'kill-disabled': [],

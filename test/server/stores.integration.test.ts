@@ -215,7 +215,8 @@ describe.each([
     expect(listed.map(({ id }) => id)).toEqual([LATER, ID]);
     expect(listed[1]?.bytes).toBe(Buffer.byteLength(linesOf(ID, 1).join('\n')) + 1);
     expect(Math.abs((listed[0]?.touched ?? 0) - Date.now())).toBeLessThan(60_000);
-    expect(await store.list((id) => id === ID)).toEqual(listed.slice(1));
+    expect(await store.list([ID, `${ID}-9-1`])).toEqual(listed.slice(1));
+    expect([await store.list([ID, LATER]), await store.list([])]).toEqual([listed, []]);
     await store.writeSide(ID, '{}');
     await store.remove(LATER, false);
     expect(await store.readSide(ID)).toBe('{}\n');
@@ -243,6 +244,8 @@ describe.each([
       undefined,
     ]);
     expect(await store.aside.list()).toMatchObject([{ id: ID, touched: 2_000_000 }]);
+    expect(await store.aside.list([LATER, ID])).toEqual(await store.aside.list());
+    expect(await store.aside.list([LATER])).toEqual([]);
     expect(await store.aside.readSide(ID)).toBe('{}\n');
     await store.aside.restore(ID, 3_000_000);
     expect([await readText(store, ID), await store.readSide(ID)]).toEqual([whole(5), '{}\n']);

@@ -125,6 +125,8 @@ export class SimulatedDisk {
           return names.filter((name) => !name.includes('/')).sort();
         }),
       stat: (name: string) => call('stat', name, () => this.#factsOf(find(name))),
+      // Something else fills this disk without warning.
+      statfs: async () => ({ bsize: 4096, blocks: 1000, bavail: 1000 }),
       utimes: (name: string, _: number, seconds: number) =>
         call('utimes', name, () => void (find(name).touched = 1000 * seconds)),
     } as unknown as Disk;

@@ -3,7 +3,7 @@ import type { Store } from '#server/stores/store.ts';
 /** A store's methods as own members, so that one of them can be replaced. */
 export function boundStore(store: Store): Store {
   return {
-    list: (isWanted) => store.list(isWanted),
+    list: (ids) => store.list(ids),
     create: (id, lines) => store.create(id, lines),
     open: (id, how) => store.open(id, how),
     firstLine: (id) => store.firstLine(id),

@@ -50,6 +50,7 @@ export class FaultyDisk {
     rm: (file, options) => fs.rm(file, options),
     readdir: ((folder: string) => this.#do('readdir', () => fs.readdir(folder))) as Disk['readdir'],
     stat: ((file: string) => fs.stat(file)) as Disk['stat'],
+    statfs: fs.statfs,
     rmdir: (folder) => this.#do('rmdir', () => fs.rmdir(folder)),
     utimes: (file, accessed, written) => this.#do('utimes', () => fs.utimes(file, accessed, written)),
     mkdir: ((folder: string, options: { recursive: true }) => fs.mkdir(folder, options)) as Disk['mkdir'],

@@ -50,14 +50,14 @@ export class RedisModel implements FencedWriter, RecordingReader {
     return Promise.resolve(this.#owner(classroom));
   }
 
-  list(where: 'here' | 'aside'): Promise<StoredRecording[]> {
+  list(where: 'here' | 'aside', ids?: readonly string[]): Promise<StoredRecording[]> {
     const found = [...(where === 'here' ? this.#here : this.#aside)].map(([id, touched]) => {
       const { packedSize, text } = this.#recordings.get(id) ?? { packedSize: 0, text: EMPTY };
       return { id, touched, bytes: packedSize + text.length };
     });
     // Redis has those of the same time in the order of their names.
     found.sort((a, b) => b.touched - a.touched || (a.id < b.id ? 1 : -1));
-    return Promise.resolve(found);
+    return Promise.resolve(found.filter(({ id }) => ids?.includes(id) ?? true));
   }
 
   find(log: string, bytesMax: number | null): Promise<RecordingBytes | null> {

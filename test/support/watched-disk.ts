@@ -18,6 +18,7 @@ export function watchedDisk(before: () => Promise<void>): Disk {
     readFile: fs.readFile,
     readdir: fs.readdir,
     stat: fs.stat,
+    statfs: fs.statfs,
     mkdir: fs.mkdir,
     rename: watched(fs.rename),
     rm: watched(fs.rm),

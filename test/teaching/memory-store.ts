@@ -44,7 +44,10 @@ export function openMemoryStore(medium: Medium): Store & { kill(): void } {
   };
   return {
     kill: () => void (isAlive = false),
-    list: async () => [...recordings].map(([id, text]) => ({ id, bytes: text.length, touched: 0 })),
+    list: async (ids) =>
+      [...recordings]
+        .filter(([id]) => ids?.includes(id) ?? true)
+        .map(([id, text]) => ({ id, bytes: text.length, touched: 0 })),
     create: async (id, lines) => {
       await write(() => recordings.set(id, textOf(lines)));
       return logOf(id);

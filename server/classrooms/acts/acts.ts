@@ -31,13 +31,12 @@ import type { GroupSizes } from '../setup/canvas-groups.ts';
 import { SetupError } from '../setup/setup-error.ts';
 import { drawSeed, hasMinority, headerOf, nodesMaxFor, type ActForm } from '../setup/class-setup.ts';
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
+import { refusalOfNextAct } from './act-limits.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Act, NodeAddress } from '../state/classroom-state.ts';
 import type { LessonProgress } from '../state/lesson-progress.ts';
 import type { Roster } from '../state/roster.ts';
-
-export const ACTS_MAX = 100;
 
 export interface ActsDeps {
   /** The classroom's ID. */
@@ -48,6 +47,7 @@ export interface ActsDeps {
   readonly store: Store;
   readonly clock: Clock;
   readonly nodesMax: NodeLimits;
+  readonly hasMemory: () => boolean;
   /** The clusters that are played now. */
   readonly seated: () => readonly SeatedCluster[];
   /** The pace that the instructor has set, where a lesson may be running faster; otherwise null. */
@@ -146,14 +146,8 @@ export class Acts {
     const { forms, overflow, opensIn, lesson = null, commands = findSetup(setup)?.commands ?? [] } = next;
     const { paintingSteps, whatIf, returnsTo } = next;
     const { roster, history, clock, nodesMax } = this.#deps;
-    if (history.number >= ACTS_MAX) {
-      return refusal(
-        'refused',
-        `a classroom can have at most ${ACTS_MAX} acts: open a new classroom`,
-        'too-many-acts',
-        { max: ACTS_MAX },
-      );
-    }
+    const limitReached = refusalOfNextAct(history, this.#deps.hasMemory);
+    if (limitReached !== null) return limitReached;
     const act = await this.#nextNumber();
     const seed = drawSeed();
     const headers: Header[] = [];

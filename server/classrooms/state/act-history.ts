@@ -53,6 +53,11 @@ export class ActHistory {
     );
   }
 
+  /** Whether the classroom file, of which the acts and their lessons are the bulk, has more than this many bytes. */
+  isLargerThan(bytes: number): boolean {
+    return this.#file.isLargerThan(bytes);
+  }
+
   /** The lesson of an act, by its number. */
   lessonOf(act: number | undefined): ActLesson | null {
     return this.all[(act ?? 0) - 1]?.lesson ?? null;

@@ -15,6 +15,9 @@ const WAITING_MAX = 4000;
 /** Appended lines may grow to the size of the state before them, and at least to this many bytes. */
 const APPENDED_MIN = 64 * 1024;
 
+/** Called with a file's size directly before it is parsed. It may throw to prevent that. */
+export type Admit = (bytes: number) => void;
+
 export type Change = (state: ClassroomState) => ClassroomState;
 type Waiting = {
   readonly change: Change;
@@ -43,8 +46,9 @@ export class ClassroomFile {
   }
 
   /** Null when there is no such file, or when it is not one of ours. */
-  static async load(store: Store, id: string): Promise<ClassroomFile | null> {
+  static async load(store: Store, id: string, admit?: Admit): Promise<ClassroomFile | null> {
     const text = await store.readSide(id);
+    admit?.(text?.length ?? 0);
     const state = text === undefined ? null : parseClassroomFile(text, id);
     return state === null ? null : new ClassroomFile(store, id, state);
   }
@@ -63,6 +67,12 @@ export class ClassroomFile {
   /** The state as it was last written. */
   get state(): ClassroomState {
     return this.#state;
+  }
+
+  /** Whether the state takes more than this many bytes, without the changes that are appended to it. */
+  isLargerThan(bytes: number): boolean {
+    if (this.#size !== null && this.#size.bytes <= bytes) return false;
+    return bytesOf(serializeClassroomFile(this.#state)) > bytes;
   }
 
   /** Completes a state that was just loaded. Nothing is written: the first change rewrites the whole file anyway. */

@@ -6,7 +6,7 @@ import type { Store } from '#server/stores/store.ts';
 import { ActHistory, lessonState } from './act-history.ts';
 import { ClassDetails } from './class-details.ts';
 import { ClassPlan } from './class-plan.ts';
-import { ClassroomFile } from './classroom-file.ts';
+import { ClassroomFile, type Admit } from './classroom-file.ts';
 import type { Act, ClassroomState } from './classroom-state.ts';
 import { DecisionLimit } from './decision-limit.ts';
 import { InstructorKeys } from './instructor-keys.ts';
@@ -87,8 +87,8 @@ export class StoredClassroom {
   }
 
   /** Null if the file is missing or cannot be parsed. */
-  static async load(store: Store, id: string): Promise<StoredClassroom | null> {
-    const file = await ClassroomFile.load(store, id);
+  static async load(store: Store, id: string, admit?: Admit): Promise<StoredClassroom | null> {
+    const file = await ClassroomFile.load(store, id, admit);
     if (file === null) return null;
     // Views, grades and stories word a lesson without waiting.
     for (const language of lessonLanguagesOf(file.state)) await loadLanguage(language);

@@ -79,6 +79,11 @@ export class RecordingWriter {
     return { ...this.#recorder.place, seq, at: now };
   }
 
+  /** The recording's size. */
+  get bytes(): number {
+    return this.#recorder.place.bytes;
+  }
+
   applied(entries: readonly Entry[]): void {
     this.#snapshotWriter.applied(entries);
   }

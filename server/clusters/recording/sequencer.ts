@@ -18,6 +18,10 @@ export interface SequencerListener {
 }
 
 const PROBE_EVERY_MS = 1000;
+/** Node.js cannot hold a much longer recording as one string, so it could not be replayed. */
+const RECORDING_MB_MAX = 500;
+const TOO_LONG = `the recording has reached its limit of ${RECORDING_MB_MAX} MB: start another round or lesson`;
+
 const CLOSED = 'the server is shutting down';
 
 /**
@@ -162,6 +166,7 @@ export class Sequencer {
     const written = await this.#write(entries, batch);
     if (written === 'yes') {
       this.#apply(entries, batch);
+      if (this.#writer.bytes > RECORDING_MB_MAX * 1_000_000) this.stop(TOO_LONG);
       return;
     }
     if (written === 'perhaps') {

@@ -11,6 +11,7 @@ import { Token } from '#shared/wire/event.ts';
 import { roleIn } from '#server/access/class-access.ts';
 import { issueConsoleLink } from '#server/access/console-link.ts';
 import { retentionOf, usageByClass, type ClassUsage } from '#server/retention/expiry.ts';
+import { isId } from '#server/stores/recording-name.ts';
 import { classArchive } from '../class-archive.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { noSuchClass } from '../errors.ts';
@@ -173,7 +174,8 @@ const Proofs = v.strictObject({ proofs: v.pipe(v.array(Token), v.maxLength(PROOF
 
 /** Throws ApiError if the class has no recordings. */
 async function usageOf({ registry }: ApiContext, id: string): Promise<ClassUsage> {
-  const [usage] = usageByClass(await registry.store.list((recording) => classroomOf(recording) === id));
+  const isClassId = isId(id) && classroomOf(id) === id;
+  const [usage] = isClassId ? usageByClass(await registry.recordingsOf(id)) : [];
   if (usage === undefined) throw noSuchClass();
   return usage;
 }

@@ -11,7 +11,6 @@ import { linksOf } from '#server/access/console-link.ts';
 import { STALE_PRESS } from '#server/classrooms/actions/press-log.ts';
 import { SetupError } from '#server/classrooms/setup/setup-error.ts';
 import { setupFrom, setupWithLesson } from '#server/classrooms/setup/class-setup.ts';
-import { TooManyClassrooms } from '#server/registry/not-now.ts';
 import { StoreError } from '#server/stores/store.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { guardedCode, unknownCode } from '../find-class.ts';
@@ -119,7 +118,6 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     return { status: 201, json: linksOf(code, header.id, secret) };
   } catch (error) {
     if (error instanceof SetupError) throw new ApiError(400, 'refused', error.message);
-    if (error instanceof TooManyClassrooms) throw new ApiError(503, 'crowded', error.message);
     if (error instanceof StoreError) throw new ApiError(503, 'cannot-record', error.message);
     throw error;
   }

@@ -4,10 +4,12 @@ import path from 'node:path';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { realClock } from '#server/base/clock.ts';
 import { openFileStore, type LockDeps } from '../file.ts';
+import { checkNoHolder, lockFolder, type FolderLock } from '../folder-lock.ts';
 import { isId } from '../recording-name.ts';
 import { putFile } from '../replace-file.ts';
+import { leaveRestoreNotice } from '../restore-notice.ts';
 import { SET_ASIDE_FOLDER } from '../set-aside.ts';
-import { reasonOf, StoreError, type Store } from '../store.ts';
+import { isDiskFull, reasonOf, StoreError, type Store } from '../store.ts';
 import { looksLikeClassFile, peopleFile, recordingFile } from './backup-folder.ts';
 import type { TransferEndpoint, Shelf } from './place.ts';
 
@@ -26,14 +28,32 @@ const WITHOUT_MKDIR = { ...fs, mkdir: () => Promise.resolve(undefined) };
 
 /**
  * `locked` fails if a server uses the folder, and keeps servers out until the store is closed. `read-only` does not
- * create a folder that is missing.
+ * create a folder that is missing. `locked-to-delete` also works on a full disk.
  */
-export type FolderAccess = 'locked' | 'unlocked' | 'read-only';
+export type FolderAccess = 'locked' | 'locked-to-delete' | 'unlocked' | 'read-only';
+
+const LOCKS: Record<FolderAccess, LockDeps> = {
+  locked: { lock: lockFolder, clock: realClock },
+  'locked-to-delete': { lock: lockUnlessFull, clock: realClock },
+  unlocked: NO_LOCK,
+  'read-only': NO_LOCK,
+};
+
+/** A full disk has no room for a lock file, and so no server can start on it either. */
+async function lockUnlessFull(folder: string): Promise<FolderLock> {
+  try {
+    return await lockFolder(folder);
+  } catch (error) {
+    if (!isDiskFull(error)) throw error;
+    await checkNoHolder(folder);
+    return NO_LOCK.lock(folder);
+  }
+}
 
 /** Throws StoreError. */
 export async function placeInFolder(folder: string, access: FolderAccess): Promise<TransferEndpoint> {
   const disk = access === 'read-only' ? WITHOUT_MKDIR : fs;
-  const store = await (access === 'locked' ? openFileStore(folder) : openFileStore(folder, disk, NO_LOCK));
+  const store = await openFileStore(folder, disk, LOCKS[access]);
   // It has the layout of a store, but exists only while something is set aside.
   const asideFolder = path.join(folder, SET_ASIDE_FOLDER);
   const aside = await openFileStore(asideFolder, WITHOUT_MKDIR, NO_LOCK);
@@ -44,6 +64,7 @@ export async function placeInFolder(folder: string, access: FolderAccess): Promi
     active: shelfOf(store, folder, async () => (existsSync(folder) ? store.list() : [])),
     setAside: shelfOf(aside, asideFolder, () => store.aside.list()),
     hold: (_, task) => task(),
+    announceRestore: () => (access === 'unlocked' ? leaveRestoreNotice(folder) : Promise.resolve()),
     async put(id, bytes, _, touched) {
       await putFile(fs, path.join(folder, `${id}.jsonl`), bytes);
       await store.aside.renew(id, touched);

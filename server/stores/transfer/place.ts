@@ -22,6 +22,8 @@ export interface TransferEndpoint {
   put(id: string, bytes: Buffer, valid: number, touched: number): Promise<void>;
   /** Registers a room code for a class; false if another class has it here. */
   takeCode(code: string, classroom: string): Promise<boolean>;
+  /** Tells a running server to look for new classes, where it would not learn of them from `takeCode`. */
+  announceRestore?(): Promise<void>;
   /**
    * What a list of recordings leaves out. `classIds`: classes that may have a people file. `unreadable`: the names of
    * files that look like a class's, but are not listed.

@@ -61,6 +61,8 @@ export async function restoreAll(
       result.failed.push({ id, reason: error instanceof StoreError ? error.message : reasonOf(error) });
     }
   }
+  // The classes are restored even if this fails, and the server then finds them within an hour.
+  await to.announceRestore?.().catch(() => undefined);
   return result;
 }
 

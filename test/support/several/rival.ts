@@ -74,7 +74,7 @@ export class Rival {
     });
     // After these, something is packed or unpacked in a thread.
     const reader: RecordingReader = {
-      list: (where) => model.list(where),
+      list: (where, ids) => model.list(where, ids),
       beside: (log, what) => model.beside(log, what),
       stamp: (log) => model.stamp(log),
       find: (log) => {

@@ -6,6 +6,9 @@ export const t = defineMessages({
   'reason.empty-node': 'There is no student at {node}.',
   'reason.unknown-address': '{url} is not an address of this server. Choose one from the list.',
   'reason.too-many-acts': 'A class can have at most {max, number} acts. Open a new class.',
+  'reason.class-too-large':
+    'This class has reached its limit of {max, number} MB of lessons and answers. Open a new class to continue.',
+  'reason.out-of-memory': 'The server is short of memory. Try again in a minute.',
   'reason.kill-disabled':
     'Killing this server is disabled. Its operator can allow it with the KILLABLE setting.',
   'reason.kill-needs-password': 'Sign in with the teacher password to kill the server.',

@@ -29,6 +29,7 @@ const SHOWN_FIGURES: Selection = {
   classroom: [/^etcd.*joined$/, /^etcd.*a partition/],
   marks: [/^the table/, /checkout/, /^the overview/, /25 meetings$/],
   'stored-classes': [/listening after$/],
+  'class-count': [/^folder: (open|find one by its code|export|delete)/],
   redis: [/joined$/, /^a pause/],
   pages: [/usable after$/],
   player: [/^1000 students/, /^30 students/, /on screen$/, /a seek/, /what-if/],

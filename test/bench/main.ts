@@ -6,6 +6,7 @@ import { cases } from './cases.ts';
 import { challenges } from './challenges.ts';
 import { checker } from './checker.ts';
 import { checkpoints } from './checkpoints.ts';
+import { classCount } from './class-count.ts';
 import { classes } from './classes.ts';
 import { classroom } from './classroom.ts';
 import { decisions } from './decisions.ts';
@@ -63,6 +64,7 @@ const BENCHES: readonly Bench[] = [
   restartMany,
   onRedis,
   storedClasses,
+  classCount,
   picture,
   slideMotion,
   spacetime,

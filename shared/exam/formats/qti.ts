@@ -9,12 +9,12 @@ import { element, lines, xmlDocument, type Markup } from './markup.ts';
 import { feedbackHtml, questionHtml } from './question-html.ts';
 
 /** By default, Canvas shows students the answers and the feedback as soon as they submit. */
-const QUIZ_SETTINGS = {
-  quiz_type: 'assignment',
-  hide_results: 'always',
-  show_correct_answers: 'false',
-  allowed_attempts: '1',
-};
+const QUIZ_SETTINGS = [
+  ['quiz_type', 'assignment'],
+  ['hide_results', 'always'],
+  ['show_correct_answers', 'false'],
+  ['allowed_attempts', '1'],
+] as const;
 
 const RESPONSE = 'response1';
 /** Canvas takes the kind of a feedback from its identifier. */
@@ -52,7 +52,7 @@ export function qtiPackage(exam: Exam): Uint8Array<ArrayBuffer> {
   const settings = element(
     'quiz',
     { identifier: ident, xmlns: 'http://canvas.instructure.com/xsd/cccv1p0' },
-    lines(Object.entries(QUIZ_SETTINGS).map(([name, value]) => element(name, {}, value))),
+    lines(QUIZ_SETTINGS.map(([name, value]) => element(name, {}, value))),
   );
   const resources = [
     element(

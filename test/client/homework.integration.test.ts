@@ -327,6 +327,16 @@ describe('a student’s progress', () => {
     localStorage.clear();
   });
 
+  test('asks the browser to keep its storage once there is an answer to lose', () => {
+    const persist = vi.fn(() => Promise.resolve(true));
+    vi.stubGlobal('navigator', { storage: { persist } });
+    const progress = new BrowserProgress();
+    progress.record('a', lesson('a'));
+    expect(persist).not.toHaveBeenCalled();
+    progress.record('a', lesson('a', true));
+    expect(persist).toHaveBeenCalledOnce();
+  });
+
   test('survives a reload, with two tabs at work and a lesson played twice', () => {
     const [one, two] = [new BrowserProgress(), new BrowserProgress()];
     one.record('a', lesson('a', false));

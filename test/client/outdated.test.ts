@@ -1,6 +1,9 @@
+import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { reloadIfOutdated, watchForUpgrade } from '#client/src/net/outdated.ts';
-import { protectTypedText } from '#client/src/pages/console/state/typed-text.ts';
+import { protectTypedText } from '#client/src/net/typed-text.ts';
+import Results from '#client/src/pages/homework-results/Results.svelte';
+import { Voting } from '#client/src/pages/student/question/voting.svelte.ts';
 import { loadNotice } from '#client/src/ui/load-notice.svelte.ts';
 
 const reload = vi.fn();
@@ -83,7 +86,7 @@ test('a refused page offers a reload if a cache still answers with its own build
   expect(reload).not.toHaveBeenCalled();
 });
 
-test('a console asks first while it shows typed text', async () => {
+test('a page asks first while it shows typed text', async () => {
   onTestFinished(protectTypedText());
   const field = document.body.appendChild(document.createElement('textarea'));
   field.value = 'Why did B get an error?';
@@ -91,6 +94,29 @@ test('a console asks first while it shows typed text', async () => {
   await missAPart(pageOf('after'));
   expect([reload.mock.calls.length, loadNotice.kind]).toEqual([0, 'newer-build']);
   field.remove();
+  await missAPart(pageOf('after'));
+  expect(reload).toHaveBeenCalledOnce();
+});
+
+test('a phone asks first while it shows an answer that has not been sent', async () => {
+  const unsubscribe = () => () => undefined;
+  const endDraft = new Voting({ on: unsubscribe, onStatus: unsubscribe }).markDraft();
+  await missAPart(pageOf('after'));
+  expect([reload.mock.calls.length, loadNotice.kind]).toEqual([0, 'newer-build']);
+  endDraft();
+  await missAPart(pageOf('after'));
+  expect(reload).toHaveBeenCalledOnce();
+});
+
+test('the table of handed-in homework asks first, until it is cleared', async () => {
+  render(Results);
+  const file = { format: 'quorum-call-homework', version: 1, name: 'Zoë', browser: 'z', lessons: [] };
+  const files = [new File([JSON.stringify({ ...file, savedAt: '2026-09-01T08:00:00.000Z' })], 'zoe.json')];
+  await fireEvent.change(screen.getByLabelText('Choose files'), { target: { files } });
+  await screen.findByText('1 student from 1 file');
+  await missAPart(pageOf('after'));
+  expect([reload.mock.calls.length, loadNotice.kind]).toEqual([0, 'newer-build']);
+  await fireEvent.click(screen.getByRole('button', { name: 'Clear' }));
   await missAPart(pageOf('after'));
   expect(reload).toHaveBeenCalledOnce();
 });

@@ -7,6 +7,7 @@ import { installChunkLoader } from '#client/src/net/import-chunk.ts';
 import LoadNotice from '#client/src/ui/LoadNotice.svelte';
 import { retryLoad } from '#client/src/ui/retry-load.ts';
 import { reloadFailedStylesheets } from '#client/src/net/stylesheets.ts';
+import { protectTypedText } from '#client/src/net/typed-text.ts';
 import { language } from '#client/src/ui/language.svelte.ts';
 import { router } from '#client/src/ui/router.svelte.ts';
 import { theme } from '#client/src/ui/theme.svelte.ts';
@@ -30,6 +31,7 @@ export function startPage<Props extends object>(
   router.start();
   void retryLoad(reloadFailedStylesheets);
   supportTranslation(target);
+  protectTypedText();
   addEventListener('wheel', releaseNumberField, { passive: true, capture: true });
   mount(component, { target, props, context });
   mount(LoadNotice, { target });

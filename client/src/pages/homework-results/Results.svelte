@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { askBeforeReload } from '#client/src/net/outdated.ts';
   import { PRODUCT_NAME } from '#client/src/text/product.ts';
   import { saveText } from '#client/src/ui/download.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -30,6 +31,9 @@
   const table = $derived(tabulate(students, new Set(chosen)));
   const toCheck = $derived(table.rows.filter(({ needsCheck }) => needsCheck));
   const programs = $derived(programRows(students));
+
+  // The table is only in this page's memory.
+  $effect(() => askBeforeReload(() => submissions.length > 0));
 
   function onchoose({ alternatives }: Conflict, choice: Alternative): void {
     chosen = [...chosen.filter((known) => alternatives.every(({ key }) => key !== known)), choice.key];

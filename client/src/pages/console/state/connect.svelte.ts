@@ -4,7 +4,6 @@ import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
 import { openConnection, type Connection } from '#client/src/net/connection.ts';
 import { ConsoleClassroom } from './console-classroom.svelte.ts';
 import { ClusterConsole } from './cluster-console.svelte.ts';
-import { protectTypedText } from './typed-text.ts';
 
 /** Connects as the instructor. `secret` is called on each attempt, because the secret can be rotated. */
 export function connectConsole(code: string, secret: () => string): ConnectedConsole {
@@ -36,7 +35,6 @@ export class ConnectedConsole {
     this.#stops = [
       this.classroom.listen(connection),
       connection.on('recording', (payload) => this.#onRecording(payload)),
-      protectTypedText(),
     ];
   }
 

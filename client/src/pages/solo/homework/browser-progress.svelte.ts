@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { browserStudent } from '#client/src/features/browser-data/browser-student.svelte.ts';
+import { fileCopies } from '#client/src/features/browser-data/file-copy.svelte.ts';
 import { assignedKey, splitAssignedKey } from '#client/src/features/browser-data/homework-list.ts';
 import { learnerStorage } from '#client/src/features/browser-data/learner-storage.ts';
 import { deleteAllProgress, homeworkStorageName } from '#client/src/features/browser-data/progress-data.ts';
@@ -84,7 +85,10 @@ export class BrowserProgress implements Progress {
     this.#load();
     const before = this.results[key];
     const updated = updateResult(before, result);
-    if (answersIn(updated) !== answersIn(before)) this.#isInFile = false;
+    if (answersIn(updated) !== answersIn(before)) {
+      this.#isInFile = false;
+      fileCopies.askToKeepStorage();
+    }
     this.#unstored.set(key, updated);
     for (const [one, value] of this.#unstored)
       if (storeText(RESULT + this.ownKey(one), JSON.stringify(value))) this.#unstored.delete(one);

@@ -3,6 +3,7 @@ import { inOwnLanguage } from '#client/src/net/guide-question.svelte.ts';
 import type { QuestionView } from '#client/src/text/questions.ts';
 import type { RequestResult, Connection } from '#client/src/net/connection.ts';
 import { onQuestion } from '#client/src/net/on-question.ts';
+import { askBeforeReload } from '#client/src/net/outdated.ts';
 import { sendWithRetry } from '#client/src/net/send-with-retry.ts';
 import { SyncState } from '#client/src/net/sync-state.svelte.ts';
 
@@ -75,7 +76,11 @@ export class Voting {
   /** Notes that the form shows something other than `mine`, until the returned function is called. */
   markDraft(): () => void {
     this.#hasDraft = true;
-    return () => (this.#hasDraft = false);
+    const allowReload = askBeforeReload(() => true);
+    return () => {
+      this.#hasDraft = false;
+      allowReload();
+    };
   }
 
   dismissLost(): void {

@@ -11,6 +11,7 @@
   import CaseView from '#client/src/features/practice/case/CaseView.svelte';
   import { toggled } from '#client/src/features/practice/case/choices.ts';
   import Feedback from '#client/src/features/practice/case/Feedback.svelte';
+  import { askBeforeReload } from '#client/src/net/outdated.ts';
   import Button from '#client/src/ui/Button.svelte';
   import { markNoteOf } from '../question/mark-note.ts';
   import type { CaseVoting } from './case-voting.svelte.ts';
@@ -48,6 +49,8 @@
     if (voting.pending === null) return 'received';
     return isOnline ? 'sending' : 'offline';
   });
+
+  $effect(() => askBeforeReload(() => status === 'unsent'));
 
   function ontap(item: Item | null): void {
     if (key !== null) tapped = item;

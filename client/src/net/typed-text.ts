@@ -1,8 +1,8 @@
-import { askBeforeReload } from '#client/src/net/outdated.ts';
+import { askBeforeReload } from './outdated.ts';
 
 type TextField = HTMLInputElement | HTMLTextAreaElement;
 
-/** Keeps an upgrade from reloading the page while it shows text that the teacher has typed. Returns how to stop. */
+/** Keeps an upgrade from reloading the page while it shows text that somebody has typed. Returns how to stop. */
 export function protectTypedText(): () => void {
   let edited: TextField[] = [];
   const hasText = (field: TextField): boolean => field.isConnected && field.value.trim() !== '';

@@ -94,6 +94,12 @@ Teilnehmer/in9001,Ada,700101,Keine Abgabe,«|7.5»,"10,00",Ja,`,
 Uczestnik 9001,Ada,700101,Brak,«|15»,"20,00",Tak,-,`,
   ],
   [
+    'Gradescope',
+    20,
+    `First Name,Last Name,SID,Email,Sections,CAP,CAP - Max Points,CAP - Submission Time,CAP - Lateness (H:M:S),Total Lateness (H:M:S)
+Ada,Example,700101,ada@uni.example,,«|15»,20.0,,,`,
+  ],
+  [
     'Brightspace with every kind of value',
     20,
     `OrgDefinedId,Lab section,CAP Weighted Grade <Numeric MaxPoints:20 Weight:5>,CAP Points Grade <Numeric MaxPoints:20 Weight:5 Category:Labs CategoryWeight:10>,CAP Scheme Symbol,Note Text Grade <Text>,Sum Points Grade <Calculated>,Labs Subtotal Numerator,End-of-Line Indicator
@@ -191,8 +197,27 @@ test('student numbers are not taken for the time of a Moodle export', () => {
   expect(fill(Buffer.from(before(template)), '2026010101').bytes.toString()).toBe(after(template));
 });
 
-test('a grade that Moodle has locked is not reported as filled', () => {
-  const { plan } = fill(Buffer.from(`${WORKSHEET}\nParticipant 1,Ada,700101,,Graded,,20.00,No,-,`));
+test.each([
+  ['as exported', `${WORKSHEET}\nParticipant 1,Ada,700101,,Graded,,20.00,No,-,`],
+  [
+    'in Basque',
+    `Identifikatzailea,Izena,ID zenbakia,Kalifikazioa,Gehienezkoa,Alda daiteke,Azken aldaketa (kalifikazioa)
+Partaidea 1,Ada,700101,,"20,00",Ez,-
+Partaidea 2,Ben,700102,,"20,00",Bai,-`,
+  ],
+  [
+    'with its columns reordered',
+    `Grade can be changed,Identifier,Full name,ID number,Grade,Maximum Grade,Exchange student
+No,Participant 1,Ada,700101,,20.00,Yes
+Yes,Participant 2,Ben,700102,,20.00,No`,
+  ],
+  [
+    'with its columns reordered, in German',
+    `ID,Bewertung kann geändert werden,Vollständiger Name,Matrikelnummer,Bestwertung,Bewertung
+Teilnehmer/in1,Nein,Ada,700101,"20,00",`,
+  ],
+])('a grade that Moodle has locked is not reported as filled: %s', (_, worksheet) => {
+  const { plan } = fill(Buffer.from(worksheet));
   expect([plan.filled.length, plan.kept.length]).toEqual([0, 1]);
 });
 

@@ -1,13 +1,25 @@
+import type { Row } from '../delimited-file.ts';
 import { mostlyHolds, parseMaximum, textAt, type Column, type Table } from '../table.ts';
 import { gradeColumn, type Layout } from './layout.ts';
 
 const MAXIMUM =
   /^(?:maximum grade|bestwertung|note maximale|(?:calificación|nota) máxima|(?:voto|valutazione) massim[oa])$/i;
 const GRADE = /^(?:grade|bewertung|note|calificación|nota|voto|valutazione)$/i;
+const CAN_BE_CHANGED = /^grade can be changed$/i;
 const SCALE = /^(?:scale|skala|barème|e?scala|schaal)$/i;
 /** "Participant 9001", in any language. */
 const PARTICIPANT = /^\p{L}[^\d@]+\d+$/u;
-const NO = /^(?:no|non|nein|nee|nej|nei|nie|ne|não|нет|いいえ|否)$/i;
+/** The values of "Grade can be changed", in the languages of the EU and the other large ones. */
+const NO = new Set(
+  'no non nein nee nej nei nie ne nē não nu nem ei ez le níl na όχι нет ні не hayır tidak không नहीं ไม่ لا לא خیر いいえ 否 아니오 아니요'.split(
+    ' ',
+  ),
+);
+const YES = new Set(
+  'yes sí sì si sim oui ja jā da tak taip ano áno igen kyllä jah bai iva tá ναι да так evet ya có हाँ ใช่ نعم כן بله はい 是 예'.split(
+    ' ',
+  ),
+);
 
 /** An assignment's grading worksheet. Its grade is followed by the maximum or the scale, then "Grade can be changed". */
 export function moodleWorksheetLayout({ columns }: Table): Layout | null {
@@ -23,6 +35,7 @@ export function moodleWorksheetLayout({ columns }: Table): Layout | null {
   const grade = maximum && (named ?? columns[maximum.index - 1]);
   if (maximum === undefined || grade === undefined) return null;
   const [stated = null, ...others] = new Set(maximum.values.map(parseMaximum));
+  const isLocked = lockTestOf(columns, maximum);
   return {
     site: 'moodle-worksheet',
     results: [grade, maximum],
@@ -30,9 +43,20 @@ export function moodleWorksheetLayout({ columns }: Table): Layout | null {
     // A worksheet belongs to one assignment, and its import needs the other columns.
     imported: [],
     decimalMark: '.',
-    // A marking workflow puts its state between the two.
-    isLocked: (row) => [1, 2].some((offset) => NO.test(textAt(row, maximum.index + offset))),
+    isLocked,
   };
+}
+
+/** Finds "Grade can be changed" by its values, because its title is translated and its place can change. */
+function lockTestOf(columns: readonly Column[], maximum: Column): (row: Row) => boolean {
+  const isYesOrNo = (text: string): boolean => YES.has(text.toLowerCase()) || NO.has(text.toLowerCase());
+  const candidates = columns.filter(({ values }) => new Set(values).size <= 2 && values.some(isYesOrNo));
+  // A profile field can have the same values, but it comes before the grade.
+  const column =
+    candidates.find(({ title }) => CAN_BE_CHANGED.test(title)) ??
+    candidates.find(({ index }) => index > maximum.index) ??
+    candidates.at(-1);
+  return (row) => column !== undefined && NO.has(textAt(row, column.index).toLowerCase());
 }
 
 /** Recognises a worksheet in another language by its shape: every participant has the same number, then a word. */

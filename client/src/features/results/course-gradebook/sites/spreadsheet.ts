@@ -6,7 +6,7 @@ import { gradeColumn, type Layout } from './layout.ts';
 export const TOTAL =
   /(?:totaa?l[et]?|gesamt|razem|összegezve|合計|总分)$|^totale? (?:d[aeou]l?|cors\S+|curs\S*|categor\S+)(?: |$)|^summe\b|^итог|(?:current|final) (?:score|points|grade)$/i;
 const NOT_A_GRADE =
-  /^(?:|sections?|root account|institution|department|groups?|availability|status|suspended|notes|comments?|feedback(?: comments)?)$|^last (?:access|downloaded|modified)|^feedback:/i;
+  /^(?:|sections?|root account|institution|department|groups?|availability|status|suspended|total lateness \(h:m:s\)|notes|comments?|feedback(?: comments)?)$|^last (?:access|downloaded|modified)|^feedback:/i;
 /** Points, or the mark of an excused student. Longer numbers are IDs, years or times. */
 const GRADE = /^-?(?:\d{1,3}|\d*[.,]\d+)$|^(?:EX|N\/A|excused|exempt)$/i;
 
@@ -23,6 +23,9 @@ const TITLES_WITH_MAXIMUM = [
 const COMMENT_MARK =
   /^\* ?|^(?:comments?|feedback|notes?|remarks?)(?: on| for)?[ :-]{1,3}|[ :(-]{1,3}(?:comments?|feedback|notes?|remarks?)\)?$/i;
 
+/** Gradescope follows each item with these columns. */
+const DETAIL_MARK = / - (?:Max Points|Submission Time|Lateness \(H:M:S\))$/i;
+
 /** The labels of rows below the titles, as Google Classroom and teachers write them. */
 const POINTS_LABEL =
   /^(?:(?:max(?:imum|\.)? )?(?:points|marks|score|puntos|punkte|pontos|punti|punten)|max(?:imum|\.)?|out of|分数|满分):?$/i;
@@ -33,19 +36,22 @@ export function spreadsheetLayout({ columns, rows }: Table): Layout {
   const pointsRow = rows.find((row) => hasLabel(row, POINTS_LABEL));
   const items = columns.map((column) => {
     const { name, maximum } = parseTitle(column.title);
-    return { column, name, maximum: maximum ?? parseMaximum(textAt(pointsRow, column.index)) };
+    const stated = maximum ?? parseMaximum(textAt(pointsRow, column.index)) ?? maximumBeside(column, columns);
+    return { column, name, maximum: stated };
   });
-  const isComment = (name: string): boolean =>
-    COMMENT_MARK.test(name) && items.some((item) => item.name === name.replace(COMMENT_MARK, ''));
+  const isAboutItem = (name: string): boolean =>
+    [COMMENT_MARK, DETAIL_MARK].some(
+      (mark) => mark.test(name) && items.some((item) => item.name === name.replace(mark, '')),
+    );
   // A title such as "Quiz: Email" or "Login (12)" belongs to a grade item.
   const results = items.filter(
     ({ column, name, maximum }) =>
-      maximum !== null || isComment(name) || /\(\d+\)$|^\p{L}+ ?: /u.test(column.title),
+      maximum !== null || isAboutItem(name) || /\(\d+\)$|^\p{L}+ ?: /u.test(column.title),
   );
   return {
     results: results.map(({ column }) => column),
     grades: items
-      .filter(({ name }) => !isComment(name))
+      .filter(({ name }) => !isAboutItem(name))
       // A column with a maximum takes points, even if it holds only remarks such as "absent" so far.
       .filter(({ column, name, maximum }) =>
         couldTakePoints({ ...column, title: name, values: maximum === null ? column.values : [] }),
@@ -53,6 +59,13 @@ export function spreadsheetLayout({ columns, rows }: Table): Layout {
       .map(({ column, maximum }) => gradeColumn(column, maximum)),
     headerRows: rows.filter((row) => row === pointsRow || hasLabel(row, DATE_LABEL)),
   };
+}
+
+/** Null unless the item's `Max Points` column has one number for everybody. */
+function maximumBeside({ title }: Column, columns: readonly Column[]): number | null {
+  const maxima = columns.find((other) => other.title.toLowerCase() === `${title} - Max Points`.toLowerCase());
+  const [only = null, ...others] = new Set(maxima?.values.map(parseMaximum));
+  return others.length === 0 ? only : null;
 }
 
 /** A label stands alone in the first two cells, where a student of that name would have a first name or an ID too. */

@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { t as caseText } from '#client/src/features/practice/case/messages.ts';
+import { homeworkLink } from '#client/src/features/lesson-picker/links.ts';
+import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
@@ -103,3 +105,36 @@ test('a lesson and its skill, handed in from two browsers and half-finished, giv
     ['Ben', '0', '1', '2'],
   ]);
 }, 180_000);
+
+test('a student who stops before the result hands in both answers, and the table of the longest lesson fits a laptop', async () => {
+  const origin = `http://127.0.0.1:${stage.server.port}`;
+  const page = await stage.newPage(SMALL_LAPTOP);
+  const player = new HomeworkPage(page);
+  await page.goto(origin + homeworkLink('40-weaker-promises'));
+  await button(page, 'Start').waitFor();
+  await player.playUntil(async () => Number(await player.slide.getAttribute('data-slide')) >= 6);
+  await button(page, 'My results').click();
+  const file = await handIn(player, 'Ada', '1001');
+  const early = JSON.parse(readFileSync(file, 'utf8'));
+  expect(early.lessons[0].questions).toMatchObject([
+    { answer: expect.any(String), isRight: expect.any(Boolean) },
+    { answer: expect.any(String), isRight: expect.any(Boolean) },
+  ]);
+
+  const longest = LESSON_SUMMARIES.toSorted((a, b) => b.questionCount - a.questionCount)[0];
+  const questions = Array.from({ length: longest.questionCount }, (_, index) => ({
+    ...early.lessons[0].questions[index % 2],
+    ...(index === 0 && { isRight: null }),
+    text: `${index + 1}. ${WORDS.question}`,
+  }));
+  const lessons = [{ id: longest.id, title: longest.title, isFinished: false, questions }];
+  const buffer = Buffer.from(JSON.stringify({ ...early, name: 'Maria Fernandez-Ortega', lessons }));
+  const teacher = await stage.newPage({ viewport: { width: 1280, height: 720 } });
+  await teacher.goto(`${origin}/solo.html#results`);
+  await teacher
+    .getByLabel('Choose files')
+    .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
+  const table = teacher.getByRole('region', { name: 'Results by student' });
+  await table.getByText('Not graded').first().waitFor();
+  await expect.poll(() => table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+});

@@ -60,6 +60,16 @@ describe('the pages around a class', () => {
     expect((await fetch(`${opened.origin}/api/recordings/${id}`)).status).toBe(404);
   });
 
+  test('the phone of a class that is deleted while it runs says so, and asks nobody to save it', async () => {
+    const opened = await stage.open({ system: 'etcd', nodes: 3 });
+    const phone = await opened.student('Ada');
+    const teacher = await opened.classPage('settings');
+    await teacher.getByRole('button', { name: 'Delete class' }).click();
+    await teacher.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
+    await phone.getByText('This class has expired or was deleted.').waitFor();
+    await expectNow(phone.getByText(/Save (your|my) class/).count()).toBe(0);
+  });
+
   test.each(['a server', 'an exported site'])('%s offers the sample class on a small phone', async (kind) => {
     const host = kind === 'a server' ? null : await hostExportedSite();
     onTestFinished(() => host?.close());

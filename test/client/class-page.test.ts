@@ -8,7 +8,6 @@ import { takeConsoleRequest } from '#client/src/features/own-classes/go-to-conso
 import '#client/src/pages/class/marks/Marks.svelte';
 import Recordings from '#client/src/pages/class/Recordings.svelte';
 import { router } from '#client/src/ui/router.svelte.ts';
-import { scoreLines } from '#client/src/pages/class/overview/chapter-text.ts';
 import { classPath, type ClassTab } from '#client/src/ui/router.ts';
 import { builtInPlan, MEETING_PLAN_IDS } from '#shared/plans/built-in-plans.ts';
 import type { ClassOverview } from '#shared/wire/class-overview.ts';
@@ -125,6 +124,27 @@ test('a new server lists the sample class alone', async () => {
   screen.getByText('Classes that you teach on this server will appear here.');
 });
 
+test('a search finds classes by name or lesson, also on pages that were not shown yet', async () => {
+  const classOf = (name: string, lessons: string[] = []) => ({ ...SUMMARY, id: `id-${name}`, name, lessons });
+  const recent = ['A', 'B', 'C', 'D', 'E', 'F'].map((letter) => classOf(`Section ${letter}`));
+  const pages = {
+    'GET /api/classes': { classes: recent, next: '1' },
+    'GET /api/classes?after=1': { classes: [classOf('Networks', ['Box office'])], next: '2' },
+    'GET /api/classes?after=2': { classes: [classOf('Bases de données')], next: null },
+  };
+  serve(Object.fromEntries(Object.entries(pages).map(([route, page]) => [route, () => Response.json(page)])));
+  open('/recordings');
+  const field = await screen.findByRole('searchbox');
+  for (const [value, name] of [
+    ['donnees', 'Bases de données'],
+    ['box', 'Networks'],
+  ]) {
+    await fireEvent.input(field, { target: { value } });
+    await screen.findByText('1 of 8 classes');
+    expect(textsOf(screen.getAllByRole('heading', { level: 2 }))).toEqual([name]);
+  }
+});
+
 test('the sample has a card and a file for each round, and asks the server nothing', async () => {
   const requests = serve();
   new InstructorKey(ROOM.code).store(ROOM.secret);
@@ -181,14 +201,23 @@ test('a recording is deleted only once confirmed, and the last one takes the cla
   const requests = serve({ [`GET ${CLASS}`]: () => Response.json(summary) });
   const deletions = () => requests.filter((request) => request.startsWith('DELETE'));
   openWithKey('downloads');
-  await press(`Delete ${CLASS_ID}-2-1`);
+  const askAboutLast = async () =>
+    fireEvent.click(
+      (await screen.findAllByRole('button', { name: 'Delete Round 1: Losing the quorum' })).at(-1),
+    );
+  await screen.findByText(`${CLASS_ID}-2-1`);
+  await askAboutLast();
+  await press('Cancel');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  await askAboutLast();
+  screen.getByText(/^The recording of “Round 1: Losing the quorum” will be deleted/);
   expect(deletions()).toEqual([]);
   summary = { ...SUMMARY, name: 'Shorter', recordings: 1 };
   await press('Delete');
   await screen.findByRole('heading', { name: 'Shorter' });
   expect(screen.queryByText(`${CLASS_ID}-2-1`)).toBeNull();
 
-  await press(`Delete ${CLASS_ID}`);
+  await askAboutLast();
   await screen.findByText(/all students’ names and votes will be deleted/);
   await press('Delete');
   await screen.findByRole('heading', { name: 'Classes' });
@@ -317,10 +346,41 @@ test('a recording of Three regions is listed under its own name', async () => {
   expect(screen.getAllByRole('group', { name: 'Round 1: Losing the quorum' })).toHaveLength(1);
 });
 
-test('a teacher’s own question counts for free play, but not for the round that it interrupted', () => {
-  const own = { ...PREDICTION, number: 99, prediction: undefined };
-  const chapter = { ...SPLIT_BRAIN, questions: [PREDICTION, own] };
+/** The cards of a meeting with these chapters, as its teacher sees them. */
+async function cardsOf(chapters, scores = AFTER_MEETING.scores): Promise<HTMLElement[]> {
+  serve({
+    [`GET ${CLASS}/story`]: () => Response.json({ ...SAMPLE_STORY, chapters }),
+    [PROGRESS]: () => Response.json(progressWith({})),
+    [OVERVIEW]: () => Response.json({ ...AFTER_MEETING, scores, isReplayPublic: true }),
+  });
+  openWithKey('overview');
+  const held = await screen.findByRole('region', { name: 'Meeting 1: The CAP theorem' });
+  return within(held)
+    .getAllByRole('heading', { level: 3 })
+    .map((heading) => heading.closest('li'));
+}
+
+test('a teacher’s own question has a card of its own, and does not count for the round that it interrupted', async () => {
+  const own = { ...PREDICTION, number: 99, text: 'What does the P stand for?', prediction: undefined };
   const scores = [...AFTER_MEETING.scores, { number: 99, isGoal: false, answered: 8, right: 4 }];
-  expect(scoreLines(chapter, scores)).toEqual(['1 of 13 right at first']);
-  expect(scoreLines({ ...chapter, kind: 'free-play' }, scores)).toEqual(['5 of 21 answers right at first']);
+  const [round, question] = await cardsOf([{ ...SPLIT_BRAIN, questions: [PREDICTION, own] }], scores);
+  expect(round.textContent).toContain('1 of 13 right at first');
+  expect(question.textContent).toContain('4 of 8 right at first');
+  expect(hrefOf(own.text)).toBe(`/replay/${CLASS_ID}?step=${SPLIT_BRAIN.id}%2Fquestions`);
+});
+
+test('a round that was played several times has a title for each try, also if it was started afresh', async () => {
+  const shop = SAMPLE_STORY.chapters.find(({ setup }) => setup === 'shop');
+  const again = (chapter, changes) => ({ ...chapter, id: `${chapter.id}-again`, questions: [], ...changes });
+  const second = again(SPLIT_BRAIN, { attempt: 2 });
+  const cards = await cardsOf([
+    SPLIT_BRAIN,
+    second,
+    again(second, { attempt: 1, act: 1 }),
+    shop,
+    again(shop, {}),
+  ]);
+  const titles = textsOf(cards.map((card) => within(card).getByRole('link')));
+  const tries = ['', ', try 2', ', try 3'].map((suffix) => `Round 2: Split brain${suffix}`);
+  expect(titles).toEqual([...tries, 'The shop', 'The shop, try 2']);
 });

@@ -20,5 +20,7 @@ test('the recording from which a class continues next week cannot be deleted, bu
   render(ClassRecordings, { summary, room, chapters: [], onchanged() {} });
   await screen.findByText(`${CLASS_ID}-2-1`);
   const buttons = screen.getAllByRole('button', { name: /^Delete/ });
-  expect(buttons.map((button) => button.getAttribute('aria-label'))).toEqual([`Delete ${CLASS_ID}`]);
+  expect(buttons.map((button) => button.closest('[role=group]').querySelector('.mono').textContent)).toEqual([
+    CLASS_ID,
+  ]);
 });

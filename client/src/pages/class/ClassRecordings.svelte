@@ -57,22 +57,28 @@
     return live || (isCurrent === true && summary.recordings > 1);
   }
 
-  function askToDelete(id: string, own: OwnRoom): void {
+  function askToDelete(id: string, title: string, own: OwnRoom): void {
     const ondeleted = async (): Promise<void> => {
       list.remove(id);
       onchanged(await fetchClass(summary.id));
     };
     // The last recording takes the names and votes with it.
-    deletion = summary.recordings === 1 ? classDeletion(summary, own) : recordingDeletion(id, own, ondeleted);
+    deletion =
+      summary.recordings === 1
+        ? classDeletion(summary, own)
+        : recordingDeletion({ id, title }, own, ondeleted);
   }
 </script>
 
 {#snippet rows(title: string, clusters: readonly ListedRecording[])}
   {#each clusters as recording (recording.id)}
+    {const name = $derived(
+      clusters.length > 1 ? t('recording.cluster', { title, cluster: recording.cluster }) : title,
+    )}
     <RecordingRow
       {recording}
-      title={clusters.length > 1 ? t('recording.cluster', { title, cluster: recording.cluster }) : title}
-      ondelete={room === null || isInUse(recording) ? null : () => askToDelete(recording.id, room)}
+      title={name}
+      ondelete={room === null || isInUse(recording) ? null : () => askToDelete(recording.id, name, room)}
     />
   {/each}
 {/snippet}

@@ -18,6 +18,15 @@
 {#if deletion !== null}
   <Dialog title={deletion.title} open onclose={() => (deletion = null)}>
     <p>{deletion.text}</p>
-    <Button tone="danger" onclick={confirm}>{t('delete')}</Button>
+    <div class="buttons h-wrap">
+      <Button onclick={() => (deletion = null)}>{t('cancel')}</Button>
+      <Button tone="danger" onclick={confirm}>{t('delete')}</Button>
+    </div>
   </Dialog>
 {/if}
+
+<style>
+  .buttons {
+    justify-content: flex-end;
+  }
+</style>

@@ -52,7 +52,7 @@
     <Button onclick={download}>{t('recording.download')}</Button>
     <Button tone="quiet" href={toolsPath(id)}>{t('watch')}</Button>
     {#if ondelete !== null}
-      <Button tone="quiet" aria-label={t('delete.named', { name: id })} onclick={ondelete}>
+      <Button tone="quiet" aria-label={t('delete.named', { name: title })} onclick={ondelete}>
         {t('delete')}
       </Button>
     {/if}

@@ -17,12 +17,18 @@ export function className({ id, name, opened }: ClassSummary): string {
 }
 
 /** What a class played: its first rounds and lessons, or else the system that it began with. */
-export function subjectText({ rounds, lessons, system }: ClassSummary): string {
-  const setups = rounds.flatMap((id) => READY_SETUPS.find((setup) => setup.id === id) ?? []);
-  const all = [...setups.map(({ id }) => roundName(id)), ...lessons];
+export function subjectText(summary: ClassSummary): string {
+  const { system } = summary;
+  const all = playedTitles(summary);
   if (all.length === 0) return system === null ? '' : systemTitle(system);
   const titles = all.slice(0, TITLES_MAX).join(' · ');
   return all.length > TITLES_MAX ? t('andMore', { titles, count: all.length - TITLES_MAX }) : titles;
+}
+
+/** The rounds and lessons that a class has played. */
+export function playedTitles({ rounds, lessons }: ClassSummary): string[] {
+  const setups = rounds.flatMap((id) => READY_SETUPS.find((setup) => setup.id === id) ?? []);
+  return [...setups.map(({ id }) => roundName(id)), ...lessons];
 }
 
 /** When a class was last used, how large it is, and when it expires, if it does. An unnamed class has a date in its title. */

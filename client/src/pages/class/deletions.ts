@@ -25,13 +25,17 @@ export function classDeletion(summary: ClassSummary, { code, secret }: OwnRoom):
   };
 }
 
-export function recordingDeletion(id: string, { secret }: OwnRoom, ondeleted: () => Promise<void>): Deletion {
+export function recordingDeletion(
+  { id, title }: { readonly id: string; readonly title: string },
+  { secret }: OwnRoom,
+  ondeleted: () => Promise<void>,
+): Deletion {
   return {
     title: t('delete.recordingTitle'),
-    text: t('delete.recordingText', { name: id }),
+    text: t('delete.recordingText', { title }),
     async run() {
       await deleteRecording(id, secret);
-      toasts.show(t('delete.done', { name: id }), 'ok');
+      toasts.show(t('delete.recordingDone', { title }), 'ok');
       await ondeleted();
     },
   };

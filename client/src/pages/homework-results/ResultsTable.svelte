@@ -97,7 +97,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section aria-label={t('table.label')} tabindex="0">
-  <table class="data-table text-s">
+  <table class={['data-table text-s', { single: table.parts.length === 1 }]}>
     <thead>
       <tr>
         <th scope="col">{t('table.name')}</th>
@@ -185,7 +185,7 @@
           {#each designColumns as column (column)}
             <td><LessonText text={row.designs.get(column) ?? ''} inline /></td>
           {/each}
-          <td class="whole">{dates.format(new Date(row.savedAt))}</td>
+          <td class="saved">{dates.format(new Date(row.savedAt))}</td>
         </tr>
       {/each}
     </tbody>
@@ -265,8 +265,17 @@
     display: block;
     min-width: 11rem;
   }
-  .whole {
+  .whole,
+  .saved {
     white-space: nowrap;
+  }
+  /* One lesson's columns share the page's width. Those of several scroll anyway, so they stay easy to read. */
+  .single :is(.part, .question, .saved) {
+    min-width: 6rem;
+    white-space: normal;
+  }
+  .single small {
+    overflow-wrap: anywhere;
   }
   .right {
     color: var(--ok);

@@ -1,14 +1,25 @@
 <script lang="ts">
   import type { QuestionScore } from '#shared/wire/class-overview.ts';
   import Notes from '#client/src/features/story/Notes.svelte';
-  import type { Section } from '#client/src/features/story/step.ts';
+  import { isTeachersOwn } from '#client/src/features/story/questions.ts';
+  import type { QuotedScope, Section } from '#client/src/features/story/step.ts';
   import { storyPath } from '#client/src/features/story/story-path.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
   import Thumbnail from '../Thumbnail.svelte';
-  import { labelOf, outcomeOf, predictionText, scoreLines } from './chapter-text.ts';
+  import { answerStepOf } from './answer-step.ts';
+  import {
+    distinctTitleOf,
+    labelOf,
+    outcomeOf,
+    predictionText,
+    questionLabelOf,
+    questionScoreText,
+    scoreLines,
+  } from './chapter-text.ts';
   import ChapterPicture from './ChapterPicture.svelte';
+  import Miniature from './Miniature.svelte';
 
-  /** A card for each round, lesson and comparison, which opens the player there. Only the teacher has `scores`. */
+  /** A card for each round, lesson, comparison and own question, which opens the player there. Only the teacher has `scores`. */
   type Props = {
     readonly classId: string;
     readonly sections: readonly Section[];
@@ -17,18 +28,22 @@
   const { classId, sections, scores }: Props = $props();
 </script>
 
+{#snippet heading(label: string, title: string, scope: QuotedScope, step: string)}
+  <p class="text-accent text-strong">{label}</p>
+  <svelte:element this={scores === null ? 'h2' : 'h3'} class="title">
+    <a href={storyPath(classId, step)}><LessonText text={title} {scope} inline /></a>
+  </svelte:element>
+{/snippet}
+
 <ol>
   {#each sections as section (section.id)}
-    {const { id, chapter, title, textScope } = $derived(section)}
+    {const { id, chapter, textScope, questions } = $derived(section)}
     {#if chapter !== null}
       {const lines = $derived(scores === null ? [predictionText(chapter)] : scoreLines(chapter, scores))}
       <li class="card">
         <Thumbnail><ChapterPicture {chapter} /></Thumbnail>
         <div class="v-stack contained gap-1 break-anywhere text-s">
-          <p class="text-accent text-strong">{labelOf(chapter)}</p>
-          <svelte:element this={scores === null ? 'h2' : 'h3'} class="title">
-            <a href={storyPath(classId, id)}><LessonText text={title} scope={textScope} inline /></a>
-          </svelte:element>
+          {@render heading(labelOf(chapter), distinctTitleOf(section, sections), textScope, id)}
           <Notes notes={outcomeOf(section)} />
           {#each lines as line, i (i)}
             {#if line !== null}<p class="text-soft">{line}</p>{/if}
@@ -36,6 +51,16 @@
         </div>
       </li>
     {/if}
+    {#each questions.filter(isTeachersOwn) as question (question.number)}
+      {const step = $derived(answerStepOf(section, question.number))}
+      <li class="card">
+        <Thumbnail><Miniature figure={{ kind: 'votes', question, showsAnswer: true }} /></Thumbnail>
+        <div class="v-stack contained gap-1 break-anywhere text-s">
+          {@render heading(questionLabelOf(question), question.text, question.textScope, step)}
+          {#if scores !== null}<p class="text-soft">{questionScoreText(question, scores)}</p>{/if}
+        </div>
+      </li>
+    {/each}
   {/each}
 </ol>
 

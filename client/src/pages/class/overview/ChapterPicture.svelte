@@ -1,12 +1,12 @@
 <script lang="ts">
   import { finishedRoundOf } from '#shared/story/chapter-scope.ts';
   import type { Chapter } from '#shared/story/model.ts';
-  import Fitted from '#client/src/features/frame/Fitted.svelte';
   import { pagesOf } from '#client/src/features/story/boards/boards.ts';
   import RoundPicture from '#client/src/features/story/figures/RoundPicture.svelte';
   import type { Figure } from '#client/src/features/story/step.ts';
   import StepFigure from '#client/src/features/story/StepFigure.svelte';
   import ClusterSymbol from '../ClusterSymbol.svelte';
+  import Miniature from './Miniature.svelte';
 
   /** A chapter at a glance: the story's picture of its result, in miniature. */
   let { chapter }: { readonly chapter: Chapter } = $props();
@@ -28,27 +28,12 @@
 {:else if figure.kind === 'moment'}
   <div class="scene"><StepFigure {figure} isStill isWide={false} /></div>
 {:else}
-  <div class="figure">
-    <Fitted>
-      <div class="whole"><StepFigure {figure} isStill isWide={false} /></div>
-    </Fitted>
-  </div>
+  <Miniature {figure} />
 {/if}
 
 <style>
   .scene {
     --scene-height: 100cqw;
     --scene-text: 4cqw;
-  }
-  .figure {
-    --picture-size: 20em;
-    display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    height: 100%;
-    font-size: 4.6cqw;
-  }
-  .whole {
-    align-self: center;
-    overflow-wrap: normal;
   }
 </style>

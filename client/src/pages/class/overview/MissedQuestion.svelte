@@ -1,13 +1,14 @@
 <script lang="ts">
   import type { MissedQuestion } from '#shared/wire/class-overview.ts';
   import { isTeachersOwn, worded } from '#client/src/features/story/questions.ts';
-  import type { Section, StoryStep } from '#client/src/features/story/step.ts';
+  import type { Section } from '#client/src/features/story/step.ts';
   import { storyPath } from '#client/src/features/story/story-path.ts';
   import { answerText, happenedIn } from '#client/src/text/questions.ts';
   import { wrongCountText } from '#client/src/text/follow-up/wrong-count.ts';
   import Icon from '#client/src/ui/Icon.svelte';
   import { check, x } from '#client/src/ui/icons.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
+  import { answerStepOf } from './answer-step.ts';
   import FollowUpButton from './FollowUpButton.svelte';
   import { t } from './messages.ts';
 
@@ -23,7 +24,9 @@
 
   const { answered, right, commonestWrong } = $derived(missed);
   const question = $derived(worded(missed.question, false));
-  const section = $derived(sections.find(({ questions }) => questions.some(isThisQuestion)));
+  const section = $derived(
+    sections.find(({ questions }) => questions.some(({ number }) => number === question.number)),
+  );
   const partTitle = $derived.by(() => {
     if (!isTeachersOwn(question)) return section?.title ?? question.lessonTitle;
     return t(question.practice === undefined ? 'missed.ownQuestion' : 'missed.case');
@@ -32,20 +35,9 @@
     const answer = answerText(question, commonestWrong.answer);
     return commonestWrong.hasRightChoice ? t('missed.withMistake', { answer }) : answer;
   });
-  const step = $derived.by(() => {
-    if (section === undefined) return String(question.act);
-    const key = section.steps.find(showsAnswer)?.key;
-    return key === undefined ? section.id : `${section.id}/${key}`;
-  });
-
-  function isThisQuestion({ number }: { readonly number: number }): boolean {
-    return number === question.number;
-  }
-
-  function showsAnswer({ questions = [], figure }: StoryStep): boolean {
-    const isInFigure = figure?.kind === 'votes' && figure.showsAnswer && isThisQuestion(figure.question);
-    return isInFigure || questions.some(isThisQuestion);
-  }
+  const step = $derived(
+    section === undefined ? String(question.act) : answerStepOf(section, question.number),
+  );
 </script>
 
 {#snippet answer(kind: 'wrong' | 'right', text: string, count: number)}
@@ -79,7 +71,7 @@
   {@render answer('wrong', wrongAnswer, commonestWrong.count)}
   {@render answer('right', happenedIn(question) ?? t('missed.anyRight'), right)}
   {#if code !== null && missed.followUp !== undefined}
-    <FollowUpButton {code} cue={missed.followUp} title={question.text} />
+    <div class="follow-up"><FollowUpButton {code} cue={missed.followUp} title={question.text} /></div>
   {/if}
 </li>
 
@@ -125,6 +117,9 @@
     height: 0.5rem;
     border-radius: inherit;
     background: currentColor;
+  }
+  .follow-up {
+    margin-block: var(--space-2) var(--space-1);
   }
   .count {
     min-width: 4.5em;

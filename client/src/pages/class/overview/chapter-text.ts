@@ -5,8 +5,10 @@ import type { QuestionScore } from '#shared/wire/class-overview.ts';
 import { t as verdictMessage } from '#client/src/features/boards/canvas/verdict/messages.ts';
 import { verdictText } from '#client/src/features/boards/canvas/verdict/verdict-text.ts';
 import { pagesOf } from '#client/src/features/story/boards/boards.ts';
+import { t as storyText } from '#client/src/features/story/messages.ts';
 import { isTeachersOwn } from '#client/src/features/story/questions.ts';
-import type { Note, Section } from '#client/src/features/story/step.ts';
+import { chapterTitle } from '#client/src/features/story/sections.ts';
+import type { Note, Question, Section } from '#client/src/features/story/step.ts';
 import { shortTitle } from '#client/src/text/format.ts';
 import { t } from '../messages.ts';
 import { t as overviewText } from './messages.ts';
@@ -15,6 +17,17 @@ import { t as overviewText } from './messages.ts';
 export function labelOf({ kind, system }: Chapter): string {
   if (kind === 'lesson' || kind === 'comparison') return t(kind);
   return kind === 'free-play' ? t('freePlay') : shortTitle(system);
+}
+
+/** A chapter's title. One that another of these sections has too is numbered as a further try. */
+export function distinctTitleOf(section: Section, all: readonly Section[]): string {
+  const nameOf = ({ chapter, title }: Section): string =>
+    chapter?.kind === 'round' ? chapterTitle({ ...chapter, attempt: 1 }) : title;
+  const tries = all.filter((other) => nameOf(other) === nameOf(section));
+  const areDistinct = new Set(tries.map(({ title }) => title)).size === tries.length;
+  const attempt = tries.indexOf(section) + 1;
+  if (areDistinct) return section.title;
+  return attempt === 1 ? nameOf(section) : storyText('title.attempt', { title: nameOf(section), attempt });
 }
 
 /** A chapter's result in one sentence, after any notice about its recording. */
@@ -36,8 +49,7 @@ function harmText({ verdict, finding }: StoryRound): string {
 
 /** How the class did on a chapter's marked questions, and apart from that on its goals. */
 export function scoreLines(chapter: Chapter, scores: readonly QuestionScore[]): string[] {
-  // A teacher's own question only interrupts a round or a lesson, but it is part of free play.
-  const questions = chapter.questions.filter((one) => chapter.kind === 'free-play' || !isTeachersOwn(one));
+  const questions = chapter.questions.filter((one) => !isTeachersOwn(one));
   const own = scores.filter(
     ({ number, answered }) => answered > 0 && questions.some((question) => question.number === number),
   );
@@ -52,6 +64,21 @@ export function scoreLines(chapter: Chapter, scores: readonly QuestionScore[]): 
       : [overviewText(voted.length === 1 ? 'score.one' : 'score.several', { right, total })]),
     ...goals.map((goal) => overviewText('score.goal', { right: goal.right, total: goal.answered })),
   ];
+}
+
+/** What stands above a teacher's own question. */
+export function questionLabelOf({ practice, repeats }: Question): string {
+  if (repeats !== undefined) return overviewText('askedAgain');
+  return overviewText(practice === undefined ? 'question' : 'missed.case');
+}
+
+export function questionScoreText({ number }: Question, scores: readonly QuestionScore[]): string {
+  const score = scores.find((one) => one.number === number && one.answered > 0);
+  if (score === undefined) return overviewText('score.none');
+  return overviewText(score.isGoal ? 'score.goal' : 'score.one', {
+    right: score.right,
+    total: score.answered,
+  });
 }
 
 /** How many predicted a chapter's outcome, or had a plan that works. Null if nothing was graded. */

@@ -48,6 +48,8 @@ export const t = defineMessages({
   'held.skipped': 'skipped: {parts}',
   'held.send': 'Send to absent students',
   'held.homework': 'Set as homework',
+  question: 'Question',
+  askedAgain: 'Asked again',
   'score.one': '{right, number} of {total, number} right at first',
   'score.several': '{right, number} of {total, number} answers right at first',
   'score.goal': '{right, number} of {total, number} reached the goal',

@@ -24,7 +24,13 @@
   import { SeatToken } from '../state/token.ts';
 
   /** This student's class so far, with the ways to keep it. Somebody who never joined gets the class's own story. */
-  const { code, isOver }: { readonly code: string; readonly isOver: boolean } = $props();
+  type Props = {
+    readonly code: string;
+    readonly isOver: boolean;
+    /** Shown only if there is a story to save. */
+    readonly savePrompt?: string;
+  };
+  const { code, isOver, savePrompt }: Props = $props();
 
   const token = $derived(new SeatToken(code, location.search).value);
   const seat = $derived(token === null ? undefined : { code, token });
@@ -55,6 +61,9 @@
 </script>
 
 <div class="class v-stack contained gap-3">
+  {#if savePrompt !== undefined && (loaded?.story.chapters.length ?? 0) > 0}
+    <p class="text-soft">{savePrompt}</p>
+  {/if}
   {#if isOver && seat !== undefined}<NotMeButton name={own?.name} {seat} {loaded} />{/if}
   {#if loaded === null}
     <StoryStatus {loader} />

@@ -45,9 +45,8 @@
   <section class="notice end">
     <div>
       <h2 class="text-l">{t('ended')}</h2>
-      <p class="text-soft">{t('endedText')}</p>
       {#await myClass() then { default: MyClass }}
-        <MyClass {code} isOver />
+        <MyClass {code} isOver savePrompt={t('endedText')} />
       {/await}
     </div>
   </section>

@@ -226,6 +226,8 @@ export function createActions(core: Core, teaching: Teaching, { screens, screenS
   const studentSessions = new StudentSessions({
     act,
     history,
+    details: stored.details,
+    roster,
     attendance,
     meetings,
     addressWatch,

@@ -67,6 +67,7 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
     keepDays: expiry?.keepDays ?? null,
     keepDaysMin: expiry?.period.days ?? null,
     keepDaysMax: expiry?.period.maxDays ?? null,
+    asksStudentIds: stored?.details.current.asksStudentIds === true,
     students: stored?.headcount ?? 0,
     rounds: [...new Set(playedActs.flatMap((act) => partOfAct(act).setup ?? []))],
     lessons: titlesOf(stored?.history.all.flatMap(({ lesson }) => lesson ?? []) ?? []),

@@ -100,7 +100,10 @@ export class Gateway {
     else if (admission.kind === 'instructor') {
       const { secret, cluster } = admission;
       screenSessions.attachConsole(connection, { secret, cluster, address: client.pageAddress });
-    } else if (person !== null) studentSessions.attach(person, connection, admission.resume);
+    } else {
+      studentSessions.askForId(connection, person);
+      if (person !== null) studentSessions.attach(person, connection, admission.resume);
+    }
     return {
       receive: (event, args) => dispatcher.receive(event, args),
       closed: () => {

@@ -15,6 +15,7 @@ export const ClassSummary = v.object({
   keepDays: v.nullable(v.number()),
   keepDaysMin: v.nullable(v.number()),
   keepDaysMax: v.nullable(v.number()),
+  asksStudentIds: v.optional(v.boolean(), false),
   students: v.optional(v.number(), 0),
   /** The IDs of its ready set-ups. */
   rounds: v.optional(v.array(v.string()), []),

@@ -10,6 +10,7 @@ export const REFUSAL_REASONS = {
   'fixed-name': [],
   /** `names`: one on each line. */
   namesake: ['names'],
+  'id-wanted': [],
   'student-left': [],
   'student-moved': [],
   'empty-node': ['node'],

@@ -46,7 +46,8 @@ export const STUDENT_EVENTS = {
     /**
      * Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with
      * the same reference to get the same seat. The optional `studentId` appears only in the instructor's gradebook;
-     * without one, a name that is an email address is used. `returning` decides whether this is an earlier student.
+     * without one, a name that is an email address is used. After `id-wanted`, it is required, and an empty text says
+     * that the student has none. `returning` decides whether this is an earlier student.
      */
     join: {
       roles: ['student'],
@@ -213,6 +214,8 @@ export const STUDENT_EVENTS = {
       roles: ['student'],
       schema: v.strictObject({ result: v.nullable(uncheckedSchema<OwnResult>()) }),
     },
+    /** Sent on connecting, if the class asks for student IDs and has none for this browser. */
+    'id-wanted': { roles: ['student'], schema: v.strictObject({}) },
     /** The full state of the class. */
     class: { roles: ['student'], schema: StudentClassSummary },
     gone: GONE,

@@ -124,3 +124,38 @@ test('the gradebook covers the times and parts that are asked for', async () => 
     warnings: [expect.stringMatching(/^from was ignored/), expect.stringMatching(/^until was ignored/)],
   });
 });
+
+test('a class that asks for IDs seats those who give one or say that they have none, also after a restart', async () => {
+  const first = await startApp();
+  const room = await openClass(first.url, { nodes: 5, system: 'last-write-wins' });
+  const early = await join(first.url, room.code, 'Early');
+  const ask = (url: string, asksStudentIds: unknown, secret = room.secret) =>
+    request(url, `PATCH /api/classes/${room.id}`, secret, { asksStudentIds });
+  expect((await ask(first.url, true, early.token)).status).toBe(403);
+  expect((await ask(first.url, 'yes')).status).toBe(400);
+  expect(early.line.all('id-wanted')).toEqual([]);
+  expect((await ask(first.url, true)).body).toMatchObject({ asksStudentIds: true });
+  await first.stop();
+
+  const { url } = await startApp({ folder: first.folder });
+  const joinWith = async (form: object) =>
+    (await connectStudent(url, room.code)).request('join', { ref: newRef(), ...form });
+  const isAsked = async (token?: string) => {
+    const line = await connectStudent(url, room.code, token);
+    await line.request('ping', {});
+    return line.all('id-wanted').length > 0;
+  };
+  expect(await joinWith({ name: 'Ada' })).toMatchObject({ ok: false, reason: 'id-wanted' });
+  const ada = await joinWith({ name: 'Ada', studentId: '42' });
+  await joinWith({ name: 'Ben', studentId: '' });
+  await joinWith({ name: ID });
+  expect(await idsIn(url, room)).toEqual([undefined, '42', undefined, ID]);
+  expect([await isAsked(), await isAsked(early.token), await isAsked(ada.token)]).toEqual([
+    true,
+    true,
+    false,
+  ]);
+
+  await ask(url, false);
+  expect([await isAsked(), (await joinWith({ name: 'Cleo' })).ok]).toEqual([false, true]);
+});

@@ -80,7 +80,12 @@ export class School {
     const { machine } = this.#world;
     while (this.#lives.server === null) await machine.wait(100);
     const { registry } = this.#lives.server.service;
-    const made = registry.create(header, { ...classOptions, overflow: 'refuse' }).catch((error: unknown) => {
+    const create = async (): ReturnType<Registry['create']> => {
+      const keys = await registry.create(header, { ...classOptions, overflow: 'refuse' });
+      await registry.edit(header.id, ({ details }) => details.set({ asksStudentIds: true }));
+      return keys;
+    };
+    const made = create().catch((error: unknown) => {
       if (error instanceof TooManyClassrooms) machine.saw('a class too many');
       return null;
     });

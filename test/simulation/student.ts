@@ -157,7 +157,7 @@ export class Student extends Person {
 
   async #join(): Promise<void> {
     const { line } = this;
-    const answer = await this.request('join', { ref: this.#joinRef, name: null });
+    const answer = await this.request('join', { ref: this.#joinRef, name: null, studentId: '' });
     if (answer?.ok === true) {
       this.#token = answer['token'] as string;
       this.#node = answer['node'] as string;

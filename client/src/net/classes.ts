@@ -77,7 +77,7 @@ export async function listActs(id: string, preferred?: string): Promise<ListedRe
 export function changeClass(
   id: string,
   secret: string,
-  changes: Partial<Pick<ClassSummary, 'name' | 'keepDays'>>,
+  changes: Partial<Pick<ClassSummary, 'name' | 'keepDays' | 'asksStudentIds'>>,
 ): Promise<ClassSummary> {
   return readReply(fetchWith(secret, urlOf(id), withJson('PATCH', changes)), ClassSummary);
 }

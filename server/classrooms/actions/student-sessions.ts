@@ -1,14 +1,23 @@
 import type { NodeId } from '#shared/sim/operation.ts';
+import { refusal } from '#server/clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '#server/clusters/seats/connection.ts';
 import type { Resume } from '#server/clusters/seats/seats.ts';
 import type { AddressWatch } from '../acts/address-watch.ts';
 import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
-import type { Applicant, Joined } from '../acts/join-service.ts';
+import { identityOf, type Applicant, type Joined } from '../acts/join-service.ts';
 import type { MeetingRecorder } from '../acts/meeting-recorder.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
+import type { ClassDetails } from '../state/class-details.ts';
+import type { Roster } from '../state/roster.ts';
 import type { Screens } from '../views/screens.ts';
+
+const ID_WANTED = refusal(
+  'refused',
+  'studentId: this class asks for it; send an empty text if there is none',
+  'id-wanted',
+);
 
 /** A connected student and their node. */
 export type Seat = {
@@ -21,6 +30,8 @@ export type Seat = {
 export interface StudentSessionsDeps {
   readonly act: CurrentAct;
   readonly history: ActHistory;
+  readonly details: ClassDetails;
+  readonly roster: Roster;
   readonly attendance: Attendance;
   readonly meetings: MeetingRecorder;
   readonly addressWatch: AddressWatch;
@@ -44,9 +55,21 @@ export class StudentSessions {
     return history.current.overflow === 'refuse' ? nodes : Math.max(nodes, nodesMax);
   }
 
+  /** Tells a browser if the class wants a student ID from it, and returns whether it does. `person`: null before it joins. */
+  askForId(connection: Connection, person: PersonId | null): boolean {
+    const { details, roster } = this.#deps;
+    const records = person === null ? [] : roster.recordsOf(person);
+    const hasId = records.some((record) => roster.studentIdOf(record) !== undefined);
+    const isWanted = details.current.asksStudentIds === true && !hasId;
+    if (isWanted) connection.send('id-wanted', {});
+    return isWanted;
+  }
+
   /** Seats a new student. Throws StoreError. */
   async join(connection: Connection, ref: string, applicant: Applicant): Promise<Joined> {
     const { act, attendance, addressWatch } = this.#deps;
+    const hasSaidId = applicant.studentId !== undefined || identityOf(applicant).studentId !== undefined;
+    if (!hasSaidId && this.askForId(connection, null)) return ID_WANTED;
     act.wake();
     const joined = await attendance.join(connection, ref, applicant);
     const seat = joined.ok ? this.seatOf(joined.person, connection) : null;

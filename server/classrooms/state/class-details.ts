@@ -1,10 +1,8 @@
 import type { ClassroomFile } from './classroom-file.ts';
-import type { ClassroomState } from './classroom-state.ts';
+import type { Details } from './classroom-state.ts';
 import { wasJoined } from './departures.ts';
 
-type Details = Pick<ClassroomState, 'name' | 'keepDays'>;
-
-/** What the instructor calls the class, and how long it is to be kept. */
+/** What the instructor calls the class, how long it is to be kept, and whether it asks for student IDs. */
 export class ClassDetails {
   readonly #file: ClassroomFile;
 

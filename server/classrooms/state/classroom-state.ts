@@ -142,6 +142,8 @@ export type ClassroomState = {
   readonly name?: string | null | undefined;
   /** Days to keep the class after its last use, if the instructor has chosen. */
   readonly keepDays?: number | null | undefined;
+  /** The join page asks every student for their ID. */
+  readonly asksStudentIds?: boolean | undefined;
   /** Set when the last student's record is erased, because a class that was joined is kept longer. */
   readonly hadStudents?: boolean;
   readonly namesShown: boolean;
@@ -175,3 +177,6 @@ export type ClassroomState = {
   readonly former: ReadonlyMap<PersonId, FormerStudent>;
   readonly blocked: ReadonlySet<string>;
 };
+
+/** What the instructor chooses in a class's settings. */
+export type Details = Pick<ClassroomState, 'name' | 'keepDays' | 'asksStudentIds'>;

@@ -4,7 +4,7 @@ import { difference, patch, type Delta } from '#shared/base/delta.ts';
 import { skeletonOf } from '#shared/classroom/lookalikes.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
-import type { Act, ActLesson, ClassroomState, Student } from './classroom-state.ts';
+import type { Act, ActLesson, ClassroomState, Details, Student } from './classroom-state.ts';
 import { AnyVersion, Code, VERSION, type Version4 } from './file-versions.ts';
 import { earlierGoalsOf } from './meetings/earlier-goals.ts';
 import { LessonTable } from './lesson-table.ts';
@@ -223,13 +223,11 @@ function storedLabelOf(
   return { ...label, roles: [...label.roles], ...(position && { position: table.indexed(position) }) };
 }
 
-function detailsOf({
-  name,
-  keepDays,
-}: Pick<ClassroomState, 'name' | 'keepDays'>): Pick<Version4, 'name' | 'keepDays'> {
+function detailsOf({ name, keepDays, asksStudentIds }: Details): Pick<Version4, keyof Details> {
   return {
     ...(typeof name === 'string' ? { name } : {}),
     ...(typeof keepDays === 'number' ? { keepDays } : {}),
+    ...(asksStudentIds === true && { asksStudentIds }),
   };
 }
 

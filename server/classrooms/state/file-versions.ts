@@ -209,6 +209,7 @@ export const Version4 = v.strictObject({
   plan: v.optional(StoredPlan),
   /** If it is missing, it is the highest number that the file mentions. */
   highestPerson: v.optional(Count),
+  asksStudentIds: v.optional(v.literal(true)),
 });
 export type Version4 = v.InferOutput<typeof Version4>;
 

@@ -52,6 +52,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
         '| `id`, `name` | Its ID, and the name that its instructor gave it or `null`. |',
         '| `opened`, `touched`, `expires` | When it was opened and last used, and when it expires unless it is used again. `expires` is `null` if the class is [kept until it is deleted](../operating/backup.md#old-recordings). |',
         '| `keepDays`, `keepDaysMin`, `keepDaysMax` | How many days it is kept after its last use, and the range that this server allows. They are `null` if `expires` is. |',
+        '| `asksStudentIds` | Whether it asks students for their ID when they join. |',
         '| `students`, `rounds` | How many students have taken part, and the IDs of the ready rounds that it played, such as `split-brain`. |',
         '| `lessons`, `system` | The titles of its lessons, and the system that it began with. |',
         '| `recordings`, `bytes`, `latest` | The number of its recordings, their total size, and the ID of the one written last. |',
@@ -95,7 +96,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
     path: '/api/classes/:id',
     access: 'instructor',
     doc: {
-      request: `Names a class, or changes how long it is kept. Send \`name\` (up to ${CLASS_NAME_MAX} characters), \`keepDays\` or both. \`null\` restores the default. \`keepDays\` has no effect on a class that does not expire.`,
+      request: `Changes a class's settings. Send any of \`name\` (up to ${CLASS_NAME_MAX} characters), \`keepDays\` and \`asksStudentIds\` (a boolean). For the first two, \`null\` restores the default. \`keepDays\` has no effect on a class that does not expire.`,
       response: 'Returns the class.',
       errors: "400 `malformed`, 400 `refused` (`keepDays` is outside the server's range)",
     },
@@ -169,6 +170,7 @@ const Changes = v.strictObject({
     ),
   ),
   keepDays: v.nullish(v.pipe(v.number(), v.integer('must be a whole number of days'))),
+  asksStudentIds: v.optional(v.boolean()),
 });
 const Proofs = v.strictObject({ proofs: v.pipe(v.array(Token), v.maxLength(PROOFS_MAX)) });
 

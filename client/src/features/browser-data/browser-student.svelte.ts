@@ -7,6 +7,7 @@ export type Identity = { readonly name: string; readonly studentId: string };
 
 const NAME = 'name';
 const STUDENT_ID = 'student-id';
+const NO_STUDENT_ID = 'no-student-id';
 const SEATS = 'seat:';
 const PROGRAMS = 'challenge:';
 /** A block is on the browser, so it outlasts its student. A blocked token opens nothing. */
@@ -59,6 +60,15 @@ class BrowserStudent {
     const { name, studentId } = { ...this.identity, ...changes };
     writeStorage(NAME, name.trim() || null);
     writeStorage(STUDENT_ID, studentId.trim() || null);
+  }
+
+  /** The student has said that they have no student ID, so a class does not ask again. */
+  get hasNoId(): boolean {
+    return readStorage(NO_STUDENT_ID) !== null;
+  }
+
+  noteNoId(): void {
+    if (!this.isExtraSeat) writeStorage(NO_STUDENT_ID, 'yes');
   }
 
   /** The token with which this browser was blocked from a class. */
@@ -131,6 +141,7 @@ class BrowserStudent {
 
   #depart(): void {
     this.remember(NOBODY);
+    writeStorage(NO_STUDENT_ID, null);
     const departure = newRequestId();
     // Written last, so that a tab which hears of it finds the other entries gone.
     writeStorage(DEPARTURE, departure);

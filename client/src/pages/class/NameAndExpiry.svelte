@@ -10,7 +10,7 @@
   import { toasts } from '#client/src/ui/toast-list.svelte.ts';
   import { t } from './messages.ts';
 
-  /** The form for a class's name and for how long it is kept. */
+  /** The form for a class's name, whether it asks for student IDs, and how long it is kept. */
   type Props = {
     readonly summary: ClassSummary;
     readonly secret: string;
@@ -21,12 +21,14 @@
   const id = $props.id();
   let name = $state(untrack(() => summary.name ?? ''));
   let keepDays = $state(untrack(() => summary.keepDays));
+  let asksStudentIds = $state(untrack(() => summary.asksStudentIds));
   const choices = $derived(willExpire(summary) ? keepChoicesOf(summary) : []);
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     try {
-      onchanged(await changeClass(summary.id, secret, willExpire(summary) ? { name, keepDays } : { name }));
+      const changes = { name, asksStudentIds, ...(willExpire(summary) && { keepDays }) };
+      onchanged(await changeClass(summary.id, secret, changes));
       toasts.show(t('settings.saved'), 'ok');
     } catch (error) {
       toasts.show(problemOf(error), 'fail');
@@ -35,7 +37,7 @@
 </script>
 
 <form class="card v-stack gap-3" onsubmit={save}>
-  {#if willExpire(summary)}<h2 class="text-l">{t('settings.title')}</h2>{/if}
+  <h2 class="text-l">{t('settings.title')}</h2>
   <Field
     label={t('settings.name')}
     hint={t('settings.nameHint')}
@@ -43,6 +45,13 @@
     dir="auto"
     bind:value={name}
   />
+  <div>
+    <label class="ids h-stack text-strong">
+      <input type="checkbox" aria-describedby="{id}-ids" bind:checked={asksStudentIds} />
+      {t('settings.askIds')}
+    </label>
+    <p class="text-s text-soft" id="{id}-ids">{t('settings.askIdsHint')}</p>
+  </div>
   {#if willExpire(summary)}
     <div class="v-stack gap-1">
       <label class="text-strong" for={id}>{t('settings.keep')}</label>
@@ -61,6 +70,9 @@
 </form>
 
 <style>
+  .ids {
+    min-height: var(--target);
+  }
   select {
     min-height: var(--target);
     padding: 0 var(--space-3);

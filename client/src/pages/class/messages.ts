@@ -66,9 +66,12 @@ export const t = defineMessages({
   'recording.idle': 'Recordings in which nothing happened',
   'recording.download': 'Download',
 
-  'settings.title': 'Name and expiry',
+  'settings.title': 'This class',
   'settings.name': 'Class name',
   'settings.nameHint': 'Everyone who can watch this class’s replay sees this name.',
+  'settings.askIds': 'Ask students for their ID',
+  'settings.askIdsHint':
+    'It matches their marks with your course site’s gradebook. A student without one can still join.',
   'settings.keep': 'Keep after its last use',
   'settings.days': '{days, plural, =0 {1 hour} one {# day} other {# days}}',
   'settings.keepHint':

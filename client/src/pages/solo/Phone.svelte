@@ -53,7 +53,7 @@
   <div class="notice v-stack gap-4 text-soft">
     <p>{t('phone.noSeat')}</p>
     {#if student.phase === 'joining'}
-      <Button onclick={() => void student.join(null)}>{t('phone.joinAgain')}</Button>
+      <Button onclick={() => void student.join(null, '')}>{t('phone.joinAgain')}</Button>
     {/if}
   </div>
 {/if}

@@ -45,6 +45,7 @@ export const t = defineMessages({
   'reason.empty-name': 'Enter a name with at least one visible character.',
   'reason.reserved-name': 'This name could be mistaken for the teacher’s. Choose another.',
   'reason.fixed-name': 'Your teacher set this name. Ask them to change it.',
+  'reason.id-wanted': 'Enter your student ID, or tick the box if you don’t have one.',
   'reason.namesake': 'Already in this class: {names}',
   'reason.student-left': 'That student has left the class.',
 

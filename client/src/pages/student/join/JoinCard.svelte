@@ -23,16 +23,20 @@
     readonly joining: boolean;
     /** Every node has its student, and this page asks for one by itself. */
     readonly waiting: boolean;
-    readonly onjoin: (code: string, name: string, studentId: string) => void;
+    readonly isIdWanted: boolean;
+    /** `studentId` is empty if the student says that they have none. */
+    readonly onjoin: (code: string, name: string, studentId: string | undefined) => void;
     readonly onchange: () => void;
   };
-  let { code, typed, codeError, refused, closed, joining, waiting, onjoin, onchange }: Props = $props();
+  let { code, typed, codeError, refused, closed, joining, waiting, isIdWanted, onjoin, onchange }: Props =
+    $props();
 
   // svelte-ignore state_referenced_locally
   let entered = $state(typed);
   const { identity: known, isKnown } = browserStudent;
   let name = $state(known.name);
   let studentId = $state(known.studentId);
+  let hasNoId = $state(false);
   let isAskingWho = $state(false);
   let hasSaidWho = $state(false);
   let wrongCode = $state(false);
@@ -63,7 +67,8 @@
 
   function join(): void {
     browserStudent.remember({ name, studentId });
-    onjoin(code ?? entered, name, studentId);
+    if (hasNoId) browserStudent.noteNoId();
+    onjoin(code ?? entered, name, studentId.trim() === '' && !hasNoId ? undefined : studentId);
   }
 
   async function pick(): Promise<void> {
@@ -74,6 +79,20 @@
     nameField?.focus();
   }
 </script>
+
+{#snippet idField(hint: string)}
+  <Field
+    label={t('studentId')}
+    {hint}
+    bind:value={studentId}
+    oninput={() => (hasNoId = false)}
+    autocomplete="off"
+    autocapitalize="none"
+    spellcheck="false"
+    enterkeyhint="go"
+    maxlength={STUDENT_ID_MAX}
+  />
+{/snippet}
 
 <form class="card v-stack contained gap-4" onsubmit={submit} novalidate>
   <h1 class="text-xl">{t('title')}</h1>
@@ -116,19 +135,20 @@
         </Button>
       {/snippet}
     </Field>
-    <details bind:open={isIdOpen}>
-      <summary>{t('addStudentId')}</summary>
-      <Field
-        label={t('studentId')}
-        hint={t('studentIdHint')}
-        bind:value={studentId}
-        autocomplete="off"
-        autocapitalize="none"
-        spellcheck="false"
-        enterkeyhint="go"
-        maxlength={STUDENT_ID_MAX}
-      />
-    </details>
+    {#if isIdWanted}
+      <div>
+        {@render idField(t('wantedIdHint'))}
+        <label class="no-id h-stack text-s">
+          <input type="checkbox" bind:checked={hasNoId} onchange={() => (studentId = '')} />
+          {t('noId')}
+        </label>
+      </div>
+    {:else}
+      <details bind:open={isIdOpen}>
+        <summary>{t('addStudentId')}</summary>
+        {@render idField(t('studentIdHint'))}
+      </details>
+    {/if}
   {/if}
   {#if waiting}
     <div class="waiting" role="status">
@@ -200,6 +220,10 @@
   summary {
     font-size: var(--text-s);
     line-height: 2.75rem;
+  }
+  .no-id {
+    min-height: var(--target);
+    margin-bottom: calc(-1 * var(--space-2));
   }
   .error {
     padding: var(--space-3);

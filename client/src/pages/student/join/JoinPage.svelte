@@ -2,6 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
   import type { Returning } from '#shared/wire/student.ts';
+  import { browserStudent } from '#client/src/features/browser-data/browser-student.svelte.ts';
   import { t } from '#client/src/text/join/messages.ts';
   import { t as common } from '#client/src/text/messages.ts';
   import { PRODUCT_NAME } from '#client/src/text/product.ts';
@@ -9,6 +10,7 @@
   import { failureText, connectionRefusalText } from '#client/src/text/refusals/refusal-text.ts';
   import { pathOf } from '#client/src/ui/router.ts';
   import { router } from '#client/src/ui/router.svelte.ts';
+  import { isSolo } from '#client/src/ui/site.ts';
   import SystemBanner from '#client/src/live/SystemBanner.svelte';
   import { modeNameOf } from '../modes/modes.ts';
   import { prefetch } from '../prefetch.ts';
@@ -29,6 +31,7 @@
   let { code }: { readonly code: string | null } = $props();
 
   const loadGone = () => retryLoad(async () => (await import('./Gone.svelte')).default);
+  const loadIdDialog = () => retryLoad(async () => (await import('./StudentIdDialog.svelte')).default);
   const room = $derived(code === null ? null : parseRoomCode(code));
   let student = $state.raw<StudentState | null>(null);
   let joining = $state(false);
@@ -37,9 +40,12 @@
   let undecided = $state.raw<{
     readonly typed: string;
     readonly name: string;
-    readonly studentId: string;
+    readonly studentId: string | undefined;
     readonly namesakes: readonly string[];
   } | null>(null);
+
+  /** A student who has answered the join form, or closed the dialog, is not asked for their ID again on this page. */
+  let wasAskedForId = $state(false);
 
   $effect(keepFocus);
 
@@ -92,13 +98,14 @@
   async function enter(
     typed: string,
     name: string,
-    studentId: string,
+    studentId: string | undefined,
     returning: Returning = 'ask',
   ): Promise<void> {
     const wanted = parseRoomCode(typed);
     if (wanted === null || joining) return;
     joining = true;
     refused = null;
+    wasAskedForId = studentId !== undefined || student?.isIdWanted === true;
     if (student?.code !== wanted) {
       student?.stop();
       student = new StudentState(wanted, new SeatToken(wanted, location.search));
@@ -146,6 +153,7 @@
       refused={refused ?? (student?.lostSeat ? t('lostSeat') : null)}
       closed={isClosed}
       {joining}
+      isIdWanted={student?.isIdWanted ?? false}
       waiting={student?.waiting ?? false}
       onjoin={enter}
       onchange={changeCode}
@@ -164,6 +172,12 @@
   {#await loadGone() then Gone}<Gone {student} {codeError} />{/await}
 {:else if student.phase === 'seated'}
   <Student {student} />
+  <!-- A rehearsal's phones belong to nobody. -->
+  {#if student.isIdWanted && !wasAskedForId && !browserStudent.hasNoId && !student.ended && !isSolo}
+    {#await loadIdDialog() then StudentIdDialog}
+      <StudentIdDialog {student} onclose={() => (wasAskedForId = true)} />
+    {/await}
+  {/if}
 {:else}
   {const text = $derived(codeError ?? (student.seat.changedAct ? t('nextAct') : t('finding')))}
   <div class="wait v-stack gap-3 text-soft">

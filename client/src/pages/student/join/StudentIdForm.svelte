@@ -10,7 +10,7 @@
   import type { StudentState } from '../state/student-state.svelte.ts';
 
   /** Lets a student who has already joined add, correct or delete their ID. */
-  let { student }: { readonly student: StudentState } = $props();
+  let { student, hint }: { readonly student: StudentState; readonly hint?: string } = $props();
 
   let studentId = $state('');
   let error = $state<string | null>(null);
@@ -38,7 +38,7 @@
 <form onsubmit={save}>
   <Field
     label={joinText('studentId')}
-    hint={phoneText('studentId.hint')}
+    hint={hint ?? phoneText('studentId.hint')}
     bind:value={studentId}
     {error}
     autocomplete="off"

@@ -54,6 +54,8 @@ export class StudentState {
   readonly round: OwnRound;
   /** Null unless the class is doing a programming challenge. */
   challenge: OwnResult | null = $state.raw(null);
+  /** The class asks for student IDs, and has none from this student. */
+  isIdWanted = $state(false);
   readonly #connection: Connection;
   readonly #token: Token;
   readonly #undelivered: UndeliveredRequests;
@@ -108,6 +110,7 @@ export class StudentState {
     this.round = new OwnRound(this.#connection, this.#undelivered, this.seat);
     this.turns = new Turns(this.#connection);
     this.#connection.on('challenge', ({ result }) => (this.challenge = result));
+    this.#connection.on('id-wanted', () => (this.isIdWanted = true));
     this.#connection.on('seat', () => {
       this.#isJoining = false;
       this.#hasSeat = true;
@@ -185,11 +188,12 @@ export class StudentState {
 
   /**
    * Takes a seat under a name, or under one that the server picks. Where every node has its student it goes on asking:
-   * somebody leaves, the instructor has students share, or the next act has more nodes.
+   * somebody leaves, the instructor has students share, or the next act has more nodes. An empty `studentId` says that the
+   * student has none.
    */
   async join(
     name: string | null,
-    studentId = '',
+    studentId?: string,
     returning: Returning = 'ask',
   ): Promise<RequestResult<'join'>> {
     const answer = await sendWithRetry(() => this.#join(name, studentId, returning), {
@@ -210,11 +214,16 @@ export class StudentState {
     return kind !== 'refused' && kind !== 'gone' && kind !== 'closed';
   }
 
-  async #join(name: string | null, studentId: string, returning: Returning): Promise<RequestResult<'join'>> {
+  async #join(
+    name: string | null,
+    studentId: string | undefined,
+    returning: Returning,
+  ): Promise<RequestResult<'join'>> {
     if (!(await this.#comesOnline())) return { ok: false, code: 'offline' };
-    const identity = studentId === '' ? { name } : { name, studentId };
+    const identity = studentId === undefined ? { name } : { name, studentId };
     const answer = await this.#connection.request('join', { ref: this.#ref, ...identity, returning });
     if (!answer.ok) return answer;
+    this.isIdWanted = false;
     this.#token.value = answer.token;
     this.#tab?.take();
     // A browser that may not store anything will not find its seat again, and does not say that it will.
@@ -235,8 +244,10 @@ export class StudentState {
   }
 
   /** Returns the student's ID, after changing it if one is given. */
-  identify(studentId?: string): Promise<RequestResult<'identify'>> {
-    return this.#connection.request('identify', studentId === undefined ? {} : { studentId });
+  async identify(studentId?: string): Promise<RequestResult<'identify'>> {
+    const answer = await this.#connection.request('identify', studentId === undefined ? {} : { studentId });
+    if (answer.ok && answer.studentId !== '') this.isIdWanted = false;
+    return answer;
   }
 
   /** Frees the seat on the server. `browserStudent` forgets it here. */

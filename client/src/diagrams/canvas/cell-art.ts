@@ -20,6 +20,11 @@ const SQUARE = 'M-4.7 -4.7H4.7V4.7H-4.7Z';
 const HALVES = ['M-4.7 -4.7H4.1L-4.7 4.1Z', 'M4.7 4.7H-4.1L4.7 -4.1Z'];
 const CROSS = 'M-3.1 -3.1L3.1 3.1M3.1 -3.1L-3.1 3.1';
 const NOTHING: Art = [];
+/** It is the same for every group, so that a refusal never looks like paint. */
+const REFUSAL: Art = [
+  { path: shapePath('circle', 3.7), fill: '--fail-tint', stroke: '--fail', width: 1.1 },
+  { path: GLYPHS.error, stroke: '--fail', width: 1.1 },
+];
 
 /** Keyed by kind and hues, so it stays small. */
 const known = new Map<string, Art>();
@@ -41,6 +46,7 @@ export function markArt(
   groups: readonly string[],
   isDimmed: boolean,
 ): Art {
+  if (kind === 'error') return REFUSAL;
   if (kind === 'conflicting' && groups.length > 0) return paintArt(groups);
   const colour = colourOf(group);
   const isOverPaint = groups.length > 0 && !isDimmed;
@@ -68,7 +74,7 @@ export function markArt(
         { path: glyph, stroke: colour, width: 1 },
       ];
     if (kind === 'twice') return [{ path: glyph, stroke: '--surface', width: 1.5 }];
-    const path = kind === 'error' || kind === 'waited' ? shapePath('circle', 3.4) + glyph : glyph;
+    const path = kind === 'waited' ? shapePath('circle', 3.4) + glyph : glyph;
     return [
       { path, stroke: '--ink', width: 2.2 },
       { path, stroke: '--surface', width: 1.1 },

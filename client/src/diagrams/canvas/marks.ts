@@ -17,11 +17,15 @@ export const STATUSES = [
 ] as const;
 export type Status = (typeof STATUSES)[number];
 
-/** `target`: a free cell of the stencil. `twice`: promised to two people. `promised`: about to be shown as lost. */
-export type MarkKind = Status | 'target' | 'twice' | 'promised';
+/**
+ * `target`: a free cell of the stencil. `twice`: promised to two people. `promised`: about to be shown as lost.
+ * `unanswered`: its error left open whether it took effect, as a timeout does.
+ */
+export type MarkKind = Status | 'target' | 'twice' | 'promised' | 'unanswered';
 export type Mark = { readonly cell: number; readonly kind: MarkKind; readonly group?: string };
 
 const TICK = 'M-2.2 0L-.7 1.7L2.2 -1.8';
+const QUESTION_MARK = 'M-1.4 -1.3Q0 -3.4 1.4 -1.3Q1.4 -.3 0 .5M0 2.3v0';
 
 /** Paths in a cell that reaches from -5 to 5. */
 export const GLYPHS: Readonly<Record<MarkKind, string>> = {
@@ -36,7 +40,8 @@ export const GLYPHS: Readonly<Record<MarkKind, string>> = {
   waiting: 'M-2 0h0M0 0h0M2 0h0',
   waited: 'M0 -2.3V.2L1.7 1.3',
   taken: 'M-2 0H2',
-  unclear: 'M-1.4 -1.3Q0 -3.4 1.4 -1.3Q1.4 -.3 0 .5M0 2.3v0',
+  unclear: QUESTION_MARK,
+  unanswered: QUESTION_MARK,
   target: '',
 };
 
@@ -50,6 +55,21 @@ export function statusOf({ answer, fate, waitedMs = 0 }: StrokeState): Status {
   if (answer === 'waiting' || answer === 'taken') return answer;
   if (fate === undefined) return 'yours';
   return fate === 'kept' ? 'kept' : 'unclear';
+}
+
+/** The mark of a stroke that got an error. Only a refusal is red, because after a timeout the stroke may still count. */
+export function errorMarkOf({ answer }: Pick<StrokeState, 'answer'>): 'error' | 'unanswered' {
+  return answer === 'failed' ? 'error' : 'unanswered';
+}
+
+export function markKindOf(stroke: StrokeState): MarkKind {
+  const status = statusOf(stroke);
+  return status === 'error' ? errorMarkOf(stroke) : status;
+}
+
+/** The one mark that stands for these strokes' errors in a legend. */
+export function errorsMarkOf(strokes: readonly Pick<StrokeState, 'answer'>[]): 'error' | 'unanswered' {
+  return strokes.some(({ answer }) => answer === 'failed') ? 'error' : 'unanswered';
 }
 
 /** The statuses that occur, each with its strokes. */

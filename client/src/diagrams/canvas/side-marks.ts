@@ -2,7 +2,7 @@ import type { Fate } from '#shared/analysis/fates/model.ts';
 import type { CanvasHarm } from '#shared/boards/canvas/harm.ts';
 import type { Panel, Panels } from '#shared/boards/canvas/panels.ts';
 import { hasError, hasWaited, isDelayed, type Stroke } from '#shared/boards/canvas/strokes.ts';
-import { byStatus, statusOf, type Mark, type Status } from './marks.ts';
+import { byStatus, errorMarkOf, statusOf, type Mark, type Status } from './marks.ts';
 
 /** A figure beside the picture, which doubles as the legend of a mark. */
 export type Total = { readonly kind: Status | 'twice'; readonly count: number };
@@ -55,7 +55,8 @@ export function sideMarksOf(
     // While each side has its own copy, an error is marked only on the side that got it.
     const isOtherSide = !isResult && stroke !== undefined && !own.has(stroke.operation.id);
     if (kind === 'error' && isOtherSide) return [];
-    if (i < (counted ?? Infinity)) return [{ cell, group, kind }];
+    const shownKind = kind === 'error' && stroke !== undefined ? errorMarkOf(stroke) : kind;
+    if (i < (counted ?? Infinity)) return [{ cell, group, kind: shownKind }];
     return kind === 'lost' ? [{ cell, group, kind: 'promised' }] : [];
   });
   if (counted !== null) {
@@ -92,7 +93,7 @@ function marksWhilePainting(
     const versions = cells[cell]?.length ?? 0;
     // A cell that holds both versions shows that by itself.
     if (versions > 0) return versions === 1 && twice.has(cell) ? [{ cell, group, kind: 'twice' }] : [];
-    if (hasError(stroke)) return [{ cell, group, kind: 'error' }];
+    if (hasError(stroke)) return [{ cell, group, kind: errorMarkOf(stroke) }];
     return answer === 'waiting' ? [{ cell, group, kind: 'waiting' }] : [];
   });
 }

@@ -1,7 +1,7 @@
 import type { Fate } from '#shared/analysis/fates/model.ts';
 import type { RevealedResult } from '#shared/boards/canvas/final-result.ts';
 import type { Answer } from '#shared/boards/canvas/strokes.ts';
-import { statusOf, type Mark, type Status } from './marks.ts';
+import { markKindOf, statusOf, type Mark, type Status } from './marks.ts';
 import { countStrokes, HARM_MARKS, harmFirst, isOnWall, type Total } from './side-marks.ts';
 
 export type StoredStroke = {
@@ -17,15 +17,15 @@ export function strokesOf({ strokes }: RevealedResult): StoredStroke[] {
 }
 
 export function markOf(stroke: StoredStroke): Mark {
-  return { cell: stroke.cell, group: stroke.group, kind: statusOf(stroke) };
+  return { cell: stroke.cell, group: stroke.group, kind: markKindOf(stroke) };
 }
 
 /** The harm that the wall counted at the reveal. */
 export function harmMarksOf(result: RevealedResult): Mark[] {
   const harm = harmOf(result);
   return strokesOf(result)
-    .map(markOf)
-    .filter(({ kind }) => kind === harm || (kind === 'late' && harm === 'error'));
+    .filter((stroke) => statusOf(stroke) === harm || (statusOf(stroke) === 'late' && harm === 'error'))
+    .map(markOf);
 }
 
 /** Each group's figures as the wall revealed them. */

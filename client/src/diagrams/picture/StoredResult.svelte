@@ -28,7 +28,7 @@
   const sides = $derived(revealedTotalsOf(result));
   // As at the reveal, a stroke that took effect late keeps the mark of its error.
   const marks = $derived(
-    harmMarksOf(result).map((mark): Mark => (mark.kind === 'late' ? { ...mark, kind: 'error' } : mark)),
+    harmMarksOf(result).map((mark): Mark => (mark.kind === 'late' ? { ...mark, kind: 'unanswered' } : mark)),
   );
   const painted = $derived(colours.filter(({ length }) => length > 0).length);
 </script>
@@ -46,7 +46,7 @@
     }))}
   >
     {#snippet symbol(total)}
-      <TotalSymbol kind={total.kind} panel={{ name: group, cells: colours }} {rival} />
+      <TotalSymbol kind={total.kind} panel={{ name: group, cells: colours, strokes }} {rival} />
     {/snippet}
   </Counts>
 {/snippet}

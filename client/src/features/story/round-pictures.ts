@@ -1,7 +1,13 @@
 import type { Cells } from '#shared/boards/canvas/picture.ts';
 import { hasError, hasWaited } from '#shared/boards/canvas/strokes.ts';
 import type { OwnPart, StoryRound } from '#shared/story/model.ts';
-import { byStatus, statusOf, type Mark, type Status } from '#client/src/diagrams/canvas/marks.ts';
+import {
+  byStatus,
+  errorMarkOf,
+  markKindOf,
+  type Mark,
+  type Status,
+} from '#client/src/diagrams/canvas/marks.ts';
 import {
   harmMarksOf,
   markOf,
@@ -59,8 +65,9 @@ export function duringCut(
     if (side !== null && group !== side) continue;
     const answer = answerDuringCut(stroke);
     if (answer === 'yours') colours[cell] = [...new Set([...(colours[cell] ?? []), group])].sort();
-    if (ownIndexes.has(index)) mine.push({ cell, group, kind: answer });
-    else if (answer === 'error' || answer === 'waiting') marks.push({ cell, group, kind: answer });
+    const kind = answer === 'error' ? errorMarkOf(stroke) : answer;
+    if (ownIndexes.has(index)) mine.push({ cell, group, kind });
+    else if (answer === 'error' || answer === 'waiting') marks.push({ cell, group, kind });
   }
   return { colours, marks: marks.filter(({ cell }) => colours[cell]?.length === 0), own: mine };
 }
@@ -83,7 +90,7 @@ export function afterMerge(round: StoryRound, own: OwnPart | null): GridContent 
   const mine = ownStrokes(strokesOf(round), own).map((stroke): Mark => {
     const { cell, group, fate } = stroke;
     const winner = winners.get(cell);
-    if (fate !== 'conflicting' || winner === undefined) return { cell, group, kind: statusOf(stroke) };
+    if (fate !== 'conflicting' || winner === undefined) return { cell, group, kind: markKindOf(stroke) };
     return { cell, group, kind: own?.merge?.keptCells.includes(cell) === true ? 'kept' : 'lost' };
   });
   return { colours, marks: [], own: mine };

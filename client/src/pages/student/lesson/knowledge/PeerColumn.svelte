@@ -11,16 +11,18 @@
 
   const { ids, label, leadingRole, isSilent, told } = $derived(peer);
   const node: SceneNode = $derived({
-    ...{
-      ids,
-      label,
-      isLeader: leadingRole !== null,
-      status: 'up',
-      role: null,
-      isClient: false,
-      isFocused: false,
-    },
-    ...{ holdings: [], log: [], notes: [], meter: null, requests: [] },
+    ids,
+    label,
+    isLeader: leadingRole !== null,
+    status: 'up',
+    role: null,
+    isClient: false,
+    isFocused: false,
+    holdings: [],
+    log: [],
+    notes: [],
+    meter: null,
+    requests: [],
   });
 </script>
 

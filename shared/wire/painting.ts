@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Finding, Reason } from '#shared/analysis/review/model.ts';
 import type { Fate } from '#shared/analysis/fates/model.ts';
+import type { Table } from '#shared/base/table.ts';
 import type { OwnComparison } from '#shared/boards/canvas/comparison.ts';
 import type { PaintingSteps } from '#shared/boards/canvas/painting-steps.ts';
 import type { OwnRegionsView } from '#shared/boards/canvas/regions/model.ts';
@@ -37,6 +38,11 @@ export type PaintingView = Pick<CanvasRound, 'phase' | 'picture' | 'budget' | 'i
   readonly painter: string;
   /** The cells that they painted at another node, whose strokes this node does not know. They count towards `budget`. */
   readonly paintedElsewhere?: readonly number[];
+  /**
+   * By painter: the other students who were promised one of this student's cells, each as a name, or as a node if names
+   * are hidden. Missing during a cut, and from the reveal on.
+   */
+  readonly rivalNames?: Table<string>;
   /** Null until the reveal. */
   readonly results: readonly OwnStroke[] | null;
   /** After the reveal, once the round's replays have ended: why the strokes fared as they did. */

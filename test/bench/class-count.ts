@@ -13,7 +13,12 @@ const STUDENTS = 5;
 const REQUESTS = 100;
 const FORM = { system: 'single-copy', nodes: STUDENTS };
 /** The copies cannot resume, and the log would say so for each. */
-const SETTINGS = { LOG_LEVEL: 'silent', CREATE_PER_HOUR: '100000', FAILED_CODES_PER_MINUTE: '100000', LAG_MAX_MS: '600000' };
+const SETTINGS = {
+  LOG_LEVEL: 'silent',
+  CREATE_PER_HOUR: '100000',
+  FAILED_CODES_PER_MINUTE: '100000',
+  LAG_MAX_MS: '600000',
+};
 /** The first check for expired classes begins ten seconds after the start. */
 const START_UP_MS = 11_000;
 

@@ -43,10 +43,8 @@ test('a round fits a phone that is sideways or has large text, and nothing moves
   await phone.mouse.down();
   await free.last().hover();
   await phone.mouse.up();
-  await phone
-    .getByRole('region', { name: 'Your node at work' })
-    .getByText('tap one cell at a time')
-    .waitFor();
+  const label = phone.getByTestId('cell-label');
+  await label.getByText('Don’t drag').waitFor();
 
   // What a finger would hit in the very frame in which the choices appear.
   await phone.evaluate(() => {
@@ -69,7 +67,7 @@ test('a round fits a phone that is sideways or has large text, and nothing moves
   const picture = phone.getByRole('grid', { name: /copy of the picture/ });
   const place = await picture.boundingBox();
   await free.first().tap();
-  await phone.getByTestId('stroke-line').getByText('1 cell confirmed as yours.').waitFor();
+  await label.getByText('Yours').waitFor();
   await move('hide');
   await phone.getByText('Your teacher has hidden the picture').waitFor();
   await expectNow(picture.boundingBox()).toEqual(place);

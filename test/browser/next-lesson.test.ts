@@ -13,7 +13,7 @@ test('the live class leads to Three regions with the same students', async () =>
   const { console: page, wall, phone } = live;
   for (const name of ['Start painting', 'Next: predict', 'Show the votes', 'Cut the network'])
     await live.press(name);
-  await live.heading(phone, 'Paint the house');
+  await live.shows(phone, 'Paint the house');
   await live.othersPaint([]);
   await live.heal();
   await live.press('Reveal');

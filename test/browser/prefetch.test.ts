@@ -62,7 +62,7 @@ test('three rounds, a lesson on another system and the ending make a phone downl
     for (const move of ['remove-bots', 'clear'])
       await cue({ kind: 'canvas', move, picture: line.all('canvas').at(-1).canvas.picture.number });
     await phone.getByRole('button', { name: 'Pick for me' }).click();
-    await phone.getByText('1 cell confirmed as yours.').first().waitFor();
+    await phone.getByTestId('cell-label').getByText('Yours').waitFor();
   }
 
   const lesson = fetch(`${opened.origin}/api/classrooms/${opened.room.code}/lesson`, {

@@ -40,7 +40,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   await errand('price').getByText('The lamp costs €20.').waitFor();
   await press(console, 'Cut the network');
   await wall.getByRole('region', { name: 'B', exact: true }).getByText('€15').waitFor();
-  await heading(phone, 'Class’s shop: 4 errands left');
+  await errand('price').getByRole('button', { name: 'Check the price' }).waitFor();
   for (const name of ['Check the price', '4 stars', 'Buy songs for 2 coins', 'Console'])
     await stage.clock.request(() => press(phone, name));
   await stage.clock.pass(TIMEOUT_MS);
@@ -49,11 +49,13 @@ test('the large button leads a class from its design to a changed cost, and a st
   await errand('card').getByText('Paid. 1 coin left.').waitFor();
   await phone
     .getByRole('region', { name: 'Your node at work' })
-    .getByText(/Only \d of 12 nodes/)
+    .getByText(/^\d of 12 answers?\./)
     .waitFor();
   await othersShop();
   await stage.clock.pass(TIMEOUT_MS);
   await heading(wall, 'The shop is turning customers away in A.');
+  await heading(phone, 'Your node gets no quorum');
+  await phone.getByText('CP errands fail. AP errands still work.').waitFor();
   await expectAccessible(phone);
 
   await stage.clock.request(() => press(console, 'Heal the network'));

@@ -95,7 +95,7 @@ async function playAndReveal(
     .toEqual(cuts);
   await reached(`settling ${task}`);
   await stage.clock.pass(SETTLE_MS);
-  await live.heading(phone, 'Paint the house');
+  await live.shows(phone, 'Paint the house');
   for (let stroke = 0; stroke < live.round.budget; stroke++)
     await live.tap(live.button(phone, 'Pick for me'));
   await live.othersPaint([]);

@@ -28,7 +28,7 @@ async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.press('Start painting');
   await live.heading(wall, 'The first to paint a cell keeps it.');
   await live.tap(live.button(phone, 'Pick for me'));
-  await live.shows(phone, '1 cell confirmed as yours.');
+  await phone.getByTestId('cell-label').getByText(live.text('Yours')).waitFor();
   await reached('warm-up');
   await live.pressInAllControls('People', 'Hide picture');
   await live.shows(phone, 'Your teacher has hidden the picture');
@@ -56,7 +56,7 @@ async function predictCutAndPaint(
   await live.heading(wall, 'This is how you voted.');
   await reached(`votes ${round}`);
   await cut();
-  await live.heading(phone, 'Paint the house');
+  await live.shows(phone, 'Paint the house');
   // A leader in A steps down within 2 s, and its followers notice within 2 s more. An earlier stroke may take effect.
   await stage.clock.pass(4500);
   const { size } = live.round.picture;
@@ -82,7 +82,8 @@ async function loseTheQuorum(live: LiveClass, reached: Checkpoint): Promise<void
   await live.heading(wall, 'B can paint. A cannot.');
   await reached('partition 1');
   await live.stage.clock.pass(TIMEOUT_MS);
-  await live.shows(phone, '2 strokes got an error');
+  await live.heading(phone, 'Your node gets no quorum');
+  await expect.poll(() => phone.locator('[data-mark=error]').count()).toBe(2);
   await wall.locator('[data-totals=A] [data-total=waiting]').waitFor({ state: 'detached' });
   await live.heal();
   await live.press('Reveal');

@@ -1,6 +1,8 @@
 import { render } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
 import CanvasGrid from '#client/src/diagrams/canvas/CanvasGrid.svelte';
+import { markArt } from '#client/src/diagrams/canvas/cell-art.ts';
+import { markKindOf } from '#client/src/diagrams/canvas/marks.ts';
 import { paintLayers } from '#client/src/diagrams/canvas/paint-layers.ts';
 
 const colours = Array.from({ length: 48 * 48 }, (_, cell) => [['A'], ['B'], ['A', 'B']][cell % 3]);
@@ -11,6 +13,14 @@ test('a lecture hall’s picture takes a few elements, and a part of it only its
   const part = render(CanvasGrid, { size: 48, colours, viewport: { row: 6, column: 12, span: 6 } }).container;
   const cells = [...part.querySelectorAll('[data-cell]')].map((cell) => cell.getAttribute('data-cell'));
   expect([cells.length, cells[0]]).toEqual([36, String(6 * 48 + 12)]);
+});
+
+test('a refused stroke is red in every group, and a timeout has its group’s colour and another symbol', () => {
+  const [refused, timedOut] = (['failed', 'unknown'] as const).map((answer) =>
+    markArt({ kind: markKindOf({ answer }), group: 'B' }, [], false).at(-1),
+  );
+  expect([refused.stroke, timedOut.stroke]).toEqual(['--fail', '--group-b']);
+  expect(timedOut.path).not.toBe(refused.path);
 });
 
 test('cells that look alike share a path, each at its own place', () => {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { workText } from '#client/src/pages/student/canvas/node/work-text.ts';
-import { CanvasCluster, type CanvasPhone } from './canvas-phone-support.ts';
+import { CanvasCluster } from './canvas-phone-support.ts';
 
 /** One phone at each hub: n6 at n1, n7 at n2, and so on. */
 const SHAPE = {
@@ -9,30 +8,28 @@ const SHAPE = {
   groups: { A: ['n1', 'n2', 'n6', 'n7'], B: ['n3', 'n4', 'n5', 'n8', 'n9', 'n10'] },
 };
 const crash = (node: string) => ({ kind: 'crash', node, disk: 'kept' }) as const;
-const sentenceOf = ({ strip }: CanvasPhone) => workText(strip, [], '', false);
 
 test('a watch cache talks to one member, counts no quorum, and moves when that member crashes', async () => {
   const cluster = new CanvasCluster('etcd', SHAPE);
   const phone = await cluster.phone('n6');
   cluster.pass(2000);
-  expect(phone.strip).toMatchObject({
+  expect(phone.shown).toMatchObject({
     role: 'cache',
     hub: { kind: 'member', id: 'n1', state: 'answering' },
     quorum: null,
-    incoming: { text: '“I am still here”' },
+    card: {
+      picture: { kind: 'line', peer: 'n1' },
+      detail: 'A write is confirmed once 3 of the 5 hubs have it.',
+    },
   });
   expect(phone.student.seat.nodeView.peers.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
   cluster.paint('n6', 3);
   cluster.pass(400);
-  expect(phone.strip).toMatchObject({ outgoing: { text: 'your stroke' }, incoming: { text: '“yours”' } });
-  cluster.pass(3000);
-  cluster.paint('n9', 4);
-  cluster.pass(400);
-  expect(phone.strip.incoming.text).toMatch(/^strokes? from n1$/);
+  expect(phone.shown.label.text).toBe('Yours');
 
   cluster.give(crash('n1'));
   cluster.pass(7000);
-  expect(phone.strip.hub).toMatchObject({ id: expect.not.stringMatching('n1'), state: 'answering' });
+  expect(phone.shown.hub).toMatchObject({ id: expect.not.stringMatching('n1'), state: 'answering' });
 });
 
 test('in a cut, a cache says whether its member has a leader', async () => {
@@ -40,14 +37,19 @@ test('in a cut, a cache says whether its member has a leader', async () => {
   const [inA, inB] = [await cluster.phone('n6'), await cluster.phone('n8')];
   cluster.cut();
   cluster.pass(4000);
+  cluster.paint('n9', 4);
+  cluster.pass(2000);
   for (let frames = 0; frames < 50; frames++) {
     cluster.pass(200);
-    expect(sentenceOf(inA)).toMatch(/^Member n[12] has no leader/);
-    expect(sentenceOf(inB)).toMatch('sends your strokes to member n3');
+    expect(inA.shown).toMatchObject({
+      band: { id: 'hubLeaderless' },
+      card: { picture: { state: 'leaderless' } },
+    });
+    expect(inB.shown).toMatchObject({ band: { id: 'working' }, card: { picture: { peer: 'n3' } } });
   }
   cluster.heal();
   cluster.pass(4000);
-  expect(inA.strip.hub.state).toBe('answering');
+  expect(inA.shown.hub.state).toBe('answering');
 });
 
 test.each(['last-write-wins', 'vector-clock'])(
@@ -56,7 +58,7 @@ test.each(['last-write-wins', 'vector-clock'])(
     const cluster = new CanvasCluster(system, SHAPE);
     const phone = await cluster.phone('n6');
     cluster.pass(2000);
-    expect(phone.strip).toMatchObject({
+    expect(phone.shown).toMatchObject({
       role: 'alone',
       hub: { kind: 'relay', id: 'n1', state: 'answering' },
     });
@@ -64,8 +66,12 @@ test.each(['last-write-wins', 'vector-clock'])(
     cluster.pass(5000);
     cluster.paint('n6', 3);
     cluster.pass(200);
-    expect(phone.strip).toMatchObject({ hub: { state: 'silent' }, incoming: null, told: { kind: 'yours' } });
-    expect(sentenceOf(phone)).toMatch('Your node still answers you');
+    expect(phone.shown).toMatchObject({
+      hub: { state: 'silent' },
+      band: { id: 'plain' },
+      label: { text: 'Yours' },
+    });
+    expect(phone.shown.card.detail).toMatch('it still answers');
   },
 );
 
@@ -81,7 +87,7 @@ test.each(['etcd', 'last-write-wins', 'vector-clock'])(
         if (isBusy && step < 8) cluster.paint('n9', step);
         if (isBusy && step === 8) cluster.give(crash('n5'));
         cluster.pass(600);
-        return phones.map(({ strip }) => strip);
+        return phones.map(({ shown }) => shown);
       });
     }
     const [quiet, busy] = [await film(false), await film(true)];

@@ -6,21 +6,19 @@ describe('with etcd', () => {
     const cluster = new CanvasCluster('etcd');
     const [follower, leader] = [await cluster.phone('n1'), await cluster.phone('n5')];
     cluster.crown('n5');
-    expect(follower.strip).toMatchObject({ role: 'follower', leader: { id: 'n5' }, quorum: null });
-    expect(follower.strip.incoming.text).toBe('“I am still here”');
-    expect(follower.memory.votedFor).toBe('n5');
-    expect(leader.strip).toMatchObject({ role: 'leader', quorum: { answering: 7, needed: 4, voters: 7 } });
+    expect(follower.shown).toMatchObject({ role: 'follower', leader: { id: 'n5' }, quorum: null });
+    expect(follower.shown.card).toMatchObject({
+      picture: { kind: 'line', peer: 'n5', state: 'answering' },
+      detail: 'n5 confirms a write once 4 nodes have it.',
+    });
+    expect(leader.shown).toMatchObject({ role: 'leader', quorum: { answering: 7, needed: 4, voters: 7 } });
 
     cluster.paint('n1', 3);
     cluster.pass(400);
-    expect(follower.strip).toMatchObject({
-      outgoing: { text: 'your stroke' },
-      incoming: { text: '“yours”' },
-    });
-    expect(leader.strip).toMatchObject({
-      incoming: { text: 'stroke from n1', group: 'A' },
-      outgoing: { text: 'copies to store' },
-    });
+    expect(follower.shown.label).toEqual({ cell: 3, text: 'Yours', tone: 'ok', isRead: false });
+    expect(leader.shown.card.picture).toEqual({ kind: 'dots', total: 7, heard: 7, silent: 0, needed: 4 });
+    cluster.pass(5000);
+    expect(follower.shown.label.isRead).toBe(true);
   });
 
   test('a leader in the minority loses its crown, and never counts the other side', async () => {
@@ -30,26 +28,33 @@ describe('with etcd', () => {
     cluster.cut();
     cluster.paint('n1', 3);
     let frames = 0;
-    for (; frames < 20 && phone.strip.role === 'leader'; frames++) cluster.pass(200);
-    expect(phone.strip.role).toBe('leaderless');
-    expect(phone.strip.quorum.answering).toBeLessThanOrEqual(3);
+    for (; frames < 20 && phone.shown.role === 'leader'; frames++) cluster.pass(200);
+    expect(phone.shown.role).toBe('leaderless');
+    expect(phone.shown.quorum.answering).toBeLessThanOrEqual(3);
     cluster.pass(6000 - 200 * frames);
-    expect(phone.strip).toMatchObject({
+    expect(phone.shown).toMatchObject({
       heard: new Set(['n2', 'n3']),
-      outgoing: { text: 'your stroke waits' },
-      told: { kind: 'waiting', seconds: 6 },
+      label: { text: 'Waiting: 6 s', isRead: false },
+      card: { title: '3 of 7 answer. A leader needs 4.', picture: { heard: 3, silent: 4 } },
     });
 
     cluster.heal();
     cluster.pass(3000);
-    expect(phone.strip).toMatchObject({ role: 'follower', told: { kind: 'error', seconds: 7 } });
+    expect(phone.shown).toMatchObject({
+      role: 'follower',
+      label: { text: 'No answer: may still count', tone: 'neutral' },
+    });
   });
 });
 
 test.each([
-  ['before it has noticed the cut waits for the heal', 0, { kind: 'waited' }],
-  ['once it has no leader is refused at once', 3000, { kind: 'error', seconds: 0 }],
-])('a stroke at a node in the minority %s', async (_, delay, told) => {
+  [
+    'before it has noticed the cut waits for the heal',
+    0,
+    { text: expect.stringMatching(/^Yours, after \d s$/) },
+  ],
+  ['once it has no leader is refused at once', 3000, { text: 'Refused: no leader', tone: 'fail' }],
+])('a stroke at a node in the minority %s', async (_, delay, label) => {
   const cluster = new CanvasCluster('etcd');
   const phone = await cluster.phone('n1');
   cluster.crown('n5');
@@ -59,7 +64,7 @@ test.each([
   cluster.pass(1500);
   cluster.heal();
   cluster.pass(3000);
-  expect(phone.strip.told).toMatchObject(told);
+  expect(phone.shown.label).toMatchObject(label);
 });
 
 test('a node that has just lost its leader does not count that leader among those who answer', async () => {
@@ -67,27 +72,26 @@ test('a node that has just lost its leader does not count that leader among thos
   const phone = await cluster.phone('n1');
   cluster.crown('n5');
   cluster.cut();
-  for (let frames = 0; frames < 20 && phone.strip.role === 'follower'; frames++) cluster.pass(200);
-  expect(phone.strip.role).toBe('leaderless');
-  expect(phone.strip.heard).not.toContain('n5');
+  for (let frames = 0; frames < 20 && phone.shown.role === 'follower'; frames++) cluster.pass(200);
+  expect(phone.shown.role).toBe('leaderless');
+  expect(phone.shown.heard).not.toContain('n5');
 });
 
-test('a node that answers alone copies its stroke afterwards, and a quiet class is no fault', async () => {
+test('a node that answers alone counts those that it has heard since the cut, and a quiet class is no fault', async () => {
   const cluster = new CanvasCluster('last-write-wins');
   const phone = await cluster.phone('n1');
   cluster.paint('n1', 3);
   cluster.pass(200);
-  expect(phone.strip).toMatchObject({
-    role: 'alone',
-    outgoing: { text: 'copy of your stroke' },
-    incoming: null,
-  });
-  cluster.paint('n6', 4);
+  expect(phone.shown).toMatchObject({ role: 'alone', label: { text: 'Yours' } });
   cluster.pass(200);
-  expect(phone.strip.incoming).toMatchObject({ text: 'stroke from n6', group: 'B' });
-  expect(phone.strip.heard.size).toBe(6);
+  expect(phone.shown.heard.size).toBe(6);
   cluster.pass(10_000);
-  expect(phone.strip).toMatchObject({ outgoing: null, incoming: null, quorum: null, silent: new Set() });
+  expect(phone.shown).toMatchObject({ band: { id: 'plain' }, quorum: null, silent: new Set() });
+  cluster.cut();
+  cluster.pass(1000);
+  for (const node of ['n2', 'n6']) cluster.paint(node, 4);
+  cluster.pass(400);
+  expect(phone.shown.card.detail).toBe('Since the cut, it has heard from 1 other node.');
 });
 
 test.each([
@@ -100,10 +104,10 @@ test.each([
   const cluster = new CanvasCluster(system);
   const phones = await Promise.all(cluster.simulation.world.nodes.map((node) => cluster.phone(node)));
   cluster.pass(200);
-  expect([...new Set(phones.map(({ strip }) => strip.role))].sort()).toEqual(roles);
+  expect([...new Set(phones.map(({ shown }) => shown.role))].sort()).toEqual(roles);
   cluster.give({ kind: 'crash', node: 'n2', disk: 'kept' });
   cluster.pass(200);
-  expect(phones[1].strip).toMatchObject({ role: 'down', outgoing: null, incoming: null, heard: new Set() });
+  expect(phones[1].shown).toMatchObject({ role: 'down', band: { id: 'down' }, heard: new Set() });
 });
 
 test.each(['etcd', 'last-write-wins', 'vector-clock'])(
@@ -119,8 +123,8 @@ test.each(['etcd', 'last-write-wins', 'vector-clock'])(
         if (isBusy && step < 6) cluster.paint('n5', step);
         if (isBusy && step === 6) cluster.give({ kind: 'crash', node: 'n6', disk: 'kept' });
         cluster.pass(600);
-        frames.inA.push(inA.strip);
-        frames.inB.push(inB.strip);
+        frames.inA.push(inA.shown);
+        frames.inB.push(inB.shown);
       }
       return frames;
     }

@@ -1,11 +1,13 @@
 import { onTestFinished } from 'vitest';
-import { ownStrokesOf, summarize } from '#client/src/pages/student/canvas/node/own-strokes.ts';
-import { memoryOf } from '#client/src/pages/student/canvas/node/round-memory.ts';
-import { strokeTrafficOf } from '#client/src/pages/student/canvas/node/stroke-traffic.ts';
+import { strokeLabelOf } from '#client/src/pages/student/canvas/label/stroke-label.ts';
+import { ownStrokesOf } from '#client/src/pages/student/canvas/node/own-strokes.ts';
+import { rivalsOf } from '#client/src/pages/student/canvas/node/rivals.ts';
 import { loadLabels } from '#client/src/pages/student/node/message-labels.ts';
 import { loadRunner } from '#client/src/pages/student/parts.ts';
+import { currentSituation } from '#client/src/pages/student/round/band/current-situation.ts';
+import { cardContentOf } from '#client/src/pages/student/round/card/card-content.ts';
 import { StudentState } from '#client/src/pages/student/state/student-state.svelte.ts';
-import { cellKey, strokeValue } from '#shared/boards/canvas/picture.ts';
+import { cellKey, cellsIn, strokeValue } from '#shared/boards/canvas/picture.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { Command } from '#shared/engine/command.ts';
 import { createSimulation } from '#shared/engine/engines.ts';
@@ -33,34 +35,47 @@ export class CanvasPhone {
   );
   inputs: unknown[] = [];
   inputsBefore = 0;
+  /** Each band that it has shown, and the virtual time at which that began. */
+  readonly bands: { id: string; tone: string; at: number }[] = [];
 
   constructor(node: string) {
     this.node = node;
     onTestFinished(() => this.student.stop());
   }
 
-  get memory() {
-    return memoryOf(this.student, this.student.seat.nodeView);
-  }
-
-  /** Everything that the strip is drawn from. */
-  get strip() {
+  /** Everything that the band, the label and the card are drawn from. */
+  get shown() {
     const { nodeView } = this.student.seat;
     const { view } = this.student.painting;
     const strokes = ownStrokesOf(nodeView, view, []);
-    const traffic = strokeTrafficOf(nodeView, { strokes, painter: view.painter, group: groupOf(this.node) });
+    const rivals = rivalsOf(nodeView, view, strokes, cellsIn([nodeView.view], view.picture));
+    const round = { number: view.picture.number, phase: view.phase };
+    const band = currentSituation(
+      this.student,
+      nodeView,
+      round,
+      rivals.map(({ cell }) => cell),
+    );
     return structuredClone({
       ...nodeView.work,
-      ...traffic,
+      band,
+      label: strokeLabelOf(strokes, nodeView.now),
+      card: cardContentOf(nodeView, band.isCut ? band.afterCut : null),
       log: nodeView.messages,
-      told: summarize(strokes, []),
     });
+  }
+
+  /** A screen does this with every frame and every new phase. */
+  look(): void {
+    const { id, tone } = this.shown.band;
+    if (id !== this.bands.at(-1)?.id) this.bands.push({ id, tone, at: this.student.seat.nodeView.now });
   }
 
   show(changes: Partial<PaintingView>): void {
     const start = { picture: PICTURE, budget: 3, isHidden: false, results: null, merge: null, votes: [] };
     const painting = { ...start, painter: painterAt(this.node), ...this.student.painting.view, ...changes };
     this.connection.say('painting', { act: 1, painting });
+    this.look();
   }
 }
 
@@ -98,7 +113,6 @@ export class CanvasCluster {
     const seat = { run: 'life-1', mirror: world.seat(node, {}), class: summary({ group: groupOf(node) }) };
     phone.connection.say('seat', { ...choice, ...seat });
     phone.show({ phase: 'warm-up' });
-    void phone.memory;
     this.#phones.push(phone);
     return phone;
   }
@@ -138,6 +152,7 @@ export class CanvasCluster {
       for (const phone of this.#phones) {
         const { inputs, inputsBefore: before } = phone;
         phone.connection.say('frame', { run: 'life-1', now: simulation.now, before, inputs, report: false });
+        phone.look();
         phone.inputs = [];
         phone.inputsBefore = simulation.world.node(phone.node).inputs;
       }

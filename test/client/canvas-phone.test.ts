@@ -1,9 +1,8 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { MODES } from '#client/src/pages/student/modes/modes.ts';
 import Student from '#client/src/pages/student/Student.svelte';
-import { announcements } from '#client/src/ui/announce.svelte.ts';
 import { CanvasCluster } from './canvas-phone-support.ts';
 import { QUESTION } from './phone-support.ts';
 
@@ -21,6 +20,8 @@ async function pageText(): Promise<string> {
   return document.body.textContent.replace(/\s+/g, ' ');
 }
 
+const labelText = async () => (await screen.findByTestId('cell-label')).textContent.trim();
+
 const KEPT = {
   cell: 3,
   answer: 'yours',
@@ -30,20 +31,19 @@ const KEPT = {
   rival: null,
 } as const;
 
-test('gaining and losing the lead are events, and the reveal explains the wait by the missed quorum', async () => {
+test('a leader that is cut off says that it gets no quorum, and the reveal explains the wait by the missed quorum', async () => {
   const { cluster, phone } = await open('etcd');
   cluster.crown('n5');
   await tick();
   cluster.crown('n1');
   expect(await pageText()).toContain('Leader· Group A');
-  expect(announcements.assertive.text).toBe('You are the leader now!');
   cluster.cut();
   cluster.pass(6000);
-  expect(await pageText()).toContain('You are no longer the leader.');
-  expect(await pageText()).toContain('Only 3 of 7 nodes answer.');
+  expect(await pageText()).toContain('Your node gets no quorum Paint the house: 3 strokes left');
+  expect(await pageText()).toContain('3 of 7 answer. A leader needs 4.');
 
   cluster.heal();
-  cluster.pass(2000);
+  cluster.pass(4000);
   expect(await pageText()).not.toMatch(/3 of 7|tap a dotted cell/i);
   expect(screen.getByRole('heading', { name: 'The network is back' })).toBeDefined();
   phone.show({
@@ -65,12 +65,33 @@ test('the warm-up explains its node without jargon, and the phone says when a ne
   phone.show({ phase: 'predict' });
   expect(await pageText()).toContain('A new picture begins');
   cluster.cut();
-  expect(await pageText()).toContain('New picture: tap a dotted cell.');
+  expect(await pageText()).toContain('The network is cut Paint the house: 3 strokes left');
+});
+
+test('the band tears once, with a vibration of its own, and closes at the heal', async () => {
+  const vibrate = vi.fn();
+  Object.assign(navigator, { vibrate });
+  onTestFinished(() => void Reflect.deleteProperty(navigator, 'vibrate'));
+  const { cluster } = await open('last-write-wins');
+  const band = () => document.querySelector('[data-situation]').classList;
+  await tick();
+  const [[usual]] = vibrate.mock.calls.splice(0);
+  cluster.cut();
+  await tick();
+  expect([...band()]).toEqual(expect.arrayContaining(['torn', 'tearing']));
+  cluster.pass(2000);
+  for (const name of ['Inside your node', 'Back to your copy'])
+    await fireEvent.click(screen.getByRole('button', { name }));
+  expect([band().contains('torn'), band().contains('tearing')]).toEqual([true, false]);
+  expect(vibrate.mock.calls).toEqual([[expect.not.arrayContaining(usual)]]);
+  cluster.heal();
+  await tick();
+  expect(band().contains('torn')).toBe(false);
 });
 
 test('a crashed node offers no strokes, and a hidden picture is explained', async () => {
   const { cluster, phone } = await open('last-write-wins');
-  cluster.paint('n6', 0);
+  cluster.paint('n1', 0);
   cluster.pass(200);
   expect(await pageText()).toContain('Round 2: Split brain');
   expect(document.querySelectorAll('[data-cell]')).toHaveLength(1);
@@ -83,17 +104,24 @@ test('a crashed node offers no strokes, and a hidden picture is explained', asyn
   expect(screen.getByRole('button', { name: 'Pick for me' })).toHaveProperty('disabled', true);
 });
 
-test('a cell that the heal overwrites is no longer called confirmed', async () => {
-  const { cluster } = await open('last-write-wins');
+test.each([
+  ['last-write-wins', 'Theirs has the later timestamp'],
+  ['vector-clock', 'Two versions now'],
+])('on %s, a rival is named once their stroke has arrived', async (system, label) => {
+  const { cluster, phone } = await open(system);
   cluster.cut();
   cluster.paint('n1', 9);
   cluster.pass(200);
   cluster.paint('n6', 9);
   cluster.pass(200);
-  expect(await pageText()).toContain('1 cell confirmed as yours.');
+  expect(await labelText()).toBe('Yours');
   cluster.heal();
+  phone.show({ rivalNames: { p6: 'Omar Wolfeschlegelsteinhausen' } });
+  expect(await pageText()).not.toContain('Omar');
   cluster.pass(2000);
-  expect(await pageText()).toContain('Others painted 1 of your cells too!');
+  expect(await pageText()).toContain('Omar painted your cell too The network is back');
+  expect(await labelText()).toBe(label);
+  expect(await pageText()).not.toMatch(/You lost/);
 });
 
 test('the reveal gives a wrong prediction the right answer, and leaves the reason to the wall', async () => {
@@ -133,15 +161,16 @@ test('a student who joins again as a new painter does not wait for the strokes o
   void phone.student.painting.paint({ picture: 1, cell: 3 });
   cluster.paint('n1', 3);
   cluster.pass(400);
-  expect(await pageText()).toContain('1 cell confirmed as yours.');
+  expect(await labelText()).toBe('Yours');
   phone.show({ painter: 'p9' });
-  expect(await pageText()).not.toContain('on the way');
+  await tick();
+  expect(document.querySelector('[data-mark=waiting]')).toBeNull();
 });
 
 test('strokes that were sent through another node count towards the budget', async () => {
   const { phone } = await open('last-write-wins');
   void phone.student.painting.paint({ picture: 1, cell: 3 });
   phone.show({ paintedElsewhere: [3, 9] });
-  expect(await pageText()).toContain('1 left');
-  expect(await pageText()).not.toContain('on the way');
+  expect(await pageText()).toContain('1 stroke left');
+  expect(document.querySelector('[data-mark=waiting]')).toBeNull();
 });

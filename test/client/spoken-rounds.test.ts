@@ -49,6 +49,17 @@ test('the picture can be read as text, unless the teacher hides it', async () =>
   expect(picture.textContent).not.toContain('Group');
 });
 
+test('each change of the band, and each answer to a stroke, is heard once', async () => {
+  const { cluster } = await openCanvas();
+  cluster.cut();
+  expect(await heard()).toEqual(['Cut, but your node says yes. Paint the house: 3 strokes left.']);
+  cluster.pass(3000);
+  await tick();
+  cluster.paint('n1', 3);
+  cluster.pass(200);
+  expect(await heard()).toEqual(['Paint the house: 2 strokes left. Yours.']);
+});
+
 test('a reveal is heard once: the student’s result, and then the class’s', async () => {
   const { cluster, phone, picture } = await openCanvas();
   const reveal = {
@@ -59,7 +70,7 @@ test('a reveal is heard once: the student’s result, and then the class’s', a
   phone.show(reveal);
   expect(await heard()).toEqual([
     expect.stringMatching(
-      /^Result\. You were promised 1 cell\. You lost 1\. .*The whole class\. 31 strokes were confirmed, then lost\./,
+      /^Round 2: Split brain\. Result\. You were promised 1 cell\. You lost 1\. .*The whole class\. 31 strokes were confirmed, then lost\./,
     ),
   ]);
   expect(within(picture).getByRole('listitem').textContent).toBe('Row 1, column 2: confirmed, then lost.');

@@ -137,7 +137,7 @@ test('a crashed node is part of the exercise; a lost connection is not', async (
   expect(screen.getByRole('heading', { name: 'Your node has crashed' })).toBeDefined();
   expect(screen.getByTestId('role').textContent).toBe('Down');
   expect(screen.queryByText(/Connection lost/)).toBeNull();
-  expect(screen.getByText('live')).toBeDefined();
+  expect(screen.queryByText('offline')).toBeNull();
 
   connection.become({ kind: 'lost', because: null });
   await new Promise((resolve) => setTimeout(resolve, 600));

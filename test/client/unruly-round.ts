@@ -1,12 +1,16 @@
+import { onTestFinished } from 'vitest';
+import { StudentState } from '#client/src/pages/student/state/student-state.svelte.ts';
 import { randomAt, randomBelow } from '#shared/base/random.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import { stageOf } from '#shared/boards/reads/model.ts';
 import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { FEATURES } from '#shared/boards/shop/design.ts';
 import { PRODUCTS } from '#shared/boards/shop/trip.ts';
+import { hubsFor, type GroupCount } from '#shared/round/groups.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { InterruptedClass } from './interrupted-class.ts';
 import type { SlowRoom } from './slow-room.ts';
+import { FakeConnection } from './student-support.ts';
 
 export const ROUNDS = ['quorum-loss', 'split-brain', 'merge', 'reads', 'shop'] as const;
 export type RoundId = (typeof ROUNDS)[number];
@@ -22,6 +26,9 @@ export class Student {
   private readonly room: SlowRoom;
   readonly name: string;
   latest = {};
+  /** The page's own state, which gets every event and so runs the node. It sends nothing. */
+  page: StudentState;
+  #pageConnection: FakeConnection;
   /** The cells of the strokes that the server has accepted, by picture. */
   readonly painted = new Map<number, Set<number>>();
   #token: string | null = null;
@@ -49,7 +56,10 @@ export class Student {
         const message = JSON.parse(text);
         if (this.#port !== port) return;
         if (message.kind === 'connected') onConnected();
-        if (message.kind === 'event') this.latest[message.event] = message.payload;
+        if (message.kind === 'event') {
+          this.latest[message.event] = message.payload;
+          this.#pageConnection.say(message.event, message.payload);
+        }
         if (message.kind === 'ack') this.#replies[message.id](message.answer);
       };
       const port = (this.#port = { onmessage: null, close: () => undefined, postMessage });
@@ -63,6 +73,10 @@ export class Student {
     const returning = this.#token !== null;
     this.#port?.onmessage({ data: JSON.stringify({ kind: 'close' }) });
     [this.#token, this.latest] = [null, {}];
+    const connection = (this.#pageConnection = new FakeConnection());
+    const token = { value: 'a-token-of-twenty-letters', isShared: false };
+    const page = (this.page = new StudentState(this.room.tab.keys.code, token, () => connection));
+    onTestFinished(() => page.stop());
     await this.connect();
     const answer = await this.send('join', { ref: `unruly-join-${++refs}`, name: this.name, returning });
     if (!answer.ok) throw new Error(answer.message);
@@ -106,25 +120,29 @@ export class UnrulyRound {
     this.screens = screens;
   }
 
-  /** Five to eight nodes in two to four groups. Two students never tap, and a bot may have a node. */
-  static async open(id: RoundId, seed: number): Promise<UnrulyRound> {
+  /** Five to eight nodes in two to four groups, and perhaps hubs. Two students never tap, and a bot may have a node. */
+  static async open(id: RoundId, seed: number, hasHubs = false): Promise<UnrulyRound> {
     const [nodeCount, groupCount] = [5 + randomBelow(randomAt(seed, -1), 4), 2 + (seed % 3)];
     const nodes = Array.from({ length: nodeCount }, (_, index) => `n${index + 1}`);
     const groups = groupBy(
       nodes,
       (node) => 'ABCD'[Math.floor((nodes.indexOf(node) * groupCount) / nodeCount)],
     );
-    const form = { ...setupForm(setupOf(id), 1), nodes: nodeCount, groups: Object.fromEntries(groups), seed };
+    const hubs = hubsFor(groupCount as GroupCount);
+    const shape = hasHubs
+      ? { nodes: nodeCount + hubs, knobs: { hubs }, ...(groupCount > 2 && { groups: groupCount }) }
+      : { nodes: nodeCount, groups: Object.fromEntries(groups) };
+    const form = { ...setupForm(setupOf(id), 1), ...shape, seed };
     const round = new UnrulyRound(id, seed, await InterruptedClass.open(form));
     for (let count = nodeCount - 2 - round.below(2); count > 0; count--) {
       const student = new Student(round.room, `Student ${count}`);
       await round.room.settle(student.joinOnNewPhone());
       round.students.push(student);
     }
-    round.log.push(`${id} in ${JSON.stringify(form.groups)}`);
     // Reading the activity begins to load it.
     do await round.room.pass(1000);
     while (round.activity === null);
+    round.log.push(`${id} in ${JSON.stringify(round.world.groups)}`);
     return round;
   }
 

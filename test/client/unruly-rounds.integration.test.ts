@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sweepSeeds } from '../support/sweep.ts';
+import { BandChecker, NODE_TIMEOUT_MS } from './unruly-band-checks.ts';
 import {
   contradictionsOnWall,
   falsehoodsInResult,
@@ -43,7 +44,9 @@ async function faultsOf(round: UnrulyRound): Promise<string[]> {
   };
   // The server's views and its recording reach a screen at different times, so a contradiction must last to count.
   let earlier: string[][] = [[], []];
+  const bands = new BandChecker(round);
   round.onStep = () => {
+    bands.falsehoods().forEach(report);
     const found = contradictionsOnWall(round);
     for (const fault of found) if (earlier.every((some) => some.includes(fault))) report(fault);
     earlier = [earlier[1], found];
@@ -97,5 +100,58 @@ test.each([...new Set([...sweepSeeds(300, 5), ...PINNED])])(
     const round = await UnrulyRound.open(ROUNDS[seed % ROUNDS.length], seed);
     const faults = await faultsOf(round);
     expect(faults, round.log.join('\n')).toEqual([]);
+  },
+);
+
+const cut = (from: string, to: string, oneWay = false) => ({
+  kind: 'cut',
+  from: { group: from },
+  to: { group: to },
+  oneWay,
+});
+
+/** Each lasts, so that they add up. With three or more groups, a single cut is a partial partition. */
+const LASTING_FAULTS: Record<string, (round: UnrulyRound, groups: string[]) => object[]> = {
+  'a group is cut off': (_, [one, ...others]) => others.map((other) => cut(one, other)),
+  'one link is cut': (_, [one, other]) => [cut(one, other)],
+  'a link is cut one way': (_, [one, other]) => [cut(one, other, true)],
+  'the leader’s group is cut off': ({ world }, groups) => {
+    const own = groups.find((group) => world.groups[group].includes(world.leader)) ?? groups[0];
+    return groups.filter((group) => group !== own).map((other) => cut(own, other));
+  },
+  'the leader crashes': ({ world, runningNodes }) => [
+    { kind: 'crash', node: world.leader ?? runningNodes[0], disk: 'kept' },
+  ],
+  'a node crashes': (round) => [{ kind: 'crash', node: round.pick(round.runningNodes), disk: 'kept' }],
+};
+
+/** The first is one of the four cuts, so the first eight seeds have each with and without hubs. */
+function lastingFaultsOf(round: UnrulyRound): string[] {
+  const names = Object.keys(LASTING_FAULTS);
+  return [names[Math.floor(round.seed / 2) % 4], round.pick(names), round.pick(names)];
+}
+
+test.each([...new Set([0, 1, 2, 3, 4, 5, 6, 7, ...sweepSeeds(120, 2)])])(
+  'seed %i: under lasting faults on etcd, each band says whether a write commits',
+  async (seed) => {
+    const round = await UnrulyRound.open('quorum-loss', seed, seed % 2 === 1);
+    const bands = new BandChecker(round);
+    const faults = new Set<string>();
+    round.onStep = () => {
+      for (const fault of bands.falsehoods()) {
+        round.note(fault);
+        faults.add(fault);
+      }
+    };
+    while (round.classroom.phase !== 'predict') await round.press();
+    for (const name of lastingFaultsOf(round)) {
+      const groups = Object.keys(round.world.groups);
+      const first = round.below(groups.length);
+      const commands = LASTING_FAULTS[name](round, [...groups.slice(first), ...groups.slice(0, first)]);
+      for (const command of commands) await round.give(command);
+      await round.play(NODE_TIMEOUT_MS + 3000);
+    }
+    expect([...faults], round.log.join('\n')).toEqual([]);
+    expect([...bands.checked].join()).toMatch(/working|leading|noQuorum|hubLeaderless|hubSilent/);
   },
 );

@@ -3,7 +3,7 @@ import { headlineText } from '#client/src/features/boards/canvas/headline-text.t
 import { headlineOf as readsHeadline } from '#client/src/features/boards/reads/stage/headline.ts';
 import { receiptHeadline } from '#client/src/features/boards/shop/receipt-text.ts';
 import { shoppingHeadlineOf } from '#client/src/features/boards/shop/stage/live-shop.ts';
-import { summarize } from '#client/src/pages/student/canvas/node/own-strokes.ts';
+import { strokeLabelOf } from '#client/src/pages/student/canvas/label/stroke-label.ts';
 import { accountOf } from '#shared/analysis/network/account.ts';
 import { assess } from '#shared/analysis/situation.ts';
 import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
@@ -148,7 +148,7 @@ describe('in the shop', () => {
   });
 });
 
-describe('a phone’s line is about the latest answer', () => {
+describe('a phone’s label is about the latest answer', () => {
   const stroke = (cell: number, answer: string, answeredAt: number, waitedMs = 0) => ({
     cell,
     answer,
@@ -157,10 +157,14 @@ describe('a phone’s line is about the latest answer', () => {
   });
 
   test.each([
-    ['an error', [stroke(0, 'failed', 1), stroke(1, 'yours', 2)], 'yours'],
-    ['a wait', [stroke(0, 'yours', 5000, 5000), stroke(1, 'yours', 6000)], 'yours'],
-    ['a confirmed stroke', [stroke(0, 'unknown', 7000, 7000), stroke(1, 'yours', 2000)], 'error'],
-  ])('after %s', (_, strokes, kind) => {
-    expect(summarize(strokes as never, []).kind).toBe(kind);
+    ['an error', [stroke(0, 'failed', 1), stroke(1, 'yours', 2)], 'Yours'],
+    ['a wait', [stroke(0, 'yours', 5000, 5000), stroke(1, 'yours', 6000)], 'Yours'],
+    [
+      'a confirmed stroke',
+      [stroke(0, 'unknown', 7000, 7000), stroke(1, 'yours', 2000)],
+      'No answer: may still count',
+    ],
+  ])('after %s', (_, strokes, text) => {
+    expect(strokeLabelOf(strokes as never, 7000).text).toBe(text);
   });
 });

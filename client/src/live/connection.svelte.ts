@@ -53,13 +53,13 @@ export class ConnectionState {
     return this.#since;
   }
 
-  /** The label of the status dot. */
-  get word(): string {
+  /** The label of the status dot, which shows only while something is wrong. */
+  get word(): string | null {
     switch (this.#status.kind) {
       case 'connecting':
         return common('connection.connecting');
       case 'online':
-        return common(this.#isSlow ? 'connection.slowWord' : 'connection.live');
+        return this.#isSlow ? common('connection.slowWord') : null;
       case 'lost':
         return common('connection.offline');
       case 'refused':

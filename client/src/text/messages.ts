@@ -24,7 +24,6 @@ export const t = defineMessages({
   'themes.light': 'Light',
   'themes.dark': 'Dark',
 
-  'connection.live': 'live',
   'connection.connecting': 'connecting',
   'connection.offline': 'offline',
   'connection.stopped': 'stopped',

@@ -19,7 +19,7 @@ const REFERENCE =
 /** What more parts share is needed on most boards, and stays in the main file. */
 const SHARED_FILE_MAX_PARTS = 4;
 /** What several parts share is worth a request from this much source. Less stays in the main file. */
-const SHARED_FILE_MIN_BYTES = 4000;
+const SHARED_FILE_MIN_BYTES = 3000;
 
 /**
  * Divides the catalogues that these entry files can load, now or later. One that only `withTranslation` leads to goes in

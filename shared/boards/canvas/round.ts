@@ -23,7 +23,7 @@ export const CanvasRound = v.strictObject({
   hasRival: v.optional(v.boolean()),
   /** The numbers of this act's earlier pictures that were hidden when the class moved on. */
   hiddenPictures: v.optional(v.array(Whole)),
-  /** Rivals in a merge know each other only by their nodes. */
+  /** Rivals for a cell know each other only by their nodes. */
   areNamesHidden: v.optional(v.boolean()),
   /** A node was down during the warm-up, which can therefore be revealed without a cut. */
   hadCrash: v.optional(v.boolean()),

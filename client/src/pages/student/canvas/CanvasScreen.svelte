@@ -1,13 +1,11 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { cellsIn } from '#shared/boards/canvas/picture.ts';
+  import { isRevealed } from '#shared/round/phases.ts';
   import { t as common } from '#client/src/text/messages.ts';
   import LoadFailed from '#client/src/ui/LoadFailed.svelte';
   import type { ScreenProps } from '../modes/mode.ts';
   import RoundPage from '../round/RoundPage.svelte';
   import { spokenPicture } from '../node/cards.ts';
-  import LeadershipNotice from './node/LeadershipNotice.svelte';
-  import { memoryOf } from './node/round-memory.ts';
   import { screenOf } from './phase-screens.ts';
   import type { PhaseScreen } from './screen.ts';
   import VoteScreen from './VoteScreen.svelte';
@@ -27,13 +25,13 @@
   /** After a what-if, the strokes are in an earlier cluster, which has no slow motion. */
   const hasRequests = $derived((view?.results?.length ?? 0) > 0 && view?.earlierPicture === undefined);
   const hasBegun = $derived(view !== null && view.phase !== 'lobby');
-
-  // The node's memory starts now, even if the first screen is a vote.
-  untrack(() => memoryOf(student, nodeView));
+  const isPlanning = $derived(taskScreen !== null && view?.phase === 'predict');
+  const hasBand = $derived(
+    student.pastView.shown !== null || !(isPlanning || isRevealed(view?.phase ?? 'lobby')),
+  );
 </script>
 
-<RoundPage {student} {nodeView} {onnode} {view} {hasRequests}>
-  {#snippet overlay()}<LeadershipNotice role={(student.seat.nodeView ?? nodeView).work.role} />{/snippet}
+<RoundPage {student} {nodeView} {onnode} {view} {hasRequests} {hasBand}>
   {#snippet vote(question)}<VoteScreen {question} voting={student.voting} />{/snippet}
   {#snippet screen(inside)}
     {#if Screen === 'failed'}

@@ -9,8 +9,8 @@
     readonly size: number;
     readonly describe: (cell: number) => string;
     readonly onpress: (cell: number) => void;
-    /** A drag paints nothing, because it may be an attempt to scroll. */
-    readonly ondrag: () => void;
+    /** A drag paints nothing, because it may be an attempt to scroll. `cell` is where it began. */
+    readonly ondrag: (cell: number) => void;
   };
   const { viewport, size, describe, onpress, ondrag }: Props = $props();
 
@@ -22,10 +22,17 @@
   let grid = $state<HTMLElement>();
   let focused = $state(0);
 
-  let press: PointerEvent | null = null;
+  let press: { readonly cell: number; readonly start: PointerEvent } | null = null;
 
   function onpointerup({ clientX, clientY }: PointerEvent): void {
-    if (press !== null && Math.hypot(clientX - press.clientX, clientY - press.clientY) > DRAG_PX) ondrag();
+    if (press === null) return;
+    const { cell, start } = press;
+    if (Math.hypot(clientX - start.clientX, clientY - start.clientY) > DRAG_PX) ondrag(cell);
+    press = null;
+  }
+
+  function onpointercancel(): void {
+    if (press !== null) ondrag(press.cell);
     press = null;
   }
 
@@ -54,9 +61,8 @@
   role="grid"
   tabindex="-1"
   aria-label={t('grid')}
-  onpointerdown={(event) => (press = event)}
   {onpointerup}
-  onpointercancel={ondrag}
+  {onpointercancel}
   style:--span={span}
 >
   {#each { length: span }, row (row)}
@@ -69,6 +75,7 @@
             tabindex={index === focused ? 0 : -1}
             aria-label={labelOf(cell)}
             onfocus={() => (focused = index)}
+            onpointerdown={(start) => (press = { cell, start })}
             onclick={() => onpress(cell)}
             {onkeydown}
           ></button>

@@ -11,27 +11,34 @@
     type Viewport,
   } from '#shared/boards/canvas/stencils.ts';
   import CanvasGrid from '#client/src/diagrams/canvas/CanvasGrid.svelte';
-  import { coloursOf, statusOf, type Mark, type MarkKind } from '#client/src/diagrams/canvas/marks.ts';
-  import { formatList } from '#shared/text/lists.ts';
+  import { coloursOf, markKindOf, type Mark, type MarkKind } from '#client/src/diagrams/canvas/marks.ts';
+  import { formatList, isolate } from '#shared/text/lists.ts';
   import { failureText } from '#client/src/text/refusals/refusal-text.ts';
   import Button from '#client/src/ui/Button.svelte';
+  import Band from '../round/band/Band.svelte';
+  import { currentSituation } from '../round/band/current-situation.ts';
+  import NodeCard from '../round/card/NodeCard.svelte';
   import RoundFrame from '../round/RoundFrame.svelte';
   import CellButtons from './CellButtons.svelte';
+  import CellLabel from './label/CellLabel.svelte';
+  import { t as labelText } from './label/messages.ts';
+  import { rivalLabelOf, strokeLabelOf, type Label } from './label/stroke-label.ts';
   import { t } from './messages.ts';
-  import StrokePanel from './node/StrokePanel.svelte';
-  import { contestedCells, ownStrokesOf, summarize, type ToldStroke } from './node/own-strokes.ts';
+  import { t as nodeText } from './node/messages.ts';
+  import { ownStrokesOf, type ToldStroke } from './node/own-strokes.ts';
+  import { rivalsOf } from './node/rivals.ts';
   import type { PhaseScreenProps } from './screen.ts';
-  import StrokeLine from './StrokeLine.svelte';
+  import { shortName } from './short-name.ts';
 
-  /** The node's copy with the group's stencil, and the node at work on it. */
+  /** The band, the node's copy with the group's stencil, and the card. */
   type Props = PhaseScreenProps & {
     /** A further control in the footer. */
     readonly control?: Snippet;
-    /** While there is nothing to paint, these replace the heading and lie over the picture. */
-    readonly idleHeading?: string | undefined;
+    /** While there is nothing to paint, these replace the task and lie over the picture. */
+    readonly idleTask?: string | undefined;
     readonly cover?: Snippet | undefined;
   };
-  const { student, nodeView, view, cells, inside, control, idleHeading, cover }: Props = $props();
+  const { student, nodeView, view, cells, inside, control, idleTask, cover }: Props = $props();
 
   const WARNING_MS = 3000;
 
@@ -45,7 +52,10 @@
   const isPast = $derived(student.pastView.shown !== null);
   const sent = $derived(student.painting.sent.filter((cell) => !paintedElsewhere.includes(cell)));
   const strokes = $derived(ownStrokesOf(nodeView, view, isPast ? [] : sent));
-  const contested = $derived(contestedCells(strokes, cells, painter));
+  const rivals = $derived(rivalsOf(nodeView, view, strokes, cells));
+  const contested = $derived(rivals.map(({ cell }) => cell));
+  const situation = $derived(currentSituation(student, nodeView, { number, phase }, contested));
+  const rival = $derived(rivals.find(({ cell }) => cell === situation.rivalCell));
   const colours = $derived(coloursOf(cells));
   const isEarly = $derived(phase === 'lobby' || phase === 'predict');
   const isStopped = $derived(role === 'down' || role === 'paused');
@@ -78,38 +88,49 @@
     })),
   ]);
 
-  const heading = $derived.by(() => {
-    if (viewport === null && idleHeading !== undefined && !isStopped) return idleHeading;
-    if (role === 'down' && phase === 'drop-out') return t('heading.off');
-    if (phase === 'drop-out') return role === 'follower' ? t('heading.dropOut') : t(`heading.${role}`);
-    if (isEarly && !isStopped) return t(phase === 'predict' ? 'heading.newPicture' : 'heading.ready');
-    if (phase === 'catch-up' && !isStopped) return t('heading.catchUp');
-    if (viewport === null) return hasStrokesLeft && !isStopped ? t('heading.finished') : t(`heading.${role}`);
-    if (!outline.includes(targets[0] ?? -1)) return t('heading.paint.free');
-    return t(`heading.paint.${stencil}`, { left: budget - strokes.length });
+  const task = $derived.by(() => {
+    if (isPast) return t('task.past');
+    if (isStopped && hasStrokesLeft) return t('task.stopped');
+    if (viewport === null && idleTask !== undefined) return idleTask;
+    if (phase === 'drop-out') return t('task.dropOut');
+    if (isEarly) return t(phase === 'predict' ? 'task.newPicture' : 'task.ready');
+    if (!takesRequests(phase)) return t('task.catchUp');
+    if (viewport === null) return t(hasStrokesLeft ? 'task.finished' : 'task.spent');
+    if (!outline.includes(targets[0] ?? -1)) return t('task.paint.free');
+    return t(`task.paint.${stencil}`, { left: budget - strokes.length });
   });
   const hint = $derived.by(() => {
-    if (viewport !== null) return t(phase === 'paint' ? 'hint.newPicture' : 'hint.tap');
-    if (hasStrokesLeft && isStopped) return t('hint.stopped');
-    return phase === 'catch-up' ? t('hint.closed') : t('hint.rule');
+    if (viewport !== null && strokes.length === 0) return t('hint.tap');
+    if (phase === 'lobby') return t('hint.rule');
+    return phase === 'catch-up' ? t('hint.closed') : undefined;
   });
 
-  /** Why the last tap painted nothing. */
-  let warning = $state.raw<{ readonly text: string; readonly detail?: string } | null>(null);
-  const shownWarning = $derived(viewport === null && warning?.detail === undefined ? null : warning);
+  /** Why the last tap painted nothing. `detail` takes the card's place. */
+  let warning = $state.raw<(Label & { readonly detail?: string | undefined }) | null>(null);
   $effect(() => {
     if (warning === null) return;
     const timer = setTimeout(() => (warning = null), WARNING_MS);
     return () => clearTimeout(timer);
   });
+  const label = $derived.by(() => {
+    if (warning !== null) return warning;
+    if (rival !== undefined) return rivalLabelOf(rival);
+    const latest = strokeLabelOf(strokes, nodeView.now);
+    return latest === null || contested.includes(latest.cell) ? null : latest;
+  });
+
+  function warn(cell: number, reason: 'painted' | 'outside' | 'drag' | 'notSent', detail?: string): void {
+    warning = { cell, text: labelText(reason), tone: 'neutral', detail };
+  }
 
   function isOwn(cell: number): boolean {
     return paintedElsewhere.includes(cell) || strokes.some((stroke) => stroke.cell === cell);
   }
 
   function markOf(stroke: ToldStroke): MarkKind {
-    if (contested.includes(stroke.cell)) return 'unclear';
-    return stroke.answer === 'waiting' ? 'waiting' : statusOf(stroke);
+    const outcome = rivals.find(({ cell }) => cell === stroke.cell)?.outcome;
+    if (outcome === undefined) return markKindOf(stroke);
+    return outcome === 'both' ? 'conflicting' : 'twice';
   }
 
   function targetsIn(part: Viewport | null): number[] {
@@ -131,16 +152,20 @@
   async function paint(cell: number): Promise<void> {
     if (isOwn(cell)) return;
     if (!targets.includes(cell)) {
-      warning = { text: cells[cell]?.length === 0 ? t('hint.outside') : t('hint.painted') };
+      warn(cell, cells[cell]?.length === 0 ? 'outside' : 'painted');
       return;
     }
     warning = null;
     const failure = await student.painting.paint({ picture: number, cell });
-    if (failure !== null) warning = { text: t('hint.notSent'), detail: failureText(failure) };
+    if (failure !== null) warn(cell, 'notSent', failureText(failure));
   }
 </script>
 
-<RoundFrame {heading} tapKey="{phase} {viewport?.row} {viewport?.column}">
+<RoundFrame tapKey="{phase} {viewport?.row} {viewport?.column}">
+  {#snippet heading()}
+    {const rivalName = $derived(rival?.name && isolate(shortName(rival.name)))}
+    <Band {student} {view} {situation} {task} {hint} {rivalName} />
+  {/snippet}
   {#snippet picture()}
     <CanvasGrid {size} colours={view.isHidden ? [] : colours} {marks} {viewport} />
     {#if viewport !== null}
@@ -149,15 +174,19 @@
         {size}
         {describe}
         onpress={(cell) => void paint(cell)}
-        ondrag={() => (warning = { text: t('hint.drag') })}
+        ondrag={(cell) => warn(cell, 'drag')}
       />
     {:else}
       {@render cover?.()}
     {/if}
+    {#if label !== null}<CellLabel {label} {size} {viewport} />{/if}
   {/snippet}
-  <StrokePanel {student} {nodeView} {view} {cells} {strokes} note={shownWarning?.detail ?? ''}>
-    <StrokeLine summary={summarize(strokes, contested)} {hint} warning={shownWarning?.text ?? ''} />
-  </StrokePanel>
+  <NodeCard
+    {nodeView}
+    {situation}
+    news={rival && { title: nodeText('rival.title'), detail: nodeText(`rival.${rival.outcome}`) }}
+    note={warning?.detail}
+  />
   {#snippet buttons()}
     <!-- It stays, or one tap too many would open the node. -->
     <Button disabled={viewport === null} onclick={() => void paint(pick(targetsIn(viewport)))}>

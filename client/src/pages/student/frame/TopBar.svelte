@@ -87,13 +87,8 @@
     </p>
   </div>
   {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}
-  {#if !isAlone}
-    <p
-      class={[
-        'line h-stack text-soft text-strong text-xs',
-        { online: connection.online && !connection.isSlow },
-      ]}
-    >
+  {#if !isAlone && word !== null}
+    <p class="line h-stack text-soft text-strong text-xs">
       <span class="dot" aria-hidden="true"></span>{word}
     </p>
   {/if}
@@ -171,16 +166,11 @@
   .steady span {
     display: inline;
   }
-  /* A full dot and an empty ring: the word beside it says the same. */
   .dot {
     width: 0.75rem;
     height: 0.75rem;
     border: 2px solid var(--ink-soft);
     border-radius: 50%;
-  }
-  .online .dot {
-    border-color: var(--ok);
-    background: var(--ok);
   }
   /* On a narrow phone the dot says enough, and the group and cluster fit on one line. */
   @media (max-width: 22rem) {

@@ -7,6 +7,7 @@ import { roleOf, type Role } from './role.ts';
 
 /** Longer than the gap between two heartbeats in any system, by default. Virtual milliseconds. */
 export const SILENCE_MS = 2500;
+const MISSED_HEARTBEATS = 5;
 
 /** The one node that a phone talks to in a large class. `leaderless`: a member that answers, but cannot confirm. */
 export type Hub = {
@@ -33,6 +34,17 @@ export type NodeWork = {
 /** The silence that is normal between heartbeats, which a teacher can slow down. */
 export function silenceLimitOf({ heartbeat, heartbeatMs, tickTime }: Readonly<Knobs>): number {
   return Math.max(SILENCE_MS, 1.25 * Number(heartbeat ?? heartbeatMs ?? tickTime ?? 0));
+}
+
+/** Whether a follower has missed several heartbeats. With frequent ones, that shows long before its leader is silent. */
+export function isLeaderQuiet(node: {
+  readonly now: number;
+  readonly work: NodeWork;
+  readonly knobs: Readonly<Knobs>;
+}): boolean {
+  const { leader } = node.work;
+  const limitMs = MISSED_HEARTBEATS * Number(node.knobs['heartbeatMs'] ?? Infinity);
+  return leader !== null && (leader.isSilent || node.now - leader.heardAt > limitMs);
 }
 
 /** Uses nothing but the node's own view, so it cannot tell what happens across a partition. */

@@ -4,6 +4,8 @@ import type { NodeSnapshot } from './node-snapshot.ts';
 /** How many voters answer this node, itself included, and how many make a majority. */
 export type Quorum = {
   readonly answering: number;
+  /** The voters that it does not hear, although it has asked them and waited. */
+  readonly overdue: number;
   readonly needed: number;
   readonly voters: number;
   readonly hasNonVoters: boolean;
@@ -18,10 +20,16 @@ export function quorumOf(
   const voters = view.members?.voters ?? [id, ...peers.map((peer) => peer.id)];
   return {
     answering: voters.filter((node) => node === id || heard.has(node)).length,
+    overdue: peers.filter((peer) => peer.isOverdue && !heard.has(peer.id) && voters.includes(peer.id)).length,
     needed: Math.floor(voters.length / 2) + 1,
     voters: voters.length,
     hasNonVoters: voters.length <= peers.length,
   };
+}
+
+/** Even if every voter answers that it has not given up on, they are too few. */
+export function isMissed({ voters, overdue, needed }: Quorum): boolean {
+  return voters - overdue < needed;
 }
 
 export function isReached({ answering, needed }: Quorum): boolean {

@@ -2,7 +2,9 @@
   import { CHOICES, READS_MAX, ReadsRequest, stageOf } from '#shared/boards/reads/model.ts';
   import { takesRequests } from '#shared/round/phases.ts';
   import type { ScreenProps } from '../modes/mode.ts';
-  import NodeOverview from '../node/overview/NodeOverview.svelte';
+  import Band from '../round/band/Band.svelte';
+  import { currentSituation } from '../round/band/current-situation.ts';
+  import NodeCard from '../round/card/NodeCard.svelte';
   import RoundFrame from '../round/RoundFrame.svelte';
   import RoundPage from '../round/RoundPage.svelte';
   import { t } from './messages.ts';
@@ -24,7 +26,14 @@
   }
 </script>
 
-<RoundPage {student} {nodeView} {onnode} {view} hasRequests={(view?.content.result?.reads.length ?? 0) > 0}>
+<RoundPage
+  {student}
+  {nodeView}
+  {onnode}
+  {view}
+  hasBand={view?.content.result === null && view.phase !== 'predict'}
+  hasRequests={(view?.content.result?.reads.length ?? 0) > 0}
+>
   {#snippet screen(inside)}
     {#if view !== null}
       {const { phase, number, content } = $derived(view)}
@@ -40,10 +49,14 @@
       {:else}
         {const left = $derived(READS_MAX - content.sent.own.length - content.sent.majority.length)}
         {const isOpen = $derived(takesRequests(phase))}
-        {const heading = $derived(
+        {const task = $derived(
           phase === 'lobby' ? 'lobby' : !isOpen ? 'closed' : left > 0 ? 'open' : 'spent',
         )}
-        <RoundFrame heading={t(`heading.${heading}`)} tapKey={phase} buttons={inside}>
+        {const situation = $derived(currentSituation(student, nodeView, view))}
+        <RoundFrame tapKey={phase} buttons={inside}>
+          {#snippet heading()}
+            <Band {student} {view} {situation} task={t(`heading.${task}`)} whenBlocked={t('blocked')} />
+          {/snippet}
           <p class="text-s">{t('aim')}</p>
           <p class="text-s text-strong" style:visibility={isOpen ? null : 'hidden'}>{t('left', { left })}</p>
           <div>
@@ -58,7 +71,7 @@
               />
             {/each}
           </div>
-          <NodeOverview {nodeView} hasGlossary={false} />
+          <NodeCard {nodeView} {situation} />
         </RoundFrame>
       {/if}
     {/if}

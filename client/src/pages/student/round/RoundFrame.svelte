@@ -9,7 +9,8 @@
    * screen. Picture, status and buttons ignore taps for a moment after they appear or move.
    */
   type Props = {
-    readonly heading: string;
+    /** A plain heading, or the band. */
+    readonly heading: string | Snippet;
     readonly tone?: 'plain' | 'ok' | 'fail';
     /** Changes whenever a tap at the same place would mean something else. */
     readonly tapKey?: string | number;
@@ -37,7 +38,7 @@
   let status = $state<HTMLElement>();
 
   // A parent may work out the same heading again with every frame.
-  const spokenHeading = $derived(heading);
+  const spokenHeading = $derived(typeof heading === 'string' ? heading : null);
 
   const reportUnread = getReportUnread();
   $effect(() => {
@@ -49,7 +50,11 @@
 </script>
 
 <div class={['frame', { split: picture !== undefined }]}>
-  <h2 class={tone} {@attach speak(spokenHeading)}>{heading}</h2>
+  {#if typeof heading === 'string'}
+    <h2 class={tone} {@attach speak(spokenHeading)}>{heading}</h2>
+  {:else}
+    {@render heading()}
+  {/if}
   {#if picture !== undefined}
     <div class="slot">
       <div class="fit centered">

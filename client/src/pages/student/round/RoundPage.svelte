@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack, type ComponentProps, type Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { isRevealed, takesRequests } from '#shared/round/phases.ts';
   import type { QuestionView } from '#client/src/text/questions.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -8,21 +8,22 @@
   import QuestionCard from '../question/QuestionCard.svelte';
   import { vibrate } from '../state/attention.ts';
   import { t } from './messages.ts';
+  import type { RoundLineView } from './round-line-text.ts';
   import RoundLine from './RoundLine.svelte';
   import SlowMotionButton from './SlowMotionButton.svelte';
 
-  /** A round on a phone: its name and phase, and under them an open vote or else the board's screen. */
+  /** A round on a phone: an open vote, or else the board's screen. */
   type Props = Omit<ScreenProps, 'onclass'> & {
-    readonly view: ComponentProps<typeof RoundLine>['view'] | null;
+    readonly view: RoundLineView | null;
     /** The student has sent requests in this round, from whichever node. */
     readonly hasRequests: boolean;
-    /** Lies over the page. */
-    readonly overlay?: Snippet;
+    /** The board's screen has a band, which takes the place of the round's name and phase. */
+    readonly hasBand?: boolean;
     readonly vote?: Snippet<[QuestionView]>;
     /** Gets the buttons that every board has, such as "Inside your node". */
     readonly screen: Snippet<[Snippet]>;
   };
-  const { student, nodeView, onnode, view, hasRequests, overlay, vote, screen }: Props = $props();
+  const { student, nodeView, onnode, view, hasRequests, hasBand = false, vote, screen }: Props = $props();
 
   const phase = $derived(view?.phase ?? 'lobby');
   const question = $derived(student.foreground === 'poll' ? student.voting.question : null);
@@ -31,8 +32,9 @@
   const isRound = $derived(student.playing !== null);
   $effect(() => {
     if (!isRound) return;
-    if (takesRequests(phase) || phase === 'design' || phase === 'reveal' || phase === 'merge')
-      untrack(vibrate);
+    const isStudentsTurn = takesRequests(phase) || ['design', 'reveal', 'merge'].includes(phase);
+    // The band has a vibration of its own for the cut.
+    if (isStudentsTurn && phase !== 'paint') untrack(vibrate);
   });
 </script>
 
@@ -42,13 +44,12 @@
 {/snippet}
 
 <div class="page">
-  {@render overlay?.()}
   <main class={{ concealed: view?.isHidden }}>
     {#if student.ended}
       <Notices seat={student.seat} {nodeView} code={student.code} ended />
     {/if}
     {#if view !== null && (!student.ended || isRevealed(phase))}
-      <RoundLine {student} {nodeView} {view} />
+      {#if !hasBand || question !== null}<RoundLine {student} {view} />{/if}
       {#if question === null}
         {@render screen(inside)}
       {:else if vote === undefined}
@@ -62,7 +63,6 @@
 
 <style>
   .page {
-    position: relative;
     display: flex;
     flex: 1;
     justify-content: center;

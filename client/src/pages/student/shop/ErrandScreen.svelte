@@ -1,34 +1,42 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { byFeature, FEATURES, type Feature } from '#shared/boards/shop/design.ts';
+  import { byFeature, FEATURES } from '#shared/boards/shop/design.ts';
   import { withLocalAnswer } from '#shared/boards/shop/errands.ts';
-  import type { OwnShopView } from '#shared/boards/shop/model.ts';
   import type { ShopRequest } from '#shared/boards/shop/request.ts';
   import type { Order, Trip } from '#shared/boards/shop/trip.ts';
-  import { takesRequests, type Phase } from '#shared/round/phases.ts';
+  import { takesRequests } from '#shared/round/phases.ts';
+  import type { OwnRoundView } from '#shared/wire/own-round.ts';
   import type { SendFailure } from '#client/src/net/send-with-retry.ts';
   import { failureText } from '#client/src/text/refusals/refusal-text.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';
+  import Band from '../round/band/Band.svelte';
+  import { currentSituation } from '../round/band/current-situation.ts';
+  import NodeCard from '../round/card/NodeCard.svelte';
   import RoundFrame from '../round/RoundFrame.svelte';
+  import type { StudentState } from '../state/student-state.svelte.ts';
   import ErrandRow from './ErrandRow.svelte';
   import { t } from './messages.ts';
-  import StorePanel from './StorePanel.svelte';
+  import { shownStoreOf, StoreViewer, usesStore } from './store-view.ts';
 
-  /** One trip's four errands, and the node at work on the latest. */
+  /** One trip's four errands, between the band and the card. */
   type Props = {
+    readonly student: StudentState;
     readonly nodeView: OwnNodeView;
-    readonly phase: Phase;
-    readonly content: OwnShopView;
+    readonly view: OwnRoundView<'shop'>;
     readonly trip: Trip;
-    readonly isPast: boolean;
     readonly send: (request: ShopRequest) => Promise<SendFailure | null>;
     readonly inside: Snippet;
   };
-  const { nodeView, phase, content, trip, isPast, send, inside }: Props = $props();
+  const { student, nodeView, view, trip, send, inside }: Props = $props();
+
+  const { phase, content } = $derived(view);
+  const isPast = $derived(student.pastView.shown !== null);
+  const viewer = new StoreViewer();
+  const store = $derived(viewer.viewOf(nodeView, shownStoreOf(trip.design)));
+  const situation = $derived(currentSituation(student, store, view));
 
   /** The latest attempt that this page has sent for each errand. The server's view shows it a moment later. */
   const sent = $state({ ...byFeature(() => 0) });
-  let tapped = $state<Feature | null>(null);
   let failure = $state.raw<SendFailure | null>(null);
 
   const errands = $derived(
@@ -41,28 +49,24 @@
   const left = $derived(
     FEATURES.filter((feature) => errands[feature] === null && !isSending[feature]).length,
   );
-  /** After a reload, the node's history tells which errand came last. */
-  const latest = $derived(
-    tapped ??
-      nodeView.operations.flatMap(({ id }) =>
-        FEATURES.filter((feature) => errands[feature]?.operation === id),
-      )[0] ??
-      null,
-  );
   const isOpen = $derived(takesRequests(phase) && !isPast && nodeView.up && !nodeView.paused);
-  const heading = $derived(takesRequests(phase) ? t('heading.open', { left }) : t('heading.closed'));
+  const task = $derived(takesRequests(phase) ? t('heading.open', { left }) : t('heading.closed'));
 
   async function run(order: Order): Promise<void> {
     const { feature } = order;
     if (isSending[feature]) return;
     const attempt = (errands[feature]?.attempts ?? 0) + 1;
-    [sent[feature], tapped, failure] = [attempt, feature, null];
+    [sent[feature], failure] = [attempt, null];
     const refusal = await send({ kind: 'errand', trip: trip.number, order, attempt });
     if (refusal !== null) [sent[feature], failure] = [0, refusal];
   }
 </script>
 
-<RoundFrame {heading} buttons={inside}>
+<RoundFrame buttons={inside}>
+  {#snippet heading()}
+    {const whenBlocked = $derived(t(usesStore(trip.design, 'ap') ? 'blocked.some' : 'blocked.all'))}
+    <Band {student} {view} {situation} {task} {whenBlocked} />
+  {/snippet}
   <div class="errands">
     <ul>
       {#each FEATURES as feature (feature)}
@@ -77,12 +81,11 @@
         />
       {/each}
     </ul>
-    <StorePanel
-      {nodeView}
-      choice={trip.design[latest ?? 'price']}
-      feature={latest ?? 'price'}
-      errand={latest && errands[latest]}
-      note={failure === null ? '' : failureText(failure)}
+    <NodeCard
+      nodeView={store}
+      {situation}
+      note={failure === null ? undefined : failureText(failure)}
+      isCompact
     />
   </div>
 </RoundFrame>

@@ -3,7 +3,7 @@
   import type { InsideProps } from '../modes/mode.ts';
   import MessageList from '../node/panel/MessageList.svelte';
   import { t } from './messages.ts';
-  import StorePanel from './StorePanel.svelte';
+  import StoreCard from './StoreCard.svelte';
 
   /** Both of the node's stores at once, and its messages. */
   const { nodeView }: InsideProps = $props();
@@ -11,7 +11,7 @@
 
 <main class="v-stack contained text-s break-anywhere">
   <p>{t('inside')}</p>
-  {#each CHOICES as choice (choice)}<StorePanel {nodeView} {choice} />{/each}
+  {#each CHOICES as choice (choice)}<StoreCard {nodeView} {choice} />{/each}
   <MessageList entries={nodeView.messages} now={nodeView.now} />
 </main>
 

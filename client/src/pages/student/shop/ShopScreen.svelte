@@ -8,16 +8,26 @@
   import ErrandScreen from './ErrandScreen.svelte';
   import { t } from './messages.ts';
   import ResultScreen from './ResultScreen.svelte';
-  import StorePanel from './StorePanel.svelte';
+  import StoreCard from './StoreCard.svelte';
 
   /** The shop on a phone. Until the reveal, it shows only what its own node has answered. */
   const { student, nodeView, onnode, onclass }: ScreenProps = $props();
 
   const view = $derived(student.round.on('shop'));
+  const hasBand = $derived(
+    view !== null && view.content.trip !== null && view.phase !== 'design' && !isRevealed(view.phase),
+  );
   const send = (request: object) => student.round.send(request);
 </script>
 
-<RoundPage {student} {nodeView} {onnode} {view} hasRequests={(view?.content.receipt?.length ?? 0) > 0}>
+<RoundPage
+  {student}
+  {nodeView}
+  {onnode}
+  {view}
+  {hasBand}
+  hasRequests={(view?.content.receipt?.length ?? 0) > 0}
+>
   {#snippet screen(inside)}
     {#if view !== null}
       {const { phase, content } = $derived(view)}
@@ -27,7 +37,7 @@
       {:else if trip === null}
         <RoundFrame heading={t('lobby')} buttons={inside}>
           <p>{t('lobby.text')}</p>
-          <StorePanel {nodeView} choice="cp" />
+          <StoreCard {nodeView} choice="cp" />
         </RoundFrame>
       {:else if isRevealed(phase)}
         <ResultScreen
@@ -39,15 +49,7 @@
         />
       {:else}
         {#key trip.number}
-          <ErrandScreen
-            {nodeView}
-            {phase}
-            {content}
-            {trip}
-            {send}
-            {inside}
-            isPast={student.pastView.shown !== null}
-          />
+          <ErrandScreen {student} {nodeView} {view} {trip} {send} {inside} />
         {/key}
       {/if}
     {/if}

@@ -22,15 +22,7 @@ export const t = defineMessages({
   'button.card': 'Buy songs for {coins} coins',
   stars: '{stars, plural, one {# star} other {# stars}}',
   retry: 'Retry',
-  'transfer.copy': 'copy, afterwards',
-  'transfer.answer': 'answer',
-  'work.alone': 'Your node answers from its own copy, without asking anybody.',
-  'work.follower': 'Your node asks the leader, {node}, which answers once a majority agrees.',
-  'work.leader':
-    'Your node leads. It needs {needed, number} of {voters, number} nodes to agree, and reaches {answering, number}.',
-  'work.member.answering': 'Your node asks member {node}, which answers once a majority agrees.',
-  'work.member.leaderless': 'Member {node} has no leader, so it cannot answer.',
-  'work.member.silent': 'Member {node} is silent. Your node tries the others.',
-  'work.searching': 'Your node is looking for a member to ask.',
+  'blocked.some': 'CP errands fail. AP errands still work.',
+  'blocked.all': 'All errands are CP, so they all fail.',
   inside: 'Your node runs two databases: etcd for CP features, and last write wins for AP features.',
 });

@@ -25,9 +25,6 @@ type Running = {
   readonly monitor: NodeMonitor;
 };
 
-/** Follows the node for an activity, and is given each new view before any screen. */
-type NodeObserver = (nodeView: OwnNodeView) => void;
-
 /** A seat whose code is still being loaded, and what came after it. */
 type Arriving = {
   seat: ServerPayload<'seat'>;
@@ -50,7 +47,6 @@ export class LocalNode {
 
   readonly #connection: Connection;
   readonly #stops: readonly (() => void)[];
-  readonly #observers: NodeObserver[] = [];
   #running: Running | null = null;
   #arriving: Arriving | null = null;
   /** The life of the server and the node that the last seat was of. */
@@ -115,11 +111,6 @@ export class LocalNode {
   get resume(): Extract<Hello, { role: 'student' }>['resume'] {
     if (this.#running === null) return null;
     return { run: this.#running.run, inputs: this.#running.mirror.node.inputs };
-  }
-
-  /** The observer stays for as long as the seat does. */
-  addObserver(observer: NodeObserver): void {
-    this.#observers.push(observer);
   }
 
   perform(request: OperationRequest): Promise<OperationRecord | null> {
@@ -262,9 +253,7 @@ export class LocalNode {
   #draw(): void {
     if (this.#running === null) return;
     const { mirror, monitor } = this.#running;
-    const nodeView = monitor.nextView(this.#labels);
-    for (const observer of this.#observers) observer(nodeView);
-    this.#nodeView = nodeView;
+    this.#nodeView = monitor.nextView(this.#labels);
     this.pendingRequests.follow(mirror.operations);
   }
 }

@@ -20,6 +20,7 @@ import {
 } from '../round/steps.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
 import { mergeStepOf } from './merge/merge-step.ts';
+import { rivalNamesMove } from './merge/rival-names-move.ts';
 import { t } from './messages.ts';
 import {
   canvasContextOf,
@@ -38,15 +39,26 @@ type StepName = Parameters<typeof t>[0] extends infer Key
 
 /** In these phases, the choice of groups is offered beside the large button. The menu has it too. */
 const BEFORE_ROUND: readonly CanvasView['phase'][] = ['lobby', 'warm-up'];
+/** A phone can name a rival in these phases, or will as soon as the network heals. */
+const BEFORE_RESULT: readonly CanvasView['phase'][] = ['warm-up', 'predict', 'paint', 'catch-up'];
 
 export function roundStepOf(clusterConsole: ClusterConsole): RoundStep {
-  const { summary, canvas } = clusterConsole.classroom;
+  const { summary } = clusterConsole.classroom;
   const context = canvasContextOf(clusterConsole);
   const found = context === null ? loadingStep() : classStepOf(context);
   if (summary?.students === 0) return { ...found, ...wordsAlone(clusterConsole) };
-  return canvas !== null && BEFORE_ROUND.includes(canvas.phase)
-    ? { ...found, options: [...(found.options ?? []), groupsMove(clusterConsole)] }
-    : found;
+  const choices = context === null ? [] : classChoicesOf(context);
+  return choices.length === 0 ? found : { ...found, options: [...(found.options ?? []), ...choices] };
+}
+
+function classChoicesOf(context: CanvasContext): Move[] {
+  const { clusterConsole, canvas, simulation } = context;
+  // A majority never promises a cell twice.
+  const canHaveRivals = simulation.plan.system.family !== 'majority';
+  return [
+    ...(BEFORE_ROUND.includes(canvas.phase) ? [groupsMove(clusterConsole)] : []),
+    ...(canHaveRivals && BEFORE_RESULT.includes(canvas.phase) ? [rivalNamesMove(context)] : []),
+  ];
 }
 
 function classStepOf(context: CanvasContext): RoundStep {

@@ -5,7 +5,6 @@
   import Button from '#client/src/ui/Button.svelte';
   import Sentence from '#client/src/ui/Sentence.svelte';
   import type { InsideProps } from '../../modes/mode.ts';
-  import LeadershipNotice from '../node/LeadershipNotice.svelte';
   import { ownStrokesOf } from '../node/own-strokes.ts';
   import MessageList from '../../node/panel/MessageList.svelte';
   import RoundLine from '../../round/RoundLine.svelte';
@@ -38,72 +37,67 @@
       .flatMap((versions, cell) => (versions.length === 0 || view.isHidden ? [] : [{ cell, versions }]))
       .sort((a, b) => b.versions.length - a.versions.length),
   )}
-  <div class="page">
-    <LeadershipNotice role={(student.seat.nodeView ?? nodeView).work.role} />
-    <main class="text-s break-anywhere">
-      <div class="round"><RoundLine {student} {nodeView} {view} /></div>
-      <section class="card v-stack">
-        <h2 class="eyebrow">{t('job')}</h2>
-        <p><Sentence parts={t.parts(`job.${role}`)} /></p>
-        {#if hub !== null}
-          <p>
-            <Sentence parts={t.parts(`hub.${hub.kind}`, { count: nodeView.peers.length, node: hub.id })} />
-          </p>
-        {/if}
-        {#if quorum !== null}
-          <p><Sentence parts={t.parts('quorum', quorum)} /></p>
-        {/if}
-      </section>
-      <section class="card v-stack">
-        <h2 class="eyebrow">{t('strokes')}</h2>
-        {#each strokes as stroke (stroke.cell)}
-          <p>
-            <b>{placeText(stroke.cell, size)}</b>
-            {t(`stroke.${stroke.answer}`)}
-            {#if stroke.waitedMs >= 1000}
-              {t('stroke.waited', {
-                seconds: longestWaitInSeconds([stroke]),
-              })}
-            {/if}
-            {#if stroke.error !== null && stroke.answer !== 'taken'}
-              <code class="text-fail" lang="en">
-                {stroke.error}
-              </code>
-            {/if}
-          </p>
-        {:else}
-          <p>{t('strokes.none')}</p>
-        {/each}
-      </section>
-      <MessageList
-        entries={nodeView.messages}
-        now={nodeView.now}
-        describe={(entry) => contentText(entry, painterText)}
-      />
-      <section class="card v-stack">
-        <h2 class="eyebrow">{t('cells')}</h2>
-        {#each showsAllCells ? painted : painted.slice(0, CELLS_SHOWN) as { cell, versions } (cell)}
-          <p><b>{placeText(cell, size)}</b> {versionsText(versions)}</p>
-        {:else}
-          <p>{view.isHidden ? t('cells.hidden') : t('cells.none')}</p>
-        {/each}
-        {#if !showsAllCells && painted.length > CELLS_SHOWN}
-          <Button onclick={() => (showsAllCells = true)}>{t('cells.all', { count: painted.length })}</Button>
-        {/if}
-      </section>
-    </main>
-  </div>
+  <main class="text-s break-anywhere">
+    <div class="round"><RoundLine {student} {view} /></div>
+    <section class="card v-stack">
+      <h2 class="eyebrow">{t('job')}</h2>
+      <p><Sentence parts={t.parts(`job.${role}`)} /></p>
+      {#if hub !== null}
+        <p>
+          <Sentence parts={t.parts(`hub.${hub.kind}`, { count: nodeView.peers.length, node: hub.id })} />
+        </p>
+      {/if}
+      {#if quorum !== null}
+        <p><Sentence parts={t.parts('quorum', quorum)} /></p>
+      {/if}
+    </section>
+    <section class="card v-stack">
+      <h2 class="eyebrow">{t('strokes')}</h2>
+      {#each strokes as stroke (stroke.cell)}
+        <p>
+          <b>{placeText(stroke.cell, size)}</b>
+          {t(`stroke.${stroke.answer}`)}
+          {#if stroke.waitedMs >= 1000}
+            {t('stroke.waited', {
+              seconds: longestWaitInSeconds([stroke]),
+            })}
+          {/if}
+          {#if stroke.error !== null && stroke.answer !== 'taken'}
+            <code class="text-fail" lang="en">
+              {stroke.error}
+            </code>
+          {/if}
+        </p>
+      {:else}
+        <p>{t('strokes.none')}</p>
+      {/each}
+    </section>
+    <MessageList
+      entries={nodeView.messages}
+      now={nodeView.now}
+      describe={(entry) => contentText(entry, painterText)}
+    />
+    <section class="card v-stack">
+      <h2 class="eyebrow">{t('cells')}</h2>
+      {#each showsAllCells ? painted : painted.slice(0, CELLS_SHOWN) as { cell, versions } (cell)}
+        <p><b>{placeText(cell, size)}</b> {versionsText(versions)}</p>
+      {:else}
+        <p>{view.isHidden ? t('cells.hidden') : t('cells.none')}</p>
+      {/each}
+      {#if !showsAllCells && painted.length > CELLS_SHOWN}
+        <Button onclick={() => (showsAllCells = true)}>{t('cells.all', { count: painted.length })}</Button>
+      {/if}
+    </section>
+  </main>
 {/if}
 
 <style>
-  .page {
-    position: relative;
-  }
   main {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
     align-items: start;
     gap: 8px;
+    width: 100%;
     max-width: 56rem;
     margin: 0 auto;
     padding: 8px 12px 16px;

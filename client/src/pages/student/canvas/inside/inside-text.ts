@@ -1,7 +1,6 @@
-import { parseKey, positionOf, type authorOf } from '#shared/boards/canvas/picture.ts';
+import { authorOf, parseKey, positionOf } from '#shared/boards/canvas/picture.ts';
 import type { OwnNodeView } from '../../node/own-node-view.ts';
 import type { LogEntry } from '../../node/message-log.ts';
-import { strokeAuthorOf } from '../node/stroke-traffic.ts';
 import { t } from './messages.ts';
 
 /** Names the author of a stroke. */
@@ -22,12 +21,12 @@ export function painterTextFor({ nodes }: OwnNodeView, ownId: string): PainterTe
 }
 
 /** A message in terms of cells and painters. Null if it is about elections or upkeep. */
-export function contentText(entry: Readonly<LogEntry>, painterText: PainterText): string | null {
-  const { topic, label } = entry;
+export function contentText({ topic, label }: Readonly<LogEntry>, painterText: PainterText): string | null {
   const parsed = parseKey(label.key ?? '');
   const place = parsed === null ? null : placeText(parsed.cell, parsed.size);
-  const author = strokeAuthorOf(entry);
-  if (place !== null && author !== null) return t('topic.stroke', { place, painter: painterText(author) });
+  const value = label.values.at(-1);
+  if (place !== null && topic === 'data' && value !== undefined)
+    return t('topic.stroke', { place, painter: painterText(authorOf(value)) });
   if (place !== null && (topic === 'ack' || topic === 'query')) return t(`topic.${topic}.cell`, { place });
   return t.lookUp(`topic.${topic}`);
 }

@@ -21,9 +21,9 @@ export const t = defineMessages({
   quorum:
     'It hears {answering, number} of {voters, number} voting nodes, itself included. A majority, or <b>quorum</b>, is {needed, number}.',
   'hub.member':
-    'The cluster has {count, number} <b>members</b>, which bots run. A majority of them, or <b>quorum</b>, must agree on each stroke. Your node watches <name>{node}</name>.',
+    'The cluster has {count, number} hubs, which bots run. They are its <b>members</b>. A majority of them, or <b>quorum</b>, must agree on each stroke. Your node watches <name>{node}</name>.',
   'hub.relay':
-    'The cluster has {count, number} <b>relays</b>, which bots run. They pass strokes on in batches, and decide nothing. Your node talks to <name>{node}</name>.',
+    'The cluster has {count, number} hubs, which bots run. They are <b>relays</b>: they pass strokes on in batches, and decide nothing. Your node talks to <name>{node}</name>.',
 
   place: 'Row {row, number}, column {column, number}',
 

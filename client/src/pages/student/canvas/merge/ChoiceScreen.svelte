@@ -5,6 +5,7 @@
   import { failureText } from '#client/src/text/refusals/refusal-text.ts';
   import Sentence from '#client/src/ui/Sentence.svelte';
   import RoundFrame from '../../round/RoundFrame.svelte';
+  import { shortName } from '../short-name.ts';
   import Card from './Card.svelte';
   import ChoiceButtons from './ChoiceButtons.svelte';
   import type { MergeProps } from './merge-props.ts';
@@ -52,7 +53,8 @@
     options={[own, ...others].map((rival) => ({
       value: rival.value,
       group: rival.group,
-      label: rival === own ? t.parts('keep.mine') : t.parts('keep.theirs', { name: rivalName(rival) }),
+      label:
+        rival === own ? t.parts('keep.mine') : t.parts('keep.theirs', { name: shortName(rivalName(rival)) }),
     }))}
     chosen={unsent ?? own.choice}
     onchoose={choose}

@@ -10,14 +10,14 @@
 
   const task = $derived(props.view.phase === 'paint' ? props.view.regions?.task : null);
   const hasCrown = $derived(task?.id === 'two-leaders' && props.nodeView.work.role === 'leader');
-  const idleHeading = $derived(hasCrown ? t('crown') : task?.isSettling === true ? t('settling') : undefined);
+  const idleTask = $derived(hasCrown ? t('crown') : task?.isSettling === true ? t('settling') : undefined);
 </script>
 
 {#snippet cover()}
   <div class="centered" data-crown><Icon path={crown} size={40} /></div>
 {/snippet}
 
-<PaintScreen {...props} {idleHeading} cover={hasCrown ? cover : undefined} />
+<PaintScreen {...props} {idleTask} cover={hasCrown ? cover : undefined} />
 
 <style>
   div {

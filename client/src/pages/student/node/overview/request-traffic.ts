@@ -35,7 +35,8 @@ export function requestTrafficOf(nodeView: OwnNodeView): Traffic {
     ({ kind, invoked, returned }) => kind !== 'watch' && returned === null && now - invoked > WAITING_MS,
   );
   const waiting = { id: 'waiting', kind: 'waiting', text: t('transfer.waiting') } as const;
-  return trafficOf(nodeView, [
-    { outgoing: isWaiting ? waiting : latest('sent'), incoming: latest('received') },
-  ]);
+  return trafficOf(nodeView, {
+    outgoing: isWaiting ? waiting : latest('sent'),
+    incoming: latest('received'),
+  });
 }

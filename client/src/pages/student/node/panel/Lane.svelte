@@ -1,5 +1,4 @@
 <script lang="ts">
-  import GroupShape from '#client/src/ui/GroupShape.svelte';
   import type { Transfer } from './traffic.ts';
 
   /** One direction between this node and the others: an arrow, what travels on it, and that in words. */
@@ -15,13 +14,7 @@
   <span class="arrow">
     {#if transfer !== null}
       {#key transfer.id}
-        <span class="carrier">
-          {#if transfer.group === undefined}
-            <i></i>
-          {:else}
-            <GroupShape group={transfer.group} size={20} letter={false} />
-          {/if}
-        </span>
+        <span class="carrier"><i></i></span>
       {/key}
     {/if}
   </span>
@@ -66,9 +59,6 @@
   .quiet {
     color: var(--line);
   }
-  .confirmation {
-    color: var(--ok);
-  }
   .waiting {
     color: var(--fail);
   }
@@ -88,7 +78,6 @@
     animation: travel 700ms ease-in-out backwards;
   }
   /* An answer sets off when the request has arrived. */
-  .confirmation .carrier,
   .reply .carrier {
     animation-delay: 500ms;
   }

@@ -5,11 +5,10 @@
   import NodeDiagram from './NodeDiagram.svelte';
   import type { Traffic } from './traffic.ts';
 
-  /** The node at work, in every activity. Its height is fixed, so that nothing around it moves. */
+  /** The node and its messages, in lessons and free play. Its height is fixed, so that nothing around it moves. */
   type Props = {
     readonly nodeView: OwnNodeView;
-    /** Null leaves the diagram's room to the text. */
-    readonly traffic: Traffic | null;
+    readonly traffic: Traffic;
     /** The first line. */
     readonly children: Snippet;
     readonly text: string;
@@ -21,7 +20,7 @@
 
 <section class={{ leader: role === 'leader' }} aria-label={t('title')} data-role={role}>
   {@render children()}
-  {#if traffic !== null}<NodeDiagram {nodeView} {traffic} />{/if}
+  <NodeDiagram {nodeView} {traffic} />
   <p>{text}</p>
 </section>
 

@@ -5,31 +5,27 @@ import { t } from './messages.ts';
 /** Something that leaves or reaches the node. A new `id` is a new journey. */
 export type Transfer = {
   readonly id: string;
-  /** A `reply` and a `confirmation` set off when their request has arrived. What is `waiting` does not move. */
-  readonly kind: 'data' | 'upkeep' | 'reply' | 'confirmation' | 'waiting';
+  /** A `reply` sets off when its request has arrived. What is `waiting` does not move. */
+  readonly kind: 'data' | 'upkeep' | 'reply' | 'waiting';
   readonly text: string;
   /** What the message says. It comes before the text. */
   readonly literal?: string;
-  /** It is drawn as this group's shape. */
-  readonly group?: string;
 };
 
 /** The one thing to show in each direction; null if it is quiet. */
 export type Traffic = { readonly outgoing: Transfer | null; readonly incoming: Transfer | null };
 
-export const QUIET: Traffic = { outgoing: null, incoming: null };
+const QUIET: Traffic = { outgoing: null, incoming: null };
 /** How long a message stays in view if nothing follows it. Virtual milliseconds. */
 export const SHOWN_MS = 2500;
 /** Messages are too fast and too many to watch, so one of them stands for each beat. */
 const BEAT_MS = 1000;
 
-/** In each direction, the first of the `layers` that has something, or else the role's upkeep. */
-export function trafficOf(nodeView: OwnNodeView, layers: readonly Traffic[]): Traffic {
+/** In each direction, the traffic of `requests`, or else the role's upkeep. */
+export function trafficOf(nodeView: OwnNodeView, requests: Traffic): Traffic {
   if (['down', 'paused', 'spare'].includes(nodeView.work.role)) return QUIET;
-  return [...layers, upkeepTraffic(nodeView)].reduce((upper, lower) => ({
-    outgoing: upper.outgoing ?? lower.outgoing,
-    incoming: upper.incoming ?? lower.incoming,
-  }));
+  const upkeep = upkeepTraffic(nodeView);
+  return { outgoing: requests.outgoing ?? upkeep.outgoing, incoming: requests.incoming ?? upkeep.incoming };
 }
 
 export function beatOf(time: number): number {

@@ -13,6 +13,7 @@ import { canvasVotes } from './canvas-votes.ts';
 import { mergeOverview, ownMergeView } from './cell-merge-view.ts';
 import { earlierPictureOf, liveOwnResults, storedOwnResults } from './own-results.ts';
 import { regionsViews } from './regions-view.ts';
+import { rivalNamesView } from './rival-names.ts';
 import { whatIfViewOf } from './what-if-view.ts';
 
 /** Consoles and walls compute the picture themselves, from the recording. */
@@ -52,6 +53,7 @@ export function paintingView(canvas: CanvasParts, round: CanvasRound, student: S
     ...(whatIf && { whatIf: { id: whatIf.id, answer: whatIf.result?.answer ?? null } }),
     votes: canvasVotes(stored, round.picture.number, person),
     ...ownMergeView(sources, painter),
+    ...rivalNamesView(canvas, round, painter),
     ...(paintedElsewhere.length > 0 && { paintedElsewhere }),
     ...(regions && { regions: regions.forStudent(person) }),
   };

@@ -13,6 +13,7 @@ import type { StoredClassroom } from '../../../../state/stored-classroom.ts';
 import type { CanvasParts } from '../canvas-parts.ts';
 import type { ClusterMerge } from '../merge/cluster-merge.ts';
 import type { Student } from '../../board.ts';
+import { areRivalsNamed } from './rival-names.ts';
 
 export type MergeViewSources = {
   readonly canvas: CanvasParts;
@@ -133,8 +134,7 @@ function pairView(
 ): PairView {
   const { cell, stage, kept = null } = dispute;
   const isFinal = stage !== 'choosing';
-  const showsNames =
-    !round.isHidden && round.areNamesHidden !== true && (viewer !== null || stored.wall.current.namesShown);
+  const showsNames = areRivalsNamed(round) && (viewer !== null || stored.wall.current.namesShown);
   const rivals = dispute.rivals.map((rival) => {
     const { value, node, paintedAt, choice = null, absence = null } = rival;
     const { group, painter } = authorOf(value);

@@ -2,9 +2,11 @@ import type { RoundStep } from '../../round/board.ts';
 import { withDownNodesOffer } from '../../round/down-nodes.ts';
 import type { CanvasContext, MergeStep } from '../sequence.ts';
 import { t } from './messages.ts';
+import { rivalNamesMove } from './rival-names-move.ts';
 
 /** The large button, its hint and its alternatives, while cells are left to merge. */
-export function mergeStepOf({ clusterConsole, canvas, cue }: CanvasContext, step: MergeStep): RoundStep {
+export function mergeStepOf(context: CanvasContext, step: MergeStep): RoundStep {
+  const { clusterConsole, canvas, cue } = context;
   if (step.name === 'merging') {
     const compare = { label: t('skipRest'), press: cue('compare') };
     const unfinished = canvas.cellMerge?.boards.filter(({ cellsLeft }) => cellsLeft > 0) ?? [];
@@ -12,10 +14,8 @@ export function mergeStepOf({ clusterConsole, canvas, cue }: CanvasContext, step
       return withDownNodesOffer({ ...compare, hint: t('stalled.hint') }, clusterConsole, t('stalled.hint'));
     return { label: t('merging'), hint: t('merging.hint'), options: [compare] };
   }
-  const { cellMerge, areNamesHidden = false } = canvas;
-  const names = areNamesHidden
-    ? { label: t('showNames'), press: cue('show-names') }
-    : { label: t('hideNames'), press: cue('hide-names') };
+  const { cellMerge } = canvas;
+  const names = rivalNamesMove(context);
   if (step.name === 'auto-merge')
     return { label: t('apply'), hint: t('apply.hint'), press: step.perform, options: [names] };
   const skipVote = { label: t('skipVote'), press: cue('auto-merge') };

@@ -1,0 +1,93 @@
+<script lang="ts">
+  import type { OwnNodeView } from '../../node/own-node-view.ts';
+  import { t as panelText } from '../../node/panel/messages.ts';
+  import type { Situation } from '../band/current-situation.ts';
+  import FittedLine from '../FittedLine.svelte';
+  import { cardContentOf } from './card-content.ts';
+  import PeerDots from './PeerDots.svelte';
+  import PeerLine from './PeerLine.svelte';
+
+  /** Whom the node hears. Its height is fixed, so that nothing around it moves. */
+  type Props = {
+    readonly nodeView: OwnNodeView;
+    readonly situation?: Pick<Situation, 'isCut' | 'afterCut'>;
+    /** Replaces the words above and below the picture. */
+    readonly news?: { readonly title: string; readonly detail: string } | undefined;
+    /** Takes the whole card, when something else must be explained. */
+    readonly note?: string | undefined;
+    /** On a short screen, it leaves out its last line. */
+    readonly isCompact?: boolean;
+  };
+  const { nodeView, situation, news, note, isCompact = false }: Props = $props();
+
+  const content = $derived(cardContentOf(nodeView, situation?.isCut === true ? situation.afterCut : null));
+  const { title, detail } = $derived(news ?? content);
+</script>
+
+<section class={{ compact: isCompact }} aria-label={panelText('title')}>
+  {#if note !== undefined}
+    <p class="text-fail" role="alert">{note}</p>
+  {:else}
+    <div class="title"><FittedLine element="p" text={title} /></div>
+    <div class="figure" aria-hidden="true">
+      {#if content.picture.kind === 'line'}
+        <PeerLine line={content.picture} now={nodeView.now} />
+      {:else}
+        <PeerDots dots={content.picture} />
+      {/if}
+    </div>
+    <p class="detail text-soft">{detail}</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex: none;
+    flex-direction: column;
+    justify-content: space-between;
+    height: 8.3em;
+    padding: 0.4em 12px;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    font-size: min(0.9375rem, 4.3vw);
+    line-height: 1.2;
+  }
+  .title {
+    --size: min(1.0625rem, 4.8vw);
+    font-weight: 750;
+    container-type: inline-size;
+  }
+  .figure {
+    flex: none;
+    height: 3.2em;
+  }
+  .detail {
+    display: flex;
+    align-items: center;
+    min-height: 2.4em;
+    font-size: var(--type-s);
+  }
+  @media (max-height: 40rem) {
+    .compact {
+      height: 5.6em;
+    }
+    .compact .detail {
+      display: none;
+    }
+  }
+  /* With large text the page scrolls anyway, so the card takes the room that its words need. */
+  @media (max-width: 18rem) {
+    section,
+    .compact {
+      height: auto;
+      min-height: 12em;
+      font-size: 0.72rem;
+    }
+    .figure {
+      font-size: 15px;
+    }
+  }
+</style>

@@ -51,7 +51,7 @@ await runProgram(MANUAL, (args) => {
     ...(bound === null ? {} : { bound }),
     ...(steps === null ? {} : { steps }),
   });
-  const { parts, judgement, untested, doubt, unit } = checked;
+  const { parts, judgement, untested, doubt, unit, orderedBy } = checked;
   if (strictTimes && checked.isWithheld) throw new ProgramError(2, `${file}: ${judgement.reason}`);
   if (strictTimes && doubt?.kind === 'unusable')
     throw new ProgramError(2, `${file}, ${unit} ${doubt.at}: ${doubt.reason}`);
@@ -65,6 +65,7 @@ await runProgram(MANUAL, (args) => {
     model: parts.map(({ history }) => history.model).join(' + '),
     consistency,
     verdict,
+    orderedBy,
     operations,
     keys,
     ...(untested.length === 0 ? {} : { untested }),

@@ -20,6 +20,7 @@ import { Search } from './search.ts';
 import { singleKeysOf, type SingleKey } from './single-keys.ts';
 import { orderTransactions } from './transaction-order.ts';
 import { decideText } from './text-blocks.ts';
+import { keyName } from './phrases.ts';
 
 /** `vacuous`: no operation could have violated linearizability. `unknown`: undecided, and `reason` says why. */
 export type LinearizabilityResult =
@@ -125,12 +126,12 @@ function searchInTurns(checks: readonly KeyCheck[], steps: number): Linearizabil
   }
   const undecided = checks.filter(({ isDone }) => !isDone);
   if (undecided.length === 0) return { verdict: 'ok', reason: 'a valid order was found for every key' };
-  const keys = undecided.map(({ key }) => key).join(', ');
-  return { verdict: 'unknown', reason: `undecided within ${steps} steps: key ${keys}` };
+  const keys = undecided.map(({ key }) => keyName(key)).join(', ');
+  return { verdict: 'unknown', reason: `undecided within ${steps} steps: ${keys}` };
 }
 
 function violated(violation: Violation): LinearizabilityResult {
-  return { verdict: 'violated', reason: `no valid order exists for key ${violation.key}`, violation };
+  return { verdict: 'violated', reason: `no valid order exists for ${keyName(violation.key)}`, violation };
 }
 
 /** Checks one object: with a polynomial algorithm or the store's own order (hint.ts), failing that by search. */

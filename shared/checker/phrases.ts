@@ -23,7 +23,14 @@ export const DEFAULT_TIME_FORMAT: TimeFormat = { origin: 0, decimals: 2 };
 /** A time in milliseconds as seconds, in the format of an operation of the same history. */
 export function seconds(time: number, operation?: Pick<Operation, 'timeFormat'>): string {
   const { origin, decimals } = operation?.timeFormat ?? DEFAULT_TIME_FORMAT;
-  return `${((time - origin) / 1000).toFixed(decimals)} s`;
+  // Rounding first keeps a tiny negative time from printing as -0.00.
+  const rounded = Number(((time - origin) / 1000).toFixed(decimals));
+  return `${rounded.toFixed(decimals)} s`;
+}
+
+/** Names a key, given as `Operation.key`. A history without keys has one object, whose key is null. */
+export function keyName(key: string): string {
+  return key === 'null' ? 'the object' : `key ${key}`;
 }
 
 /** Formats a value for a sentence. A non-empty string is quoted only if there are lookalikes, such as 1 and "1". */

@@ -13,7 +13,7 @@ export type ReadHistory = EventLines & {
 };
 
 /** Our own format requires times, and has no other order. */
-const NATIVE_TIMES = { hasDurations: true, doubt: null, otherOrders: [] } as const;
+const NATIVE_TIMES = { orderedBy: 'time', hasDurations: true, doubt: null, otherOrders: [] } as const;
 
 /**
  * Reads a history in any format of docs/reference/formats.md, which it detects from the content: our own, or the events
@@ -29,7 +29,9 @@ export function readHistory(file: string): ReadHistory {
   if (!/^[\s[(]*(?:#[\w.]+\s*)?\{/.test(text) && isLog(text)) {
     const log = readLog(text);
     const read = linesOf(log.events, log.failures);
-    return { ...read, unit: 'line', doubt: log.doubt ?? read.doubt };
+    // A log's only indexes are its line numbers.
+    const orderedBy = read.orderedBy === 'index' ? 'file' : read.orderedBy;
+    return { ...read, orderedBy, unit: 'line', doubt: log.doubt ?? read.doubt };
   }
   const rows = text.split('\n');
   const firstObject = rows.findIndex((line) => /^\[?\{\s*[":]/.test(line));

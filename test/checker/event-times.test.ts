@@ -1,6 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseTimestamp, UNITS_PER_NANOSECOND } from '#shared/checker/formats/timestamps.ts';
+import { checkFile } from '#shared/checker/check-file.ts';
+import { seconds } from '#shared/checker/phrases.ts';
 import { readHistory } from '#shared/checker/read-history.ts';
 import { judged } from '../support/checker/judge-text.ts';
 import { sweepSize } from '../support/sweep.ts';
@@ -116,7 +118,60 @@ test('times under another name raise a doubt if they contradict the file', () =>
   expect(ignoring(edn([0, 7, 0, 7], 'ts'))).toEqual(['unknown', expect.stringContaining('order of ts')]);
   expect(readHistory(edn([1, 2, 3, 4], 'timestamp')).doubt).toBeNull();
   expect(judged(edn([1, 2, 3, 4], 'timestamp')).verdict).toBe('violated');
-  expect(judged(edn([3, 4, 1, 2], 'timeout')).verdict).toBe('violated');
+});
+
+describe('a stale read in one log for each client', () => {
+  // The reader's log comes before the second writer's, but it read last, and found the first value.
+  const operations = [
+    [0, 'write', 1, 10],
+    [1, 'read', 1, 50],
+    [2, 'write', 2, 30],
+  ];
+  const file = (fieldsOf) =>
+    operations
+      .flatMap(([process, f, value, time]) =>
+        ['invoke', 'ok'].map((type, step) =>
+          JSON.stringify({
+            process,
+            type,
+            f,
+            value: f === 'read' && type === 'invoke' ? null : value,
+            ...fieldsOf(time + step, type, process),
+          }),
+        ),
+      )
+      .join('\n');
+  const check = (text) => checkFile(text, { model: null, consistency: 'linearizable' });
+
+  test.each([
+    ['at', (time) => ({ at: time })],
+    ['ms', (time) => ({ ms: `${time}ms` })],
+    ['createdAt', (time) => ({ createdAt: `2026-02-19T17:00:${time}Z` })],
+    ['Zeit', (time) => ({ Zeit: `17:00:${time}` })],
+    ['begin', (time, type) => (type === 'invoke' ? { begin: time } : { end: time })],
+  ])('does not pass if the times are in %s', (field, fieldsOf) => {
+    const { judgement, isWithheld } = check(file(fieldsOf));
+    expect([judgement.verdict, isWithheld]).toEqual(['unknown', true]);
+    expect(judgement.reason).toContain(`if ${field} is the time`);
+  });
+
+  test('is found by its times, and named without a key', () => {
+    const { judgement, orderedBy } = check(file((time) => ({ time })));
+    expect([judgement.verdict, orderedBy]).toEqual(['violated', 'time']);
+    expect(judgement.reason).not.toContain('null');
+    expect(judgement.story).not.toMatch(/-0\.0* s/);
+  });
+
+  test('is in the order of the file if its other fields are names, or allow the same verdict', () => {
+    const { judgement, orderedBy } = check(
+      file((_time, _type, process) => ({ node: `n${9 - process}`, retries: 0 })),
+    );
+    expect([judgement.verdict, orderedBy]).toEqual(['ok', 'file']);
+  });
+});
+
+test('a time just before the first event prints without a sign', () => {
+  expect(seconds(-0.001)).toBe('0.00 s');
 });
 
 describe('logs', () => {

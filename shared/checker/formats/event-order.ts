@@ -13,10 +13,13 @@ export type TimeDoubt =
   /** The file seems to have times, but they cannot be used. `reason` says why, and what to change. */
   | { readonly kind: 'unusable'; readonly at: number; readonly reason: string };
 
+/** What puts a history's events in order. */
+export type EventOrder = 'index' | 'time' | 'file';
+
 export type Timeline = {
   /** Every event in order, with its time in milliseconds. */
   readonly times: Map<HistoryEvent, number>;
-  readonly orderedBy: 'index' | 'time' | 'file';
+  readonly orderedBy: EventOrder;
   /** False if the file has no usable times, so that line numbers stand in for them. */
   readonly hasDurations: boolean;
   readonly doubt: TimeDoubt | null;

@@ -6,7 +6,7 @@ import type { Json } from '#shared/base/json.ts';
 import { HistoryError, canonicalText, type HistoryLine, type Label } from '../history.ts';
 import { hasSameSteps, isTransaction } from '../models/transactions.ts';
 import type { NumberedLine } from '../prepare.ts';
-import { timelineOf, type TimeDoubt } from './event-order.ts';
+import { timelineOf, type EventOrder, type TimeDoubt } from './event-order.ts';
 import type { Fields, HistoryEvent } from './history-event.ts';
 import { otherOrdersOf, type EventTimes, type OtherOrder } from './ignored-times.ts';
 
@@ -36,6 +36,7 @@ export function eventOf(fields: Fields, at: number): HistoryEvent | null {
 
 export type EventLines = {
   readonly lines: readonly NumberedLine[];
+  readonly orderedBy: EventOrder;
   /** False if the file has no usable times, so that line numbers stand in for them. */
   readonly hasDurations: boolean;
   /** A warning if the file's times are incomplete or unusable, or contradict its indexes. */
@@ -48,6 +49,8 @@ export type EventLines = {
 export function linesOf(events: readonly HistoryEvent[], failures: Failures): EventLines {
   const timeline = timelineOf(events);
   const { times, hasDurations } = timeline;
+  // A file whose times never run backwards is in the order of both.
+  const orderedBy = timeline.orderedBy === 'file' && hasDurations ? 'time' : timeline.orderedBy;
   const ordered = [...times.keys()];
   const linesAt = (other: EventTimes) => () => pairedLines(ordered, other, failures);
   const otherOrders = otherOrdersOf(timeline).map(({ loosest, strictest, ...order }) => ({
@@ -56,7 +59,7 @@ export function linesOf(events: readonly HistoryEvent[], failures: Failures): Ev
     strictest: strictest === null ? null : linesAt(strictest),
   }));
   const doubt = timeline.doubt ?? otherFieldDoubt(otherOrders);
-  return { lines: pairedLines(ordered, times, failures), hasDurations, doubt, otherOrders };
+  return { lines: pairedLines(ordered, times, failures), orderedBy, hasDurations, doubt, otherOrders };
 }
 
 function otherFieldDoubt([order]: readonly OtherOrder<unknown>[]): TimeDoubt | null {

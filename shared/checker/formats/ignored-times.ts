@@ -34,9 +34,14 @@ export type OtherOrder<Reading> = {
 
 /** The field in which log.ts puts a log's column of numbers. */
 export const LOG_COLUMN = 'the last column';
-/** Field names that suggest a time, such as `ts` or `timestamp`. */
+/** Field names that suggest a time, such as `ts` or `timestamp`. These count even if only some events have them. */
 const OTHER_TIME_FIELD =
   /^(?:t|ts|date|clock|when)$|(?:time(?:[-_]?(?:stamp|[nmu]?s|nanos?|millis))?|[-_](?:ts|at))$/i;
+/** The fields that describe an operation. `index` has a rule of its own. */
+const OPERATION_FIELDS: readonly string[] = ['type', 'process', 'f', 'key', 'value', 'out', 'error', 'index'];
+/** One word, such as `n1` or a UUID, unless it is a number with its unit, such as `35ms`. */
+const NAME = /^:?[\w-]+$/;
+const DURATION = /^\d+[a-z]{1,3}$/i;
 const NUMBERS = /\d+(?:\.\d+)?/g;
 
 /** One order for each ignored field that contradicts the timeline. */
@@ -55,10 +60,21 @@ function ignoredFields(
   if (hasDurations) return [...fields];
   // A field that only returns have is more likely the database's version than a time.
   const calls = events.filter(({ type }) => type === 'invoke');
-  for (const event of calls.length > 0 ? calls : events)
+  const timedEvents = calls.length > 0 ? calls : events.filter(({ type }) => type !== 'info');
+  for (const event of timedEvents)
     for (const name of keysOf(event.fields))
       if (name === LOG_COLUMN || OTHER_TIME_FIELD.test(name)) fields.add(name);
+  // No list of names is complete, so any field that all of them have could hold their times.
+  for (const name of keysOf(timedEvents[0]?.fields ?? {})) {
+    if (OPERATION_FIELDS.includes(name)) continue;
+    if (timedEvents.every((event) => couldBeTime(event.fields[name] ?? null))) fields.add(name);
+  }
   return [...fields];
+}
+
+function couldBeTime(value: Json): boolean {
+  const isName = typeof value === 'string' && NAME.test(value) && !DURATION.test(value);
+  return parseTimestamp(value) !== null || (!isName && readTime(value) !== null);
 }
 
 function orderBy(

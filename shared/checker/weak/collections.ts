@@ -14,6 +14,7 @@ import {
 } from '../history.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import { isText } from '../models/index.ts';
+import { keyName } from '../phrases.ts';
 
 /**
  * The visibility relation of a history of sets and lists. An item that was put only once shows which
@@ -66,14 +67,17 @@ function findCollections({ model, operations }: History): CollectionsResult {
   let doubt: string | null = null;
   for (const [key, part] of parts) {
     if (part.some(({ kind }) => kind === 'write' || kind === 'cas')) {
-      return { kind: 'undecided', reason: `the list under key ${key} was also replaced as a whole` };
+      return { kind: 'undecided', reason: `the list under ${keyName(key)} was also replaced as a whole` };
     }
     const items = new ItemIndex(part);
     doubt ??= items.doubt(key);
     puts.push(...items.puts.values());
     for (const look of part.filter(isLook)) {
       if (look.kind === 'read' && look.out !== null && !Array.isArray(look.out)) {
-        return { kind: 'undecided', reason: `the string under key ${key} does not show what was appended` };
+        return {
+          kind: 'undecided',
+          reason: `the string under ${keyName(key)} does not show what was appended`,
+        };
       }
       const shown = items.shownTo(look);
       if (shown === null) return { kind: 'thin-air', witness: items.evidence(look) };
@@ -163,9 +167,10 @@ class ItemIndex {
 
   doubt(key: string): string | null {
     const [item] = this.#ambiguous.keys();
-    if (this.#hasRemoveResults) return `a removal under key ${key} reported whether the item was present`;
+    if (this.#hasRemoveResults)
+      return `a removal under ${keyName(key)} reported whether the item was present`;
     if (item === undefined) return null;
-    return `${item} was removed from key ${key} or added more than once, so reads cannot be matched to writes`;
+    return `${item} was removed from ${keyName(key)} or added more than once, so reads cannot be matched to writes`;
   }
 
   /** The puts of the unambiguous items that a look returned. Null if one was never put, or was returned twice. */

@@ -12,6 +12,7 @@ import { groupBy } from '#shared/base/group-by.ts';
 import { valueSeenBy, valueWritten } from '../models/register.ts';
 import { isText } from '../models/index.ts';
 import { isWrite, UNWRITTEN, type Sources } from '../sources.ts';
+import { keyName } from '../phrases.ts';
 
 /**
  * Each client's program order and the reads-from relation of a register history. Reads-from is known if each key's
@@ -64,7 +65,7 @@ function findRelations({ model, operations: all }: History): RelationsResult {
   if (claim !== undefined) {
     return {
       kind: 'undecided',
-      reason: `${canonicalText(claim.value)} was claimed more than once under key ${claim.key}`,
+      reason: `${canonicalText(claim.value)} was claimed more than once under ${keyName(claim.key)}`,
     };
   }
   const judged = operations.filter(({ kind, out }) => kind !== 'cas' || out !== false);
@@ -81,7 +82,7 @@ function findRelations({ model, operations: all }: History): RelationsResult {
     const candidates = writers.get(`${reader.key} ${value}`) ?? [];
     // The source is ambiguous if several writes have this value, or if null may be a delete or the initial value.
     if (candidates.length > 1 || (candidates.length === 1 && value === UNWRITTEN)) {
-      const reason = `${value} was written more than once under key ${reader.key}`;
+      const reason = `${value} was written more than once under ${keyName(reader.key)}`;
       // A plain read can be omitted, but a compare-and-set is also a write that others may have read.
       if (reader.kind !== 'read') return { kind: 'undecided', reason };
       doubt = reason;

@@ -2,8 +2,8 @@ import { isRecord, patch } from '#shared/base/delta.ts';
 import type { Checkpoint } from './codec.ts';
 import type { State } from '#shared/engine/api.ts';
 import { engineOf, createSimulation } from '#shared/engine/engines.ts';
-import { hasWitness } from '#shared/engine/witness/with-witness.ts';
 import type { Recording } from './recording.ts';
+import { WitnessNeed } from './witness-need.ts';
 
 /** Only every nth checkpoint's state is cached; the others are recomputed on demand. */
 const CACHE_EVERY = 6;
@@ -20,6 +20,7 @@ type Reached = { readonly index: number; readonly state: State | null };
  */
 export class StateCache {
   readonly #recording: Recording;
+  readonly #witnessNeed: WitnessNeed;
   /** The state at every `CACHE_EVERY`th checkpoint, as far as computed. */
   readonly #cached: (State | null)[] = [];
   #reached: Reached | null = null;
@@ -30,6 +31,7 @@ export class StateCache {
 
   constructor(recording: Recording) {
     this.#recording = recording;
+    this.#witnessNeed = new WitnessNeed(recording);
   }
 
   /** The index of the last checkpoint at or before a time; -1 when there is none. */
@@ -124,7 +126,7 @@ export class StateCache {
   }
 
   #store(index: number, state: State | null): Reached {
-    if (isRecord(state) && !hasWitness(this.#recording.header, state)) this.#lastWithoutWitness = index;
+    if (isRecord(state) && !this.#witnessNeed.isMetBy(state)) this.#lastWithoutWitness = index;
     if (index % CACHE_EVERY === 0) this.#cached.push(state);
     return (this.#reached = { index, state });
   }

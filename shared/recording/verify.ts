@@ -45,11 +45,12 @@ export function verifyRecording(recording: Recording): ReplayMismatch | null {
   }
 }
 
-/** Release 1.1.0 stored no versions, and the rest of its witness must still be right. */
+/** An old checkpoint lacks the witness's versions or losses, and the parts that it has must still be right. */
 function isSameWitness(stored: WitnessState, rebuilt: WitnessState | null): boolean {
-  return (
-    rebuilt !== null && (equal(stored, rebuilt) || equal(stored, { log: rebuilt.log, heads: rebuilt.heads }))
-  );
+  if (rebuilt === null) return false;
+  const { log, heads, versions } = rebuilt;
+  const shapes = [rebuilt, { log, heads }, ...(versions === undefined ? [] : [{ log, heads, versions }])];
+  return shapes.some((shape) => equal(stored, shape));
 }
 
 function lineOfEntry(recording: Recording, seq: number): number {

@@ -1,10 +1,10 @@
 import type { Simulation } from '#shared/engine/api.ts';
 import { markOf, witnessAt, type WitnessMark, type WitnessState } from '#shared/engine/witness/log.ts';
-import { needsWitness } from '#shared/engine/witness/stores.ts';
 import { witnessIn } from '#shared/engine/witness/with-witness.ts';
 import { witnessOf, type WitnessedState } from '#shared/engine/witness/witnessed-simulation.ts';
 import type { Recording } from './recording.ts';
 import type { CachedState } from './state-cache.ts';
+import { WitnessNeed } from './witness-need.ts';
 
 /** Virtual milliseconds that one call of `prepare` replays. */
 const SLICE = 250;
@@ -12,11 +12,12 @@ const SLICE = 250;
 type Player = { readonly simulation: Simulation; seek(at: number, eventsMax: number): Simulation };
 
 /**
- * Finds what a witness would have seen at each checkpoint, by replaying the recording once from its start. Checkpoints
- * from 1.0.0 and earlier have no witness, those from 1.1.0 lack its versions, and any other's may be malformed.
+ * Finds what a witness would have seen at each checkpoint, by replaying the recording once from its start. An old
+ * checkpoint lacks the witness or some of its parts, and any other's may be malformed.
  */
 export class WitnessRecovery {
   readonly #recording: Recording;
+  readonly #need: WitnessNeed;
   readonly #createPlayer: (recording: Recording) => Player;
   /** The entries up to the next checkpoint. Later ones can have the same time, and must not be applied yet. */
   readonly #reached: Recording;
@@ -25,14 +26,18 @@ export class WitnessRecovery {
 
   constructor(recording: Recording, createPlayer: (recording: Recording) => Player) {
     this.#recording = recording;
+    this.#need = new WitnessNeed(recording);
     this.#createPlayer = createPlayer;
     this.#reached = { header: recording.header, entries: [], checkpoints: [] };
   }
 
   /** A checkpoint's state, with a witness if it needs one. Null if that cannot be recovered. */
   complete(checkpoint: CachedState, eventsMax: number): CachedState | null {
-    if (!this.#needsWitness || witnessIn(this.#recording.header, checkpoint.state) !== null)
-      return checkpoint;
+    const stored = checkpoint.state;
+    if (!this.#need.existsAt(stored.seq)) return checkpoint;
+    // A recording that lacks its first entries cannot tell which parts are needed, and cannot rebuild them either.
+    const hasAllParts = this.#need.isMetBy(stored) || !this.#hasBeginning;
+    if (hasAllParts && witnessIn(this.#recording.header, stored) !== null) return checkpoint;
     const witness = this.at(checkpoint.index, eventsMax);
     if (witness === null) return null;
     const state: WitnessedState = { ...checkpoint.state, witness };
@@ -53,15 +58,14 @@ export class WitnessRecovery {
     return this.#marks.length <= index && this.#advance(SLICE, eventsMax);
   }
 
-  get #needsWitness(): boolean {
-    return needsWitness(this.#recording.header);
+  get #hasBeginning(): boolean {
+    return (this.#recording.entries[0]?.seq ?? 1) === 1;
   }
 
   #advance(duration: number, eventsMax: number): boolean {
     const { entries, checkpoints } = this.#recording;
     const checkpoint = checkpoints[this.#marks.length];
-    const hasBeginning = (entries[0]?.seq ?? 1) === 1;
-    if (checkpoint === undefined || !hasBeginning || !this.#needsWitness) return false;
+    if (checkpoint === undefined || !this.#hasBeginning || !this.#need.existsAt(Infinity)) return false;
     for (const entry of entries.slice(this.#reached.entries.length, checkpoint.seq))
       this.#reached.entries.push(entry);
     this.#player ??= this.#createPlayer(this.#reached);

@@ -29,6 +29,8 @@ export type Account = {
   held: readonly number[];
   /** For each stored version, how many writes had been sent when it first appeared. */
   readonly firstSeen: Map<string, number>;
+  /** The indexes of the writes that were sent directly after a complete snapshot. */
+  readonly observed: Set<number>;
 };
 
 /** Updates an account with the next snapshot, by the rules of one data type. */

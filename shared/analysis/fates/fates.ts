@@ -15,13 +15,16 @@ import { upgradeSnapshot } from '../legacy-versions.ts';
 import { upgradeView } from '../legacy-views.ts';
 import { isRunning } from '../network/sides.ts';
 import type { Entry, Write } from './account.ts';
-import { KeyHistory } from './key-history.ts';
+import { KeyHistory, type LossRisks } from './key-history.ts';
 import type { Fate, Fates, WriteFate } from './model.ts';
 import { judgeByVersions } from './observed-versions.ts';
 import { WitnessedFates } from './witnessed.ts';
 
 /** A transfer changes two keys, and has the worse of its two fates. */
 const WORST_FIRST: readonly Fate[] = ['lost', 'conflicting', 'unknown', 'replaced', 'kept'];
+
+/** These systems apply every change atomically and in one order, so only a lost disk can drop one. */
+const ATOMIC_SYSTEMS: readonly string[] = ['etcd', 'zookeeper', 'hbase', 'single-copy', 'two-phase-commit'];
 
 const KEPT: WriteFate = { fate: 'kept', cause: null };
 
@@ -72,6 +75,7 @@ export function fatesOf(simulation: Simulation): Fates {
     [...evidence.views],
     witness?.tree.log.length ?? 0,
     witness?.versions?.log.length ?? 0,
+    witness?.losses?.snapshots.length ?? null,
     [...evidence.copies.values()].flat().map(({ head, shard }) => [head, shard.id]),
   ];
   if (!equal(cache.basis, basis)) {
@@ -180,7 +184,10 @@ function progressOf(writes: readonly Write[]): number[] {
 
 function snapshotJudge(simulation: Simulation, keys: Cache['keys'], views: Views): KeyJudge {
   const upgrade = (snapshot: KeySnapshot): KeySnapshot => upgradeSnapshot(snapshot, simulation);
-  const past = groupBy(simulation.writeSnapshots ?? [], ({ key }) => key);
+  const taken = [...(witnessOf(simulation)?.losses?.snapshots ?? []), ...(simulation.writeSnapshots ?? [])];
+  // At the same position, the engine's snapshot is the last, because its write follows at once.
+  taken.sort((a, b) => a.position - b.position);
+  const past = groupBy(taken, ({ key }) => key);
   const snapshotOf = keySnapshots(simulation, views);
   return (key, writes) => {
     const present = snapshotOf(key);
@@ -190,15 +197,28 @@ function snapshotJudge(simulation: Simulation, keys: Cache['keys'], views: Views
     keys.set(key, cache);
     const earlier = past.get(key) ?? [];
     const { copies, mayBeAbsent, isComplete, isPartitioned } = present;
-    const basis = [progressOf(writes), earlier.length, copies, mayBeAbsent, isComplete, isPartitioned];
+    const risks = lossRisksOf(simulation, key);
+    const basis = [progressOf(writes), earlier.length, copies, mayBeAbsent, isComplete, isPartitioned, risks];
     if (!equal(cache.basis, basis)) {
-      cache.entries = cache.history.judge(writes, earlier, present);
+      cache.entries = cache.history.judge(writes, earlier, present, risks);
       cache.basis = clone(basis);
     }
     return cache.entries.map(({ operation, fate, cause }) => [
       operation.id,
       { fate, cause: cause === null ? null : (writes[cause]?.operation.id ?? null) },
     ]);
+  };
+}
+
+function lossRisksOf(simulation: Simulation, key: string): LossRisks {
+  const { plan } = simulation;
+  const system = systemFor(plan.system, key);
+  // The settings of an additional store are not known here.
+  const isStrongDynamoDb =
+    system === plan.system && system.id === 'dynamodb' && plan.knobs['mode'] !== 'global-eventual';
+  return {
+    isAtomic: isStrongDynamoDb || ATOMIC_SYSTEMS.includes(system.id),
+    hadFault: (witnessOf(simulation)?.losses ?? null) !== null,
   };
 }
 

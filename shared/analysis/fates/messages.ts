@@ -10,7 +10,8 @@ export const t = defineMessages({
   lostInMerge: '{request} was confirmed, then lost. The merge undid it.',
   lostToWrite: '{request} was confirmed, then lost. The copies kept the version of {other} instead.',
   notApplied: '{request} was not applied.',
-  unknown: 'We can’t tell whether {request} {confirmed, select, true {is still stored} other {took effect}}.',
+  unknown:
+    'We can’t tell {confirmed, select, true {what became of {request}} other {whether {request} took effect}}.',
   anotherWrite: 'another write',
   writeFrom: '{request} from {node}',
 });

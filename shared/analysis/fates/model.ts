@@ -6,7 +6,7 @@
  * - `conflicting`: it is stored beside a rival, as a sibling or on another side of a partition.
  * - `lost`: it was confirmed, and is gone in a way that a single copy could not explain, or was rolled back.
  * - `not-applied`: it certainly had no effect.
- * - `unknown`: nothing shows whether it has taken effect.
+ * - `unknown`: nothing shows whether it has taken effect, or how it was undone.
  */
 export const FATES = ['kept', 'replaced', 'conflicting', 'lost', 'not-applied', 'unknown'] as const;
 export type Fate = (typeof FATES)[number];

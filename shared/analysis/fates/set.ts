@@ -32,8 +32,14 @@ export function setRule(account: Account, snapshot: KeySnapshot): void {
   markSiblings(versions);
 }
 
-function isEdit({ action }: Entry): boolean {
+export function isEdit({ action }: Entry): boolean {
   return action === 'add' || action === 'remove';
+}
+
+/** Whether a write would undo an edit. A merge undoes nothing. */
+function isOpposite(write: Entry, edit: Entry): boolean {
+  if (!isEdit(write)) return write.action !== null;
+  return write.action !== edit.action && write.operation.value === edit.operation.value;
 }
 
 function hasItem(value: StoredValue, item: Value): boolean {
@@ -64,7 +70,7 @@ function judgeEdit(
   entry: Entry,
   item: Value,
   writes: readonly Entry[],
-  { snapshot, versions }: Context,
+  { account, snapshot, versions }: Context,
 ): void {
   const isAdd = entry.action === 'add';
   const against = versions.filter(({ value }) => hasItem(value, item) !== isAdd);
@@ -80,7 +86,8 @@ function judgeEdit(
     const rival = against.find(({ copy }) => copy.values.some((value) => hasItem(value, item) === isAdd));
     return setFate(entry, rival === undefined ? 'kept' : 'conflicting', rival?.author);
   }
-  const opposite = writes.find((other) => other.action !== entry.action && !precedes(other, entry));
+  // An opposite request that overlapped a slow edit may have been retired long ago.
+  const opposite = account.all.findLast((other) => isOpposite(other, entry) && !precedes(other, entry));
   if (opposite !== undefined) setFate(entry, 'replaced', opposite);
   else if (snapshot.isComplete) setFate(entry, 'lost', against.at(-1)?.author);
 }

@@ -23,22 +23,54 @@ type Total = {
 
 /** The rule for a number that requests add to or take from: likes, stock, an account. */
 export function counterRule(account: Account, snapshot: KeySnapshot): void {
+  judgeTotals(account, snapshot, counterTotals(account, snapshot));
+}
+
+function counterTotals(account: Account, snapshot: KeySnapshot): Total[] {
   const changes = account.entries.filter(isChange);
   const has = (wanted: Entry['action']): boolean => changes.some(({ action }) => action === wanted);
   const opening = has('transfer') ? OPENING_BALANCE : has('take') ? OPENING_STOCK : 0;
   const amountOf = ({ action, operation: { key, value } }: Entry): number =>
     (action === 'increment' || key !== snapshot.key ? 1 : -1) * Number(value ?? 1);
-  judgeTotals(account, snapshot, [{ changes, amountOf, measure: (value) => Number(value ?? opening) }]);
+  return [{ changes, amountOf, measure: (value) => Number(value ?? opening) }];
 }
 
 /** The rule for a list, which should hold each item as often as it was appended. */
 export function listRule(account: Account, snapshot: KeySnapshot): void {
+  judgeTotals(account, snapshot, listTotals(account));
+}
+
+function listTotals(account: Account): Total[] {
   const appends = groupBy(account.entries.filter(isChange), ({ operation }) => operation.value);
-  const totals = [...appends].map(([item, changes]): Total => {
+  return [...appends].map(([item, changes]): Total => {
     const measure = (value: StoredValue): number => [value].flat().filter((one) => one === item).length;
     return { changes, amountOf: () => 1, measure };
   });
-  judgeTotals(account, snapshot, totals);
+}
+
+/**
+ * Copies that disagree cannot be audited, and some never agree again. A change stays `kept` only while they hold enough
+ * for all such changes. Siblings and the sides of a partition may each hold different ones.
+ */
+export function doubtUncoveredChanges(account: Account, snapshot: KeySnapshot): void {
+  const { copies, isPartitioned } = snapshot;
+  const isReset = (write: Entry): boolean => !isChange(write) && write.operation.kind !== 'merge';
+  if (account.all.some(isReset)) return;
+  const isList = account.all.some(({ action }) => action === 'append');
+  const areSeparate = isPartitioned || copies.some(({ values }) => values.length > 1);
+  for (const { changes, amountOf, measure } of isList
+    ? listTotals(account)
+    : counterTotals(account, snapshot)) {
+    // An account both gains and loses, so its balance sets no limit.
+    if (new Set(changes.map((change) => Math.sign(amountOf(change)))).size > 1) continue;
+    const kept = changes.filter(({ fate }) => fate === 'kept');
+    const needed = kept.reduce((sum, change) => sum + Math.abs(amountOf(change)), 0);
+    const shown = copies.flatMap(({ values }) =>
+      values.map((value) => Math.abs(measure(value) - measure(null))),
+    );
+    const held = areSeparate ? shown.reduce((sum, amount) => sum + amount, 0) : Math.max(0, ...shown);
+    if (held < needed) for (const change of kept) setFate(change, 'unknown');
+  }
 }
 
 function isChange({ action }: Entry): boolean {

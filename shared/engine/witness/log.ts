@@ -1,4 +1,5 @@
 import type { Table } from '#shared/base/table.ts';
+import type { WriteSnapshot } from '../api.ts';
 
 /** The index of a `change` entry in the log, or `NONE`. */
 export type ChangeId = number;
@@ -89,14 +90,27 @@ export type VersionState = {
   readonly holdings: Readonly<Table<Readonly<Table<Holding>>>>;
 };
 
+/** `position`: how many operations had been sent. */
+export type LossSnapshot = Omit<WriteSnapshot, 'side'>;
+
+/** A stored version's digest, and how many operations had been sent when it first appeared. */
+export type FirstSeen = readonly [version: string, sent: number];
+
+/** `firstSeen` has the latest versions of each key. */
+export type LossState = {
+  readonly snapshots: readonly LossSnapshot[];
+  readonly firstSeen: Readonly<Table<readonly FirstSeen[]>>;
+};
+
 /**
- * What a witness has seen, as plain data. `heads` is by store and node. Both logs only ever grow. `versions` is absent
- * if no store needs it, and in the checkpoints of 1.1.0.
+ * What a witness has seen, as plain data. `heads` is by store and node. The logs and the snapshots only ever grow.
+ * `versions` is absent if no store needs it, and `losses` before the first fault that `canLoseValues`.
  */
 export type WitnessState = {
   readonly log: readonly LogEntry[];
   readonly heads: Readonly<Table<Heads>>;
   readonly versions?: VersionState;
+  readonly losses?: LossState;
 };
 
 /** A witness at one time, without its logs. They only grow, so a later witness of the same run has them. */
@@ -104,22 +118,33 @@ export type WitnessMark = {
   readonly length: number;
   readonly heads: WitnessState['heads'];
   readonly versions: { readonly length: number; readonly holdings: VersionState['holdings'] } | undefined;
+  readonly losses: { readonly length: number; readonly firstSeen: LossState['firstSeen'] } | undefined;
 };
 
-export function markOf({ log, heads, versions }: WitnessState): WitnessMark {
+export function markOf({ log, heads, versions, losses }: WitnessState): WitnessMark {
   return {
     length: log.length,
     heads,
     versions: versions && { length: versions.log.length, holdings: versions.holdings },
+    losses: losses && { length: losses.snapshots.length, firstSeen: losses.firstSeen },
   };
 }
 
 /** The witness at a mark, with logs of its own. `later` is the witness then, or at any later time. */
-export function witnessAt({ length, heads, versions }: WitnessMark, later: WitnessState): WitnessState {
-  const state = { log: later.log.slice(0, length), heads };
-  if (versions === undefined || later.versions === undefined) return state;
+export function witnessAt(
+  { length, heads, versions, losses }: WitnessMark,
+  later: WitnessState,
+): WitnessState {
   return {
-    ...state,
-    versions: { log: later.versions.log.slice(0, versions.length), holdings: versions.holdings },
+    log: later.log.slice(0, length),
+    heads,
+    ...(versions &&
+      later.versions && {
+        versions: { log: later.versions.log.slice(0, versions.length), holdings: versions.holdings },
+      }),
+    ...(losses &&
+      later.losses && {
+        losses: { snapshots: later.losses.snapshots.slice(0, losses.length), firstSeen: losses.firstSeen },
+      }),
   };
 }

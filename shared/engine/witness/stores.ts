@@ -1,6 +1,7 @@
 import { keysOf, lookUp, type Table } from '#shared/base/table.ts';
 import type { Input, Output, ProtocolTypes } from '#shared/sim/protocol.ts';
 import { MAIN_STORE, partOf, storeName, untag } from '#shared/systems/stores/parts.ts';
+import type { Command } from '../command.ts';
 import type { Header } from '../header.ts';
 import { mongoReader } from './readers/mongodb.ts';
 import { primaryReplicaReader } from './readers/primary-replica.ts';
@@ -59,6 +60,23 @@ export function witnessedStores(header: Header): WitnessedStores {
 export function needsWitness(header: Header): boolean {
   const { failover, versioned } = witnessedStores(header);
   return failover.length + versioned.length > 0;
+}
+
+/**
+ * Whether a command starts the watch for lost values. Where fates are inferred, a write of a whole value can be lost
+ * only with a disk, or to an earlier write from a faster clock.
+ */
+export function canLoseValues(header: Header, command: Command): boolean {
+  const losesDisk = command.kind === 'crash' && command.disk === 'lost';
+  const isSkew = command.kind === 'skew' && (command.offset !== 0 || (command.drift ?? 0) !== 0);
+  const changesClock = isSkew || command.kind === 'jump';
+  return (losesDisk || changesClock) && mayWatchLosses(header);
+}
+
+/** Whether a cluster can have writes that no reader follows, in a workload that is watched at all. */
+export function mayWatchLosses({ workload, system, stores = {} }: Header): boolean {
+  const systems = [system, ...keysOf(stores).map((name) => lookUp(stores, name)?.system ?? system)];
+  return !UNVERSIONED_WORKLOADS.includes(workload) && !systems.every(hasFailoverReader);
 }
 
 function storesWith<R>(readers: Readonly<Table<R>>, { system, stores }: Header): WitnessedStore<R>[] {

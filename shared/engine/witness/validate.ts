@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { isRecord } from '#shared/base/delta.ts';
 import { isName, keysOf } from '#shared/base/table.ts';
 import { NONE, type LogEntry, type VersionEntry, type WitnessState } from './log.ts';
@@ -33,17 +34,42 @@ const VERSION_FIELDS = new Map<VersionEntry[0], readonly Field[]>([
   ['held', [key, time, versions, siblings]],
 ]);
 
+const Value = v.union([v.string(), v.number(), v.boolean(), v.null()]);
+const Copy = v.looseObject({
+  values: v.array(v.union([Value, v.array(Value)])),
+  version: v.string(),
+  versions: v.optional(v.array(v.looseObject({ id: v.string() }))),
+});
+const Losses = v.strictObject({
+  snapshots: v.array(
+    v.strictObject({
+      key: v.string(),
+      at: v.number(),
+      position: v.number(),
+      copies: v.array(Copy),
+      mayBeAbsent: v.boolean(),
+      isComplete: v.boolean(),
+      isPartitioned: v.boolean(),
+    }),
+  ),
+  firstSeen: v.record(v.string(), v.array(v.tuple([v.string(), v.number()]))),
+});
+
 /**
  * No digest covers a stored witness, so it may hold anything. In a valid one, entries refer only to earlier changes and
  * versions, which guarantees that every walk through the tree ends.
  */
 export function isWitnessState(value: unknown): value is WitnessState {
   if (!isRecord(value)) return false;
-  const { log, heads } = value;
+  const { log, heads, versions: versionState, losses } = value;
   if (!isLog(log, FIELDS)) return false;
   const areHeads = (pair: unknown): boolean =>
     isList(pair) && pair.length === 2 && pair.every((id) => change(id, log, log.length));
-  return isTableOf(heads, areHeads) && (value['versions'] === undefined || isVersionState(value['versions']));
+  return (
+    isTableOf(heads, areHeads) &&
+    (versionState === undefined || isVersionState(versionState)) &&
+    (losses === undefined || v.is(Losses, losses))
+  );
 }
 
 function isVersionState(value: unknown): boolean {

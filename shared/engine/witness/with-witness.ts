@@ -3,18 +3,18 @@ import type { OperationRecord, OperationRequest } from '#shared/sim/operation.ts
 import type { Engine, Simulation, State } from '../api.ts';
 import type { Header } from '../header.ts';
 import type { WitnessState } from './log.ts';
-import { needsWitness, witnessedStores } from './stores.ts';
+import { mayWatchLosses, needsWitness, witnessedStores } from './stores.ts';
 import { isWitnessState } from './validate.ts';
 import { Witness } from './witness.ts';
 import { WitnessedSimulation, witnessOf, type WitnessedState } from './witnessed-simulation.ts';
 
-/** Gives an engine's simulations a witness, if they run a system that needs one. */
+/** Gives an engine's simulations a witness, if they can need one. */
 export function withWitness(engine: Engine): Engine {
   const fold: Engine['fold'] = (header, state = null) =>
     watch(engine.fold(header, state), witnessIn(header, state));
   const replace: Engine['replace'] = (old, header) => {
     const replaced = engine.replace(old, header);
-    if (!needsWitness(header)) return replaced;
+    if (!needsWitness(header)) return { ...replaced, fold: watch(replaced.fold, null) };
     const simulation = watch(replaced.fold, witnessAgain(fold(header), replaced.fold));
     witnessOf(simulation)?.noteOpenRequests();
     return { ...replaced, fold: simulation };
@@ -29,8 +29,8 @@ export function witnessIn(header: Header, state: State | null): WitnessState | n
 }
 
 /**
- * Whether a state has a witness for the header's stores, valid or not. Releases up to 1.0.0 stored none, and 1.1.0 did
- * not watch versions.
+ * Whether a state has a witness for the header's stores, valid or not. An old checkpoint may have none, or one
+ * that did not watch versions.
  */
 export function hasWitness(header: Header, state: State): boolean {
   const { witness }: { readonly seq: number; readonly witness?: unknown } = state;
@@ -41,14 +41,15 @@ export function hasWitness(header: Header, state: State): boolean {
 function watch(simulation: Simulation, seen: WitnessState | null): Simulation {
   // A witness that had missed earlier writes would report them as lost.
   const hasMissedWrites = seen === null && simulation.world.operations.length > 0;
-  if (!needsWitness(simulation.header) || hasMissedWrites) return simulation;
+  const isWatched = needsWitness(simulation.header) ? !hasMissedWrites : mayWatchLosses(simulation.header);
+  if (!isWatched) return simulation;
   const stores = witnessedStores(simulation.header);
   const nothingSeen = {
     log: [],
     heads: {},
     ...(stores.versioned.length > 0 && { versions: { log: [], holdings: {} } }),
   };
-  return new WitnessedSimulation(simulation, new Witness(simulation.world, stores, seen ?? nothingSeen));
+  return new WitnessedSimulation(simulation, new Witness(simulation, seen ?? nothingSeen));
 }
 
 /** An engine builds a replacement out of sight, by sending requests to a new cluster. This sends them to `twin`. */

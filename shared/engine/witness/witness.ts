@@ -1,11 +1,13 @@
 import { lookUp, unorderedKeysOf, type Table } from '#shared/base/table.ts';
 import type { Driver } from '#shared/sim/driver.ts';
-import { isWrite, type NodeId, type Operation } from '#shared/sim/operation.ts';
+import { isWrite, type NodeId, type Operation, type OperationRecord } from '#shared/sim/operation.ts';
 import type { Effects, Input, Output, Protocol, ProtocolTypes } from '#shared/sim/protocol.ts';
-import type { World } from '../api.ts';
+import type { Simulation } from '../api.ts';
+import type { Command } from '../command.ts';
 import { ChangeTree } from './change-tree.ts';
 import { Copy, ticketOf } from './copy.ts';
-import { NONE, type ChangeId, type Heads, type WitnessState } from './log.ts';
+import { NONE, type ChangeId, type Heads, type LossState, type WitnessState } from './log.ts';
+import { LossWatcher } from './losses/loss-watcher.ts';
 import {
   driversIn,
   IDS_PER_INCARNATION,
@@ -15,8 +17,9 @@ import {
   type StepResult,
 } from './open-world.ts';
 import type { Shard } from './readers/reader.ts';
-import type { WitnessedStore, WitnessedStores } from './stores.ts';
+import { canLoseValues, witnessedStores, type WitnessedStore } from './stores.ts';
 import { VersionWatcher } from './versions/version-watcher.ts';
+import { isWholeValueWrite } from './versions/whole-value.ts';
 
 /** What the three systems' drivers have in common. `request` is the ID of an operation's latest request. */
 type DriverState = {
@@ -30,21 +33,27 @@ export type MemberCopy = { readonly head: ChangeId; readonly shard: Shard };
 /**
  * Watches which writes each copy of the data has. Released engines do not record that, so the witness works outside
  * them: it wraps the steps of the replicas and drivers, and only reads. Where a failover can discard writes, it keeps a
- * tree of changes. Where one version beats another, it has a watcher of versions.
+ * tree of changes. Where one version beats another, it has a watcher of versions. For all other writes, it has a
+ * watcher of losses.
  */
 export class Witness {
   readonly tree: ChangeTree;
   /** Null if no store needs one. */
   readonly versions: VersionWatcher | null;
+  readonly #simulation: Simulation;
   readonly #world: OpenWorld;
   readonly #stores: readonly WitnessedStore[];
   /** By store and node. */
   readonly #copies = new Map<WitnessedStore, Map<NodeId, Copy>>();
   /** Whether the replica that was created last found data on its disk. Its `start` follows at once. */
   #hasDisk = true;
+  #losses: LossWatcher | null = null;
 
   /** `seen`: what a witness of the same run had seen by the world's present. */
-  constructor(world: World, { failover: stores, versioned }: WitnessedStores, seen: WitnessState) {
+  constructor(simulation: Simulation, seen: WitnessState) {
+    const { header, world } = simulation;
+    const { failover: stores, versioned } = witnessedStores(header);
+    this.#simulation = simulation;
     this.tree = new ChangeTree(seen.log);
     this.#world = openWorld(world);
     this.#stores = stores;
@@ -54,6 +63,7 @@ export class Witness {
       this.#copies.set(store, new Map(world.nodes.map((node) => [node, copyOf(node)])));
     }
     this.versions = seen.versions === undefined ? null : new VersionWatcher(world, versioned, seen.versions);
+    if (seen.losses !== undefined) this.#watchLosses(seen.losses);
     if (stores.length === 0) return;
     const { setup } = this.#world;
     setup.protocol = this.#watchReplicas(setup.protocol);
@@ -68,7 +78,34 @@ export class Witness {
         if (copy.heads.some((head) => head !== NONE)) heads[headsName(store, node)] = copy.heads;
       }
     }
-    return { log: this.tree.log, heads, ...(this.versions && { versions: this.versions.log.state }) };
+    return {
+      log: this.tree.log,
+      heads,
+      ...(this.versions && { versions: this.versions.log.state }),
+      ...(this.#losses && { losses: this.#losses.state }),
+    };
+  }
+
+  /** Null before the first fault that can lose a whole value. */
+  get losses(): LossWatcher | null {
+    return this.#losses;
+  }
+
+  /** Whether it watches nothing, and so has nothing to store. */
+  get isIdle(): boolean {
+    return this.#stores.length === 0 && this.versions === null && this.#losses === null;
+  }
+
+  /** The simulation must have advanced to the command's time. */
+  beforeCommand(command: Command): void {
+    if (this.#losses === null && canLoseValues(this.#simulation.header, command))
+      this.#watchLosses({ snapshots: [], firstSeen: {} });
+    this.#losses?.beforeCommand(command);
+  }
+
+  afterCommand(command: Command): void {
+    this.versions?.afterCommand(command);
+    this.#losses?.afterCommand(command);
   }
 
   /** The members' copies, by the name of their store. */
@@ -90,6 +127,18 @@ export class Witness {
   /** Notes the writes that clients have sent while no witness was watching, and that are still open. */
   noteOpenRequests(): void {
     for (const node of this.#world.nodes) this.#noteRequests(this.#world.node(node).driver, () => true);
+  }
+
+  #watchLosses(seen: LossState): void {
+    const { header, plan } = this.#simulation;
+    const { failover, versioned } = witnessedStores(header);
+    const isWatched = (write: OperationRecord): boolean => {
+      const hasKey = (store: Pick<WitnessedStore, 'has'>): boolean => store.has(write.key);
+      // Nobody knows what a student's program stores.
+      if (plan.system.isExternal || failover.some(hasKey)) return false;
+      return isWrite(write) && !(isWholeValueWrite(write) && versioned.some(hasKey));
+    };
+    this.#losses = new LossWatcher(this.#simulation, isWatched, seen);
   }
 
   #watchReplicas(protocol: Protocol): Protocol {

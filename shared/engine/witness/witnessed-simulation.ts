@@ -7,7 +7,7 @@ import type { Witness } from './witness.ts';
 /** Engines ignore the member `witness`, and their digests leave it out. */
 export type WitnessedState = State & { readonly witness?: WitnessState };
 
-/** Null if no store of the simulation needs a witness, or if it began from a state that had none. */
+/** Null if the simulation can never need a witness, or if it began from a state that lacked the one it needs. */
 export function witnessOf(simulation: Simulation & { readonly witness?: Witness | null }): Witness | null {
   return simulation.witness ?? null;
 }
@@ -62,8 +62,10 @@ export class WitnessedSimulation implements Simulation {
   }
 
   apply(entry: Entry): void {
+    this.#simulation.advance(entry.at);
+    this.witness.beforeCommand(entry.command);
     this.#simulation.apply(entry);
-    this.witness.versions?.afterCommand(entry.command);
+    this.witness.afterCommand(entry.command);
   }
 
   digest(): string {
@@ -72,6 +74,7 @@ export class WitnessedSimulation implements Simulation {
 
   /** Checkpoints are differences from the initial state, so that state must stay as releases without a witness know it. */
   #withWitness(state: State, witness: WitnessState): WitnessedState {
-    return this.seq === 0 && this.now === 0 ? state : { ...state, witness };
+    const isInitial = this.seq === 0 && this.now === 0;
+    return isInitial || this.witness.isIdle ? state : { ...state, witness };
   }
 }

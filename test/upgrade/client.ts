@@ -7,8 +7,7 @@ import { io, type Socket } from 'socket.io-client';
  * nothing from the product, so it cannot follow a breaking change by accident.
  */
 
-/** The writer of fixtures lowers it for an earlier release. */
-export const contract = { version: 5 };
+const WIRE_VERSION = 5;
 const TIMEOUT_MS = 120_000;
 
 export const CUT = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
@@ -23,7 +22,7 @@ export class Client {
 
   constructor(url: string, code: string, auth: object) {
     const options = { transports: ['websocket'], forceNew: true, reconnection: false };
-    this.socket = io(url, { ...options, query: { room: code }, auth: { wire: contract.version, ...auth } });
+    this.socket = io(url, { ...options, query: { room: code }, auth: { wire: WIRE_VERSION, ...auth } });
     this.socket.onAny((event, payload) => (this.latest[event] = payload));
     this.socket.on('connect_error', (error) => (this.latest['connect_error'] = error.message));
   }

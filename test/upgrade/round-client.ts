@@ -64,7 +64,7 @@ export async function healAndRevealBoard(instructor: Instructor, board: string):
 }
 
 /** The reveal is refused while the copies are catching up, so it is repeated. */
-export async function revealBoard(instructor: Instructor): Promise<void> {
+async function revealBoard(instructor: Instructor): Promise<void> {
   const cue = await cueFor(instructor, 'reveal');
   for (let attempt = 1; ; attempt++) {
     const reply = await instructor.socket.emitWithAck('cue', { ref: randomUUID(), cue });

@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { launchBrowser } from '../../support/chromium.ts';
-import { HomeworkPage, SMALL_LAPTOP } from '../homework-page.ts';
+import { type HomeworkPage, SMALL_LAPTOP } from '../homework-page.ts';
 import type { Release } from './release.ts';
 
 export const field = (page: Page, label: string) => page.getByLabel(label, { exact: true });
@@ -25,39 +24,6 @@ export async function closeAndReadStorage(context: BrowserContext) {
   return storage;
 }
 
-/** Leaves a finished and an unfinished draft, and returns the homework link of the finished one. */
-export async function writeDrafts(release: Release, browser: Browser, url: string): Promise<string> {
-  const page = await open(browser, `${url}/editor/05-both-said-yes`);
-  await field(page, 'Title').fill('Zwei Wahrheiten: café edition');
-  await field(page, 'Question').fill('Both sides write during the partition. Which colour is left?');
-  await page.getByRole('status').filter({ hasText: 'Ready to teach' }).waitFor();
-  const download = page.waitForEvent('download');
-  await button(page, 'Save as a file').click();
-  release.save('teacher-lesson.json', readFileSync(await (await download).path()));
-  await button(page, 'Share as homework').click();
-  const link = await field(page, 'Homework link').inputValue();
-
-  await page.goto(`${url}/editor/04-one-copy`);
-  await field(page, 'Title').fill('One copy, unfinished');
-  await page.getByRole('group', { name: 'Step 1' }).getByLabel('Value', { exact: true }).fill('');
-  await page.getByRole('status').filter({ hasText: 'Step 1 (value)' }).waitFor();
-  release.save('browser/drafts.json', { storage: await closeAndReadStorage(page.context()) });
-  return link;
-}
-
-export async function copyLink(
-  browser: Browser,
-  url: string,
-  label: string,
-  course?: string,
-): Promise<string> {
-  const page = await open(browser, url);
-  if (course !== undefined) await page.getByRole('radio', { name: course }).check({ force: true });
-  const link = await field(page, label).inputValue();
-  await page.context().close();
-  return link;
-}
-
 /** Closes the tab, and stores the link, the browser's storage and what the student saw last. */
 export async function interrupt(release: Release, name: string, link: string, homework: HomeworkPage) {
   // The page stores its progress in the background.
@@ -69,12 +35,6 @@ export async function interrupt(release: Release, name: string, link: string, ho
     task: (await homework.task.allInnerTexts())[0],
     storage: await closeAndReadStorage(homework.page.context()),
   });
-}
-
-export async function writeLessonHomework(release: Release, browser: Browser, name: string, link: string) {
-  const homework = new HomeworkPage(await open(browser, link));
-  await homework.playUntilTask('n4, which wrote green');
-  await interrupt(release, name, link, homework);
 }
 
 /** Starts the release's server and a browser for the duration of `use`. */

@@ -48,8 +48,7 @@ export async function writeChangedRuns(release: Release, scenario: string): Prom
     const { outcome, problem } = comparer.compare(edits);
     if (problem) throw new Error(`${editsText(edits)} does not apply: ${JSON.stringify(problem)}`);
     const [position, change] = [{ recording: chapter.recording, at: outcome.from }, editsText(edits)];
-    const link =
-      release.version === '0.9.0' ? addressOf(id, position, change) : addressOf(id, { position, change });
+    const link = addressOf(id, { position, change });
     return [link, { original: outcome.original.figures, changed: outcome.changed.figures }];
   });
   release.save('changed-runs.json', Object.fromEntries(links));

@@ -8,8 +8,7 @@ import { HomeworkPage } from '../homework-page.ts';
 import { revealTask } from '../regions-client.ts';
 import { button, closeAndReadStorage, field, open } from './browser.ts';
 import type { Release } from './release.ts';
-import { playFirstRound, playRound, vote } from './scenarios-0.5.0.ts';
-import { playPlan } from './scenarios-0.8.0.ts';
+import { playFirstRound, playPlan, playRound, vote } from './steps.ts';
 
 const CLASSMATES = ['Ada', 'Grace', 'Radia', 'Frances', 'Hedy', 'Lynn'];
 const LAST_LESSON = '37-nobody-has-both';

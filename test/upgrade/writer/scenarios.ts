@@ -1,7 +1,7 @@
 import { patch, post } from '../client.ts';
+import { AFTER_ROUNDS } from './after-rounds.ts';
 import type { Scenario } from './classes.ts';
-import { vote } from './scenarios-0.5.0.ts';
-import { SCENARIOS as SCENARIOS_1_1_0 } from './scenarios-1.1.0.ts';
+import { vote } from './steps.ts';
 
 const FREE_PLAY = { system: 'last-write-wins', nodes: 7, seed: 1 };
 
@@ -68,6 +68,5 @@ export const SCENARIOS: Record<string, Scenario> = {
       return { date: Date.now(), uncorrected, marks };
     },
   },
-  /** As in 1.2.0, but with the rounds' new results. */
-  'after-rounds': SCENARIOS_1_1_0['after-rounds'],
+  'after-rounds': AFTER_ROUNDS,
 };

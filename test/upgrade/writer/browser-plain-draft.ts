@@ -37,7 +37,7 @@ async function writePlainDraft(release: Release, browser: Browser, url: string) 
 
   await page.getByRole('radio', { name: 'The experiment' }).check();
   await field(page, 'Nodes').selectOption({ label: '7' });
-  if (release.version !== '1.2.0') await button(page, '1 Yes').click();
+  await button(page, '1 Yes').click();
   await waitForStatus('slides to reread');
   release.save('browser/plain-draft.json', { storage: await closeAndReadStorage(page.context()) });
 }
@@ -96,26 +96,12 @@ async function writeSkillScorm(release: Release, browser: Browser) {
   }
 }
 
-/** A student has voted in a lesson of week 5, whose question was later replaced. */
-async function writeSemesterHomework(release: Release, browser: Browser, url: string) {
-  const link = `${url}/solo.html?homework#course=ten-weeks`;
-  const homework = new HomeworkPage(await open(browser, link));
-  await homework.page.getByRole('button', { name: 'Start: A database with a single copy' }).click();
-  const answer = button(homework.page, 'Answer');
-  await homework.playUntil(() => answer.isVisible());
-  await homework.slide.locator('input').fill('2');
-  await answer.click();
-  await homework.playUntil(() => homework.page.locator('main[data-slide="3"]').isVisible());
-  await interrupt(release, 'semester-homework', link, homework);
-}
-
-/** What browsers store, and save as files, since 1.2.0. */
-export function writeBrowserFixtures(release: Release): Promise<void> {
+/** What browsers store, and save as files, for plain slides and practice. */
+export function writePlainDraftFixtures(release: Release): Promise<void> {
   return withBrowser(release, async (browser, url) => {
     await writePlainDraft(release, browser, url);
     await writePractice(release, browser, url);
     await writeSkillHomework(release, browser, url);
     await writeSkillScorm(release, browser);
-    if (release.version === '1.2.0') await writeSemesterHomework(release, browser, url);
   });
 }

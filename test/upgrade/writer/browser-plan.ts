@@ -33,7 +33,7 @@ async function writePrintedExam(release: Release, browser: Browser, url: string)
 }
 
 /** What browsers store since 2.0.0. */
-export function writeBrowserFixtures(release: Release): Promise<void> {
+export function writePlanFixtures(release: Release): Promise<void> {
   return withBrowser(release, async (browser, url) => {
     await writeOwnPlan(release, browser, url);
     await writePrintedExam(release, browser, url);

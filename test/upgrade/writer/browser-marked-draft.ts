@@ -12,20 +12,15 @@ async function writeMarkedDraft(release: Release, browser: Browser, url: string)
   await page.getByRole('status').filter({ hasText: 'Ready to teach' }).waitFor();
   const title = await field(page, 'Title').inputValue();
   await page.getByRole('radio', { name: 'The experiment' }).check();
-  if (release.version !== '1.1.0')
-    await page
-      .getByText(/^Settings: /)
-      .first()
-      .click();
+  await page
+    .getByText(/^Settings: /)
+    .first()
+    .click();
   for (const quorum of ['Write quorum (W)', 'Read quorum (R)']) {
     await field(page, quorum).fill('3');
     await field(page, quorum).blur();
   }
-  const presses = {
-    '1.1.0': ['Make choice 2 the right answer'],
-    '1.2.0': ['Check choice 2…', 'Make it the right answer'],
-  };
-  for (const name of presses[release.version] ?? ['2 Only the read']) await button(page, name).click();
+  await button(page, '2 Only the read').click();
   await button(page, 'Go through the 5 slides').waitFor();
   release.save('browser/marked-draft.json', { title, storage: await closeAndReadStorage(page.context()) });
 }
@@ -45,7 +40,7 @@ async function writeDesignResult(release: Release, browser: Browser, url: string
 }
 
 /** What browsers store, and save as files, since 1.1.0. */
-export function writeBrowserFixtures(release: Release): Promise<void> {
+export function writeMarkedDraftFixtures(release: Release): Promise<void> {
   return withBrowser(release, async (browser, url) => {
     await writeMarkedDraft(release, browser, url);
     await writeDesignResult(release, browser, url);

@@ -49,7 +49,7 @@ services:
 
   balancer:
     profiles: [several]
-    image: haproxy:3.0
+    image: haproxy:3.4
     depends_on: [server]
     ports:
       - '${PORT:-3000}:3000'
@@ -77,7 +77,7 @@ services:
 
   redis:
     profiles: [several]
-    image: redis:7.4
+    image: redis:8.10
     # Without these settings Redis can lose acknowledged writes, and the servers refuse to start.
     command: redis-server --appendonly yes --appendfsync always --maxmemory-policy noeviction
     healthcheck:

@@ -12,7 +12,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: Check that the tag names a released version
         run: |
           version=$(jq -r .version package.json)
@@ -54,7 +54,7 @@ jobs:
       # For npm's trusted publishing, which needs no stored token.
       id-token: write
     steps:
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: actions/download-artifact@v8

@@ -34,8 +34,8 @@ jobs:
       FUZZ_SEEDS: 600
       ROUNDS: 5
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm

@@ -3,14 +3,14 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { isAffectedSince } from './support/affected-tests.mjs';
-import { failedTests } from './support/failed-tests.mjs';
+import { isAffectedSince } from './support/affected-tests.ts';
+import { failedTests } from './support/failed-tests.ts';
 import { changedTests, lastAdvance } from './support/gate/changed-tests.ts';
 import { describePlan, describeThird } from './support/gate/plan-text.ts';
 import { planGate, rotatingTests, testsToRun } from './support/gate/plan.ts';
 import { currentRotation, nextRotationOf, THIRDS } from './support/gate/rotation.ts';
 import { listTestFiles } from './support/test-files.ts';
-import { changedSince, lastRelease, readSources } from './support/working-tree.mjs';
+import { changedSince, lastRelease, readSources } from './support/working-tree.ts';
 
 const USAGE = `Usage: node scripts/run.mjs scripts/ci-scope.ts COMMAND
 

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { isAffectedSince } from './support/affected-tests.mjs';
+import { isAffectedSince } from './support/affected-tests.ts';
 import { readRegistry, registerEngine } from './support/engine/registry.ts';
 import { Candidate } from './support/release/candidate.ts';
 import { runReleaseChecks } from './support/release/checks.ts';
@@ -11,7 +11,7 @@ import { Ledger } from './support/release/ledger.ts';
 import type { Settings } from './support/release/suites.ts';
 import { chooseVersion, closeChangelog } from './support/release/version.ts';
 import { listTestFiles } from './support/test-files.ts';
-import { lastRelease } from './support/working-tree.mjs';
+import { lastRelease } from './support/working-tree.ts';
 
 const USAGE = `Usage: npm run release [-- VERSION]
 

@@ -18,7 +18,7 @@ import { savePhones } from './support/storyboard/save-phones.ts';
 import { saveStoryboard, type Job, type StoryboardOptions } from './support/storyboard/save-storyboard.ts';
 import { startServer, type Server } from './support/storyboard/server.ts';
 import { startBrowser } from './support/storyboard/tabs.ts';
-import { BROWSER, find } from './test-tools.mjs';
+import { BROWSER, find } from './test-tools.ts';
 
 const STUDENTS_MAX = 120;
 const WALL_STUDENTS = 10;

@@ -7,9 +7,11 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { ensureBuilt, ensureInstalled, fail, root } from './prepare.mjs';
-import { testsAffectedSince } from './support/affected-tests.mjs';
-import { failedTests } from './support/failed-tests.mjs';
-import { BROWSER, HAPROXY, locate, NGINX, REDIS, WEBKIT_DRIVER, XVFB } from './test-tools.mjs';
+
+// An old Node.js cannot load TypeScript, so these load only after prepare.mjs has refused it.
+const { testsAffectedSince } = await import('./support/affected-tests.ts');
+const { failedTests } = await import('./support/failed-tests.ts');
+const { BROWSER, HAPROXY, locate, NGINX, REDIS, WEBKIT_DRIVER, XVFB } = await import('./test-tools.ts');
 
 /** The projects of vitest.config.ts that make up each suite. */
 const SUITES = {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
-import { recordResult } from '#scripts/support/failed-tests.mjs';
+import { recordResult } from '#scripts/support/failed-tests.ts';
 
 const SLOWEST_FILES = 20;
 const QUICK_PROJECTS = ['node', 'ui'];

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { BROWSER, find, REDIS } from '#scripts/test-tools.mjs';
+import { BROWSER, find, REDIS } from '#scripts/test-tools.ts';
 import { temporaryFolder } from './support/app.ts';
 
 function createProgram(...segments: string[]): string {

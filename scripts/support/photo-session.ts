@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { chromium, type Browser, type Page, type ViewportSize } from 'playwright-core';
-import { BROWSER, find } from '../test-tools.mjs';
+import { BROWSER, find } from '../test-tools.ts';
 import { startServer, type Server } from './storyboard/server.ts';
 import { SteppedClock } from './storyboard/stepped-clock.ts';
 

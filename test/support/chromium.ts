@@ -1,5 +1,5 @@
 import { chromium, type Browser, type BrowserContext } from 'playwright-core';
-import { BROWSER, find } from '#scripts/test-tools.mjs';
+import { BROWSER, find } from '#scripts/test-tools.ts';
 
 /** A test's page lives for seconds, so optimising its code, or starting helper processes for it, costs more than it saves. */
 export const SHORT_LIVED_PAGES = [

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { find, HAPROXY } from '#scripts/test-tools.mjs';
+import { find, HAPROXY } from '#scripts/test-tools.ts';
 import { temporaryFolder } from './app.ts';
 import { runProxy } from './proxy-process.ts';
 import { freePort } from './redis-process.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { find, NGINX } from '#scripts/test-tools.mjs';
+import { find, NGINX } from '#scripts/test-tools.ts';
 import { temporaryFolder } from './app.ts';
 import { runProxy } from './proxy-process.ts';
 import { freePort } from './redis-process.ts';

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { affectedTests, testsAffectedSince } from '#scripts/support/affected-tests.mjs';
-import { failedTests, recordResult } from '#scripts/support/failed-tests.mjs';
-import { lastRelease } from '#scripts/support/working-tree.mjs';
+import { affectedTests, testsAffectedSince } from '#scripts/support/affected-tests.ts';
+import { failedTests, recordResult } from '#scripts/support/failed-tests.ts';
+import { lastRelease } from '#scripts/support/working-tree.ts';
 import SummaryLine from '../reporter.ts';
 import { temporaryCheckout } from './checkout.ts';
 

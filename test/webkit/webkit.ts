@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { find, WEBKIT_DRIVER, XVFB } from '#scripts/test-tools.mjs';
+import { find, WEBKIT_DRIVER, XVFB } from '#scripts/test-tools.ts';
 import { freePort } from '../support/redis-process.ts';
 
 /** Only a failing test reaches it. */

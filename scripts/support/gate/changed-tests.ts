@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { changedSince, lastCommitOf, textAt } from '../working-tree.mjs';
+import { changedSince, lastCommitOf, textAt } from '../working-tree.ts';
 import { ROTATION_FILE } from './rotation.ts';
 
 /** A whole import statement, which may span several lines. */

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { InputGraph } from '../input-graph.mjs';
-import { readSources } from '../working-tree.mjs';
+import { InputGraph } from '../input-graph.ts';
+import { readSources } from '../working-tree.ts';
 
 const ENGINE_REGISTRY = 'shared/engine/released/registry.json';
 

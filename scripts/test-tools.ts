@@ -4,7 +4,20 @@ import { spawnSync } from 'node:child_process';
 import { accessSync, constants, statSync } from 'node:fs';
 import path from 'node:path';
 
-export const BROWSER = {
+type Tool = {
+  readonly title: string;
+  /** The environment variable that names another path. */
+  readonly variable: string;
+  readonly commands: readonly string[];
+  /** Paths below the folders where a platform installs applications. */
+  readonly applications: Partial<Record<NodeJS.Platform, readonly string[]>>;
+  readonly packages: { readonly apt: string; readonly brew?: string };
+};
+
+type Machine = Pick<NodeJS.Process, 'platform' | 'env'>;
+type CommandLine = readonly [command: string, ...args: string[]];
+
+export const BROWSER: Tool = {
   title: 'Chrome, Edge or Chromium',
   variable: 'CHROMIUM',
   // The headless shell comes first: it runs the same pages with two thirds of the work.
@@ -30,7 +43,7 @@ export const BROWSER = {
   packages: { apt: 'chromium-headless-shell', brew: 'google-chrome' },
 };
 
-export const REDIS = {
+export const REDIS: Tool = {
   title: 'redis-server 7.0 or newer',
   variable: 'REDIS_SERVER',
   commands: ['redis-server'],
@@ -38,7 +51,7 @@ export const REDIS = {
   packages: { apt: 'redis-server', brew: 'redis' },
 };
 
-export const HAPROXY = {
+export const HAPROXY: Tool = {
   title: 'HAProxy 2.6 or newer',
   variable: 'HAPROXY',
   commands: ['haproxy'],
@@ -46,7 +59,7 @@ export const HAPROXY = {
   packages: { apt: 'haproxy', brew: 'haproxy' },
 };
 
-export const NGINX = {
+export const NGINX: Tool = {
   title: 'nginx 1.20 or newer',
   // nginx itself reads the variable NGINX, as a list of inherited sockets.
   variable: 'NGINX_BINARY',
@@ -55,7 +68,7 @@ export const NGINX = {
   packages: { apt: 'nginx', brew: 'nginx' },
 };
 
-export const WEBKIT_DRIVER = {
+export const WEBKIT_DRIVER: Tool = {
   title: 'WebKitGTK with its WebDriver (Linux only)',
   variable: 'WEBKIT_DRIVER',
   commands: ['WebKitWebDriver'],
@@ -64,7 +77,7 @@ export const WEBKIT_DRIVER = {
 };
 
 /** WebKitGTK has no headless mode. */
-export const XVFB = {
+export const XVFB: Tool = {
   title: 'Xvfb (Linux only)',
   variable: 'XVFB',
   commands: ['Xvfb'],
@@ -73,7 +86,7 @@ export const XVFB = {
 };
 
 /** The path of a tool. If there is none, says what is missing and how to get it, and returns undefined. */
-export function locate(tool, install) {
+export function locate(tool: Tool, install: boolean): string | undefined {
   const named = process.env[tool.variable];
   if (named) {
     const file = isExecutable(named) ? path.resolve(named) : onPath([named], process);
@@ -98,20 +111,20 @@ export function locate(tool, install) {
 }
 
 /** Looks for a tool on the PATH, and in the folders where the platform installs applications. */
-export function find(tool, { platform, env }) {
-  const folders = {
+export function find(tool: Tool, { platform, env }: Machine): string | undefined {
+  const folders: Partial<Record<NodeJS.Platform, readonly (string | undefined)[]>> = {
     // Not on the PATH of ordinary users.
     linux: ['/usr/sbin'],
     darwin: ['/Applications', env.HOME && path.join(env.HOME, 'Applications')],
     win32: [env.PROGRAMFILES, env['PROGRAMFILES(X86)'], env.LOCALAPPDATA],
   };
   const applications = (tool.applications[platform] ?? []).flatMap((file) =>
-    folders[platform].filter(Boolean).map((folder) => path.join(folder, file)),
+    (folders[platform] ?? []).flatMap((folder) => (folder ? [path.join(folder, file)] : [])),
   );
   return onPath(tool.commands, { platform, env }) ?? applications.find(isExecutable);
 }
 
-function onPath(commands, { platform, env }) {
+function onPath(commands: readonly string[], { platform, env }: Machine): string | undefined {
   const folders = (env.PATH ?? '').split(path.delimiter).filter(Boolean);
   const suffix = platform === 'win32' ? '.exe' : '';
   return commands
@@ -119,7 +132,7 @@ function onPath(commands, { platform, env }) {
     .find(isExecutable);
 }
 
-function isExecutable(file) {
+function isExecutable(file: string): boolean {
   try {
     accessSync(file, constants.X_OK);
     return statSync(file).isFile();
@@ -129,9 +142,9 @@ function isExecutable(file) {
 }
 
 /** The commands that install a tool with this machine's package manager; none if it has no known one. */
-function installCommands({ packages }) {
+function installCommands({ packages }: Tool): CommandLine[] {
   if (onPath(['apt-get'], process) !== undefined) {
-    const apt = process.getuid() === 0 ? ['apt-get'] : ['sudo', 'apt-get'];
+    const apt: CommandLine = process.getuid?.() === 0 ? ['apt-get'] : ['sudo', 'apt-get'];
     return [
       [...apt, 'update'],
       [...apt, 'install', '-y', '--no-install-recommends', packages.apt],
@@ -142,7 +155,7 @@ function installCommands({ packages }) {
     : [];
 }
 
-function run([command, ...args]) {
+function run([command, ...args]: CommandLine): boolean {
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   const { status, error } = spawnSync(command, args, { env, stdio: ['inherit', 2, 2] });
   if (error) console.error(error.message);

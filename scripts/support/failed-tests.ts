@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:
 import path from 'node:path';
 
 /** Holds an empty file for each, so that runs side by side do not overwrite each other's results. */
-const folderIn = (root) => path.join(root, 'node_modules/.cache/failed-tests');
+const folderIn = (root: string): string => path.join(root, 'node_modules/.cache/failed-tests');
 
-export function recordResult(root, file, hasFailed) {
+export function recordResult(root: string, file: string, hasFailed: boolean): void {
   const marker = path.join(folderIn(root), encodeURIComponent(file));
   if (hasFailed) {
     mkdirSync(folderIn(root), { recursive: true });
@@ -14,6 +14,6 @@ export function recordResult(root, file, hasFailed) {
   } else rmSync(marker, { force: true });
 }
 
-export function failedTests(root) {
+export function failedTests(root: string): string[] {
   return existsSync(folderIn(root)) ? readdirSync(folderIn(root)).map(decodeURIComponent) : [];
 }

@@ -11,7 +11,8 @@ const TOOL = /^(test|scripts)\//;
 /** Code that runs in Node.js can also name whole folders, and paths from the root. */
 const READS_FILES = /^(test|scripts|server|bin)\//;
 /** Packages, configuration, and the scripts that set up Vitest's environment. */
-const CONFIGURATION = /^(?!.*\.md$)[^/]+$|\/tsconfig\.json$|^scripts\/(test|test-tools|prepare)\.mjs$/;
+const CONFIGURATION =
+  /^(?!.*\.md$)[^/]+$|\/tsconfig\.json$|^scripts\/(test\.mjs|test-tools\.ts|prepare\.mjs)$/;
 /** Stands for everything in `dist`, on which a test depends if it starts a process or opens the built pages. */
 const BUILD = 'dist';
 const BUILD_SOURCES = ['bin', 'client', 'docs', 'server', 'shared', 'vite.config.ts', 'scripts/prepare.mjs'];
@@ -23,14 +24,20 @@ const QUOTED_PATH = /(?:['"`]|\}\/)([#\w./-]+)(?=(['"`?*]|\$\{))/g;
 const PATH_CALL = /\b(join|resolve|readdir|readdirSync)\(/;
 const OWN_FOLDER_LISTING = /\breaddir(Sync)?\(\s*import\.meta\.dirname/;
 
-export class InputGraph {
-  #files;
-  /** What each file or folder depends on directly. A folder depends on its content. */
-  #dependencies = new Map();
-  #sharedInputs;
+/** Each file's text by its path. The text may be empty unless the file is `CODE`. */
+export type Sources = ReadonlyMap<string, string>;
 
-  /** `sources` maps each file's path to its text, which may be empty unless the file is `CODE`. */
-  constructor(sources) {
+/** A file or folder that a string could name. */
+type NamedPath = { readonly name: string; readonly isPattern: boolean };
+
+export class InputGraph {
+  readonly tests: readonly string[];
+  readonly #files: ReadonlySet<string>;
+  /** What each file or folder depends on directly. A folder depends on its content. */
+  readonly #dependencies = new Map<string, Set<string>>();
+  readonly #sharedInputs: readonly string[];
+
+  constructor(sources: Sources) {
     this.#files = new Set(sources.keys());
     for (const source of BUILD_SOURCES) this.#link(BUILD, source);
     for (const [file, text] of sources) {
@@ -42,23 +49,22 @@ export class InputGraph {
   }
 
   /** The files whose content can change the result of running or checking `file`, itself included. Sorted. */
-  inputsOf(file) {
+  inputsOf(file: string): string[] {
     return [...new Set([...this.#reachedFrom([file]), ...this.#sharedInputs])].sort();
   }
 
-  #link(dependent, dependency) {
-    if (!this.#dependencies.has(dependent)) this.#dependencies.set(dependent, new Set());
-    this.#dependencies.get(dependent).add(dependency);
+  #link(dependent: string, dependency: string): void {
+    this.#dependencies.getOrInsertComputed(dependent, () => new Set()).add(dependency);
   }
 
-  #namedBy(file, text) {
+  #namedBy(file: string, text: string): string[] {
     const readsFiles = READS_FILES.test(file);
     // The patterns in a configuration file select what to check. They are not its inputs.
     const isConfiguration = CONFIGURATION.test(file);
     const named = pathsIn(file, text)
       .filter(({ name, isPattern }) => readsFiles || (isPattern && !isConfiguration) || this.#files.has(name))
       .map(({ name }) => name);
-    const isBuilt = (name) => name === BUILD || name.startsWith(`${BUILD}/`);
+    const isBuilt = (name: string): boolean => name === BUILD || name.startsWith(`${BUILD}/`);
     const usesBuild = TOOL.test(file) && (text.includes('node:child_process') || named.some(isBuilt));
     return [
       ...named.filter((name) => !isBuilt(name)),
@@ -67,16 +73,17 @@ export class InputGraph {
     ];
   }
 
-  #reachedFrom(files) {
+  #reachedFrom(files: readonly string[]): string[] {
     const reached = new Set(files);
     for (const each of reached) for (const next of this.#dependencies.get(each) ?? []) reached.add(next);
     return [...reached].filter((file) => this.#files.has(file));
   }
 
   /** Configuration, and fixtures that no test names: any test may read those by a path that it computes. */
-  #findSharedInputs() {
+  #findSharedInputs(): string[] {
     const named = new Set(this.#reachedFrom(this.tests));
-    const isUnnamedFixture = (file) => file.startsWith('test/') && !CODE.test(file) && !named.has(file);
+    const isUnnamedFixture = (file: string): boolean =>
+      file.startsWith('test/') && !CODE.test(file) && !named.has(file);
     return [
       ...[...this.#files].filter((file) => CONFIGURATION.test(file) || isUnnamedFixture(file)),
       ...this.#reachedFrom(['vitest.config.ts']),
@@ -84,7 +91,7 @@ export class InputGraph {
   }
 }
 
-function foldersOf(file) {
+function foldersOf(file: string): string[] {
   const folder = path.posix.dirname(file);
   return folder === '.' ? [] : [folder, ...foldersOf(folder)];
 }
@@ -93,11 +100,11 @@ function foldersOf(file) {
  * What the strings in a file could name, from its own folder or from the root: imports, workers, fixtures. A pattern,
  * such as a glob or a computed import, names the folder before its first variable part.
  */
-function pathsIn(file, text) {
-  return [...text.matchAll(QUOTED_PATH)].flatMap(({ 1: quoted, 2: end, index }) => {
+function pathsIn(file: string, text: string): NamedPath[] {
+  return [...text.matchAll(QUOTED_PATH)].flatMap(({ 1: quoted = '', 2: end, index }) => {
     const isPattern = end === '${' || end === '*';
     const name = isPattern ? quoted.slice(0, quoted.lastIndexOf('/') + 1) : quoted;
-    const resolve = (base, relative) => ({
+    const resolve = (base: string, relative: string): NamedPath => ({
       name: path.posix.join(base, relative).replace(/\/$/, ''),
       isPattern,
     });

@@ -1,2 +1,0 @@
-/** The part of affected-tests.mjs that TypeScript files use. */
-export function isAffectedSince(root: string, commit: string): (file: string) => boolean;

@@ -1,5 +1,5 @@
-// Lint rules for components and plain JavaScript. .oxlintrc.json covers TypeScript files, and
-// scripts/support/eslint-typed.config.js has the rules for components that need types.
+// Lint rules for plain JavaScript, and those that need a component's template. .oxlintrc.json covers TypeScript and
+// the scripts of components, and scripts/support/eslint-typed.config.js has the rules for components that need types.
 
 import js from '@eslint/js';
 import { defineConfig } from 'eslint/config';
@@ -23,9 +23,9 @@ export default defineConfig(
       '!**/*.svelte.ts',
     ],
   },
-  { files: ['**/*.{js,mjs,svelte}'], extends: [js.configs.recommended] },
+  { files: ['**/*.{js,mjs}'], extends: [js.configs.recommended] },
   {
-    files: ['{bin,client,server,shared}/**/*.{js,mjs,svelte}'],
+    files: ['{bin,client,server,shared}/**/*.{js,mjs}'],
     plugins: { regexp, 'quorum-call': lintRules },
     rules: {
       'quorum-call/layer-imports': 'error',
@@ -43,10 +43,11 @@ export default defineConfig(
   },
   {
     files: ['**/*.svelte'],
-    extends: [ts.configs.recommended],
+    plugins: { '@typescript-eslint': ts.plugin },
     rules: {
       '@typescript-eslint/consistent-type-imports': ['error', { fixStyle: 'inline-type-imports' }],
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
+      '@typescript-eslint/no-explicit-any': 'error',
       eqeqeq: ['error', 'always', { null: 'ignore' }],
     },
   },

@@ -6,7 +6,7 @@ export const TOP_LEVEL: Level = 4;
 export const LevelSchema = v.picklist(LEVELS);
 
 /** How far a learner has come in one skill. */
-export type Standing = {
+export type LevelProgress = {
   readonly level: Level;
   readonly isFinished: boolean;
   /** How many cases were answered. */
@@ -15,10 +15,13 @@ export type Standing = {
   readonly right: number;
 };
 
-export const FIRST_STANDING: Standing = { level: 1, isFinished: false, cases: 0, right: 0 };
+export const FIRST_STANDING: LevelProgress = { level: 1, isFinished: false, cases: 0, right: 0 };
 
 /** A right answer goes up one level, and a wrong one down one. A right answer at the top finishes the skill for good. */
-export function standingAfter({ level, isFinished, cases, right }: Standing, isRight: boolean): Standing {
+export function standingAfter(
+  { level, isFinished, cases, right }: LevelProgress,
+  isRight: boolean,
+): LevelProgress {
   const wanted = isRight ? level + 1 : level - 1;
   return {
     level: LEVELS.find((candidate) => candidate === wanted) ?? level,

@@ -9,13 +9,13 @@ import {
   type PracticeCase,
 } from './cases.ts';
 import { debtAt, debtsAfter, DebtsSchema, type Debts } from './debts.ts';
-import { FIRST_STANDING, LevelSchema, standingAfter, type Standing } from './levels.ts';
+import { FIRST_STANDING, LevelSchema, standingAfter, type LevelProgress } from './levels.ts';
 import { listOf, wholeNumber } from './schemas.ts';
 import type { SkillId } from './skill-ids.ts';
 import type { Answer } from './skill.ts';
 
 /** A learner's state in one skill. It holds the open case itself, so that neither a reload nor an upgrade changes it. */
-export type SkillProgress = Standing & {
+export type SkillProgress = LevelProgress & {
   readonly open: PracticeCase;
   /** Null until the open case is answered. The standing already counts it. */
   readonly answer: Answer | null;
@@ -24,7 +24,11 @@ export type SkillProgress = Standing & {
   readonly debts: Debts;
 };
 
-export function startSkill(skill: SkillId, seed: number, standing: Standing = FIRST_STANDING): SkillProgress {
+export function startSkill(
+  skill: SkillId,
+  seed: number,
+  standing: LevelProgress = FIRST_STANDING,
+): SkillProgress {
   return withNewCase(skill, seed, standing, [], {});
 }
 
@@ -44,7 +48,7 @@ export function nextCase(progress: SkillProgress, seed: number): SkillProgress {
 function withNewCase(
   skill: SkillId,
   seed: number,
-  { level, isFinished, cases, right }: Standing,
+  { level, isFinished, cases, right }: LevelProgress,
   recent: readonly number[],
   debts: Debts,
 ): SkillProgress {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Standing } from '#shared/practice/levels.ts';
+  import type { LevelProgress } from '#shared/practice/levels.ts';
   import Icon from '#client/src/ui/Icon.svelte';
   import { arrowLeft } from '#client/src/ui/icons.ts';
   import { guardTapsOnChange } from '#client/src/ui/tap-guard.svelte.ts';
@@ -10,7 +10,7 @@
   type Props = {
     readonly title: string;
     readonly subtitle: string;
-    readonly standing: Standing | undefined;
+    readonly standing: LevelProgress | undefined;
     /** The header celebrates that the skill has just been finished. */
     readonly isFinish: boolean;
     /** Without them, the header has no arrow. */

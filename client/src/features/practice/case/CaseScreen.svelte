@@ -3,7 +3,7 @@
   import { canonical } from '#shared/base/json.ts';
   import { demonstrationOf, drawingsOf, isRightAnswer, type PracticeCase } from '#shared/practice/cases.ts';
   import { explainItem, leadingItem } from '#shared/practice/feedback.ts';
-  import { LEVELS, TOP_LEVEL, type Standing } from '#shared/practice/levels.ts';
+  import { LEVELS, TOP_LEVEL, type LevelProgress } from '#shared/practice/levels.ts';
   import { skillTitle } from '#shared/practice/skill-ids.ts';
   import type { Answer, Item } from '#shared/practice/skill.ts';
   import { SKILLS } from '#shared/practice/skills.ts';
@@ -23,7 +23,7 @@
     readonly practiceCase: PracticeCase;
     readonly answer: Answer | null;
     /** It already counts the answer. Absent where cases have no ladder of levels. */
-    readonly standing?: Standing | undefined;
+    readonly standing?: LevelProgress | undefined;
     /** Replaces the level in the header. */
     readonly subtitle?: string | undefined;
     readonly notice?: Snippet | undefined;

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { LEVELS, type Standing } from '#shared/practice/levels.ts';
+  import { LEVELS, type LevelProgress } from '#shared/practice/levels.ts';
   import Icon from '#client/src/ui/Icon.svelte';
   import { check } from '#client/src/ui/icons.ts';
   import { t } from './messages.ts';
 
   /** A dot for each level, ticked if the learner is past it. */
-  const { level, isFinished }: Pick<Standing, 'level' | 'isFinished'> = $props();
+  const { level, isFinished }: Pick<LevelProgress, 'level' | 'isFinished'> = $props();
 
   const passed = $derived(isFinished ? LEVELS.length : level - 1);
 </script>

@@ -2,20 +2,20 @@
   import LessonText from '#client/src/ui/LessonText.svelte';
   import { t as teamText } from '../../decisions/messages.ts';
   import { pointsText } from '../../decisions/team-text.ts';
-  import type { Standing } from './standings.ts';
+  import type { PlayerPoints } from './standings.ts';
   import { t } from './messages.ts';
 
   /** Points by round, with the best of each column marked. */
   type Props = {
     readonly rounds: readonly string[];
-    readonly rows: readonly Standing[];
+    readonly rows: readonly PlayerPoints[];
     readonly hasTotal: boolean;
   };
   const { rounds, rows, hasTotal }: Props = $props();
 
   const ROWS_MAX = 8;
   const columns = $derived(hasTotal ? [...rounds, t('total')] : rounds);
-  const cellsOf = ({ points, total }: Standing): Standing['points'] =>
+  const cellsOf = ({ points, total }: PlayerPoints): PlayerPoints['points'] =>
     hasTotal ? [...points, total] : points;
   const best = $derived(columns.map((_, i) => Math.max(...rows.map((row) => cellsOf(row)[i] ?? -Infinity))));
 </script>

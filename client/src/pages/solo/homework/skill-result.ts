@@ -1,4 +1,4 @@
-import { FIRST_STANDING, LEVELS, type Standing } from '#shared/practice/levels.ts';
+import { FIRST_STANDING, LEVELS, type LevelProgress } from '#shared/practice/levels.ts';
 import { skillTitle, type SkillId } from '#shared/practice/skill-ids.ts';
 import { inEnglish } from '#shared/text/catalogue.ts';
 import { skillPartId } from '#client/src/features/practice/course-skills.ts';
@@ -7,7 +7,7 @@ import type { LessonResult } from '#client/src/features/results/result-file.ts';
 /** Results of different versions are kept apart. Other cases do not make another skill, so a new generator keeps this. */
 const SKILL_VERSION = '1';
 
-export function skillResultOf(skill: SkillId, { level, cases, isFinished }: Standing): LessonResult {
+export function skillResultOf(skill: SkillId, { level, cases, isFinished }: LevelProgress): LessonResult {
   return {
     id: skillPartId(skill),
     title: inEnglish(() => skillTitle(skill)),
@@ -19,7 +19,7 @@ export function skillResultOf(skill: SkillId, { level, cases, isFinished }: Stan
 }
 
 /** Where a student continues who has only their result, as on another device. */
-export function standingFrom(result: LessonResult | undefined): Standing {
+export function standingFrom(result: LessonResult | undefined): LevelProgress {
   if (result?.practice === undefined) return FIRST_STANDING;
   const { level, cases } = result.practice;
   return {

@@ -73,7 +73,7 @@ function shareOf(steps: readonly ComparedStep[]): string {
 
 const BASELINE = `The *baseline* is the simulator with every fault removed from the script. It is right most of the time, because a fault affects few requests. The last column is therefore the better measure of how well faults are modelled.`;
 
-const TUNING = `**The models were tuned on these scripts,** so the table overstates how well the simulator predicts a new one. On scripts that they had not been tuned on, the models of version 0.2.0 gave 196 of 209 answers (94 %), and 70 of 87 (80 %) where servers lost their disk or memory. Those two figures ignore durations, and client-side errors for Redis.
+const TUNING = `**The models were tuned on these scripts,** so the table overstates how well the simulator predicts a new one. On new scripts, earlier models matched 94 % of the answers, and 80 % where servers lost their disk or memory, ignoring durations and Redis's client-side errors.
 
 Of the current models, only etcd and MongoDB have such a figure: 48 of 48 answers in six scripts with conditional writes, restarts and one-way partitions. The same author wrote those scripts and the models.`;
 

@@ -100,6 +100,7 @@ export function createCore(
 ): Core {
   const { clock, store, pool, nodesMax } = deps;
   const { id, code, roster, history, lesson, keys, wall } = stored;
+  stored.plan.follow(clock);
   const newJobs = (): Jobs => pool.jobsFor({ kind: 'class', id });
   const act = new CurrentAct(stored, opened, { ...deps, jobs: newJobs() }, listener.clusters);
   const seated = (): readonly SeatedCluster[] => act.seated;
@@ -203,8 +204,9 @@ export function createViews(core: Core, { activities }: Teaching): Views {
       fateNotices,
       onWall: wallDisplay.clusters,
       isPodiumShown: wallDisplay.isPodiumShown,
-      isSavedNoticeShown: wallDisplay.isSavedNoticeShown,
+      meetingEnding: wallDisplay.meetingEnding,
       revision: () => presses.revision,
+      now: () => Math.round(clock.wall()),
       waiting: () => core.joinService.waiting,
       joinUrls: core.joinUrls,
       addressChange: () => core.addressWatch.change,
@@ -243,10 +245,11 @@ export function createActions(core: Core, teaching: Teaching, { screens, screenS
     slowMotions,
     roster,
     participation: new Participation(history, clock),
+    plan: stored.plan,
     meetings,
   });
   const forInstructor = { stored, act, attendance, screenSessions, screens };
-  const cues = new Cues({ ...forInstructor, acts, joinService, addressWatch, nodesMax, activities });
+  const cues = new Cues({ ...forInstructor, clock, acts, joinService, addressWatch, nodesMax, activities });
   const instructorActions = new InstructorActions({ ...forInstructor, lessons, polls, killServer, joinUrls });
   return { attendance, meetings, studentSessions, studentActions, cues, instructorActions };
 }

@@ -1,6 +1,6 @@
 import type { LessonId } from './records.ts';
 
-/** The lessons of the core course, as three classes of at most 50 minutes. A live round opens each. */
+/** The lessons of the core course, as three classes. A live round opens each. */
 export const CORE_CLASSES = [
   ['01-who-may-write', '37-nobody-has-both'],
   ['36-could-one-copy', '34-quorums-by-hand', '05-both-said-yes'],
@@ -12,9 +12,9 @@ export const CORE_CLASSES = [
  * results name a round by its `id`, like a lesson.
  */
 export const OPENING_ROUNDS = [
-  { id: 'live-class', board: 'canvas', setup: 'quorum-loss', minutes: 15, minutesAlone: 5 },
-  { id: 'live-reads', board: 'reads', setup: 'reads', minutes: 5, minutesAlone: 2 },
-  { id: 'live-shop', board: 'shop', setup: 'shop', minutes: 12, minutesAlone: 4 },
+  { id: 'live-class', board: 'canvas', setup: 'quorum-loss', minutes: 30, minutesAlone: 5 },
+  { id: 'live-reads', board: 'reads', setup: 'reads', minutes: 10, minutesAlone: 2 },
+  { id: 'live-shop', board: 'shop', setup: 'shop', minutes: 14, minutesAlone: 4 },
 ] as const;
 
 /** In class 1, it takes the place of a lesson. A larger class keeps the lesson, in which everybody has a node. */
@@ -22,13 +22,13 @@ export const REGIONS_ROUND = {
   id: 'live-regions',
   board: 'regions',
   setup: 'regions',
-  minutes: 10,
+  minutes: 14,
   minutesAlone: 5,
   replaces: '01-who-may-write' satisfies LessonId,
   studentsMax: 100,
 } as const;
 
-/** In teaching order. */
+/** In teaching order. `roundRows` computes their minutes from the teaching notes, and a test compares the two. */
 export const LIVE_ROUNDS = [OPENING_ROUNDS[0], REGIONS_ROUND, OPENING_ROUNDS[1], OPENING_ROUNDS[2]] as const;
 export type LiveRound = (typeof LIVE_ROUNDS)[number];
 

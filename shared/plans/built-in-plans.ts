@@ -49,7 +49,6 @@ function itemsOf(id: BuiltInPlanId): PlanItem[] {
       { id: 'who-can-write', kind: 'case', skill: 'who-can-write', level: 1 },
       lessonItem('37-nobody-has-both'),
       { id: 'slides', kind: 'pause', title: '', minutes: 15 },
-      roundItem('live-shop'),
     ];
   const index = SEMESTER_PLAN_IDS.indexOf(id);
   const opening = OPENING_ROUNDS[index];

@@ -13,6 +13,16 @@ export const t = defineMessages({
   'topic.week-9': 'Transactions and locks',
   'topic.week-10': 'Failover in real systems',
 
+  'step.quorum-loss': 'Losing the quorum',
+  'step.split-brain': 'Split brain',
+  'step.merge': 'Merging a conflict',
+  'step.compare': 'The comparison',
+
+  'needs.round':
+    'The comparison replays the round that was played last, so it needs a round of the live class before it. Only slides and questions may come in between.',
+  'needs.cluster':
+    'This question needs a running cluster, so it can be asked only in the middle of a round. Leave it out, or use Ask your own question there.',
+
   'kind.round': 'Live round',
   'kind.lesson': 'Lesson',
   'kind.own-lesson': 'Your lesson',

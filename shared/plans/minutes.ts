@@ -1,27 +1,25 @@
-import { PAINTING_STEPS, type PaintingStep } from '#shared/boards/canvas/painting-steps.ts';
+import type { PaintingStep } from '#shared/boards/canvas/painting-steps.ts';
 import { findLiveRound, JOINING_MINUTES, roundBefore } from '#shared/lessons/courses.ts';
 import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { plansBefore } from './built-in-plans.ts';
+import { stepsOf } from './rows.ts';
 import type { PlanItem, TeachingPlan } from './teaching-plan.ts';
 
 const QUESTION_MINUTES = 3;
-const FIRST_WARM_UP_MINUTES = 1;
-export const STEP_MINUTES: Readonly<Record<PaintingStep, number>> = {
-  'quorum-loss': 3,
-  'split-brain': 3,
-  merge: 5,
-  compare: 3,
+/** The first round also has the warm-up, and explains the cut. */
+const FIRST_ROUND_MINUTES = 4;
+/** Like the minutes of the other rounds, they follow from the teaching notes: see `LIVE_ROUNDS`. */
+const STEP_MINUTES: Readonly<Record<PaintingStep, number>> = {
+  'quorum-loss': 5,
+  'split-brain': 5,
+  merge: 10,
+  compare: 6,
 };
 
 /** What a class has had, as in `ClassProgress`: rounds and lessons, and the set-ups of the live class. */
 export type PartsHad = { readonly given: readonly string[]; readonly revealedSetups: readonly string[] };
 
 const NOTHING: PartsHad = { given: [], revealedSetups: [] };
-
-/** The ticked steps of the live class. Any other item has none. */
-export function stepsOf(item: PlanItem): readonly PaintingStep[] {
-  return item.kind === 'round' && item.part === 'live-class' ? (item.steps ?? PAINTING_STEPS) : [];
-}
 
 /** What a class will have had when it reaches the item at `index`, including the plans that precede this one. */
 export function partsHadBefore(plan: TeachingPlan, index: number, had: PartsHad = NOTHING): PartsHad {
@@ -50,12 +48,15 @@ export function planMinutes(plan: TeachingPlan, had: PartsHad = NOTHING): number
   return itemMinutes(plan, had).reduce((sum, minutes) => sum + minutes, JOINING_MINUTES);
 }
 
-function minutesAfter(item: PlanItem, had: PartsHad): number {
+/** The minutes of an item for a class that has had these parts. */
+export function minutesAfter(item: PlanItem, had: PartsHad): number {
+  if (item.kind === 'pause' || item.kind === 'own-lesson') return item.minutes;
+  if (item.minutes !== undefined) return item.minutes;
   switch (item.kind) {
     case 'round': {
       if (item.part !== 'live-class') return findLiveRound(item.part)?.minutes ?? 0;
-      const warmUp = had.given.includes(item.part) ? 0 : FIRST_WARM_UP_MINUTES;
-      return stepsOf(item).reduce((sum, step) => sum + STEP_MINUTES[step], warmUp);
+      const introduction = had.given.includes(item.part) ? 0 : FIRST_ROUND_MINUTES;
+      return stepsOf(item).reduce((sum, step) => sum + STEP_MINUTES[step], introduction);
     }
     case 'lesson': {
       const { minutes = 0, minutesAfterRound = minutes } =
@@ -65,8 +66,5 @@ function minutesAfter(item: PlanItem, had: PartsHad): number {
     case 'case':
     case 'question':
       return QUESTION_MINUTES;
-    case 'own-lesson':
-    case 'pause':
-      return item.minutes;
   }
 }

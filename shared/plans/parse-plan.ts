@@ -4,9 +4,10 @@ import { formatIssues } from '#shared/base/format-issues.ts';
 import { isDeeper } from '#shared/base/json.ts';
 import { isGradable } from '#shared/teaching/questions/question.ts';
 import { t } from './messages.ts';
+import { rowsOf, stepsOf } from './rows.ts';
 import {
   PLAN_BYTES_MAX,
-  PLAN_ITEMS_MAX,
+  PLAN_ROWS_MAX,
   PLAN_TITLE_MAX,
   PLAN_VERSION,
   TeachingPlan,
@@ -39,7 +40,12 @@ export function parsePlan(value: unknown): TeachingPlan {
     const problem = problemOf(item, items.slice(0, index));
     if (problem !== null) throw damaged(`items.${index}.${problem}`);
   }
+  if (rowsOf(parsed.output).length > PLAN_ROWS_MAX) throw tooManyRows();
   return parsed.output;
+}
+
+export function tooManyRows(): PlanError {
+  return new PlanError(t('error.tooManyItems', { max: PLAN_ROWS_MAX }));
 }
 
 export function planTooLarge(): PlanError {
@@ -54,8 +60,7 @@ function errorOf(issues: readonly v.BaseIssue<unknown>[]): PlanError {
   const { type, input, path } = issues[0] ?? {};
   const keys = path?.map(({ key }) => key) ?? [];
   const field = keys.at(-1);
-  if (type === 'max_length' && field === 'items')
-    return new PlanError(t('error.tooManyItems', { max: PLAN_ITEMS_MAX }));
+  if (type === 'max_length' && field === 'items') return tooManyRows();
   if (type === 'max_length' && field === 'title')
     return new PlanError(t('error.longTitle', { max: PLAN_TITLE_MAX }));
   const namesPart = keys.length === 3 && FIELDS_THAT_NAME_A_PART.includes(field) && type !== 'strict_object';
@@ -70,6 +75,8 @@ function problemOf(item: PlanItem, earlier: readonly PlanItem[]): string | null 
   if (earlier.some(({ id }) => id === item.id)) return 'id: is used twice';
   if (item.kind === 'round' && item.steps !== undefined && item.part !== 'live-class')
     return 'steps: only the live class has steps';
+  if (item.minutes !== undefined && stepsOf(item).length > 1)
+    return 'minutes: each step of the live class needs an item of its own to have minutes';
   if (item.kind === 'question' && !isKeyPossible(item)) return 'key: is not one of the possible answers';
   return null;
 }

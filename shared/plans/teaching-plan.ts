@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { PaintingSteps } from '#shared/boards/canvas/painting-steps.ts';
+import { OrderedSteps } from '#shared/boards/canvas/painting-steps.ts';
 import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
 import { LESSON_RECORDS } from '#shared/lessons/records.ts';
 import { LevelSchema } from '#shared/practice/levels.ts';
@@ -7,8 +7,9 @@ import { SKILL_IDS } from '#shared/practice/skill-ids.ts';
 import { Question } from '#shared/teaching/questions/question.ts';
 import { BUILT_IN_PLAN_IDS, PlanId } from './ids.ts';
 
-export const PLAN_VERSION = 1;
-export const PLAN_ITEMS_MAX = 30;
+/** Version 2 allows a comparison by itself, more rows, and a teacher's minutes for every row. It includes version 1. */
+export const PLAN_VERSION = 2;
+export const PLAN_ROWS_MAX = 120;
 export const PLAN_BYTES_MAX = 64 * 1024;
 export const PLAN_TITLE_MAX = 80;
 export const ITEM_MINUTES_MAX = 120;
@@ -25,16 +26,19 @@ const PreparedQuestion = v.pipe(
   ),
 );
 
+/** `minutes`: the teacher's own, in place of the estimate. */
+const COMMON = { id: PlanId, minutes: v.optional(Minutes) };
+
 export const PlanItem = v.variant('kind', [
-  /** `steps` is only for the live class. Without it, all steps are ticked. */
+  /** `steps` is only for the live class, which has a row for each. Without it, the item has all steps. */
   v.strictObject({
-    id: PlanId,
+    ...COMMON,
     kind: v.literal('round'),
     part: v.picklist(LIVE_ROUNDS.map(({ id }) => id)),
-    steps: v.optional(PaintingSteps),
+    steps: v.optional(v.pipe(OrderedSteps, v.minLength(1, 'must include at least one step'))),
   }),
   v.strictObject({
-    id: PlanId,
+    ...COMMON,
     kind: v.literal('lesson'),
     part: v.picklist(LESSON_RECORDS.map(({ id }) => id)),
   }),
@@ -45,11 +49,13 @@ export const PlanItem = v.variant('kind', [
     draft: PlanId,
     title: Title,
     minutes: Minutes,
+    /** The minutes are those that a class took, so they no longer follow the draft. */
+    isTimed: v.optional(v.literal(true)),
   }),
-  v.strictObject({ id: PlanId, kind: v.literal('case'), skill: v.picklist(SKILL_IDS), level: LevelSchema }),
+  v.strictObject({ ...COMMON, kind: v.literal('case'), skill: v.picklist(SKILL_IDS), level: LevelSchema }),
   /** `key`: the right choice's index, or the right number. */
   v.strictObject({
-    id: PlanId,
+    ...COMMON,
     kind: v.literal('question'),
     question: PreparedQuestion,
     key: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
@@ -62,11 +68,11 @@ export type ItemOf<Kind extends PlanItem['kind']> = Extract<PlanItem, { kind: Ki
 
 /** The parts of one meeting, in the teacher's order. `parsePlan` checks what this schema cannot. */
 export const TeachingPlan = v.strictObject({
-  version: v.literal(PLAN_VERSION),
+  version: v.picklist([1, PLAN_VERSION]),
   id: PlanId,
   title: Title,
   /** The built-in plan of which this is a changed copy. The copy has the same plans before and after it. */
   basedOn: v.optional(v.picklist(BUILT_IN_PLAN_IDS)),
-  items: v.pipe(v.array(PlanItem), v.maxLength(PLAN_ITEMS_MAX)),
+  items: v.pipe(v.array(PlanItem), v.maxLength(PLAN_ROWS_MAX)),
 });
 export type TeachingPlan = v.InferOutput<typeof TeachingPlan>;

@@ -1,32 +1,18 @@
 import { translatedTitle } from '#shared/lessons/languages.ts';
 import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
-import { courseTitle, liveRoundTitle, meetingTitle } from '#shared/lessons/titles.ts';
+import { liveRoundTitle } from '#shared/lessons/titles.ts';
 import { skillTitle } from '#shared/practice/skill-ids.ts';
-import { MEETING_PLAN_IDS } from './built-in-plans.ts';
-import { isBuiltInPlanId } from './ids.ts';
 import { t } from './messages.ts';
-import type { PlanItem, TeachingPlan } from './teaching-plan.ts';
-
-/** The teacher's title, or else a built-in one in the page's language. */
-export function planTitle({ id, title }: Pick<TeachingPlan, 'id' | 'title'>): string {
-  if (title !== '') return title;
-  if (!isBuiltInPlanId(id)) return t('title.untitled');
-  if (id === 'demo' || id === 'lecture') return t(`title.${id}`);
-  if (id === 'class-1' || id === 'class-2' || id === 'class-3') return courseTitle(id);
-  return t('title.week', { number: Number(id.slice('week-'.length)), topic: t(`topic.${id}`) });
-}
-
-/** Like `planTitle`, but without the number of a core meeting. */
-export function planName(plan: Pick<TeachingPlan, 'id' | 'title'>): string {
-  const meeting = MEETING_PLAN_IDS.find((id) => id === plan.id && plan.title === '');
-  return meeting === undefined ? planTitle(plan) : meetingTitle(meeting);
-}
+import { stepsOf } from './rows.ts';
+import type { PlanItem } from './teaching-plan.ts';
 
 /** A question's title is its text. */
 export function itemTitle(item: PlanItem): string {
   switch (item.kind) {
-    case 'round':
-      return liveRoundTitle(item.part);
+    case 'round': {
+      const [step, ...others] = stepsOf(item);
+      return step === undefined || others.length > 0 ? liveRoundTitle(item.part) : t(`step.${step}`);
+    }
     case 'lesson':
       return (
         translatedTitle(item.part) ?? LESSON_SUMMARIES.find(({ id }) => id === item.part)?.title ?? item.part
@@ -43,5 +29,11 @@ export function itemTitle(item: PlanItem): string {
 
 /** Such as “Live round” or “Your slides”. */
 export function itemKindText(item: PlanItem): string {
+  if (item.kind === 'round' && stepsOf(item).length === 1) return liveRoundTitle(item.part);
   return item.kind === 'case' ? t('kind.case', { level: item.level }) : t(`kind.${item.kind}`);
+}
+
+/** What a row lacks where it stands. */
+export function needText(need: 'round' | 'cluster'): string {
+  return t(`needs.${need}`);
 }

@@ -1,5 +1,6 @@
 import { keysOf } from '#shared/base/table.ts';
-import type { World } from '#shared/engine/api.ts';
+import type { Simulation, World } from '#shared/engine/api.ts';
+import { membersOf } from '#shared/sim/members.ts';
 import { HUBS } from './class-size.ts';
 
 /** How many groups a teacher can choose for the canvas and free play. The first is the default. */
@@ -20,4 +21,10 @@ export function hubsFor(groups: number): number {
 /** How many groups have a node. */
 export function groupCountOf({ groups }: World): number {
   return keysOf(groups).filter((name) => (groups[name]?.length ?? 0) > 0).length;
+}
+
+/** The number of groups that the teacher has chosen for a cluster. Undefined if its system's sites decided it. */
+export function chosenGroupCountOf({ world, header, plan }: Simulation): GroupCount | undefined {
+  const sites = plan.system.sites?.(membersOf(header), plan.knobs).length;
+  return GROUP_COUNTS.find((count) => count === groupCountOf(world) && count !== sites);
 }

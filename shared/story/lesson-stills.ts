@@ -1,5 +1,7 @@
+import { exerciseAround } from '#shared/teaching/exercises/exercise.ts';
 import type { Solution } from '#shared/teaching/exercises/prediction.ts';
 import type { TriedOption } from '#shared/teaching/exercises/trial.ts';
+import { tellingWorld } from '#shared/teaching/exercises/worlds.ts';
 import { writtenExplanation, type SlideExplanation } from '#shared/teaching/explanation.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { pathOf } from '#shared/teaching/planning/forks.ts';
@@ -113,7 +115,7 @@ function plainStill(
   };
 }
 
-/** A slide's entry in `stills`. Null unless it has a question, a table, a captioned picture or text alone. */
+/** A slide's entry in `stills`. Null unless it has a question, a table, a captioned picture, an explanation or text alone. */
 function listedStill(
   plan: LessonPlan,
   slide: PlannedSlide,
@@ -159,9 +161,26 @@ function listedStill(
 
   const borrowsPicture = spec.kind === 'summary' && plan.lesson.summary === undefined;
   const hasCaptionedPicture = scene !== null && caption !== '' && !borrowsPicture;
-  if (!hasCaptionedPicture || spec.kind === 'lobby') return null;
+  if (spec.kind === 'lobby') return null;
+  if (!hasCaptionedPicture) return explainedStill(plan, slide, still, rehearsal);
   // A result's explanation holds only for the expected answer, so `resultStill` alone has it.
   return spec.kind === 'result' ? withoutReasons(still) : still;
+}
+
+/** A slide that only the class's screens could draw. Later slides build on what it explains, so its words are kept. */
+function explainedStill(
+  plan: LessonPlan,
+  { spec }: PlannedSlide,
+  still: LessonStill,
+  rehearsal: RehearsalSummary,
+): LessonStill | null {
+  const hasOwnStep = spec.kind === 'result' || spec.kind === 'summary';
+  if (hasOwnStep || still.caption === '' || still.explanation === undefined) return null;
+  const words = { ...still, run: null, scene: null };
+  const exercise = spec.kind === 'reveal' ? exerciseAround(plan, still.slide) : null;
+  if (spec.kind !== 'reveal' || exercise?.task.kind !== 'worlds') return words;
+  const world = tellingWorld(exercise.task, rehearsal.stills[exercise.slide]?.exercise, spec.show);
+  return world === null ? words : { ...words, run: t('world', { number: world.number }), scene: world.scene };
 }
 
 /** How many of the class's own scenes precede a slide; null if it follows the result. */

@@ -33,6 +33,8 @@ export const HeldMeeting = v.object({
   /** The plan that it followed. Null if it had only free play, or lessons outside any plan. */
   plan: v.nullable(v.object({ id: v.string(), title: v.string() })),
   acts: v.array(Count),
+  /** The teacher's own slides, each with the act that was on the wall. A title may be empty. Missing if there were none. */
+  slides: v.optional(v.array(v.object({ act: Count, title: v.string() }))),
   /** How many students were there. */
   students: Count,
 });

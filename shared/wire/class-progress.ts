@@ -7,9 +7,9 @@ export const ClassProgress = v.object({
   id: v.string(),
   name: v.nullable(v.string()),
   opened: v.nullable(v.string()),
-  /** When students last answered or played. Null if they never did, or did so under release 0.7.0 or earlier. */
+  /** When students last answered or played. Null if they never did, or if no time was stored. */
   lastTaught: v.nullable(v.string()),
-  /** When its latest meeting began. Null if it has had none since release 1.1.0. */
+  /** When its latest meeting began. Null if none is stored. */
   lastMeeting: v.nullable(v.string()),
   students: Count,
   isOver: v.boolean(),

@@ -17,6 +17,7 @@ import { AcceptAddressCue, ADDRESS_CHANGE_EVENT } from './address-change.ts';
 import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
 import { Count, uncheckedSchema, type Contract } from './event.ts';
+import { Interlude } from './interlude.ts';
 import { REVISION_EVENT } from './presses.ts';
 import { PHRASES_EVENT, PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { QUIZ_CUES } from './quiz-cues.ts';
@@ -29,8 +30,9 @@ import { LESSON_LANGUAGES_EVENT, LessonLanguageCue, SLIDE_EVENT, SlideCue, WhatI
 import { SLOW_MOTION_CUES, SLOW_MOTION_EVENT } from './slow-motion.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
 import { PointRule } from './points.ts';
+import { MEETING_ENDING_EVENT } from './meeting-ending.ts';
 import { MERGE_CUES, MERGE_EVENT } from './merge.ts';
-import { ItemId, PlanItemCue, TEACHING_PLAN_EVENT } from './teaching-plan.ts';
+import { ItemId, PLAN_CUES, TEACHING_PLAN_EVENT } from './teaching-plan.ts';
 
 /** What happens to a student who finds no free node: they are refused, share a node, or get a new cluster. */
 export const Overflow = v.picklist(['refuse', 'share', 'grow']);
@@ -77,7 +79,7 @@ export const Cue = v.variant('kind', [
     key: v.optional(Count),
     item: v.optional(ItemId),
   }),
-  PlanItemCue,
+  ...PLAN_CUES,
   ...QUIZ_CUES,
   /** A second vote on the same question, after talking to neighbours. */
   v.strictObject({ kind: v.literal('again') }),
@@ -103,7 +105,7 @@ export const Cue = v.variant('kind', [
   ...CHALLENGE_CUES,
   /** Shows or hides the podium in the wall's ending. The only cue that a class takes after it has ended. */
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),
-  /** Has the wall say that the class is saved, at the end of a meeting. */
+  /** Finishes for today: the wall shows what the meeting has shown, and that the class is saved. */
   v.strictObject({ kind: v.literal('saved-notice'), shown: v.boolean() }),
   /** The language of the wall and console. Each phone has its own. */
   v.strictObject({ kind: v.literal('language'), language: LanguageTag }),
@@ -229,6 +231,7 @@ const CLASSROOM_EVENTS = {
     'what-ifs': WHAT_IFS_EVENT,
     'slow-motion': SLOW_MOTION_EVENT,
     ending: ENDING_EVENT,
+    'meeting-ending': MEETING_ENDING_EVENT,
     revision: REVISION_EVENT,
     'teaching-plan': TEACHING_PLAN_EVENT,
     /** The language that the instructor has chosen for the wall and console, or null. */
@@ -261,6 +264,11 @@ const CLASSROOM_EVENTS = {
         skipsMotion: v.optional(v.literal(true)),
         /** The wall says that the class is saved: see the cue `saved-notice`. */
         isFinishedForToday: v.optional(v.literal(true)),
+        /** The plan that the teacher has chosen. An empty title stands for that of the built-in plan. */
+        plan: v.optional(v.strictObject({ id: v.string(), title: v.string() })),
+        interlude: v.optional(Interlude),
+        /** While nobody is there: how many students the class has had. */
+        absent: v.optional(Count),
         /** What earns a point in this class. */
         pointFor: PointRule,
         /** The cluster that this connection is shown. */

@@ -27,6 +27,7 @@ export const REFUSAL_REASONS = {
   'kill-disabled': [],
   'kill-needs-password': [],
   'stale-press': [],
+  'row-changed': [],
 
   // Time
   'not-paused': [],

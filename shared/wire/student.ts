@@ -14,6 +14,7 @@ import {
   type Contract,
   type Limit,
 } from './event.ts';
+import { Interlude } from './interlude.ts';
 import type { FlatInputs } from './frame.ts';
 import { OWN_ROUND_EVENTS } from './own-round.ts';
 import { PAINTING_EVENTS } from './painting.ts';
@@ -196,6 +197,7 @@ export const STUDENT_EVENTS = {
         sharing: Count,
         /** The teacher has finished for today: see the cue `saved-notice`. */
         isFinishedForToday: v.optional(v.literal(true)),
+        interlude: v.optional(Interlude),
       }),
     },
     question: QUESTION_EVENT,

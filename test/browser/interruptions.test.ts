@@ -49,6 +49,6 @@ test('a prediction outlasts a poll and a stray tap, and the meeting ends on ever
   await phone.getByRole('dialog', { name: 'That’s all for today' }).waitFor();
   teacher.line.close();
   await stage.clock.pass(60_000);
-  await wall.getByText('That’s all for today.').waitFor();
+  await wall.getByText('The class is saved.').waitFor();
   await expectNow(wall.getByText('The class is still running').count()).toBe(0);
 });

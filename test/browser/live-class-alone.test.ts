@@ -122,7 +122,7 @@ test('a visitor without a server plays the choice of reads, goes on to the shop,
   const site = await hostExportedSite();
   onTestFinished(() => site.close());
   const page = await open(site.url, { viewport: { width: 390, height: 664 } });
-  await page.getByRole('link', { name: 'All plans and lessons' }).click();
+  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await page.getByRole('link', { name: 'Consistency and its cost: Play alone' }).click();
   const visitor = new Visitor(page, async (step) => {
     if (step === 'shop partition') await page.reload();

@@ -31,9 +31,9 @@ test('the live class leads to Three regions with the same students', async () =>
   await live.press('Menu');
   await live.press('Go to another part…');
   await live.button(page, `Start: ${english[UNITS.core[1]].title}`).waitFor();
-  await live.press('Again: The live class');
-  for (const screen of [page, phone]) await live.shows(screen, 'Round 1: Losing the quorum');
-  await live.shows(wall, 'Round 1 of 3');
+  await live.press('Again: Losing the quorum');
+  for (const screen of [page, phone]) await live.shows(screen, 'Losing the quorum');
+  await live.shows(wall, 'Painting together');
 });
 
 test('without students, the console’s status prompts no class, states the rule, and offers to play alone', async () => {

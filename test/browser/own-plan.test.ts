@@ -48,11 +48,13 @@ async function prepare(page: Page): Promise<string> {
   await page.getByLabel('Minutes').fill('19');
 
   // The focus stays on the button, although its row moves.
-  await press(page, /^The live class/);
-  await page.getByRole('button', { name: 'Move down' }).focus();
-  for (let place = 1; place <= 3; place++) await page.keyboard.press('Enter');
+  for (const name of [CHOICE_QUESTION, NUMBER_QUESTION, 'Replication']) {
+    await press(page, new RegExp(`^${name.replace('?', '')}`));
+    await page.getByRole('button', { name: 'Move up' }).focus();
+    for (let place = 1; place <= 4; place++) await page.keyboard.press('Enter');
+  }
   await page.reload();
-  await page.getByText('Your plan · 45 minutes').waitFor();
+  await page.getByText('Your plan · 60 minutes').waitFor();
   await expectAccessible(page);
   await expectNow(page.evaluate(() => document.documentElement.scrollWidth)).toBe(page.viewportSize().width);
 
@@ -97,7 +99,7 @@ test('a teacher prepares two questions on a phone, and teaches them from the lin
   await page.getByLabel('Answer 1', { exact: true }).fill('Yes');
   await page.getByLabel('Answer 2', { exact: true }).fill('No');
   await press(page, 'Add to the plan');
-  await press(page, 'Move up');
+  for (let place = 1; place <= 4; place++) await press(page, 'Move up');
   await press(page, 'Done');
   await page.getByRole('link', { name: 'Open the console' }).click();
   await pressLarge('Next: your question');

@@ -60,7 +60,7 @@ test('a laptop’s first screen has the three plans, and the class that it start
   await page.goto(origin);
   await page.getByRole('button', { name: 'Heal the network', exact: true }).waitFor();
   await expect.poll(() => page.locator('.button.primary').allInnerTexts()).toEqual(['Teach a class']);
-  const lastLink = page.getByRole('link', { name: 'Three meetings: See the plans' }).boundingBox();
+  const lastLink = page.getByRole('link', { name: 'Three meetings' }).boundingBox();
   await expectNow(lastLink.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);
 
   const opening = page.waitForResponse('**/api/classrooms');
@@ -79,7 +79,7 @@ test('an exported site says why nobody can join, and its editor shares a draft a
   await page.goto(host.url);
   await page.getByText('This site has no server').waitFor();
   await expectNow(page.getByRole('button', { name: /Join|Start|Teach/ }).count()).toBe(0);
-  await page.getByRole('link', { name: 'One lecture: See the plan' }).click();
+  await page.getByRole('link', { name: 'One lecture' }).click();
   await page.getByRole('button', { name: 'Change this plan' }).click();
   await page.getByLabel('Title of the plan').fill('Without a server');
   await page.getByRole('button', { name: 'Done' }).click();

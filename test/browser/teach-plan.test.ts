@@ -54,6 +54,7 @@ test('a browser that has never seen the plan teaches it by the large button, and
 
   await press('Next: your slides');
   await page.getByRole('heading', { name: 'Replication', level: 1 }).waitFor();
+  await wall.getByRole('main').getByText('Replication', { exact: true }).waitFor();
   await photograph(page, 'pause');
   await expectNow(wall.content()).not.toContain('for payments');
   await press('Next: your question');
@@ -66,13 +67,13 @@ test('a browser that has never seen the plan teaches it by the large button, and
   const dialog = page.getByRole('dialog', { name: 'Go to another part' });
   await dialog.getByText('On the wall').waitFor();
   await photograph(page, 'parts');
-  await stage.clock.request(() => dialog.getByRole('button', { name: 'Start: The live class' }).click());
+  await stage.clock.request(() => dialog.getByRole('button', { name: 'Skip to here: Split brain' }).click());
   await wall.getByText('last write wins').first().waitFor();
   await photograph(page, 'round');
 
   await page.goto(`${opened.origin}/recordings?class=${id}`);
   const plan = page.getByRole('region', { name: PLAN.title });
   await plan.getByText('stopped here').waitFor();
-  await expect.poll(() => plan.getByText('skipped', { exact: true }).count()).toBe(3);
+  await expect.poll(() => plan.getByText('left out', { exact: true }).count()).toBe(3);
   await photograph(page, 'class');
 });

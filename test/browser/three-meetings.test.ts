@@ -68,7 +68,8 @@ test(
       page.getByRole('region', { name: new RegExp(`^Meeting ${number}: `) });
 
     await page.goto(origin);
-    await press('Three meetings: Start');
+    await page.getByRole('link', { name: 'Three meetings' }).click();
+    await press('Teach');
     await page.getByLabel('Class name (optional)').fill(NAME);
     await stage.clock.request(() => page.keyboard.press('Enter'));
     await page.getByText(NAME).waitFor();
@@ -99,7 +100,7 @@ test(
         await photograph(page, 'start page');
         await press('Continue with meeting 2');
       } else {
-        await page.getByRole('link', { name: 'All plans and lessons' }).click();
+        await page.getByRole('link', { name: 'Lessons', exact: true }).click();
         await press('Choosing CP or AP: Teach');
         await page.getByRole('dialog').waitFor();
         await photograph(page, 'which class');

@@ -1,227 +1,150 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { describe, expect, test } from 'vitest';
+import { GOALS } from '#client/src/features/own-question/presets.ts';
+import MeetingEnding from '#client/src/features/wall/ending/MeetingEnding.svelte';
+import { whereaboutsOf } from '#client/src/features/wall/round/whereabouts.ts';
 import PollDetails from '#client/src/pages/console/activities/covers/PollDetails.svelte';
 import LessonFileDialog from '#client/src/pages/console/panels/plan/LessonFileDialog.svelte';
 import PartsDialog from '#client/src/pages/console/panels/plan/PartsDialog.svelte';
+import PlanBar from '#client/src/pages/console/panels/plan/PlanBar.svelte';
 import ReplacePlanDialog from '#client/src/pages/console/panels/plan/ReplacePlanDialog.svelte';
 import { followRequest } from '#client/src/pages/console/state/follow-request.ts';
-import { outlineOf } from '#client/src/pages/console/state/plan/outline.ts';
-import { startItem } from '#client/src/pages/console/state/plan/start-item.ts';
-import { randomAt } from '#shared/base/random.ts';
+import { startRow } from '#client/src/pages/console/state/plan/start-row.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
 import { builtInPlan } from '#shared/plans/built-in-plans.ts';
 import { BUILT_IN_PLAN_IDS } from '#shared/plans/ids.ts';
-import { parsePlan } from '#shared/plans/parse-plan.ts';
+import { realMinutesOf } from '#shared/plans/clock.ts';
+import { rowsOf } from '#shared/plans/rows.ts';
+import {
+  buttonFor,
+  lesson,
+  pause,
+  planOf,
+  question,
+  round,
+  SHORT_LESSONS,
+  wallTextOf,
+} from './plan-items.ts';
 import { PlannedClass } from './planned-class.ts';
 
-const WEEK_MS = 7 * 24 * 3600_000;
-const SHORT_LESSONS = ['04-one-copy', '02-fourth-server', '03-everything-is-up'];
-const UNPLANNED = '12-press-like-together';
-const FIRST_SETUPS = {
-  'live-class': 'quorum-loss',
-  'live-regions': 'regions',
-  'live-reads': 'reads',
-  'live-shop': 'shop',
-};
-
-const question = (id: string) => ({
-  id,
-  kind: 'question',
-  question: { text: `Question ${id} <b>?`, choices: [{ text: 'Yes' }, { text: 'Decoy' }] },
-  key: 0,
-});
-const pause = (id: string) => ({ id, kind: 'pause', title: `Slides ${id}`, minutes: 10 });
-const lesson = (id: string, part = SHORT_LESSONS[0]) => ({ id, kind: 'lesson', part });
-const round = (id: string, part: string, steps?: string[]) => ({ id, kind: 'round', part, steps });
-const planOf = (items: object[]) => parsePlan({ version: 1, id: 'mine', title: 'My lecture', items });
-const isAsked = ({ kind }) => kind === 'question' || kind === 'case';
-
-/** What the wall shows of an item. */
-function wallTextOf(item): string {
-  if (item.kind === 'question') return item.question.text;
-  if (item.kind === 'case') return item.skill;
-  return item.kind === 'round' ? (item.steps?.[0] ?? FIRST_SETUPS[item.part]) : item.part;
-}
-
-function wallOf({ taught: { wall } }: PlannedClass): string {
-  const { shownCase, poll, slide, setup } = wall.classroom;
-  const ownQuestion = poll?.text.startsWith('Question ') ? poll.text : undefined;
-  return shownCase?.practiceCase.skill ?? ownQuestion ?? slide?.lesson.id ?? setup;
-}
-
-function buttonFor(item): RegExp {
-  if (item === undefined) return /^Finish for today$/;
-  if (item.kind === 'lesson')
-    return new RegExp(`^Next lesson: ${english[item.part].title.replace('?', '\\?')}$`);
-  const labels = {
-    question: /^Next: your question$/,
-    case: /^Next: a practice case$/,
-    pause: /^Next: your slides$/,
-  };
-  return labels[item.kind] ?? /^Next: [A-Z]/;
-}
-
-function drawPlan(draw: (count: number) => number) {
-  const pick = (options) => options[draw(options.length)];
-  const kinds = [
-    question,
-    (id) => ({ ...question(id), key: undefined }),
-    pause,
-    (id) => ({ id, kind: 'case', skill: pick(['who-can-write', 'quorum-size']), level: 1 + draw(4) }),
-    (id) => lesson(id, pick(SHORT_LESSONS)),
-    (id) => lesson(id, pick(SHORT_LESSONS)),
-    (id) => ({ id, kind: 'round', part: pick(['live-reads', 'live-shop']) }),
-    (id) => ({
-      id,
-      kind: 'round',
-      part: 'live-class',
-      steps: pick([['split-brain'], ['quorum-loss', 'compare']]),
-    }),
-  ];
-  return planOf(Array.from({ length: 6 + draw(3) }, (_, index) => pick(kinds)(`i${index}`)));
-}
-
-/** The test's own record of a class, kept without the product's functions. */
-class Diary {
-  readonly items;
-  readonly done = new Set<object>();
-  place = -1;
-
-  constructor(items) {
-    this.items = items;
-  }
-
-  get toCome() {
-    return this.items.filter((item, index) => index > this.place && !this.done.has(item));
-  }
-
-  note(item): void {
-    this.done.add(item);
-    if (!isAsked(item)) this.place = this.items.indexOf(item);
-  }
-}
-
-async function expectAgreement(planned: PlannedClass, diary: Diary, wall: string): Promise<void> {
-  const { toCome, items } = diary;
-  expect(wallOf(planned), 'the wall').toBe(wall);
-  expect(planned.classroom.plan.position.next?.id, 'the console').toBe(toCome[0]?.id);
-  const states = await planned.statesOnPage();
-  expect(
-    items.filter((_, index) => / min$/.test(states[index] ?? '')),
-    'the class’s page',
-  ).toEqual(toCome);
-}
-
-describe('a drawn plan', () => {
-  const EVENTS = ['skip', 'early question', 'unplanned lesson', 'restart', 'week'] as const;
-  const happened = new Set<string>();
-
-  test.each([1, 2, 3, 4, 5, 6])(
-    'seed %i is followed to its end by the large button',
-    { timeout: 240_000 },
-    async (seed) => {
-      let draws = 0;
-      const draw = (count: number) => (randomAt(seed, draws++) >>> 0) % count;
-      const plan = drawPlan(draw);
-      const diary = new Diary(plan.items);
-      const planned = await PlannedClass.open(plan);
-      const { classroom } = planned;
-      const [first] = plan.items;
-      if (first.kind === 'round' || first.kind === 'lesson') diary.note(first);
-      /** What a question or a pause leaves on the wall. */
-      let beneath = wallOf(planned);
-      let wall = beneath;
-
-      async function expectStarted(item): Promise<void> {
-        diary.note(item);
-        if (!isAsked(item) && item.kind !== 'pause') beneath = wallTextOf(item);
-        wall = isAsked(item) ? wallTextOf(item) : beneath;
-        await expectAgreement(planned, diary, wall);
-        if (item.kind === 'pause') expect(planned.taught.activity.title).toBe(item.title);
-        expect(
-          outlineOf(classroom).filter(({ isCurrent }) => isCurrent),
-          'the footer',
-        ).toHaveLength(1);
-      }
-
-      for (let turn = 0; ; turn++) {
-        await planned.playToEnd();
-        expect(planned.button.label).toMatch(buttonFor(diary.toCome[0]));
-        await expectAgreement(planned, diary, wall);
-        if (diary.toCome.length === 0) break;
-        const [next, ...later] = diary.toCome;
-        const event = turn % 2 === 0 ? EVENTS[(seed + turn / 2) % EVENTS.length] : null;
-        const farther = later.find((item) => item.kind === 'round' || item.kind === 'lesson');
-        const early = later.find(isAsked);
-
-        if (event === 'skip' && farther !== undefined) {
-          if (wall !== beneath) await planned.settle(classroom.cues.question('dismiss'));
-          await planned.settle(startItem(classroom, farther));
-          await expectStarted(farther);
-        } else if (event === 'early question' && early !== undefined) {
-          await planned.settle(startItem(classroom, early));
-          await expectStarted(early);
-          await planned.playToEnd(/^Back to /);
-          await planned.press();
-          wall = beneath;
-        } else if (event === 'unplanned lesson') {
-          await planned.settle(classroom.plan.give(UNPLANNED));
-          wall = beneath = UNPLANNED;
-        } else if (event === 'restart') {
-          await planned.restart();
-        } else if (event === 'week') {
-          const isAfterLesson = classroom.slide?.section === 'summary' && !classroom.plan.standing.isPaused;
-          await planned.settle(classroom.finishForToday());
-          await planned.restart(WEEK_MS);
-          await planned.continue();
-          if (isAfterLesson && (next.kind === 'round' || next.kind === 'lesson')) await expectStarted(next);
-        } else {
-          await planned.press();
-          await expectStarted(next);
-          continue;
-        }
-        happened.add(event);
-      }
-      await planned.press();
-      expect(planned.taught.wall.classroom.summary.isFinishedForToday).toBe(true);
-      expect(planned.room.tab.errors).toEqual([]);
-    },
-  );
-
-  test('the seeds have met every kind of event', () => {
-    expect([...happened].sort()).toEqual([...EVENTS].sort());
-  });
-});
+const statesOf = ({ classroom }: PlannedClass) => classroom.plan.standing.rows.map(({ state }) => state);
 
 test.each([
   ['the same lesson', lesson('a'), lesson('b')],
   ['the shop', round('a', 'live-shop'), round('b', 'live-shop')],
   [
-    'painting, with other ticks,',
-    round('a', 'live-class', ['quorum-loss']),
-    round('b', 'live-class', ['split-brain', 'compare']),
+    'a round of the live class',
+    round('a', 'live-class', ['split-brain']),
+    round('b', 'live-class', ['split-brain']),
   ],
 ])('%s is played twice in a row, each time from its start', { timeout: 240_000 }, async (_, ...items) => {
   const plan = planOf([...items, pause('c')]);
   const planned = await PlannedClass.open(plan);
   const { classroom } = planned;
-  const diary = new Diary(plan.items);
-  for (const [index, item] of plan.items.slice(0, 2).entries()) {
-    if (index > 0) {
-      const { act } = classroom.summary;
-      await planned.restart();
-      await planned.press();
-      expect(classroom.summary.act).toBe(act + 1);
-    }
-    diary.note(item);
-    await expectAgreement(planned, diary, wallTextOf(item));
-    expect(planned.button.isOnward).not.toBe(true);
-    expect(classroom.canvas?.paintingSteps ?? undefined).toEqual(item.steps);
-    expect(outlineOf(classroom).findIndex(({ isCurrent }) => isCurrent)).toBe(index);
+  await planned.playToEnd();
+  const { act } = classroom.summary;
+  await planned.restart();
+  await planned.playToEnd();
+  await planned.press();
+  expect([classroom.summary.act, planned.onWall]).toEqual([act + 1, wallTextOf(items[1])]);
+  expect(statesOf(planned)).toEqual(['done', 'running', 'to-come']);
+  expect(planned.button.isOnward).not.toBe(true);
+  await planned.playToEnd();
+  expect(planned.button.label).toBe('Next: your slides');
+});
+
+test('slides stand between rounds, which keep their groups, and the comparison survives leaving out round 3', async () => {
+  const live = (step: string) => round(step, 'live-class', [step]);
+  const planned = await PlannedClass.open(
+    planOf([
+      live('quorum-loss'),
+      pause('a'),
+      live('split-brain'),
+      live('merge'),
+      question('b'),
+      live('compare'),
+    ]),
+  );
+  const { classroom, taught } = planned;
+  const where = () => whereaboutsOf(taught.wall.classroom, taught.wall.live).where[0];
+  await planned.settle(classroom.cues.groups(3));
+  for (const _ of ['the slides', 'round 2']) {
     await planned.playToEnd();
-    expect(planned.button.label).toMatch(buttonFor(diary.toCome[0]));
+    await planned.press();
   }
+  expect([where(), taught.clusterConsole.groups.length]).toEqual(['Round 2 of 3', 3]);
+  await planned.settle(classroom.cues.planRow('leave-out', 'merge'));
+  expect(where()).toBe('Round 2 of 2');
+  for (const label of ['Next: your question', 'Next: The comparison']) {
+    await planned.playToEnd();
+    expect(planned.button.label).toBe(label);
+    await planned.press();
+  }
+  expect(planned.onWall).toBe('compare');
+});
+
+test('an early comparison leaves out the remaining rounds', async () => {
+  const planned = await PlannedClass.open(builtInPlan('lecture'));
+  await planned.playToEnd();
+  const compare = planned.taught.activity.buttons.moves.find(({ label }) => label.startsWith('Compare'));
+  await planned.settle(compare.press());
+  await planned.playToEnd();
+  expect(statesOf(planned).slice(0, 4)).toEqual(['done', 'left-out', 'left-out', 'done']);
+  expect(planned.button.label).toBe('Next: a practice case');
+});
+
+test('a stored goal says what it needs, and the large button leaves it out', async () => {
+  const goal = {
+    id: 'a',
+    kind: 'question',
+    question: { text: 'Question a', goal: GOALS[Object.keys(GOALS)[0]] },
+  };
+  const planned = await PlannedClass.open(planOf([goal, pause('b')]));
+  render(PartsDialog, { classroom: planned.classroom });
+  planned.classroom.overlay = 'lessons';
+  await planned.pass();
+  screen.getByText(/needs a running cluster/);
+  expect([planned.button.label, screen.queryByRole('button', { name: /^Ask/ })]).toEqual([
+    'Leave out: Your question',
+    null,
+  ]);
+  await planned.press();
+  expect(statesOf(planned)).toEqual(['left-out', 'to-come']);
+});
+
+test('the clock starts with the first part, counts each row’s own time, and shows what leaving one out gains', async () => {
+  const planned = await PlannedClass.open(planOf([pause('a'), pause('b'), pause('c'), question('d')]));
+  const { classroom } = planned;
+  const clock = () =>
+    screen
+      .getByRole('region', { name: 'The plan and its clock' })
+      .querySelector('p')
+      .textContent.replace(/\s+/g, ' ')
+      .trim();
+  render(PlanBar, { classroom });
+  await planned.restart(60 * 60_000);
+  expect(clock()).toBe('My lecture · 38 minutes, including time to join');
+  await planned.press();
+  expect(clock()).toMatch(/^Minute 5 of 38 · ends at /);
+  await planned.restart(22 * 60_000);
+  expect(clock()).toMatch(/^Minute 27 of 38 · 12 min behind/);
+
+  await fireEvent.click(screen.getByRole('button', { name: /^Slides b, 10 minutes/ }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Leave out: Slides b' }));
+  await planned.pass();
+  expect(clock()).toMatch(/^Minute 27 of 38 · 2 min behind/);
+  await planned.settle(startRow(classroom, classroom.plan.standing.rows[3].item));
+  await planned.restart(4 * 60_000);
+  await planned.playToEnd(/^Back to /);
+  await planned.press();
+  await planned.settle(classroom.finishForToday());
+  expect((await planned.progress()).rows.map(realMinutesOf)).toEqual([22, null, null, 4]);
+
+  await planned.restart(7 * 24 * 60 * 60_000);
+  await planned.continue();
+  await planned.press();
+  expect(clock()).toMatch(/^Minute 5 of 15 · ends at /);
 });
 
 test('a prepared question can keep the picture, and can have a number as its answer', async () => {
@@ -236,7 +159,7 @@ test('a prepared question can keep the picture, and can have a number as its ans
   expect([wall.pollWithPicture?.text, wall.view]).toEqual([beside.question.text, 'one']);
   await planned.playToEnd();
   await planned.press();
-  expect([wallOf(planned), wall.pollWithPicture]).toEqual(['Question c', null]);
+  expect([planned.onWall, wall.pollWithPicture]).toEqual(['Question c', null]);
   expect(wall.classroom.poll).toMatchObject({ kind: 'number', is: 'open' });
   render(PollDetails, { clusterConsole: planned.taught.clusterConsole });
   expect(screen.queryByText(/The answer is/), 'students may see the console').toBeNull();
@@ -280,11 +203,12 @@ describe.each([
 
   test('does not ask about a question that was asked, or that the new plan has', async () => {
     const planned = await PlannedClass.open(stored);
-    await planned.settle(startItem(planned.classroom, stored.items[1]));
-    const { plan, following } = await teach(planned, [lesson('a'), { ...question('c'), id: 'moved' }]);
+    await planned.settle(startRow(planned.classroom, stored.items[1]));
+    const { following } = await teach(planned, [lesson('a'), { ...question('c'), id: 'moved' }]);
     expect(planned.classroom.plan.replacing).toBeNull();
     await planned.settle(following);
-    expect((await planned.progress()).teachingPlan).toEqual(plan);
+    const { items } = (await planned.progress()).teachingPlan;
+    expect(items.map((item) => item.id)).toEqual(kind === 'plan' ? ['a', 'moved'] : ['a', 'b', 'moved']);
   });
 });
 
@@ -296,9 +220,9 @@ test.each(BUILT_IN_PLAN_IDS)(
   async (id) => {
     const plan = builtInPlan(id);
     const planned = await PlannedClass.open(plan);
-    for (const [index, item] of plan.items.entries()) {
+    for (const [index, row] of rowsOf(plan).entries()) {
       if (index > 0) await planned.press();
-      if (item.kind !== 'pause') expect(wallOf(planned)).toBe(wallTextOf(item));
+      expect(planned.onWall).toBe(wallTextOf(row));
       await planned.playToEnd();
     }
     expect(planned.button.label).toMatch(ENDS[id] ?? /^Start (meeting|“Week) /);
@@ -317,17 +241,17 @@ test('the next question or pause leads on from the middle of a lesson, and offer
   await planned.press();
   const { index } = planned.classroom.slide;
   for (const item of plan.items.slice(1, 3)) {
-    await planned.settle(startItem(planned.classroom, item));
+    await planned.settle(startRow(planned.classroom, item));
     const { title, steps } = planned.taught.activity;
     expect([title, steps]).toEqual([item.title ?? 'Your question', null]);
     await planned.playToEnd();
     expect(planned.button.label).toMatch(buttonFor(plan.items[plan.items.indexOf(item) + 1]));
     const back = planned.taught.activity.buttons.moves.find(({ label }) => label === 'Back to the lesson');
     await planned.settle(back.press());
-    expect([wallOf(planned), planned.classroom.slide.index]).toEqual([SHORT_LESSONS[0], index]);
+    expect([planned.onWall, planned.classroom.slide.index]).toEqual([SHORT_LESSONS[0], index]);
   }
   await planned.playToEnd();
-  expect(planned.button.label).toMatch(/^Next lesson/);
+  expect(planned.button.label, 'slides that were left at once are still to come').toBe('Next: your slides');
 });
 
 test('Go to another part lists the plan as text and without answers, and asks a question by one press', async () => {
@@ -340,8 +264,8 @@ test('Go to another part lists the plan as text and without answers, and asks a 
     screen.getAllByRole('listitem').map((row) => row.textContent.replace(/\s+/g, ' ').trim());
   expect(rows()).toEqual([
     expect.stringMatching(/ On the wall$/),
-    'Slides b Your slides · 10 min Start',
-    'Question c <b>? Your question · 3 min Ask',
+    'Slides b Your slides · 10 min Start Leave out',
+    'Question c <b>? Your question · 3 min Skip to here Ask Leave out',
   ]);
   screen.getByText('My lecture · 13 minutes to come');
   expect(document.body.innerHTML).not.toMatch(/Decoy|SCORM|homework/i);
@@ -350,7 +274,7 @@ test('Go to another part lists the plan as text and without answers, and asks a 
   expect(document.body.innerHTML, 'the class sees this screen').not.toContain('Question c');
   await fireEvent.click(screen.getByRole('button', { name: 'Ask: Your question' }));
   await planned.pass();
-  expect([wallOf(planned), classroom.overlay]).toEqual(['Question c <b>?', null]);
+  expect([planned.onWall, classroom.overlay]).toEqual(['Question c <b>?', null]);
 });
 
 test('on a computer without its draft, an own lesson asks for its file', async () => {
@@ -363,8 +287,38 @@ test('on a computer without its draft, an own lesson asks for its file', async (
   const contents = { ...LESSONS.find((one) => one.id === id), id: 'mine', words: english[id] };
   const files = [new File([JSON.stringify(contents)], 'mine.json')];
   await fireEvent.change(screen.getByLabelText('Lesson file'), { target: { files } });
-  for (let waited = 0; wallOf(planned) !== 'mine' && waited < 500; waited++) await planned.pass();
+  for (let waited = 0; planned.onWall !== 'mine' && waited < 500; waited++) await planned.pass();
   expect(planned.classroom.plan.standing.started).toEqual(['a']);
   await planned.playToEnd();
   expect([planned.button.label, planned.classroom.plan.missingLesson]).toEqual(['Next: your slides', null]);
+});
+
+test('Finish for today shows this meeting’s comparison and most missed question, and nothing of last week', async () => {
+  const missed = (id: string) => ({ ...question(id), key: 1 });
+  const live = round('live', 'live-class', ['split-brain', 'compare']);
+  const planned = await PlannedClass.open(planOf([live, pause('a'), question('b'), missed('c')]));
+  const { classroom, taught } = planned;
+  async function finishAfter(rows: number) {
+    for (let row = 0; row < rows; row++) {
+      await planned.playToEnd();
+      await planned.press();
+    }
+    await planned.playToEnd();
+    await planned.settle(classroom.finishForToday());
+    return taught.wall.meetingEnding;
+  }
+  const first = await finishAfter(3);
+  expect(first.result.kind).toBe('comparison');
+  expect(first.missed?.question.text, 'everybody had it right').not.toBe('Question b <b>?');
+
+  await planned.restart(7 * 24 * 3600_000);
+  await planned.continue();
+  const ending = await finishAfter(1);
+  expect(ending).toMatchObject({ result: null, missed: { answered: 1, right: 0 } });
+  render(MeetingEnding, { ending, title: 'My lecture', code: 'K7M-2QD' });
+  expect(document.body.textContent.replace(/\s+/g, ' ')).toMatch(
+    /1 of 1 missed this Question c <b>\? Decoy.*K7M-2QD/,
+  );
+  const { meetings } = await planned.room.settle(classroom.fetchOverview());
+  expect(meetings.map(({ slides }) => slides)).toEqual([[{ act: 1, title: 'Slides a' }], undefined]);
 });

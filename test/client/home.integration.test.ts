@@ -4,6 +4,8 @@ import Introduction from '#client/src/pages/home/Introduction.svelte';
 import OtherRounds from '#client/src/pages/home/OtherRounds.svelte';
 import SetHomework from '#client/src/pages/home/SetHomework.svelte';
 import TimeChoices from '#client/src/pages/home/TimeChoices.svelte';
+import TeachPlanButton from '#client/src/pages/plan/TeachPlanButton.svelte';
+import { builtInPlan } from '#shared/plans/built-in-plans.ts';
 import { TeacherClasses } from '#client/src/pages/home/teacher/teacher-classes.svelte.ts';
 import { firstSentence } from '#client/src/features/cluster-setup/families.ts';
 import { partsOf } from '#client/src/features/cluster-setup/parts.ts';
@@ -40,15 +42,23 @@ test('the live class opens at its first round with one press, and says so if the
   expect(asked).toMatchObject({ system: 'etcd', workload: 'canvas', overflow: 'share' });
 });
 
-test('a double click on a plan opens it once, at its first round', async () => {
-  const fetched = vi.spyOn(globalThis, 'fetch');
+test('the start page offers each plan once, and promises no less time than it takes', () => {
   render(TimeChoices);
-  expect(screen.getAllByRole('heading', { level: 3 }).map(({ textContent }) => textContent)).toEqual([
-    '20 minutes',
-    'One lecture',
-    'Three meetings',
+  expect(
+    screen.getAllByRole('link').map((link) => [link.textContent.trim(), link.getAttribute('href')]),
+  ).toEqual([
+    ['Make your own plan', '/plan/new'],
+    ['35 minutes', '/plan/demo'],
+    ['One lecture', '/plan/lecture'],
+    ['Three meetings', '/plan/class-1'],
   ]);
-  const start = screen.getByRole('button', { name: 'One lecture: Start' });
+  screen.getByText(/A meeting takes 44 to 66 minutes/);
+});
+
+test('a double click on Teach opens a plan once, at its first round', async () => {
+  const fetched = vi.spyOn(globalThis, 'fetch');
+  render(TeachPlanButton, { plan: builtInPlan('lecture'), isMain: true });
+  const start = screen.getByRole('button', { name: 'Teach' });
   await Promise.all([fireEvent.click(start), fireEvent.click(start)]);
   await screen.findByRole('alert');
   expect(fetched).toHaveBeenCalledOnce();

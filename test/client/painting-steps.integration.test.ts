@@ -8,7 +8,6 @@ import { roundRows } from '#client/src/pages/plan/round-rows.ts';
 import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { findLiveRound } from '#shared/lessons/courses.ts';
-import { STEP_MINUTES } from '#shared/plans/minutes.ts';
 import { InterruptedClass } from './interrupted-class.ts';
 
 /** Presses the large button to the end of the steps, and returns what the screens said on the way. */
@@ -72,13 +71,8 @@ test.each([
     ['split-brain', 'merge'],
     ['Round 1: Split brain', 'Round 2: Merging a conflict'],
   ],
-])('the printed rows of %j fill their minutes, and explain the first cut', (steps, titles) => {
-  const round = findLiveRound('live-class');
-  const rows = roundRows(round, steps);
-  const minutesOf = (some) => some.reduce((sum, { minutes }) => sum + minutes, 0);
-  const minutes = steps.reduce((sum, step) => sum + STEP_MINUTES[step], 0);
-  expect(minutesOf(rows)).toBe(1 + minutes);
-  expect(minutesOf(roundRows(round, steps, { given: ['live-class'], revealedSetups: [] }))).toBe(minutes);
+])('the printed rows of %j have their titles, and explain the first cut', (steps, titles) => {
+  const rows = roundRows(findLiveRound('live-class'), { steps });
   expect(rows.map(({ title }) => title).filter((title) => /quorum|brain|conflict/.test(title))).toEqual(
     titles,
   );

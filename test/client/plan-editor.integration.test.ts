@@ -18,7 +18,7 @@ import {
   stored,
   type,
 } from './plan-pages.ts';
-import { progressWith } from './progress-fixture.ts';
+import { progressWith, rowsWith } from './progress-fixture.ts';
 
 afterEach(resetPlans);
 
@@ -30,7 +30,7 @@ function edit(items: object[]): Promise<void> {
 const storedIds = () => stored().items.map(({ id }) => id);
 const OWN_LESSON = { ...CATALOGUE.find(({ id }) => id === '04-one-copy').file, id: 'my-lesson' };
 
-test('changing a built-in plan copies it once, and each tick is saved with its minutes', async () => {
+test('changing a built-in plan copies it once, and each row of the live class can be removed or moved', async () => {
   for (const _ of ['first', 'again']) {
     showPlan('/plan/demo');
     await press('Change this plan');
@@ -38,12 +38,18 @@ test('changing a built-in plan copies it once, and each tick is saved with its m
   const [{ id }, ...others] = listOwnPlans();
   expect([others, location.pathname + location.search]).toEqual([[], `/plan/${id}?edit`]);
   await showEditor();
-  for (const name of ['Losing the quorum', 'Merging a conflict', 'Split brain'])
-    await fireEvent.click(screen.getByRole('checkbox', { name }));
-  expect(screen.getByRole('alert').textContent).toContain('Keep at least one round');
-  screen.getByRole('checkbox', { name: 'Split brain', checked: true });
-  expect(stored(id)).toMatchObject({ basedOn: 'demo', items: [{ steps: ['split-brain', 'compare'] }] });
-  screen.getByText('Your plan · 12 minutes');
+  for (const name of [/^Losing the quorum/, /^Merging a conflict/]) {
+    await press(name);
+    await press('Remove');
+  }
+  expect(stored(id)).toMatchObject({
+    basedOn: 'demo',
+    items: [{ steps: ['split-brain'] }, { steps: ['compare'] }],
+  });
+  screen.getByText('Your plan · 20 minutes');
+  await press(/^The comparison/);
+  await press('Move up');
+  expect(rows()[0]).toContain('needs a round of the live class before it');
 });
 
 test('parts are added below the selected one, moved with the focus, removed and brought back', async () => {
@@ -52,7 +58,7 @@ test('parts are added below the selected one, moved with the focus, removed and 
   await press(/^Round or lesson/);
   const add = await screen.findByRole('button', { name: 'The shop: Add' });
   await Promise.all([fireEvent.click(add), fireEvent.click(add)]);
-  await vi.waitFor(() => expect(rows()[1]).toMatch(/^15 min The shop Live round · 12 minutes/));
+  await vi.waitFor(() => expect(rows()[1]).toMatch(/^15 min The shop Live round · 14 minutes/));
   const [, shop] = storedIds();
   expect(storedIds()).toEqual(['one', shop, 'two']);
 
@@ -106,12 +112,15 @@ test('a field saves what is valid, keeps what is being typed, and says what is w
 });
 
 test('a full plan takes no further part, and says why', async () => {
-  await edit([...Array.from({ length: 29 }, (_, index) => pause(`p${index}`)), lesson('37-nobody-has-both')]);
+  await edit([
+    ...Array.from({ length: 119 }, (_, index) => pause(`p${index}`)),
+    lesson('37-nobody-has-both'),
+  ]);
   expect(screen.getByRole('button', { name: /^Your slides/ }).disabled).toBe(true);
   await press(/^Add that lesson/);
   expect([screen.getByRole('alert').textContent, storedIds().length]).toEqual([
-    expect.stringContaining('more than 30 parts'),
-    30,
+    expect.stringContaining('more than 120 parts'),
+    120,
   ]);
 });
 
@@ -168,10 +177,10 @@ test.each([
 
 test('a plan that a newer release has stored meanwhile is not replaced', async () => {
   await edit([pause('one')]);
-  store({ id: 'mine', version: 2 });
+  store({ id: 'mine', version: 3 });
   await type('Topic', 'ours');
   expect([stored().version, screen.getByRole('alert').textContent]).toEqual([
-    2,
+    3,
     expect.stringContaining('not saved'),
   ]);
 });
@@ -215,13 +224,13 @@ test('a class’s copy counts what the class has had, keeps another computer’s
   vi.stubGlobal('fetch', async (_path: string, request?: RequestInit) => {
     if (isOffline) throw new TypeError('offline');
     if (request?.method !== 'POST')
-      return Response.json(progressWith({ teachingPlan, given, started: ['04-one-copy'] }));
+      return Response.json(progressWith({ teachingPlan, given, rows: rowsWith(teachingPlan, ['done']) }));
     ({ teachingPlan } = JSON.parse(request.body as string));
     return Response.json({ ok: true });
   });
   await showEditor('/plan/class?code=AAA-222&edit');
-  expect(rows().map((row) => /Started|It builds on|earlier marks/.exec(row)?.[0])).toEqual([
-    'Started',
+  expect(rows().map((row) => /Taught|It builds on|earlier marks/.exec(row)?.[0])).toEqual([
+    'Taught',
     'earlier marks',
     undefined,
   ]);
@@ -235,4 +244,35 @@ test('a class’s copy counts what the class has had, keeps another computer’s
   await screen.findByText('Saved in the class');
   expect(teachingPlan).toMatchObject({ id: 'mine', title: 'Theirs', items: [{}, {}, { title: 'ours' }] });
   expect(listOwnPlans()).toEqual([]);
+});
+
+test('a plan’s form offers no goal and no measured number', async () => {
+  await edit([]);
+  await press(/^Your question/);
+  await fireEvent.click(screen.getByRole('radio', { name: 'A number' }));
+  const form = within(screen.getByRole('dialog'));
+  expect([form.getAllByRole('radio').length, form.getAllByRole('option').length]).toEqual([2, 2]);
+});
+
+test('a class’s copy has the real minutes beside the planned ones, and one press gives them to the own plan', async () => {
+  const live = { id: 'live', kind: 'round', part: 'live-class' };
+  const teachingPlan = planWith([pause('one'), live]);
+  store(teachingPlan);
+  const spentMinutes = [17, 12];
+  const classRows = rowsWith(teachingPlan, ['done', 'done', 'left-out']).map((row, index) =>
+    index < 2 ? { ...row, spentMs: spentMinutes[index] * 60_000 } : row,
+  );
+  new InstructorKey('AAA222').store('s'.repeat(43));
+  vi.stubGlobal('fetch', async () =>
+    Response.json(progressWith({ teachingPlan, given: [], rows: classRows })),
+  );
+  showPlan('/plan/class?code=AAA-222');
+  await screen.findByText('The parts that were timed took 29 minutes, and were planned for 19.');
+  expect(
+    rows()
+      .slice(0, 3)
+      .map((row) => row.split('· ')[1]),
+  ).toEqual(['10 minutes Took 17 minutes', '9 minutes Took 12 minutes', '5 minutes Left out']);
+  await press('Use these minutes in my plan');
+  expect(stored().items.map(({ minutes }) => minutes)).toEqual([17, 12, undefined, undefined, undefined]);
 });

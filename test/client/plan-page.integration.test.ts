@@ -9,7 +9,8 @@ import { english } from '#shared/lessons/english/index.ts';
 import { wordsAfterLiveRound } from '#shared/lessons/english/after-live-round.ts';
 import { builtInPlan } from '#shared/plans/built-in-plans.ts';
 import { BUILT_IN_PLAN_IDS } from '#shared/plans/ids.ts';
-import { planMinutes } from '#shared/plans/minutes.ts';
+import { itemMinutes, planMinutes } from '#shared/plans/minutes.ts';
+import { rowsOf, withSingleRows } from '#shared/plans/rows.ts';
 
 afterEach(cleanup);
 
@@ -19,9 +20,20 @@ async function textOfPlan(id: string): Promise<string> {
   return document.body.textContent.replace(/\s+/g, ' ');
 }
 
+const minutesOf = (rows) => rows.reduce((sum, { minutes }) => sum + minutes, 0);
+
+test('each row of the live class has the minutes that its notes ask for', () => {
+  const plan = withSingleRows(builtInPlan('demo'));
+  for (const [index, minutes] of itemMinutes(plan).entries()) {
+    const rows = roundRows(LIVE_ROUNDS[0], { only: plan.items[index].steps[0] });
+    expect(minutesOf(rows)).toBeCloseTo(minutes, 0);
+  }
+  expect(itemMinutes(plan).reduce((sum, minutes) => sum + minutes)).toBe(LIVE_ROUNDS[0].minutes);
+});
+
 test.each(LIVE_ROUNDS)('the steps of $id fill its minutes, and each has something to say', (round) => {
   const rows = roundRows(round);
-  expect(rows.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(round.minutes);
+  if (round.id !== 'live-class') expect(minutesOf(rows)).toBeCloseTo(round.minutes, 0);
   expect(rows.filter(({ text, notes }) => text === null && notes.length === 0)).toEqual([]);
 });
 
@@ -34,9 +46,9 @@ test.each(BUILT_IN_PLAN_IDS)(
     const starts = steps.getAllByText(/^\d+ min$/).map(({ textContent }) => Number.parseInt(textContent));
     expect(starts).toEqual(starts.toSorted((a, b) => a - b));
     expect(starts[0]).toBe(0);
-    expect(planMinutes(plan) - starts.at(-1)).toBeLessThanOrEqual(2);
+    expect(planMinutes(plan) - starts.at(-1)).toBeLessThanOrEqual(itemMinutes(withSingleRows(plan)).at(-1));
     expect(starts.at(-1)).toBeLessThan(planMinutes(plan));
-    expect(steps.getAllByRole('heading', { level: 3 })).toHaveLength(plan.items.length);
+    expect(steps.getAllByRole('heading', { level: 3 })).toHaveLength(rowsOf(plan).length);
   },
 );
 

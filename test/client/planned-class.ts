@@ -15,9 +15,17 @@ const STEP_MS = 300;
 /** The time that a class gets to act in a phase of a round. */
 const PHASE_MS = { 'warm-up': 1500, paint: 6000 };
 
+function nameOf(interlude, shownCase, question): string | undefined {
+  if (interlude !== undefined) return interlude.title ?? interlude.kind;
+  return (
+    shownCase?.practiceCase.skill ?? (question?.text.startsWith('Question ') ? question.text : undefined)
+  );
+}
+
 /** A class that follows a stored plan on the real service, and its teacher, who has only a clicker. */
 export class PlannedClass {
   readonly taught: InterruptedClass;
+  #isQuiet = false;
 
   private constructor(taught: InterruptedClass) {
     this.taught = taught;
@@ -25,13 +33,7 @@ export class PlannedClass {
 
   static async open(plan: TeachingPlan): Promise<PlannedClass> {
     const { part, item } = openingOfPlan(plan);
-    const opening =
-      part.kind === 'setup'
-        ? {
-            ...setupForm(setupOf(part.setup), 0),
-            ...(part.steps && { setup: part.setup, steps: part.steps }),
-          }
-        : { lesson: part['lesson'] };
+    const opening = part.kind === 'setup' ? setupForm(setupOf(part.setup), 0) : { lesson: part['lesson'] };
     const planned = new PlannedClass(await InterruptedClass.open(opening));
     await planned.store(plan, { item });
     return planned;
@@ -49,6 +51,29 @@ export class PlannedClass {
     return this.taught.activity?.buttons.main;
   }
 
+  /** A name for what the wall shows: see `wallTextOf`. */
+  get onWall(): string {
+    const { summary, shownCase, poll, slide, setup, phase, roundMode } = this.taught.wall.classroom;
+    const round = roundMode === 'canvas' && phase === 'compare' ? 'compare' : setup;
+    return nameOf(summary.interlude, shownCase, poll) ?? slide?.lesson.id ?? round;
+  }
+
+  /** Like `onWall`, but every round has the name `round`. */
+  get onPhones(): string[] {
+    return this.room.tab.phones.map(
+      ({ latest }) =>
+        nameOf(latest.part.interlude, latest.case?.case, latest.question.question) ??
+        latest.activity.activity?.lesson.id ??
+        'round',
+    );
+  }
+
+  /** No student does anything meanwhile. */
+  async quietly<T>(work: () => Promise<T>): Promise<T> {
+    this.#isQuiet = true;
+    return work().finally(() => (this.#isQuiet = false));
+  }
+
   async store(plan: TeachingPlan, options = {}): Promise<void> {
     const { code, secret } = this.room.tab.keys;
     await this.settle(storeTeachingPlan(code, secret, plan, options));
@@ -57,7 +82,7 @@ export class PlannedClass {
   /** The students tap their cards and answer meanwhile. */
   async pass(ms = 2 * STEP_MS): Promise<void> {
     for (let passed = 0; passed < ms; passed += STEP_MS) {
-      this.room.tab.act(0);
+      if (!this.#isQuiet) this.room.tab.act(0);
       await this.room.pass(STEP_MS, STEP_MS);
     }
   }
@@ -113,7 +138,7 @@ export class PlannedClass {
     return this.room.settle(fetchProgress(code, secret));
   }
 
-  /** What the class's page says beside each item. Empty once the plan is over. */
+  /** What the class's page says beside each row. Empty once the plan is over. */
   async statesOnPage(): Promise<string[]> {
     render(NextMeeting, { code: this.room.tab.keys.code, progress: await this.progress() });
     const states = [...screen.getByRole('region').querySelectorAll('ol .minutes')].map((state) =>

@@ -1,16 +1,34 @@
+import { classRowsOf } from '#server/classrooms/state/plan/records.ts';
 import { builtInPlan } from '#shared/plans/built-in-plans.ts';
-import { derivedPlan, meetingOfPart } from '#shared/plans/derived-plan.ts';
+import type { RowState } from '#shared/plans/class-rows.ts';
+import { meetingOfPart } from '#shared/plans/core-course.ts';
+import { hasHad, partOf, rowsOf } from '#shared/plans/rows.ts';
+import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
 import { CLASS_ID } from './story-fixture.ts';
 
-/** A class without a stored plan that has finished meeting 1. */
+/** `states`: of the first rows. The others are to come. */
+export function rowsWith(teachingPlan: TeachingPlan, states: readonly RowState[], onWall?: string) {
+  const records = rowsOf(teachingPlan).flatMap(({ id }, index) => {
+    const state = states[index] ?? 'to-come';
+    return state === 'to-come' ? [] : { id, state };
+  });
+  return classRowsOf({ teachingPlan, records, onWall: { act: onWall } }, 14);
+}
+
+/** A class of the core course that has finished meeting 1. It has left out what it was not given before its current part. */
 export function progressWith(changes: Partial<ClassProgress> = {}): ClassProgress {
   const {
     given = builtInPlan('class-1').items.map(({ id }) => id),
     current = { part: given.at(-1), isFinished: true },
+    teachingPlan = meetingOfPart(current?.part ?? null),
   } = changes;
-  const had = current?.part ? [...given, current.part] : given;
-  const { teachingPlan = null, started = [] } = derivedPlan(had.filter(meetingOfPart), had) ?? {};
+  const items = teachingPlan === null ? [] : rowsOf(teachingPlan);
+  const place = items.findLastIndex((item) => partOf(item) === current?.part);
+  const states = items.slice(0, place + 1).map((item, index) => {
+    if (index === place) return current.isFinished ? 'done' : 'running';
+    return hasHad(given, partOf(item)) ? 'done' : 'left-out';
+  });
   return {
     id: CLASS_ID,
     name: 'Databases',
@@ -20,8 +38,10 @@ export function progressWith(changes: Partial<ClassProgress> = {}): ClassProgres
     students: 14,
     isOver: false,
     teachingPlan,
-    started: [...started],
+    rows: teachingPlan === null ? [] : rowsWith(teachingPlan, states, items[place]?.id),
+    started: [],
     isPaused: false,
+    isInOpeningLobby: false,
     given,
     revealedSetups: [],
     askedSkills: [],

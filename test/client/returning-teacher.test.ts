@@ -146,15 +146,18 @@ test('Teach does not restart the part that the class is in the middle of', async
 test.each([
   [
     'carries on in a class that has begun it, and keeps its copy',
-    ['live-reads', '36-could-one-copy'],
+    2,
+    /^Databases.*Continue this plan/,
     'item',
   ],
-  ['starts at its round in a class that has had only one of its lessons', ['36-could-one-copy'], 'plan'],
-])('teaching a built-in plan %s', async (_, given, kind) => {
-  remember({ 'AAA-222': { given } });
+  ['can start afresh there', 2, /^Start the plan afresh/, 'plan'],
+  ['starts a new copy in a class that has finished it', 4, /^Databases(?!.*Continue this plan)/, 'plan'],
+])('teaching a built-in plan %s', async (_, taught, button, kind) => {
+  const plan = builtInPlan('class-2');
+  remember({ 'AAA-222': { given: plan.items.slice(0, taught).map(({ id }) => id) } });
   const fetched = vi.spyOn(globalThis, 'fetch');
-  const teaching = teachPlan(builtInPlan('class-2'), '');
-  await press(/^Databases/);
+  const teaching = teachPlan(plan, '');
+  await press(button);
   await teaching;
   expect(takeConsoleRequest('AAA222').kind).toBe(kind);
   expect(fetched).not.toHaveBeenCalledWith(expect.stringContaining('teaching-plan'), expect.anything());
@@ -162,7 +165,7 @@ test.each([
 
 test('teaching an own plan that the class is in the middle of leaves it to the console to store', async () => {
   const teachingPlan = { ...builtInPlan('class-1'), id: 'mine' };
-  remember({ 'AAA-222': { teachingPlan, started: ['live-class'], given: ['live-class'] } });
+  remember({ 'AAA-222': { teachingPlan, given: ['live-class'] } });
   const fetched = vi.spyOn(globalThis, 'fetch');
   const teaching = teachPlan(teachingPlan, '');
   await press(/^Databases/);
@@ -180,9 +183,9 @@ test('Teach opens no second class because the first could not be checked', async
 });
 
 test('a class that stopped in the middle of a meeting says where', async () => {
-  const current = { part: 'live-regions', isFinished: true };
+  const current = { part: 'live-regions', isFinished: false };
   remember({
-    'AAA-222': { given: ['live-class', current.part], started: ['live-class', current.part], current },
+    'AAA-222': { given: ['live-class', current.part], current },
   });
   render(Home);
   await within(yourClass()).findByText(/stopped in: Three regions$/);

@@ -44,7 +44,10 @@ describe('docs/teaching/lessons.md', () => {
       );
       parts.unshift(`[${liveRoundTitle(round.id)}](${page}.md) (${round.minutes})`);
       const title = courseTitle(CLASS_COURSE_IDS[index]).replace(/^Meeting (\d):/, '$1.');
-      const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
+      const minutes = lessons.reduce(
+        (sum, lesson) => sum + (lesson.id === REGIONS_ROUND.replaces ? REGIONS_ROUND : lesson).minutes,
+        0,
+      );
       expect(lessonsPage).toContain(`| ${title} | ${parts.join(' · ')} | ${classMinutes(round, minutes)} |`);
     }
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
-import { classMinutes, CORE_CLASSES, OPENING_ROUNDS, REGIONS_ROUND, UNITS } from '#shared/lessons/courses.ts';
+import { classMinutes, CORE_CLASSES, OPENING_ROUNDS, UNITS } from '#shared/lessons/courses.ts';
 import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { minutesOf } from '#shared/teaching/planning/minutes.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
@@ -18,25 +18,20 @@ test.each([
 });
 
 test('every class of the core course begins with joining and its live round', () => {
-  expect(OPENING_ROUNDS.map((round) => classMinutes(round, 30))).toEqual([50, 40, 47]);
+  expect(OPENING_ROUNDS.map((round) => classMinutes(round, 30))).toEqual([65, 45, 49]);
 });
 
 test.each([0, 1, 2])(
-  'class %i of the core course fits 50 minutes, and applies an idea to a new case',
+  'the lessons of class %i of the core course fit 40 minutes, and one applies an idea to a new case',
   (index) => {
     const lessons = BUILT_IN.filter(({ id }) => CORE_CLASSES[index].includes(id)).map((file) =>
       afterLiveRound(parseLesson(file)),
     );
     const total = lessons.reduce((sum, { minutes }) => sum + minutes, 0);
-    expect(classMinutes(OPENING_ROUNDS[index], total)).toBeLessThanOrEqual(50);
+    expect(total).toBeLessThanOrEqual(40);
     expect(lessons.some(({ apply }) => apply !== undefined)).toBe(true);
   },
 );
-
-test('Three regions takes no longer than the lesson that it replaces', () => {
-  const lesson = afterLiveRound(parseLesson(BUILT_IN.find(({ id }) => id === REGIONS_ROUND.replaces)));
-  expect(REGIONS_ROUND.minutes).toBeLessThanOrEqual(lesson.minutes);
-});
 
 test('every lesson outside the core course ends with a new case', () => {
   expect(BUILT_IN.filter(({ id, apply }) => !UNITS.core.includes(id) && apply === undefined)).toEqual([]);

@@ -109,7 +109,7 @@ test('only the instructor stores a plan, and a bad one overwrites nothing', asyn
   expect(await read(tab, 'progress')).toMatchObject({ teachingPlan: PLAN, started: ['a'] });
 });
 
-test('a changed copy keeps the class’s place, also of a derived plan, and another plan starts afresh', async () => {
+test('a changed copy keeps the class’s place, also of a plan that nobody chose, and another plan starts afresh', async () => {
   const tab = await openClass();
   const store = async (teachingPlan: object, more = {}) => {
     await post(tab, 'teaching-plan', { teachingPlan, ...more });
@@ -120,8 +120,23 @@ test('a changed copy keeps the class’s place, also of a derived plan, and anot
   expect(await store(PLAN, { item: 'a' })).toEqual(['a']);
   await cue(tab, { kind: 'plan-item', item: 'b' });
   expect(await store({ ...PLAN, title: 'Renamed' })).toEqual(['a', 'b']);
-  expect(await store({ ...PLAN, items: PLAN.items.toSpliced(1, 1) })).toEqual(['a']);
-  expect((await read(tab, 'progress')).isPaused).toBe(false);
+  expect(await store({ ...PLAN, items: PLAN.items.toSpliced(1, 1) }), 'what is taught stays').toEqual([
+    'a',
+    'b',
+  ]);
+  await store({ ...PLAN, items: PLAN.items.with(1, { ...PLAN.items[1], title: 'Other slides' }) });
+  const { rows, isPaused } = await read(tab, 'progress');
+  expect([isPaused, ...rows.slice(1, 3).map(({ item, state }) => [item.id, item.title, state])]).toEqual([
+    true,
+    [expect.not.stringMatching(/^b$/), '', 'running'],
+    ['b', 'Other slides', 'to-come'],
+  ]);
+  const full = Array.from({ length: 120 }, (_, index) => ({ ...PLAN.items[1], id: `p${index}` }));
+  expect(await post(tab, 'teaching-plan', { teachingPlan: { ...PLAN, items: full } })).toMatchObject({
+    status: 400,
+    error: { message: expect.stringContaining('more than 120 parts') },
+  });
+  expect((await read(tab, 'progress')).rows).toEqual(rows);
   expect(await store(PLAN, { restarts: true })).toEqual([]);
 });
 
@@ -135,4 +150,40 @@ test('one lecture with parts of two core meetings is one meeting on the class’
   expect((await read(tab, 'overview')).meetings).toMatchObject([
     { plan: { title: 'My lecture' }, acts: [1, 2, 3] },
   ]);
+});
+
+test('a program plays the live class under its item’s ID, which is all that `started` has', async () => {
+  const tab = await openClass();
+  const teachingPlan = { ...PLAN, items: [{ id: 'live', kind: 'round', part: 'live-class' }, PLAN.items[1]] };
+  await post(tab, 'teaching-plan', { teachingPlan });
+  await cue(tab, {
+    kind: 'ready-setup',
+    setup: 'split-brain',
+    steps: ['split-brain', 'compare'],
+    item: 'live',
+  });
+  const progress = await read(tab, 'progress');
+  expect(progress).toMatchObject({ teachingPlan, started: ['live'] });
+  expect(progress.rows.map(({ state }) => state)).toEqual([
+    'left-out',
+    'running',
+    'left-out',
+    'to-come',
+    'to-come',
+  ]);
+});
+
+test('a lesson that is left halfway is done if a student took part in it, and otherwise still to come', async () => {
+  const tab = await openClass();
+  const states = async () => (await read(tab, 'progress')).rows.map(({ state }) => state).join();
+  await post(tab, 'teaching-plan', { teachingPlan: PLAN });
+  await give(tab, '34-quorums-by-hand', 'c');
+  await cue(tab, { kind: 'ask', question: QUESTION, interrupts: true });
+  tab.act(0);
+  await tab.clock.pass(600);
+  await give(tab, '04-one-copy', 'a');
+  expect(await states()).toBe('running,to-come,to-come,to-come');
+  await tab.play(0, () => tab.slide.section === 'result');
+  await give(tab, '31-box-office');
+  expect(await states()).toBe('done,to-come,to-come,to-come');
 });

@@ -12,6 +12,7 @@ const QUESTION_PLAN = {
   ...builtInPlan('class-1'),
   items: [{ id: 'q', kind: 'question', question: QUESTION }],
 };
+const AFTER_QUESTION = { teachingPlan: QUESTION_PLAN, records: [{ id: 'q', state: 'done' }], onWall: {} };
 
 async function openClass(students: number) {
   const medium = new Medium();
@@ -209,11 +210,11 @@ test('a change that could not be read back is refused, and the class goes on', a
 test('a plan that starts a question’s item asks nothing, and is read back', async () => {
   const { store, stored, ask } = await openClass(1);
   const reread = async () => (await StoredClassroom.load(store, ID)).plan.current;
-  await stored.plan.set(QUESTION_PLAN, null, 'q');
-  expect(await reread()).toEqual({ teachingPlan: QUESTION_PLAN, started: ['q'] });
+  await stored.plan.set(QUESTION_PLAN, true, 'q');
+  expect(await reread()).toEqual(AFTER_QUESTION);
   await ask();
-  await stored.plan.set(QUESTION_PLAN, null, 'q');
-  expect(await reread()).toEqual({ teachingPlan: QUESTION_PLAN, started: ['q'] });
+  await stored.plan.set(QUESTION_PLAN, true, 'q');
+  expect(await reread()).toEqual(AFTER_QUESTION);
 });
 
 test('a class that release 2.0.0 stored with the question index -1 opens with its marks', async () => {
@@ -236,7 +237,7 @@ test('a class that release 2.0.0 stored with the question index -1 opens with it
   expect(sound.questions.current.asked.length * sound.headcount).toBeGreaterThan(0);
   expect(damaged.questions.current).toEqual(sound.questions.current);
   expect(damaged.roster.withFormer).toEqual(sound.roster.withFormer);
-  expect(damaged.plan.current).toEqual(plan);
+  expect(damaged.plan.current).toEqual(AFTER_QUESTION);
   await damaged.save();
 });
 

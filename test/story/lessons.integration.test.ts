@@ -1,12 +1,14 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { UNITS } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
 import { unpackFixtures } from '../support/fixture-files.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { NOTED_LESSON } from '../support/noted-lesson.ts';
 import { clockSetTo } from '../support/set-date.ts';
+import { sweepEvery } from '../support/sweep.ts';
 import { STAGED } from '../teaching/example.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 import { fixturesOf, readJson, releasesSince } from '../upgrade/fixtures.ts';
@@ -201,3 +203,22 @@ test.each(FIXTURES)('a class that %s stored has a story: %s', async (version, na
   expect(story.chapters.map(({ kind }) => kind)).toContain('comparison');
   expect(own.parts.flatMap(({ strokes = [] }) => strokes).length).toBeGreaterThan(0);
 });
+
+const LISTED = Object.values(UNITS).flat();
+
+test.each([...new Set(['37-nobody-has-both', ...sweepEvery(10, LISTED)])])(
+  'the story of %s has every explanation that the class was given',
+  async (id) => {
+    const room = await VirtualClass.open(id, 2);
+    const explained = new Set<string>();
+    room.onSlideEnd = () => {
+      const { section } = room.wall.slide;
+      const [first] = room.teacher.notes.explanation?.paragraphs ?? [];
+      if (first !== undefined && section !== 'lobby') explained.add(first);
+    };
+    await room.playTo('summary');
+    const { sections } = await (await ServedClass.of(room)).read(room.students[0].token);
+    const told = JSON.stringify(sections[0].steps);
+    expect([...explained].filter((text) => !told.includes(JSON.stringify(text)))).toEqual([]);
+  },
+);

@@ -38,9 +38,14 @@ export function numberText(value: number, unit: string): string {
   return unit === '' ? String(value) : `${value} ${unit}`;
 }
 
-/** The teacher's right answer as a headline. A bare number under the word “Question” would look like the question's. */
+/** In characters. */
+const SHORT_ANSWER_MAX = 12;
+
+/** The teacher's right answer as a headline. Under the word “Question”, a bare number or letter would look like the question's. */
 export function keyHeadline(answer: string): string {
-  return /^\p{Nd}/u.test(answer) ? t('answerIs', { result: answer }) : answer;
+  return /^\p{Nd}/u.test(answer) || answer.length <= SHORT_ANSWER_MAX
+    ? t('answerIs', { result: answer })
+    : answer;
 }
 
 export function numberLabel(min: number, max: number, unit: string): string {

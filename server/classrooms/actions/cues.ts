@@ -1,9 +1,9 @@
 import { stepsProblem } from '#shared/boards/canvas/painting-steps.ts';
 import { isNamedSetup, setupForm, setupOf } from '#shared/boards/setups.ts';
-import { groupCountOf, type GroupCount } from '#shared/round/groups.ts';
+import { chosenGroupCountOf, groupCountOf, type GroupCount } from '#shared/round/groups.ts';
 import type { NodeLimits } from '#shared/round/ready-form.ts';
 import type { Cue } from '#shared/wire/classroom.ts';
-import { isAsked } from '#shared/plans/next-item.ts';
+import type { Clock } from '#server/base/clock.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import { Cancelled, QueueFull } from '#server/jobs/errors.ts';
 import type { Activities } from '../activities/activities.ts';
@@ -14,9 +14,12 @@ import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { JoinService } from '../acts/join-service.ts';
 import { regroupedForm } from '../setup/regroup.ts';
+import { stepPlayedIn } from '../state/plan/act-parts.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { NOT_REVEALED } from '../teaching/round/refusals.ts';
+import { meetingEndingOf } from '../views/meeting-ending.ts';
 import type { Screens } from '../views/screens.ts';
+import { finishForToday, movePlanRow, startPlanItem } from './plan-cues.ts';
 import type { ScreenSessions } from './screen-sessions.ts';
 
 export const CLASS_ENDED = refusal('ended', 'the classroom has ended');
@@ -27,10 +30,8 @@ const FIXED_GROUPS = refusal(
 );
 
 export interface CuesDeps {
-  readonly stored: Pick<
-    StoredClassroom,
-    'history' | 'questions' | 'roster' | 'decisionLimit' | 'wall' | 'plan'
-  >;
+  readonly stored: StoredClassroom;
+  readonly clock: Clock;
   readonly act: CurrentAct;
   readonly acts: Acts;
   readonly joinService: Pick<JoinService, 'waiting'>;
@@ -54,7 +55,7 @@ export class Cues {
   async run(cue: Cue, ref: string): Promise<RequestResult<object>> {
     const { act, screens, screenSessions } = this.#deps;
     if (act.ended && cue.kind !== 'podium') return CLASS_ENDED;
-    if (cue.kind !== 'saved-notice') screenSessions.setSavedNoticeShown(false);
+    if (cue.kind !== 'saved-notice') screenSessions.setMeetingEnding(null);
     let isRefused = false;
     try {
       const result = await this.#dispatch(cue, ref);
@@ -79,7 +80,9 @@ export class Cues {
       case 'ready-setup':
         return this.#startReadySetup(cue, ref);
       case 'plan-item':
-        return this.#startPlanItem(cue.item);
+        return startPlanItem(this.#deps, cue, ref);
+      case 'plan-row':
+        return movePlanRow(this.#deps, cue);
       case 'groups':
         return this.#regroup(cue.count, ref);
       case 'overflow':
@@ -98,8 +101,8 @@ export class Cues {
         screenSessions.setPodiumShown(cue.shown);
         return { ok: true };
       case 'saved-notice':
-        if (cue.shown) await stored.questions.apply({ kind: 'close-answered' });
-        screenSessions.setSavedNoticeShown(cue.shown);
+        if (cue.shown) await finishForToday(this.#deps, ref);
+        screenSessions.setMeetingEnding(cue.shown ? meetingEndingOf(stored, this.#deps.clock.wall()) : null);
         return { ok: true };
       case 'decision-limit':
         await stored.decisionLimit.set(cue.seconds);
@@ -125,24 +128,19 @@ export class Cues {
     { setup: id, groups, lobby, steps, item }: CueOf<'ready-setup'>,
     ref: string,
   ): Promise<RequestResult<object>> {
-    const { stored, acts, joinService, nodesMax } = this.#deps;
+    const { stored, act, acts, joinService, nodesMax } = this.#deps;
     const setup = setupOf(id);
     if (isNamedSetup(setup) && groups !== undefined && groups !== 2) return FIXED_GROUPS;
     const problem = stepsProblem(id, steps);
     if (problem !== null) return refusal('refused', problem);
     const students = stored.roster.size + joinService.waiting;
-    const forms = [setupForm(setup, students, nodesMax, groups)];
+    // One round of the live class passes its groups on to the next.
+    const keepsGroups =
+      item !== undefined && !isNamedSetup(setup) && stepPlayedIn(stored.history.current) !== null;
+    const kept = keepsGroups ? chosenGroupCountOf(act.first.cluster.sequencer.simulation) : undefined;
+    const forms = [setupForm(setup, students, nodesMax, groups ?? kept)];
     const opensIn = lobby === true ? 'lobby' : undefined;
     return acts.start({ forms, overflow: 'share', opensIn, paintingSteps: steps, item }, ref);
-  }
-
-  async #startPlanItem(id: string | null): Promise<RequestResult<object>> {
-    const { plan } = this.#deps.stored;
-    const item = plan.current?.teachingPlan.items.find((one) => one.id === id);
-    if (id !== null && (item === undefined || isAsked(item)))
-      return refusal('refused', 'item: the class’s plan has no such pause, round or lesson');
-    await plan.start(id);
-    return { ok: true };
   }
 
   async #regroup(count: GroupCount, ref: string): Promise<RequestResult<object>> {

@@ -9,14 +9,13 @@ import type { CurrentAct } from '../acts/current-act.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
-import { planViewOf } from '../views/plan-view.ts';
 import type { Screens } from '../views/screens.ts';
 import { CLASS_ENDED } from './cues.ts';
 import { actOnPeople } from './people-actions.ts';
 import type { ScreenSessions } from './screen-sessions.ts';
 
 export interface InstructorActionsDeps {
-  readonly stored: Pick<StoredClassroom, 'roster' | 'wall' | 'plan' | 'history' | 'questions' | 'meetings'>;
+  readonly stored: Pick<StoredClassroom, 'roster' | 'wall' | 'plan'>;
   readonly act: CurrentAct;
   readonly attendance: Attendance;
   readonly lessons: LessonControl;
@@ -47,20 +46,19 @@ export class InstructorActions {
     options: Pick<NextAct, 'unchecked' | 'item'> = {},
   ): Promise<RequestResult<object>> {
     const { act, lessons, screenSessions } = this.#deps;
-    screenSessions.setSavedNoticeShown(false);
+    screenSessions.setMeetingEnding(null);
     return act.ended ? CLASS_ENDED : lessons.give(lesson, ref, options);
   }
 
-  /** Under the same plan ID the class keeps its place, unless it `restarts`. `item` is marked as started. Throws StoreError. */
+  /** See `ClassPlan.set`. Throws StoreError. */
   async setPlan(
     teachingPlan: TeachingPlan,
     { restarts, item }: { readonly restarts: boolean; readonly item: string | undefined },
-  ): Promise<void> {
+  ): Promise<boolean> {
     const { stored, screens } = this.#deps;
-    const before = planViewOf(stored);
-    const keepsPlace = !restarts && before.teachingPlan?.id === teachingPlan.id;
-    await stored.plan.set(teachingPlan, keepsPlace ? before.started : null, item);
+    const isStored = await stored.plan.set(teachingPlan, restarts, item);
     await screens.publishAllInSlices();
+    return isStored;
   }
 
   /** Sends a command to the cluster that the console shows. Throws StoreError and OutcomeUnknown. */
@@ -70,7 +68,7 @@ export class InstructorActions {
     ref: string,
   ): Promise<RequestResult<{ seq: number }>> {
     const { polls, screenSessions } = this.#deps;
-    screenSessions.setSavedNoticeShown(false);
+    screenSessions.setMeetingEnding(null);
     await polls.beforeCommand(command);
     const result = await screenSessions.selectedCluster(connection).cluster.submit(command, ref, true);
     await polls.afterCommand();
@@ -83,7 +81,7 @@ export class InstructorActions {
     ref: string,
   ): Promise<RequestResult<{ refused: ClusterRefusal[] }>> {
     const { polls, act, screenSessions } = this.#deps;
-    screenSessions.setSavedNoticeShown(false);
+    screenSessions.setMeetingEnding(null);
     await polls.beforeCommand(command);
     const { clusters } = act;
     const results = await Promise.all(clusters.map((cluster) => cluster.submit(command, ref, true)));

@@ -73,6 +73,8 @@ function scopeOfCue(cue: Cue): PressScope {
       return { changes: 'language', reliesOn: ['language', STEP] };
     case 'extra-time':
       return changing(`extra-time ${cue.person}`);
+    case 'plan-row':
+      return changing(`plan-row ${cue.item}`);
     case 'skip-decisions':
       return REPEATABLE_STEP;
     default: {

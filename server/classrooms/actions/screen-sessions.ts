@@ -1,3 +1,4 @@
+import type { MeetingEnding } from '#shared/wire/meeting-ending.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { Connection } from '#server/clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
@@ -38,7 +39,7 @@ export class ScreenSessions {
 
   attachConsole(connection: Connection, { secret, cluster, address }: ConsoleHello): void {
     const { consoles } = this.#deps;
-    this.setSavedNoticeShown(false);
+    this.setMeetingEnding(null);
     consoles.arrive(connection, address);
     this.#attach(connection, 'instructor', cluster);
     consoles.attach(connection, secret);
@@ -73,11 +74,11 @@ export class ScreenSessions {
     this.#deps.wallDisplay.isPodiumShown = isShown;
   }
 
-  setSavedNoticeShown(isShown: boolean): void {
-    if (isShown === this.#deps.wallDisplay.isSavedNoticeShown) return;
-    this.#deps.wallDisplay.isSavedNoticeShown = isShown;
+  setMeetingEnding(ending: MeetingEnding | null): void {
+    if (ending === this.#deps.wallDisplay.meetingEnding) return;
+    this.#deps.wallDisplay.meetingEnding = ending;
     // The next meeting must not begin at a past moment.
-    if (isShown) for (const { showing } of this.#deps.act.clusters) showing.end();
+    if (ending !== null) for (const { showing } of this.#deps.act.clusters) showing.end();
     this.#deps.screens.classChanged();
   }
 

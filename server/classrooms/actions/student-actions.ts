@@ -13,6 +13,7 @@ import type { MeetingRecorder } from '../acts/meeting-recorder.ts';
 import type { Participation } from '../acts/participation.ts';
 import { cleanStudentId } from '../state/names.ts';
 import { senderOf } from '../state/own-records.ts';
+import type { ClassPlan } from '../state/plan/class-plan.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
@@ -33,6 +34,7 @@ export interface StudentActionsDeps {
   readonly roster: Roster;
   readonly participation: Participation;
   readonly meetings: MeetingRecorder;
+  readonly plan: ClassPlan;
 }
 
 /** What a seated student can do. */
@@ -145,7 +147,9 @@ export class StudentActions {
   /** An answer or a request that is accepted begins a meeting, or keeps it going. */
   async #attend<T extends { readonly ok: boolean }>(seat: Seat, change: Promise<T>): Promise<T> {
     const result = await this.#publishAfter(seat, change);
-    if (result.ok) this.#deps.meetings.noteActivity(seat.person, locationOf(seat.seated.cluster.id).act);
+    if (!result.ok) return result;
+    this.#deps.meetings.noteActivity(seat.person, locationOf(seat.seated.cluster.id).act);
+    this.#deps.plan.noteActivity();
     return result;
   }
 

@@ -11,10 +11,10 @@ import { pageScopeOf } from '#shared/teaching/translation/page-scope.ts';
 import type { TextScope } from '#shared/text/scope.ts';
 import type { ActResult } from '#shared/wire/act-result.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
-import { withItemStarted, withPlanOnAct } from './class-plan.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { Act, ActLesson, ClassroomState, NodeAddress, Student } from './classroom-state.ts';
 import { sharedLesson } from './lesson-table.ts';
+import { withActBegun } from './plan/starts.ts';
 import { talliedIn } from './presence.ts';
 import type { RoundOrigin } from './round-history.ts';
 import type { StoredResult } from './stored-result.ts';
@@ -89,7 +89,7 @@ export class ActHistory {
 
   /**
    * Begins the next act in one write: everybody moves to their new place, and whoever has none is absent or has left. A poll that still
-   * waits for its outcome stays on the screens, unless a lesson begins. An act that returns to a round gets that round's
+   * waits for its outcome stays on the screens, unless a lesson or a row of the plan begins. An act that returns to a round gets that round's
    * prediction and steps back. `item`: the plan's item that it starts.
    */
   start(
@@ -107,20 +107,20 @@ export class ActHistory {
         return [[person, { ...student, places: [...student.places, place] }]];
       });
       const shown = state.questions.asked[state.questions.shown ?? -1];
-      const stays = lesson === null && shown !== undefined && outlastsAct(shown);
+      const stays = lesson === null && item === undefined && shown !== undefined && outlastsAct(shown);
       const question = stays ? state.questions.shown : predictionOf(state, act.returnsTo);
       const { stepEnds } = state.acts[(act.returnsTo?.act ?? 0) - 1] ?? {};
       // The class can look back at a round again for as long as it can return to it.
       const origin = (act.whatIf?.origin ?? act.returnsTo)?.act;
       const earlier = withCaptions(state).map((one, i) => (i + 1 === origin ? one : withoutStepEnds(one)));
-      const begun = withPlanOnAct({
+      const begun = {
         ...state,
         acts: [...earlier, { ...act, ...(stepEnds && { stepEnds }), results: null, lesson: label }],
         questions: enterAct(state.questions, question, talliedIn(state)),
         lesson: position,
         students: new Map(students),
-      });
-      return withItemStarted(begun, item);
+      };
+      return withActBegun(begun, item);
     });
   }
 

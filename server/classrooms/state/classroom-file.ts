@@ -19,6 +19,7 @@ const APPENDED_MIN = 64 * 1024;
 export type Admit = (bytes: number) => void;
 
 export type Change = (state: ClassroomState) => ClassroomState;
+type Completion = (before: ClassroomState, after: ClassroomState) => ClassroomState;
 type Waiting = {
   readonly change: Change;
   readonly mode: 'rewrite' | 'append' | 'append-silently';
@@ -35,6 +36,7 @@ export class ClassroomFile {
   #writing = false;
   #closed = false;
   #onChange: () => void = () => undefined;
+  #complete: Completion = (_before, after) => after;
   /** The file is rewritten when it would pass `limit`. Null at first and after a failed write: its end may be incomplete. */
   #size: { readonly bytes: number; readonly limit: number } | null = null;
 
@@ -78,6 +80,11 @@ export class ClassroomFile {
   /** Completes a state that was just loaded. Nothing is written: the first change rewrites the whole file anyway. */
   migrate(change: Change): void {
     this.#state = change(this.#state);
+  }
+
+  /** Sets a function that adds to every change what follows from it, so that both are in the same write. */
+  completeChanges(complete: Completion): void {
+    this.#complete = complete;
   }
 
   /** Sets the listener that is called whenever a new state has taken effect. */
@@ -140,7 +147,10 @@ export class ClassroomFile {
       const batch = this.#waiting;
       this.#waiting = [];
       try {
-        const next = batch.reduce((state, { change }) => change(state), this.#state);
+        const next = batch.reduce((state, { change }) => {
+          const changed = change(state);
+          return changed === state ? state : this.#complete(state, changed);
+        }, this.#state);
         if (next !== this.#state) {
           await this.#save(
             next,

@@ -18,7 +18,7 @@ import type { Marking } from './marks/marking.ts';
 import type { GoalSeats, Meeting } from './meetings/meeting.ts';
 import type { ActWhatIf, RoundOrigin, StepEnd } from './round-history.ts';
 import type { StoredResult } from './stored-result.ts';
-import type { ActPlan, StoredPlan } from './stored-plan.ts';
+import type { ActPlan, StoredPlan } from './plan/stored-plan.ts';
 
 /** A node of one of the classroom's clusters, which is named by its recording ID. */
 export type NodeAddress = { readonly cluster: string; readonly node: NodeId };
@@ -95,7 +95,7 @@ export type Act = {
   /** Null until the act is over and summed up. */
   readonly results: readonly StoredResult[] | null;
   readonly lesson: ActLesson | null;
-  /** Missing if the class had no stored plan. */
+  /** Missing if the teacher had chosen no plan. */
   readonly plan?: ActPlan | undefined;
   /** Its ready set-up, which decides the board. Without one, the board is the canvas or the plain one. */
   readonly setup?: SetupId | undefined;
@@ -159,7 +159,7 @@ export type ClassroomState = {
   readonly skipsMotion?: boolean;
   /** Time for a decision by hand, if the instructor has changed it; null for no limit. */
   readonly decisionSeconds?: number | null;
-  /** Missing until the instructor stores a plan, and up to release 1.2.0. */
+  /** Missing until the instructor stores a plan, or starts a part of the core course. */
   readonly plan?: StoredPlan;
   /** The last one is the current one. */
   readonly acts: readonly Act[];

@@ -9,6 +9,7 @@ import { AnyVersion, Code, VERSION, type Version4 } from './file-versions.ts';
 import { earlierGoalsOf } from './meetings/earlier-goals.ts';
 import { LessonTable } from './lesson-table.ts';
 import { highestPersonIn, migrate } from './migrations.ts';
+import { convertPlan } from './plan/earlier-plan.ts';
 import { assertReadable, changedPartsOf } from './read-back.ts';
 import { readRound, roundFields } from './round-fields.ts';
 
@@ -39,7 +40,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     const { id: person, name, ref = null, missedGoals: _missed, awaySince: _away, ...rest } = stored;
     return [person, { name, skeleton: skeletonOf(name), ref, ...rest }];
   });
-  return {
+  const state: ClassroomState = {
     code,
     secret,
     offered,
@@ -64,6 +65,9 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     former: new Map(file.former?.map(({ id: person, missedGoals: _, ...student }) => [person, student])),
     blocked: new Set(file.blocked),
   };
+  if (parsed.output.version === VERSION) return state;
+  const plan = convertPlan(state, parsed.output.version === 3 ? parsed.output.plan : undefined);
+  return plan === undefined ? state : { ...state, plan };
 }
 
 export function serializeClassroomFile(state: ClassroomState): string {

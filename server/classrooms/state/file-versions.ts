@@ -25,7 +25,8 @@ import { Marking } from './marks/marking.ts';
 import { GoalSeats, Meeting } from './meetings/meeting.ts';
 import { ActWhatIf, RoundOrigin, StepEnd } from './round-history.ts';
 import { StoredResult } from './stored-result.ts';
-import { ActPlan, StoredPlan } from './stored-plan.ts';
+import { EarlierPlan } from './plan/earlier-plan.ts';
+import { ActPlan, StoredPlan } from './plan/stored-plan.ts';
 
 const Hash = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{43}$/));
 const Node = v.pipe(v.string(), v.check(isName));
@@ -109,12 +110,6 @@ const STUDENT_DETAILS = {
   isReturning: v.optional(v.boolean()),
 };
 
-/** Release 2.0.0 stored the index -1 if a question's item was started before the class had a question. */
-const Version3Plan = v.strictObject({
-  ...StoredPlan.entries,
-  asked: v.optional(v.strictObject({ item: v.string(), index: v.union([Count, v.literal(-1)]) })),
-});
-
 const Version3Act = v.strictObject({
   ...ACT,
   lesson: v.optional(ActLesson),
@@ -159,7 +154,7 @@ const Version3 = v.strictObject({
   lessonLanguage: v.optional(LanguageTag),
   skipsMotion: v.optional(v.literal(true)),
   decisionSeconds: v.optional(DecisionSeconds),
-  plan: v.optional(Version3Plan),
+  plan: v.optional(EarlierPlan),
   lesson: v.nullable(LessonPosition),
   people: v.array(
     v.strictObject({

@@ -8,7 +8,6 @@ import type { Version1, Version2, Version3, Version4 } from './file-versions.ts'
 import { LessonTable } from './lesson-table.ts';
 import { participantsOf } from './participants.ts';
 import { numberOf } from './records.ts';
-import type { StoredPlan } from './stored-plan.ts';
 
 /** `id`: the classroom's, which is that of its first recording. */
 export function migrate(file: Version1 | Version2 | Version3 | Version4, id: string): Version4 {
@@ -27,7 +26,8 @@ export function highestPersonIn({ people, former = [], asked }: Version4, acts: 
   return [...records, ...voters, ...participants].reduce((max, id) => Math.max(max, numberOf(id)), 0);
 }
 
-function fromVersion3({ plan, ...file }: Version3): Version4 {
+/** The plan depends on the whole class, so `convertPlan` takes it from the finished state. */
+function fromVersion3({ plan: _, ...file }: Version3): Version4 {
   const table = new LessonTable();
   const acts = file.acts.map(({ lesson: label, ...act }) => {
     if (label === undefined) return act;
@@ -41,12 +41,7 @@ function fromVersion3({ plan, ...file }: Version3): Version4 {
     lessons: table.lessons,
     acts,
     lesson,
-    ...(plan && { plan: repairedPlan(plan) }),
   };
-}
-
-function repairedPlan({ asked, ...plan }: NonNullable<Version3['plan']>): StoredPlan {
-  return asked === undefined || asked.index === -1 ? plan : { ...plan, asked };
 }
 
 /** The canvas had a switch of its own for the wall's animations, which each round passed on to the next. */

@@ -7,10 +7,10 @@ import {
   type Vote,
 } from '#shared/teaching/questions/question-events.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
-import { withItemAsked } from './class-plan.ts';
 import type { Change, ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
 import { withFirstAttempts } from './marks/repeated-questions.ts';
+import { withQuestionAsked } from './plan/starts.ts';
 import { talliedIn } from './presence.ts';
 
 /** A vote in the write queue. `refused` is set when its batch is applied. */
@@ -50,7 +50,7 @@ export class QuestionLog {
     let refused: Refused | null = null;
     await this.#file.append((state) => {
       const next = reduce(state, event);
-      if (!('refusal' in next)) return next === state ? state : withItemAsked(next, item);
+      if (!('refusal' in next)) return next === state ? state : withQuestionAsked(next, item);
       refused = next;
       return state;
     });

@@ -5,7 +5,6 @@ import { hashSecret, newSecret } from '#server/base/secrets.ts';
 import type { Store } from '#server/stores/store.ts';
 import { ActHistory, lessonState } from './act-history.ts';
 import { ClassDetails } from './class-details.ts';
-import { ClassPlan } from './class-plan.ts';
 import { ClassroomFile, type Admit } from './classroom-file.ts';
 import type { Act, ClassroomState } from './classroom-state.ts';
 import { DecisionLimit } from './decision-limit.ts';
@@ -18,6 +17,7 @@ import { DEFAULT_MARKING } from './marks/marking.ts';
 import { withFirstAttempts } from './marks/repeated-questions.ts';
 import { studentRowsOf } from './marks/rows.ts';
 import { MeetingLog } from './meetings/meeting-log.ts';
+import { ClassPlan } from './plan/class-plan.ts';
 import { QuestionLog } from './question-log.ts';
 import { Roster } from './roster.ts';
 import { WallSettings } from './wall-settings.ts';
@@ -83,7 +83,9 @@ export class StoredClassroom {
       former: new Map(),
       blocked: new Set(),
     });
-    return { stored: new StoredClassroom(file), secret };
+    const stored = new StoredClassroom(file);
+    stored.plan.beginFirstAct();
+    return { stored, secret };
   }
 
   /** Null if the file is missing or cannot be parsed. */

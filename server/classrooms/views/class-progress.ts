@@ -1,6 +1,6 @@
-import { planOf } from '#shared/teaching/planning/plan.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
 import { isoTime } from '#server/base/clock.ts';
+import { isLessonFinished } from '../state/plan/act-parts.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { hasHadReveal, lessonOrRoundOf } from './given-parts.ts';
 import { planViewOf } from './plan-view.ts';
@@ -14,7 +14,7 @@ export function progressOf(stored: StoredClassroom): Omit<ClassProgress, 'opened
   const part = lessonOrRoundOf(history.current);
   const lastMeeting = meetings.all.findLast(({ people }) => people.length > 0);
   const caseSkills = questions.current.asked.flatMap(({ practice }) => practice?.practiceCase.skill ?? []);
-  const { askedItem: _, ...planStanding } = planViewOf(stored);
+  const { clock: _, ...planStanding } = planViewOf(stored);
   return {
     id: stored.id,
     name: details.current.name ?? null,
@@ -29,7 +29,5 @@ export function progressOf(stored: StoredClassroom): Omit<ClassProgress, 'opened
 
 function isCurrentActFinished({ history }: StoredClassroom): boolean {
   const position = history.positionOf(history.number);
-  if (position === null) return hasHadReveal(history.current);
-  const { slides } = planOf(position.lesson);
-  return position.reached >= slides.length - 1 || slides[position.reached]?.section === 'summary';
+  return position === null ? hasHadReveal(history.current) : isLessonFinished(position);
 }

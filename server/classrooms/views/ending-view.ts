@@ -1,3 +1,4 @@
+import type { Chapter } from '#shared/story/model.ts';
 import type { RunSource } from '#shared/story/run-chapters.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '#shared/wire/ending.ts';
 import { lessonKey } from '../state/class-parts.ts';
@@ -10,8 +11,8 @@ import { chaptersOf } from './story/class-story.ts';
 
 const PODIUM_PLACES = 3;
 
-/** The part of a class's story that needs no recording. It names nobody unless `withPodium`. */
-export function endingView(stored: MarkSources, withPodium: boolean): Ending {
+/** The part of a class's story that needs no recording. */
+export function storedChaptersOf(stored: MarkSources): Chapter[] {
   const runOf = (recording: string): RunSource => ({
     recording,
     system: '',
@@ -19,7 +20,12 @@ export function endingView(stored: MarkSources, withPodium: boolean): Ending {
     state: 'preparing',
     review: null,
   });
-  const chapters = chaptersOf({ stored, isOver: true, runOf });
+  return chaptersOf({ stored, isOver: true, runOf });
+}
+
+/** It names nobody unless `withPodium`. */
+export function endingView(stored: MarkSources, withPodium: boolean): Ending {
+  const chapters = storedChaptersOf(stored);
   // A lesson that reached its result twice counts with its last attempt.
   const lessons = new Map<string, LearnedLesson>();
   for (const chapter of chapters) {

@@ -2,13 +2,11 @@ import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
 import { liveRoundOf } from '#shared/lessons/courses.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { ClusterKind } from '#shared/round/ready-form.ts';
-import { meetingOfPart } from '#shared/plans/derived-plan.ts';
 import type { Act } from '../state/classroom-state.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { boardOfAct, storyOf } from '../teaching/round/boards.ts';
-import { openingPhaseOf } from '../teaching/round/opening-phase.ts';
 
-type Sources = Pick<StoredClassroom, 'history' | 'questions' | 'meetings'>;
+type Sources = Pick<StoredClassroom, 'history' | 'questions'>;
 
 /** The IDs of what a class has had, oldest first: lessons that closed a vote, and live rounds that were revealed. */
 export function givenParts({ history, questions }: Sources): string[] {
@@ -20,31 +18,6 @@ export function givenParts({ history, questions }: Sources): string[] {
     if (id === null) return [];
     return (act.lesson === null ? hasHadReveal(act) : voted.has(id)) ? id : [];
   });
-}
-
-/**
- * The parts of the core course that a class has begun, oldest first. A part that was only opened may have been a
- * mistake, so it counts only until another one is.
- */
-export function begunParts(stored: Sources): string[] {
-  const opened = stored.history.all.flatMap((act, index) => {
-    const part = lessonOrRoundOf(act);
-    return part === null || meetingOfPart(part) === null ? [] : { part, act, number: index + 1 };
-  });
-  const begun = opened.filter((one) => one === opened.at(-1) || hasBegun(stored, one.act, one.number));
-  return begun.map(({ part }) => part);
-}
-
-function hasBegun({ history, meetings, questions }: Sources, act: Act, number: number): boolean {
-  if (meetings.all.some(({ acts }) => acts.includes(number))) return true;
-  if (act.lesson !== null)
-    return (
-      history.positionOf(number) !== null || questions.current.asked.some(({ role }) => role?.act === number)
-    );
-  const { round } = act;
-  return (
-    hasHadReveal(act) || (round !== undefined && round.phase !== openingPhaseOf(round.board, act, number))
-  );
 }
 
 /** The live class's set-ups whose result the class has seen. A class may have left it after any of the three. */

@@ -1,26 +1,44 @@
-import { derivedPlan } from '#shared/plans/derived-plan.ts';
+import { isTaught } from '#shared/plans/class-rows.ts';
+import { rowsByItem } from '#shared/plans/rows.ts';
+import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
+import type { Interlude } from '#shared/wire/interlude.ts';
+import { classRowsOf, findRow } from '../state/plan/records.ts';
+import type { StoredPlan } from '../state/plan/stored-plan.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { begunParts, givenParts, lessonOrRoundOf, revealedSetups } from './given-parts.ts';
+import { givenParts, revealedSetups } from './given-parts.ts';
 
-/** A class's plan and its place in it. It has the right answers of unasked questions, so it is only for the instructor. */
+/** A class's plan and its rows. It has the right answers of unasked questions, so it is only for the instructor. */
 export function planViewOf(
-  stored: Pick<StoredClassroom, 'plan' | 'history' | 'questions' | 'meetings'>,
-): ServerPayload<'teaching-plan'> {
-  const { history, questions } = stored;
-  const given = givenParts(stored);
-  const onWall = lessonOrRoundOf(history.current);
-  const { pause, asked } = stored.plan.current ?? {};
-  const { teachingPlan = null, started = [] } =
-    stored.plan.current ??
-    derivedPlan(begunParts(stored), onWall === null ? given : [...given, onWall]) ??
-    {};
+  stored: Pick<StoredClassroom, 'plan' | 'history' | 'questions' | 'roster'>,
+): Omit<ServerPayload<'teaching-plan'>, 'now'> {
+  const plan = stored.plan.current;
+  const { clock } = plan ?? {};
   return {
-    teachingPlan,
-    started: [...started],
-    isPaused: pause?.act === history.number && started.includes(pause.item),
-    askedItem: asked !== undefined && asked.index === questions.shown?.index ? asked.item : null,
-    given,
+    teachingPlan: plan?.teachingPlan ?? null,
+    rows: plan === null ? [] : classRowsOf(plan, stored.roster.size),
+    started: plan === null ? [] : startedItems(plan),
+    isPaused: plan?.onWall.slides !== undefined,
+    isInOpeningLobby: plan?.isInOpeningLobby === true,
+    clock: clock === undefined || clock.isStopped === true ? null : clock,
+    given: givenParts(stored),
     revealedSetups: revealedSetups(stored),
   };
+}
+
+/** It is public, so it has only the title of the slides that are being shown. */
+export function interludeOf({
+  plan,
+  questions,
+}: Pick<StoredClassroom, 'plan' | 'questions'>): Interlude | null {
+  const { current } = plan;
+  if (current === null || (questions.shown !== null && isOwnQuestion(questions.shown.asked))) return null;
+  const slides = findRow(current, current.onWall.slides);
+  if (slides?.kind === 'pause') return { kind: 'slides', title: slides.title };
+  return current.isInOpeningLobby === true ? { kind: 'lobby' } : null;
+}
+
+function startedItems({ teachingPlan, records }: StoredPlan): string[] {
+  const itemIds = new Map(rowsByItem(teachingPlan).map(({ row, itemId }) => [row.id, itemId]));
+  return [...new Set(records.filter(isTaught).flatMap(({ id }) => itemIds.get(id) ?? []))];
 }

@@ -1,6 +1,7 @@
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { AddressChange } from '#shared/wire/address-change.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
+import type { MeetingEnding } from '#shared/wire/meeting-ending.ts';
 import type { Revision } from '#shared/wire/presses.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
@@ -10,7 +11,7 @@ import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { endingView } from './ending-view.ts';
 import type { FateNotices } from './fate-notices.ts';
 import { once } from '#server/base/once.ts';
-import { planViewOf } from './plan-view.ts';
+import { interludeOf, planViewOf } from './plan-view.ts';
 import { message, type Message } from './publisher.ts';
 import type { ActivityView } from './viewer.ts';
 
@@ -18,7 +19,7 @@ import type { ActivityView } from './viewer.ts';
 export interface ViewSources {
   readonly stored: Pick<
     StoredClassroom,
-    'roster' | 'history' | 'questions' | 'wall' | 'marking' | 'meetings' | 'plan'
+    'roster' | 'history' | 'questions' | 'wall' | 'marking' | 'meetings' | 'plan' | 'headcount'
   >;
   readonly act: CurrentAct;
   readonly activities: { view(): ActivityView };
@@ -27,8 +28,10 @@ export interface ViewSources {
   /** The clusters that the instructor has chosen for the wall. */
   readonly onWall: readonly string[];
   readonly isPodiumShown: boolean;
-  readonly isSavedNoticeShown: boolean;
+  readonly meetingEnding: MeetingEnding | null;
   readonly revision: () => Revision;
+  /** Milliseconds since 1970. */
+  readonly now: () => number;
   /** Students who have found no free node. */
   readonly waiting: () => number;
   readonly joinUrls: () => string[];
@@ -43,6 +46,10 @@ export class Snapshot {
   readonly #sources: ViewSources;
   readonly #activities: ActivityView;
   readonly #ending = once(() => endingView(this.#sources.stored, this.#sources.isPodiumShown));
+  readonly #interlude = once(() => {
+    const interlude = this.#sources.act.ended ? null : interludeOf(this.#sources.stored);
+    return interlude && { interlude };
+  });
   readonly #classroom = once(() => this.#computeClassroom());
   readonly #classroomKey = once(() => JSON.stringify(this.#classroom()));
 
@@ -62,7 +69,8 @@ export class Snapshot {
         cluster: clusters.indexOf(id) + 1,
         clusters: clusters.length,
         sharing: Math.max(0, roster.at(id, node).length - 1),
-        ...(this.#sources.isSavedNoticeShown && { isFinishedForToday: true }),
+        ...(this.#sources.meetingEnding !== null && { isFinishedForToday: true }),
+        ...this.#interlude(),
       }),
       ...this.#activities({ role: 'student', cluster, person, node }),
       ...this.#sources.fateNotices.messages(cluster, node, history.number),
@@ -71,7 +79,7 @@ export class Snapshot {
   }
 
   wallView(seated: SeatedCluster): Message[] {
-    const { stored, joinUrls, isInstructorHere } = this.#sources;
+    const { stored, joinUrls, isInstructorHere, meetingEnding } = this.#sources;
     const people = stored.wall.current.namesShown ? seated.clusterRoster.persons() : [];
     const names = Object.fromEntries(
       people.flatMap(({ node, name }) => (name === null ? [] : [[node, name] as const])),
@@ -79,12 +87,15 @@ export class Snapshot {
     const payload = { names, joinUrls: joinUrls(), instructorHere: isInstructorHere() };
     return [
       message('names', payload, JSON.stringify([seated.cluster.id, payload])),
+      // Before `classroom`, which says that the wall shows it.
+      ...(meetingEnding === null ? [] : [message('meeting-ending', meetingEnding)]),
       ...this.#watcherView(seated, 'screen'),
     ];
   }
 
   consoleView(seated: SeatedCluster): Message[] {
-    const { stored, joinUrls, addressChange, revision } = this.#sources;
+    const { stored, joinUrls, addressChange, revision, now } = this.#sources;
+    const plan = planViewOf(stored);
     const { cluster, clusterRoster } = seated;
     const { health } = cluster.sequencer;
     const people = {
@@ -106,7 +117,7 @@ export class Snapshot {
     return [
       // First, so that a console never presses in a new act with the revision of the old one.
       message('revision', revision()),
-      message('teaching-plan', planViewOf(stored)),
+      message('teaching-plan', { ...plan, now: now() }, JSON.stringify(plan)),
       message('people', people, key),
       message('readiness', readiness, key),
       ...(stored.wall.current.usedOrigin === undefined
@@ -131,13 +142,18 @@ export class Snapshot {
   #computeClassroom(): Omit<ServerPayload<'classroom'>, 'looksAt' | 'sharing'> {
     const { stored, act, tallies, onWall, waiting } = this.#sources;
     const { history, roster } = stored;
+    const { teachingPlan: plan, isImplied } = stored.plan.current ?? {};
+    const absent = roster.size === 0 ? stored.headcount : 0;
     return {
       act: history.number,
       overflow: history.current.overflow,
       clusters: act.seated.map((seated) => tallies.summaryOf(seated)),
       wall: [...onWall],
       ...(stored.wall.current.skipsMotion === true && { skipsMotion: true }),
-      ...(this.#sources.isSavedNoticeShown && { isFinishedForToday: true }),
+      ...(this.#sources.meetingEnding !== null && { isFinishedForToday: true }),
+      ...(plan !== undefined && isImplied !== true && { plan: { id: plan.id, title: plan.title } }),
+      ...this.#interlude(),
+      ...(absent > 0 && { absent }),
       pointFor: stored.marking.current.counts,
       students: roster.size,
       waiting: waiting(),

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { parsePlan, PlanError } from '#shared/plans/parse-plan.ts';
-import { PLAN_BYTES_MAX, PLAN_ITEMS_MAX, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
+import { parsePlan, PlanError, tooManyRows } from '#shared/plans/parse-plan.ts';
+import { PLAN_BYTES_MAX, PLAN_ROWS_MAX, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import { ItemId } from '#shared/wire/teaching-plan.ts';
 import type { ApiRoute } from '../context.ts';
 import { guardedCode } from '../find-class.ts';
@@ -20,7 +20,7 @@ export const TEACHING_PLAN_ROUTE: ApiRoute = {
   bodyKind: 'lesson',
   doc: {
     request: [
-      `Stores the plan that the console follows. Send \`{teachingPlan}\`, which is \`{version: 1, id, title, items}\` with at most ${PLAN_ITEMS_MAX} items and ${PLAN_BYTES_MAX / 1024} KiB. If the class’s plan has the same \`id\`, the class keeps its place, unless you add \`"restarts": true\`. The optional \`item\` marks an item as started. Each item has an \`id\` and a \`kind\`:`,
+      `Stores the plan that the console follows. Send \`{teachingPlan}\`, which is \`{version: 2, id, title, items}\` with at most ${PLAN_ROWS_MAX} [rows](wire.md#plans) and ${PLAN_BYTES_MAX / 1024} KiB. Version 1 is accepted too. If the class’s plan has the same \`id\`, the class keeps its place, unless you add \`"restarts": true\`. A row that has been taught then stays as it was, and if you have changed it, that makes a new row. The optional \`item\` marks an item as started. Each item has an \`id\` and a \`kind\`, and its \`minutes\` replace the estimate:`,
       '',
       '| `kind` | Fields |',
       '|---|---|',
@@ -41,7 +41,8 @@ export const TEACHING_PLAN_ROUTE: ApiRoute = {
     const classroom = await context.registry.find(await guardedCode(context, request));
     if (classroom === null || classroom.act.ended)
       throw new ApiError(403, 'not-allowed', 'This class has ended. Open a new one.');
-    await classroom.instructorActions.setPlan(plan, { restarts, item });
+    if (!(await classroom.instructorActions.setPlan(plan, { restarts, item })))
+      throw new ApiError(400, 'refused', tooManyRows().message);
     return ok({ ok: true });
   },
 };

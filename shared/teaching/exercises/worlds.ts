@@ -43,6 +43,22 @@ type Prepared = {
   readonly byChoice: readonly (readonly World[])[];
 };
 
+/**
+ * For a reader who gets one picture: the world in which the reply named `show` is wrong, or else the second world.
+ * `prepared` is the exercise's, from a rehearsal.
+ */
+export function tellingWorld(
+  task: SpecOf<'worlds'>,
+  prepared: unknown,
+  show: string | undefined,
+): { readonly number: number; readonly scene: Scene } | null {
+  const { undecided = [], byChoice = [] } = (prepared ?? {}) as Partial<Prepared>;
+  const [first, second] =
+    byChoice[replyNames(task.values ?? DEFAULT_VALUES).indexOf(show ?? '')] ?? undecided;
+  if (first?.verdict === 'inconsistent') return { number: 1, scene: first.scene };
+  return second === undefined ? null : { number: 2, scene: second.scene };
+}
+
 /** The student answers one read, and that answer is played in two runs that their node cannot tell apart. */
 export const worlds: ExerciseKind<SpecOf<'worlds'>, Prepared, WorldsTask, WorldsOutcome, WorldsResults> = {
   runs: () => [],

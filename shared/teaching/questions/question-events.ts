@@ -103,10 +103,13 @@ export function checkVote(asked: AskedQuestion | undefined, answer: number): Ref
  * Whether a question on the screens stays there when free play begins: a poll that still waits for its outcome. The
  * guide's questions describe the cluster that is being replaced.
  */
-export function outlastsAct({ question, role, is }: AskedQuestion): boolean {
-  return (
-    role === null && (question.topic ?? topicOf(question)) === null && (is === 'open' || is === 'closed')
-  );
+export function outlastsAct(asked: AskedQuestion): boolean {
+  return isOwnQuestion(asked) && (asked.is === 'open' || asked.is === 'closed');
+}
+
+/** Whether the teacher has asked it, as a poll or a case, and not a lesson or a round. */
+export function isOwnQuestion({ question, role }: AskedQuestion): boolean {
+  return role === null && (question.topic ?? topicOf(question)) === null;
 }
 
 /** The index of one of a lesson's questions; null if it has not been asked. */

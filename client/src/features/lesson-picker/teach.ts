@@ -1,10 +1,8 @@
 import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { findLiveRound, LIVE_ROUNDS, UNITS } from '#shared/lessons/courses.ts';
-import { upcomingPlan } from '#shared/plans/continuation.ts';
 import { isBuiltInPlanId } from '#shared/plans/ids.ts';
 import type { PlanItem, TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import { itemTitle } from '#shared/plans/titles.ts';
-import type { ClassProgress } from '#shared/wire/class-progress.ts';
 import { openClassroom } from '#client/src/net/http.ts';
 import { openLesson } from '#client/src/net/lessons.ts';
 import { storeTeachingPlan } from '#client/src/net/teaching-plan.ts';
@@ -40,22 +38,15 @@ export async function teachPart(part: FirstPart, title: string, id?: LessonSourc
   goToClass(choice.code, isOnWall ? { kind: 'resume' } : part);
 }
 
-/** Teaches a plan, and goes to its console. A class that is in the middle of that plan keeps its place. Throws HttpError. */
+/** Teaches a plan, and goes to its console. A class that is in the middle of that plan can keep its place. Throws HttpError. */
 export async function teachPlan(plan: TeachingPlan, title: string): Promise<void> {
-  const choice = await chooseClass(title);
+  const choice = await chooseClass(title, plan.id);
   if (choice === null) return;
   if (choice === 'new') return startNewClassWithPlan(plan, title);
-  const { code, progress } = choice;
-  if (!isUnderWay(plan, progress)) return goToClass(code, { kind: 'plan', plan });
+  const { code, progress, continues } = choice;
+  if (!continues) return goToClass(code, { kind: 'plan', plan });
   // A built-in plan has nothing new, and must not replace the changes in the class's copy.
   goToClass(code, isBuiltInPlanId(plan.id) ? requestToContinue(progress) : { kind: 'changed-plan', plan });
-}
-
-/** A class that has had only a lesson from the middle of a built-in plan has not begun that plan. */
-function isUnderWay(plan: TeachingPlan, progress: ClassProgress): boolean {
-  if (progress.teachingPlan?.id !== plan.id) return false;
-  if (!isBuiltInPlanId(plan.id)) return upcomingPlan({ ...progress, teachingPlan: plan }) === plan;
-  return upcomingPlan(progress)?.id === plan.id && progress.started.includes(plan.items[0]?.id ?? '');
 }
 
 /** Throws HttpError. */
@@ -101,7 +92,6 @@ function open(part: FirstPart): ReturnType<typeof openClassroom> {
       return openClassroom({
         ...setupForm(setupOf(part.setup), 0),
         overflow: 'share',
-        ...(part.steps && { setup: part.setup, steps: part.steps }),
       });
     case 'free-play':
       return openClassroom({ ...part.form, overflow: part.overflow });

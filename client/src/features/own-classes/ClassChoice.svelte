@@ -1,23 +1,25 @@
 <script lang="ts">
+  import { isFinished } from '#shared/plans/class-rows.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Dialog from '#client/src/ui/Dialog.svelte';
   import LessonText from '#client/src/ui/LessonText.svelte';
   import { ownClassName, progressText } from './class-text.ts';
   import { t } from './messages.ts';
-  import type { FoundClass } from './own-classes.ts';
+  import type { ChosenClass, FoundClass } from './own-classes.ts';
 
   /** Asks in which class to teach something. `onclose` gets null if the teacher chooses nothing. */
   type Props = {
     readonly title: string;
+    readonly planId?: string | undefined;
     readonly classes: readonly FoundClass[];
-    readonly onclose: (choice: FoundClass | 'new' | null) => void;
+    readonly onclose: (choice: ChosenClass | 'new' | null) => void;
   };
-  const { title, classes, onclose }: Props = $props();
+  const { title, planId, classes, onclose }: Props = $props();
 
   let isOpen = $state(true);
-  let choice: FoundClass | 'new' | null = null;
+  let choice: ChosenClass | 'new' | null = null;
 
-  function choose(chosen: FoundClass | 'new'): void {
+  function choose(chosen: ChosenClass | 'new'): void {
     choice = chosen;
     isOpen = false;
   }
@@ -34,11 +36,21 @@
   </div>
   <ul class="v-stack contained">
     {#each classes as own (own.code)}
-      <li>
-        <button type="button" class="v-stack contained gap-1 break-anywhere" onclick={() => choose(own)}>
+      {const { teachingPlan, rows } = $derived(own.progress)}
+      {const continues = $derived(planId !== undefined && teachingPlan?.id === planId && !isFinished(rows))}
+      <li class="v-stack contained gap-1">
+        <button
+          type="button"
+          class="v-stack contained gap-1 break-anywhere"
+          onclick={() => choose({ ...own, continues })}
+        >
           <bdi class="text-l text-strong">{ownClassName(own)}</bdi>
           <span class="text-s">{progressText(own.progress)}</span>
+          {#if continues}<span class="text-s text-accent text-strong">{t('choose.continues')}</span>{/if}
         </button>
+        {#if continues}
+          <Button size="s" onclick={() => choose({ ...own, continues: false })}>{t('choose.afresh')}</Button>
+        {/if}
       </li>
     {/each}
   </ul>

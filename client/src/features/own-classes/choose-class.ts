@@ -1,14 +1,14 @@
 import { mount, unmount } from 'svelte';
 import { HttpError } from '#client/src/net/reply.ts';
 import ClassChoice from './ClassChoice.svelte';
-import { canContinue, loadOwnClasses, type FoundClass } from './own-classes.ts';
+import { canContinue, loadOwnClasses, type ChosenClass } from './own-classes.ts';
 import { mayHaveStudents } from './recent.ts';
 
 /**
  * Asks in which class to teach `title`, if this browser has an open class with students. Null if the teacher closes
- * the question. Throws HttpError rather than open a second class because the first could not be checked.
+ * the question. `planId`: what is taught, if it is a plan. Throws HttpError rather than open a second class because the first could not be checked.
  */
-export async function chooseClass(title: string): Promise<FoundClass | 'new' | null> {
+export async function chooseClass(title: string, planId?: string): Promise<ChosenClass | 'new' | null> {
   const own = await loadOwnClasses();
   const classes = own.filter(canContinue);
   if (classes.length === 0) {
@@ -16,10 +16,10 @@ export async function chooseClass(title: string): Promise<FoundClass | 'new' | n
     return 'new';
   }
   return new Promise((resolve) => {
-    const onclose = (choice: FoundClass | 'new' | null): void => {
+    const onclose = (choice: ChosenClass | 'new' | null): void => {
       void unmount(dialog);
       resolve(choice);
     };
-    const dialog = mount(ClassChoice, { target: document.body, props: { title, classes, onclose } });
+    const dialog = mount(ClassChoice, { target: document.body, props: { title, planId, classes, onclose } });
   });
 }

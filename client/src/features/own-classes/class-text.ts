@@ -1,7 +1,8 @@
-import { MEETING_PLAN_IDS } from '#shared/plans/built-in-plans.ts';
+import { MEETING_PLAN_IDS, successorOf } from '#shared/plans/built-in-plans.ts';
+import { nextRowOf } from '#shared/plans/class-rows.ts';
 import { continuationOf, skippedParts } from '#shared/plans/continuation.ts';
-import { positionInPlan } from '#shared/plans/next-item.ts';
-import { itemKindText, itemTitle, planName } from '#shared/plans/titles.ts';
+import { planName } from '#shared/plans/plan-title.ts';
+import { itemKindText, itemTitle } from '#shared/plans/titles.ts';
 import { currentLanguage } from '#shared/text/catalogue.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
 import { t } from './messages.ts';
@@ -38,12 +39,12 @@ export function progressText(progress: ClassProgress): string {
 
 /** Where Continue leads in the class's plan. Null if the class is elsewhere. */
 function placeText(progress: ClassProgress): string | null {
-  const { teachingPlan } = progress;
+  const { teachingPlan, rows } = progress;
   if (teachingPlan === null) return null;
   const { starts, plan, stoppedIn } = continuationOf(progress);
-  const { next, successor } = positionInPlan({ ...progress, teachingPlan });
   if (stoppedIn !== null) return t('stoppedIn', { title: itemTitle(stoppedIn) });
-  if (next === null && successor === null) {
+  const next = nextRowOf(rows)?.item ?? null;
+  if (next === null && successorOf(teachingPlan) === null) {
     if (teachingPlan.id !== MEETING_PLAN_IDS.at(-1)) return t('planDone', { title: planName(teachingPlan) });
     return t(skippedParts(progress).length === 0 ? 'courseDone' : 'courseEnd');
   }

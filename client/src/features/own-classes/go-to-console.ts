@@ -7,7 +7,6 @@ import type { QuizCue } from '#shared/wire/quiz-cues.ts';
 import { continuationOf } from '#shared/plans/continuation.ts';
 import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
-import type { PaintingSteps } from '#shared/boards/canvas/painting-steps.ts';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
 import { router } from '#client/src/ui/router.svelte.ts';
 import { pathOf } from '#client/src/ui/router.ts';
@@ -21,7 +20,7 @@ export type ConsoleRequest =
   | { readonly kind: 'plan'; readonly plan: TeachingPlan }
   /** Replaces the class's copy of the plan that it is in the middle of, and continues from its place. */
   | { readonly kind: 'changed-plan'; readonly plan: TeachingPlan }
-  /** Starts the next item of the class's plan. */
+  /** Starts the next row of the class's plan. */
   | { readonly kind: 'item'; readonly item: string }
   | { readonly kind: 'quiz'; readonly cue: QuizCue }
   | {
@@ -31,7 +30,7 @@ export type ConsoleRequest =
       /** The IDs of the slides that the editor has marked to reread. */
       readonly unchecked?: readonly string[] | undefined;
     }
-  | { readonly kind: 'setup'; readonly setup: SetupId; readonly steps?: PaintingSteps | undefined }
+  | { readonly kind: 'setup'; readonly setup: SetupId }
   | { readonly kind: 'free-play'; readonly form: ClusterSetup; readonly overflow: Overflow };
 
 type OpenedClass = { readonly id: string; readonly code: string; readonly consoleUrl: string };

@@ -18,6 +18,8 @@ export const t = defineMessages({
 
   'choose.title': 'Teach in which class?',
   'choose.text': 'In the same class, students keep their class code and their marks.',
+  'choose.continues': 'Continue this plan where the class stopped',
+  'choose.afresh': 'Start the plan afresh in that class',
   'choose.new': 'Start a new class',
   'choose.newText': 'It gets its own class code and gradebook.',
 });

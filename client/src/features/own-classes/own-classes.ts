@@ -15,6 +15,9 @@ export type OwnClass = RecentClassroom &
   );
 export type FoundClass = Extract<OwnClass, { readonly state: 'found' }>;
 
+/** `continues`: the class is in the middle of the plan, and the teacher wants it to keep its place. */
+export type ChosenClass = FoundClass & { readonly continues: boolean };
+
 /** The last used comes first. It never rejects. */
 export async function loadOwnClasses(classes = recentClassrooms()): Promise<OwnClass[]> {
   const loaded = await Promise.all(classes.map(lookUp));

@@ -1,3 +1,4 @@
+import type { ClassRow } from '#shared/plans/class-rows.ts';
 import type { PartsHad } from '#shared/plans/minutes.ts';
 import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
 
@@ -9,13 +10,13 @@ export type EditablePlan = {
   readonly plan: TeachingPlan;
   /** What its class has had outside this plan. Undefined if it belongs to no class. */
   readonly had?: PartsHad;
-  /** The IDs of the items that its class has started. */
-  readonly started?: readonly string[];
+  /** What its class has done with each row. */
+  readonly rows?: readonly ClassRow[];
   /** Where it is saved, in a few words. */
   readonly status: string;
   /** Why it is not saved, and what to do. */
   readonly failure: string | null;
-  /** Throws PlanError, and changes nothing, if the result would pass a limit. */
+  /** Throws PlanError, and changes nothing, if the result would pass a limit or change what a class has been taught. */
   change(edit: PlanEdit): void;
   /** Tries again after a failure. */
   save(): void;

@@ -2,7 +2,7 @@ import { equal } from '#shared/base/json.ts';
 import { isBuiltInPlanId } from '#shared/plans/ids.ts';
 import { parsePlan, PlanError } from '#shared/plans/parse-plan.ts';
 import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
-import { planTitle } from '#shared/plans/titles.ts';
+import { planTitle } from '#shared/plans/plan-title.ts';
 import { fileCopies } from '../browser-data/file-copy.svelte.ts';
 import { PLAN_PAGES } from '../lesson-picker/meeting-links.ts';
 import { planOrError } from '../lesson-picker/packed-plan.ts';

@@ -18,16 +18,19 @@
   type Props = {
     /** The form's contents, from `draftOf`. */
     draft: QuestionDraft;
+    /** Without a running cluster, nothing could measure a number or reach a goal. */
+    readonly hasCluster?: boolean;
     /** Called only with a valid question. Otherwise the form shows what is wrong. */
     readonly onsubmit: (own: OwnQuestion) => void;
     /** The end of the form, with its submit button. */
     readonly children: Snippet;
   };
-  let { draft = $bindable(), onsubmit, children }: Props = $props();
+  let { draft = $bindable(), hasCluster = true, onsubmit, children }: Props = $props();
 
   const id = $props.id();
   const goalNames = Object.keys(GOALS) as GoalName[];
-  const numberSources = ['given', 'none', ...(Object.keys(MEASURES) as MeasureName[])] as const;
+  const measures = $derived(hasCluster ? (Object.keys(MEASURES) as MeasureName[]) : []);
+  const numberSources = $derived(['given', 'none', ...measures] as const);
 
   const { own, errors } = $derived(checkDraft(draft));
   let form = $state<HTMLFormElement>();
@@ -70,7 +73,7 @@
       options={[
         { value: 'choice', label: t('kinds.choice') },
         { value: 'number', label: t('kinds.number') },
-        { value: 'goal', label: t('kinds.goal') },
+        ...(hasCluster ? [{ value: 'goal', label: t('kinds.goal') } as const] : []),
       ]}
       bind:value={draft.kind}
     />

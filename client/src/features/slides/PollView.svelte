@@ -20,13 +20,12 @@
   /** A question of the teacher's own: the choices, then the votes, then what came true. */
   type Props = {
     readonly poll: QuestionView;
-    readonly title?: string;
     readonly join: JoinDetails;
     readonly isPage?: boolean;
     /** What the question is about. It stands beside the choices. */
     readonly picture?: Snippet;
   };
-  const { poll, title = '', join, isPage = false, picture }: Props = $props();
+  const { poll, join, isPage = false, picture }: Props = $props();
 
   /** A longer question would be too small in the usual header. In characters. */
   const SHORT_QUESTION_MAX = 80;
@@ -101,7 +100,7 @@
 {/snippet}
 
 <Frame
-  where={[isGoal ? t('goal') : t('poll'), title]}
+  where={[isGoal ? t('goal') : t('poll')]}
   {headline}
   size={widthOf(poll.text) > SHORT_QUESTION_MAX ? 'tall' : 'usual'}
   {join}

@@ -82,7 +82,7 @@
 </script>
 
 {#if poll !== null}
-  <PollView {poll} title={lesson.title} {join} />
+  <PollView {poll} {join} />
 {:else if display.kind === 'lobby'}
   {const detail = $derived(t(isLocked ? 'joinedAndLocked' : 'joined', { count: display.content.students }))}
   <Frame where={[section]} headline={{ text: lesson.title, detail }}><JoinPanel {join} /></Frame>

@@ -1,6 +1,6 @@
 import type { LiveRound } from '#shared/lessons/courses.ts';
 import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
-import { planTitle } from '#shared/plans/titles.ts';
+import { planTitle } from '#shared/plans/plan-title.ts';
 import { startNewClass, teach, teachPlan } from '../lesson-picker/teach.ts';
 import { roundName } from '../round/round-title.ts';
 import { failureOf } from './opening-failure.ts';

@@ -2,6 +2,7 @@
   import { onDestroy } from 'svelte';
   import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { formatRoomCode } from '#shared/classroom/room-code.ts';
+  import { planTitle } from '#shared/plans/plan-title.ts';
   import type { Ending } from '#shared/wire/ending.ts';
   import { fetchEnding } from '#client/src/net/ending.ts';
   import { retryLoad } from '#client/src/ui/retry-load.ts';
@@ -20,10 +21,10 @@
   import { NewAddress } from './joining/new-address.svelte.ts';
   import { t } from './messages.ts';
   import { modeOf } from './modes/modes.ts';
+  import Interlude from './notices/Interlude.svelte';
   import NewOwner from './notices/NewOwner.svelte';
   import NextAct from './notices/NextAct.svelte';
   import Notice from './notices/Notice.svelte';
-  import SavedNotice from './notices/SavedNotice.svelte';
   import { provideGestures, type Gestures } from './state/gestures.ts';
   import type { Wall } from './state/wall-state.svelte.ts';
 
@@ -34,8 +35,9 @@
   provideGestures(() => (wall.pastStep === null ? gestures : undefined));
   const isPreview = isWallPreview();
 
-  /** It brings every board's story with it. */
+  /** The endings bring every board's story with them. */
   const loadEnding = () => retryLoad(() => import('./ending/Ending.svelte'));
+  const loadMeetingEnding = () => retryLoad(() => import('./ending/MeetingEnding.svelte'));
   const loadPollWithPicture = () => retryLoad(() => import('./quiz/PollWithPicture.svelte'));
 
   const { view, pollWithPicture } = $derived(wall);
@@ -55,6 +57,7 @@
     return live.simulation?.class.locked === true;
   });
   const join = $derived({ code: formatRoomCode(wall.code), url, isNewAddress: newAddress.isNew, isLocked });
+  const title = $derived(summary?.plan === undefined ? '' : planTitle(summary.plan));
   const origin = $derived(new URL(url).origin);
   /** A goal in free play stays in sight while the class tries to reach it. In a lesson, the slide shows it. */
   const goal = $derived(
@@ -112,7 +115,14 @@
     {#if view === 'results' && wall.endedClass !== null}
       {@render endingScreen(wall.endedClass, classroom.ending)}
     {:else if wall.isSavedNoticeShown}
-      <SavedNotice {join} />
+      {#await loadMeetingEnding() then { default: MeetingEnding }}
+        <MeetingEnding ending={wall.meetingEnding} {title} code={join.code} />
+      {:catch}
+        <Notice><p>{t('saved')}</p></Notice>
+      {/await}
+    {:else if view === 'interlude' && summary?.interlude !== undefined}
+      {const slides = $derived(summary.interlude.kind === 'slides' ? summary.interlude.title : '')}
+      <Interlude plan={title} title={slides} {join} />
     {:else if view === 'act' && summary !== null}
       <NextAct
         clusters={summary.clusters}
@@ -134,7 +144,7 @@
     {:else if mode !== null && view !== 'join'}
       <!-- A step that the wall comes back to is not animated: it plays no cut or reveal again. -->
       {#key wall.pastStep}<mode.Screen {wall} {join} />{/key}
-    {:else}
+    {:else if live.simulation === null}
       <Notice><p>{t('waiting')}</p></Notice>
     {/if}
     {#if owner?.before}

@@ -95,8 +95,9 @@ export const t = defineMessages({
   notFound: 'There is no class with this code.',
   failed: 'Couldn’t show this class: {why}',
 
-  saved: 'That’s all for today. The class is saved.',
-  'saved.detail': 'Your answers are kept, and the next meeting goes on from here.',
-  'saved.code': 'The class code stays the same:',
-  'saved.phone': 'Next time, use the same phone and browser.',
+  saved: 'That’s all for today.',
+  today: 'Today',
+  missed: '{count, number} of {of, number} missed this',
+  'saved.code': 'Next time: <name>{code}</name>, on the same phone',
+  'saved.phone': 'The class is saved. Your phone has <b>Save my class</b>.',
 });

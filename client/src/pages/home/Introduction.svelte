@@ -3,8 +3,8 @@
   import { SAMPLE_CLASS } from '#shared/classroom/recording-id.ts';
   import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
   import { joinSentences } from '#shared/text/lists.ts';
-  import { LEARNING_PATH, pathProgress } from '#client/src/features/browser-data/learning-path.ts';
-  import { courseLink, liveClassLink, teachFragment } from '#client/src/features/lesson-picker/links.ts';
+  import { pathProgress } from '#client/src/features/browser-data/learning-path.ts';
+  import { liveClassLink, teachFragment } from '#client/src/features/lesson-picker/links.ts';
   import { t as ownText } from '#client/src/features/own-classes/messages.ts';
   import Button from '#client/src/ui/Button.svelte';
   import { pathOf } from '#client/src/ui/router.ts';
@@ -64,11 +64,6 @@
       ? joinSentences(t('durationAlone', { alone }), t('noServer'))
       : t('duration', { minutes, alone })}
   </p>
-  {#if !hasBegun}
-    <a class="course text-s text-strong" href={courseLink()}>
-      {t('allParts', { parts: LEARNING_PATH.length })}
-    </a>
-  {/if}
   <a
     class="callout tint-accent h-stack text-strong"
     href="{pathOf({ name: 'replay', id: SAMPLE_CLASS })}?play"
@@ -95,12 +90,6 @@
     justify-content: center;
     min-height: var(--target);
     text-decoration: none;
-  }
-  .course {
-    display: flex;
-    align-items: center;
-    justify-self: start;
-    margin-block: calc(-1 * var(--space-3)) calc(-1 * var(--space-2));
   }
   a:hover {
     text-decoration: underline;

@@ -4,10 +4,7 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   lead: 'Your class is the database.',
   text: 'Every student’s phone is one node. You cut the network, and they live through the CAP theorem: quorum loss, split brain and a merge.',
-  start: 'Start',
   teachClass: 'Teach a class',
-  allParts: 'Learning alone? See all {parts, number} parts of the course',
-  action: '{title}: {action}',
   duration:
     'The first part takes {minutes, number} minutes with a class, or {alone, number} alone. No accounts.',
   durationAlone: 'The first part takes {alone, number} minutes, and bots play with you.',
@@ -17,16 +14,13 @@ export const t = defineMessages({
 
   time: 'How much time do you have?',
   makePlan: 'Make your own plan',
-  allPlans: 'All plans and lessons',
   'time.demo': '{minutes, number} minutes',
   'time.lecture': 'One lecture',
   'time.class-1': 'Three meetings',
   'about.demo': 'Paint one picture, and cut the network three times.',
-  'about.lecture': 'Paint, prove the theorem, and design a shop, in {minutes, number} minutes.',
-  'about.class-1': 'Go on to quorums and merging. Each meeting fits 50 minutes.',
-  plan: 'See the plan',
-  plans: 'See the plans',
-  rehearse: 'Rehearse',
+  'about.lecture': 'Paint, prove the theorem, and show your own slides, in {minutes, number} minutes.',
+  'about.class-1':
+    'Go on to quorums and merging. A meeting takes {least, number} to {minutes, number} minutes.',
 
   more: 'More',
   freePlay: 'Free play',

@@ -3,6 +3,7 @@
   import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
   import { isBuiltInPlanId } from '#shared/plans/ids.ts';
   import { planMinutes } from '#shared/plans/minutes.ts';
+  import { withSingleRows } from '#shared/plans/rows.ts';
   import type { PlanItem, TeachingPlan } from '#shared/plans/teaching-plan.ts';
   import { fileCopies } from '#client/src/features/browser-data/file-copy.svelte.ts';
   import { meetingPlanLink, meetingRehearsalLink } from '#client/src/features/lesson-picker/meeting-links.ts';
@@ -15,6 +16,7 @@
   import { router } from '#client/src/ui/router.svelte.ts';
   import { classPath, pathOf } from '#client/src/ui/router.ts';
   import { isStaticSite } from '#client/src/ui/site.ts';
+  import AdoptMinutes from './AdoptMinutes.svelte';
   import CopyLinkButton from './CopyLinkButton.svelte';
   import DeletePlanButton from './DeletePlanButton.svelte';
   import { t } from './messages.ts';
@@ -59,7 +61,8 @@
   function withCurrentDraft(item: PlanItem): PlanItem {
     if (item.kind !== 'own-lesson') return item;
     const lesson = ownLessonOf(item.draft);
-    return typeof lesson === 'string' ? item : { ...item, ...ownLessonFields(lesson) };
+    if (typeof lesson === 'string') return item;
+    return { ...item, ...ownLessonFields(lesson), ...(item.isTimed && { minutes: item.minutes }) };
   }
 
   function edit(): void {
@@ -95,15 +98,21 @@
 
 {#if editable !== null && router.query.has(EDIT_FLAG)}
   {#await loadEditor() then { default: PlanEditor }}
-    <PlanEditor source={editable} {plan} {eyebrow} notices={notSaved} ondone={() => void finishEditing()} />
+    <PlanEditor
+      source={editable}
+      plan={withSingleRows(plan)}
+      {eyebrow}
+      notices={notSaved}
+      ondone={() => void finishEditing()}
+    />
   {:catch}
     <LoadFailed />
   {/await}
 {:else}
   <PlanView
-    {plan}
+    plan={withSingleRows(plan)}
     had={ofClass?.had}
-    started={ofClass?.started}
+    rows={ofClass?.rows}
     {eyebrow}
     goal={builtInId && t.lookUp(`goal.${builtInId}`)}
   >
@@ -142,6 +151,8 @@
     {#snippet belowParts()}
       {#if own !== null}
         <div><DeletePlanButton id={plan.id} /></div>
+      {:else if ofClass !== null}
+        <AdoptMinutes {plan} rows={ofClass.rows} />
       {/if}
     {/snippet}
   </PlanView>

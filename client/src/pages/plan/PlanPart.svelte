@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { PAINTING_STEPS } from '#shared/boards/canvas/painting-steps.ts';
+  import type { PaintingStep } from '#shared/boards/canvas/painting-steps.ts';
   import { findLiveRound } from '#shared/lessons/courses.ts';
-  import { stepsOf, type PartsHad } from '#shared/plans/minutes.ts';
+  import type { PartsHad } from '#shared/plans/minutes.ts';
+  import { stepOf } from '#shared/plans/rows.ts';
   import type { PlanItem } from '#shared/plans/teaching-plan.ts';
   import { itemKindText, itemTitle } from '#shared/plans/titles.ts';
   import type { Lesson } from '#shared/teaching/lesson.ts';
@@ -21,9 +22,11 @@
   import { roundQuestions, roundRows } from './round-rows.ts';
   import { ownLessonOf } from './sources/own-lessons.svelte.ts';
 
-  /** One part of a plan, with its steps or slides. */
+  /** One row of a plan, with its steps or slides. */
   type Props = {
     readonly item: PlanItem;
+    /** For a row of the live class: the steps that are played with it. */
+    readonly liveSteps: readonly PaintingStep[];
     /** What the class will have had before it. */
     readonly had: PartsHad;
     /** What its notes may refer to. */
@@ -32,7 +35,7 @@
     readonly startMinute: number;
     readonly isFull: boolean;
   };
-  const { item, had, recalled, minutes, startMinute, isFull }: Props = $props();
+  const { item, liveSteps, had, recalled, minutes, startMinute, isFull }: Props = $props();
 
   /** It brings every kind of slide with it. */
   const loadFullRows = () => retryLoad(() => import('./FullLessonRows.svelte'));
@@ -44,9 +47,7 @@
   const goal = $derived.by(() => {
     if (entry !== undefined) return goalText('sentence', { goal: goalText(entry.id) });
     // The live class's goal names all of its rounds.
-    const isShortened =
-      item.kind === 'round' && item.steps !== undefined && item.steps.length < PAINTING_STEPS.length;
-    return round === null || isShortened ? itemKindText(item) : t(`goal.${round.id}`);
+    return round === null || stepOf(item) !== null ? itemKindText(item) : t(`goal.${round.id}`);
   });
 </script>
 
@@ -94,11 +95,11 @@
 
 <section>
   {#if round !== null}
-    {const steps = $derived(round.id === 'live-class' ? stepsOf(item) : undefined)}
-    <PlanRows rows={roundRows(round, steps, had)} {startMinute} {heading} />
+    {const choice = $derived({ steps: liveSteps, only: stepOf(item) })}
+    <PlanRows rows={roundRows(round, choice, had)} {startMinute} {heading} />
     {#if isFull}
       <h4 class="text-accent">{t('questions')}</h4>
-      <QuestionList questions={roundQuestions(round, steps)} />
+      <QuestionList questions={roundQuestions(round, choice)} />
     {/if}
   {:else if entry !== undefined}
     {#await lessonInPlan(entry.file, had, language.chosen)}

@@ -3,9 +3,11 @@
   import { JOINING_MINUTES, REGIONS_ROUND } from '#shared/lessons/courses.ts';
   import { homeworkOfWeek } from '#shared/lessons/titles.ts';
   import { successorOf, weekOf } from '#shared/plans/built-in-plans.ts';
+  import type { ClassRow } from '#shared/plans/class-rows.ts';
   import { itemMinutes, partsHadBefore, type PartsHad } from '#shared/plans/minutes.ts';
+  import { liveClassAround, stepsOf } from '#shared/plans/rows.ts';
   import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
-  import { planTitle } from '#shared/plans/titles.ts';
+  import { planTitle } from '#shared/plans/plan-title.ts';
   import LargeClassNote from '#client/src/features/lesson-picker/LargeClassNote.svelte';
   import { meetingPlanLink } from '#client/src/features/lesson-picker/meeting-links.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -24,9 +26,10 @@
 
   /** A plan from its first minute to its last, to read or to print. */
   type Props = {
+    /** With an item for each row. */
     readonly plan: TeachingPlan;
     readonly had?: PartsHad | undefined;
-    readonly started?: readonly string[] | undefined;
+    readonly rows?: readonly ClassRow[] | undefined;
     readonly eyebrow: string;
     readonly goal: string | null;
     readonly actions: Snippet;
@@ -34,7 +37,7 @@
     readonly notices: Snippet;
     readonly belowParts: Snippet;
   };
-  const { plan, had, started, eyebrow, goal, actions, notices, belowParts }: Props = $props();
+  const { plan, had, rows, eyebrow, goal, actions, notices, belowParts }: Props = $props();
 
   const FORMS = ['short', 'full'] as const;
 
@@ -55,7 +58,7 @@
 <PlanSheet {eyebrow} title={planTitle(plan)} {goal} {actions}>
   <div class="on-screen v-stack contained gap-3">
     {@render notices()}
-    <PlanOutline {plan} {had} {started} />
+    <PlanOutline {plan} {had} {rows} />
     {#if successor !== null}
       <p>{t('successor')} <a href={meetingPlanLink(successor.id)}>{planTitle(successor)}</a></p>
     {/if}
@@ -72,6 +75,7 @@
     {#each plan.items as item, index (item.id)}
       <PlanPart
         {item}
+        liveSteps={liveClassAround(plan.items, item).flatMap(stepsOf)}
         had={partsHadBefore(plan, index, had)}
         recalled={recalledBefore(plan, index, had)}
         minutes={minutes[index] ?? 0}

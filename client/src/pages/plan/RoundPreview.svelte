@@ -2,7 +2,7 @@
   import { REGIONS_ROUND, type LiveRound } from '#shared/lessons/courses.ts';
   import { courseTitle, liveRoundTitle } from '#shared/lessons/titles.ts';
   import { MEETING_PLAN_IDS } from '#shared/plans/built-in-plans.ts';
-  import { meetingOfPart } from '#shared/plans/derived-plan.ts';
+  import { meetingOfPart } from '#shared/plans/core-course.ts';
   import BoardThumbnail from '#client/src/features/lesson-picker/BoardThumbnail.svelte';
   import LargeClassNote from '#client/src/features/lesson-picker/LargeClassNote.svelte';
   import { soloLink } from '#client/src/features/lesson-picker/links.ts';

@@ -1,5 +1,5 @@
 import { findLiveRound, JOINING_MINUTES } from '#shared/lessons/courses.ts';
-import { beginsAct } from '#shared/plans/next-item.ts';
+import { beginsAct } from '#shared/plans/rows.ts';
 import type { ItemOf, TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import { answerText } from '#shared/teaching/questions/question-results.ts';
 import { joinSentences } from '#shared/text/lists.ts';

@@ -20,6 +20,10 @@ export const t = defineMessages({
   fromLink: 'You can teach this plan now. It is not saved in this browser.',
   keepHere: 'Save in this browser',
   classCopy: 'This is the class’s own copy. Changes to it reach the console, and no other class or plan.',
+  'adopt.text':
+    'The parts that were timed took {real, number} minutes, and were planned for {planned, number}.',
+  'adopt.own': 'Use these minutes in my plan',
+  'adopt.copy': 'Save as my own plan, with these minutes',
   'link.copy': 'Copy link',
   'link.copied': 'Link copied',
   'link.label': 'Link to the plan',
@@ -63,7 +67,7 @@ export const t = defineMessages({
   'goal.demo':
     'Afterwards, students can say why a consistent database needs a quorum, and explain how two confirmed writes can contradict each other.',
   'goal.lecture':
-    'Afterwards, students can say why a consistent database needs a quorum, prove the CAP theorem, and choose CP or AP for each feature of an application.',
+    'Afterwards, students can say why a consistent database needs a quorum, choose what an application should give up, and prove the CAP theorem.',
   'goal.class-1':
     'Afterwards, students can say why a consistent database needs a quorum, explain how two confirmed writes can contradict each other, and prove the CAP theorem.',
   'goal.class-2':
@@ -83,7 +87,6 @@ export const t = defineMessages({
   minutes: '{minutes, plural, one {# minute} other {# minutes}}',
   join: 'Students join',
   choice: '({number, number}) {choice}.',
-  asBefore: 'Cut the network, let everybody paint, and heal it, as in round 1.',
   introduction: 'Introduction',
   slowMotion: 'Slow motion, if you have time',
   ruleVote: 'Vote on a rule',

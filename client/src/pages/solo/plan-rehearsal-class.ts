@@ -26,6 +26,5 @@ export function planRehearsalClass(teachingPlan: TeachingPlan): ClassSpec {
 function formOf(part: FirstPart): ClassSpec['opening'] {
   if (part.kind === 'lesson') return { lesson: part.lesson };
   if (part.kind === 'free-play') return part.form;
-  const { setup, steps } = part;
-  return { ...setupForm(setupOf(setup), CLASSMATES + 1), ...(steps && { setup, steps }) };
+  return setupForm(setupOf(part.setup), CLASSMATES + 1);
 }

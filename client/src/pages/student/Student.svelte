@@ -8,7 +8,7 @@
   /** A seated student's page, in the mode of the class's activity. */
   const { student }: { readonly student: StudentState } = $props();
 
-  const mode = $derived(modeOf(student));
+  const mode = $derived(student.seat.part?.interlude === undefined ? modeOf(student) : null);
 </script>
 
 {#if mode === 'failed'}

@@ -36,6 +36,9 @@ export const t = defineMessages({
   released: 'Time has resumed.',
   nodeAt: 'Your node at {time}',
   nodeAtText: 'This is what your node knew at that time. Your teacher is showing this moment to everybody.',
+  lookUp: 'Look up',
+  'lookUp.lobby': 'You have joined the class. Keep this page open.',
+  'lookUp.slides': 'Your teacher is showing slides.',
   finished: 'That’s all for today',
   finishedText:
     'Your answers are saved. Next time, use the same phone and browser, and the class goes on from here.',

@@ -16,7 +16,7 @@ import type { Act } from '../../state/classroom-state.ts';
 import { BackgroundCheck } from '../background-check.ts';
 import { boardViewOf } from './board-view.ts';
 import type { BoardDeps, BoardModule, RoundControl, ServerBoard } from './board.ts';
-import { openingPhaseOf } from './opening-phase.ts';
+import { openingPhaseOf } from '../../state/opening-phase.ts';
 import {
   CATCHING_UP,
   NOT_REVEALED,

@@ -1,4 +1,4 @@
-import { meetingOfPart } from '#shared/plans/derived-plan.ts';
+import { meetingOfPart } from '#shared/plans/core-course.ts';
 import type { HeldMeeting } from '#shared/wire/class-overview.ts';
 import type { Act } from '../../state/classroom-state.ts';
 import { hasHadReveal, lessonOrRoundOf } from '../given-parts.ts';
@@ -33,10 +33,28 @@ export function heldMeetings(
     ),
   ].map((activity) => ({ ...activity, at: activity.at === null ? null : meetingStartOf(activity.at) }));
   const actStarts = new Map([...actTimes].map(([recording, at]) => [recording, meetingStartOf(at)]));
-  return periodsOf(history.all, activities, actStarts).map(({ occasions: own, ...meeting }) => ({
-    ...meeting,
-    students: rowsIn(own, students).size,
-  }));
+  const periods = periodsOf(history.all, activities, actStarts);
+  return periods.map((period) => {
+    const { occasions: own, ...meeting } = period;
+    const slides = slidesIn(period, periods, history.all);
+    return { ...meeting, ...(slides.length > 0 && { slides }), students: rowsIn(own, students).size };
+  });
+}
+
+/** If an act spans several meetings, its slides belong to the one that began nearest to them. */
+function slidesIn(
+  period: Period,
+  periods: readonly Period[],
+  acts: readonly Act[],
+): NonNullable<HeldMeeting['slides']> {
+  return period.acts.flatMap((act) =>
+    (acts[act - 1]?.plan?.slides ?? []).flatMap(({ title, at }) => {
+      const distance = (other: Period): number => Math.abs((other.at ?? 0) - at);
+      const isNearer = (other: Period): boolean =>
+        other.acts.includes(act) && distance(other) < distance(period);
+      return periods.some(isNearer) ? [] : { act, title };
+    }),
+  );
 }
 
 /**

@@ -9,7 +9,7 @@
   import Sentence from '#client/src/ui/Sentence.svelte';
   import { isComplete, loadComplete, type LoadedStory, type StoryRequest } from '../story-loader.svelte.ts';
   import { t } from './messages.ts';
-  import type { SavedJourneys, storyFile } from './story-file.ts';
+  import type { Handout, SavedJourneys, storyFile } from './story-file.ts';
   import StoryLink from './StoryLink.svelte';
 
   /**
@@ -21,11 +21,13 @@
     readonly request: StoryRequest;
     /** What this page already has, which still serves when the server is gone. */
     readonly loaded?: LoadedStory | null | undefined;
+    /** Set if the file is for students who were not there. */
+    readonly handout?: Handout;
     readonly size?: 'm' | 'l';
     readonly tone?: 'primary' | 'plain' | 'quiet';
     readonly label?: string;
   };
-  const { request, loaded = null, size = 'l', tone = 'primary', label }: Props = $props();
+  const { request, loaded = null, handout, size = 'l', tone = 'primary', label }: Props = $props();
 
   type Outcome = { readonly kind: 'started'; readonly file: string } | { readonly kind: 'empty' | 'failed' };
 
@@ -61,7 +63,7 @@
     if (latest === null) return { kind: 'failed' };
     if (latest.story.chapters.length === 0) return { kind: 'empty' };
     const writer = await loadWriter();
-    const { name, html } = await writer.storyFile(latest, writer.journeys);
+    const { name, html } = await writer.storyFile(latest, writer.journeys, handout);
     saveText(name, 'text/html', html);
     return { kind: 'started', file: name };
   }

@@ -18,7 +18,7 @@ const LAYOUT_ROUNDS = 3;
 const SCOPE = /svelte-[a-z0-9]+/g;
 
 /** Draws a story off the screen with the player's own components, and copies the result. The DOM escapes all text. */
-export async function renderStatic(sections: readonly Section[]): Promise<StaticStory> {
+export async function renderStatic(sections: readonly Section[], asksReader = false): Promise<StaticStory> {
   const host = document.createElement('div');
   host.style.cssText = `position: fixed; left: -200vw; top: 0; width: 400px; font: 16px ${FONT}; --font: ${FONT}; --gentle: 0s`;
   host.style.color = 'var(--ink)';
@@ -28,7 +28,7 @@ export async function renderStatic(sections: readonly Section[]): Promise<Static
   // A browser's translator would rewrite some of the text before it is copied.
   host.translate = false;
   document.body.append(host);
-  const story = mount(StoryDocument, { target: host, props: { sections } });
+  const story = mount(StoryDocument, { target: host, props: { sections, asksReader } });
   try {
     for (let round = 0; round < LAYOUT_ROUNDS; round++) {
       flushSync();

@@ -1,10 +1,12 @@
 import type { LessonChapter } from '#shared/story/model.ts';
 import { currentLanguage, isSinglePlayer } from '#shared/text/catalogue.ts';
+import type { HeldMeeting } from '#shared/wire/class-overview.ts';
 import { escape } from '#client/src/text/escape.ts';
 import { language, waitForTranslation } from '#client/src/ui/language.svelte.ts';
 import { t as storyText } from '../messages.ts';
 import { t } from './messages.ts';
 import { hasOwnLanguage, sectionsOf } from '../sections.ts';
+import type { Section } from '../step.ts';
 import { renderStatic, styleFor, type StaticStory } from './static-html.ts';
 import type { SavedJourneys } from './saved-journeys.ts';
 import type { LoadedStory } from '../story-loader.svelte.ts';
@@ -16,13 +18,21 @@ const PAGE_STYLE = `
 main { max-width: 34rem; margin: 0 auto; padding: 1rem 0.75rem 3rem; }
 main > p, footer { margin-top: 0.6rem; overflow-wrap: anywhere; }
 main > section { margin-top: 2.4rem !important; }
+.slides { margin-top: 2.4rem !important; padding: 0.6rem; border-radius: 0.5rem; background: var(--sunken); }
 footer { margin-top: 2rem; color: var(--ink-soft); font-size: 0.85rem; }
 `;
+
+/** A meeting for those who missed it. `title`: of its plan. `slides`: the teacher's own, which the file can only name. */
+export type Handout = {
+  readonly title: string | null;
+  readonly slides: NonNullable<HeldMeeting['slides']>;
+};
 
 /** One HTML file with a reader's whole story. It has no script, token or link, and needs no network. */
 export async function storyFile(
   loaded: LoadedStory,
   journeys: SavedJourneys,
+  handout?: Handout,
 ): Promise<{ readonly name: string; readonly html: string }> {
   const { story, own } = loaded;
   const sections = sectionsOf(loaded).map((section) => {
@@ -30,11 +40,18 @@ export async function storyFile(
     const steps = section.steps.flatMap((step) => (journey && step.hasOwnResult ? [step, journey] : step));
     return { ...section, steps };
   });
-  const parts = [await renderStatic(sections.filter(({ chapter }) => !hasOwnLanguage(chapter)))];
-  for (const lesson of story.chapters.filter(hasOwnLanguage)) parts.push(await renderLesson(loaded, lesson));
+  const asksReader = handout !== undefined;
+  const parts = [
+    await renderStatic(
+      sections.filter(({ chapter }) => !hasOwnLanguage(chapter)),
+      asksReader,
+    ),
+  ];
+  for (const lesson of story.chapters.filter(hasOwnLanguage))
+    parts.push(await renderLesson(loaded, lesson, asksReader));
   const chapters = new Map(parts.flatMap((part) => [...part.chapters]));
   const style = styleFor(parts);
-  const title = storyText(own === null ? 'theClass' : 'myClass');
+  const title = handout?.title ?? storyText(own === null ? 'theClass' : 'myClass');
   const opened = new Date(story.opened ?? NaN);
   const date = Number.isNaN(opened.getTime())
     ? ''
@@ -56,7 +73,7 @@ export async function storyFile(
 <h1>${escape(title)}</h1>
 <p><b>${byline.join(' · ')}</b></p>
 ${story.chapters.some(({ kind }) => kind === 'round') ? `<p>${escape(storyText('intro.canvas'))}</p>` : ''}
-${sections.map(({ id }) => chapters.get(id)).join('\n')}
+${withSlides(sections, chapters, handout?.slides ?? []).join('\n')}
 <footer>${escape(t('footer'))}</footer>
 </main>
 </body>
@@ -66,12 +83,36 @@ ${sections.map(({ id }) => chapters.get(id)).join('\n')}
   return { name: `${own === null ? 'class' : ownName}-${story.id}.html`, html };
 }
 
+/** The sections' markup, with a line for the teacher's slides after the act that they followed. */
+function withSlides(
+  sections: readonly Section[],
+  markup: ReadonlyMap<string, string>,
+  slides: Handout['slides'],
+): string[] {
+  const named = slides.map(({ act, title }) => ({
+    act,
+    html: `<p class="slides">${escape(title === '' ? t('slides') : t('slides.titled', { title }))}</p>`,
+  }));
+  const told = sections.map(({ id, chapter }) => ({
+    act: chapter?.act ?? Infinity,
+    html: markup.get(id) ?? '',
+  }));
+  return [...told, ...named].sort((a, b) => a.act - b.act).map(({ html }) => html);
+}
+
 /** Components word their text in the page's language, so the page takes the lesson's while it is drawn. */
-async function renderLesson(loaded: LoadedStory, lesson: LessonChapter): Promise<StaticStory> {
+async function renderLesson(
+  loaded: LoadedStory,
+  lesson: LessonChapter,
+  asksReader: boolean,
+): Promise<StaticStory> {
   const restoreLanguage = language.keep(lesson);
   try {
     await waitForTranslation(language.include('story'));
-    return await renderStatic(sectionsOf(loaded).filter(({ id }) => id === lesson.id));
+    return await renderStatic(
+      sectionsOf(loaded).filter(({ id }) => id === lesson.id),
+      asksReader,
+    );
   } finally {
     restoreLanguage();
   }

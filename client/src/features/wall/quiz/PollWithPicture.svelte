@@ -9,7 +9,7 @@
   const { wall, join, poll, mode }: Props = $props();
 </script>
 
-<PollView {poll} title={wall.classroom.slide?.lesson.title ?? ''} {join} isPage>
+<PollView {poll} {join} isPage>
   {#snippet picture()}
     <Inset><mode.Screen {wall} {join} /></Inset>
   {/snippet}

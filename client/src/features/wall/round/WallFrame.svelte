@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { planTitle } from '#shared/plans/plan-title.ts';
   import Frame from '../../frame/Frame.svelte';
   import type { FrameHeadlineText } from '../../frame/frame-headline.ts';
   import type { JoinDetails } from '../../frame/join-details.ts';
@@ -23,7 +24,10 @@
 
   const { live, classroom, place } = $derived(wall);
   const { simulation } = $derived(live);
-  const { where: names, progress } = $derived(whereaboutsOf(classroom, live));
+  const { plan, interlude } = $derived(classroom.summary ?? { plan: undefined, interlude: undefined });
+  const { where: names, progress } = $derived(
+    interlude === undefined ? whereaboutsOf(classroom, live) : { where: [], progress: null },
+  );
   const isSeveral = $derived(wall.view === 'two' || wall.view === 'many');
   const isPaused = $derived.by(() => {
     if (wall.pastStep !== null) return false;
@@ -36,6 +40,7 @@
     if (isPaused) return [t('paused')];
     if (wall.pastStep !== null)
       return [roundText('lookingBack', { step: stepName(wall.pastStep) }), ...names];
+    if (wall.view === 'join' && plan !== undefined) return [planTitle(plan), ...names];
     if (classroom.slide !== null) return names;
     if (isSeveral) return [clusterCountText(classroom.onWall), t('students', { count: wall.students })];
     return place === null || wall.view !== 'one' ? names : [t('clusterOf', place), ...names];

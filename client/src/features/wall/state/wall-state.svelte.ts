@@ -5,6 +5,7 @@ import type { StepId } from '#shared/round/steps.ts';
 import type { Foreground } from '#shared/teaching/foreground.ts';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
+import type { MeetingEnding } from '#shared/wire/meeting-ending.ts';
 import { ClassroomState } from '#client/src/live/classroom.svelte.ts';
 import type { ConnectionState } from '#client/src/live/connection.svelte.ts';
 import type { LiveCluster } from '#client/src/live/live-cluster.svelte.ts';
@@ -22,11 +23,12 @@ const CURSOR_MS = 3000;
 const ACT_MS = 4000;
 const UNANNOUNCED_BOARDS: readonly BoardId[] = ['reads', 'shop'];
 
-/** What the wall shows: an activity, how to join, the next act, one, two or many clusters, or the final results. */
+/** What the wall shows: an activity, how to join, a title alone, the next act, one, two or many clusters, or the final results. */
 type View =
   | Exclude<Foreground, 'lesson' | 'cluster'>
   | 'slide'
   | 'join'
+  | 'interlude'
   | 'act'
   | 'one'
   | 'two'
@@ -39,6 +41,8 @@ export class Wall {
   readonly #classroom = new ClassroomState();
   /** The teacher has finished for today. */
   readonly isSavedNoticeShown = $derived(this.#classroom.summary?.isFinishedForToday === true);
+  /** What the last meeting to finish has shown. */
+  meetingEnding: MeetingEnding = $state.raw({ result: null, missed: null });
   cursorHidden = $state(false);
   /** Shows the cluster in place of the lobby's join card. */
   skipsLobby = $state(isSolo);
@@ -82,6 +86,10 @@ export class Wall {
   readonly view: View = $derived.by(() => {
     const { summary, onWall, slide } = this.classroom;
     if (this.endedClass !== null && !this.#turned && this.live.pastView === null) return 'results';
+    if (summary?.interlude !== undefined) {
+      const isJoining = summary.interlude.kind === 'lobby' && !this.skipsLobby;
+      return isJoining === this.#turned ? 'interlude' : 'join';
+    }
     const foreground = this.classroom.wallForeground(this.live, this.pollWithPicture !== null);
     if (foreground === 'challenge' || foreground === 'case' || foreground === 'repeat')
       return this.#turned ? 'join' : foreground;
@@ -119,6 +127,7 @@ export class Wall {
     });
     this.#classroom.listen(this.#first.socket);
     this.#lookBack = new LookBack(this.#first.socket, this.#classroom, () => this.#first.live.names);
+    this.#first.socket.on('meeting-ending', (ending) => (this.meetingEnding = ending));
     this.#first.socket.on('classroom', (summary) => this.#follow(summary));
     this.#first.socket.on('slide', ({ slide }) => {
       // The next slide takes the join card away.

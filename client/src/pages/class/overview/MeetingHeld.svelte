@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { planTitle } from '#shared/plans/titles.ts';
+  import { planTitle } from '#shared/plans/plan-title.ts';
   import { currentLanguage } from '#shared/text/catalogue.ts';
   import { formatList } from '#shared/text/lists.ts';
   import type { ClassOverview } from '#shared/wire/class-overview.ts';

@@ -6,12 +6,15 @@
     MEETING_PLAN_IDS,
     successorOf,
   } from '#shared/plans/built-in-plans.ts';
-  import { continuationOf, hasHad, partOf, skippedParts, upcomingPlan } from '#shared/plans/continuation.ts';
+  import type { ClassRow } from '#shared/plans/class-rows.ts';
+  import { realMinutesOf } from '#shared/plans/clock.ts';
+  import { continuationOf, skippedParts, upcomingPlan } from '#shared/plans/continuation.ts';
   import { isBuiltInPlanId } from '#shared/plans/ids.ts';
   import { itemMinutes } from '#shared/plans/minutes.ts';
-  import { positionInPlan } from '#shared/plans/next-item.ts';
-  import type { PlanItem, TeachingPlan } from '#shared/plans/teaching-plan.ts';
-  import { itemTitle, planName } from '#shared/plans/titles.ts';
+  import { rowsForClassOf, rowsOf } from '#shared/plans/rows.ts';
+  import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
+  import { planName } from '#shared/plans/plan-title.ts';
+  import { itemTitle } from '#shared/plans/titles.ts';
   import type { ClassProgress } from '#shared/wire/class-progress.ts';
   import {
     classPlanLink,
@@ -32,23 +35,25 @@
   const { teachingPlan, students } = $derived(progress);
   const plan = $derived(teachingPlan === null ? builtInPlan(MEETING_PLAN_IDS[0]) : upcomingPlan(progress));
   const isStored = $derived(plan !== null && plan === teachingPlan);
-  const started = $derived(isStored ? progress.started : []);
-  const position = $derived(plan && positionInPlan({ teachingPlan: plan, started, students }));
+  const rows = $derived(isStored || plan === null ? progress.rows : untaughtRows(plan));
   const skipped = $derived(skippedParts(progress));
   const continuation = $derived(continuationOf(progress));
-  const hasBegun = $derived(position?.items.some(isTaught) === true);
+  const hasBegun = $derived(rows.some(({ state, startedAt }) => state === 'done' || startedAt !== undefined));
   const changeLink = $derived(`${classPlanLink(code)}&edit`);
 
-  /** A round or lesson that was only opened has not been taught. */
-  function isTaught(item: PlanItem): boolean {
-    return started.includes(item.id) && (partOf(item) === null || hasHad(progress.given, partOf(item)));
+  function untaughtRows(upcoming: TeachingPlan): ClassRow[] {
+    const items = rowsForClassOf(rowsOf(upcoming), students);
+    const minutes = itemMinutes({ ...upcoming, items });
+    return items.map((item, index) => ({
+      item,
+      state: 'to-come',
+      isOnWall: false,
+      minutes: minutes[index] ?? 0,
+    }));
   }
 
-  function stateOf(item: PlanItem, index: number, minutes: number): string {
-    if (isStored && item.id === continuation.stoppedIn?.id) return t('next.current');
-    if (isTaught(item)) return t('next.given');
-    const isPassed = index <= (position?.items.findIndex((one) => one === position.place) ?? -1);
-    return isPassed ? t('next.skipped') : t('next.minutes', { minutes });
+  function stateText({ state, minutes }: ClassRow): string {
+    return state === 'to-come' ? t('next.minutes', { minutes }) : t(`next.${state}`);
   }
 
   function endTitle(ended: TeachingPlan): string {
@@ -62,10 +67,10 @@
 </script>
 
 <section class="card break-anywhere" aria-labelledby={id}>
-  {#if plan !== null && position !== null}
+  {#if plan !== null}
     {const number = $derived(meetingNumberOf(plan))}
-    {const eachMinutes = $derived(itemMinutes({ ...plan, items: [...position.items] }))}
-    {const minutes = $derived(eachMinutes.reduce((sum, one) => sum + one, JOINING_MINUTES))}
+    {const kept = $derived(rows.filter(({ state }) => state !== 'left-out'))}
+    {const minutes = $derived(kept.reduce((sum, row) => sum + row.minutes, JOINING_MINUTES))}
     {const following = $derived(successorOf(plan))}
     {const followingNumber = $derived(following && meetingNumberOf(following))}
     <p class="text-s text-accent text-strong">
@@ -75,13 +80,14 @@
     </p>
     <h2 {id} class="text-l"><LessonText text={planName(plan)} inline /></h2>
     <ol>
-      {#each position.items as item, index (item.id)}
+      {#each rows as row (row.item.id)}
+        {const { item } = $derived(row)}
         <li>
           <span>
             <LessonText text={itemTitle(item)} inline />
             {#if item.kind === 'round'}<span class="kind text-xs text-strong">{t('next.round')}</span>{/if}
           </span>
-          <span class="minutes text-s text-soft">{stateOf(item, index, eachMinutes[index] ?? 0)}</span>
+          <span class="minutes text-s text-soft">{stateText(row)}</span>
         </li>
       {/each}
     </ol>
@@ -105,8 +111,11 @@
     <p class="text-soft">{t('next.doneText')}</p>
     <div class="buttons h-wrap">
       <Button href={pathOf({ name: 'lessons' })}>{t('next.lessons')}</Button>
-      <Button href={changeLink}>{t('next.change')}</Button>
+      <Button href={classPlanLink(code)}>{t('next.took')}</Button>
     </div>
+  {/if}
+  {#if plan !== null && !isStored && progress.rows.some((row) => realMinutesOf(row) !== null)}
+    <a class="text-s" href={classPlanLink(code)}>{t('next.took')}</a>
   {/if}
   {#if skipped.length > 0}<SkippedParts {code} parts={skipped} />{/if}
 </section>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { planTitle } from '#shared/plans/plan-title.ts';
   import type { HeldMeeting } from '#shared/wire/class-overview.ts';
   import { isTunnelUrl } from '#shared/wire/tunnel.ts';
   import { isLocalUrl, studentsOrigin } from '#client/src/features/lesson-picker/own-address.ts';
@@ -23,6 +24,8 @@
     return isReplayPublic ? null : 'members';
   });
 
+  const handout = $derived({ title: meeting.plan && planTitle(meeting.plan), slides: meeting.slides ?? [] });
+
   async function loadMeeting(): ReturnType<StoryRequest> {
     const loaded = await loadPublic(classId);
     if (typeof loaded === 'string') return loaded;
@@ -42,5 +45,5 @@
 <div class="v-stack contained">
   <b>{t('send.file')}</b>
   <p class="text-s text-soft">{t('send.fileText')}</p>
-  <SaveButton request={loadMeeting} size="m" label={t('send.save')} />
+  <SaveButton request={loadMeeting} {handout} size="m" label={t('send.save')} />
 </div>

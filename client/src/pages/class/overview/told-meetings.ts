@@ -1,6 +1,6 @@
 import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { findBuiltInPlan, MEETING_PLAN_IDS } from '#shared/plans/built-in-plans.ts';
-import { hasHad, partOf } from '#shared/plans/continuation.ts';
+import { hasHad, partOf } from '#shared/plans/rows.ts';
 import type { HeldMeeting } from '#shared/wire/class-overview.ts';
 import type { Section } from '#client/src/features/story/step.ts';
 

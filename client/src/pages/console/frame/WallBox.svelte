@@ -4,14 +4,19 @@
   import { t } from './messages.ts';
 
   /** The wall's picture in the projector's proportions, as large as the lines below it allow. */
-  type Props = { readonly isLookingBack: boolean; readonly children: Snippet; readonly below: Snippet };
-  const { isLookingBack, children, below }: Props = $props();
+  type Props = {
+    readonly isLookingBack: boolean;
+    readonly hasBar?: boolean;
+    readonly children: Snippet;
+    readonly below: Snippet;
+  };
+  const { isLookingBack, hasBar = false, children, below }: Props = $props();
 
   provideWallPreview();
 </script>
 
 <div class="room">
-  <div class="stage">
+  <div class={['stage', { hasBar }]}>
     <section class={{ isLookingBack }} aria-label={t('wall')}>{@render children()}</section>
     {@render below()}
   </div>
@@ -22,11 +27,15 @@
     container-type: size;
   }
   .stage {
+    --below: 4.5rem;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
-    width: min(100cqw, (100cqh - 4.5rem) * 16 / 9);
+    width: min(100cqw, (100cqh - var(--below)) * 16 / 9);
     margin-inline: auto;
+  }
+  .hasBar {
+    --below: 7.5rem;
   }
   section {
     position: relative;

@@ -21,6 +21,4 @@ export const t = defineMessages({
   otherFaults: 'Other faults',
   try: 'Try it',
   tryNamed: 'Try it: {question}',
-  meeting: 'Meeting {number}:',
-  plan: 'Your plan:',
 });

@@ -78,6 +78,8 @@ export class ConsoleClassroom extends ClassroomState {
   readonly currentPart: string | null = $derived(
     this.slide?.lesson.id ?? liveRoundOf(this.roundMode)?.id ?? null,
   );
+  /** Nobody has ever joined, so the teacher may be a visitor without a class. */
+  readonly hasNoClass = $derived(this.summary?.students === 0 && this.summary.absent === undefined);
   #view: View = $state('presenter');
 
   constructor(code: string, connection: Connection, secret: () => string) {

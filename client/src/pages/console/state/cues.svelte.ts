@@ -10,6 +10,7 @@ import type { QuizCue } from '#shared/wire/quiz-cues.ts';
 import type { RoundCue } from '#shared/wire/round.ts';
 import type { SlideCue, WhatIfCue } from '#shared/wire/slides.ts';
 import type { SlowMotionCue } from '#shared/wire/slow-motion.ts';
+import type { RowMove } from '#shared/wire/teaching-plan.ts';
 import type { Connection } from '#client/src/net/connection.ts';
 import { newRequestId } from '#client/src/net/request-id.ts';
 import { SyncState } from '#client/src/net/sync-state.svelte.ts';
@@ -76,9 +77,13 @@ export class Cues extends ControlStatuses {
     return this.#send('act', { kind: 'ready-setup', ...round });
   }
 
-  /** Starts a pause of the class's plan, or the item whose lobby is already open. Null ends a pause. */
+  /** Starts slides or the comparison of the class's plan, or the row whose lobby is already open. Null ends the slides. */
   planItem(item: string | null): Promise<boolean> {
     return this.#send('act', { kind: 'plan-item', item });
+  }
+
+  planRow(move: RowMove, item: string): Promise<boolean> {
+    return this.#send('act', { kind: 'plan-row', move, item });
   }
 
   /** Restarts the canvas or free play in this many groups. */

@@ -2,7 +2,7 @@ import { requestToContinue, type ConsoleRequest } from '#client/src/features/own
 import { problemOf } from '#client/src/features/sign-in/problem.ts';
 import { toasts } from '#client/src/ui/toast-list.svelte.ts';
 import type { ConsoleClassroom } from './console-classroom.svelte.ts';
-import { startItem, startPlan } from './plan/start-item.ts';
+import { startRow, startPlan } from './plan/start-row.ts';
 
 /** Does what Continue, Teach or Ask this again on another page has asked for, unless the teacher keeps an unfinished lesson. */
 export async function followRequest(classroom: ConsoleClassroom, request: ConsoleRequest): Promise<void> {
@@ -47,6 +47,6 @@ async function followPlan(
 ): Promise<boolean> {
   if (request.kind === 'plan') return startPlan(classroom, request.plan);
   // Another console may have gone on since the page asked the server.
-  const next = classroom.plan.position?.next;
-  return next?.id === request.item && startItem(classroom, next, true);
+  const { next } = classroom.plan;
+  return next?.id === request.item && startRow(classroom, next, true);
 }

@@ -5,7 +5,6 @@
   import ConsoleFrame from '../frame/ConsoleFrame.svelte';
   import LiveWall from '../frame/LiveWall.svelte';
   import MenuButton from '../frame/MenuButton.svelte';
-  import PlanLine from '../frame/PlanLine.svelte';
   import StepButtons from '../frame/StepButtons.svelte';
   import StepStrip from '../frame/StepStrip.svelte';
   import WallBox from '../frame/WallBox.svelte';
@@ -14,6 +13,7 @@
   import Drawer from '../panels/drawers/Drawer.svelte';
   import LookBack from '../panels/drawers/LookBack.svelte';
   import Absent from '../panels/people/Absent.svelte';
+  import PlanBar from '../panels/plan/PlanBar.svelte';
   import AllControls from './AllControls.svelte';
   import Failures from './Failures.svelte';
   import NotesColumn from './NotesColumn.svelte';
@@ -26,6 +26,7 @@
   const { classroom, recording } = $derived(clusterConsole);
   const { buttons, steps = null, lookingBack = null, Picture, Tools } = $derived(activity);
   const { panel } = $derived(classroom.drawer);
+  const hasBar = $derived(!classroom.showsAllControls && classroom.plan.standing.rows.length > 0);
 
   // The picture follows a choice in the strip of clusters, although the projector may show others.
   let lastRecording = untrack(() => recording);
@@ -57,7 +58,7 @@
     {#if (classroom.summary?.waiting ?? 0) > 0}<Crowd {classroom} />{/if}
     <Failures {clusterConsole} />
   {/snippet}
-  <WallBox isLookingBack={lookingBack !== null}>
+  <WallBox isLookingBack={lookingBack !== null} {hasBar}>
     {#if Picture !== undefined}
       <Picture {clusterConsole} />
     {:else if wall !== null}
@@ -65,7 +66,7 @@
     {/if}
     {#snippet below()}
       {#if steps !== null}<StepStrip {...steps} />{/if}
-      {#if !classroom.showsAllControls}<PlanLine {classroom} />{/if}
+      {#if hasBar}<PlanBar {classroom} />{/if}
     {/snippet}
   </WallBox>
   {#snippet side()}

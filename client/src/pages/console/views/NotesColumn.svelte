@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { beginsAct } from '#shared/plans/next-item.ts';
+  import { needText } from '#shared/plans/titles.ts';
   import LoadFailed from '#client/src/ui/LoadFailed.svelte';
   import { retryLoad } from '#client/src/ui/retry-load.ts';
   import { isSolo } from '#client/src/ui/site.ts';
@@ -16,7 +16,7 @@
   import Decisions from '../panels/people/Decisions.svelte';
   import { waitingPollMovesOf } from '../panels/poll/poll-moves.ts';
   import QuestionBar from '../panels/poll/QuestionBar.svelte';
-  import { currentItemOf } from '../state/plan/outline.ts';
+  import { needOf } from '../state/plan/start-row.ts';
   import { MOVES_IN_BAR, type ArrangementProps } from './props.ts';
 
   /** Beside the wall: the map of links, and below it what only the teacher should read. */
@@ -38,13 +38,11 @@
   /** A lesson's notes have their own place for decisions. */
   const isRound = $derived(classroom.lesson === null && hasClusterTools);
   /** The lobby of a plan's later lesson is in the middle of a meeting. */
-  const mayOpenMeeting = $derived.by(() => {
-    const current = currentItemOf(classroom);
-    const isLaterLesson =
-      classroom.lesson !== null &&
-      current !== null &&
-      current !== classroom.plan.position?.items.find(beginsAct);
-    return activity.isLobby === true && !isLaterLesson;
+  const mayOpenMeeting = $derived(activity.isLobby === true && classroom.plan.reading === null);
+  /** Why the large button offers to leave out the next row. */
+  const need = $derived.by(() => {
+    const { next } = classroom.plan;
+    return next !== null && buttons.main.isOnward === true ? needOf(classroom, next) : null;
   });
   /** The first act has nothing to review, and a class that runs in this tab has no overview. */
   const hasReview = $derived(mayOpenMeeting && !isSolo && (classroom.summary?.act ?? 1) > 1);
@@ -61,6 +59,7 @@
     {#if lookingBack !== null}
       <p class="callout tint-info" role="status"><b>{lookingBack.title}</b> {lookingBack.text}</p>
     {/if}
+    {#if need !== null}<p class="callout tint-info" role="status">{needText(need)}</p>{/if}
     {#if copiedNode !== null}
       <CopiedNode {...copiedNode} isCompact={false} />
     {:else if clusterConsole.isNodeTapped}
@@ -94,7 +93,7 @@
     {#if activity.isLobby === true}<ClassNameField />{/if}
     <Details {clusterConsole} />
     <Questions {questions} />
-    {#if isCopy || (isRound && classroom.showsAllControls)}<GestureHints />{/if}
+    {#if isCopy || (isRound && classroom.showsAllControls && network !== null)}<GestureHints />{/if}
   </section>
 </div>
 

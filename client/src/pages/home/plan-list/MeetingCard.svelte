@@ -1,6 +1,7 @@
 <script lang="ts">
   import { builtInPlan, weekOf, type MeetingId } from '#shared/plans/built-in-plans.ts';
   import { itemMinutes, planMinutes } from '#shared/plans/minutes.ts';
+  import { hasHad } from '#shared/plans/rows.ts';
   import { itemTitle } from '#shared/plans/titles.ts';
   import { meetingTitle } from '#shared/lessons/titles.ts';
   import { learningRecord } from '#client/src/features/browser-data/learning-record.ts';
@@ -26,8 +27,8 @@
   const items = $derived(plan.items.filter((item) => 'part' in item));
   const minutes = $derived(itemMinutes(plan));
   const title = $derived(meetingTitle(id));
-  /** A class may have left out an earlier part. */
-  const isTaught = $derived(given.includes(items.at(-1)?.part ?? ''));
+  /** Other plans share parts with a meeting, so only all of them make it taught. */
+  const isTaught = $derived(items.every(({ part }) => hasHad(given, part)));
   const labelOf = (action: string): string => pickerText('action', { title, action });
 </script>
 

@@ -3,7 +3,7 @@
   import { builtInPlan, MEETING_PLAN_IDS, WEEK_PLAN_IDS } from '#shared/plans/built-in-plans.ts';
   import { planMinutes } from '#shared/plans/minutes.ts';
   import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
-  import { planTitle } from '#shared/plans/titles.ts';
+  import { planTitle } from '#shared/plans/plan-title.ts';
   import { learningRecord } from '#client/src/features/browser-data/learning-record.ts';
   import LargeClassNote from '#client/src/features/lesson-picker/LargeClassNote.svelte';
   import { meetingPlanLink, PLAN_PAGES } from '#client/src/features/lesson-picker/meeting-links.ts';

@@ -3,7 +3,7 @@
   import MessageCircleQuestionMark from '@lucide/svelte/icons/message-circle-question-mark';
   import Pencil from '@lucide/svelte/icons/pencil';
   import Presentation from '@lucide/svelte/icons/presentation';
-  import { PLAN_ITEMS_MAX } from '#shared/plans/teaching-plan.ts';
+  import { PLAN_ROWS_MAX } from '#shared/plans/teaching-plan.ts';
   import { t } from './messages.ts';
 
   /** The kinds of part that can be added to a plan. */
@@ -26,7 +26,7 @@
   <div>
     <h2 id="add-part" class="text-l">{t('add')}</h2>
     <p class="text-s text-soft">
-      {isFull ? t('full', { max: PLAN_ITEMS_MAX }) : t(hasSelection ? 'addBelow' : 'addAtEnd')}
+      {isFull ? t('full', { max: PLAN_ROWS_MAX }) : t(hasSelection ? 'addBelow' : 'addAtEnd')}
     </p>
   </div>
   {#each KINDS as { kind, Icon } (kind)}

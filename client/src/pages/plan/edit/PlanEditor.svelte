@@ -4,10 +4,13 @@
   import X from '@lucide/svelte/icons/x';
   import { tick, untrack, type Snippet } from 'svelte';
   import type { LessonId } from '#shared/lessons/records.ts';
+  import { isTaught } from '#shared/plans/class-rows.ts';
   import { planMinutes } from '#shared/plans/minutes.ts';
   import { PlanError } from '#shared/plans/parse-plan.ts';
-  import { PLAN_ITEMS_MAX, type PlanItem, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
-  import { itemTitle, planTitle } from '#shared/plans/titles.ts';
+  import { withSingleRows } from '#shared/plans/rows.ts';
+  import { PLAN_ROWS_MAX, type PlanItem, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
+  import { planTitle } from '#shared/plans/plan-title.ts';
+  import { itemTitle } from '#shared/plans/titles.ts';
   import { PRODUCT_NAME } from '#client/src/text/product.ts';
   import { announce } from '#client/src/ui/announce.svelte.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -30,7 +33,7 @@
   /** The list of a plan's parts, to add to, reorder and change. */
   type Props = {
     readonly source: EditablePlan;
-    /** The source's plan, as the page shows it. */
+    /** The source's plan as the page shows it, with an item for each row. */
     readonly plan: TeachingPlan;
     readonly eyebrow: string;
     /** Says so if the plan is not saved. */
@@ -54,13 +57,17 @@
 
   function apply(edit: PlanEdit): boolean {
     try {
-      source.change(edit);
+      source.change((latest) => withSingleRows(edit(withSingleRows(latest))));
       refusal = null;
     } catch (error) {
       if (!(error instanceof PlanError)) throw error;
       refusal = error.message;
     }
     return refusal === null;
+  }
+
+  function isFixed({ id }: PlanItem): boolean {
+    return isTaught(source.rows?.find(({ item }) => item.id === id));
   }
 
   /** Selects a row, and focuses a control in it. A dialog that closes first gives the focus back to its opener. */
@@ -114,47 +121,53 @@
 </script>
 
 {#snippet buttons(item: PlanItem)}
-  <div class="buttons">
-    <button
-      type="button"
-      class="centered"
-      data-move="-1"
-      title={t('up')}
-      aria-label={t('up')}
-      aria-disabled={item === plan.items[0]}
-      onclick={() => move(item, -1)}
-    >
-      <ArrowUp size={20} aria-hidden="true" />
-    </button>
-    <button
-      type="button"
-      class="centered"
-      data-move="1"
-      title={t('down')}
-      aria-label={t('down')}
-      aria-disabled={item === plan.items.at(-1)}
-      onclick={() => move(item, 1)}
-    >
-      <ArrowDown size={20} aria-hidden="true" />
-    </button>
-    <button
-      type="button"
-      class="centered"
-      title={t('remove')}
-      aria-label={t('remove')}
-      onclick={() => remove(item)}
-    >
-      <X size={20} aria-hidden="true" />
-    </button>
-  </div>
+  {#if !isFixed(item)}
+    <div class="buttons">
+      <button
+        type="button"
+        class="centered"
+        data-move="-1"
+        title={t('up')}
+        aria-label={t('up')}
+        aria-disabled={item === plan.items[0]}
+        onclick={() => move(item, -1)}
+      >
+        <ArrowUp size={20} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        class="centered"
+        data-move="1"
+        title={t('down')}
+        aria-label={t('down')}
+        aria-disabled={item === plan.items.at(-1)}
+        onclick={() => move(item, 1)}
+      >
+        <ArrowDown size={20} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        class="centered"
+        title={t('remove')}
+        aria-label={t('remove')}
+        onclick={() => remove(item)}
+      >
+        <X size={20} aria-hidden="true" />
+      </button>
+    </div>
+  {/if}
 {/snippet}
 
 {#snippet fields(item: PlanItem)}
-  <ItemFields
-    {item}
-    onchange={(changed) => apply(replaceItem(changed))}
-    onopen={(kind) => open(kind, item)}
-  />
+  {#if isFixed(item)}
+    <p class="text-s text-soft">{t('fixed')}</p>
+  {:else}
+    <ItemFields
+      {item}
+      onchange={(changed) => apply(replaceItem(changed))}
+      onopen={(kind) => open(kind, item)}
+    />
+  {/if}
 {/snippet}
 
 {#snippet remedy(item: PlanItem, part: LessonId)}
@@ -195,14 +208,14 @@
       <PlanOutline
         {plan}
         had={source.had}
-        started={source.started}
+        rows={source.rows}
         editing={{ selected: selectedId, onselect: (id) => (selectedId = id), buttons, fields, remedy }}
       />
     </div>
     <div class="add">
       <AddPanel
         hasSelection={selected !== null}
-        isFull={plan.items.length >= PLAN_ITEMS_MAX}
+        isFull={plan.items.length >= PLAN_ROWS_MAX}
         onadd={(kind) =>
           kind === 'pause' ? add({ id: newId(), kind, title: '', minutes: USUAL_PAUSE_MINUTES }) : open(kind)
         }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { needsCluster } from '#shared/plans/rows.ts';
   import type { ItemOf, PlanItem } from '#shared/plans/teaching-plan.ts';
   import { draftOf, type QuestionDraft } from '#client/src/features/own-question/question-draft.ts';
   import QuestionForm from '#client/src/features/own-question/QuestionForm.svelte';
@@ -22,7 +23,7 @@
   let newDraft = $state(draftOf());
   const draft = $derived.by((): QuestionDraft => {
     if (item === null) return newDraft;
-    const existing = $state(draftOf(item));
+    const existing = $state(needsCluster(item) ? { ...draftOf(), text: item.question.text } : draftOf(item));
     return existing;
   });
 </script>
@@ -30,6 +31,7 @@
 <Dialog title={t('dialog.question')} bind:open>
   <p class="text-s text-soft">{t('questionText')}</p>
   <QuestionForm
+    hasCluster={false}
     bind:draft={() => draft, (changed) => Object.assign(draft, changed)}
     onsubmit={(own) => {
       const isNew = item === null;

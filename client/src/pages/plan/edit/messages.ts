@@ -18,9 +18,7 @@ export const t = defineMessages({
   addLesson: 'Add that lesson ({minutes, number} min)',
   moveLesson: 'Move that lesson before this part',
 
-  steps: 'Steps of the live class',
-  compare: 'Compare and vote',
-  needsRound: 'Keep at least one round ticked. To leave out the live class, remove it.',
+  fixed: 'The class has been taught this part, so it stays as it is.',
   pauseTitle: 'Topic',
   pauseMinutes: 'Minutes',
   pauseText: 'Show your own slides as you always do. The console waits until you go on.',

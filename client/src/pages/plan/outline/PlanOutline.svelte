@@ -8,9 +8,12 @@
   import type { Snippet } from 'svelte';
   import { JOINING_MINUTES } from '#shared/lessons/courses.ts';
   import type { LessonId } from '#shared/lessons/records.ts';
-  import { itemMinutes, planMinutes, type PartsHad } from '#shared/plans/minutes.ts';
+  import { isTaught, type ClassRow } from '#shared/plans/class-rows.ts';
+  import { realMinutesOf } from '#shared/plans/clock.ts';
+  import { itemMinutes, type PartsHad } from '#shared/plans/minutes.ts';
+  import { lacksRound, needsCluster } from '#shared/plans/rows.ts';
   import type { PlanItem, TeachingPlan } from '#shared/plans/teaching-plan.ts';
-  import { itemKindText, itemTitle } from '#shared/plans/titles.ts';
+  import { itemKindText, itemTitle, needText } from '#shared/plans/titles.ts';
   import { partTitleInClass } from '#client/src/features/own-classes/part-title.ts';
   import { t as planText } from '../messages.ts';
   import { startMinutes } from '../model.ts';
@@ -20,9 +23,11 @@
 
   /** One row for each part of a plan, with the minute at which it begins and its warnings. */
   type Props = {
+    /** With an item for each row. */
     readonly plan: TeachingPlan;
     readonly had?: PartsHad | undefined;
-    readonly started?: readonly string[] | undefined;
+    /** For a class's copy. */
+    readonly rows?: readonly ClassRow[] | undefined;
     /** With it, a row can be selected, and the selected row has controls. */
     readonly editing?: {
       readonly selected: string | null;
@@ -33,7 +38,7 @@
       readonly remedy: Snippet<[PlanItem, LessonId]>;
     };
   };
-  const { plan, had, started = [], editing }: Props = $props();
+  const { plan, had, rows = [], editing }: Props = $props();
 
   const ICONS = {
     round: Smartphone,
@@ -45,7 +50,19 @@
   };
 
   const minutes = $derived(itemMinutes(plan, had));
-  const starts = $derived(startMinutes(JOINING_MINUTES, minutes));
+  const classRows = $derived(plan.items.map(({ id }) => rows.find(({ item }) => item.id === id)));
+  const kept = $derived(plan.items.filter((_, index) => classRows[index]?.state !== 'left-out'));
+  const keptMinutes = $derived(
+    plan.items.map((item, index) => (kept.includes(item) ? (minutes[index] ?? 0) : 0)),
+  );
+  /** It has one more entry, for the end. */
+  const starts = $derived(startMinutes(JOINING_MINUTES, [...keptMinutes, 0]));
+
+  function stateText(row: ClassRow | undefined): string | null {
+    if (row === undefined || row.state === 'to-come') return null;
+    const real = realMinutesOf(row);
+    return real === null ? t(`state.${row.state}`) : t('state.took', { minutes: real });
+  }
 </script>
 
 {#snippet name(item: PlanItem, index: number)}
@@ -53,7 +70,10 @@
   <span class="text-s text-soft">
     {t('about', { kind: itemKindText(item), minutes: minutes[index] ?? 0 })}
   </span>
-  {#if started.includes(item.id)}<span class="text-s text-ok text-strong">{t('started')}</span>{/if}
+  {const state = $derived(stateText(classRows[index]))}
+  {#if state !== null}
+    <span class={['text-s text-strong', isTaught(classRows[index]) ? 'text-ok' : 'text-soft']}>{state}</span>
+  {/if}
 {/snippet}
 
 <ol class={['card', { isEditing: editing !== undefined }]} aria-label={t('parts')}>
@@ -65,6 +85,7 @@
   {#each plan.items as item, index (item.id)}
     {const Icon = $derived(ICONS[item.kind])}
     {const isSelected = $derived(editing?.selected === item.id)}
+    {const isToCome = $derived((classRows[index]?.state ?? 'to-come') === 'to-come')}
     <li class={{ isSelected }} data-item={item.id}>
       <span class="time text-soft">{planText('at', { minute: starts[index] ?? 0 })}</span>
       <Icon size={20} aria-hidden="true" />
@@ -85,13 +106,18 @@
       </div>
       <div class="details">
         {#if isSelected}{@render editing?.fields(item)}{/if}
-        {#each missingLessons(plan, index, had) as lesson (lesson)}
+        {#if isToCome && (needsCluster(item) || lacksRound(kept, kept.indexOf(item)))}
+          <p class="callout tint-info text-info text-s">
+            {needText(needsCluster(item) ? 'cluster' : 'round')}
+          </p>
+        {/if}
+        {#each isToCome ? missingLessons(plan, index, had) : [] as lesson (lesson)}
           <p class="callout tint-info text-info text-s">
             {t('buildsOn', { lesson: partTitleInClass(lesson) })}
             {@render editing?.remedy(item, lesson)}
           </p>
         {/each}
-        {#if isRepeatedLesson(plan, index, had)}
+        {#if isToCome && isRepeatedLesson(plan, index, had)}
           <p class="callout tint-info text-info text-s">{t('repeated')}</p>
         {/if}
         {#if item.kind === 'own-lesson'}<OwnLessonNotice {item} />{/if}
@@ -99,7 +125,7 @@
     </li>
   {/each}
   <li class="end">
-    <span class="time text-strong">{planText('at', { minute: planMinutes(plan, had) })}</span>
+    <span class="time text-strong">{planText('at', { minute: starts.at(-1) ?? 0 })}</span>
     <span class="name text-s text-soft">{t('end')}</span>
   </li>
 </ol>

@@ -4,7 +4,10 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   parts: 'The parts of this plan',
   about: '{kind} · {minutes, plural, one {# minute} other {# minutes}}',
-  started: 'Started',
+  'state.running': 'Begun',
+  'state.done': 'Taught',
+  'state.took': '{minutes, plural, one {Took # minute} other {Took # minutes}}',
+  'state.left-out': 'Left out',
   end: 'The end. The minutes are estimates, so leave some room.',
   buildsOn: 'It builds on “{lesson}”',
   repeated: 'The class will have had this lesson already. Teaching it again replaces its earlier marks.',

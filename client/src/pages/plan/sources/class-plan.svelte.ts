@@ -1,6 +1,9 @@
-import { stepsOf, type PartsHad } from '#shared/plans/minutes.ts';
+import { hasSameContent, isTaught, type ClassRow } from '#shared/plans/class-rows.ts';
+import type { PartsHad } from '#shared/plans/minutes.ts';
 import { parsePlan, PlanError } from '#shared/plans/parse-plan.ts';
-import { PLAN_VERSION, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
+import { partOf, rowsOf, stepOf } from '#shared/plans/rows.ts';
+import { PLAN_VERSION, type PlanItem, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
+import { itemTitle } from '#shared/plans/titles.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
 import { fetchProgress } from '#client/src/net/progress.ts';
@@ -37,18 +40,17 @@ export class ClassPlan implements EditablePlan {
     );
   }
 
-  get started(): readonly string[] {
-    return this.progress.started;
+  get rows(): readonly ClassRow[] {
+    return this.progress.rows;
   }
 
-  /** The plan's own items count only for the items after them, so those that were started are left out. */
+  /** The plan's own rows count only for the rows after them, so those that were taught are left out. */
   get had(): PartsHad {
     const { given, revealedSetups } = this.progress;
-    const started = this.plan.items.filter(({ id }) => this.started.includes(id));
-    const steps: readonly string[] = started.flatMap(stepsOf);
+    const taught = this.rows.filter(isTaught).map(({ item }) => item);
     return {
-      given: given.filter((part) => !started.some((item) => 'part' in item && item.part === part)),
-      revealedSetups: revealedSetups.filter((setup) => !steps.includes(setup)),
+      given: given.filter((part) => !taught.some((item) => partOf(item) === part)),
+      revealedSetups: revealedSetups.filter((setup) => !taught.some((item) => stepOf(item) === setup)),
     };
   }
 
@@ -61,7 +63,10 @@ export class ClassPlan implements EditablePlan {
   }
 
   change(edit: PlanEdit): void {
-    this.plan = parsePlan(edit(this.plan));
+    const changed = parsePlan(edit(this.plan));
+    const refusal = refusalOf(this.plan, changed, this.rows);
+    if (refusal !== null) throw refusal;
+    this.plan = changed;
     this.#unsavedEdits = [...this.#unsavedEdits, edit];
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.save(), SAVE_AFTER_MS);
@@ -84,12 +89,12 @@ export class ClassPlan implements EditablePlan {
       const progress = await fetchProgress(this.code, this.#secret);
       const latest = progress.teachingPlan ?? this.plan;
       if (latest.id !== this.plan.id) throw new PlanError(t('class.replaced'));
-      const saved = parsePlan(applyEdits(latest, edits));
-      await storeTeachingPlan(this.code, this.#secret, saved);
+      const { saved, refusal } = withAllowedEdits(latest, edits, progress.rows);
+      await storeTeachingPlan(this.code, this.#secret, parsePlan(saved));
       this.#unsavedEdits = this.#unsavedEdits.slice(edits.length);
       this.plan = applyEdits(saved, this.#unsavedEdits);
-      this.progress = progress;
-      this.failure = null;
+      this.progress = await fetchProgress(this.code, this.#secret);
+      this.failure = refusal?.message ?? null;
     } catch (error) {
       this.failure = t('class.notSaved', { reason: reasonOf(error) });
     }
@@ -105,6 +110,35 @@ export async function openClassPlan(code: string): Promise<ClassPlan | PlanError
   } catch (error) {
     return new PlanError(reasonOf(error));
   }
+}
+
+/** A row may have been taught since the teacher changed it here. Such a change is dropped, and the others are kept. */
+function withAllowedEdits(
+  plan: TeachingPlan,
+  edits: readonly PlanEdit[],
+  rows: readonly ClassRow[],
+): { saved: TeachingPlan; refusal: PlanError | null } {
+  let saved = plan;
+  let refusal: PlanError | null = null;
+  for (const edit of edits) {
+    const changed = edit(saved);
+    const problem = refusalOf(saved, changed, rows);
+    if (problem === null) saved = changed;
+    refusal ??= problem;
+  }
+  return { saved, refusal };
+}
+
+/** Null unless a change rewords or removes a row that has been taught, or puts such rows in another order. */
+function refusalOf(before: TeachingPlan, after: TeachingPlan, rows: readonly ClassRow[]): PlanError | null {
+  const taughtIn = (plan: TeachingPlan): PlanItem[] =>
+    rowsOf(plan).filter(({ id }) => isTaught(rows.find(({ item }) => item.id === id)));
+  const kept = taughtIn(after);
+  const changed = taughtIn(before).find((row, index) => {
+    const other = kept[index];
+    return other?.id !== row.id || !hasSameContent(row, other);
+  });
+  return changed === undefined ? null : new PlanError(t('class.taught', { title: itemTitle(changed) }));
 }
 
 function reasonOf(error: unknown): string {

@@ -6,6 +6,7 @@
   import { announce } from '#client/src/ui/announce.svelte.ts';
   import { groupStyle } from '#client/src/ui/groups.ts';
   import { ScreenWakeLock } from '#client/src/ui/wake-lock.svelte.ts';
+  import LookUp from '../frame/LookUp.svelte';
   import TopBar from '../frame/TopBar.svelte';
   import { announceNode } from '../state/announce-node.svelte.ts';
   import { showTopOfPage, vibrate } from '../state/attention.ts';
@@ -17,7 +18,7 @@
   import type { NodeMode } from '../modes/mode.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
 
-  /** The top bar and the activity's screen, with the node's internals one tap away. `mode` is null while it loads. */
+  /** The top bar and the activity's screen, with the node's internals one tap away. `mode` is null while it loads, and during an interlude. */
   let { student, mode }: { readonly student: StudentState; readonly mode: NodeMode | null } = $props();
 
   const { seat, voting, lesson, foreground } = $derived(student);
@@ -131,7 +132,9 @@
     onback={hasScreen && isNodeOpen ? () => showNode(false) : null}
     onclass={() => (isClassOpen = true)}
   />
-  {#if isByHand && nodeView !== null}
+  {#if seat.part?.interlude !== undefined}
+    <LookUp interlude={seat.part.interlude} />
+  {:else if isByHand && nodeView !== null}
     {#await decisionScreen() then { default: DecisionScreen }}
       <DecisionScreen {student} node={nodeView.id} oncover={(covers) => (isCovered = covers)} />
     {:catch}

@@ -14,6 +14,7 @@ export const t = defineMessages({
   'reason.kill-needs-password': 'Sign in with the teacher password to kill the server.',
   'reason.stale-press':
     'The class had just moved on, so your press changed nothing. Check the screen before you press again.',
+  'reason.row-changed': 'That part of the plan has been started, changed or removed meanwhile.',
   'reason.not-paused': 'Pause time first.',
   'reason.future-moment': 'That moment has not happened yet.',
   'reason.second-vote-taken': 'There has already been a second vote.',

@@ -9,10 +9,10 @@
   /** Leads a visitor without a class to the same round for one person. */
   const { clusterConsole }: ConsoleProps = $props();
 
-  const { summary, currentPart } = $derived(clusterConsole.classroom);
+  const { hasNoClass, currentPart } = $derived(clusterConsole.classroom);
 </script>
 
-{#if summary?.students === 0 && !isSolo && clusterConsole.class?.held !== true}
+{#if hasNoClass && !isSolo && clusterConsole.class?.held !== true}
   <SideSection title={t('alone.title')}>
     <p class="text-s">{t('alone.text')}</p>
     <Button size="s" href={currentPart === null ? liveClassLink() : soloLink(currentPart)}>

@@ -1,10 +1,11 @@
 import { allowsDropOut } from '#shared/boards/canvas/drop-out.ts';
 import { hasComparison } from '#shared/boards/canvas/painting-steps.ts';
 import { closingVotesOf, USES } from '#shared/boards/canvas/votes.ts';
+import { isComparison, isPaintingRound } from '#shared/plans/rows.ts';
 import type { CanvasView } from '#shared/wire/canvas.ts';
 import { roundName } from '#client/src/features/round/round-title.ts';
 import { groupsMove } from '../../panels/groups/group-count.ts';
-import { finishMove } from '../../panels/plan/onward-move.ts';
+import { finishMove, leaveOutMove } from '../../panels/plan/onward-move.ts';
 import { t as consoleText } from '../../messages.ts';
 import type { Move } from '../../frame/activity.ts';
 import type { RoundStep } from '../round/board.ts';
@@ -19,12 +20,14 @@ import {
   revealStep,
 } from '../round/steps.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
+import { skipTo } from '../../state/plan/start-row.ts';
 import { mergeStepOf } from './merge/merge-step.ts';
 import { rivalNamesMove } from './merge/rival-names-move.ts';
 import { t } from './messages.ts';
 import {
   canvasContextOf,
   canvasSequence,
+  followsPlan,
   nextRoundAction,
   type CanvasContext,
   type NextRound,
@@ -43,10 +46,9 @@ const BEFORE_ROUND: readonly CanvasView['phase'][] = ['lobby', 'warm-up'];
 const BEFORE_RESULT: readonly CanvasView['phase'][] = ['warm-up', 'predict', 'paint', 'catch-up'];
 
 export function roundStepOf(clusterConsole: ClusterConsole): RoundStep {
-  const { summary } = clusterConsole.classroom;
   const context = canvasContextOf(clusterConsole);
   const found = context === null ? loadingStep() : classStepOf(context);
-  if (summary?.students === 0) return { ...found, ...wordsAlone(clusterConsole) };
+  if (clusterConsole.classroom.hasNoClass) return { ...found, ...wordsAlone(clusterConsole) };
   const choices = context === null ? [] : classChoicesOf(context);
   return choices.length === 0 ? found : { ...found, options: [...(found.options ?? []), ...choices] };
 }
@@ -63,11 +65,11 @@ function classChoicesOf(context: CanvasContext): Move[] {
 
 function classStepOf(context: CanvasContext): RoundStep {
   const { clusterConsole, canvas } = context;
-  const { summary, cues } = clusterConsole.classroom;
+  const { hasNoClass, cues } = clusterConsole.classroom;
   const step = canvasSequence(context);
   switch (step.name) {
     case 'start': {
-      const name = (summary?.students ?? 0) === 0 && canvas.hasBots ? 'startAlone' : 'start';
+      const name = hasNoClass && canvas.hasBots ? 'startAlone' : 'start';
       // The new act opens with the same next phase.
       const start = labelled(name, growCluster(clusterConsole) ?? step.perform);
       return name === 'start' ? start : { ...start, hint: t('step.startAlone.hint') };
@@ -88,8 +90,7 @@ function classStepOf(context: CanvasContext): RoundStep {
     case 'again': {
       const again = { label: roundText('again'), hint: t('step.again.hint'), perform: step.perform };
       const nextRound = nextRoundAction(context);
-      // The comparison needs strokes, so the last round leads on to the lesson.
-      const onward = nextRound === null ? lessonStep(clusterConsole) : nextRoundStep(nextRound);
+      const onward = nextRound === null ? stepPastComparison(clusterConsole) : nextRoundStep(nextRound);
       return repeatOnce(clusterConsole, context.simulation.header.system, again, onward);
     }
     case 'merge':
@@ -102,7 +103,7 @@ function classStepOf(context: CanvasContext): RoundStep {
         ? dropOutStep(context, nextRoundStep(step))
         : { ...nextRoundStep(step), options: [...dropOutMoves(context), ...earlyComparison(context)] };
     case 'compare':
-      return { ...labelled('compare', step.perform), options: dropOutMoves(context) };
+      return { ...labelled('compare', step.perform), isOnward: true, options: dropOutMoves(context) };
     case 'comparing':
       return { label: roundText('comparing'), hint: t('step.comparing.hint') };
     case 'retry-comparison':
@@ -110,6 +111,13 @@ function classStepOf(context: CanvasContext): RoundStep {
     case 'finished':
       return canvas.phase === 'compare' ? closingStep(context) : lastRoundStep(context);
   }
+}
+
+/** The comparison needs strokes, so a round without any leads past it. */
+function stepPastComparison(clusterConsole: ClusterConsole): RoundStep {
+  const { classroom } = clusterConsole;
+  const { next } = classroom.plan;
+  return next !== null && isComparison(next) ? leaveOutMove(classroom, next) : lessonStep(clusterConsole);
 }
 
 function labelled(name: StepName, press: () => unknown): RoundStep {
@@ -120,6 +128,7 @@ function nextRoundStep({ setup, perform }: NextRound): RoundStep {
   return {
     label: consoleText('nextSetup', { title: roundName(setup.id) }),
     press: perform,
+    isOnward: true,
   };
 }
 
@@ -131,8 +140,15 @@ function dropOutMoves({ clusterConsole, simulation, cue }: CanvasContext): Move[
 }
 
 /** A class that is short of time can compare the systems before it has played them all. */
-function earlyComparison({ canvas, cue }: CanvasContext): Move[] {
-  return hasComparison(canvas.paintingSteps) ? [labelled('compare', cue('compare'))] : [];
+function earlyComparison(context: CanvasContext): Move[] {
+  const { clusterConsole, canvas, cue } = context;
+  if (!hasComparison(canvas.paintingSteps)) return [];
+  if (!followsPlan(context)) return [labelled('compare', cue('compare'))];
+  const { classroom } = clusterConsole;
+  const toCome = classroom.plan.standing.rows.flatMap(({ item, state }) => (state === 'to-come' ? item : []));
+  // It leaves out the remaining rounds, but must not take other rows with them.
+  const row = toCome.find((one) => !isPaintingRound(one));
+  return row !== undefined && isComparison(row) ? [labelled('compare', () => skipTo(classroom, row))] : [];
 }
 
 function dropOutStep({ simulation, cue }: CanvasContext, onward: Move): RoundStep {
@@ -148,7 +164,7 @@ function dropOutStep({ simulation, cue }: CanvasContext, onward: Move): RoundSte
   };
 }
 
-/** The teacher has left the comparison out. */
+/** No round and no comparison comes next. */
 function lastRoundStep(context: CanvasContext): RoundStep {
   const { clusterConsole, canvas } = context;
   const onward = lessonStep(clusterConsole);

@@ -2,7 +2,8 @@ import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { revealedResultOf } from '#shared/boards/canvas/final-result.ts';
 import { hasComparison, nextSetupAfter } from '#shared/boards/canvas/painting-steps.ts';
 import { resultOf, roundCatchUpOf } from '#shared/boards/canvas/results.ts';
-import type { CanvasSetup } from '#shared/boards/canvas/setups.ts';
+import { CANVAS_SETUPS, type CanvasSetup } from '#shared/boards/canvas/setups.ts';
+import { isComparison, stepOf } from '#shared/plans/rows.ts';
 import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
 import { startInSameGroups } from '../../panels/groups/group-count.ts';
 import {
@@ -18,6 +19,7 @@ import {
   type SequenceContext,
 } from '../round/sequence.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
+import { startRow } from '../../state/plan/start-row.ts';
 
 export type CanvasContext = SequenceContext & {
   readonly canvas: CanvasView;
@@ -91,8 +93,16 @@ function afterReveal(context: CanvasContext): CanvasStep {
 
 /** The next round, or else the step towards the comparison, if the class is to see one. */
 function onwardStep(context: CanvasContext, towardsComparison: CanvasStep): CanvasStep {
-  const isCompared = hasComparison(context.canvas.paintingSteps);
+  const { plan } = context.clusterConsole.classroom;
+  const isCompared = followsPlan(context)
+    ? isComparison(plan.next)
+    : hasComparison(context.canvas.paintingSteps);
   return nextRoundAction(context) ?? (isCompared ? towardsComparison : { name: 'finished' });
+}
+
+/** Whether the wall shows a row of the class's plan. The plan then says what follows. */
+export function followsPlan({ clusterConsole }: CanvasContext): boolean {
+  return stepOf(clusterConsole.classroom.plan.actRow?.item) !== null;
 }
 
 /** Whether a merge has begun, and has cells left in any cluster. */
@@ -119,7 +129,15 @@ export function againAction({ cue }: CanvasContext): Action<'again'> {
 }
 
 /** Null after the last round, and outside the ready set-ups. */
-export function nextRoundAction({ clusterConsole, simulation, canvas }: CanvasContext): NextRound | null {
+export function nextRoundAction(context: CanvasContext): NextRound | null {
+  const { clusterConsole, simulation, canvas } = context;
+  if (followsPlan(context)) {
+    const { classroom } = clusterConsole;
+    const { next } = classroom.plan;
+    const planned = CANVAS_SETUPS.find(({ id }) => id === stepOf(next));
+    if (next === null || planned === undefined) return null;
+    return { name: 'next-round', setup: planned, perform: () => startRow(classroom, next) };
+  }
   const steps = canvas.paintingSteps;
   const setup = nextSetupAfter(simulation.header, steps);
   return (

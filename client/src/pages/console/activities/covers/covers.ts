@@ -1,7 +1,7 @@
 import type { Wall } from '#client/src/features/wall/state/wall-state.svelte.ts';
 import type { Activity, Move } from '../../frame/activity.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
-import { withOpeningItems } from '../opening-lobby.ts';
+import { withOpeningRows } from '../opening-lobby.ts';
 import type { Cover, FindCover } from './cover.ts';
 import { earlierStepCover, pastMomentCover } from './look-back.ts';
 import { pauseCover } from './pause.ts';
@@ -31,7 +31,7 @@ const COVERS: readonly FindCover[] = [
 /** The activity as the console draws it: led by whatever covers it on the wall. */
 export function withCover(activity: Activity, clusterConsole: ClusterConsole, wall: Wall | null): Activity {
   const { classroom } = clusterConsole;
-  const planned = withOpeningItems(activity, classroom);
+  const planned = withOpeningRows(activity, classroom);
   // The teacher can ask a question during a pause, so the pause lies beneath the other covers.
   const pause = pauseCover(classroom, planned);
   const beneath = pause === null ? planned : coveredBy(pause, planned, clusterConsole);

@@ -8,7 +8,7 @@ export const t = defineMessages({
   'poll.reveal': 'Show the poll’s answers',
   'poll.again': 'Discuss and vote again',
   'poll.dismiss':
-    '{beneath, select, lesson {Back to the lesson} round {Back to the round} other {Back to the cluster}}',
+    '{beneath, select, lobby {Back to the lobby} lesson {Back to the lesson} round {Back to the round} other {Back to the cluster}}',
 
   'quiz.waits':
     '{beneath, select, lesson {The lesson waits while this is on the wall.} round {The round stays at its step while this is on the wall.} other {This covers the cluster on the wall.}}',
@@ -19,7 +19,7 @@ export const t = defineMessages({
   'case.another': 'Another case',
 
   'pause.text':
-    'Show your own slides now, for about {minutes, plural, one {# minute} other {# minutes}}. The wall and the phones show the last round or lesson.',
+    'Show your own slides now, for about {minutes, plural, one {# minute} other {# minutes}}. The wall shows their title, and the phones say “Look up”.',
   'pause.return': 'Back to your slides',
 
   forward: 'Forward to “{step}”',
@@ -30,6 +30,6 @@ export const t = defineMessages({
   'pastMoment.text': 'The wall shows the cluster as it was at {at}. Nothing is undone.',
 
   saved: 'Finished for today',
-  'saved.text': 'The wall and the phones say that the class is saved. You can close this page.',
+  'saved.text': 'The wall sums up the meeting, and says that the class is saved. You can close this page.',
   'saved.continue': 'Continue the class',
 });

@@ -1,30 +1,34 @@
+import { MINUTE_MS, spentMsOf } from '#shared/plans/clock.ts';
 import { itemKindText } from '#shared/plans/titles.ts';
 import type { Activity } from '../../frame/activity.ts';
-import { onwardMove } from '../../panels/plan/onward-move.ts';
+import { mustFinishRound, onwardMove } from '../../panels/plan/onward-move.ts';
 import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
-import { isInOpeningLobby } from '../../state/plan/start-item.ts';
 import type { Cover } from './cover.ts';
 import { t } from './messages.ts';
 import { beneathOf, headingOf } from './poll.ts';
 
-/** A pause for the teacher's own slides. Unlike the other covers, it changes only the console. */
+/** The teacher's own slides. */
 export function pauseCover(classroom: ConsoleClassroom, beneath: Activity): Cover | null {
   const { plan, cues } = classroom;
-  const pause = plan.position?.place;
+  const slides = plan.onWall.find(({ item }) => item.kind === 'pause');
   const onward = onwardMove(classroom);
-  if (!plan.standing.isPaused || pause?.kind !== 'pause' || onward === null) return null;
+  if (slides === undefined || onward === null) return null;
+  const { item, minutes } = slides;
   const back = {
     label: t('poll.dismiss', { beneath: beneathOf(classroom) }),
-    press: () => cues.planItem(null),
+    // Slides that are left at once were opened by mistake, and are still to come.
+    press: () =>
+      spentMsOf(slides, plan.standing.clock, plan.time.now) < MINUTE_MS
+        ? cues.planRow('bring-back', item.id)
+        : cues.planItem(null),
   };
-  // A pause in the middle of a part also offers the way back to that part.
-  const isBetweenParts = leadsOn(beneath) || isInOpeningLobby(classroom);
+  // Slides in the middle of a part also offer the way back to that part.
+  const isBetweenParts = leadsOn(beneath) || plan.actRow?.state === 'done';
   return {
-    ...headingOf(pause, classroom),
-    position: `pause ${pause.id}`,
-    main: onward,
-    moves: isBetweenParts ? [] : [back],
-    notes: [{ title: itemKindText(pause), text: t('pause.text', { minutes: pause.minutes }) }],
+    ...headingOf(item, classroom),
+    position: `pause ${item.id}`,
+    ...(mustFinishRound(classroom) ? { main: back } : { main: onward, moves: isBetweenParts ? [] : [back] }),
+    notes: [{ title: itemKindText(item), text: t('pause.text', { minutes }) }],
   };
 }
 

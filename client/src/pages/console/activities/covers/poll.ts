@@ -1,13 +1,13 @@
 import { formatRoomCode } from '#shared/classroom/room-code.ts';
-import { isAsked } from '#shared/plans/next-item.ts';
+import { isAsked } from '#shared/plans/rows.ts';
 import type { PlanItem } from '#shared/plans/teaching-plan.ts';
 import type { Move } from '../../frame/activity.ts';
-import { onwardMove } from '../../panels/plan/onward-move.ts';
+import { mustFinishRound, onwardMove } from '../../panels/plan/onward-move.ts';
 import { ownPollOf } from '../../panels/poll/poll-moves.ts';
 import { t as pollText } from '../../panels/poll/messages.ts';
 import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
 import type { Cues } from '../../state/cues.svelte.ts';
-import { shortTitleOf } from '../../state/plan/outline.ts';
+import { shortTitleOf } from '../../state/plan/row-text.ts';
 import type { QuestionView } from '#client/src/text/questions.ts';
 import type { Cover, FindCover } from './cover.ts';
 import { t } from './messages.ts';
@@ -23,7 +23,7 @@ export const pollCover: FindCover = ({ classroom, live }) => {
     position: `poll ${poll.number}`,
     main,
     moves,
-    status: [t('poll.waits', { beneath: beneathOf(classroom) })],
+    status: waitingNotice(classroom, 'poll.waits'),
     Details: PollDetails,
     // In a lesson, the map starts a what-if, which the poll would hide.
     keepsNetwork: classroom.lesson === null || classroom.showsAllControls,
@@ -53,42 +53,32 @@ export function dismissMove(classroom: ConsoleClassroom): Move {
   return { label, press: () => classroom.cues.question('dismiss') };
 }
 
-/** Ends a question or a case. One that the class has reached in the plan's order leads to the next item. */
+/** Ends a question or a case. One that the class has reached in the plan's order leads to the next row, which replaces it. */
 export function closingMoves(classroom: ConsoleClassroom): [Move, ...Move[]] {
-  const { cues, plan } = classroom;
   const dismiss = dismissMove(classroom);
   const onward = onwardMove(classroom);
-  if (onward === null || !isAskedInOrder(classroom)) return [dismiss];
-  const next = plan.position?.next ?? null;
-  // The next question replaces this one, so the wall does not show the old part in between.
-  const isReplaced = next !== null && isAsked(next);
-  const press = async (): Promise<unknown> =>
-    (isReplaced || (await cues.question('dismiss'))) && onward.press?.();
-  return [{ ...onward, press }, dismiss];
+  if (onward === null || !isAskedInOrder(classroom) || mustFinishRound(classroom)) return [dismiss];
+  return classroom.plan.standing.isInOpeningLobby ? [onward] : [onward, dismiss];
 }
 
 type Heading = Pick<Cover, 'title' | 'facts' | 'steps'>;
 
-/** An item of the plan is a part of its own, so the console does not name the round or lesson beneath it. */
+/** A row of the plan is a part of its own, so the console does not name the round or lesson beneath it. */
 export function headingOf(item: PlanItem, { code }: ConsoleClassroom): Heading {
   return { title: shortTitleOf(item), facts: formatRoomCode(code), steps: null };
 }
 
 /** Empty for a question or a case that the plan does not have. */
 export function askedHeading(classroom: ConsoleClassroom): Heading {
-  const { position, standing } = classroom.plan;
-  const item = position?.items.find(({ id }) => id === standing.askedItem);
-  return item === undefined ? {} : headingOf(item, classroom);
+  const asked = classroom.plan.onWall.find(({ item }) => isAsked(item));
+  return asked === undefined ? {} : headingOf(asked.item, classroom);
 }
 
-function isAskedInOrder({ plan: { position, standing } }: ConsoleClassroom): boolean {
-  if (position === null) return false;
-  const { items, place, next } = position;
-  const between = items.slice(
-    place === null ? 0 : items.indexOf(place),
-    next === null ? undefined : items.indexOf(next),
+function isAskedInOrder({ plan: { standing } }: ConsoleClassroom): boolean {
+  const first = standing.rows.find(
+    ({ item, state, isOnWall }) => state === 'to-come' || (isOnWall && isAsked(item)),
   );
-  return between.some(({ id }) => id === standing.askedItem);
+  return first?.isOnWall === true;
 }
 
 /** Empty during the second vote. */
@@ -97,7 +87,15 @@ export function voteAgainMoves(vote: 1 | 2, cues: Cues): Move[] {
   return vote === 1 ? [{ label: t('poll.again'), press }] : [];
 }
 
-export function beneathOf({ lesson, setup }: ConsoleClassroom): 'lesson' | 'round' | 'other' {
+export function beneathOf({ lesson, setup, plan }: ConsoleClassroom): 'lobby' | 'lesson' | 'round' | 'other' {
+  if (plan.standing.isInOpeningLobby) return 'lobby';
   if (lesson !== null) return 'lesson';
   return setup === null ? 'other' : 'round';
+}
+
+/** What waits beneath a question. A row that the class has reached in the plan's order interrupts nothing. */
+export function waitingNotice(classroom: ConsoleClassroom, key: 'poll.waits' | 'quiz.waits'): string[] {
+  const beneath = beneathOf(classroom);
+  const isBetweenRows = isAskedInOrder(classroom) && classroom.plan.actRow?.state !== 'running';
+  return beneath === 'lobby' || isBetweenRows ? [] : [t(key, { beneath })];
 }

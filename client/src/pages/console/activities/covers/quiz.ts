@@ -5,7 +5,7 @@ import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
 import CaseDetails from './CaseDetails.svelte';
 import type { FindCover } from './cover.ts';
 import { t } from './messages.ts';
-import { askedHeading, beneathOf, closingMoves, dismissMove, voteAgainMoves } from './poll.ts';
+import { askedHeading, closingMoves, dismissMove, voteAgainMoves, waitingNotice } from './poll.ts';
 import PollDetails from './PollDetails.svelte';
 
 type Voting = {
@@ -25,7 +25,7 @@ export const caseCover: FindCover = ({ classroom }) => {
     position: `case ${shown.number}`,
     main,
     moves: shown.is === 'graded' ? [another, ...moves] : moves,
-    status: [t('quiz.waits', { beneath: beneathOf(classroom) }), ...markingNotice(shown)],
+    status: [...waitingNotice(classroom, 'quiz.waits'), ...markingNotice(shown)],
     Details: CaseDetails,
   };
 };
@@ -41,7 +41,7 @@ export const quizCover: FindCover = ({ classroom }) => {
     position: `poll ${question.number}`,
     main,
     moves,
-    status: [t('quiz.waits', { beneath: beneathOf(classroom) }), ...marks],
+    status: [...waitingNotice(classroom, 'quiz.waits'), ...marks],
     Details: PollDetails,
   };
 };

@@ -13,9 +13,7 @@
   /** The slide's explanation, and below it what only the teacher should read. */
   let { classroom, slide, notes }: LessonProps = $props();
 
-  const endsClass = $derived(
-    notes.next.does === 'end' && (classroom.plan.position?.successor ?? null) !== null,
-  );
+  const endsClass = $derived(notes.next.does === 'end' && classroom.plan.successor !== null);
   const advice = $derived(endsClass ? t('advice.classOver') : adviceFor(slide, notes));
   const waiting = $derived(waitingLines(notes));
   const isAtQuestion = $derived(notes.nextQuestion === undefined);

@@ -74,7 +74,7 @@ function clickerOf(classroom: ConsoleClassroom): ClickerTarget {
   return {
     // A clicker cannot answer the dialog that follows a lesson in a class without a plan.
     next: () =>
-      controls.nextAction === 'end' && classroom.plan.position !== null
+      controls.nextAction === 'end' && classroom.plan.standing.teachingPlan !== null
         ? leaveLesson(classroom)
         : controls.next(),
     back: () => controls.back(),

@@ -40,7 +40,7 @@ export function regionsStepOf(clusterConsole: ClusterConsole): RoundStep {
   const step = regionsSequence(context);
   switch (step.name) {
     case 'start': {
-      const name = classroom.summary?.students === 0 && hasBots ? 'startAlone' : 'start';
+      const name = classroom.hasNoClass && hasBots ? 'startAlone' : 'start';
       const press = growCluster(clusterConsole) ?? step.perform;
       const hint = name === 'start' ? undefined : canvasText('step.startAlone.hint');
       return { label: canvasText(`step.${name}.label`), hint, press };

@@ -13,13 +13,14 @@ export function setupNamesOf({ system, workload, classroom }: ClusterConsole): s
 /** The rest of that line. It also names settings that are easily forgotten in their drawers. */
 export function factsOf(clusterConsole: ClusterConsole): string {
   const { classroom, recording, attendance } = clusterConsole;
-  const { clusters = [], students = 0, sharing = [], ended = false } = classroom.summary ?? {};
+  const { clusters = [], students = 0, sharing = [], ended = false, absent } = classroom.summary ?? {};
   const { here, away } = attendance;
+  const expected = absent ?? here + away;
   const hasOwnNodes = !classroom.isMany && sharing.length === 0 && !ended;
   const { pacePerMille = 1000, locked = false } = clusterConsole.class ?? {};
   return [
-    hasOwnNodes && here + away > 0
-      ? t('attendance', { here, students: here + away })
+    hasOwnNodes && expected > 0
+      ? t('attendance', { here, students: expected })
       : t('students', { count: students }),
     classroom.isMany &&
       t('cluster', { number: clusters.findIndex(({ id }) => id === recording) + 1, count: clusters.length }),

@@ -1,8 +1,7 @@
 import { BOARDS, type ReadySetup } from '#shared/boards/boards.ts';
 import type { PaintingSteps } from '#shared/boards/canvas/painting-steps.ts';
 import { isNamedSetup } from '#shared/boards/setups.ts';
-import { GROUP_COUNTS, groupCountOf } from '#shared/round/groups.ts';
-import { membersOf } from '#shared/sim/members.ts';
+import { chosenGroupCountOf } from '#shared/round/groups.ts';
 import { t } from '../clusters/messages.ts';
 import type { Move } from '../../frame/activity.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
@@ -28,8 +27,5 @@ export function startInSameGroups(
     isNamedSetup(setup)
   )
     return classroom.startSetup(setup, 2, steps);
-  const { world, header, plan } = simulation;
-  const sites = plan.system.sites?.(membersOf(header), plan.knobs).length;
-  const chosen = GROUP_COUNTS.find((count) => count === groupCountOf(world) && count !== sites);
-  return classroom.startSetup(setup, chosen, steps);
+  return classroom.startSetup(setup, chosenGroupCountOf(simulation), steps);
 }

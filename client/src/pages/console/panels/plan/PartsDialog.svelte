@@ -10,11 +10,11 @@
   import { successorMove } from './onward-move.ts';
   import PlanList from './PlanList.svelte';
 
-  /** Starts an item of the plan, or any lesson or live round, whatever state the class is in. */
+  /** Starts a row of the plan, or any lesson or live round, whatever state the class is in. */
   const { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
   const { plan, cues } = $derived(classroom);
-  const { position, standing } = $derived(plan);
+  const { successor, standing } = $derived(plan);
   const isOpen = $derived(classroom.overlay === 'lessons');
   /** The teacher's choice lasts until the dialog closes. */
   let wantsCatalogue = $derived.by(() => {
@@ -35,11 +35,11 @@
 </script>
 
 <Dialog
-  wide={position === null || wantsCatalogue}
+  wide
   title={t('parts.title')}
   bind:open={() => isOpen, (open: boolean) => classroom.setOverlay('lessons', open)}
 >
-  {#if position === null || standing.teachingPlan === null || wantsCatalogue}
+  {#if standing.teachingPlan === null || wantsCatalogue}
     <p>{t('anotherText')}</p>
     <LessonPicker
       given={standing.given}
@@ -48,16 +48,16 @@
       {start}
     />
   {:else}
-    <PlanList {classroom} teachingPlan={standing.teachingPlan} {position} />
-    {#if position.successor !== null}
-      {const { label, press } = $derived(successorMove(classroom, position.successor))}
+    <PlanList {classroom} teachingPlan={standing.teachingPlan} />
+    {#if successor !== null}
+      {const { label, press } = $derived(successorMove(classroom, successor))}
       <Button tone="primary" onclick={() => void press?.()}>{label}</Button>
     {/if}
     <Refused commands={plan} control={PLAN_CONTROL} />
     <Refused commands={cues} control="act" />
     <Refused commands={cues} control="ask" />
   {/if}
-  {#if position !== null}
+  {#if standing.teachingPlan !== null}
     <div class="foot h-stack h-wrap gap-3">
       <Button size="s" onclick={() => (wantsCatalogue = !wantsCatalogue)}>
         {t(wantsCatalogue ? 'backToPlan' : 'catalogue')}

@@ -5,24 +5,18 @@
   import Pencil from '@lucide/svelte/icons/pencil';
   import Presentation from '@lucide/svelte/icons/presentation';
   import Smartphone from '@lucide/svelte/icons/smartphone';
-  import { itemMinutes } from '#shared/plans/minutes.ts';
-  import { isAsked, type PlanPosition } from '#shared/plans/next-item.ts';
-  import type { PlanItem, TeachingPlan } from '#shared/plans/teaching-plan.ts';
-  import { itemKindText, itemTitle, planTitle } from '#shared/plans/titles.ts';
-  import Button from '#client/src/ui/Button.svelte';
+  import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
+  import { planTitle } from '#shared/plans/plan-title.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
   import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
-  import { currentItemOf } from '../../state/plan/outline.ts';
-  import { startItem } from '../../state/plan/start-item.ts';
+  import { rowTitleOf } from '../../state/plan/row-text.ts';
   import { t } from './messages.ts';
+  import RowActions from './RowActions.svelte';
+  import RowFacts from './RowFacts.svelte';
 
-  /** The class's plan, with a button for each item. The console may be on the projector, so it shows no answers. */
-  type Props = {
-    readonly classroom: ConsoleClassroom;
-    readonly teachingPlan: TeachingPlan;
-    readonly position: PlanPosition;
-  };
-  const { classroom, teachingPlan, position }: Props = $props();
+  /** The class's plan, with buttons for each row. The console may be on the projector, so it shows no answers. */
+  type Props = { readonly classroom: ConsoleClassroom; readonly teachingPlan: TeachingPlan };
+  const { classroom, teachingPlan }: Props = $props();
 
   const ICONS = {
     round: Smartphone,
@@ -33,66 +27,38 @@
     pause: Presentation,
   };
 
-  const { items, next } = $derived(position);
-  const { started, given } = $derived(classroom.plan.standing);
-  const current = $derived(currentItemOf(classroom));
-  const minutes = $derived(itemMinutes({ ...teachingPlan, items: [...items] }));
-  const minutesLeft = $derived(
-    items.reduce((sum, item, index) => sum + (isToCome(item, index) ? (minutes[index] ?? 0) : 0), 0),
-  );
-
-  function isToCome({ id }: PlanItem, index: number): boolean {
-    return next !== null && index >= items.indexOf(next) && !started.includes(id);
-  }
-
-  function titleOf(item: PlanItem): string {
-    const isSecret = item.kind === 'question' && classroom.isPresenting && !started.includes(item.id);
-    return isSecret ? itemKindText(item) : itemTitle(item);
-  }
+  const { plan, isPresenting } = $derived(classroom);
+  const { rows } = $derived(plan.standing);
+  const [top] = $derived(plan.onWall);
+  const toCome = $derived(rows.filter(({ state }) => state === 'to-come'));
+  const minutesLeft = $derived(toCome.reduce((sum, { minutes }) => sum + minutes, 0));
+  const behind = $derived(isPresenting ? 0 : (plan.reading?.behind ?? 0));
 </script>
 
-<p class="text-soft break-anywhere">
+<p class="text-soft break-anywhere" role="status">
   <LessonText text={t('minutesLeft', { title: planTitle(teachingPlan), minutes: minutesLeft })} inline />
+  {#if behind > 0}· <b class="text-info">{t('clock.behind', { minutes: behind })}</b>{/if}
 </p>
 <ol>
-  {#each items as item, index (item.id)}
-    {const isCurrent = $derived(item === current)}
-    {const isDone = $derived(started.includes(item.id) && !isCurrent)}
+  {#each rows as row (row.item.id)}
+    {const { item, state } = $derived(row)}
+    {const isDone = $derived(state === 'done' && row !== top)}
     {const Icon = $derived(ICONS[item.kind])}
-    {const title = $derived(titleOf(item))}
-    {const action = $derived(isDone ? t('again') : t(isAsked(item) ? 'ask' : 'start'))}
-    <li class={['h-stack gap-3', { done: isDone }]} aria-current={isCurrent ? 'step' : undefined}>
+    <li class={['h-stack h-wrap', { isDone }]} aria-current={row === top ? 'step' : undefined}>
       <span class="icon">
-        {#if isDone}
-          <Check size={20} role="img" aria-label={t('started')} />
-        {:else}
-          <Icon size={20} aria-hidden="true" />
-        {/if}
+        {#if isDone}<Check size={20} aria-hidden="true" />{:else}<Icon size={20} aria-hidden="true" />{/if}
       </span>
-      <div class="break-anywhere">
-        <p class={isDone ? 'text-soft' : 'text-strong'}><LessonText text={title} inline /></p>
-        <p class="text-s text-soft">
-          {t('facts', { kind: itemKindText(item), minutes: minutes[index] ?? 0 })}
+      <div class="about break-anywhere">
+        <p class={isDone || state === 'left-out' ? 'text-soft' : 'text-strong'}>
+          <LessonText text={rowTitleOf(row, isPresenting)} inline />
         </p>
-        {#if item.kind === 'lesson' && given.includes(item.part) && !isCurrent}
-          <p class="text-s text-soft">{t('replacesMarks')}</p>
-        {/if}
+        <RowFacts {classroom} {row} />
       </div>
-      {#if isCurrent}
-        <span class="state text-s text-soft">{t(item.kind === 'pause' ? 'currentPause' : 'current')}</span>
-      {:else}
-        <Button
-          size="s"
-          tone={item === next ? 'primary' : isDone ? 'quiet' : 'plain'}
-          aria-label={t('action', { action, title })}
-          onclick={() => void startItem(classroom, item)}
-        >
-          {action}
-        </Button>
-      {/if}
+      <div class="actions h-wrap gap-1"><RowActions {classroom} {row} size="s" /></div>
     </li>
   {/each}
 </ol>
+{#if toCome.length > 1}<p class="text-s text-soft">{t('skipText')}</p>{/if}
 
 <style>
   ol {
@@ -105,23 +71,19 @@
   li + li {
     border-top: 1px solid var(--line);
   }
-  li > div {
-    flex: 1;
+  .about {
+    flex: 1 1 12rem;
     min-width: 0;
   }
-  li > :global(.button) {
-    flex: none;
-    min-width: 4.75rem;
+  .actions {
+    margin-inline-start: auto;
   }
   .icon {
     display: flex;
     color: var(--ink-soft);
   }
-  .done .icon {
+  .isDone .icon {
     color: var(--ok);
-  }
-  .state {
-    white-space: nowrap;
   }
   [aria-current] {
     border-radius: var(--radius-m);

@@ -1,33 +1,46 @@
 import { meetingNumberOf, MEETING_PLAN_IDS } from '#shared/plans/built-in-plans.ts';
+import { isPaintingRound, rowsOf } from '#shared/plans/rows.ts';
 import type { PlanItem, TeachingPlan } from '#shared/plans/teaching-plan.ts';
-import { planTitle } from '#shared/plans/titles.ts';
+import { planTitle } from '#shared/plans/plan-title.ts';
 import { isSolo } from '#client/src/ui/site.ts';
 import type { Move } from '../../frame/activity.ts';
 import { t as frameText } from '../../frame/messages.ts';
 import { t as consoleText } from '../../messages.ts';
 import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
-import { currentItemOf, shortTitleOf } from '../../state/plan/outline.ts';
-import { startItem, startPlan } from '../../state/plan/start-item.ts';
+import { shortTitleOf } from '../../state/plan/row-text.ts';
+import { needOf, startPlan, startRow } from '../../state/plan/start-row.ts';
 import { t as menuText } from '../menu/messages.ts';
 import { t } from './messages.ts';
 
 /** What the large button does once a part is over. Null for a class without a plan. */
 export function onwardMove(classroom: ConsoleClassroom): Move | null {
-  const { position, standing } = classroom.plan;
-  if (position === null) return null;
-  const { next, successor } = position;
-  if (next !== null)
-    return { label: nextLabel(next), press: () => startItem(classroom, next), isOnward: true };
+  const { standing, next, successor, onWall } = classroom.plan;
+  if (standing.teachingPlan === null) return null;
+  if (next !== null) {
+    if (needOf(classroom, next) !== null) return leaveOutMove(classroom, next);
+    return { label: nextLabel(next), press: () => startRow(classroom, next), isOnward: true };
+  }
   if (successor !== null) return { ...successorMove(classroom, successor), isOnward: true };
-  const endsCourse =
-    standing.teachingPlan?.id === MEETING_PLAN_IDS.at(-1) && currentItemOf(classroom) !== null;
+  const endsCourse = standing.teachingPlan.id === MEETING_PLAN_IDS.at(-1) && onWall.length > 0;
   const end = { label: t('endClass'), press: () => (classroom.overlay = 'end') };
   return { ...(endsCourse ? end : finishMove(classroom)), isOnward: true };
 }
 
+/** For a row that cannot start where it stands. */
+export function leaveOutMove({ cues }: ConsoleClassroom, row: PlanItem): Move {
+  const label = t('leaveOutNamed', { title: shortTitleOf(row) });
+  return { label, press: () => cues.planRow('leave-out', row.id), isOnward: true };
+}
+
+/** Whether the next row is a comparison that waits for the result of the round on the wall. */
+export function mustFinishRound(classroom: ConsoleClassroom): boolean {
+  const { next, actRow } = classroom.plan;
+  return next !== null && needOf(classroom, next) === 'round' && isPaintingRound(actRow?.item);
+}
+
 export function successorMove(classroom: ConsoleClassroom, successor: TeachingPlan): Move {
   const number = meetingNumberOf(successor);
-  const [first] = successor.items;
+  const [first] = rowsOf(successor);
   const label =
     number === null || first === undefined
       ? t('nextPlan', { title: planTitle(successor) })

@@ -1,7 +1,9 @@
+import { successorOf } from '#shared/plans/built-in-plans.ts';
+import { actRowOf, nextRowOf, rowsOnWall, type ClassRow } from '#shared/plans/class-rows.ts';
+import { hasExpired, readClock, type ClockReading } from '#shared/plans/clock.ts';
 import { questionsLostBy } from '#shared/plans/lost-questions.ts';
 import { followsItsRound } from '#shared/plans/minutes.ts';
-import { positionInPlan, type PlanPosition } from '#shared/plans/next-item.ts';
-import type { ItemOf, TeachingPlan } from '#shared/plans/teaching-plan.ts';
+import type { ItemOf, PlanItem, TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import { classLessonLanguage } from '#client/src/features/lesson-picker/lesson-languages.ts';
@@ -13,6 +15,7 @@ import { HttpError } from '#client/src/net/reply.ts';
 import { storeTeachingPlan } from '#client/src/net/teaching-plan.ts';
 import { ControlStatuses } from '../control-statuses.svelte.ts';
 import type { Presses } from '../presses.svelte.ts';
+import { ServerTime } from './server-time.ts';
 
 /** The control whose status says why a lesson did not start, or a plan was not stored. */
 export const PLAN_CONTROL = 'plan';
@@ -28,19 +31,31 @@ export type LessonOptions = {
 
 /** The class's plan and its place in it. It also sends lessons and plans, which are too large for a cue. */
 export class ClassPlan extends ControlStatuses {
-  standing: ServerPayload<'teaching-plan'> = $state.raw({
+  standing: Omit<ServerPayload<'teaching-plan'>, 'now'> = $state.raw({
     teachingPlan: null,
+    rows: [],
     started: [],
     isPaused: false,
-    askedItem: null,
+    isInOpeningLobby: false,
+    clock: null,
     given: [],
     revealedSetups: [],
   });
-  /** Null for a class without a plan. */
-  readonly position: PlanPosition | null = $derived.by(() => {
-    const { teachingPlan, started } = this.standing;
-    const students = this.#classroom.summary?.students ?? 0;
-    return teachingPlan && positionInPlan({ teachingPlan, started, students });
+  readonly time = new ServerTime();
+  /** The first row that is to come. */
+  readonly next: PlanItem | null = $derived(nextRowOf(this.standing.rows)?.item ?? null);
+  /** The topmost comes first. */
+  readonly onWall: readonly ClassRow[] = $derived(rowsOnWall(this.standing.rows));
+  readonly actRow: ClassRow | null = $derived(actRowOf(this.standing.rows));
+  /** At the end of the plan: the plan of the next meeting, if there is one. */
+  readonly successor: TeachingPlan | null = $derived.by(() => {
+    const { teachingPlan } = this.standing;
+    return teachingPlan === null || this.next !== null ? null : successorOf(teachingPlan);
+  });
+  /** Null before the meeting's first part. */
+  readonly reading: ClockReading | null = $derived.by(() => {
+    const { clock, rows } = this.standing;
+    return clock === null || hasExpired(clock, this.time.now) ? null : readClock(clock, rows, this.time.now);
   });
   /** An own lesson that is due, but whose draft this browser does not have. */
   missingLesson: ItemOf<'own-lesson'> | null = $state.raw(null);
@@ -56,7 +71,10 @@ export class ClassPlan extends ControlStatuses {
     super(connection, classroom.presses);
     this.#classroom = classroom;
     this.#secret = secret;
-    connection.on('teaching-plan', (standing) => (this.standing = standing));
+    connection.on('teaching-plan', ({ now, ...standing }) => {
+      this.time.set(now);
+      this.standing = standing;
+    });
     const arrival = (event: 'teaching-plan' | 'slide'): Promise<unknown> =>
       new Promise((resolve) => connection.on(event, resolve));
     this.loaded = Promise.all([arrival('teaching-plan'), arrival('slide')]);
@@ -82,7 +100,7 @@ export class ClassPlan extends ControlStatuses {
 
   /** Resolves to true at once unless `plan` lacks a question that the class has yet to be asked. */
   confirmReplace(plan: TeachingPlan): Promise<boolean> {
-    const lostQuestions = questionsLostBy(plan, this.standing).length;
+    const lostQuestions = questionsLostBy(plan, this.standing.rows).length;
     if (lostQuestions === 0) return Promise.resolve(true);
     this.answerReplace(false);
     return new Promise((resolve) => (this.replacing = { lostQuestions, resolve }));

@@ -1,6 +1,6 @@
 import { isRoundBoard, ROUND_BOARDS, type BoardId } from '#shared/boards/boards.ts';
 import type { Phase } from '#shared/round/phases.ts';
-import type { Act } from '../../state/classroom-state.ts';
+import type { Act } from './classroom-state.ts';
 
 /** The phase in which an act's first round opens. After the first act, the students have joined and need no lobby. */
 export function openingPhaseOf(board: BoardId, { opensIn }: Act, number: number): Phase {

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import type { ClassRow } from '#shared/plans/class-rows.ts';
+  import { realMinutesOf } from '#shared/plans/clock.ts';
+  import { isComparison, lacksRound } from '#shared/plans/rows.ts';
+  import { itemKindText, needText } from '#shared/plans/titles.ts';
+  import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
+  import { needOf } from '../../state/plan/start-row.ts';
+  import { t } from './messages.ts';
+
+  /** A row's kind, minutes and state, and what the teacher should know before starting it. */
+  const { classroom, row }: { readonly classroom: ConsoleClassroom; readonly row: ClassRow } = $props();
+
+  const { item, state, isOnWall, minutes } = $derived(row);
+  const { rows, given } = $derived(classroom.plan.standing);
+  const real = $derived(isOnWall ? null : realMinutesOf(row));
+  const stateText = $derived.by(() => {
+    if (isOnWall) return t('state.current');
+    if (state === 'done') return real === null ? t('state.done') : t('state.took', { minutes: real });
+    return state === 'left-out' ? t('state.left-out') : null;
+  });
+  const need = $derived.by(() => {
+    if (state !== 'to-come') return null;
+    if (!isComparison(item) || classroom.plan.next?.id === item.id) return needOf(classroom, item);
+    const kept = rows.flatMap((one) => (one.state === 'left-out' ? [] : one.item));
+    return lacksRound(kept, kept.indexOf(item)) ? 'round' : null;
+  });
+</script>
+
+<p class="text-s text-soft">
+  {t('facts', { kind: itemKindText(item), minutes })}
+  {#if stateText !== null}· <b>{stateText}</b>{/if}
+</p>
+{#if need !== null}<p class="text-s text-info">{needText(need)}</p>{/if}
+{#if item.kind === 'lesson' && given.includes(item.part) && !isOnWall}
+  <p class="text-s text-soft">{t('replacesMarks')}</p>
+{/if}

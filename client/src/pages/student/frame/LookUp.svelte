@@ -1,0 +1,25 @@
+<script lang="ts">
+  import type { Interlude } from '#shared/wire/interlude.ts';
+  import { t } from '../messages.ts';
+
+  /** While the class has nothing to do on its phones. */
+  const { interlude }: { readonly interlude: Interlude } = $props();
+</script>
+
+<main class="v-stack contained gap-3" aria-live="polite">
+  <h2 tabindex="-1">{t('lookUp')}</h2>
+  <p class="text-l break-anywhere" dir="auto">
+    {interlude.kind === 'lobby' ? t('lookUp.lobby') : interlude.title || t('lookUp.slides')}
+  </p>
+</main>
+
+<style>
+  main {
+    margin-block: auto;
+    padding: var(--space-7) var(--space-4);
+    text-align: center;
+  }
+  h2 {
+    font-size: var(--text-2xl);
+  }
+</style>

@@ -1,0 +1,71 @@
+/* What a plan needs to know of a class's acts. */
+import type { PaintingStep } from '#shared/boards/canvas/painting-steps.ts';
+import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+import { findSetup } from '#shared/boards/setups.ts';
+import { FEATURES } from '#shared/boards/shop/design.ts';
+import { isRoundOn, type Round } from '#shared/boards/stored-round.ts';
+import { liveRoundOf } from '#shared/lessons/courses.ts';
+import { beginsAct, isComparison, isSamePart, partOf, stepOf } from '#shared/plans/rows.ts';
+import type { PlanItem } from '#shared/plans/teaching-plan.ts';
+import { isRevealed } from '#shared/round/phases.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import type { LessonPosition } from '#shared/teaching/progress/lesson-progress.ts';
+import type { Act, ClassroomState } from '../classroom-state.ts';
+
+/** The round of the live class that an act plays, if any. */
+export function stepPlayedIn({ lesson, setup, played, results }: Act): PaintingStep | null {
+  const cluster = played ?? results?.[0];
+  const isNamed = lesson !== null || setup !== undefined;
+  return isNamed || cluster === undefined ? null : (canvasSetupOf(cluster)?.id ?? null);
+}
+
+/** The ID of an act's lesson or live round. Null in free play. */
+export function partPlayedIn(act: Act): string | null {
+  const board = findSetup(act.setup)?.board ?? (stepPlayedIn(act) === null ? 'plain' : 'canvas');
+  return act.lesson?.id ?? liveRoundOf(board)?.id ?? null;
+}
+
+/** Whether an act is what a row plays. A plan does not know the ID of an own lesson. */
+export function playsRow(act: Act, row: PlanItem): boolean {
+  return beginsAct(row) && isSamePart(partOf(row), partPlayedIn(act)) && stepOf(row) === stepPlayedIn(act);
+}
+
+/** A round is stored only once it has changed, so an act without one is still in its first phase. */
+export function isInLobby({ acts, lesson }: ClassroomState): boolean {
+  const act = acts.at(-1);
+  if (act === undefined || lesson !== null) return lesson?.reached === 0;
+  if (act.round !== undefined) return act.round.phase === 'lobby';
+  return partPlayedIn(act) !== null && (acts.length === 1 || act.opensIn === 'lobby');
+}
+
+export function isLessonFinished({ lesson, reached }: Pick<LessonPosition, 'lesson' | 'reached'>): boolean {
+  const { slides } = planOf(lesson);
+  return reached >= slides.length - 1 || slides[reached]?.section === 'summary';
+}
+
+/** Whether the current act has come to the end of `row`. */
+export function hasReachedEnd({ acts, lesson }: ClassroomState, row: PlanItem): boolean {
+  if (lesson !== null) return isLessonFinished(lesson);
+  const act = acts.at(-1);
+  if (act?.round === undefined) return false;
+  const { board, phase, number } = act.round;
+  if (isComparison(row)) return act.comparison?.picture.number === number;
+  if (isRoundOn(act.round, 'shop'))
+    return phase === 'compare' || (phase === 'reveal' && !hasShopped(act.round));
+  if (board === 'regions') return phase === 'compare';
+  return isRevealed(phase) && (phase === 'auto-merge' || phase === 'compare' || !hasCellsToMerge(act));
+}
+
+/** Without any errand, the shop has nothing to compare. */
+function hasShopped({ state }: Round<'shop'>): boolean {
+  const totals = state.records.at(-1)?.result.totals;
+  return totals === undefined || FEATURES.some((feature) => totals[feature].errands > 0);
+}
+
+function hasCellsToMerge({ rounds = [], round }: Act): boolean {
+  return rounds.some(({ picture, result, merge }) => {
+    if (picture.number !== round?.number) return false;
+    const disputed = result?.colours.filter((versions) => versions.length > 1).length ?? Infinity;
+    return disputed > (merge?.winners.length ?? 0);
+  });
+}

@@ -24,7 +24,11 @@ Exit status: 0 ok, 1 no such class, 2 a wrong option, or the server or store can
 await runProgram(MANUAL, (args) => {
   const { values, wanted } = readClassArguments(MANUAL, args);
   if (values.server !== undefined) return requestLink(values.server, wanted);
-  const use = { role: 'source', folderAccess: wanted === undefined ? 'unlocked' : 'locked' } as const;
+  const use = {
+    role: 'source',
+    folderAccess: wanted === undefined ? 'unlocked' : 'locked',
+    writesClass: wanted !== undefined,
+  } as const;
   return reportingStoreErrors(() =>
     withPlace(storeLocation(values), use, (place) => changeStore(place, wanted)),
   );

@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { expect, test, vi } from 'vitest';
 import { makePrivate } from '#server/stores/private-folder.ts';
 import { openClass, temporaryFolder } from '../support/app.ts';
+import { join } from '../support/browser-line.ts';
 import { programArguments } from '../support/program.ts';
 import { startServerProcess } from '../support/server-process.ts';
 
@@ -14,6 +15,13 @@ const run = promisify(execFile);
 const modeOf = async (folder: string) => ((await fs.stat(folder)).mode & 0o777).toString(8);
 const command = (name: string, ...args: string[]) =>
   run(process.execPath, [...programArguments(`server/cli/${name}.ts`), ...args]);
+
+/** Whether the group or others have access to a file, and to every folder on the way to it. */
+async function isReadableByOthers(folder: string, name: string): Promise<boolean> {
+  const file = path.join(folder, name);
+  const modes = await Promise.all([file, path.dirname(file), folder].map(modeOf));
+  return modes.every((mode) => !mode.endsWith('00'));
+}
 
 async function folderWith(...names: string[]): Promise<string> {
   const folder = await temporaryFolder();
@@ -42,30 +50,49 @@ test("in a course's repository, Git neither stages nor cleans data, backups and 
   }
 });
 
-test("an earlier release's folder becomes private, and keeps the .gitignore that it has", async () => {
-  const id = '2026-09-01-abcdefgh';
-  const folder = await folderWith(
-    `${id}.jsonl`,
-    `${id}-2-1.bookmark`,
-    `${id}.people.json`,
-    '.DS_Store',
-    '.gitignore',
-  );
-  expect(await makePrivate(folder)).toBeNull();
-  expect([await modeOf(folder), await fs.readFile(path.join(folder, '.gitignore'), 'utf8')]).toEqual([
-    '700',
-    'theirs',
-  ]);
-});
+test.each([
+  ['a placeholder', '.gitkeep', '700'],
+  ['a .gitignore', '.gitignore', '700'],
+  ['a file like a recording', 'notes.jsonl', '755'],
+])(
+  'beside %s, old and new classes are hidden from other users and from Git',
+  async (_, theirs, folderMode) => {
+    const course = await folderWith();
+    const git = async (...args: string[]) => (await run('git', args, { cwd: course })).stdout;
+    await git('init');
+    const data = path.join(course, 'data');
+    const old = '2026-09-01-abcdefgh';
+    await fs.mkdir(path.join(data, 'set-aside'), { recursive: true, mode: 0o755 });
+    const oldFiles = [`${old}-2-1.bookmark`, `${old}.people.json`, `set-aside/${old}.people.json`];
+    for (const name of [theirs, ...oldFiles])
+      await fs.writeFile(path.join(data, name), 'text', { mode: 0o644 });
+    await git('add', `data/${theirs}`);
 
-test.each(['syllabus.md', 'notes.jsonl', '.git'])(
-  'a folder that also holds %s is left alone',
-  async (name) => {
-    const folder = await folderWith(name);
-    await makePrivate(folder);
-    expect([await modeOf(folder), await fs.readdir(folder)]).toEqual(['755', [name]]);
+    const server = await startServerProcess({ DATA_DIR: data });
+    const { id, code } = await openClass(server.url);
+    await join(server.url, code, 'Ana');
+    await server.kill('SIGTERM');
+    await command('recover-link', code, '--data', data);
+
+    for (let round = 0; round < 2; round++) await git('clean', '-fd');
+    await git('add', '-A');
+    expect(await git('ls-files')).toBe(`data/${theirs}\n`);
+    const classFiles = [`${id}.jsonl`, `${id}.people.json`, ...oldFiles];
+    const readable = await Promise.all(classFiles.map((name) => isReadableByOthers(data, name)));
+    expect(classFiles.filter((_, i) => readable[i])).toEqual([]);
+    expect([await modeOf(data), await modeOf(path.join(data, theirs))]).toEqual([folderMode, '644']);
+    expect(await fs.readFile(path.join(data, theirs), 'utf8')).toMatch(/^text(\n|$)/);
   },
 );
+
+test('rules are added to somebody’s .gitignore only once', async () => {
+  const folder = await folderWith('.gitignore');
+  const read = () => fs.readFile(path.join(folder, '.gitignore'), 'utf8');
+  expect(await makePrivate(folder)).toBeNull();
+  const first = await read();
+  await makePrivate(folder);
+  expect(await read()).toBe(first);
+});
 
 test('access that the operator gives to a group afterwards stays', async () => {
   const folder = await folderWith();

@@ -84,6 +84,8 @@ type Use = {
   readonly role: 'source' | 'target';
   readonly folderAccess: FolderAccess;
   readonly isUnchecked?: boolean | undefined;
+  /** Set if a class file is written although this is a source. */
+  readonly writesClass?: boolean;
 };
 
 /** Opens a location for the time of a task. */
@@ -100,12 +102,15 @@ export async function withPlace<T>(
   }
 }
 
-async function open(location: Location, { role, folderAccess, isUnchecked }: Use): Promise<TransferEndpoint> {
+async function open(
+  location: Location,
+  { role, folderAccess, isUnchecked, writesClass }: Use,
+): Promise<TransferEndpoint> {
   if ('folder' in location) {
     if (role === 'source' && !existsSync(location.folder))
       throw new ProgramError(2, `${location.folder}: no such folder`);
     const place = await placeInFolder(location.folder, folderAccess);
-    const isWritten = role === 'target' && folderAccess !== 'read-only';
+    const isWritten = writesClass === true || (role === 'target' && folderAccess !== 'read-only');
     const warning = isWritten ? await makePrivate(location.folder) : null;
     if (warning !== null) console.error(warning);
     return place;

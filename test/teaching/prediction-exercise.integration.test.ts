@@ -49,3 +49,19 @@ test.each([
   const slides = LESSON.slides.with(EXERCISE, { ...slide, task: { ...slide.task, options } });
   expect(() => check({ ...LESSON, slides })).toThrow(problem);
 });
+
+test.each([
+  ['prediction', 'task.options'],
+  ['trial', 'task.options'],
+  ['trial', 'task.cases'],
+  ['ballot', 'values'],
+])('a %s with one ID twice in its %s is refused', (kind, field) => {
+  const listIn = (slide) => field.split('.').reduce((part, name) => part[name], slide);
+  const isWanted = (slide) => (slide.task ?? slide).kind === kind && listIn(slide).length > 1;
+  const lesson = structuredClone(BUILT_IN.find(({ slides }) => slides?.some(isWanted)));
+  const index = lesson.slides.findIndex(isWanted);
+  const list = listIn(lesson.slides[index]);
+  const id = list[0].id ?? list[0];
+  list[1] = typeof list[1] === 'string' ? id : { ...list[1], id };
+  expect(() => check(lesson)).toThrow(`slides[${index}].${field}[1]: ${id} is listed twice`);
+});

@@ -5,7 +5,7 @@ import { ballotAt, ballotRef } from '../questions/ballots.ts';
 import { LessonError } from '../checks/lesson-error.ts';
 import { compileRun, MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
-import { checkByHand, playedUntil } from './checks.ts';
+import { checkByHand, checkDistinct, playedUntil } from './checks.ts';
 import { closeQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
 import { optionsText } from './text.ts';
@@ -24,6 +24,7 @@ export const ballot: SlideKind<SlideOf<'ballot'>> = {
     const requests = entries.flatMap(({ at, command }) =>
       command.kind === 'operate' && at >= from && at < round.until ? [command.operation] : [],
     );
+    checkDistinct(values, `${place}.values`);
     for (const value of values) {
       const options = { [option]: value };
       const [refusal] = requests.flatMap((request) => refuseOptions(system, { ...request, options }) ?? []);

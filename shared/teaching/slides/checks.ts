@@ -60,3 +60,10 @@ export function playedUntil(slides: readonly SlideSpec[], run = MAIN_RUN): numbe
   const scenes = slides.filter((slide) => slide.kind === 'scene');
   return scenes.findLast((scene) => (scene.run ?? MAIN_RUN) === run)?.until ?? 0;
 }
+
+/** A slide's words and its votes refer to an option by its ID, so each needs its own. */
+export function checkDistinct(ids: readonly string[], place: string): void {
+  const repeated = ids.findIndex((id, i) => ids.indexOf(id) < i);
+  if (repeated !== -1)
+    throw new LessonError(`${place}[${repeated}]`, `${ids[repeated] ?? ''} is listed twice`);
+}

@@ -3,7 +3,7 @@ import { kindOf } from '../exercises/kinds.ts';
 import { LessonError } from '../checks/lesson-error.ts';
 import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
-import { checkKnown, checkOutsideGoal } from './checks.ts';
+import { checkDistinct, checkKnown, checkOutsideGoal } from './checks.ts';
 import { closeQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
 import { printQuestion, unansweredExercise } from './print.ts';
@@ -21,6 +21,16 @@ export const exercise: SlideKind<SlideOf<'exercise'>> = {
     );
     if (task.kind === 'quorum-attack' && !designs.includes(task.design))
       throw new LessonError(`${place}.task.design`, 'must be the ID of an earlier quorum-design exercise');
+    if ('options' in task)
+      checkDistinct(
+        task.options.map(({ id }) => id),
+        `${place}.task.options`,
+      );
+    if ('cases' in task)
+      checkDistinct(
+        task.cases.map(({ id }) => id),
+        `${place}.task.cases`,
+      );
     checkKnown(lesson, kindOf(task).runs(task), `${place}.task`);
   },
   runs: ({ about, task }) => [about?.run ?? MAIN_RUN, ...kindOf(task).runs(task)],

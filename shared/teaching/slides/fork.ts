@@ -5,7 +5,7 @@ import type { Lesson } from '../lesson.ts';
 import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene } from './builder.ts';
-import { checkOutsideGoal } from './checks.ts';
+import { checkDistinct, checkOutsideGoal } from './checks.ts';
 import { closeQuestion } from './events.ts';
 import type { SlideKind, SlidePlace } from './kind.ts';
 import { printQuestion } from './print.ts';
@@ -66,8 +66,8 @@ function checkOptions(
   place: string,
 ): void {
   const options = lookUp(words.slides ?? {}, id)?.options ?? {};
+  checkDistinct(branches, place);
   branches.forEach((branch, i) => {
-    if (branches.indexOf(branch) < i) throw new LessonError(`${place}[${i}]`, `${branch} is listed twice`);
     if (!used.includes(branch))
       throw new LessonError(`${place}[${i}]`, `the branch ${branch} has no slides: add one after the fork`);
     if (lookUp(options, branch) === undefined)

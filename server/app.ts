@@ -74,7 +74,6 @@ export async function createApp(deps: AppDeps): Promise<App> {
   const http = createServer({ maxHeaderSize: 16_384, keepAliveTimeout: 5000 }, web);
   http.headersTimeout = 10_000;
   http.requestTimeout = 15_000;
-  http.maxHeadersCount = 64;
   http.maxConnections = CONNECTIONS_MAX;
   const ticks = new TickScheduler(clock);
   const lines = new Set<Socket>();

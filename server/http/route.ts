@@ -1,5 +1,6 @@
 import type { RequestSource } from '#server/access/request-source.ts';
 import type { BodyKind } from '#server/base/body-limits.ts';
+import { clipMessage } from '#server/base/clip-message.ts';
 
 /** An HTTP request, independent of what carried it: Express on a server, or a message port in a browser. */
 export interface ApiRequest {
@@ -85,7 +86,7 @@ export class ApiError extends Error {
   readonly code: string;
 
   constructor(status: number, code: string, message: string) {
-    super(message);
+    super(clipMessage(message));
     this.status = status;
     this.code = code;
   }

@@ -8,10 +8,10 @@ import { ConfigError, type Config } from '#server/config.ts';
 import { isLoopback } from '#server/network/urls.ts';
 import { hostIn } from '#server/stores/redis-url.ts';
 import { RedisRefusal, type Redis } from '#server/stores/redis.ts';
+import { reasonOf } from '#server/stores/store.ts';
 
-const ANSWER_WITHIN_MS = 3000;
-/** A busy machine may need more than one round. */
-const ROUNDS = 5;
+/** One round each. The first is short, so that a dead candidate costs little. A machine under load needs the others. */
+const TIMEOUTS_MS = [3000, 6000, 12_000, 24_000];
 /** Any port does for asking the routing table. */
 const ANY_PORT = 9;
 
@@ -39,14 +39,16 @@ export async function peerCandidates(
 export async function choosePeerAddress(candidates: readonly string[], name: string): Promise<string> {
   const failures = new Map<string, string>();
   let pending = candidates;
-  for (let round = 1; round <= ROUNDS && pending.length > 0; round++) {
+  for (const timeoutMs of TIMEOUTS_MS) {
     const timedOut: string[] = [];
     for (const address of pending) {
+      const signal = AbortSignal.timeout(timeoutMs);
       try {
-        if ((await fetchReadiness(address)).includes(JSON.stringify(name))) return address;
+        if ((await fetchReadiness(address, signal)).includes(JSON.stringify(name))) return address;
         failures.set(address, 'another program answers');
       } catch (error) {
-        const isTimeout = (error as Error).name === 'AbortError';
+        // Connecting to a host name has timeouts of its own.
+        const isTimeout = signal.aborted || reasonOf(error) === 'ETIMEDOUT';
         if (isTimeout) timedOut.push(address);
         failures.set(address, isTimeout ? 'timed out' : (error as Error).message);
       }
@@ -93,9 +95,8 @@ async function localHostTowards(host: string): Promise<string | undefined> {
   }
 }
 
-function fetchReadiness(address: string): Promise<string> {
+function fetchReadiness(address: string, signal: AbortSignal): Promise<string> {
   return new Promise((resolve, reject) => {
-    const signal = AbortSignal.timeout(ANSWER_WITHIN_MS);
     // Forwarded requests keep the browser's Host header, so the peer address need not be an allowed host name.
     const headers = { host: 'localhost' };
     get(`http://${address}/readyz`, { headers, signal, agent: false }, (response) => {

@@ -8,6 +8,7 @@ import { operatorSessionOf, request } from '../support/api.ts';
 import { openClass, startApp, temporaryFolder, until } from '../support/app.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 import { FakeClock } from '../support/clock.ts';
+import { SHORT_LESSON } from '../support/short-lesson.ts';
 
 vi.setConfig({ testTimeout: 40_000, hookTimeout: 30_000 });
 
@@ -128,6 +129,45 @@ describe('opening and finding a classroom', () => {
     }
     expect((await fetch(`${url}/api/nothing`)).status).toBe(404);
     expect((await fetch(`${url}/healthz`)).status).toBe(200);
+  });
+
+  test('no error repeats a long input, and each still names the field', async () => {
+    const { url } = await startApp();
+    const room = await openClass(url);
+    const long = 'long text '.repeat(6000);
+    const at = `/api/classrooms/${room.code}`;
+    for (const [route, body, field] of [
+      ['POST /api/classrooms', { system: 'etcd', nodes: long }, 'nodes'],
+      ['POST /api/classrooms', { system: 'etcd', knobs: { [long]: 1 } }, 'knobs'],
+      ['POST /api/classrooms', { lesson: { ...SHORT_LESSON, [long]: 1 } }, 'lesson'],
+      ['POST /api/sign-in', { password: 'any', [long]: 1 }, 'long text'],
+      [`PATCH /api/classes/${room.id}`, { keepDays: long }, 'keepDays'],
+      [`PATCH ${at}/marks`, { counts: long }, 'counts'],
+      [`POST ${at}/lesson`, { lesson: '01-who-may-write', ref: newRef(), [long]: 1 }, 'long text'],
+    ]) {
+      const { status, body: reply } = await request(url, route, room.secret, body);
+      const { message } = reply.error;
+      expect([route, status, message.length < 2000, message.includes(field)]).toEqual([
+        route,
+        400,
+        true,
+        true,
+      ]);
+    }
+  });
+
+  test('a request with the many headers of a campus proxy is answered', async () => {
+    const { url } = await startApp();
+    const { code, secret } = await openClass(url);
+    const added = Array.from({ length: 200 }, (_, i) => [`x-attribute-${i}`, 'value']);
+    const headers = [...added, ['authorization', `Bearer ${secret}`]];
+    expect((await fetch(`${url}/api/classrooms/${code}/gradebook`, { headers })).status).toBe(200);
+  });
+
+  test('a downloaded lesson names the version of its format', async () => {
+    const { url } = await startApp();
+    // It has a prediction exercise, which came with version 4.
+    expect((await request(url, 'GET /api/lessons/40-weaker-promises')).body.version).toBe(4);
   });
 
   test('pages forbid what they do not need, and work on plain http', async () => {

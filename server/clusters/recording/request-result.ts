@@ -1,5 +1,6 @@
 import type { ReasonValues, RefusalReason } from '#shared/wire/refusal-reasons.ts';
 import type { Refusal, RefusalCode } from '#shared/wire/refusals.ts';
+import { clipMessage } from '#server/base/clip-message.ts';
 
 /** A request's result, or a refusal, which means that it had no effect. */
 export type RequestResult<T extends object> = ({ readonly ok: true } & T) | Refusal;
@@ -18,5 +19,11 @@ export function refusal(
   reason?: RefusalReason,
   values?: Refusal['values'],
 ): Refusal {
-  return { ok: false, code, message, ...(reason && { reason }), ...(values && { values }) };
+  return {
+    ok: false,
+    code,
+    message: clipMessage(message),
+    ...(reason && { reason }),
+    ...(values && { values }),
+  };
 }

@@ -5,6 +5,7 @@ import { loadLessonFile, type BuiltInFile } from '#shared/lessons/load.ts';
 import { LESSON_SUMMARIES } from '#shared/lessons/summaries.ts';
 import { Script } from '#shared/simulate/script.ts';
 import { hasMembership, type System } from '#shared/systems/system.ts';
+import { withVersion } from '#shared/teaching/lesson-version.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { builtInLanguageFor } from '#shared/text/scope.ts';
 import type { ApiRoute } from '../context.ts';
@@ -50,7 +51,7 @@ export const CATALOGUE_ROUTES: readonly ApiRoute[] = [
     async handle(_context, { param, query }) {
       const file = await loadLessonFile(param);
       if (file === undefined) throw new ApiError(404, 'not-found', 'There is no lesson with this ID.');
-      return ok({ ...file, ...(await translationsOf(file.id, query.get('language'))) });
+      return ok(withVersion({ ...file, ...(await translationsOf(file.id, query.get('language'))) }));
     },
   },
 ];

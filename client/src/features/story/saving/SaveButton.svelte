@@ -29,7 +29,12 @@
   };
   const { request, loaded = null, handout, size = 'l', tone = 'primary', label }: Props = $props();
 
-  type Outcome = { readonly kind: 'started'; readonly file: string } | { readonly kind: 'empty' | 'failed' };
+  type Outcome =
+    | { readonly kind: 'started'; readonly file: string }
+    | { readonly kind: 'empty' | 'failed' | 'refused' };
+
+  /** How long a story that this page has in full waits to hear whether its link still works. */
+  const LINK_CHECK_MS = 3000;
 
   let isSaving = $state(false);
   let isOpen = $state(false);
@@ -43,11 +48,20 @@
 
   let journeys: SavedJourneys | null = null;
 
-  async function latestStory(): Promise<LoadedStory | null> {
+  async function latestStory(): Promise<LoadedStory | 'failed' | 'refused'> {
     const complete = loaded !== null && isComplete(loaded) ? loaded : null;
-    if (complete?.story.isOver === true) return complete;
-    const result = await loadComplete(request);
-    return typeof result === 'string' ? complete : result;
+    const isFinal = complete?.story.isOver === true;
+    // A final story cannot change, but its link may have been revoked since.
+    if (isFinal && complete.linkKey === undefined) return complete;
+    const result = await (isFinal
+      ? Promise.race([request(), giveUpAfter(LINK_CHECK_MS)])
+      : loadComplete(request));
+    if (result === 'private') return 'refused';
+    return typeof result === 'string' ? (complete ?? 'failed') : result;
+  }
+
+  function giveUpAfter(ms: number): Promise<'unreachable'> {
+    return new Promise((resolve) => setTimeout(resolve, ms, 'unreachable'));
   }
 
   /** It has every board's pages, so it is not part of the screens that have this button. */
@@ -59,8 +73,8 @@
 
   async function download(): Promise<Outcome> {
     const latest = await latestStory();
-    seat = latest?.seat;
-    if (latest === null) return { kind: 'failed' };
+    seat = typeof latest === 'string' ? undefined : latest.seat;
+    if (typeof latest === 'string') return { kind: latest };
     if (latest.story.chapters.length === 0) return { kind: 'empty' };
     const writer = await loadWriter();
     const { name, html } = await writer.storyFile(latest, writer.journeys, handout);

@@ -22,6 +22,8 @@ export const t = defineMessages({
   'empty.text': 'Each round and lesson is added after its result.',
   'failed.title': 'Couldn’t prepare the file',
   'failed.text': 'Nothing was saved. Check your connection, then try again.',
+  'refused.title': 'You no longer have access',
+  'refused.text': 'Nothing was saved. Your link was revoked, or your part in this class was removed.',
   'link.get': 'Get a link for another browser',
   'link.label': 'Link to your class',
   'link.text':

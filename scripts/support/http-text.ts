@@ -38,6 +38,10 @@ A list that has more items returns a cursor in \`next\`, and otherwise \`null\`.
 
 The pages contain everything that existed at the first page exactly once, unless it is deleted meanwhile. For that, the first page fixes the order. Only the ${RECENT_MAX} most recently used are sorted by their last use; the others follow by the day on which their class was opened, newest first.
 
+## Deleting
+
+A deletion's 204 has the header \`Quorum-Call-Remains: append-only-file\` if Redis [refuses to clear the data from its disk](../operating/redis.md#erased-data).
+
 ## Errors
 
 An error has the form \`{"error": {"code": "no-room", "message": "…"}}\`. Match on \`code\`; the message is for people. These errors are not repeated for each route:

@@ -237,6 +237,7 @@ export function createActions(core: Core, teaching: Teaching, { screens, screenS
     nodesMax: nodesMax.classroom,
   });
   const studentActions = new StudentActions({
+    store: core.store,
     sessions: studentSessions,
     lessons,
     polls,

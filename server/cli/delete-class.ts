@@ -1,6 +1,7 @@
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { formatRoomCode } from '#shared/classroom/room-code.ts';
 import { deleteClass } from '#server/stores/delete-class.ts';
+import { REMAINS_WARNING } from '#server/stores/redis-rewrite.ts';
 import type { TransferEndpoint } from '#server/stores/transfer/place.ts';
 import { listClasses, listSetAside } from '#server/stores/transfer/stored-class.ts';
 import { classesIn, isNamedBy, readClassArguments, RunningServer } from './support/class-admin.ts';
@@ -45,7 +46,8 @@ async function deleteOnServer(address: string, wanted: string | undefined): Prom
   if (classroomOf(wanted) !== wanted) throw noSuchClass(wanted);
   // Only a class's key can delete it, and the password can issue one.
   const link = await server.issueLink(wanted);
-  await server.deleteClass(link);
+  const { remainsOnDisk } = await server.deleteClass(link);
+  if (remainsOnDisk) console.error(REMAINS_WARNING);
   return { deleted: { id: link.id, code: link.code } };
 }
 
@@ -68,6 +70,7 @@ async function deleteInStore(place: TransferEndpoint, wanted: string): Promise<o
     .map(({ id }) => id.replace(/-rest$/, ''))
     .filter((id) => classroomOf(id) === found.id);
   await place.hold(found.id, () => deleteClass(place.store, found.id, known));
+  if ((await place.store.purgeErased?.()) === false) console.error(REMAINS_WARNING);
   return { deleted: found };
 }
 

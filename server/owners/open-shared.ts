@@ -7,6 +7,7 @@ import { storeErrorOf } from '#server/stores/redis-retry.ts';
 import { RedisRecordingReader } from '#server/stores/redis-reader.ts';
 import { RedisFencedWriter } from '#server/stores/fenced-writer.ts';
 import { PROBE } from '#server/stores/redis-keys.ts';
+import { AppendOnlyRewriter, REMAINS_WARNING } from '#server/stores/redis-rewrite.ts';
 import { RedisStore } from '#server/stores/redis-store.ts';
 import { connectRedis, type Redis } from '#server/stores/redis.ts';
 import { StoreError, type Store } from '#server/stores/store.ts';
@@ -28,6 +29,7 @@ export async function openShared(
   const owners = new RedisOwners(new RedisFencedWriter(leases), clock, thisMachine(log));
   const assets = new RedisAssets(line, clock);
   const parts = { owned: new RedisFencedWriter(line), reader: new RedisRecordingReader(line), clock };
+  const rewriter = new AppendOnlyRewriter(line, clock, (reason) => log.warn({ reason }, REMAINS_WARNING));
   const store = new RedisStore(
     { ...parts, holdingOf: (id) => owners.holdingOf(id) },
     {
@@ -41,6 +43,7 @@ export async function openShared(
         leases.close();
       },
     },
+    rewriter,
   );
   // Distinguishes successive processes on the same port.
   const run = randomBytes(2).toString('hex');
@@ -56,6 +59,7 @@ export async function openShared(
     async start(port) {
       name = `${os.hostname()}:${port} ${run}`;
       owners.standAt(await choosePeerAddress(await peerCandidates(leases, url, port, settings), name));
+      rewriter.start();
     },
   };
   return { store, sharing };

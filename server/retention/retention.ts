@@ -55,7 +55,10 @@ export class Retention {
       // This setting is chosen for privacy, so neither setting aside nor a doubtful date may extend the hour.
       const deleted = await this.#takeExpired(now, (id, isLast) => store.remove(id, isLast));
       for (const { id } of await store.aside.list()) await store.aside.remove(id);
-      if (deleted > 0) log.warn({ recordings: deleted }, 'deleted recordings older than an hour');
+      if (deleted > 0) {
+        log.warn({ recordings: deleted }, 'deleted recordings older than an hour');
+        await store.purgeErased?.();
+      }
       return;
     }
     const [stored, aside] = [await store.list(), await store.aside.list()];
@@ -73,6 +76,7 @@ export class Retention {
     if (taken > 0) {
       const facts = { recordings: taken, deletedInDays: SET_ASIDE_DAYS };
       log.warn(facts, 'expired recordings were set aside');
+      await store.purgeErased?.();
     }
     await this.#tidySetAside(now);
   }
@@ -174,7 +178,10 @@ export class Retention {
     if (kept > 0) log.warn({ recordings: kept }, 'restored recordings of classes that are no longer expired');
     if (misdated > 0)
       log.warn({ recordings: misdated }, 'restored recordings that were set aside under a wrong system date');
-    if (deleted > 0) log.warn({ recordings: deleted }, 'deleted recordings that were set aside a week ago');
+    if (deleted > 0) {
+      log.warn({ recordings: deleted }, 'deleted recordings that were set aside a week ago');
+      await store.purgeErased?.();
+    }
   }
 
   /** Whether a recording was set aside under a limit that no longer exists. */

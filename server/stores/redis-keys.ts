@@ -11,6 +11,9 @@ export const ASIDE = key('set-aside');
 /** Hash: the classroom of each room code. */
 export const CODES = key('codes');
 
+/** Empty string: it exists while erased data is waiting for a rewrite of the append-only file. */
+export const REWRITE_DUE = key('rewrite-due');
+
 /** Never exists: health checks delete it to see whether Redis accepts writes. */
 export const PROBE = key('probe');
 

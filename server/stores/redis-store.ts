@@ -12,6 +12,7 @@ import { firstLineOf } from './read-text.ts';
 import { checkedId, isId } from './recording-name.ts';
 import { RedisAside } from './redis-aside.ts';
 import { RedisLog, type RedisDeps } from './redis-log.ts';
+import type { AppendOnlyRewriter } from './redis-rewrite.ts';
 import {
   StoreError,
   type OpenOptions,
@@ -35,12 +36,18 @@ export class RedisStore implements Store {
   readonly #deps: RedisDeps;
   readonly #watch: FolderWatch;
   readonly #close: () => void;
+  readonly #rewriter: AppendOnlyRewriter | undefined;
   /** Sequence number for `put` and `extend`, which lets Redis ignore delayed writes. */
   #writeNumber = 0;
 
-  /** `verify` throws if Redis is not writable; `close` closes the connection. */
-  constructor(deps: RedisDeps, line: { verify(): Promise<void>; close(): void }) {
+  /** `verify` throws if Redis is not writable; `close` closes the connection. A store that only reads has no `rewriter`. */
+  constructor(
+    deps: RedisDeps,
+    line: { verify(): Promise<void>; close(): void },
+    rewriter?: AppendOnlyRewriter,
+  ) {
     this.#deps = deps;
+    this.#rewriter = rewriter;
     // Check twice: a busy disk can stall Redis for a second, which is not worth reporting.
     this.#watch = new FolderWatch(() => line.verify().catch(() => line.verify()), deps.clock);
     this.#close = () => line.close();
@@ -146,10 +153,14 @@ export class RedisStore implements Store {
     await this.#order(id, { verb: 'remove', log: id, people: withSide ? 'deleted' : 'stays' });
   }
 
-  close(): Promise<void> {
+  purgeErased(): Promise<boolean> {
+    return this.#rewriter?.request() ?? Promise.resolve(false);
+  }
+
+  async close(): Promise<void> {
     this.#watch.stop();
+    await this.#rewriter?.close();
     this.#close();
-    return Promise.resolve();
   }
 
   /** Refuses a new class when Redis is nearly full, to leave memory for running classes. */

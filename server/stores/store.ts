@@ -44,6 +44,11 @@ export interface Store {
   /** Deletes a recording and its restart snapshot and, if `withSide`, the side file. */
   remove(id: string, withSide: boolean): Promise<void>;
   readonly aside: Aside;
+  /**
+   * Call it after erasing names or deleting recordings. A store that logs its writes then clears them from that log,
+   * within about a minute. False if it cannot. Never throws.
+   */
+  purgeErased?(): Promise<boolean>;
   /** Whether another program has restored a class since the last call. Only for a store that has no index of codes. */
   takeRestoreNotice?(): Promise<boolean>;
   /** The listener gets the reason when the store becomes unwritable, even while idle, and null when it recovers. */

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import type { StoryRound } from '#shared/story/model.ts';
 import { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
+import { erase, type Erasure } from './erasure.ts';
 import { fetchJson } from './http.ts';
 import { fetchClassResource } from './membership.ts';
 import { requestAsOperator } from './operator.ts';
@@ -86,8 +87,8 @@ export function exportClass(id: string, secret: string): Promise<Blob> {
   return expectOk(fetchWith(secret, `${urlOf(id)}/export`));
 }
 
-export async function deleteClass(id: string, secret: string): Promise<void> {
-  await expectOk(fetchWith(secret, urlOf(id), { method: 'DELETE' }));
+export function deleteClass(id: string, secret: string): Promise<Erasure> {
+  return erase(secret, urlOf(id));
 }
 
 export async function classIdOf(code: string): Promise<string> {

@@ -2,9 +2,9 @@ import * as v from 'valibot';
 import { readRecording } from '#shared/recording/read.ts';
 import type { Recording } from '#shared/recording/recording.ts';
 import { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
+import { erase, type Erasure } from './erasure.ts';
 import { expectOk, readReply } from './reply.ts';
 import { fetchClassResource, findMembership } from './membership.ts';
-import { fetchWith } from './sign-in.ts';
 
 /**
  * `none`: there is no such recording. `signed-out`: it needs the password, or a place in its class. `private`: only its
@@ -66,8 +66,8 @@ function requestRecording(
 }
 
 /** Throws HttpError. */
-export async function deleteRecording(id: string, secret: string): Promise<void> {
-  await expectOk(fetchWith(secret, urlOf(id), { method: 'DELETE' }));
+export function deleteRecording(id: string, secret: string): Promise<Erasure> {
+  return erase(secret, urlOf(id));
 }
 
 /** A class's room code and its instructor's secret. */

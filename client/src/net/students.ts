@@ -1,5 +1,6 @@
 import { StudentRecords, type StudentRecord } from '#shared/wire/gradebook.ts';
-import { expectOk, readReply } from './reply.ts';
+import { erase, type Erasure } from './erasure.ts';
+import { readReply } from './reply.ts';
 import { fetchWith } from './sign-in.ts';
 
 const urlOf = (code: string): string => `/api/classrooms/${encodeURIComponent(code)}/students`;
@@ -10,8 +11,6 @@ export async function fetchStudents(code: string, secret: string): Promise<Stude
 }
 
 /** Throws HttpError. */
-export async function eraseStudent(code: string, secret: string, person: string): Promise<void> {
-  await expectOk(
-    fetchWith(secret, `${urlOf(code)}?person=${encodeURIComponent(person)}`, { method: 'DELETE' }),
-  );
+export function eraseStudent(code: string, secret: string, person: string): Promise<Erasure> {
+  return erase(secret, `${urlOf(code)}?person=${encodeURIComponent(person)}`);
 }

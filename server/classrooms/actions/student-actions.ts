@@ -7,6 +7,7 @@ import type { ClientPayload } from '#shared/wire/events.ts';
 import type { JourneyRequest } from '#shared/wire/slow-motion.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
+import type { Store } from '#server/stores/store.ts';
 import { takeCanvasRequest } from '../activities/canvas-protocol.ts';
 import { takeRoundRequest } from '../activities/round-protocol.ts';
 import type { MeetingRecorder } from '../acts/meeting-recorder.ts';
@@ -25,6 +26,7 @@ import type { Seat, StudentSessions } from './student-sessions.ts';
 import type { Merges } from '../teaching/merges.ts';
 
 export interface StudentActionsDeps {
+  readonly store: Store;
   readonly sessions: StudentSessions;
   readonly lessons: LessonControl;
   readonly polls: Polls;
@@ -134,8 +136,10 @@ export class StudentActions {
     return { ok: true, studentId: roster.studentIdOf(person) ?? '' };
   }
 
-  leave({ seated, person }: Seat, keepsMarks: boolean): Promise<RequestResult<object>> {
-    return seated.clusterRoster.vacate(person, { keepsMarks }, null);
+  async leave({ seated, person }: Seat, keepsMarks: boolean): Promise<RequestResult<object>> {
+    const result = await seated.clusterRoster.vacate(person, { keepsMarks }, null);
+    if (result.ok && !keepsMarks) await this.#deps.store.purgeErased?.();
+    return result;
   }
 
   async #takePart<T extends { readonly ok: boolean }>(seat: Seat, change: Promise<T>): Promise<T> {

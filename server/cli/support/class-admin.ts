@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
 import { ClassSummary } from '#shared/wire/class-list.ts';
+import { REMAINS_HEADER } from '#shared/wire/erasure.ts';
 import { isoTime } from '#server/base/clock.ts';
 import { ClassroomFile } from '#server/classrooms/state/classroom-file.ts';
 import { usageByClass } from '#server/retention/expiry.ts';
@@ -113,18 +114,30 @@ export class RunningServer {
     return send(`${this.url}/api/classes/${id}/link`, Link, { method: 'POST', headers: this.#headers });
   }
 
-  async deleteClass({ id, secret }: Link): Promise<void> {
+  async deleteClass({ id, secret }: Link): Promise<{ remainsOnDisk: boolean }> {
     const headers = { authorization: `Bearer ${secret}` };
-    await send(`${this.url}/api/classes/${id}`, v.null(), { method: 'DELETE', headers });
+    const url = `${this.url}/api/classes/${id}`;
+    const response = await reach(url, { method: 'DELETE', headers });
+    await readReply(url, response, v.null());
+    return { remainsOnDisk: response.headers.has(REMAINS_HEADER) };
   }
 }
 
 async function send<T>(url: string, schema: v.GenericSchema<unknown, T>, request?: RequestInit): Promise<T> {
-  const response = await fetch(url, { ...request, signal: AbortSignal.timeout(ANSWER_WITHIN_MS) }).catch(
-    (error: unknown) => {
-      throw new ProgramError(2, `Cannot reach ${url}: ${reasonOf((error as Error).cause ?? error)}`);
-    },
-  );
+  return readReply(url, await reach(url, request), schema);
+}
+
+function reach(url: string, request?: RequestInit): Promise<Response> {
+  return fetch(url, { ...request, signal: AbortSignal.timeout(ANSWER_WITHIN_MS) }).catch((error: unknown) => {
+    throw new ProgramError(2, `Cannot reach ${url}: ${reasonOf((error as Error).cause ?? error)}`);
+  });
+}
+
+async function readReply<T>(
+  url: string,
+  response: Response,
+  schema: v.GenericSchema<unknown, T>,
+): Promise<T> {
   const body: unknown = response.status === 204 ? null : await response.json().catch(() => undefined);
   if (v.is(Failure, body)) throw new ProgramError(response.status === 404 ? 1 : 2, body.error.message);
   const parsed = v.safeParse(schema, body);

@@ -14,6 +14,7 @@ import { retentionOf, usageByClass, type ClassUsage } from '#server/retention/ex
 import { isId } from '#server/stores/recording-name.ts';
 import { classArchive } from '../class-archive.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
+import { erased } from '../erased.ts';
 import { noSuchClass } from '../errors.ts';
 import { classById } from '../find-class.ts';
 import { currentRecordings, describeClass, describeRecordings, idleRecordings } from '../listing.ts';
@@ -126,7 +127,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
       const { id, recordings } = await usageOf(context, param);
       await context.registry.removeClass(id);
       for (const recording of recordings) context.headers.forget(recording.id);
-      return { status: 204 };
+      return erased(context);
     },
   },
   {

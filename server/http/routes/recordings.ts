@@ -1,6 +1,7 @@
 import { classroomOf, locationOf } from '#shared/classroom/recording-id.ts';
 import type { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
+import { erased } from '../erased.ts';
 import { classById } from '../find-class.ts';
 import { describeRecordings } from '../listing.ts';
 import { liveAmong } from '../live.ts';
@@ -101,5 +102,5 @@ async function deleteRecording(
   await registry.remove(id);
   headers.forget(id);
   stories.forget(classroomOf(id));
-  return { status: 204 };
+  return erased({ registry });
 }

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { PersonId } from '#shared/wire/watch.ts';
 import { studentRecordsOf } from '#server/classrooms/views/marks/gradebook.ts';
 import type { ApiRoute } from '../context.ts';
+import { erased } from '../erased.ts';
 import { noSuchRoom } from '../errors.ts';
 import { classByCode } from '../find-class.ts';
 import { ApiError, ok } from '../route.ts';
@@ -46,7 +47,7 @@ export const STUDENT_ROUTES: readonly ApiRoute[] = [
         // They have no seat, or their cluster has ended.
         if (vacated?.ok !== true) await roster.remove(person, { keepsMarks: false });
       });
-      return { status: 204 };
+      return erased(context);
     },
   },
 ];

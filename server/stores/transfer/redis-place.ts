@@ -8,6 +8,7 @@ import { RedisFencedWriter, type ClassroomLease, type FencedWriter } from '../fe
 import { isId } from '../recording-name.ts';
 import { CODES } from '../redis-keys.ts';
 import type { RedisDeps } from '../redis-log.ts';
+import { AppendOnlyRewriter } from '../redis-rewrite.ts';
 import { checkSettings } from '../redis-settings.ts';
 import { RedisStore } from '../redis-store.ts';
 import { connectRedis, type Redis } from '../redis.ts';
@@ -42,8 +43,10 @@ export async function placeInRedis(url: string, role: RedisRole): Promise<Transf
     clock: realClock,
     holdingOf: (classroom) => heldLeases.get(classroom) ?? null,
   };
+  // A command reports a refusal itself.
+  const rewriter = new AppendOnlyRewriter(redis, realClock, () => undefined);
   return {
-    store: new RedisStore(deps, { verify: () => Promise.resolve(), close }),
+    store: new RedisStore(deps, { verify: () => Promise.resolve(), close }, rewriter),
     active: await shelfOf(deps),
     setAside: await shelfOf({ ...deps, reader: new RedisRecordingReader(redis, 'aside') }),
     hold: (classroom, task) =>

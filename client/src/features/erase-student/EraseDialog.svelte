@@ -30,12 +30,13 @@
   let isBusy = $state(false);
   let problem = $state<string | null>(null);
   let remaining = $state.raw<readonly StudentRecord[] | null>(null);
+  let remainsOnDisk = $state(false);
 
   async function erase(): Promise<void> {
     isBusy = true;
     problem = null;
     try {
-      for (const person of ticked) await eraseStudent(room.code, room.secret, person);
+      for (const person of ticked) ({ remainsOnDisk } = await eraseStudent(room.code, room.secret, person));
       report(await fetchStudents(room.code, room.secret));
     } catch (error) {
       problem = problemOf(error);
@@ -51,16 +52,21 @@
     const left = current.filter(
       (record) => alike.includes(record) || records.some(({ person }) => person === record.person),
     );
-    if (left.length > 0) {
+    if (left.length > 0 || remainsOnDisk) {
       remaining = left;
     } else {
       toasts.show(t('done', { name: chosen.name }), 'plain', null, chosen.name);
       onclose();
     }
   }
+
+  const title = $derived.by(() => {
+    if (remaining === null) return t('title');
+    return t(remaining.length > 0 ? 'partly.title' : 'onDisk.title');
+  });
 </script>
 
-<Dialog open title={t(remaining === null ? 'title' : 'partly.title')} {onclose}>
+<Dialog open {title} {onclose}>
   {#if remaining === null}
     <p>{t('text')}</p>
     {#if records.length > 1}<p class="text-s text-soft">{t('several')}</p>{/if}
@@ -89,10 +95,11 @@
     </div>
   {:else}
     <div class="v-stack contained" role="alert">
-      <p>{t('partly.text', { count: ticked.length })}</p>
+      {#if remaining.length > 0}<p>{t('partly.text', { count: ticked.length })}</p>{/if}
       {#each remaining as record (record.person)}
         <p class="text-strong break-anywhere" translate="no">{recordText(record)}</p>
       {/each}
+      {#if remainsOnDisk}<p>{t('onDisk.text')}</p>{/if}
     </div>
     <div class="buttons h-wrap" {@attach guardTaps}><Button onclick={onclose}>{t('close')}</Button></div>
   {/if}

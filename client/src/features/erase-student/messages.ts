@@ -16,6 +16,9 @@ export const t = defineMessages({
   done: '{name} was erased.',
   'partly.title': 'Some records remain',
   'partly.text': '{count, plural, one {# record was} other {# records were}} erased. The class still has:',
+  'onDisk.title': 'A copy remains on the server',
+  'onDisk.text':
+    'Nobody can see the data here any more, but the server’s database, Redis, still has it in a file. Ask whoever runs the server to rewrite Redis’s append-only file.',
   close: 'Done',
   left: 'This student has left the seat. You can erase them in the class’s settings.',
 });

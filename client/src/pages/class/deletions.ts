@@ -1,6 +1,8 @@
 import type { ClassSummary } from '#shared/wire/class-list.ts';
+import { t as eraseText } from '#client/src/features/erase-student/messages.ts';
 import { teacherKeys } from '#client/src/features/own-classes/keys/teacher-keys.svelte.ts';
 import { deleteClass } from '#client/src/net/classes.ts';
+import type { Erasure } from '#client/src/net/erasure.ts';
 import { deleteRecording, type OwnRoom } from '#client/src/net/recordings.ts';
 import { router } from '#client/src/ui/router.svelte.ts';
 import { pathOf } from '#client/src/ui/router.ts';
@@ -17,8 +19,7 @@ export function classDeletion(summary: ClassSummary, { code, secret }: OwnRoom):
     title: t('delete.classTitle'),
     text: summary.live ? `${text} ${t('delete.live')}` : text,
     async run() {
-      await deleteClass(summary.id, secret);
-      toasts.show(t('delete.done', { name: className(summary) }), 'ok');
+      report(await deleteClass(summary.id, secret), t('delete.done', { name: className(summary) }));
       router.go(pathOf({ name: 'recordings' }), 'replace');
       teacherKeys.forget([code]);
     },
@@ -34,9 +35,13 @@ export function recordingDeletion(
     title: t('delete.recordingTitle'),
     text: t('delete.recordingText', { title }),
     async run() {
-      await deleteRecording(id, secret);
-      toasts.show(t('delete.recordingDone', { title }), 'ok');
+      report(await deleteRecording(id, secret), t('delete.recordingDone', { title }));
       await ondeleted();
     },
   };
+}
+
+function report({ remainsOnDisk }: Erasure, done: string): void {
+  if (remainsOnDisk) toasts.show(eraseText('onDisk.text'), 'fail');
+  else toasts.show(done, 'ok');
 }

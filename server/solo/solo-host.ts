@@ -167,6 +167,8 @@ export class SoloHost {
     const code = parseRoomCode(opened.code);
     const classroom = code === null ? null : await this.#service.registry.find(code);
     if (code === null || classroom === null) throw new Error('the class was not opened');
+    // Homework and learning alone score a prediction by whether it was right.
+    await classroom.stored.marking.correct({ predictions: 'right' });
     if (planRequest !== undefined) await this.#storePlan(code, opened.secret, planRequest);
     if (classmates !== undefined) return this.#seatClassmates(code, opened.secret, classmates);
     const { cluster, seating } = classroom.act.first;

@@ -240,6 +240,8 @@ export type SlideContent =
       readonly question: SlideQuestion;
       /** Index into `question.choices`; null for a goal, or where the run gave no answer. */
       readonly rightChoice: number | null;
+      /** All right choices, if the teacher has made several right. */
+      readonly rightChoices?: readonly number[];
       /** The first vote, and the one after discussion if there was one. */
       readonly votes: readonly VoteResult[];
       readonly evidence: readonly EvidenceLine[];

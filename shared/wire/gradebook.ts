@@ -63,6 +63,10 @@ export const Gradebook = v.object({
       isCounted: v.boolean(),
       /** The vote that earns the point. */
       vote: v.picklist(['first', 'last']),
+      /** It is a prediction, and any answer earns its point. */
+      isForAnswering: v.optional(v.literal(true)),
+      /** The teacher has changed its right answer, its marked vote, or whether it counts. */
+      isCorrected: v.optional(v.literal(true)),
       /** A cluster reaches it together, and nobody gives a first answer. */
       isGoal: v.optional(v.literal(true)),
       /** It was graded again in a later attempt, whose column has each student's mark that counts. */
@@ -83,14 +87,14 @@ export const Gradebook = v.object({
       attended: v.array(v.boolean()),
       /** The numbers of the polls and questions that they answered without getting a mark. */
       unmarked: v.optional(v.array(Count)),
+      /** The numbers of the counted questions whose point the teacher has given. */
+      given: v.optional(v.array(Count)),
       /** The IDs of the parts in which they answered or played. */
       tookPart: v.optional(v.array(v.string())),
       /** The teacher has to confirm the row, or separate its records. */
       needsCheck: v.optional(v.literal(true)),
     }),
   ),
-  /** A message for each query parameter that was ignored because it is malformed. */
-  warnings: v.optional(v.array(v.string())),
 });
 export type Gradebook = v.InferOutput<typeof Gradebook>;
 
@@ -105,6 +109,8 @@ export const StudentRecords = v.object({
       hasLeft: v.boolean(),
       /** The index of the gradebook's row that has this record's marks. */
       row: Count,
+      /** The record into which the teacher has combined or confirmed this one. */
+      combinedInto: v.optional(v.string()),
       /** The student's seat, if they have one. */
       seat: v.optional(v.object({ cluster: v.string(), node: v.string() })),
     }),

@@ -6,6 +6,13 @@ import * as v from 'valibot';
 export const PointRule = v.picklist(['first', 'last', 'any']);
 export type PointRule = v.InferOutput<typeof PointRule>;
 
+/** What a prediction before an experiment needs for its point: `any` answer, or a `right` one like other questions. */
+export const PredictionRule = v.picklist(['any', 'right']);
+export type PredictionRule = v.InferOutput<typeof PredictionRule>;
+
+/** The most characters in the teacher's note on a given point. */
+export const NOTE_MAX = 200;
+
 /** Which of a student's two votes on a question is marked. */
 export const CountedVote = v.picklist(['first', 'last']);
 export type CountedVote = v.InferOutput<typeof CountedVote>;
@@ -18,7 +25,7 @@ export type Cell = v.InferOutput<typeof Cell>;
 /** A row has one of these characters for each meeting. */
 export const ATTENDANCE = { present: '1', absent: '0' } as const;
 
-/** Whether a cell earns a point if its column counts. */
-export function earnsPoint(cell: string, counts: PointRule): boolean {
-  return counts === 'any' ? cell !== CELL.empty : cell === CELL.right;
+/** Whether a cell earns a point if its column counts. `pointFor`: the column's rule. */
+export function earnsPoint(cell: string, pointFor: PointRule): boolean {
+  return pointFor === 'any' ? cell !== CELL.empty : cell === CELL.right;
 }

@@ -111,3 +111,37 @@ test('a teacher corrects a key, leaves a question out and combines rows, and the
   await expectRows(...undone);
   await expect.poll(() => rowsInFile(page)).toEqual(undone);
 });
+
+test('a teacher gives points with a private note, and the file, an open phone and the heading follow', async () => {
+  const { opened, seats } = await teach();
+  const phone = await opened.moveToPhone(seats['Ben']);
+  await button(phone, 'Menu').click();
+  await button(phone.getByRole('dialog'), 'My class').click();
+  await phone.getByText('Your answers: 0 of 3 right').waitFor();
+
+  const page = await opened.classPage('marks');
+  const panel = page.getByRole('dialog');
+  await button(page, 'Ben').click();
+  await button(panel, 'Give the point').last().click();
+  await page.keyboard.type('His phone died');
+  await page.keyboard.press('Enter');
+  await panel.getByText('His phone died').waitFor();
+  await button(panel, 'Give this meeting’s points').click();
+  await page.keyboard.press('Enter');
+  await panel.getByText('3 of 3 points').waitFor();
+  await expectAccessible(page);
+  await expect.poll(() => rowsInFile(page)).toContain('Ben 3 1 1 1');
+
+  await phone.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await phone.getByText('Your points: 3 of 3').waitFor();
+  await expect.poll(() => phone.content()).not.toContain('phone died');
+
+  await button(panel, 'Undo').first().click();
+  await panel.getByText('1 of 3 points').waitFor();
+  await page.getByText(/4 students/).waitFor();
+  await button(panel, 'Combine with another row').click();
+  await panel.getByRole('combobox').selectOption({ label: 'Badger' });
+  await button(panel, 'Combine').click();
+  await page.getByText(/3 students/).waitFor();
+  await panel.getByText('1 of 3 points').waitFor();
+});

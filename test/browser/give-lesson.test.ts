@@ -139,7 +139,7 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   await consolePage.getByRole('region', { name: 'Your notes' }).waitFor();
   await expectFewControls(consolePage);
   await endClass(consolePage);
-  await ben.getByText('1 of 2 right').waitFor();
+  await ben.getByText('Your points: 2 of 2').waitFor();
   await ana.reload();
   await ana.getByText('2 of 2 right').waitFor();
 

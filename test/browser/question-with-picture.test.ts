@@ -77,7 +77,7 @@ test('a question keeps a lesson’s picture, without the lesson’s own choices'
   await stage.clock.request(() => phone.getByRole('button', { name: 'Answer', exact: true }).click());
   await teacher.cue({ kind: 'reveal' });
   for (const page of [wall, phone]) await page.getByText('The answer is 2').waitFor();
-  await wall.getByText('3–100').waitFor();
+  await wall.locator('li.right').getByText('2', { exact: true }).waitFor();
   await teacher.cue({ kind: 'dismiss' });
   await wall.getByText('An error').waitFor();
 });

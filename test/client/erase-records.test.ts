@@ -8,15 +8,17 @@ const RECORDS = [
   { person: 'namesake', name: 'ada', studentId: '44', row: 3 },
   { person: 'second phone', name: 'Ada L.', studentId: '42', row: 0 },
   { person: 'name alone', name: 'Ada', row: 0 },
+  { person: 'combined', name: 'Badger', row: 0, combinedInto: 'chosen' },
   { person: 'no ID either', name: 'Cleo', row: 4 },
 ].map((record) => ({ ...record, answers: 1, hasLeft: true }));
 
-test('records that may be the student’s are listed, and only those of their row with their ID are ticked', () => {
+test('records that may be the student’s are listed, and only those that were combined or have their row and ID are ticked', () => {
   const [chosen] = RECORDS;
   expect(relatedRecords(chosen, RECORDS).map((one) => [one.person, isSameStudent(chosen, one)])).toEqual([
     ['chosen', true],
     ['second phone', true],
     ['name alone', false],
+    ['combined', true],
     ['contradicting answers', false],
     ['namesake', false],
   ]);

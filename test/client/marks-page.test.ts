@@ -61,7 +61,7 @@ test('each row has the server’s total, attendance and every answer in words, s
     'Zoë|0|no|||',
   ]);
   screen.getByRole('columnheader', { name: 'Total of 1' });
-  screen.getByRole('button', { name: 'Question 2 Own does not count' });
+  screen.getByRole('button', { name: 'Question 2 What about 2? does not count' });
 });
 
 test('a large class shows 100 rows, and the search finds the others without their accents', async () => {
@@ -145,19 +145,27 @@ test('a question whose vote is open cannot be corrected', async () => {
 test('a Check row says what the later device did, shows both votes, and is confirmed or separated', async () => {
   const row = rowOf('Ada', '-.', { person: 'p1', records: ['p1', 'p2'], checks: ['name', 'answer'] });
   const records = [
-    { person: 'p1', name: 'Ada', seesRow: true, checks: [], lowers: [] },
-    { person: 'p2', name: 'Eve', studentId: '7', seesRow: false, checks: row.checks, lowers: [1] },
+    { person: 'p1', name: 'Ada', joinedAs: 'p1', seesRow: true, checks: [], lowers: [] },
+    {
+      person: 'p2',
+      name: 'Eve',
+      studentId: '7',
+      joinedAs: 'p1',
+      seesRow: false,
+      checks: row.checks,
+      lowers: [1],
+    },
   ];
   const answers = [
     { number: 1, cell: '-', first: 'Two', last: 'Both', right: ['Two'] },
     { number: 2, cell: '.', first: null, last: null, right: [] },
   ];
-  const patches = await open({ ...TABLE, rows: [row] }, [], { row, records, answers });
+  const patches = await open({ ...TABLE, rows: [row] }, [], { row, records, answers, given: [] });
   screen.getByRole('rowheader', { name: 'Ada Check' });
   await press('Open Ada');
   const panel = screen.getByRole('dialog', { name: 'Ada' });
   expect((await within(panel).findAllByRole('listitem')).map(textOf)).toEqual([
-    '1 What about 1? First: Two Last: Both Right answer: Two An answer from another device lowers this mark. The last answer counts. wrong',
+    '1 What about 1? First: Two Last: Both Right answer: Two An answer from another device lowers this mark. The last answer counts. wrong Give the point',
     '2 What about 2? No answer. It does not count.',
   ]);
   expect(textOf(panel)).toContain(
@@ -166,4 +174,46 @@ test('a Check row says what the later device did, shows both votes, and is confi
   await press('Confirm: same student');
   await press('Separate');
   await waitFor(() => expect(patches).toEqual([{ rows: { p2: 'p1' } }, { rows: { p2: 'p2' } }]));
+});
+
+test('waiting devices are named, and are confirmed and unconfirmed with one press each', async () => {
+  const waiting = [
+    rowOf('Ada', '+.', { waiting: { p3: 'p1' } }),
+    rowOf('Ben', '-.', { waiting: { p4: 'p2' } }),
+  ];
+  const patches = await open({ ...TABLE, rows: waiting }, [TABLE]);
+  screen.getByRole('rowheader', { name: 'Ada New device' });
+  await press('Confirm all');
+  await screen.findByText('You confirmed 2 devices.');
+  await press('Undo');
+  await waitFor(() =>
+    expect(patches).toEqual([{ rows: { p3: 'p1', p4: 'p2' } }, { rows: { p3: null, p4: null } }]),
+  );
+});
+
+test('a number’s key is typed, and one that cannot be read or reached is not sent', async () => {
+  const span = { min: 0, max: 5000, unit: 'ms', keys: [15], within: 10 };
+  const patches = await open(tableOf(ROWS, { columns: [columnOf(1, { span })] }));
+  await press(/^Question 1/);
+  async function save(key: string): Promise<void> {
+    await fireEvent.input(box('Right answer'), { target: { value: key } });
+    await fireEvent.submit(box('Right answer').form);
+  }
+  await save('2 Mio');
+  expect(textOf(screen.getByRole('alert'))).toMatch(/^Enter a number from 0/);
+  await save('6000');
+  expect(textOf(screen.getByRole('alert'))).toMatch(/^No whole number from 0 to 5000 would be right/);
+  await save('1,500 ms');
+  await waitFor(() => expect(patches).toEqual([{ questions: { 1: { right: [1500], within: 10 } } }]));
+});
+
+test.each([
+  [true, ['Ada', 'Ben No student ID']],
+  [false, ['Ada', 'Ben']],
+])('a row says that it has no ID only if the class asks for IDs: %s', async (asksStudentIds, names) => {
+  vi.stubGlobal('fetch', async () =>
+    Response.json(tableOf([rowOf('Ada', '+', { studentId: 'a1' }), rowOf('Ben', '-')])),
+  );
+  render(Marks, { room: { code: 'K7M2QX', secret: 'secret' }, asksStudentIds });
+  expect((await screen.findAllByRole('rowheader')).map(textOf)).toEqual(names);
 });

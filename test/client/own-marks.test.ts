@@ -49,6 +49,8 @@ test.each([
   [{}, /^Wrong .* your last answer counts\.$/],
   [{ cell: '+', hasPoint: true, vote: 'first' }, /^Right .* your first answer counts\.$/],
   [{ hasPoint: true }, /^Wrong .* You get a point for answering\.$/],
+  [{ hasPoint: true, isGiven: true }, /^Wrong .* Your teacher gave you this point\.$/],
+  [{ cell: '+', hasPoint: true, isForAnswering: true }, /^Right (?!.*answer counts)/],
   [{ isCounted: false }, /^Wrong .* does not count towards your marks\.$/],
   [{ isCounted: false, corrected: ['isCounted'] }, /Your teacher left this question out of the marks\.$/],
 ])('a student’s answer agrees with its cell %j', (mark, expected) => {
@@ -64,9 +66,12 @@ test('the total is the table’s, and comes with its rule and the teacher’s co
     'If you voted twice on a question, your last answer counts.',
     '“Which side can write?” Your teacher set the right answer to “Three”.',
   ]);
-  expect(textsOf(ownWith({}, { counts: 'any', isPartial: true }))).toEqual([
+  expect(textsOf(ownWith({}, { counts: 'any' }))).toEqual([
     'You answered 4 of 5 questions',
     'Any answer earns a point, right or wrong.',
-    expect.stringMatching(/^This counts only your answers on this device\./),
+  ]);
+  expect(textsOf(ownWith({ hasPoint: true }))[0]).toBe('Your points: 4 of 5');
+  expect(textsOf(ownWith({}, { isPartial: true }))).toEqual([
+    expect.stringMatching(/Your total appears here once your teacher confirms/),
   ]);
 });

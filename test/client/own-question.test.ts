@@ -46,6 +46,7 @@ test.each<[Partial<QuestionDraft>, Record<string, RegExp>]>([
   [{ kind: 'number', measure: 'given', rightNumber: '101' }, { key: /from 0 to 100,/ }],
   [{ kind: 'number', within: 'two' }, { within: /0\.5/ }],
   [{ kind: 'number', max: '1 000', within: '0,5' }, {}],
+  [{ kind: 'number', measure: 'given', max: '9.000', rightNumber: '5,000', within: '1,000' }, {}],
   [{ kind: 'number', within: '', measure: 'none' }, {}],
 ])('each mistake is named at its field: %j', (change, expected) => {
   const { errors } = checkDraft({ ...draft, ...change });
@@ -82,6 +83,7 @@ test.each<Partial<QuestionDraft>>([
   { kind: 'number', measure: 'given', rightNumber: '0', min: '0', max: '9', within: '1' },
   { kind: 'number', measure: 'none', keepsPicture: true },
   { kind: 'number', measure: 'slowest', within: '0.5' },
+  { kind: 'number', measure: 'slowest', within: '1.1250' },
   { kind: 'goal', goal: 'lost', text: '' },
 ])('a stored question is the same after it has been opened in the form: %j', (change) => {
   const { own } = checkDraft({ ...draft, ...change });

@@ -1,6 +1,6 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { parseWholeNumber } from '#client/src/pages/student/question/parse-number.ts';
+import { parseWholeNumber } from '#client/src/text/typed-number.ts';
 import { openPhone } from './phone-support.ts';
 import { freePlay, ownStoryOf, serveStory, storyOf } from './story-fixture.ts';
 
@@ -134,14 +134,17 @@ describe('a number', () => {
     '๕',
     '𝟝',
     '\u200f5',
-    '5 s',
-    '5s',
-    '5 %',
-    '5秒',
   ])('%j is 5', (typed) => expect(parseWholeNumber(typed)).toBe(5));
-  test.each(['1 000', '1\u202f000', '1,000', '1.000', '1’000', '١٬٠٠٠', '1,000.00', '1000 ms'])(
-    '%j is 1000',
-    (typed) => expect(parseWholeNumber(typed)).toBe(1000),
+  test.each([
+    ['5 Seconds', 'seconds'],
+    ['5%', '%'],
+    ['5秒', '秒'],
+  ])('%j is 5 if the unit is %j', (typed, unit) => expect(parseWholeNumber(typed, unit)).toBe(5));
+  test.each(['30 mil', '3万', '2 Mio', '5 min'])('%j is refused if the unit is seconds', (typed) =>
+    expect(parseWholeNumber(typed, 'seconds')).toBeNull(),
+  );
+  test.each(['1 000', '1\u202f000', '1,000', '1.000', '1’000', '١٬٠٠٠', '1,000.00'])('%j is 1000', (typed) =>
+    expect(parseWholeNumber(typed)).toBe(1000),
   );
   test.each(['', '4,5', '1.50', '0.500', '-1', 'ten', '1e3', '5 or 6', '1 2', '5²', '½', '5k', '2 million'])(
     '%j is refused',

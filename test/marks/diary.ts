@@ -14,21 +14,25 @@ export type Answer = { device: Device; round: number; choice: number };
 /** One time that a question was asked. */
 export type Asking = {
   number: number;
-  kind: 'lesson' | 'goal' | 'case' | 'own' | 'opinion' | 'run' | 'again';
+  kind: 'lesson' | 'exercise' | 'goal' | 'case' | 'own' | 'number' | 'opinion' | 'run' | 'again';
+  /** It was asked before the experiment that answers it. */
+  isPrediction?: boolean;
   /** The same for a question that a lesson of one title repeats. */
   question?: string;
   choices: number;
   /** Null if only the teacher can say. */
   key: number | null;
+  /** Only for a number: its allowed error. Its `choices` are the numbers from 0. */
+  within?: number;
   state: 'open' | 'left' | 'shown';
-  /** The one in which it was first answered, or in which a goal was last tried. */
+  /** The one in which it was first answered, or from which most of a goal's marks come. */
   meeting: Meeting | null;
   /** In the order in which they were given. */
   answers: Answer[];
 };
 
 export type Vote = 'first' | 'last';
-export type Correction = { isCounted?: boolean; right?: number[]; vote?: Vote };
+export type Correction = { isCounted?: boolean; right?: number[]; within?: number; vote?: Vote };
 
 /** `carries`: the earlier askings whose marks stand in for missing answers, the latest first. */
 export type Column = { asking: Asking; isCounted: boolean; carries: Asking[] };
@@ -43,8 +47,11 @@ export class Diary {
   readonly askings: Asking[] = [];
 
   counts: Vote | 'any' = 'last';
+  predictions: 'any' | 'right' = 'any';
+  /** The points that the teacher has given. */
+  readonly gifts: { device: Device; subject: Asking | Meeting }[] = [];
   readonly corrections = new Map<Asking, Correction>();
-  /** The device that heads the row into which the teacher has put another, or the device itself if it is separated. */
+  /** The device to which the teacher has tied another, or the device itself if it is separated. */
   readonly moved = new Map<Device, Device>();
 
   constructor(timeZone: string) {
@@ -64,14 +71,29 @@ export class Diary {
     return this.meetings.filter((meeting) => day === null || this.dayOf(meeting) === day);
   }
 
-  /** Each row's devices, in the order in which they joined. The first gives the row its name and ID. */
+  /** Each row's devices. The first gives the row its name, and the others are in the order in which they joined. */
   get rows(): Device[][] {
     const heads = new Set(this.devices.map((device) => this.headOf(device)));
-    return [...heads].map((head) => this.devices.filter((device) => this.headOf(device) === head));
+    return [...heads].map((head) => [
+      head,
+      ...this.devices.filter((device) => device !== head && this.headOf(device) === head),
+    ]);
   }
 
-  headOf(device: Device): Device {
-    return this.moved.get(device) ?? this.devices.find(({ identity }) => identity === device.identity);
+  /** Null if the teacher's decisions go round in a circle. */
+  headOf(device: Device, steps = 0): Device | null {
+    const next = this.moved.get(device) ?? this.devices.find(({ identity }) => identity === device.identity);
+    if (next === device) return device;
+    return steps > this.devices.length ? null : this.headOf(next, steps + 1);
+  }
+
+  /** The first device, and those that the teacher has decided about. */
+  trustedIn(row: readonly Device[]): Device[] {
+    return row.filter((device) => device === row[0] || this.moved.has(device));
+  }
+
+  idOf(row: readonly Device[]): string | undefined {
+    return this.trustedIn(row).find(({ studentId }) => studentId !== undefined)?.studentId;
   }
 
   columnsOn(day: string | null): Column[] {
@@ -98,6 +120,23 @@ export class Diary {
     return this.correctionOf(asking).right ?? (asking.key === null ? [] : [asking.key]);
   }
 
+  withinOf(asking: Asking): number {
+    const correction = this.correctionOf(asking);
+    return (correction.right === undefined ? asking.within : correction.within) ?? 0;
+  }
+
+  isForAnswering({ isPrediction = false }: Asking): boolean {
+    return this.counts === 'any' || (isPrediction && this.predictions === 'any');
+  }
+
+  isGiven(devices: readonly Device[], { asking, carries, isCounted }: Column): boolean {
+    const subjects = [asking, ...carries].flatMap((one) => [one, one.meeting]);
+    return (
+      isCounted &&
+      this.gifts.some(({ device, subject }) => devices.includes(device) && subjects.includes(subject))
+    );
+  }
+
   /** The cell of these devices, as if they were one phone. Without `vote`, it is for the vote that counts. */
   cellOf(devices: readonly Device[], { asking, carries }: Column, vote?: Vote): Cell {
     const cells = [asking, ...carries].map((one) => this.#ownCell(devices, one, vote));
@@ -107,7 +146,8 @@ export class Diary {
 
   hasPoint(devices: readonly Device[], column: Column): boolean {
     const cell = this.cellOf(devices, column);
-    return column.isCounted && (this.counts === 'any' ? cell !== '.' : cell === '+');
+    const isEarned = this.isForAnswering(column.asking) ? cell !== '.' : cell === '+';
+    return column.isCounted && (isEarned || this.isGiven(devices, column));
   }
 
   totalOf(devices: readonly Device[], columns: readonly Column[]): number {
@@ -124,7 +164,7 @@ export class Diary {
     const costsPoint = columns.some(
       (column) => this.hasPoint(trusted, column) && !this.hasPoint(row, column),
     );
-    if (costsPoint || unconfirmed.some(({ name }) => name !== row[0].name)) return true;
+    if (costsPoint || unconfirmed.some(({ name }) => trusted.every((one) => one.name !== name))) return true;
     const isDisputed = (column: Column) =>
       this.cellOf(row, column) === '-' &&
       unconfirmed.some((device) => this.cellOf([device], column) === '-') &&
@@ -135,15 +175,16 @@ export class Diary {
   /** A later device and its row do not see each other's answers, until the teacher confirms it. */
   devicesSeenBy(device: Device): Device[] {
     const row = this.rows.find((devices) => devices.includes(device));
-    const trusted = row.filter((one) => one === row[0] || this.moved.has(one));
+    const trusted = this.trustedIn(row);
     return trusted.includes(device) ? trusted : [device];
   }
 
-  /** How many rows answered before any discussion, and how many of them were right. */
+  /** How many rows have a marked answer from before any discussion, and how many of them were right. */
   scoreOf(column: Column): { answered: number; right: number } {
     const cells = this.rows
       .filter((row) => this.answeredAlone(row, column))
-      .map((row) => this.cellOf(row, column, 'first'));
+      .map((row) => this.cellOf(row, column, 'first'))
+      .filter((cell) => cell !== 'o');
     return { answered: cells.length, right: cells.filter((cell) => cell === '+').length };
   }
 
@@ -182,7 +223,8 @@ export class Diary {
     // Within one vote, the later answer replaces the earlier one.
     const byVote = [0, 1].flatMap((round) => own.findLast((answer) => answer.round === round) ?? []);
     const counted = vote ?? this.correctionOf(asking).vote ?? this.counts;
-    return right.includes(byVote.at(counted === 'first' ? 0 : -1).choice) ? '+' : '-';
+    const { choice } = byVote.at(counted === 'first' ? 0 : -1);
+    return right.some((key) => Math.abs(choice - key) <= this.withinOf(asking)) ? '+' : '-';
   }
 }
 

@@ -70,7 +70,7 @@ test('a changed key hides the explanation, and is the key when the question is a
 test('a lesson’s slide says which vote counts, and the phone’s score follows it', async () => {
   const room = await VirtualClass.open(STAGED, 1);
   const [ana] = room.students;
-  await correct(room, { counts: 'first' });
+  await correct(room, { counts: 'first', predictions: 'right' });
   await room.playTo('predict');
   await room.vote(ana, 1);
   await room.press('vote-again');

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { parseClassroomFile, serializeClassroomFile } from '#server/classrooms/state/file-format.ts';
 import { progressOf } from '#server/classrooms/views/class-progress.ts';
 import { gradebookOf } from '#server/classrooms/views/marks/gradebook.ts';
+import { marksOf } from '#server/classrooms/views/marks/table-view.ts';
 import { continuationOf, skippedParts } from '#shared/plans/continuation.ts';
 import { PaintingClass } from '../canvas/painting-class.ts';
 import { overviewIn } from '../support/overview.ts';
@@ -59,6 +60,30 @@ test('a goal that is graded a week later leaves the first day to those who were 
     [1, 1, 1, 0, 0].map((wasThere) => [wasThere === 1, wasThere]),
   );
   expect((await overviewIn(stored)).meetings).toMatchObject([{ students: 3 }]);
+});
+
+test('a goal that is closed after a later meeting has begun stays in the meeting in which it was played', async () => {
+  const room = await VirtualClass.open(GOAL_LESSON, 3);
+  const [ann] = room.students;
+  await room.playTo('run');
+  await room.later(7 * 24);
+  await room.comeBack(ann);
+  await room.join('Eve');
+  await answerPoll(room, ann);
+  await room.cue({ kind: 'dismiss' });
+  await room.playTo('result');
+
+  const { columns, rows } = marksOf(room.classroom.stored);
+  expect(columns.map(({ kind, meeting }) => [kind, meeting])).toEqual([
+    ['goal', 0],
+    ['own', 1],
+  ]);
+  expect(rows.map(({ cells, attendance }) => [cells[0] !== '.', attendance])).toEqual([
+    [true, '11'],
+    [true, '10'],
+    [true, '10'],
+    [false, '01'],
+  ]);
 });
 
 test('a goal of release 1.1.0 keeps its marks, and gives none to those who come after the upgrade', async () => {

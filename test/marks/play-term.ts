@@ -21,7 +21,7 @@ export async function playTerm(seed: number): Promise<Term> {
   }
   const abandonLesson = () => term.abandonLesson(draws.pick([ORIGINAL, REWRITTEN]), lessonExits.pop());
   async function correct(): Promise<void> {
-    for (let i = 0; i < 5; i++) {
+    for (let i = 0; i < 8; i++) {
       await term.correct();
       expectTable(marksOf(room.classroom.stored), diary, null);
     }
@@ -33,6 +33,9 @@ export async function playTerm(seed: number): Promise<Term> {
   await term.vote();
   await term.finishLesson(ORIGINAL);
   await askOwnQuestion();
+  await term.ask('number');
+  await term.leavePoll('shown');
+  await term.solveExercise();
   await term.rename();
   await abandonLesson();
   await correct();
@@ -75,7 +78,10 @@ export async function playTerm(seed: number): Promise<Term> {
   term.wait(30);
   await term.gradeGoal(() => term.latecomer());
   await term.meet('2026-09-28T16:00-04:00');
+  await term.playRound();
   await term.teach(RETITLED);
+  await term.ask('number');
+  await term.leavePoll(draws.pick(['shown', 'dismissed']));
   await askOwnQuestion();
   await abandonLesson();
   await term.latecomer();

@@ -50,6 +50,15 @@ describe.each(['a folder', 'Redis'])('in %s', (kind) => {
     expect((await marks('GET', undefined, ana.token)).status).toBe(403);
     expect((await marks('PATCH', otherKey, ana.token)).status).toBe(403);
     expect((await marks('PATCH', { counts: 'best' })).body.error.message).toMatch(/^counts: /);
+    const gift = (change: object) => ({ given: { p2: change } });
+    expect((await marks('PATCH', gift({ questions: { 1: {} } }), ben.token)).status).toBe(403);
+    for (const [change, cause] of [
+      [{ meetings: { 5: {} } }, /^given\.p2\.meetings\.5: the class has stored no meeting/],
+      [{ questions: { 1: { note: 'x'.repeat(201) } } }, /note: must be at most 200 characters/],
+    ] as const)
+      expect((await marks('PATCH', gift(change))).body.error.message).toMatch(cause);
+    expect((await marks('PATCH', { counts: 'any' }, secret, '?from=monday')).status).toBe(400);
+    expect(totalsIn(await marks('GET'))).toEqual([1, 0]);
     expect((await marks('GET', undefined, secret, '?person=p9')).status).toBe(400);
     await teacher.request('command', { ref: newRef(), command: { kind: 'end' } });
     await server.stop();
@@ -97,4 +106,15 @@ test('counting an exercise that was never revealed marks it by its lesson, and u
   const [column] = (await count(null)).body.columns;
   expect(column).toMatchObject({ isCounted: false, exclusion: 'not-shown', needsKey: false });
   expect(column.correction).toBeUndefined();
+
+  // A key that the teacher has ticked is a correction of its own, with its own Undo.
+  const tick = (right: number[] | null) =>
+    request(url, `PATCH /api/classrooms/${room.classroom.code}/marks`, room.secret, {
+      questions: { [number]: { right } },
+    });
+  const ticked = await tick([0]);
+  expect(totalsIn(await count(true))).toEqual([0, 1]);
+  expect((await count(null)).body).toEqual(ticked.body);
+  await count(true);
+  expect(totalsIn(await tick(null))).toEqual([1, 0]);
 });

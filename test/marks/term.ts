@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
-import { PaintingClass } from '../canvas/painting-class.ts';
+import { groupOf, PaintingClass } from '../canvas/painting-class.ts';
+import { CUT } from '../support/guided-run.ts';
 import { write } from '../teaching/example.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 import { drawCorrection } from './corrections.ts';
@@ -23,6 +24,7 @@ const NICKNAMES = [
 ];
 const FREE_PLAY = { system: 'single-copy', nodes: 3, overflow: 'share' };
 const CHOICES = ['One', 'Two', 'Three'].map((text) => ({ text }));
+const NUMBER = { min: 0, max: 20, within: 2 };
 const RUN_CHOICES = [false, true].map((split) => ({ text: split ? 'Yes' : 'No', when: { split } }));
 
 export const OWN_KINDS = ['own', 'case', 'opinion', 'run', 'again'] as const;
@@ -119,7 +121,7 @@ export class Term {
     await this.#give(file, language);
     await this.room.playTo('predict');
     const question = `${file.words.title}: ${prediction.question}`;
-    this.#noteAsking({ kind: 'lesson', question, choices: 3, key: prediction.right });
+    this.#noteAsking({ kind: 'lesson', isPrediction: true, question, choices: 3, key: prediction.right });
     await this.vote();
   }
 
@@ -149,20 +151,56 @@ export class Term {
 
   /** Changes the system while a round's prediction is open, so that no run says what was right. */
   async abandonRound(): Promise<void> {
-    await this.#cue({ kind: 'ready-setup', setup: 'split-brain' });
-    await new PaintingClass(this.room).move('predict');
-    await this.room.pass(500);
-    this.#noteAsking({ kind: 'run', choices: 4, key: null });
-    await this.vote();
+    await this.#predictRound();
     await this.#changeSystem();
     this.#noteAllClosed();
   }
 
+  /** Both sides of a cut paint one cell. The right prediction is the one that the wall ticks at the reveal. */
+  async playRound(): Promise<void> {
+    const painting = await this.#predictRound();
+    await this.room.pass(5000);
+    await painting.command(CUT);
+    await this.room.pass(4000);
+    const screens = [...this.#here].map((name) => this.#phones.get(name).screen);
+    for (const group of ['A', 'B']) {
+      const painter = screens.find((screen) => groupOf(screen) === group);
+      expect(await painting.paint(painter, 1)).toEqual({ ok: true });
+      await this.room.pass(200);
+    }
+    await painting.healAndReveal();
+    await this.room.until(() => this.room.wall.question?.is === 'graded');
+    Object.assign(this.#voting.asking, { state: 'shown', key: this.room.wall.question.right.indexOf(1) });
+    expect(this.#voting.asking.key).not.toBe(-1);
+    await this.#changeSystem();
+  }
+
+  /** The first exercise of a built-in lesson, whose second choice is right. The class leaves after its reveal. */
+  async solveExercise(): Promise<void> {
+    await this.#give('40-weaker-promises');
+    const { room } = this;
+    while (!room.wall.slide.exercise) {
+      await room.press('next');
+      await room.pass(500);
+    }
+    await room.until(() => room.wall.slide.exercise.display);
+    const asking = this.#noteAsking({ kind: 'exercise', question: 'exercise', choices: 4, key: 1 });
+    await this.vote();
+    await room.press('next');
+    await room.until(() => room.wall.slide.exercise.display?.results);
+    asking.state = 'shown';
+    await this.#changeSystem();
+  }
+
   /** Asks a question outside the lesson, and stops while its vote is open. */
-  async ask(kind: (typeof OWN_KINDS)[number]): Promise<void> {
+  async ask(kind: (typeof OWN_KINDS)[number] | 'number'): Promise<void> {
     const text = `Question ${this.diary.askings.length + 1}?`;
     if (kind === 'again') await this.#askAgain();
-    else if (kind === 'case') {
+    else if (kind === 'number') {
+      const key = this.draws.below(NUMBER.max + 1);
+      await this.#cue({ kind: 'ask', question: { text, number: NUMBER }, key, interrupts: true });
+      this.#noteAsking({ kind, choices: NUMBER.max + 1, key, within: NUMBER.within });
+    } else if (kind === 'case') {
       await this.#cue({ kind: 'ask-case', skill: 'quorum-size', level: 1 });
       const [key] = this.room.teacher.latest['case'].case.key;
       this.#noteAsking({ kind, choices: this.#items.length, key: this.#items.indexOf(key) });
@@ -170,7 +208,7 @@ export class Term {
       const key = kind === 'own' ? this.draws.below(CHOICES.length) : null;
       const question = { text, choices: kind === 'run' ? RUN_CHOICES : CHOICES };
       await this.#cue({ kind: 'ask', question, interrupts: true, ...(key !== null && { key }) });
-      this.#noteAsking({ kind, choices: question.choices.length, key });
+      this.#noteAsking({ kind, isPrediction: kind === 'run', choices: question.choices.length, key });
     }
     await this.vote();
   }
@@ -256,13 +294,16 @@ export class Term {
     await this.room.playTo('result');
     await afterwards();
     const { asking, seats, reached } = this.#goal;
-    asking.meeting = this.#goal.meeting;
+    const marked = new Map(this.diary.meetings.map((meeting) => [meeting, new Set<Device>()]));
     asking.state = 'shown';
     for (const [cluster, sat] of seats) {
       const last = reached.get(cluster) ?? sat.at(-1).meeting;
-      for (const { device } of sat.filter(({ meeting }) => meeting === last))
+      for (const { device } of sat.filter(({ meeting }) => meeting === last)) {
         asking.answers.push({ device, round: 0, choice: Number(reached.has(cluster)) });
+        marked.get(last).add(device);
+      }
     }
+    [[asking.meeting]] = [...marked].sort(([, a], [, b]) => b.size - a.size);
     this.#goal = null;
   }
 
@@ -277,6 +318,16 @@ export class Term {
 
   get #items(): unknown[] {
     return this.room.classroom.stored.questions.shown.asked.practice.items;
+  }
+
+  async #predictRound(): Promise<PaintingClass> {
+    await this.#cue({ kind: 'ready-setup', setup: 'split-brain' });
+    const painting = new PaintingClass(this.room);
+    await painting.move('predict');
+    await this.room.pass(500);
+    this.#noteAsking({ kind: 'run', isPrediction: true, question: 'round', choices: 4, key: null });
+    await this.vote();
+    return painting;
   }
 
   /** A second vote, between which and the first a student often changes phones. */
@@ -303,11 +354,18 @@ export class Term {
   async #askAgain(): Promise<void> {
     const { diary } = this;
     const candidates = diary.askings.filter(
-      (one) => /lesson|own/.test(one.kind) && one.state === 'shown' && diary.rightChoicesOf(one).length === 1,
+      (one) =>
+        /lesson|own|number/.test(one.kind) && one.state === 'shown' && diary.rightChoicesOf(one).length === 1,
     );
     const earlier = candidates.find((one) => diary.correctionOf(one).right) ?? this.draws.pick(candidates);
     await this.#cue({ kind: 'ask-again', question: earlier.number });
-    this.#noteAsking({ kind: 'again', choices: earlier.choices, key: diary.rightChoicesOf(earlier)[0] });
+    const within = earlier.within === undefined ? undefined : diary.withinOf(earlier);
+    this.#noteAsking({
+      kind: 'again',
+      choices: earlier.choices,
+      key: diary.rightChoicesOf(earlier)[0],
+      within,
+    });
   }
 
   async #arrive(name: string): Promise<void> {
@@ -341,7 +399,7 @@ export class Term {
     this.#noteSeat(student);
   }
 
-  async #give(file: object, language?: string): Promise<void> {
+  async #give(file: object | string, language?: string): Promise<void> {
     expect(await this.room.give(file, { language })).toMatchObject({ ok: true });
     await this.room.pass(300);
   }
@@ -361,7 +419,9 @@ export class Term {
     await this.room.pass(1000);
   }
 
-  #noteAsking(facts: Pick<Asking, 'kind' | 'question' | 'choices' | 'key'>): Asking {
+  #noteAsking(
+    facts: Pick<Asking, 'kind' | 'isPrediction' | 'question' | 'choices' | 'key' | 'within'>,
+  ): Asking {
     const { question, latest } = this.room.teacher;
     const { number } = question ?? latest['case'].case;
     const asking: Asking = { ...facts, number, state: 'open', meeting: null, answers: [] };

@@ -4,6 +4,7 @@ import { planFill } from '#client/src/features/results/course-gradebook/fill.ts'
 import type { ClassOverview } from '#shared/wire/class-overview.ts';
 import type { Gradebook } from '#shared/wire/gradebook.ts';
 import type { MarksTable, OwnMarks } from '#shared/wire/marks.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { readCourse } from '../support/course-gradebook.ts';
 import type { Column, Device, Diary } from './diary.ts';
 
@@ -14,9 +15,15 @@ function attendanceOf(diary: Diary, row: Device[], day: string | null): boolean[
   return diary.meetingsOn(day).map(({ there }) => row.some((device) => there.has(device)));
 }
 
+/** Undefined if there are none. */
+function givenIn(diary: Diary, row: Device[], columns: Column[]): number[] | undefined {
+  const numbers = columns.filter((column) => diary.isGiven(row, column)).map(numberOf);
+  return numbers.length === 0 ? undefined : numbers;
+}
+
 export function expectTable(table: MarksTable, diary: Diary, day: string | null): void {
-  const columns = diary.columnsOn(day);
   const meetings = diary.meetingsOn(day);
+  const columns = diary.columnsOn(day);
   const shown = table.columns.map(({ number, meeting, isCounted }) => ({ number, meeting, isCounted }));
   expect(shown, diary.toString()).toEqual(
     columns.map(({ asking, isCounted }) => ({
@@ -27,15 +34,19 @@ export function expectTable(table: MarksTable, diary: Diary, day: string | null)
   );
   expect([table.counts, table.outOf]).toEqual([diary.counts, countedIn(columns).length]);
   expect(
-    table.rows.map(({ person: _, isSeparated: __, checks, ...row }) => ({
+    table.rows.map(({ person: _, isSeparated: __, waiting, checks, records, ...row }) => ({
       ...row,
+      records: new Set(records),
       needsCheck: checks.length > 0,
+      asksTeacher: checks.length > 0 || waiting !== undefined,
     })),
   ).toEqual(
     diary.rows.map((row) => ({
-      records: row.map(({ person }) => person),
+      records: new Set(row.map(({ person }) => person)),
       name: row[0].name,
-      studentId: row[0].studentId,
+      studentId: diary.idOf(row),
+      given: givenIn(diary, row, columns),
+      asksTeacher: diary.trustedIn(row).length < row.length,
       cells: columns.map((column) => diary.cellOf(row, column)).join(''),
       total: diary.totalOf(row, columns),
       attendance: attendanceOf(diary, row, day).map(Number).join(''),
@@ -87,10 +98,12 @@ export function expectCsv(csv: string, diary: Diary, day: string | null): void {
   ];
   const expected = diary.rows.map((row) => {
     const points = counted.map((column) =>
-      diary.cellOf(row, column) === '.' ? '' : Number(diary.hasPoint(row, column)),
+      diary.cellOf(row, column) === '.' && !diary.isGiven(row, column)
+        ? ''
+        : Number(diary.hasPoint(row, column)),
     );
-    const answered = points.filter((point) => point !== '').length;
-    const totals = [row[0].name, counted.length, answered, row[0].studentId, diary.totalOf(row, columns)];
+    const answered = counted.filter((column) => diary.cellOf(row, column) !== '.').length;
+    const totals = [row[0].name, counted.length, answered, diary.idOf(row), diary.totalOf(row, columns)];
     return [...totals, ...points, ...attendanceOf(diary, row, day).map(Number)].join();
   });
   expect(lines.map((line) => places.map((place) => line[place]).join()).sort()).toEqual(expected.sort());
@@ -115,7 +128,7 @@ export function expectFilledCourse(table: MarksTable, diary: Diary, day: string 
     const { filled } = planFill(course, table, options);
     for (const [place, row] of enrolled.entries()) {
       const points = filled.find(({ student }) => student === course.students[place])?.points;
-      const own = diary.rows.filter(([{ studentId }]) => studentId === row[0].studentId);
+      const own = diary.rows.filter((one) => diary.idOf(one) === row[0].studentId);
       const needsCheck = diary.needsCheck(row, columns);
       const where = `${source} of ${row[0].name}`;
       if (needsCheck === true) expect(points, where).toBeUndefined();
@@ -166,7 +179,9 @@ export function expectOwnMarks(marks: OwnMarks, diary: Diary, device: Device): v
     counts: diary.counts,
     total: diary.totalOf(seen, columns),
     outOf: countedIn(columns).length,
-    isPartial: columns.some((column) => diary.cellOf(unseen, column) !== '.'),
+    isPartial: columns.some(
+      (column) => diary.cellOf(unseen, column) !== '.' || diary.isGiven(unseen, column),
+    ),
   });
   // A question that neither counts nor was revealed is left out, because its mark would give the key away.
   const listed = columns.filter(({ asking, isCounted }) => isCounted || asking.state === 'shown');
@@ -178,4 +193,27 @@ export function expectOwnMarks(marks: OwnMarks, diary: Diary, device: Device): v
       ...(diary.counts !== 'any' && { cell: diary.cellOf(seen, column) }),
     })),
   );
+}
+
+/** The teacher's list of questions, from which the story, the report and the questions' CSV file are made. */
+export function expectQuestions(questions: PastQuestion[], diary: Diary): void {
+  for (const asking of diary.askings.filter(
+    ({ state, kind }) => state === 'shown' && !/goal|case/.test(kind),
+  )) {
+    const { choices, right, votes } = questions.find(({ number }) => number === asking.number);
+    const isRight = (value: number) =>
+      diary.rightChoicesOf(asking).some((key) => Math.abs(value - key) <= diary.withinOf(asking));
+    const bars = choices.map((text, place) =>
+      asking.within === undefined ? [place] : text.split('–').map(Number),
+    );
+    const where = `question ${asking.number}: ${choices.join()}; ${diary.toString()}`;
+    expect(
+      bars.map((ends) => ends.map(isRight)),
+      where,
+    ).toEqual(bars.map((ends, place) => ends.map(() => right[place] > 0)));
+    for (const { counts, right: rightVotes } of votes)
+      expect(rightVotes, where).toBe(
+        counts.reduce((sum, count, place) => sum + (right[place] > 0 ? count : 0), 0),
+      );
+  }
 }

@@ -83,7 +83,15 @@ test('after class students are told their own answers, the instructor both votes
     counts: 'last',
     meetings: [expect.any(Number)],
     questions: [
-      { number: 1, lesson: null, part: 'polls', text: question.text, isCounted: true, vote: 'last' },
+      {
+        number: 1,
+        lesson: null,
+        part: 'polls',
+        text: question.text,
+        isCounted: true,
+        vote: 'last',
+        isForAnswering: true,
+      },
     ],
     parts: [{ id: 'polls', kind: 'polls', times: [expect.any(Number)], meetings: [expect.any(Number)] }],
     students: [
@@ -96,8 +104,8 @@ test('after class students are told their own answers, the instructor both votes
       },
       {
         name: '=Ben',
-        marks: [{ first: false, final: false, hasPoint: false }],
-        total: 0,
+        marks: [{ first: false, final: false, hasPoint: true }],
+        total: 1,
         attended: [true],
         tookPart: ['polls'],
       },
@@ -128,11 +136,12 @@ test('a number is right within its range, and a goal is reached when the class h
   expect(graded.question).toMatchObject({
     mine: 3,
     isRight: true,
-    right: [1, 0, 0, 0, 0, 0],
+    choices: ['1–3', '9'],
+    right: [1, 0],
     span: { found: 2 },
   });
   const wrong = await ben.line.next('question', (news) => news.question?.is === 'graded');
-  expect(wrong.question).toMatchObject({ mine: 9, isRight: false, counts: [[1, 0, 1, 0, 0, 0]] });
+  expect(wrong.question).toMatchObject({ mine: 9, isRight: false, counts: [[1, 1]] });
 
   const read = { ref: newRef(), request: { kind: 'read', key: 'colour' } } as const;
   expect((await ana.line.request('operate', read)).ok).toBe(true);

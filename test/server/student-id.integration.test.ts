@@ -110,19 +110,13 @@ test('the gradebook covers the times and parts that are asked for', async () => 
   const replies = await Promise.all(queries.map(read));
   expect(replies.map(({ body }) => body.students[0].unmarked)).toEqual([[1], undefined, [1], undefined]);
 
-  const whole = await read('');
-  expect(whole.body).not.toHaveProperty('warnings');
-  const ignored = async (time: string) => (await read(`from=${time}`)).body.warnings !== undefined;
+  const statusOf = async (time: string) => (await read(`from=${time}`)).status;
   for (const day of ['2027-02-29', '2027-02-30', '2027-04-31', '2027-13-01'])
-    expect(await ignored(`${day}T00:00Z`), day).toBe(true);
+    expect(await statusOf(`${day}T00:00Z`), day).toBe(400);
   for (const time of ['2028-02-29T00:00Z', '2027-02-28T24:00Z', '2027-03-01T00:00+09:00'])
-    expect(await ignored(time), time).toBe(false);
-  const malformed = await read('from=2999-01-11&until=');
-  expect(malformed.status).toBe(200);
-  expect(malformed.body).toEqual({
-    ...whole.body,
-    warnings: [expect.stringMatching(/^from was ignored/), expect.stringMatching(/^until was ignored/)],
-  });
+    expect(await statusOf(time), time).toBe(200);
+  for (const query of ['from=2999-01-11', 'until='])
+    expect((await read(query)).body.error.message).toMatch(/^(from|until): give a valid date and time/);
 });
 
 test('a class that asks for IDs seats those who give one or say that they have none, also after a restart', async () => {

@@ -14,6 +14,7 @@ export function columnOf(number: number, changes: Partial<MarksColumn> = {}): Ma
     hasKeyPerCluster: false,
     hasSecondVote: false,
     vote: 'last',
+    pointFor: 'last',
     choices: [],
     ...changes,
   };
@@ -27,10 +28,12 @@ export function rowOf(name: string, cells: string, changes: Partial<MarksRow> = 
 
 /** A table of one meeting. By default, each of the first row's cells has a column that counts. */
 export function tableOf(rows: MarksRow[], changes: Partial<MarksTable> = {}): MarksTable {
-  const { columns = Array.from(rows[0]?.cells ?? '', (_, i) => columnOf(i + 1)) } = changes;
+  const pointFor = changes.counts ?? 'last';
+  const { columns = Array.from(rows[0]?.cells ?? '', (_, i) => columnOf(i + 1, { pointFor })) } = changes;
   const began = Date.UTC(2027, 0, 4, 12);
   return {
     counts: 'last',
+    predictions: 'right',
     outOf: columns.filter(({ isCounted }) => isCounted).length,
     meetings: [{ began }],
     parts: [{ id: 'polls', kind: 'polls', times: [began], meetings: [began] }],

@@ -86,6 +86,7 @@ test('only the last attempt at a restarted lesson counts, in the gradebook as on
   const room = await VirtualClass.open(STAGED, 1);
   const [student] = room.students;
   const { stored } = room.classroom;
+  await room.settle(stored.marking.correct({ predictions: 'right' }));
   const attempt = async (choice: number): Promise<void> => {
     await room.playTo('predict');
     await room.vote(student, choice);

@@ -34,9 +34,13 @@ const rowsOf = (room: VirtualClass): string[] =>
       `${name} ${marks.map((mark) => (mark === null ? '.' : Number(mark.final))).join('')}`,
   );
 
-/** A student's share of the points, or 'check' if a later device has cost them one. */
+/** A student's share of the points, or 'check' if a later device has cost them one. Predictions need a right answer. */
 function scoreFor({ classroom: { stored } }: VirtualClass, id: string, counts = 'last', parts?: string[]) {
-  const { rows, columns } = marksTable(stored, { ...stored.marking.current, counts }, { parts });
+  const { rows, columns } = marksTable(
+    stored,
+    { ...stored.marking.current, counts, predictions: 'right' },
+    { parts },
+  );
   const { total, lowered } = rows.find(({ person }) => stored.roster.studentIdOf(person) === id);
   return lowered.length > 0 ? 'check' : total / columns.filter(({ isCounted }) => isCounted).length;
 }

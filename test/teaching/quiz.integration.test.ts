@@ -100,7 +100,7 @@ describe('a poll with a right answer', () => {
 
     await room.cue({ kind: 'reveal' });
     await room.restart('kill');
-    const chart = { choices: ['0–1', '2–4', '5–100'], right: [0, 1, 0] };
+    const chart = { choices: ['1', '2–4', '5'], right: [0, 1, 0] };
     expect(room.wall.question).toMatchObject({ ...chart, counts: [[1, 1, 1]], span: { found: 3 } });
     expect(room.students.map((student) => student.question.isRight)).toEqual([false, true, false]);
     expect(marksIn(room).map(([{ hasPoint }]) => hasPoint)).toEqual([false, true, false]);

@@ -195,6 +195,7 @@ test.each(sweepSeeds(12, 1))(
   'each of three weeks exports the marks that were earned in it, seed %i',
   async (seed) => {
     const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 3, overflow: 'share' } });
+    await room.settle(room.classroom.stored.marking.correct({ predictions: 'right' }));
     const semester = new Semester(room, seed);
 
     await semester.beginWeek();

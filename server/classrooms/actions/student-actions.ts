@@ -143,16 +143,20 @@ export class StudentActions {
   }
 
   async #takePart<T extends { readonly ok: boolean }>(seat: Seat, change: Promise<T>): Promise<T> {
-    const result = await this.#attend(seat, change);
+    const result = await this.#attend(seat, change, 'request');
     if (result.ok) this.#deps.participation.note(seat.person, seat.seated.cluster.id);
     return result;
   }
 
   /** An answer or a request that is accepted begins a meeting, or keeps it going. */
-  async #attend<T extends { readonly ok: boolean }>(seat: Seat, change: Promise<T>): Promise<T> {
+  async #attend<T extends { readonly ok: boolean }>(
+    seat: Seat,
+    change: Promise<T>,
+    kind: 'answer' | 'request' = 'answer',
+  ): Promise<T> {
     const result = await this.#publishAfter(seat, change);
     if (!result.ok) return result;
-    this.#deps.meetings.noteActivity(seat.person, locationOf(seat.seated.cluster.id).act);
+    this.#deps.meetings.noteActivity(seat.person, locationOf(seat.seated.cluster.id).act, kind);
     this.#deps.plan.noteActivity();
     return result;
   }

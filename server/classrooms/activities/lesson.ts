@@ -42,7 +42,10 @@ function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): Activ
     poll,
     chosen: wallClusters()[0] ?? null,
     pointRuleOf: (asked) =>
-      pointRuleOf(stored.marking.current, { index: questions.current.asked.indexOf(asked), asked }),
+      pointRuleOf(stored.marking.current, {
+        index: questions.current.asked.findLastIndex(({ ref }) => ref === asked.ref),
+        asked,
+      }),
   };
   const slide = once(() => driver && slideView({ ...sources, driver }));
   // A case is not in the `question` event, so it is no reason to send every phone its activity again.

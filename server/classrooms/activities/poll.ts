@@ -49,7 +49,7 @@ export function pollActivity(deps: ActivityDeps): ClassActivity<OwnCue> {
 }
 
 function pollView({ stored, act }: ActivityDeps): ActivityView {
-  const { shown } = stored.questions;
+  const shown = stored.questions.shownJudged;
   // A case has an event of its own, because a program that knows only questions could not answer it.
   if (shown === null || shown.asked.practice !== undefined) return () => [NO_QUESTION];
   const studentQuestion = studentQuestions(shown, stored);

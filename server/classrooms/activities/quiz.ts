@@ -20,7 +20,7 @@ export function quizActivity(deps: ActivityDeps): ClassActivity<CueOf<(typeof CU
 }
 
 function quizView({ stored, act, quizzes }: ActivityDeps): ActivityView {
-  const { shown, current } = stored.questions;
+  const { shownJudged: shown, current } = stored.questions;
   const noCase = current.asked.some(({ practice }) => practice !== undefined) ? [NO_CASE] : [];
   const key = shown?.asked.key;
   if (shown === null || key === undefined || act.ended) return () => noCase;

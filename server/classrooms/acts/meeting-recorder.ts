@@ -17,9 +17,10 @@ export class MeetingRecorder {
   /** What is not stored yet. It shares the next write, also after one has failed. */
   readonly #people = new Set<PersonId>();
   readonly #acts = new Set<number>();
+  readonly #requesters = new Set<PersonId>();
   #isQueued = false;
   /** Whose activity is known already, so that a class that never stops tapping costs nothing more. */
-  #recent: { readonly act: number; readonly since: number; readonly people: Set<PersonId> } | null = null;
+  #recent: { readonly act: number; readonly since: number; readonly noted: Set<string> } | null = null;
 
   constructor(deps: MeetingRecorderDeps) {
     this.#deps = deps;
@@ -32,12 +33,14 @@ export class MeetingRecorder {
   }
 
   /** A student's answer or request was accepted in the act with this number. */
-  noteActivity(person: PersonId, act: number): void {
+  noteActivity(person: PersonId, act: number, kind: 'answer' | 'request'): void {
     const at = this.#deps.clock.wall();
     if (this.#recent?.act !== act || Math.abs(at - this.#recent.since) >= ACTIVITY_PRECISION_MS)
-      this.#recent = { act, since: at, people: new Set() };
-    if (this.#recent.people.has(person)) return;
-    this.#recent.people.add(person);
+      this.#recent = { act, since: at, noted: new Set() };
+    const activity = `${person} ${kind}`;
+    if (this.#recent.noted.has(activity)) return;
+    this.#recent.noted.add(activity);
+    if (kind === 'request') this.#requesters.add(person);
     this.#acts.add(act);
     this.noteArrival(person);
   }
@@ -65,11 +68,12 @@ export class MeetingRecorder {
 
   #takeUpdate(): MeetingUpdate {
     const at = Math.round(this.#deps.clock.wall());
-    const [people, acts] = [[...this.#people], [...this.#acts]];
+    const [people, acts, requesters] = [[...this.#people], [...this.#acts], [...this.#requesters]];
+    this.#requesters.clear();
     this.#people.clear();
     this.#acts.clear();
     this.#isQueued = false;
-    return { at, people, acts, peopleThere: (previous) => this.#peopleThere(at, previous) };
+    return { at, people, acts, requesters, peopleThere: (previous) => this.#peopleThere(at, previous) };
   }
 
   /** A phone may have gone to sleep before the first answer. One that was last seen in the previous meeting has left. */

@@ -3,14 +3,14 @@ import { answerOf } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion, withReplaced } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { ClassroomState, Student } from './classroom-state.ts';
-import { withoutRecords } from './marks/marking.ts';
+import { isDecidedAbout, withoutRecords } from './marks/marking.ts';
 import { eraseAttendance } from './meetings/meeting-log.ts';
 import { participantsOf } from './participants.ts';
 
 /** At the limit, further departures are not recorded, so joining over and over cannot push out anybody's marks. */
 export const FORMER_MAX = 10_000;
 
-/** Takes a student out of the class. Their name and ID are kept only if they took part in a question or a round, or have a link to their story. */
+/** Takes a student out of the class. Their name and ID are kept only if they took part in a question or a round, have a link to their story, or are named in a correction. */
 export function withdrawStudent(state: ClassroomState, person: PersonId): ClassroomState {
   const student = state.students.get(person);
   if (student === undefined) return state;
@@ -18,6 +18,7 @@ export function withdrawStudent(state: ClassroomState, person: PersonId): Classr
   const { name, studentId, places, storyKey, questionsBefore, sameAs, isReturning } = student;
   const isKept =
     storyKey !== undefined ||
+    (state.marking !== null && isDecidedAbout(state.marking, person)) ||
     asked.some((one) => tookPart(one, person, student)) ||
     state.acts.flatMap(participantsOf).some(({ people }) => people.includes(person));
   if (state.former.size >= FORMER_MAX || !isKept) return eraseStudent(state, person);

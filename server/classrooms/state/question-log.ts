@@ -1,4 +1,6 @@
 import type { AskedQuestion, Questions } from '#shared/teaching/questions/asked-question.ts';
+import type { JudgedQuestion } from '#shared/teaching/questions/corrected-key.ts';
+import { judgedQuestion } from '#shared/teaching/questions/judged-question.ts';
 import {
   applyQuestionEvent,
   checkVote,
@@ -6,9 +8,11 @@ import {
   type Refused,
   type Vote,
 } from '#shared/teaching/questions/question-events.ts';
+import type { QuestionCorrection } from '#shared/wire/marks.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { Change, ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
+import { correctedKeyOf } from './marks/marking.ts';
 import { withFirstAttempts } from './marks/repeated-questions.ts';
 import { withQuestionAsked } from './plan/starts.ts';
 import { talliedIn } from './presence.ts';
@@ -25,6 +29,11 @@ type VoteBatch = { readonly index: number; readonly votes: QueuedVote[]; readonl
  */
 export class QuestionLog {
   readonly #file: ClassroomFile;
+  /** Views are cached by their question, so each must stay the same object until it is corrected again. */
+  readonly #judged = new WeakMap<
+    AskedQuestion,
+    { correction?: QuestionCorrection | undefined; judged: JudgedQuestion }
+  >();
   #lastBatch: VoteBatch | null = null;
 
   constructor(file: ClassroomFile) {
@@ -40,6 +49,26 @@ export class QuestionLog {
     const { asked: all, shown: index } = this.current;
     const asked = all[index ?? -1];
     return index === null || asked === undefined ? null : { index, asked };
+  }
+
+  /** `shown` for a view. */
+  get shownJudged(): { readonly index: number; readonly asked: JudgedQuestion } | null {
+    const { shown: index } = this.current;
+    const asked = this.judged(index ?? -1);
+    return index === null || asked === null ? null : { index, asked };
+  }
+
+  /** A question as the class may see it: once it is revealed, with a number's bars and the teacher's key. */
+  judged(index: number): JudgedQuestion | null {
+    const { questions, marking } = this.#file.state;
+    const asked = questions.asked[index];
+    if (asked?.is !== 'revealed' && asked?.is !== 'graded') return asked ?? null;
+    const correction = asked.is === 'graded' ? marking?.questions[index + 1] : undefined;
+    const known = this.#judged.get(asked);
+    if (known !== undefined && known.correction === correction) return known.judged;
+    const judged = judgedQuestion(asked, correctedKeyOf(correction), questions.asked[asked.repeats ?? -1]);
+    this.#judged.set(asked, { correction, judged });
+    return judged;
   }
 
   /** `item`: the plan's item that the event asks. Throws StoreError. */

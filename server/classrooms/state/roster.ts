@@ -8,6 +8,7 @@ import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState, FormerStudent, NodeAddress, Student } from './classroom-state.ts';
 import { eraseStudent, withdrawStudent } from './departures.ts';
 import type { Identity } from './likeness.ts';
+import { combinedVotes } from './marks/combined-votes.ts';
 import { freeName, isUnrelated, lookalikesOf, type Lookalike } from './namesakes.ts';
 import { indexPlaces, type PlaceIndex } from './place-index.ts';
 import { hasSeat, presenceIn, talliedIn, votersOf, withOneIdPerStudent } from './presence.ts';
@@ -100,7 +101,9 @@ export class Roster {
   /** The votes of a question that count, round by round, with one ID for each student. */
   countedVotes(asked: AskedQuestion): AskedQuestion['votes'] {
     const { state } = this.#file;
-    return withOneIdPerStudent(state, countedVotes(asked, talliedIn(state)));
+    const votes = withOneIdPerStudent(state, countedVotes(asked, talliedIn(state)));
+    // An open vote waits for every phone.
+    return asked.is === 'open' ? votes : combinedVotes(state.marking, votes);
   }
 
   /** The entries of a vote that speak for these students. */

@@ -3,6 +3,7 @@ import type { Entry } from '#shared/engine/command.ts';
 import { Trace } from '#shared/scene/message-sequence/trace.ts';
 import type { ClusterCommand } from '#shared/sim/command.ts';
 import type { AskedQuestion, QuestionRole } from '#shared/teaching/questions/asked-question.ts';
+import type { JudgedQuestion } from '#shared/teaching/questions/corrected-key.ts';
 import { askedExercise, type AskedExercise } from '#shared/teaching/exercises/exercise.ts';
 import {
   forkAround,
@@ -216,9 +217,9 @@ export class LessonDriver {
   }
 
   /** One of the lesson's questions; null until it has been asked. */
-  asked(kind: QuestionRole['kind']): AskedQuestion | null {
-    const { current } = this.#deps.questions;
-    return current.asked[indexOfRole(current, { act: this.act, kind }) ?? -1] ?? null;
+  asked(kind: QuestionRole['kind']): JudgedQuestion | null {
+    const { questions } = this.#deps;
+    return questions.judged(indexOfRole(questions.current, { act: this.act, kind }) ?? -1);
   }
 
   /** The rehearsed runs that facts may name besides a cluster's own. */

@@ -6,6 +6,7 @@ import { inLessonLanguage } from '#shared/teaching/translation/lesson-scope.ts';
 import type { MarkingPatch } from '#shared/wire/marks.ts';
 import type { Jobs } from '#server/jobs/pool.ts';
 import { needsRehearsal } from '../state/marks/answer-key.ts';
+import type { KeyedPatch } from '../state/marks/corrections.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 
@@ -21,21 +22,22 @@ type Sources = {
  * Adds the right votes to each unrevealed exercise that a patch counts. They are stored only when an exercise is
  * revealed, so bots play its lesson again. Throws what `Jobs.run` throws.
  */
-export async function withRehearsedKeys(patch: MarkingPatch, sources: Sources): Promise<MarkingPatch> {
+export async function withRehearsedKeys(patch: MarkingPatch, sources: Sources): Promise<KeyedPatch> {
   const { questions: log, marking } = sources.stored;
-  const questions = { ...patch.questions };
+  const questions: NonNullable<KeyedPatch['questions']> = { ...patch.questions };
   for (const [number, change] of Object.entries(questions)) {
     const index = Number(number) - 1;
     const asked = log.current.asked[index];
-    const hasKey = (change?.right ?? marking.current.questions[number]?.right) !== undefined;
-    if (change?.isCounted !== true || hasKey || asked === undefined || !needsRehearsal(asked)) continue;
+    if (change === null || asked === undefined || !needsRehearsal(asked)) continue;
+    const { isCounted, right: key = null } = { ...marking.current.questions[number], ...change };
+    if (isCounted !== true || key !== null) continue;
     const right = await rightVotesOf(asked, index, sources);
-    if (right !== null) questions[number] = { ...change, right: [...right] };
+    if (right !== null) questions[number] = { ...change, right: [...right], isRehearsed: true };
   }
   return { ...patch, questions };
 }
 
-/** Null if the lesson cannot be played. Releases up to 0.6.0 kept none once it was over. */
+/** Null if the lesson is not stored, or cannot be played. */
 async function rightVotesOf(
   asked: AskedQuestion,
   index: number,

@@ -5,7 +5,7 @@ import { lessonKey } from '../state/class-parts.ts';
 import { isKeyShown } from '../state/marks/answer-key.ts';
 import { resultOf } from '../state/marks/cells.ts';
 import { attemptsOf, columnsOf } from '../state/marks/columns.ts';
-import { studentRowsOf } from '../state/marks/rows.ts';
+import { identityOfRow, studentRowsOf } from '../state/marks/rows.ts';
 import type { MarkSources } from './marks/marks-table.ts';
 import { chaptersOf } from './story/class-story.ts';
 
@@ -56,7 +56,7 @@ export function endingView(stored: MarkSources, withPodium: boolean): Ending {
 function podiumOf(stored: MarkSources): PodiumPlace[] {
   const { roster } = stored;
   const marking = { ...stored.marking.current, counts: 'last' as const };
-  const questions = columnsOf(attemptsOf(stored, marking), marking.counts).filter(
+  const questions = columnsOf(attemptsOf(stored, marking)).filter(
     ({ asked, isCounted }) =>
       isCounted &&
       isKeyShown(asked) &&
@@ -64,11 +64,12 @@ function podiumOf(stored: MarkSources): PodiumPlace[] {
       (asked.role?.kind === 'prediction' || asked.role?.kind === 'apply'),
   );
   const namesByScore = new Map<number, string[]>();
-  for (const { records } of studentRowsOf(roster, marking).all) {
+  for (const row of studentRowsOf(roster, marking).all) {
+    const { records } = row;
     const current = records.findLast((record) => roster.has(record));
     if (current === undefined) continue;
     const right = questions.filter((column) => resultOf(column, records)?.last.isRight).length;
-    const { name } = roster.identityOf(current);
+    const { name } = row.trusted.includes(current) ? identityOfRow(row, roster) : roster.identityOf(current);
     if (right > 0) namesByScore.set(right, [...(namesByScore.get(right) ?? []), name]);
   }
   return [...namesByScore]

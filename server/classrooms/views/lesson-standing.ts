@@ -117,12 +117,11 @@ function scoreOf(
 ): Standing['score'] {
   const results = questions.current.asked.flatMap((stored, index) => {
     if (stored.role?.act !== act || stored.is !== 'graded') return [];
-    const asked = markedQuestion(stored, person, clusters);
+    const asked = markedQuestion(questions.judged(index) ?? stored, person, clusters);
     const given = answersOf(asked, person).filter((answer) => answer !== undefined);
     const answer = given.at(marking.voteOf(index + 1) === 'first' ? 0 : -1);
     if (answer === undefined) return [];
-    const corrected = marking.current.questions[index + 1]?.right;
-    return corrected?.includes(answer) ?? isAnswerRight(asked, answer, clusters) ?? [];
+    return isAnswerRight(asked, answer, clusters) ?? [];
   });
   return { right: results.filter(Boolean).length, of: results.length };
 }

@@ -3,9 +3,10 @@ import { locationOf } from '#shared/classroom/recording-id.ts';
 import { optionAt, optionsOf } from '#shared/teaching/questions/answers.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { answerIn, listedCase, type ListedCase } from '#shared/teaching/questions/case-votes.ts';
+import type { CorrectedKey, JudgedQuestion } from '#shared/teaching/questions/corrected-key.ts';
+import { judgedQuestion } from '#shared/teaching/questions/judged-question.ts';
 import {
   allGrades,
-  correctedFindings,
   countsOf,
   describeQuestion,
   findingsOf,
@@ -22,7 +23,9 @@ import type { PersonId } from '#server/clusters/seats/connection.ts';
 import { answerKeyOf, isKeyShown, isVoteOpen, rightAnswersOf } from '../state/marks/answer-key.ts';
 import { resultOf } from '../state/marks/cells.ts';
 import type { Column } from '../state/marks/columns.ts';
+import { correctedKeyOf, type Marking } from '../state/marks/marking.ts';
 import type { Answers } from '../state/marks/question-answers.ts';
+import { identityOfRow, studentRowsOf } from '../state/marks/rows.ts';
 import type { Roster } from '../state/roster.ts';
 import type { MarkSources } from './marks/marks-table.ts';
 import { mayShowMark, ownRowOf } from './marks/row-views.ts';
@@ -56,7 +59,7 @@ function pastQuestion(
   record: AskedQuestion,
   number: number,
   { requester, seen, columns }: Reader,
-  { questions, roster, history }: MarkSources,
+  { questions, roster, history, marking }: MarkSources,
 ): PastQuestion | null {
   const { practice, repeats } = record;
   const column = columns.get(number);
@@ -77,7 +80,10 @@ function pastQuestion(
   const answering = own && seen.findLast((person) => column?.answers.of([person])?.last === own.last);
   const clusters = isStudent ? clustersOf(asked, answering ?? requester.person, column, roster) : [];
   const { question } = asked;
-  const grades = isStudent ? [gradeFor(asked, clusters)] : allGrades(asked);
+  const key = showsMark ? markedKeyOf(column, listed) : undefined;
+  const hasResult = showsMark || asked.is === 'revealed' || asked.is === 'graded';
+  const judged = hasResult ? judgedQuestion(asked, key, original) : asked;
+  const grades = isStudent ? [gradeFor(judged, clusters)] : allGrades(judged);
   const source = original ?? asked;
   const sourceGrades = original !== undefined && isDecided ? allGrades(original) : grades;
   const prediction = predictionFacts(source, sourceGrades);
@@ -87,13 +93,7 @@ function pastQuestion(
     showsMark && repeats === undefined && question.goal === undefined ? (own?.last.isRight ?? null) : null;
   const lastVote = isRight === false ? (own?.last.vote ?? null) : null;
   const mistake = inScope(textScope, () => mistakeIn(asked, lastVote, clusters));
-  const rightVotes = showsMark ? markedAnswersOf(column) : null;
-  const correctedVotes = rightVotes === null ? undefined : listedVotes(rightVotes, listed);
-  const findings = inScope(textScope, () =>
-    correctedVotes === undefined
-      ? findingsOf(asked, grades)
-      : correctedFindings(asked, grades, correctedVotes),
-  );
+  const findings = inScope(textScope, () => findingsOf(judged, grades));
   const { labels = {} } = history.positionOf(asked.role?.act ?? 0)?.lesson.words ?? {};
   const byName = findings.by === null ? undefined : lookUp(labels, findings.by.node);
   const sourceText = asked === stored ? history.sourceTextOf(asked) : question.text;
@@ -105,7 +105,7 @@ function pastQuestion(
     ...textScope,
     ...(sourceText !== question.text && { sourceText }),
     ...(column !== undefined && isSuperseded(column, seen, columns) && { isSuperseded: true }),
-    ...describeQuestion(asked),
+    ...describeQuestion(judged),
     unit: question.number?.unit ?? '',
     ...findings,
     ...(byName !== undefined && { byName }),
@@ -123,11 +123,11 @@ function pastQuestion(
     mine: isStudent ? ownVotesOf(asked, own, listed) : null,
     isRight,
     ...(mistake !== null && { mistake }),
-    votes: requester.is === 'instructor' ? votesOf(asked, correctedVotes, roster, requester.names) : null,
+    votes: requester.is === 'instructor' ? votesOf(judged, roster, marking.current, requester.names) : null,
   };
 }
 
-/** A goal, unless the student has missed it and answered the prediction that it replaced in an older release. */
+/** A goal, unless the student has missed it and answered the prediction that it replaced in a stored class. */
 function markedQuestion(asked: AskedQuestion, own: Answers | null): AskedQuestion {
   return own === null || own.last.vote === null ? asked : votedQuestion(asked);
 }
@@ -154,17 +154,16 @@ function isSuperseded(
   return last !== undefined && resultOf(last, seen)?.attempt.number !== number;
 }
 
-/** The right votes of a question that the teacher has corrected, or counted although it was never revealed. Otherwise null. */
-function markedAnswersOf({ asked, correction }: Column): readonly number[] | null {
-  if (asked.question.goal !== undefined) return null;
-  return correction.right ?? (isKeyShown(asked) ? null : rightAnswersOf(asked));
-}
-
-/** A case is listed as a choice between the answers that were given. */
-function listedVotes(votes: readonly number[], listed: ListedCase | null): readonly number[] {
-  return listed === null
-    ? votes
-    : votes.map((vote) => listed.votes.indexOf(vote)).filter((place) => place >= 0);
+/** The key of a question that the teacher has corrected, or counted although it was never revealed. */
+function markedKeyOf({ asked, correction }: Column, listed: ListedCase | null): CorrectedKey | undefined {
+  if (asked.question.goal !== undefined) return undefined;
+  const unshown = isKeyShown(asked)
+    ? undefined
+    : { right: rightAnswersOf(asked), within: asked.question.number?.within };
+  const key = correctedKeyOf(correction) ?? unshown;
+  if (key === undefined || listed === null) return key;
+  // A case is listed as a choice between the answers that were given.
+  return { right: key.right.map((vote) => listed.votes.indexOf(vote)).filter((place) => place >= 0) };
 }
 
 /** A poll can outlast the act in which it was asked, and be decided in the next. */
@@ -186,24 +185,32 @@ function ownVotesOf(asked: AskedQuestion, own: Answers | null, listed: ListedCas
 }
 
 function votesOf(
-  asked: AskedQuestion,
-  correctedVotes: readonly number[] | undefined,
+  asked: JudgedQuestion,
   roster: Roster,
+  marking: Marking,
   withNames: boolean,
 ): NonNullable<PastQuestion['votes']> {
-  const { question } = asked;
+  const { question, correctedKey } = asked;
   const votes = roster.countedVotes(asked);
   const counts = countsOf(question, votes);
-  const key = isKeyShown(asked) || correctedVotes !== undefined ? answerKeyOf(asked, correctedVotes) : null;
+  const key = isKeyShown(asked) || correctedKey !== undefined ? answerKeyOf(asked, correctedKey) : null;
   return finalVotes(votes).map((round, i) => {
     const answers = Object.entries(round);
     const marks = answers.flatMap(([person, vote]) => key?.(vote, () => roster.clustersOf(person)) ?? []);
     const namesAt = (place: number): string[] =>
       answers
         .filter(([, answer]) => optionAt(question, answer) === place)
-        .map(([person]) => roster.nameOf(person) ?? '')
+        .map(([person]) => nameOf(person, roster, marking))
         .filter((name) => name !== '');
     const names = withNames ? optionsOf(question).map((_, place) => namesAt(place)) : null;
     return { counts: counts[i] ?? [], right: marks.filter(Boolean).length, graded: marks.length, names };
   });
+}
+
+/** A record that the teacher has combined or confirmed goes by the name of its row. Empty once it is erased. */
+function nameOf(person: PersonId, roster: Roster, marking: Marking): string {
+  const row = studentRowsOf(roster, marking).byRecord.get(person);
+  return row?.trusted.includes(person) === true
+    ? identityOfRow(row, roster).name
+    : (roster.nameOf(person) ?? '');
 }

@@ -9,6 +9,7 @@ import { isVotingSlide } from '#shared/teaching/slides/outline.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { turnout } from '../teaching/turnout.ts';
+import { withLiveBars } from './question-view.ts';
 
 type NotedQuestion = PresenterNotes['question'];
 
@@ -76,8 +77,10 @@ function currentQuestion(driver: LessonDriver, roster: Roster): NotedQuestion {
   const { plan, position, rehearsal } = driver;
   const closing = plan.slides[position.shown]?.section === 'apply' ? applyQuestionOf(plan.lesson) : null;
   const ballot = driver.ballots.askedAt(position.shown);
-  const question = ballot?.question ?? closing ?? predictionOf(plan.lesson);
   const asked = ballot ?? driver.asked(closing === null ? 'prediction' : 'apply');
+  const charted = asked === null || asked.is === 'graded' ? asked : withLiveBars(asked, roster);
+  const planned = ballot?.question ?? closing ?? predictionOf(plan.lesson);
+  const question = planned.number === undefined ? planned : (charted?.question ?? planned);
   const isPrediction = (ballot ?? closing) === null;
   const rehearsedAnswer = isPrediction ? rehearsal?.answer : null;
   const counts = asked === null ? [] : countsOf(question, turnout(asked, roster).votes);

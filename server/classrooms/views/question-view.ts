@@ -1,8 +1,9 @@
 import type { AskedQuestion, ClusterGrade } from '#shared/teaching/questions/asked-question.ts';
+import type { JudgedQuestion } from '#shared/teaching/questions/corrected-key.ts';
+import { judgedQuestion } from '#shared/teaching/questions/judged-question.ts';
 import {
   allGrades,
   answerOf,
-  correctedFindings,
   countsOf,
   describeQuestion,
   findingsOf,
@@ -33,7 +34,7 @@ const studentViews = new WeakMap<
   { readonly marking: Marking; readonly views: StudentViews }
 >();
 
-const revealedCounts = new WeakMap<AskedQuestion, number[][]>();
+const revealedCounts = new WeakMap<StudentViews, number[][]>();
 
 /** Builds any student's view. Before the reveal, nothing in it depends on others. */
 export function studentQuestions(
@@ -68,15 +69,14 @@ function sharedStudentView(
   const key = `${mine} ${mark}`;
   const known = byAnswer.get(key);
   if (known !== undefined) return known;
-  const corrected = marking.questions[shown.index + 1]?.right;
-  const isRight = mine === null ? null : (corrected?.includes(mine) ?? isAnswerRight(asked, mine, clusters));
+  const isRight = isAnswerRight(asked, mine, clusters);
   const view = {
     ...commonPart({ ...shown, asked: { ...asked, is } }, [own], marking),
     mine,
     isRight: is === 'graded' ? isRight : null,
     ...(mark !== null && { mark }),
     answered: null,
-    counts: isRevealed(asked) ? sharedCounts(asked, roster) : null,
+    counts: isRevealed(asked) ? sharedCounts(asked, byGrade, roster) : null,
   };
   byGrade.set(own, byAnswer.set(key, view));
   return view;
@@ -91,9 +91,9 @@ function studentViewsOf(asked: AskedQuestion, marking: Marking): StudentViews {
 }
 
 /** Counted once, or a lecture that reconnects would count every vote for every student. */
-function sharedCounts(asked: AskedQuestion, roster: Roster): number[][] {
-  const counts = revealedCounts.get(asked) ?? countsOf(asked.question, roster.countedVotes(asked));
-  revealedCounts.set(asked, counts);
+function sharedCounts(asked: AskedQuestion, views: StudentViews, roster: Roster): number[][] {
+  const counts = revealedCounts.get(views) ?? countsOf(asked.question, roster.countedVotes(asked));
+  revealedCounts.set(views, counts);
   return counts;
 }
 
@@ -104,18 +104,27 @@ export function watcherQuestion(
   clusters: readonly Cluster[],
   isInstructor: boolean,
 ): QuestionView {
-  const { asked } = shown;
+  const asked = isInstructor && !isRevealed(shown.asked) ? withLiveBars(shown.asked, roster) : shown.asked;
   const isGoal = asked.question.goal !== undefined;
   // A wall shows a goal large until somebody begins to try.
   const isNew = !isInstructor && isGoal && asked.is === 'closed' && !hasStarted(asked, clusters);
   const { votes, count, of } = turnout(asked, roster);
-  const presented: ShownQuestion = isNew ? { ...shown, asked: { ...asked, is: 'open' } } : shown;
+  const presented: ShownQuestion = { ...shown, asked: isNew ? { ...asked, is: 'open' } : asked };
   return {
     ...commonPart(presented, allGrades(asked), marking.current),
     mine: null,
     isRight: null,
     answered: isGoal ? null : { count, of },
     counts: isInstructor || isRevealed(asked) ? countsOf(asked.question, votes) : null,
+  };
+}
+
+/** A number's bars follow the votes so far. They do not depend on the key, because students may see the console. */
+export function withLiveBars(asked: AskedQuestion, roster: Roster): JudgedQuestion {
+  if (asked.question.number === undefined) return asked;
+  return {
+    ...asked,
+    question: judgedQuestion({ ...asked, votes: roster.countedVotes(asked), grades: {} }).question,
   };
 }
 
@@ -143,9 +152,7 @@ function commonPart(
 ): Omit<QuestionView, 'mine' | 'isRight' | 'answered' | 'counts'> {
   const { question, votes, is } = asked;
   const isGraded = is === 'graded';
-  const corrected = isGraded ? marking.questions[index + 1]?.right : undefined;
-  const { right, found, by, why } =
-    corrected === undefined ? findingsOf(asked, grades) : correctedFindings(asked, grades, corrected);
+  const { right, found, by, why } = findingsOf(asked, grades);
   const pointFor = pointRuleOf(marking, { index, asked });
   // How far the class has come towards a goal is worth knowing while it still tries.
   const isKnown = isGraded || (question.goal !== undefined && Object.keys(asked.grades).length > 0);
@@ -164,7 +171,7 @@ function commonPart(
     by: isKnown ? by : null,
     why: isGraded ? why : null,
     ...(pointFor !== null && { pointFor }),
-    ...(corrected !== undefined && { isKeyCorrected: true }),
+    ...(asked.correctedKey !== undefined && { isKeyCorrected: true }),
   };
 }
 

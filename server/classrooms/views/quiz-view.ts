@@ -1,5 +1,6 @@
 import type { AskedCase } from '#shared/teaching/questions/asked-question.ts';
 import { answerIn, talliesOf } from '#shared/teaching/questions/case-votes.ts';
+import type { JudgedQuestion } from '#shared/teaching/questions/corrected-key.ts';
 import {
   allGrades,
   answerOf,
@@ -73,7 +74,8 @@ export function quizMessages(
   const right = corrected.includes(key) ? key : (corrected[0] ?? key);
 
   function messageOf(seesAnswer: boolean): Message {
-    const repeat = repeats === undefined ? null : repeatView(repeats, stored, pictureOf(repeats), seesAnswer);
+    const repeat =
+      repeats === undefined ? null : repeatView(repeats, asked, stored, pictureOf(repeats), seesAnswer);
     const quiz = { key: seesAnswer ? right : null, repeat };
     // A picture is large, and follows from the question.
     return sharedMessage(
@@ -89,7 +91,8 @@ export function quizMessages(
 
 function repeatView(
   index: number,
-  { questions, history }: Sections,
+  again: JudgedQuestion,
+  { questions, history, roster }: Sections,
   picture: QuestionPicture,
   seesAnswer: boolean,
 ): RepeatView | null {
@@ -103,6 +106,6 @@ function repeatView(
     textScope: history.textScopeOf(earlier.role?.act),
     ...(prediction !== null && { prediction }),
     ...(phrases !== null && { phrases }),
-    before: seesAnswer ? (countsOf(earlier.question, earlier.votes)[0] ?? null) : null,
+    before: seesAnswer ? (countsOf(again.question, roster.countedVotes(earlier))[0] ?? null) : null,
   };
 }

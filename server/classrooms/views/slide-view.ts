@@ -5,7 +5,11 @@ import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts
 import { isGoalOpen } from '#shared/teaching/planning/node-slides.ts';
 import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import type { Question } from '#shared/teaching/questions/question.ts';
-import { describeQuestion, voteResults } from '#shared/teaching/questions/question-results.ts';
+import {
+  correctedPlacesOf,
+  describeQuestion,
+  voteResults,
+} from '#shared/teaching/questions/question-results.ts';
 import {
   compareContent,
   quotedEvidence,
@@ -152,6 +156,7 @@ function resultContent(
   const right = rightAnswer(asked);
   const reason = slide.spec.kind === 'result' && !isUnexpectedResult(asked) ? slide.words.reason : undefined;
   const solution = goal?.reached === 0 ? driver.plan.lesson.words.solution : undefined;
+  const rightChoices = correctedPlacesOf(asked);
   const content: ResultContent = {
     kind: 'result',
     beat,
@@ -162,6 +167,7 @@ function resultContent(
     term: termAt(driver.plan, driver.position.shown),
     question: slideQuestion(asked, roster),
     rightChoice: right === null || goal !== null ? null : optionAt(asked.question, right),
+    ...(rightChoices.length > 1 && { rightChoices }),
     votes: votesOf(asked, roster),
     evidence: role === 'prediction' ? evidenceOf(asked, driver) : [],
     // The picture would be of bots, and not of what the class did.

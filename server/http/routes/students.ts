@@ -15,7 +15,7 @@ export const STUDENT_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Lists everyone whose name the class stores, once for each time that they joined.',
       response:
-        'Returns `{students: [{person, name, studentId?, answers, hasLeft, row, seat?}]}`. `answers` counts the questions that they answered. Records with the same `row` share a row of the gradebook. `seat` is `{cluster, node}`.',
+        'Returns `{students: [{person, name, studentId?, answers, hasLeft, row, combinedInto?, seat?}]}`. `answers` counts the questions that they answered. Records with the same `row` share a row of the gradebook. `combinedInto` is the record into which the teacher has combined or confirmed this one. `seat` is `{cluster, node}`.',
       errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {

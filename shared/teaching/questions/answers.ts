@@ -1,40 +1,33 @@
-import { CHOICES_MAX, type Question } from './question.ts';
+import { equalBarsOf, type Bar } from './number-bars.ts';
+import type { Question } from './question.ts';
+
+/** A question as a chart shows it. `bars` follow from a number's answers and its key, and are never stored. */
+export type ChartedQuestion = Question & { readonly bars?: readonly Bar[] };
 
 /** Answers of one kind, which are counted together: a choice, or numbers that are close to each other. */
-type Option = { readonly text: string; readonly from: number; readonly until: number };
+type Option = Bar & { readonly text: string };
 
 /** What answers to a question are sorted into; nothing where the class is to make something happen. */
-export function optionsOf({ choices, number }: Question): Option[] {
+export function optionsOf(question: ChartedQuestion): Option[] {
+  const { choices } = question;
   if (choices !== undefined) return choices.map(({ text }, i) => ({ text, from: i, until: i }));
-  if (number === undefined) return [];
-  const { min, max, within, revealedKey } = number;
-  const size = Math.ceil((max - min + 1) / CHOICES_MAX);
-  const tolerance = Math.floor(within);
-  // The bar that is ticked as right must hold all right answers, and no others.
-  if (revealedKey !== undefined && (size > 1 || tolerance > 0)) {
-    const [lowest, highest] = [
-      Math.max(min, revealedKey - tolerance),
-      Math.min(max, revealedKey + tolerance),
-    ];
-    const ranges = [rangeOf(min, lowest - 1), rangeOf(lowest, highest), rangeOf(highest + 1, max)];
-    return ranges.filter(({ from, until }) => from <= until);
-  }
-  const options: Option[] = [];
-  for (let from = min; from <= max; from += size) options.push(rangeOf(from, Math.min(max, from + size - 1)));
-  return options;
+  return barsIn(question).map(({ from, until }) => ({
+    text: from === until ? String(from) : `${from}–${until}`,
+    from,
+    until,
+  }));
 }
 
-function rangeOf(from: number, until: number): Option {
-  return { text: from === until ? String(from) : `${from}–${until}`, from, until };
+function barsIn({ number, bars }: ChartedQuestion): readonly Bar[] {
+  return number === undefined ? [] : (bars ?? equalBarsOf(number));
 }
 
 /** The place of the option that an answer belongs to, or a number that a run gave; the nearest one for numbers outside. */
-export function optionAt(question: Question, answer: number): number {
+export function optionAt(question: ChartedQuestion, answer: number): number {
   // The answer to an exercise has its choice as the lowest digit.
   if (question.choices !== undefined) return answer % question.choices.length;
-  const options = optionsOf(question);
-  const place = options.findIndex(({ until }) => Math.floor(answer) <= until);
-  return place === -1 ? Math.max(0, options.length - 1) : place;
+  const distances = barsIn(question).map(({ from, until }) => Math.max(from - answer, answer - until, 0));
+  return Math.max(0, distances.indexOf(Math.min(...distances)));
 }
 
 /** Whether a question can be answered so. */

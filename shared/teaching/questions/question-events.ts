@@ -278,12 +278,10 @@ function change(asked: AskedQuestion, event: ChangeEvent, isPresent: IsPresent):
 
 /** A key holds for every cluster, so the one in `askedAt` stands for them all. */
 function revealed(asked: AskedQuestion): AskedQuestion {
-  const { key, askedAt, question, repeats } = asked;
+  const { key, askedAt } = asked;
   if (key === undefined) return { ...asked, is: 'revealed' };
   const grades = Object.fromEntries(keysOf(askedAt).map((cluster) => [cluster, { right: key, by: null }]));
-  // A repeated question is counted in the ranges of the first, because the wall shows both votes.
-  const number = repeats === undefined && question.number && { ...question.number, revealedKey: key };
-  return { ...asked, is: 'graded', grades, ...(number && { question: { ...question, number } }) };
+  return { ...asked, is: 'graded', grades };
 }
 
 /** Once a question has a second sitting, each one names its voters. */

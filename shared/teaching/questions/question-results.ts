@@ -3,6 +3,7 @@ import type { Prediction } from '#shared/boards/canvas/prediction.ts';
 import { t } from '../messages.ts';
 import { explanationOf, isRight, optionAt, optionsOf } from './answers.ts';
 import type { AskedQuestion, ClusterGrade } from './asked-question.ts';
+import { isRightBy, type JudgedQuestion } from './corrected-key.ts';
 import type { DecidingRequest } from './deciding-request.ts';
 import type { QuestionPhrases } from './phrase.ts';
 import { isGradable, type Question } from './question.ts';
@@ -77,10 +78,11 @@ export function allAnswers({ votes, untallied = [] }: AskedQuestion): number[] {
 
 /** Null where nothing has said what is right. */
 export function isAnswerRight(
-  asked: AskedQuestion,
+  asked: JudgedQuestion,
   answer: number | null,
   clusters: readonly string[],
 ): boolean | null {
+  if (answer !== null && asked.correctedKey !== undefined) return isRightBy(asked.correctedKey, answer);
   const found = gradeFor(asked, clusters)?.right ?? null;
   if (answer === null || found === null) return null;
   return asked.exercise?.rightVotes?.includes(answer) ?? isRight(asked.question, answer, found);
@@ -100,40 +102,30 @@ export function mistakeIn(
   return lookUp(exercise.mistakes ?? {}, String(answer)) ?? t('moments.unexplained');
 }
 
-export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade | undefined)[]): Findings {
-  const { question, role } = asked;
+export function findingsOf(asked: JudgedQuestion, grades: readonly (ClusterGrade | undefined)[]): Findings {
+  const { question, role, correctedKey } = asked;
   const decided = grades.flatMap((grade) => {
     return grade === undefined || grade.right === null ? [] : [{ ...grade, right: grade.right }];
   });
   const [first] = decided;
-  const places = decided.map(({ right }) => optionAt(question, right));
+  const keys = correctedKey?.right ?? decided.map(({ right }) => right);
+  const places =
+    correctedKey === undefined ? keys.map((key) => optionAt(question, key)) : correctedPlacesOf(asked);
   const options = question.goal === undefined ? optionsOf(question).length : 1;
   const authored = first === undefined ? playedText(asked) : explanationOf(question, first.right);
   const explained = authored ?? (first ?? grades[0])?.why ?? null;
   return {
     right: Array.from({ length: options }, (_, i) => places.filter((place) => place === i).length),
-    found: question.number === undefined ? null : (first?.right ?? null),
+    found: question.number === undefined ? null : (first?.right ?? keys[0] ?? null),
     by: first?.by ?? null,
     // A lesson explains itself to everybody.
     why: role !== null && asked.is === 'graded' ? (question.explains ?? null) : withScope(explained, decided),
   };
 }
 
-/** What the run did stays. The question's own explanation argues for its old key, and is left out. */
-export function correctedFindings(
-  asked: AskedQuestion,
-  grades: readonly (ClusterGrade | undefined)[],
-  right: readonly number[],
-): Findings {
-  const { explains: _, ...question } = asked.question;
-  const findings = findingsOf({ ...asked, question }, grades);
-  const places = new Set(right.map((vote) => optionAt(question, vote)));
-  const isFoundRight = findings.found !== null && right.includes(findings.found);
-  return {
-    ...findings,
-    right: findings.right.map((_clusters, place) => Number(places.has(place))),
-    found: question.number === undefined || isFoundRight ? findings.found : (right[0] ?? null),
-  };
+/** The places of the options that the teacher has made right. None without a correction. */
+export function correctedPlacesOf({ question, correctedKey }: JudgedQuestion): number[] {
+  return [...new Set(correctedKey?.right.map((vote) => optionAt(question, vote)))];
 }
 
 /** The facts of a canvas prediction, with the reason that `findingsOf` explains. Null for any other question. */

@@ -34,7 +34,7 @@ const AskedNumber = v.pipe(
   v.strictObject({
     ...NUMBER,
     unit: v.optional(words(UNIT_MAX)),
-    /** The teacher's right answer, once it is revealed. The answers are then counted around it. */
+    /** Stored classes may have it. It repeats the question's key, and nothing reads it. */
     revealedKey: v.optional(Answer),
   }),
   v.forward(

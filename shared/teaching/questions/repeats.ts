@@ -1,4 +1,5 @@
 import type { AskedQuestion } from './asked-question.ts';
+import type { CorrectedKey } from './corrected-key.ts';
 import { allGrades, findingsOf } from './question-results.ts';
 import { EXPLAINS_MAX, type Question } from './question.ts';
 
@@ -7,16 +8,16 @@ export type Repetition = { readonly question: Question; readonly key: number };
 
 /**
  * A question without whatever ties it to a run. Null unless it had one right answer for the whole class, which students
- * gave as a choice or a number. `corrected`: the votes that the teacher has made right instead.
+ * gave as a choice or a number.
  */
-export function repetitionOf(asked: AskedQuestion, corrected?: readonly number[]): Repetition | null {
+export function repetitionOf(asked: AskedQuestion, corrected?: CorrectedKey): Repetition | null {
   const { text, choices, number, goal, keepsPicture } = asked.question;
   // The picture that a teacher's question was about is not stored.
   const isPlainVote = [goal, keepsPicture, asked.exercise, asked.practice, asked.repeats].every(
     (part) => part === undefined,
   );
   const grades = allGrades(asked);
-  const [key, ...otherKeys] = new Set(corrected ?? grades.flatMap(({ right }) => right ?? []));
+  const [key, ...otherKeys] = new Set(corrected?.right ?? grades.flatMap(({ right }) => right ?? []));
   if (!isPlainVote || asked.is !== 'graded' || key === undefined || otherKeys.length > 0) return null;
   // The explanation argues for the old key.
   const why = corrected === undefined ? findingsOf(asked, grades).why : null;
@@ -28,8 +29,7 @@ export function repetitionOf(asked: AskedQuestion, corrected?: readonly number[]
       number: {
         min: number.min,
         max: number.max,
-        within: number.within,
-        ...(number.revealedKey !== undefined && { revealedKey: number.revealedKey }),
+        within: corrected === undefined ? number.within : (corrected.within ?? 0),
         ...(number.unit !== undefined && { unit: number.unit }),
       },
     }),

@@ -14,9 +14,10 @@ export function relatedRecords(chosen: StudentRecord, all: readonly StudentRecor
   return [...row, ...others.filter((other) => other.row !== chosen.row && resemblesRow(other))];
 }
 
-/** Whether erasing `chosen` includes `other` by default. A name alone may be a classmate's. */
+/** Whether erasing `chosen` includes `other` by default. A name alone may be a classmate's, unless the teacher has said otherwise. */
 export function isSameStudent(chosen: StudentRecord, other: StudentRecord): boolean {
-  return other.person === chosen.person || (other.row === chosen.row && haveSameId(chosen, other));
+  const isCombined = (other.combinedInto ?? other.person) === (chosen.combinedInto ?? chosen.person);
+  return isCombined || (other.row === chosen.row && haveSameId(chosen, other));
 }
 
 function haveSameId(

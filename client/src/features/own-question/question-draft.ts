@@ -1,5 +1,6 @@
 import { equal } from '#shared/base/json.ts';
 import { ANSWER_MAX, CHOICE_MAX, TEXT_MAX, type Question } from '#shared/teaching/questions/question.ts';
+import { parseTypedNumber, parseWholeNumber, typedFormOf } from '#client/src/text/typed-number.ts';
 import { GOALS, MEASURES, type GoalName, type MeasureName } from './presets.ts';
 import { t } from './messages.ts';
 
@@ -47,7 +48,7 @@ export function draftOf(own?: OwnQuestion): QuestionDraft {
     rightChoice: choices === undefined ? null : (key ?? null),
     min: String(number?.min ?? 0),
     max: String(number?.max ?? 100),
-    within: String(number?.within ?? usualTolerance(measure)),
+    within: number === undefined ? usualTolerance(measure) : typedFormOf(number.within),
     measure,
     rightNumber: number === undefined ? '' : String(key ?? ''),
     goal: nameIn(GOALS, goal) ?? 'stale',
@@ -116,7 +117,7 @@ function numberOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Qu
   const min = parseWhole(draft.min);
   const max = parseWhole(draft.max);
   // An opinion poll has no tolerance, and its field is hidden.
-  const within = measure === 'none' ? 0 : parseDecimal(draft.within);
+  const within = measure === 'none' ? 0 : limited(parseTypedNumber(draft.within));
   if (measure === 'given') {
     const key = parseWhole(draft.rightNumber);
     if (Number.isNaN(key)) errors['key'] = t('error.notWhole', { max: ANSWER_MAX });
@@ -134,12 +135,9 @@ function numberOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Qu
 
 /** NaN unless the text is a whole number from 0 to `ANSWER_MAX`. */
 function parseWhole(text: string): number {
-  const digits = text.normalize('NFKC').replace(/\s/g, '');
-  return /^\d+$/.test(digits) && Number(digits) <= ANSWER_MAX ? Number(digits) : NaN;
+  return limited(parseWholeNumber(text));
 }
 
-/** Accepts a decimal point or comma. NaN if the text is invalid. */
-function parseDecimal(text: string): number {
-  const digits = text.normalize('NFKC').trim().replace(',', '.');
-  return /^(\d{1,7}\.?|\d{0,7}\.\d+)$/.test(digits) ? Number(digits) : NaN;
+function limited(number: number | null): number {
+  return number !== null && number <= ANSWER_MAX ? number : NaN;
 }

@@ -8,8 +8,8 @@ type Student = Gradebook['students'][number];
 type CsvColumn = { readonly heading: string; readonly cellOf: (student: Student) => string | number };
 
 /**
- * A row per student in alphabetical order: totals, then each question's point, or nothing without an answer. Whatever
- * later releases have added comes last, so that the other columns keep their places.
+ * A row per student in alphabetical order: totals, then each question's point, or nothing without an answer. The
+ * columns that not every class has come last, so that the others keep their places.
  */
 export function gradebookCsv(gradebook: Gradebook): string {
   return toCsv(inEnglish(() => gradebookRows(gradebook)));
@@ -55,13 +55,13 @@ function totalColumns({ questions, polls = [] }: Gradebook): CsvColumn[] {
 function questionColumns({ questions, counts }: Gradebook): CsvColumn[] {
   return questions.map((question, i) => ({
     heading: questionHeading(question),
-    cellOf({ marks, unmarked = [] }) {
+    cellOf({ marks, unmarked = [], given = [] }) {
+      if (given.includes(question.number)) return 1;
       const mark = marks[i] ?? null;
-      if (mark === null) return counts === 'any' && unmarked.includes(question.number) ? 1 : '';
+      const isForAnswering = counts === 'any' || question.isForAnswering === true;
+      if (mark === null) return isForAnswering && unmarked.includes(question.number) ? 1 : '';
       if (question.isCounted) return Number(mark.hasPoint);
-      return Number(
-        counts === 'any' || (question.vote === 'first' ? (mark.first ?? mark.final) : mark.final),
-      );
+      return Number(isForAnswering || (question.vote === 'first' ? (mark.first ?? mark.final) : mark.final));
     },
   }));
 }
@@ -78,7 +78,7 @@ function detailColumns({ students, parts = [], polls = [], meetings }: Gradebook
     .filter(({ isCounted }) => isCounted)
     .map(({ number, text }): CsvColumn => ({
       heading: t('gradebook.question', { number, text }),
-      cellOf: ({ unmarked = [] }) => (unmarked.includes(number) ? 1 : ''),
+      cellOf: ({ unmarked = [], given = [] }) => ([...unmarked, ...given].includes(number) ? 1 : ''),
     }));
   const attendance = meetings.map((began, i): CsvColumn => ({
     heading: began === null ? t('gradebook.hereUndated') : t('gradebook.here', { time: localTime(began) }),
@@ -88,21 +88,24 @@ function detailColumns({ students, parts = [], polls = [], meetings }: Gradebook
     heading: t('gradebook.check'),
     cellOf: ({ needsCheck }) => (needsCheck ? 1 : ''),
   };
+  const pointsGiven: CsvColumn = { heading: t('gradebook.given'), cellOf: ({ given = [] }) => given.length };
   return [
     ...(students.some((one) => one.studentId !== undefined) ? [studentId] : []),
     ...rounds,
     ...countedPolls,
     ...attendance,
     ...(students.some(({ needsCheck }) => needsCheck) ? [check] : []),
+    ...(students.some(({ given }) => given !== undefined) ? [pointsGiven] : []),
     { heading: t('gradebook.total'), cellOf: ({ total }) => total },
   ];
 }
 
 function questionHeading(question: Gradebook['questions'][number]): string {
-  const { number, lesson, text, isSuperseded, isCounted } = question;
+  const { number, lesson, text, isSuperseded, isCounted, isCorrected } = question;
   const notes = [
     ...(lesson === null ? [] : [lesson]),
     ...(isCounted ? [] : [t(isSuperseded === true ? 'gradebook.superseded' : 'gradebook.notCounted')]),
+    ...(isCorrected === true ? [t('gradebook.corrected')] : []),
   ];
   return notes.length === 0
     ? t('gradebook.question', { number, text })

@@ -44,6 +44,8 @@ export const t = defineMessages({
   'gradebook.questionWithNotes': 'Question {number} ({notes}): {text}',
   'gradebook.superseded': 'earlier attempt, not counted',
   'gradebook.notCounted': 'not counted',
+  'gradebook.corrected': 'corrected',
+  'gradebook.given': 'Questions with a given point',
   'gradebook.here': 'Here: {time}',
   'gradebook.hereUndated': 'Here',
   'gradebook.check': 'Check',

@@ -33,7 +33,7 @@
       choices={question.choices}
       isNumbered={question.kind === 'choice'}
       counts={votes.map(({ counts }) => counts)}
-      right={content.rightChoice === null ? [] : [content.rightChoice]}
+      right={content.rightChoices ?? (content.rightChoice === null ? [] : [content.rightChoice])}
     />
     {#if score !== null}<p class="score tabular">{score}</p>{/if}
   {:else if goal !== null}

@@ -40,12 +40,12 @@
     if (poll.is !== 'graded') return null;
     if (isGoal) return clusters === 0 ? questionText('goalMissed') : questionText('goalReached');
     const { found = null, unit = '' } = poll.span ?? {};
-    const isKey = poll.quiz !== undefined;
+    const isKey = poll.quiz !== undefined || poll.isKeyCorrected === true;
     if (found !== null)
       return questionText(isKey ? 'answerIs' : 'cameOut', { result: numberText(found, unit) });
     const [first, ...others] = poll.choices.filter((_, index) => (right[index] ?? 0) > 0);
     if (first === undefined) return t('noGrade');
-    if (others.length > 0) return t('clustersDiffer');
+    if (others.length > 0) return poll.isKeyCorrected ? [first, ...others].join(' / ') : t('clustersDiffer');
     return isKey ? keyHeadline(first) : first;
   });
   const headline = $derived(answer === null ? { text: poll.text } : { text: answer, detail: poll.text });
@@ -62,7 +62,9 @@
             counts={poll.counts ?? []}
             right={rightChoices}
             notes={right.map((count) =>
-              rightChoices.length > 1 && count > 0 ? t('inClusters', { count }) : null,
+              rightChoices.length > 1 && count > 0 && !poll.isKeyCorrected
+                ? t('inClusters', { count })
+                : null,
             )}
           />
           {#if (poll.counts?.length ?? 0) > 1}<p class="legend">{t('bothVotes')}</p>{/if}

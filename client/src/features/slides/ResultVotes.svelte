@@ -23,7 +23,7 @@
           label={t('classVotes')}
           choices={content.question.choices}
           counts={[content.votes.at(-1)?.counts ?? []]}
-          right={content.rightChoice === null ? [] : [content.rightChoice]}
+          right={content.rightChoices ?? (content.rightChoice === null ? [] : [content.rightChoice])}
         />
       </div>
     </Fitted>

@@ -6,19 +6,27 @@ import type { Note, OwnMark, Question } from './step.ts';
 
 /** The student's total as the teacher's table has it, which answer counts, and what the teacher has corrected. */
 export function totalNotes({ marks, questions }: OwnStory): Note[] {
-  const { counts, total, outOf, isPartial, answers } = marks;
+  const { counts, outOf, isPartial, answers } = marks;
   const corrections = answers.flatMap((mark) => {
-    if (mark.corrected.length === 0) return [];
+    if (correctionsOf(mark).length === 0) return [];
     const asked = questions.find(({ number }) => number === mark.number);
     const question = asked === undefined ? mark.text : worded(asked, true).text;
     return t('marks.about', { question, corrections: correctionsOf(mark).join(' ') });
   });
-  const score = t(counts === 'any' ? 'marks.answered' : 'score', { right: total, total: outOf });
-  return [
-    ...(outOf === 0 ? [] : [score, t(`marks.counts.${counts}`)]),
-    ...(isPartial ? [t('marks.partial')] : []),
-    ...corrections,
-  ].map((text) => ({ kind: 'own', text }));
+  const score = outOf === 0 ? [] : [scoreText(marks), t(`marks.counts.${counts}`)];
+  return [...(isPartial ? [t('marks.partial')] : score), ...corrections].map((text) => ({
+    kind: 'own',
+    text,
+  }));
+}
+
+/** It speaks of answers only while each point stands for one. */
+function scoreText({ counts, total, outOf, answers }: OwnStory['marks']): string {
+  const figures = { right: total, total: outOf };
+  const withPoint = answers.filter(({ hasPoint }) => hasPoint);
+  if (counts === 'any' && withPoint.every(({ cell }) => cell !== CELL.empty))
+    return t('marks.answered', figures);
+  return t(withPoint.every(({ cell }) => cell === CELL.right) ? 'score' : 'marks.points', figures);
 }
 
 /** Whether the answer that counts was right. A question outside the table is judged by the last answer. */
@@ -38,16 +46,19 @@ export function remarksOn(mark: OwnMark): string[] {
     const isMarked = cell === CELL.right || cell === CELL.wrong;
     return isMarked && !corrected.includes('isCounted') ? [t('marks.uncounted')] : remarks;
   }
+  if (mark.isGiven === true) return remarks;
   if (carriedFrom !== undefined) remarks.push(t('marks.carried'));
   if (hasPoint && cell !== CELL.right) remarks.push(t('marks.forAnswering'));
-  else if (hasChangedAnswer && !corrected.includes('vote')) remarks.push(t(`marks.vote.${vote}`));
+  else if (hasChangedAnswer && !mark.isForAnswering && !corrected.includes('vote'))
+    remarks.push(t(`marks.vote.${vote}`));
   return remarks;
 }
 
-function correctionsOf({ corrected, isCounted, right, vote }: OwnMark): string[] {
+function correctionsOf({ corrected, isCounted, isGiven, right, vote }: OwnMark): string[] {
   if (!isCounted && corrected.includes('isCounted')) return [t('marks.leftOut')];
-  return corrected.map((field) => {
+  const changes = corrected.map((field) => {
     if (field === 'right') return t('marks.keyChanged', { answer: right.join(' / ') });
     return t(field === 'vote' ? `marks.vote.${vote}` : 'marks.counted');
   });
+  return isGiven === true ? [...changes, t('marks.given')] : changes;
 }

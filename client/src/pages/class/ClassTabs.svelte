@@ -6,6 +6,7 @@
   import { teacherKeys } from '#client/src/features/own-classes/keys/teacher-keys.svelte.ts';
   import RecoverLink from '#client/src/features/sign-in/RecoverLink.svelte';
   import { loadPublic, StoryLoader } from '#client/src/features/story/story-loader.svelte.ts';
+  import { fetchClass } from '#client/src/net/classes.ts';
   import { InstructorKey } from '#client/src/net/instructor-key.ts';
   import type { OwnRoom } from '#client/src/net/recordings.ts';
   import { t as common } from '#client/src/text/messages.ts';
@@ -50,6 +51,11 @@
     summary = changed;
     loader.retry();
   }
+
+  /** A correction or an erasure can change the heading's count of students, and the overview. */
+  async function reload(): Promise<void> {
+    onchanged(await fetchClass(id).catch(() => summary));
+  }
 </script>
 
 <nav aria-label={t('tabs')}>
@@ -82,12 +88,14 @@
   {#await loadMarks()}
     <p>{common('loading')}</p>
   {:then { default: Marks }}
-    {#key room}<Marks {room} />{/key}
+    {#key room}
+      <Marks asksStudentIds={summary.asksStudentIds} oncorrected={() => void reload()} {room} />
+    {/key}
   {:catch}
     <p role="alert">{common('loadFailed')}</p>
   {/await}
 {:else}
-  <Settings {summary} {room} {onchanged} />
+  <Settings {summary} {room} {onchanged} onerased={() => void reload()} />
 {/if}
 
 <style>

@@ -11,7 +11,8 @@
   import { t } from './messages.ts';
 
   /** Erases one student, whether or not they are still in the class. */
-  let { code, secret }: { readonly code: string; readonly secret: string } = $props();
+  type Props = { readonly code: string; readonly secret: string; readonly onerased: () => void };
+  let { code, secret, onerased }: Props = $props();
 
   let isOpen = $state(false);
   let isConfirming = $state(false);
@@ -30,6 +31,12 @@
     isOpen = false;
     isConfirming = true;
   }
+
+  /** The dialog may have erased some records before it failed, or was cancelled. */
+  function close(): void {
+    isConfirming = false;
+    onerased();
+  }
 </script>
 
 <Button aria-haspopup="dialog" onclick={() => void open().catch(showError)}>{t('erase.title')}</Button>
@@ -46,5 +53,5 @@
   <Button tone="danger" disabled={chosen === null} onclick={confirm}>{eraseText('open')}</Button>
 </Dialog>
 {#if isConfirming && chosen !== null}
-  <EraseDialog room={{ code, secret }} {chosen} {students} onclose={() => (isConfirming = false)} />
+  <EraseDialog room={{ code, secret }} {chosen} {students} onclose={close} />
 {/if}

@@ -16,8 +16,9 @@
     readonly summary: ClassSummary;
     readonly room: OwnRoom;
     readonly onchanged: (summary: ClassSummary) => void;
+    readonly onerased: () => void;
   };
-  let { summary, room, onchanged }: Props = $props();
+  let { summary, room, onchanged, onerased }: Props = $props();
 
   const consolePath = $derived(pathOf({ name: 'console', code: room.code }));
   let deletion = $state.raw<Deletion | null>(null);
@@ -30,7 +31,7 @@
       <h2 class="text-l">{t('settings.deleting')}</h2>
       <p class="text-s text-soft">{t('settings.deletingText')}</p>
       <div class="h-stack h-wrap">
-        <EraseStudent {...room} />
+        <EraseStudent {...room} {onerased} />
         <Button tone="danger" onclick={() => (deletion = classDeletion(summary, room))}>
           {t('delete.class')}
         </Button>

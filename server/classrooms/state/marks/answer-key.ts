@@ -1,5 +1,6 @@
 import { isRight } from '#shared/teaching/questions/answers.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { isRightBy, type CorrectedKey } from '#shared/teaching/questions/corrected-key.ts';
 import { allGrades, isAnswerRight } from '#shared/teaching/questions/question-results.ts';
 import type { Act } from '../classroom-state.ts';
 
@@ -12,7 +13,7 @@ export function isKeyShown(asked: AskedQuestion): boolean {
   return asked.is !== 'open' && allGrades(asked).some(({ right }) => right !== null);
 }
 
-/** Releases up to 1.2.0 left a vote open when its class ended, or when a poll covered it as its lesson ended. */
+/** A stored vote can still say `open` although its class or its lesson is over. It then takes no more answers. */
 export function isVoteOpen({ is, role }: AskedQuestion, acts: readonly Act[]): boolean {
   return is === 'open' && acts.at(-1)?.results === null && (role === null || role.act === acts.length);
 }
@@ -30,12 +31,9 @@ export function needsRehearsal(asked: AskedQuestion): boolean {
   return asked.exercise !== undefined && asked.exercise.rightVotes !== null && !isKeyShown(asked);
 }
 
-/** `corrected`: the votes that the teacher has made right, which replace the question's own key. */
-export function answerKeyOf(asked: AskedQuestion, corrected?: readonly number[]): AnswerKey {
-  if (corrected !== undefined) {
-    const right = new Set(corrected);
-    return (vote) => right.has(vote);
-  }
+/** `corrected` replaces the question's own key, in every cluster. */
+export function answerKeyOf(asked: AskedQuestion, corrected?: CorrectedKey): AnswerKey {
+  if (corrected !== undefined) return (vote) => isRightBy(corrected, vote);
   const [key] = rightAnswersOf(asked);
   if (key === undefined) return () => null;
   if (isKeyShown(asked) && allGrades(asked).some(({ right }) => right !== key))

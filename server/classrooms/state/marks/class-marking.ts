@@ -1,8 +1,7 @@
-import type { MarkingPatch } from '#shared/wire/marks.ts';
 import type { CountedVote } from '#shared/wire/points.ts';
-import type { ClassroomFile } from '../classroom-file.ts';
-import { applyPatch, MarkingError } from './corrections.ts';
-import { countedVoteOf, DEFAULT_MARKING, type Marking } from './marking.ts';
+import type { Change, ClassroomFile } from '../classroom-file.ts';
+import { applyPatch, MarkingError, type KeyedPatch } from './corrections.ts';
+import { countedVoteOf, PLAIN_MARKING, type Marking } from './marking.ts';
 
 /** What earns a point in one class, and what its teacher has corrected. */
 export class ClassMarking {
@@ -13,7 +12,7 @@ export class ClassMarking {
   }
 
   get current(): Marking {
-    return this.#file.state.marking ?? DEFAULT_MARKING;
+    return this.#file.state.marking ?? PLAIN_MARKING;
   }
 
   /** `number`: the question's, from 1. */
@@ -22,9 +21,9 @@ export class ClassMarking {
   }
 
   /** The patch is checked inside the write queue, against the state that it changes. Throws MarkingError and StoreError. */
-  async correct(patch: MarkingPatch): Promise<void> {
+  async correct(patch: KeyedPatch): Promise<void> {
     const refusals: MarkingError[] = [];
-    await this.#file.append((state) => {
+    const change: Change = (state) => {
       try {
         return { ...state, marking: applyPatch(state, patch) };
       } catch (error) {
@@ -33,7 +32,9 @@ export class ClassMarking {
         refusals.push(error);
         return state;
       }
-    });
+    };
+    // Appending would leave a note in the file after its Undo.
+    await (patch.given === undefined ? this.#file.append(change) : this.#file.change(change));
     const [refusal] = refusals;
     if (refusal !== undefined) throw refusal;
   }

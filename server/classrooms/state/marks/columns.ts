@@ -8,7 +8,8 @@ import type { MeetingLog } from '../meetings/meeting-log.ts';
 import type { QuestionLog } from '../question-log.ts';
 import type { Roster } from '../roster.ts';
 import { isKeyShown, isVoteOpen, rightAnswersOf } from './answer-key.ts';
-import { countedVoteOf, type Marking } from './marking.ts';
+import { correctedKeyOf, countedVoteOf, type Marking } from './marking.ts';
+import { pointForOf } from './point-rule.ts';
 import { QuestionAnswers } from './question-answers.ts';
 import { studentRowsOf } from './rows.ts';
 
@@ -28,6 +29,7 @@ export type Attempt = {
   readonly answers: QuestionAnswers;
   readonly correction: QuestionCorrection;
   readonly vote: CountedVote;
+  readonly pointFor: PointRule;
   /** Whether anything says what is right: the run, the question itself, or the teacher. */
   readonly hasKey: boolean;
   /** Why it would not count even if it were the only attempt; null if it would. */
@@ -51,13 +53,14 @@ export function attemptsOf(stored: ClassAnswers, marking: Marking): Attempt[] {
   return stored.questions.current.asked.flatMap((asked, index) => {
     const number = index + 1;
     const correction = marking.questions[number] ?? {};
-    const answers = new QuestionAnswers(stored, number, asked, correction.right);
+    const answers = new QuestionAnswers(stored, number, asked, correctedKeyOf(correction));
     if (!answers.people.some((person) => byRecord.has(person))) return [];
     const isGoal = asked.question.goal !== undefined;
     const hasKey = isGoal || correction.right !== undefined || rightAnswersOf(asked).length > 0;
     const reason = exclusionOf(asked, stored.history);
     const exclusion = marking.counts === 'any' && KEY_EXCLUSIONS.has(reason) ? null : reason;
-    return { number, asked, answers, correction, vote: countedVoteOf(marking, number), hasKey, exclusion };
+    const [vote, pointFor] = [countedVoteOf(marking, number), pointForOf(marking, number, asked)];
+    return { number, asked, answers, correction, vote, pointFor, hasKey, exclusion };
   });
 }
 
@@ -72,17 +75,17 @@ function exclusionOf(asked: AskedQuestion, history: ActHistory): Exclusion | nul
 }
 
 /** Decides which of these attempts count. No mark is carried from an attempt that is not among them. */
-export function columnsOf(attempts: readonly Attempt[], counts: PointRule): Column[] {
+export function columnsOf(attempts: readonly Attempt[]): Column[] {
   const byQuestion = groupBy(attempts, ({ number, asked }) => asked.firstAttempt ?? number - 1);
   return [...byQuestion.values()]
-    .flatMap((repeats) => columnsOfQuestion(repeats, counts))
+    .flatMap((repeats) => columnsOfQuestion(repeats))
     .sort((a, b) => a.number - b.number);
 }
 
 /** The last attempt that has marks stands for the earlier ones, except for those that the teacher counts separately. */
-function columnsOfQuestion(attempts: readonly Attempt[], counts: PointRule): Column[] {
-  const canCount = ({ exclusion, hasKey }: Attempt): boolean =>
-    exclusion !== 'open' && (hasKey || counts === 'any');
+function columnsOfQuestion(attempts: readonly Attempt[]): Column[] {
+  const canCount = ({ exclusion, hasKey, pointFor }: Attempt): boolean =>
+    exclusion !== 'open' && (hasKey || pointFor === 'any');
   const hasMarks = (attempt: Attempt): boolean =>
     canCount(attempt) &&
     (attempt.exclusion === null || isKeyShown(attempt.asked) || attempt.correction.isCounted === true);

@@ -5,12 +5,12 @@ import { hasId } from '../same-student.ts';
 import { isKeyShown } from './answer-key.ts';
 import { loweringRecordsOf } from './cells.ts';
 import { attemptsOf, columnsOf, type ClassAnswers } from './columns.ts';
-import { DEFAULT_MARKING, type Marking } from './marking.ts';
+import { PLAIN_MARKING, type Marking } from './marking.ts';
 import { identityChecksOf, studentRowsOf, type StudentRow } from './rows.ts';
 
 /** The corrections under which a class of release 1.2.0, or an earlier one, keeps the grades that it had. */
 export function earlierMarkingOf(stored: ClassAnswers): Marking {
-  const marking = { ...DEFAULT_MARKING, questions: questionCorrectionsOf(stored) };
+  const marking = { ...PLAIN_MARKING, questions: questionCorrectionsOf(stored) };
   return { ...marking, rows: rowCorrectionsOf(stored, marking) };
 }
 
@@ -24,7 +24,7 @@ function questionCorrectionsOf(stored: ClassAnswers): Marking['questions'] {
     if (key !== undefined && repeats === undefined && (votes.length > 1 || isUnderWay))
       corrections[index + 1] = { vote: 'first' };
   }
-  for (const { number, asked, exclusion } of columnsOf(attemptsOf(stored, DEFAULT_MARKING), 'last'))
+  for (const { number, asked, exclusion } of columnsOf(attemptsOf(stored, PLAIN_MARKING)))
     if (exclusion === 'goal' && isKeyShown(asked)) corrections[number] = { isCounted: true };
   return corrections;
 }
@@ -35,7 +35,7 @@ function questionCorrectionsOf(stored: ClassAnswers): Marking['questions'] {
  */
 function rowCorrectionsOf(stored: ClassAnswers, marking: Marking): Marking['rows'] {
   const { roster } = stored;
-  const counted = columnsOf(attemptsOf(stored, marking), marking.counts).filter(({ isCounted }) => isCounted);
+  const counted = columnsOf(attemptsOf(stored, marking)).filter(({ isCounted }) => isCounted);
   const corrections: Marking['rows'] = {};
   for (const row of studentRowsOf(roster, marking).all) {
     const head = namingRecordOf(row, roster);

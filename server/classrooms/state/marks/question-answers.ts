@@ -1,5 +1,6 @@
 import type { Table } from '#shared/base/table.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import type { CorrectedKey } from '#shared/teaching/questions/corrected-key.ts';
 import { gradeFor } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
@@ -36,7 +37,7 @@ const knownVoters = new WeakMap<AskedQuestion, readonly PersonId[]>();
 export class QuestionAnswers {
   readonly #asked: AskedQuestion;
   readonly #roster: Roster;
-  /** The question that has the votes. Null for a goal, unless an older release took votes on its prediction. */
+  /** The question that has the votes. Null for a goal, unless it has replaced a prediction with stored votes. */
   readonly #voted: AskedQuestion | null;
   readonly #key: AnswerKey;
   /** At a goal, by cluster: who sat in it during the last meeting in which the goal was open there. */
@@ -44,8 +45,12 @@ export class QuestionAnswers {
   readonly #answers = new Map<number, Answer>();
   readonly #pairs = new Map<Answer, Map<Answer, Answers>>();
 
-  /** `corrected`: the votes that the teacher has made right. */
-  constructor({ roster, meetings }: Sections, number: number, asked: AskedQuestion, corrected?: number[]) {
+  constructor(
+    { roster, meetings }: Sections,
+    number: number,
+    asked: AskedQuestion,
+    corrected?: CorrectedKey,
+  ) {
     const isGoal = asked.question.goal !== undefined;
     this.#asked = asked;
     this.#roster = roster;

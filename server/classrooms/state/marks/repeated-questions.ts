@@ -104,7 +104,7 @@ function contentOf(asked: AskedQuestion, state: ClassroomState): Content {
   };
 }
 
-/** Null if it is unknown. Releases up to 0.6.0 kept no lesson once it was over, and translated none. */
+/** Null if it is unknown. Without its stored lesson, a question's choices are taken to be untranslated. */
 function rightAnswerOf(asked: AskedQuestion, lesson: Lesson | undefined): string | null {
   const { question, role, exercise, fork, ref } = asked;
   if (question.goal !== undefined) return canonical(question.goal);

@@ -1,4 +1,3 @@
-import { failInvariant } from '#shared/base/assert.ts';
 import { groupBy } from '#shared/base/group-by.ts';
 import { idKey } from '#shared/classroom/student-id.ts';
 import type { RowCheck } from '#shared/wire/marks.ts';
@@ -7,7 +6,7 @@ import { haveSimilarNames, type Identity } from '../likeness.ts';
 import { numberOf } from '../records.ts';
 import type { Roster } from '../roster.ts';
 import { hasId } from '../same-student.ts';
-import type { Marking } from './marking.ts';
+import { keptRecordOf, type Marking } from './marking.ts';
 
 /** One student. */
 export type StudentRow = {
@@ -23,6 +22,8 @@ export type StudentRow = {
 export type StudentRows = {
   readonly all: readonly StudentRow[];
   readonly byRecord: ReadonlyMap<PersonId, StudentRow>;
+  /** For each record, the next one on the way to the record that names its row. That one links to itself. */
+  readonly links: ReadonlyMap<PersonId, PersonId>;
 };
 
 type Groups = Roster['people'];
@@ -34,33 +35,34 @@ const knownRows = new WeakMap<
 >();
 
 /** The students as the roster groups them, changed by the teacher's corrections. Marks play no part in it. */
-export function studentRowsOf(roster: Roster, { rows: corrections }: Marking): StudentRows {
+export function studentRowsOf(roster: Roster, marking: Marking): StudentRows {
+  const { rows: corrections } = marking;
   const { people } = roster;
   const known = knownRows.get(people);
   if (known?.corrections === corrections) return known.rows;
-  const links = linksOf(roster, corrections);
+  const links = linksOf(roster, marking);
   const byHead = groupBy(byJoining([...links.keys()]), (record) => headOf(record, links));
   const all = [...byHead].map(([person, records], index) => {
     const trusted = records.filter((record) => record === person || record in corrections);
     return { index, person, records, trusted };
   });
   const byRecord = new Map(all.flatMap((row) => row.records.map((record) => [record, row] as const)));
-  knownRows.set(people, { corrections, rows: { all, byRecord } });
-  return { all, byRecord };
+  knownRows.set(people, { corrections, rows: { all, byRecord, links } });
+  return { all, byRecord, links };
 }
 
-/** For each record, the next one on the way to the record that names its row. That one links to itself. */
-function linksOf(roster: Roster, corrections: Marking['rows']): Map<PersonId, PersonId> {
+function linksOf(roster: Roster, marking: Marking): Map<PersonId, PersonId> {
+  const { rows: corrections } = marking;
   const links = new Map<PersonId, PersonId>();
   for (const group of roster.people) {
     // A record that has claimed to be another student must not name their row, even if it joined first.
     const isClaim = (record: PersonId): number => Number(roster.studentOf(record) !== record);
     const records = byJoining(group).sort((a, b) => isClaim(a) - isClaim(b));
-    const [first = failInvariant('a student has a record')] = records;
-    // A student who was combined into another row stays there when they come back on a new device.
-    const hasMoved = !records.includes(corrections[first] ?? first);
-    const anchor = hasMoved ? first : records.find((record) => !(record in corrections));
-    for (const record of records) links.set(record, corrections[record] ?? anchor ?? record);
+    // Later devices follow the student's first record, also into a row with which the teacher has combined it.
+    const first = records.find((record) => corrections[record] !== record);
+    const kept = first === undefined ? undefined : keptRecordOf(marking, first);
+    for (const record of records)
+      links.set(record, corrections[record] ?? (record === kept ? record : (first ?? record)));
   }
   return links;
 }

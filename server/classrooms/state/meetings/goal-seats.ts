@@ -7,7 +7,7 @@ import type { GoalSeats } from './meeting.ts';
 export type SeatsByCluster = GoalSeats[string];
 type Attendance = Pick<ClassroomState, 'meetings' | 'earlierGoals'>;
 
-/** Each time that a goal was open, oldest first. A release that stored no meetings comes before those. */
+/** Each time that a goal was open, oldest first. The time before meetings were stored comes first. */
 export function seatsOfGoal({ meetings, earlierGoals }: Attendance, index: number): SeatsByCluster[] {
   const all = [earlierGoals, ...meetings.map(({ goals }) => goals)];
   return all.map((goals) => goals[index]).filter((seats) => seats !== undefined);
@@ -28,12 +28,16 @@ export function openGoals({ questions, acts }: ClassroomState): number[] {
   });
 }
 
-/** Adds these students' present seats to a goal of the last meeting. Returns `seats` itself if none is new. */
+/**
+ * Adds these students' present seats to a goal of the last meeting. Returns `seats` itself if none is new. A cluster
+ * that had the goal in an earlier meeting is added only once it is among `triedIn`, where students have sent requests.
+ */
 export function withSeats(
   state: ClassroomState,
   index: number,
   seats: SeatsByCluster,
   people: readonly PersonId[],
+  triedIn: ReadonlySet<string>,
 ): SeatsByCluster {
   const asked = state.questions.asked[index];
   if (asked === undefined) return seats;
@@ -45,9 +49,9 @@ export function withSeats(
     const cluster = student?.absent === true ? undefined : student?.places.at(-1)?.cluster;
     if (cluster === undefined || lookUp(next, cluster)?.includes(person) === true) continue;
     const hasOwnResult = asked.is === 'graded' && seatedAnywhere.has(person);
-    const wasDecidedEarlier =
-      cluster in asked.grades && !(cluster in seats) && earlier.some((other) => cluster in other);
-    if (hasOwnResult || wasDecidedEarlier || !playsGoal(asked, cluster)) continue;
+    const triesAgain = triedIn.has(cluster) && !(cluster in asked.grades);
+    const wasPlayedEarlier = !(cluster in seats) && !triesAgain && earlier.some((other) => cluster in other);
+    if (hasOwnResult || wasPlayedEarlier || !playsGoal(asked, cluster)) continue;
     if (next === seats) next = { ...seats };
     next[cluster] = [...(lookUp(next, cluster) ?? []), person];
   }

@@ -16,6 +16,8 @@ export type MeetingUpdate = {
   /** The acts in which students answered or played, or were set a goal. Without any, no meeting begins or lasts longer. */
   readonly acts: readonly number[];
   readonly people: readonly PersonId[];
+  /** Those of `people` who have sent their node a request. */
+  readonly requesters: readonly PersonId[];
   /** Everybody who is there. It is called only if a meeting begins, with the one before it. */
   readonly peopleThere: (previous: Meeting | undefined) => readonly PersonId[];
 };
@@ -74,11 +76,16 @@ function updated(state: ClassroomState, meeting: Meeting, update: MeetingUpdate)
   const acts = withAdded(meeting.acts, update.acts);
   const isLater = update.acts.length > 0 && update.at - meeting.lastActive >= ACTIVITY_PRECISION_MS;
   const added = unlistedGoals(state);
+  const triedIn = new Set(
+    update.requesters.flatMap((person) => state.students.get(person)?.places.at(-1)?.cluster ?? []),
+  );
   let { goals } = meeting;
   for (const index of [...Object.keys(goals).map(Number), ...added]) {
     // A poll's goal can outlast its act, and then everybody has another seat.
-    const mayHaveMoved = added.includes(index) || acts !== meeting.acts ? people : known;
-    const seats = withSeats(state, index, goals[index] ?? {}, mayHaveMoved);
+    const mayHaveMoved = added.includes(index) || acts !== meeting.acts;
+    const before = goals[index] ?? {};
+    const hasNewTry = [...triedIn].some((cluster) => !(cluster in before));
+    const seats = withSeats(state, index, before, mayHaveMoved || hasNewTry ? people : known, triedIn);
     if (seats !== goals[index]) goals = { ...goals, [index]: seats };
   }
   const isSame = people === meeting.people && acts === meeting.acts && goals === meeting.goals;

@@ -5,6 +5,7 @@ import type { AskCaseCue } from '#shared/wire/quiz-cues.ts';
 import type { QuestionPicture } from '#shared/wire/quiz.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { Jobs } from '#server/jobs/pool.ts';
+import { correctedKeyOf } from '../../state/marks/marking.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import type { LessonLibrary } from '../lesson-library.ts';
 import type { Polls } from '../polls.ts';
@@ -55,7 +56,7 @@ export class Quizzes {
     const { stored, polls } = this.#deps;
     const index = number - 1;
     const earlier = stored.questions.current.asked[index];
-    const corrected = stored.marking.current.questions[number]?.right;
+    const corrected = correctedKeyOf(stored.marking.current.questions[number]);
     const repetition = earlier === undefined ? null : repetitionOf(earlier, corrected);
     if (repetition === null)
       return refusal(

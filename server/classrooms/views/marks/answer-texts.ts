@@ -2,12 +2,14 @@ import { t } from '#shared/teaching/messages.ts';
 import { isAnswer, optionAt } from '#shared/teaching/questions/answers.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { answerIn, voteFor } from '#shared/teaching/questions/case-votes.ts';
+import { isRightBy } from '#shared/teaching/questions/corrected-key.ts';
 import { answerText, mistakeIn } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import { formatList } from '#shared/text/lists.ts';
 import type { ColumnChoice } from '#shared/wire/marks.ts';
 import { answerKeyOf, needsRehearsal, rightAnswersOf } from '../../state/marks/answer-key.ts';
 import type { Attempt } from '../../state/marks/columns.ts';
+import { correctedKeyOf } from '../../state/marks/marking.ts';
 import type { Answers } from '../../state/marks/question-answers.ts';
 
 type Question = Pick<Attempt, 'asked' | 'correction'>;
@@ -32,6 +34,14 @@ export function voteText({ asked: stored, correction }: Question, vote: number):
 export function rightTexts(attempt: Question): string[] {
   const { asked, correction } = attempt;
   if (asked.question.goal !== undefined) return [];
+  const { number } = asked.question;
+  if (number !== undefined) {
+    const within = correction.right === undefined ? number.within : (correction.within ?? 0);
+    const keys = correction.right ?? rightAnswersOf(asked);
+    return keys.map((key) =>
+      within === 0 ? voteText(attempt, key) : `${key} ± ${voteText(attempt, within)}`,
+    );
+  }
   if (correction.right !== undefined)
     return [...new Set(correction.right.map((vote) => voteText(attempt, vote)))];
   // An exercise's key is its choice without any details.
@@ -56,7 +66,9 @@ export function choicesOf(attempt: Question, given: readonly Answers[]): ColumnC
     tallyOf(first.vote).first++;
     tallyOf(last.vote).last++;
   }
-  for (const vote of [...offeredVotes(asked, [...tally.keys()]), ...(correction.right ?? [])]) tallyOf(vote);
+  const corrected = correctedKeyOf(correction);
+  const correctedVotes = corrected?.right.filter((vote) => Number.isInteger(vote)) ?? [];
+  for (const vote of [...offeredVotes(asked, [...tally.keys()]), ...correctedVotes]) tallyOf(vote);
 
   const isKey = keyTestOf(asked);
   const choices = new Map<string, ColumnChoice>();
@@ -64,7 +76,7 @@ export function choicesOf(attempt: Question, given: readonly Answers[]): ColumnC
     const text = voteText(attempt, vote);
     // Only the votes on an exercise are combined: two choices of a poll may have one text.
     const id = asked.exercise === undefined ? String(vote) : text;
-    const isRight = correction.right?.includes(vote) ?? isKey(vote);
+    const isRight = corrected === undefined ? isKey(vote) : isRightBy(corrected, vote);
     const choice = choices.get(id) ?? { text, votes: [], first: 0, last: 0, isRight, isKey: isKey(vote) };
     const votes = [...choice.votes, vote];
     choices.set(id, { ...choice, votes, first: choice.first + first, last: choice.last + last });

@@ -2,13 +2,21 @@ import { failInvariant } from '#shared/base/assert.ts';
 import { answerOf } from '#shared/teaching/questions/question-results.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { Gradebook, Mark, StudentRecord } from '#shared/wire/gradebook.ts';
-import { ATTENDANCE, earnsPoint, type PointRule } from '#shared/wire/points.ts';
+import { ATTENDANCE, earnsPoint } from '#shared/wire/points.ts';
 import { isKeyShown } from '../../state/marks/answer-key.ts';
-import { cellOf, type Result } from '../../state/marks/cells.ts';
+import { cellOf } from '../../state/marks/cells.ts';
 import type { Column } from '../../state/marks/columns.ts';
+import { keptRecordOf } from '../../state/marks/marking.ts';
 import { studentRowsOf } from '../../state/marks/rows.ts';
-import { marksTable, type MarkSources, type TableScope } from './marks-table.ts';
-import { lessonTitleOf, rowView } from './table-view.ts';
+import { lessonTitleOf } from './column-view.ts';
+import {
+  marksTable,
+  type FilledColumn,
+  type FilledRow,
+  type MarkSources,
+  type TableScope,
+} from './marks-table.ts';
+import { rowView } from './table-view.ts';
 
 /** Whether the gradebook has marks for a column: the class saw its right answer, or it counts and has one. */
 export function isGraded({ asked, isCounted, hasKey }: Column): boolean {
@@ -24,8 +32,8 @@ export function gradebookOf(stored: MarkSources, scope: TableScope = {}): Gradeb
   const polls = columns.filter((column) => !isGraded(column) && (column.isCounted || isPoll(column)));
   const listed = [...graded, ...polls];
   const students = table.rows.map((row): Gradebook['students'][number] => {
-    const { name, studentId, total, attendance, checks } = rowView(row, table, stored);
-    const marks = graded.map((column) => markOf(column, column.results[row.index] ?? null, counts));
+    const { name, studentId, total, attendance, checks, given } = rowView(row, table, stored);
+    const marks = graded.map((column) => markOf(column, row));
     const unmarked = listed
       .filter(({ results }, i) => results[row.index] && !marks[i])
       .map(({ number }) => number);
@@ -37,6 +45,7 @@ export function gradebookOf(stored: MarkSources, scope: TableScope = {}): Gradeb
       total,
       attended: [...attendance].map((one) => one === ATTENDANCE.present),
       ...(unmarked.length > 0 && { unmarked }),
+      ...(given !== undefined && { given }),
       ...(tookPart.length > 0 && { tookPart }),
       ...(checks.length > 0 && { needsCheck: true }),
     };
@@ -51,6 +60,8 @@ export function gradebookOf(stored: MarkSources, scope: TableScope = {}): Gradeb
       text: stored.history.sourceTextOf(column.asked),
       isCounted: column.isCounted,
       vote: column.vote,
+      ...(counts !== 'any' && column.pointFor === 'any' && { isForAnswering: true }),
+      ...(Object.keys(column.correction).length > 0 && { isCorrected: true }),
       ...(column.asked.question.goal !== undefined && { isGoal: true }),
       ...(column.repeatedBy !== null && { isSuperseded: true }),
     })),
@@ -68,14 +79,16 @@ function isPoll({ asked, repeatedBy }: Column): boolean {
   return isVote && repeats === undefined && repeatedBy === null;
 }
 
-function markOf(column: Column, result: Result | null, counts: PointRule): Mark | null {
+function markOf(column: FilledColumn, { index, given }: FilledRow): Mark | null {
+  const result = column.results[index] ?? null;
   if (result === null || result.last.isRight === null) return null;
   const { first, attempt } = result;
   const isBeforeDiscussion = first.vote !== null && first.round === 0;
   return {
     first: isBeforeDiscussion ? first.isRight : null,
     final: result.last.isRight,
-    hasPoint: column.isCounted && earnsPoint(cellOf(column, result), counts),
+    hasPoint:
+      given.includes(column) || (column.isCounted && earnsPoint(cellOf(column, result), column.pointFor)),
     ...(attempt.number !== column.number && { carriedFrom: attempt.number }),
   };
 }
@@ -85,6 +98,7 @@ export function studentRecordsOf({ roster, questions, marking }: MarkSources): S
   const { byRecord } = studentRowsOf(roster, marking.current);
   return roster.withFormer.map((person) => {
     const seat = roster.placeOf(person);
+    const kept = keptRecordOf(marking.current, person);
     return {
       person,
       ...roster.identityOf(person),
@@ -92,6 +106,7 @@ export function studentRecordsOf({ roster, questions, marking }: MarkSources): S
         .length,
       hasLeft: !roster.has(person),
       row: byRecord.get(person)?.index ?? failInvariant('every record is in a row'),
+      ...(kept !== person && { combinedInto: kept }),
       ...(seat !== null && { seat: { cluster: seat.cluster, node: seat.node } }),
     };
   });

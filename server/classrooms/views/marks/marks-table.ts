@@ -12,6 +12,7 @@ import type { ClassMarking } from '../../state/marks/class-marking.ts';
 import { attemptsOf, columnsOf, type ClassAnswers, type Column } from '../../state/marks/columns.ts';
 import type { Marking } from '../../state/marks/marking.ts';
 import { studentRowsOf, type StudentRow, type StudentRows } from '../../state/marks/rows.ts';
+import { givenColumnsOf } from './given-points.ts';
 import type { ActTimes } from './occasions.ts';
 import { timetableOf, type Timetable } from './timetable.ts';
 
@@ -33,6 +34,8 @@ export type FilledColumn = Column & {
 export type FilledRow = StudentRow & {
   readonly cells: string;
   readonly total: number;
+  /** The counted columns whose point the teacher has given. */
+  readonly given: readonly FilledColumn[];
   /** The unconfirmed records that have cost the row a point, each with the number of the column. */
   readonly lowered: readonly { readonly record: PersonId; readonly number: number }[];
 };
@@ -54,13 +57,13 @@ export function marksTable(stored: ClassAnswers, marking: Marking, scope: TableS
   const actTimes = scope.actTimes ?? new Map<string, number>();
   const timetable = timetableOf({ stored, actTimes, attempts, rows: students }, scope);
   const covered = attempts.filter(({ number }) => timetable.questions.has(number));
-  const columns = columnsOf(covered, counts)
+  const columns = columnsOf(covered)
     .flatMap((column) => {
       const place = timetable.questions.get(column.number);
       return place === undefined ? [] : { ...column, ...place, ...resultsOf(column, students) };
     })
     .sort((a, b) => a.meeting - b.meeting);
-  const rows = filledRows(students.all, columns, counts);
+  const rows = filledRows(students.all, columns, marking, timetable);
   return { counts, columns, rows, students, timetable };
 }
 
@@ -76,17 +79,25 @@ function resultsOf(
 function filledRows(
   rows: readonly StudentRow[],
   columns: readonly FilledColumn[],
-  counts: PointRule,
+  marking: Marking,
+  timetable: Timetable,
 ): FilledRow[] {
   const counted = columns.filter(({ isCounted }) => isCounted);
   const allCells = columns.map(({ cells }) => cells);
-  const countedCells = counted.map(({ cells }) => cells);
+  const points = counted.map(({ cells, pointFor }) => ({ cells, pointFor }));
   return rows.map((row) => {
     const { index } = row;
-    const total = countedCells.filter((cells) => earnsPoint(cells[index] ?? CELL.empty, counts)).length;
-    const canLosePoints = counts !== 'any' && row.trusted.length < row.records.length;
-    const lowered = canLosePoints ? counted.flatMap((column) => loweredIn(column, row)) : [];
-    return { ...row, cells: allCells.map((cells) => cells[index]).join(''), total, lowered };
+    const isEarned = ({ cells, pointFor }: (typeof points)[number]): boolean =>
+      earnsPoint(cells[index] ?? CELL.empty, pointFor);
+    const given = givenColumnsOf(columns, marking, row.records, () => timetable);
+    // A given point that was also earned counts once.
+    const total = points.filter(isEarned).length + given.filter((column) => !isEarned(column)).length;
+    const hasUnconfirmed = row.trusted.length < row.records.length;
+    const atStake = hasUnconfirmed
+      ? counted.filter((one) => one.pointFor !== 'any' && !given.includes(one))
+      : [];
+    const lowered = atStake.flatMap((column) => loweredIn(column, row));
+    return { ...row, cells: allCells.map((cells) => cells[index]).join(''), total, given, lowered };
   });
 }
 

@@ -5,7 +5,7 @@ type Span = Pick<Meeting, 'began' | 'lastActive'>;
 /** When the meeting began in which, or shortly before which, something happened. Outside any, that is its own time. */
 export type MeetingStarts = (at: number) => number;
 
-/** `times`: of answers and requests. Releases up to 1.1.0 stored no meetings, so theirs follow from these. */
+/** `times`: of answers and requests. Where no meeting is stored, the meetings follow from these. */
 export function meetingStartsOf(stored: readonly Span[], times: readonly number[]): MeetingStarts {
   const spans = [...stored, ...times.map((at) => ({ began: at, lastActive: at }))];
   const meetings: Span[] = [];

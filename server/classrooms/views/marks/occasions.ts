@@ -12,13 +12,15 @@ export type ActTimes = ReadonlyMap<string, number>;
 /** A question or a round within one meeting. Times are milliseconds since 1970, and null if they are unknown. */
 export type Occasion = {
   readonly part: Part;
-  /** Undefined where release 0.2 did not store it. */
+  /** Undefined if nothing that is stored says. */
   readonly act: Act | undefined;
   readonly happenedAt: number | null;
   /** The time by which the routes' `from` and `until` choose it. A vote has that at which most students answered. */
   readonly at: number | null;
   /** The records that took part. Some may have been erased since. */
   readonly people: readonly PersonId[];
+  /** For a goal: how many of them have their mark from this meeting, because their cluster did not try again. */
+  readonly marked?: number;
 };
 
 type Sitting = Omit<Occasion, 'part' | 'act'>;
@@ -55,7 +57,7 @@ export class Occasions {
     const { sittings = [] } = asked;
     const at = this.#busiestTimeOf(asked, [asked]);
     if (sittings[0]?.people === undefined) return [{ happenedAt: at, at, people: answers.people }];
-    // A sitting still names an erased student, whose ID may have been issued again.
+    // A sitting still names the students who were erased.
     const voters = new Set(answers.people);
     return sittings.map(({ at: happenedAt, people = [] }) => ({
       happenedAt,
@@ -72,11 +74,16 @@ export class Occasions {
     );
     const lessonTime = this.#busiestTimeOf(asked, inLesson);
     const startOf = meetingStartsOf(meetings.all, []);
-    const tries = meetings.triesAtGoal(number - 1).flatMap(({ began, seats }) => {
+    const tries = meetings.triesAtGoal(number - 1).flatMap(({ began, seats }, place, all) => {
       const isLessonTime = began === null || (lessonTime !== null && startOf(lessonTime) === began);
       const people = Object.values(seats).flat();
       const at = isLessonTime ? lessonTime : began;
-      return people.length === 0 ? [] : { happenedAt: began ?? lessonTime, at, people };
+      const isLastTry = (cluster: string): boolean =>
+        !all.slice(place + 1).some((later) => cluster in later.seats);
+      const marked = Object.entries(seats).flatMap(([cluster, seated]) =>
+        isLastTry(cluster) ? seated : [],
+      ).length;
+      return people.length === 0 ? [] : { happenedAt: began ?? lessonTime, at, people, marked };
     });
     return tries.length > 0 ? tries : [{ happenedAt: lessonTime, at: lessonTime, people: answers.people }];
   }

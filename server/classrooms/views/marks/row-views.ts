@@ -2,12 +2,14 @@ import { inScope } from '#shared/text/scope.ts';
 import type { OwnMarks, RowAnswer, RowDetails, RowRecord } from '#shared/wire/marks.ts';
 import { CELL, earnsPoint } from '#shared/wire/points.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
+import { once } from '#server/base/once.ts';
 import { isKeyShown, rightAnswersOf } from '../../state/marks/answer-key.ts';
 import { cellOf, resultOf, type Result } from '../../state/marks/cells.ts';
 import { attemptsOf, columnsOf, type Attempt, type Column } from '../../state/marks/columns.ts';
 import { identityChecksOf, recordsSeenBy, studentRowsOf } from '../../state/marks/rows.ts';
 import { rightTexts, voteText } from './answer-texts.ts';
-import { marksTable, type FilledRow, type MarkSources, type TableScope } from './marks-table.ts';
+import { givenColumnsOf, givenPointsOf, storedTimetableOf } from './given-points.ts';
+import { marksTable, type FilledRow, type MarkSources, type Table, type TableScope } from './marks-table.ts';
 import { rowView } from './table-view.ts';
 
 /** The answers of the row that has this record, for the teacher. Null if there is no such record. */
@@ -21,18 +23,24 @@ export function rowDetailsOf(
   if (row === undefined) return null;
   return {
     row: rowView(row, table, stored),
-    records: row.records.map((record) => recordView(record, row, stored)),
-    answers: table.columns.map((column) => answerView(column, column.results[row.index] ?? null, stored)),
+    records: row.records.map((record) => recordView(record, row, table, stored)),
+    answers: table.columns.map((column) => ({
+      ...answerView(column, column.results[row.index] ?? null, stored),
+      ...(row.given.includes(column) && { isGiven: true }),
+    })),
+    given: givenPointsOf(stored.marking.current, row.records, () => table.timetable),
   };
 }
 
-function recordView(person: PersonId, row: FilledRow, stored: MarkSources): RowRecord {
+function recordView(person: PersonId, row: FilledRow, { students }: Table, stored: MarkSources): RowRecord {
   const lowers = row.lowered.filter(({ record }) => record === person).map(({ number }) => number);
-  const correction = correctionOf(person, row, stored);
+  const correction = correctionOf(person, stored);
   return {
     person,
     ...stored.roster.identityOf(person),
     ...(correction !== null && { correction }),
+    ...(stored.marking.current.wereSeparated?.includes(person) === true && { wasSeparated: true }),
+    joinedAs: students.links.get(person) ?? row.person,
     seesRow: row.trusted.includes(person),
     checks: [
       ...identityChecksOf(person, row, stored.roster),
@@ -44,13 +52,12 @@ function recordView(person: PersonId, row: FilledRow, stored: MarkSources): RowR
 
 function correctionOf(
   person: PersonId,
-  row: FilledRow,
   { marking, roster }: MarkSources,
 ): NonNullable<RowRecord['correction']> | null {
   const target = marking.current.rows[person];
   if (target === undefined) return null;
   if (target === person) return 'separated';
-  const isSameStudent = roster.people.some((group) => group.includes(person) && group.includes(row.person));
+  const isSameStudent = roster.people.some((group) => group.includes(person) && group.includes(target));
   return isSameStudent ? 'confirmed' : 'combined';
 }
 
@@ -74,7 +81,7 @@ export function ownRowOf(
   person: PersonId | null,
 ): { readonly columns: Column[]; readonly seen: readonly PersonId[]; readonly unseen: readonly PersonId[] } {
   const marking = stored.marking.current;
-  const columns = columnsOf(attemptsOf(stored, marking), marking.counts);
+  const columns = columnsOf(attemptsOf(stored, marking));
   const row = studentRowsOf(stored.roster, marking).byRecord.get(person ?? '');
   if (person === null || row === undefined) return { columns, seen: [], unseen: [] };
   const seen = recordsSeenBy(person, row);
@@ -94,8 +101,11 @@ function correctedFieldsOf({ asked, correction }: Column): OwnMarks['answers'][n
 
 /** A student's row as one of their devices sees it. */
 export function ownMarksOf(stored: MarkSources, person: PersonId): OwnMarks {
-  const { counts } = stored.marking.current;
+  const marking = stored.marking.current;
   const { columns, seen, unseen } = ownRowOf(stored, person);
+  const timetable = once(() => storedTimetableOf(stored, marking));
+  const given = givenColumnsOf(columns, marking, seen, timetable);
+  const hasUnseenAnswers = unseen.length > 0 && columns.some((column) => resultOf(column, unseen) !== null);
   const answers = columns
     .filter((column) => column.isCounted || mayShowMark(column))
     .map((column): OwnMarks['answers'][number] => {
@@ -104,21 +114,24 @@ export function ownMarksOf(stored: MarkSources, person: PersonId): OwnMarks {
       const attempt = result?.attempt ?? column;
       const answer = answerView(column, result, stored);
       const withoutMark = { cell: result === null ? CELL.empty : CELL.answered, right: [] };
+      const isGiven = given.includes(column);
       return {
         ...answer,
         ...(!mayShowMark(attempt) && withoutMark),
         text: asked.practice?.statement ?? asked.question.text,
         isCounted,
-        hasPoint: isCounted && earnsPoint(answer.cell, counts),
+        ...(isGiven && { isGiven }),
+        hasPoint: isGiven || (isCounted && earnsPoint(answer.cell, column.pointFor)),
+        ...(column.pointFor === 'any' && { isForAnswering: true }),
         vote: attempt.vote,
         corrected: correctedFieldsOf(column),
       };
     });
   return {
-    counts,
+    counts: marking.counts,
     total: answers.filter(({ hasPoint }) => hasPoint).length,
     outOf: answers.filter(({ isCounted }) => isCounted).length,
-    isPartial: unseen.length > 0 && columns.some((column) => resultOf(column, unseen) !== null),
+    isPartial: hasUnseenAnswers || givenColumnsOf(columns, marking, unseen, timetable).length > 0,
     answers,
   };
 }

@@ -1,21 +1,8 @@
-import { inScope } from '#shared/text/scope.ts';
-import type { MarksColumn, MarksRow, MarksTable } from '#shared/wire/marks.ts';
+import type { MarksRow, MarksTable } from '#shared/wire/marks.ts';
 import { ATTENDANCE } from '#shared/wire/points.ts';
-import { partOfQuestion, sourceTitleOf } from '../../state/class-parts.ts';
-import { needsRehearsal, rightAnswersOf } from '../../state/marks/answer-key.ts';
-import { resultIn, type Result } from '../../state/marks/cells.ts';
-import type { Attempt } from '../../state/marks/columns.ts';
-import { QuestionAnswers } from '../../state/marks/question-answers.ts';
 import { identityChecksOf, identityOfRow } from '../../state/marks/rows.ts';
-import { choicesOf } from './answer-texts.ts';
-import {
-  marksTable,
-  type FilledColumn,
-  type FilledRow,
-  type MarkSources,
-  type Table,
-  type TableScope,
-} from './marks-table.ts';
+import { columnView } from './column-view.ts';
+import { marksTable, type FilledRow, type MarkSources, type Table, type TableScope } from './marks-table.ts';
 
 /** The table as `GET /marks` sends it. */
 export function marksOf(stored: MarkSources, scope: TableScope = {}): MarksTable {
@@ -23,6 +10,7 @@ export function marksOf(stored: MarkSources, scope: TableScope = {}): MarksTable
   const { counts, columns, rows, timetable } = table;
   return {
     counts,
+    predictions: stored.marking.current.predictions ?? 'right',
     outOf: columns.filter(({ isCounted }) => isCounted).length,
     meetings: timetable.meetings.map(({ began }) => ({ began })),
     parts: timetable.parts.map(({ part }) => part),
@@ -31,10 +19,18 @@ export function marksOf(stored: MarkSources, scope: TableScope = {}): MarksTable
   };
 }
 
-export function rowView(row: FilledRow, { timetable }: Table, { roster, marking }: MarkSources): MarksRow {
-  const { person, records, index, total, cells, lowered } = row;
+export function rowView(
+  row: FilledRow,
+  { timetable, students }: Table,
+  { roster, marking }: MarkSources,
+): MarksRow {
+  const { person, records, index, total, cells, given, lowered } = row;
   const checks = new Set(records.flatMap((record) => identityChecksOf(record, row, roster)));
   if (lowered.length > 0) checks.add('answer');
+  const waiting = records
+    .filter((record) => !row.trusted.includes(record) && identityChecksOf(record, row, roster).length === 0)
+    .filter((record) => !lowered.some((one) => one.record === record))
+    .map((record) => [record, students.links.get(record) ?? person] as const);
   const attendance = timetable.meetings.map(({ rows }) =>
     rows.has(index) ? ATTENDANCE.present : ATTENDANCE.absent,
   );
@@ -46,68 +42,8 @@ export function rowView(row: FilledRow, { timetable }: Table, { roster, marking 
     cells,
     attendance: attendance.join(''),
     checks: [...checks],
+    ...(waiting.length > 0 && { waiting: Object.fromEntries(waiting) }),
+    ...(given.length > 0 && { given: given.map(({ number }) => number) }),
     ...(marking.current.rows[person] === person && { isSeparated: true }),
   };
-}
-
-/** The title under which a question's marks are kept; null outside lessons. */
-export function lessonTitleOf({ asked }: Attempt, { history }: MarkSources): string | null {
-  const lesson = history.lessonOf(asked.role?.act);
-  return lesson && sourceTitleOf(lesson);
-}
-
-/** The answers that were given to this column's own question, without those that it carries. */
-export function ownResultsOf(column: FilledColumn): Result[] {
-  const results =
-    column.carries.length === 0
-      ? column.results
-      : column.answering.map((records) => resultIn(column, records));
-  return results.filter((result) => result !== null);
-}
-
-function columnView(column: FilledColumn, stored: MarkSources): MarksColumn {
-  const { number, meeting, part, asked, isCounted, exclusion, repeatedBy, vote, correction } = column;
-  const { history } = stored;
-  const canRehearse = needsRehearsal(asked) && history.positionOf(asked.role?.act ?? 0) !== null;
-  const keyChange = keyChangeOf(column, stored);
-  return {
-    number,
-    meeting,
-    kind: kindOf(column, stored),
-    part,
-    lesson: lessonTitleOf(column, stored),
-    text: asked.practice?.statement ?? history.sourceTextOf(asked),
-    isCounted,
-    exclusion,
-    ...(repeatedBy !== null && { repeatedBy }),
-    needsKey: !column.hasKey && !canRehearse,
-    hasKeyPerCluster: rightAnswersOf(asked).length > 1,
-    hasSecondVote: asked.votes.length > 1,
-    vote,
-    choices: inScope(history.textScopeOf(asked.role?.act), () => choicesOf(column, ownResultsOf(column))),
-    ...(Object.keys(correction).length > 0 && { correction }),
-    ...(keyChange !== null && { keyChange }),
-  };
-}
-
-function kindOf({ asked }: Attempt, { history }: MarkSources): MarksColumn['kind'] {
-  if (asked.question.goal !== undefined) return 'goal';
-  if (asked.practice !== undefined) return 'case';
-  const { kind } = partOfQuestion(asked, history.all);
-  return kind === 'polls' ? 'own' : kind;
-}
-
-/** Null unless the teacher has replaced a key. */
-function keyChangeOf(column: FilledColumn, stored: MarkSources): MarksColumn['keyChange'] | null {
-  const { number, asked, correction, answers, answering, vote } = column;
-  if (correction.right === undefined || rightAnswersOf(asked).length === 0) return null;
-  const uncorrected = new QuestionAnswers(stored, number, asked);
-  const change = { gained: 0, lost: 0 };
-  for (const records of answering) {
-    const [wasRight, isRight] = [uncorrected, answers].map(
-      (judged) => judged.of(records)?.[vote].isRight === true,
-    );
-    if (isRight !== wasRight) change[isRight === true ? 'gained' : 'lost']++;
-  }
-  return change;
 }

@@ -50,7 +50,7 @@ export function timetableOf({ stored, actTimes, attempts, rows }: Sources, scope
     isMeetingCovered(meetingOf(occasion));
 
   const homes = asked
-    .map(({ attempt, occasions }) => ({ number: attempt.number, home: homeOf(attempt, occasions) }))
+    .map(({ attempt, occasions }) => ({ number: attempt.number, home: homeOf(occasions) }))
     .filter(({ home }) => isCovered(home));
   const occasions = all.filter(isCovered);
   const storedMeetings = stored.meetings.all
@@ -79,9 +79,9 @@ export function timetableOf({ stored, actTimes, attempts, rows }: Sources, scope
   };
 }
 
-/** A column lies where its question was first answered. A goal marks those who tried last, and so lies there. */
-function homeOf({ asked }: Attempt, occasions: readonly Occasion[]): Occasion {
-  const home = occasions.at(asked.question.goal === undefined ? 0 : -1);
+/** A column lies where its question was first answered. A goal lies where most of its marks come from. */
+function homeOf(occasions: readonly Occasion[]): Occasion {
+  const [home] = occasions.toSorted((a, b) => (b.marked ?? 0) - (a.marked ?? 0));
   return home ?? failInvariant('an answered question has an occasion');
 }
 

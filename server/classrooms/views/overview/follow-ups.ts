@@ -8,8 +8,9 @@ import { repetitionOf } from '#shared/teaching/questions/repeats.ts';
 import type { UnsafeDesigns } from '#shared/wire/class-overview.ts';
 import type { QuizCue } from '#shared/wire/quiz-cues.ts';
 import type { ActHistory } from '../../state/act-history.ts';
+import { correctedKeyOf } from '../../state/marks/marking.ts';
 import type { FilledColumn } from '../marks/marks-table.ts';
-import { ownResultsOf } from '../marks/table-view.ts';
+import { ownResultsOf } from '../marks/column-view.ts';
 
 /** How a class can try a missed question once more. Null if it cannot. */
 export function followUpOf({ number, asked, correction }: FilledColumn, history: ActHistory): QuizCue | null {
@@ -17,7 +18,9 @@ export function followUpOf({ number, asked, correction }: FilledColumn, history:
   if (practiceCase !== undefined)
     return { kind: 'ask-case', skill: practiceCase.skill, level: practiceCase.level };
   if (exerciseKindOf(asked, history) === 'moments') return { kind: 'ask-case', skill: 'history', level: 2 };
-  return repetitionOf(asked, correction.right) === null ? null : { kind: 'ask-again', question: number };
+  return repetitionOf(asked, correctedKeyOf(correction)) === null
+    ? null
+    : { kind: 'ask-again', question: number };
 }
 
 /** Designs earn no marks, so they are counted here, once for each student. Null unless most are unsafe. */

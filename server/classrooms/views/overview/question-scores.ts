@@ -11,7 +11,7 @@ import type { Result } from '../../state/marks/cells.ts';
 import type { Answer } from '../../state/marks/question-answers.ts';
 import { isGraded } from '../marks/gradebook.ts';
 import type { FilledColumn } from '../marks/marks-table.ts';
-import { ownResultsOf } from '../marks/table-view.ts';
+import { ownResultsOf } from '../marks/column-view.ts';
 import { followUpOf } from './follow-ups.ts';
 
 const MISSED_MAX = 3;

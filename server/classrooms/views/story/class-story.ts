@@ -48,9 +48,13 @@ function lessonChapter(
   lesson: ActLesson,
   run: RunSource,
 ): LessonChapter {
-  const { asked } = stored.questions.current;
+  const { questions } = stored;
+  const indexOfGraded = (kind: 'prediction' | 'apply'): number =>
+    questions.current.asked.findIndex(
+      ({ role, is }) => role?.act === act && role.kind === kind && is === 'graded',
+    );
   const graded = (kind: 'prediction' | 'apply'): AskedQuestion | undefined =>
-    asked.find(({ role, is }) => role?.act === act && role.kind === kind && is === 'graded');
+    questions.judged(indexOfGraded(kind)) ?? undefined;
   const scoresOf = (question: AskedQuestion): LearnedLesson['prediction'] => {
     const counted = { ...question, votes: stored.roster.countedVotes(question) };
     const results = voteResults(counted, (person) => stored.roster.clustersOf(person));
@@ -78,7 +82,7 @@ function lessonChapter(
     }),
     ...(summaryStill && { summaryStill }),
     ...(explanations.some((explanation) => explanation !== null) && { explanations }),
-    prediction: prediction === undefined ? null : asked.indexOf(prediction) + 1,
+    prediction: prediction === undefined ? null : indexOfGraded('prediction') + 1,
     learned:
       prediction === undefined
         ? null

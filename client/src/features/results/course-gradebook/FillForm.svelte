@@ -91,7 +91,7 @@
   <label>
     {t('counts')}
     <select bind:value={() => source, (chosen: GradeSource) => (chosenSource = chosen)}>
-      <option value="total" disabled={marks.outOf === 0}>{t(`total.${marks.counts}`)}</option>
+      <option value="total" disabled={marks.outOf === 0}>{t('total')}</option>
       <option value="attendance">{t('attendance')}</option>
     </select>
   </label>

@@ -1,4 +1,4 @@
-import type { MarksRow, MarksTable } from '#shared/wire/marks.ts';
+import type { MarksColumn, MarksRow, MarksTable } from '#shared/wire/marks.ts';
 import { ATTENDANCE, CELL, earnsPoint } from '#shared/wire/points.ts';
 
 /** Which figure of the table a grade is made from. */
@@ -20,7 +20,7 @@ export function scoreOf({ total, attendance }: MarksRow, source: GradeSource): n
 export function effectOf(
   other: MarksRow,
   row: MarksRow,
-  { columns, meetings, counts }: MarksTable,
+  { columns, meetings }: MarksTable,
   source: GradeSource,
 ): 'adds' | 'conflicts' | 'none' {
   if (source === 'attendance') {
@@ -29,12 +29,21 @@ export function effectOf(
     return meetings.some((_, meeting) => wasAloneAt(meeting)) ? 'adds' : 'none';
   }
   const differences = columns
-    .flatMap(({ isCounted }, i) =>
-      isCounted ? { own: row.cells.charAt(i), theirs: other.cells.charAt(i) } : [],
+    .flatMap((column, i) =>
+      column.isCounted ? { own: markIn(row, column, i), theirs: markIn(other, column, i) } : [],
     )
-    .filter(
-      ({ own, theirs }) => theirs !== CELL.empty && earnsPoint(own, counts) !== earnsPoint(theirs, counts),
-    );
-  if (differences.some(({ own }) => own !== CELL.empty)) return 'conflicts';
+    .filter(({ own, theirs }) => theirs !== null && (own ?? false) !== theirs);
+  if (differences.some(({ own }) => own !== null)) return 'conflicts';
   return differences.length > 0 ? 'adds' : 'none';
+}
+
+/** Whether a row has a column's point. Null if it has neither an answer nor a given point. */
+function markIn(
+  { cells, given = [] }: MarksRow,
+  { number, pointFor }: MarksColumn,
+  index: number,
+): boolean | null {
+  if (given.includes(number)) return true;
+  const cell = cells.charAt(index);
+  return cell === CELL.empty ? null : earnsPoint(cell, pointFor);
 }

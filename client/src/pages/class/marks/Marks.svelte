@@ -4,19 +4,24 @@
   import { t as common } from '#client/src/text/messages.ts';
   import Button from '#client/src/ui/Button.svelte';
   import { ClassMarks } from './class-marks.svelte.ts';
+  import QuestionPanel from './column/QuestionPanel.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { t } from './messages.ts';
   import Notices from './Notices.svelte';
-  import QuestionPanel from './QuestionPanel.svelte';
+  import StudentPanel from './row/StudentPanel.svelte';
   import SaveStatus from './SaveStatus.svelte';
-  import StudentPanel from './StudentPanel.svelte';
   import type { Selection } from './table-layout.ts';
   import Toolbar from './Toolbar.svelte';
 
   /** A class's marks, which the teacher reads, corrects and exports. They have names, so this needs the secret. */
-  const { room }: { readonly room: OwnRoom } = $props();
+  type Props = {
+    readonly room: OwnRoom;
+    readonly asksStudentIds?: boolean;
+    readonly oncorrected?: () => void;
+  };
+  const { room, asksStudentIds = false, oncorrected }: Props = $props();
 
-  const marks = $derived(new ClassMarks(room));
+  const marks = $derived(new ClassMarks(room, () => oncorrected?.()));
   const { table } = $derived(marks);
   let selection = $state.raw<Selection | null>(null);
   const column = $derived(table?.columns.find(({ number }) => number === selection?.question));
@@ -52,8 +57,14 @@
   {:else}
     <div class="workspace">
       <div class="sheet card">
-        <MarksGrid {table} question={column?.number} person={row?.person} onselect={select} />
-        <Notices {table} onselect={select} />
+        <MarksGrid
+          {table}
+          {asksStudentIds}
+          question={column?.number}
+          person={row?.person}
+          onselect={select}
+        />
+        <Notices {marks} {table} onselect={select} />
       </div>
       {#if column !== undefined}
         {#key column.number}<QuestionPanel {marks} {table} {column} onclose={() => select(null)} />{/key}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
+  import { isPlaceholderId } from '#shared/classroom/student-id.ts';
   import type { MarksTable } from '#shared/wire/marks.ts';
   import { ATTENDANCE, CELL } from '#shared/wire/points.ts';
   import Button from '#client/src/ui/Button.svelte';
@@ -11,11 +12,12 @@
   /** A row for each student and a column for each question. `question` or `person` is the one whose panel is open. */
   type Props = {
     readonly table: MarksTable;
+    readonly asksStudentIds: boolean;
     readonly question: number | undefined;
     readonly person: string | undefined;
     readonly onselect: (selection: Selection) => void;
   };
-  const { table, question, person, onselect }: Props = $props();
+  const { table, asksStudentIds, question, person, onselect }: Props = $props();
 
   /** Drawing a thousand rows at once takes seconds. */
   const PAGE_ROWS = 100;
@@ -56,7 +58,7 @@
         <th class="total" scope="col">{t('total')} <small>{t('outOf', { count: table.outOf })}</small></th>
         {#each meetings as { columns }, meeting (meeting)}
           <th class="here text-xs text-soft" scope="col">{t('here')}</th>
-          {#each columns as { column: { number, kind, text, isCounted, correction } } (number)}
+          {#each columns as { column: { number, kind, text, isCounted, isPrediction, correction } } (number)}
             <th class={{ open: number === question }} scope="col">
               <button
                 type="button"
@@ -67,7 +69,11 @@
               >
                 <span class="unseen">{t('question', { number })}</span>
                 <span aria-hidden="true"><u>{number}</u>{correction === undefined ? '' : '*'}</span>
-                <small>{t(`kind.${kind}`)}</small>
+                {#if kind === 'own'}
+                  <small class="excerpt"><bdi>{text}</bdi></small>
+                {:else}
+                  <small>{t(isPrediction ? 'kind.prediction' : `kind.${kind}`)}</small>
+                {/if}
                 {#if !isCounted}<span class="unseen">{t('uncounted')}</span>{/if}
                 {#if correction !== undefined}<span class="unseen">{t('corrected')}</span>{/if}
               </button>
@@ -88,6 +94,12 @@
             >
               <u class="break-anywhere"><bdi translate="no">{row.name}</bdi></u>
               {#if row.checks.length > 0}<span class="check text-xs tint-info">{t('check')}</span>{/if}
+              {#if row.checks.length === 0 && row.waiting !== undefined}
+                <span class="check text-xs tint-info">{t('waitingRow')}</span>
+              {/if}
+              {#if asksStudentIds && isPlaceholderId(row.studentId ?? '')}
+                <span class="check text-xs text-soft">{t('noId')}</span>
+              {/if}
               {#if row.isSeparated}<span class="check text-xs text-soft">{t('separatedRow')}</span>{/if}
             </button>
           </th>
@@ -99,8 +111,10 @@
             </td>
             {#each columns as { column: { number, isCounted }, index } (number)}
               {const cell = $derived(row.cells.charAt(index))}
+              {const isGiven = $derived(row.given?.includes(number) === true)}
               <td class={{ hatched: !isCounted, selected: number === question }}>
-                {#if isHere || cell !== CELL.empty}<CellMark {cell} {isCounted} />{/if}
+                {#if cell !== CELL.empty || (isHere && !isGiven)}<CellMark {cell} {isCounted} />{/if}
+                {#if isGiven}<CellMark cell="given" />{/if}
               </td>
             {/each}
           {/each}
@@ -123,9 +137,14 @@
   {#each Object.values(CELL).filter((cell) => cell !== CELL.answered || hasCell(cell)) as cell (cell)}
     <CellMark {cell} showsWord />
   {/each}
+  {#if table.rows.some(({ given }) => given !== undefined)}<CellMark cell="given" showsWord />{/if}
   <span class="h-stack gap-1"><span class="sample hatched"></span>{t('uncounted')}</span>
   {#if table.columns.some(({ correction }) => correction !== undefined)}<span>* {t('corrected')}</span>{/if}
-  {#if table.counts === 'any'}<span>{t('anyAnswer')}</span>{/if}
+  {#if table.counts === 'any'}
+    <span>{t('anyAnswer')}</span>
+  {:else if table.columns.some(({ pointFor }) => pointFor === 'any')}
+    <span>{t('anyPrediction')}</span>
+  {/if}
 </p>
 
 <style>
@@ -234,7 +253,13 @@
     font-weight: 400;
     white-space: nowrap;
   }
+  .excerpt {
+    width: 6rem;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
   .check {
+    display: inline-block;
     padding: 0 var(--space-1);
     border-radius: var(--radius-s);
     color: var(--info);

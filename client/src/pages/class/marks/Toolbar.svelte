@@ -25,6 +25,8 @@
   const canExport = $derived(table !== null && !marks.isBusy);
   const rules = $derived(PointRule.options.map((value) => ({ value, label: t(`counts.${value}`) })));
   let counts = $derived(table?.counts);
+  let isAnyPrediction = $derived(table?.predictions === 'any');
+  const hasPredictions = $derived(table?.columns.some(({ isPrediction }) => isPrediction) === true);
   let scopeName = '';
   let isFilling = $state(false);
 
@@ -58,6 +60,16 @@
       />
     </div>
   {/if}
+  {#if hasPredictions && counts !== 'any'}
+    <label class="h-stack text-s text-strong">
+      <input
+        type="checkbox"
+        bind:checked={isAnyPrediction}
+        onchange={() => void marks.correct({ predictions: isAnyPrediction ? 'any' : 'right' })}
+      />
+      {t('predictions')}
+    </label>
+  {/if}
   <div class="exports h-wrap">
     <Button size="s" disabled={!canExport} onclick={() => void download()}>{t('download')}</Button>
     {#if !isSolo}
@@ -83,6 +95,16 @@
 <style>
   .rule {
     row-gap: var(--space-1);
+  }
+  label {
+    min-height: 2.25rem;
+  }
+  input {
+    flex: none;
+    width: 1.25rem;
+    height: 1.25rem;
+    margin: 0;
+    accent-color: var(--ink);
   }
   @media (min-width: 60rem) {
     .rule {

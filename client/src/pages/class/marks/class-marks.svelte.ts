@@ -19,13 +19,19 @@ export class ClassMarks {
   #pending = $state(0);
   #queue = Promise.resolve();
   #latest: MarksTable | null = null;
+  readonly #oncorrected: () => void;
 
-  constructor({ code, secret }: OwnRoom) {
+  constructor({ code, secret }: OwnRoom, oncorrected: () => void) {
+    this.#oncorrected = oncorrected;
     this.request = { code, secret, scope: {} };
   }
 
   get isBusy(): boolean {
     return this.#pending > 0;
+  }
+
+  get isWholeClass(): boolean {
+    return isWhole(this.request.scope);
   }
 
   choose(scope: GradebookScope): Promise<void> {
@@ -46,6 +52,7 @@ export class ClassMarks {
       (problem) => (this.refusal = problem),
     );
     this.isSaved = this.refusal === null;
+    if (this.isSaved) this.#oncorrected();
   }
 
   forgetOutcome(): void {
@@ -63,7 +70,7 @@ export class ClassMarks {
       try {
         const table = await fetchTable(request);
         if (request === this.request) this.#latest = table;
-        if (Object.values(request.scope).every((limit) => limit === undefined)) this.parts = table.parts;
+        if (isWhole(request.scope)) this.parts = table.parts;
       } catch (error) {
         fail(problemOf(error));
       }
@@ -72,4 +79,8 @@ export class ClassMarks {
     });
     return this.#queue;
   }
+}
+
+function isWhole(scope: GradebookScope): boolean {
+  return Object.values(scope).every((limit) => limit === undefined);
 }

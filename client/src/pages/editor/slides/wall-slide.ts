@@ -2,6 +2,7 @@ import { lookUp } from '#shared/base/table.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { optionAt } from '#shared/teaching/questions/answers.ts';
 import { applyQuestionOf, predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
+import { barsOf } from '#shared/teaching/questions/number-bars.ts';
 import { describeQuestion } from '#shared/teaching/questions/question-results.ts';
 import type { Question } from '#shared/teaching/questions/question.ts';
 import type { SlideWords } from '#shared/teaching/slide-spec.ts';
@@ -161,7 +162,9 @@ function answerContent(
 ): SlideContent {
   const { lesson, result, played, words, term } = source;
   const isClosing = played.section === 'apply';
-  const asked = { ...withoutVotes(question), isOpen: false };
+  const { number } = question;
+  const charted = number && right !== null ? { ...question, bars: barsOf(number, [], [right]) } : question;
+  const asked = { ...withoutVotes(charted), isOpen: false };
   const hasChoices = asked.choices.length > 0;
   const content: ContentOf<'result'> = {
     kind: 'result',
@@ -171,7 +174,7 @@ function answerContent(
     explanation: (beat === 'term' ? words.caption : question.explains) ?? '',
     term,
     question: asked,
-    rightChoice: right !== null && hasChoices ? optionAt(question, right) : null,
+    rightChoice: right !== null && hasChoices ? optionAt(charted, right) : null,
     votes: hasChoices ? [{ counts: asked.choices.map(() => 0), right: 0, voters: 0 }] : [],
     evidence: isClosing || question.goal !== undefined ? [] : result.evidence,
     scene: isByHand(lesson.script) ? null : played.scene,

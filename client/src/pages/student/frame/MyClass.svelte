@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { equal } from '#shared/base/json.ts';
   import { classroomOf } from '#shared/classroom/recording-id.ts';
   import NotMeButton from '#client/src/features/shared-browser/NotMeButton.svelte';
   import { t as storyText } from '#client/src/features/story/messages.ts';
@@ -18,6 +19,7 @@
   import StoryStatus from '#client/src/features/story/StoryStatus.svelte';
   import StorySummary from '#client/src/features/story/StorySummary.svelte';
   import { recordingOf } from '#client/src/net/http.ts';
+  import { fetchOwnMarks } from '#client/src/net/questions.ts';
   import { t as questionText } from '#client/src/text/questions/messages.ts';
   import Button from '#client/src/ui/Button.svelte';
   import { pathOf } from '#client/src/ui/router.ts';
@@ -31,6 +33,9 @@
     readonly savePrompt?: string;
   };
   const { code, isOver, savePrompt }: Props = $props();
+
+  /** The teacher can correct the marks at any time, even after the class has ended and has no connection left. */
+  const MARKS_CHECK_MS = 30_000;
 
   const token = $derived(new SeatToken(code, location.search).value);
   const seat = $derived(token === null ? undefined : { code, token });
@@ -52,6 +57,19 @@
   /** A student who follows a link in mid-class must not leave their node. */
   const target = $derived(isOver ? undefined : '_blank');
 
+  async function checkMarks(): Promise<void> {
+    if (seat === undefined || own === null || document.hidden) return;
+    const shown = own.marks;
+    // The next check tries again.
+    const marks = await fetchOwnMarks(seat.code, seat.token).catch(() => shown);
+    if (!equal(marks, shown)) loader.retry();
+  }
+
+  $effect(() => {
+    const timer = setInterval(() => void checkMarks(), MARKS_CHECK_MS);
+    return () => clearInterval(timer);
+  });
+
   // Keeps the pinned button off the page's last lines. Older phones have no `:has()`.
   $effect(() => {
     if (!isOver) return;
@@ -59,6 +77,8 @@
     return () => void (document.body.style.paddingBottom = '');
   });
 </script>
+
+<svelte:document onvisibilitychange={() => void checkMarks()} />
 
 <div class="class v-stack contained gap-3">
   {#if savePrompt !== undefined && (loaded?.story.chapters.length ?? 0) > 0}

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { type QuestionView, numberLabel } from '#client/src/text/questions.ts';
+  import { parseWholeNumber } from '#client/src/text/typed-number.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Field from '#client/src/ui/Field.svelte';
   import { t } from './messages.ts';
-  import { parseWholeNumber } from './parse-number.ts';
   import type { Voting } from './voting.svelte.ts';
 
   /** An answer that is a whole number within a span. */
@@ -17,13 +17,13 @@
   let error = $state<string | null>(null);
   const label = $derived(numberLabel(span.min, span.max, span.unit));
   const text = $derived(typed ?? String(voting.mine ?? ''));
-  const isDraft = $derived(parseWholeNumber(text) !== voting.mine);
+  const isDraft = $derived(parseWholeNumber(text, span.unit) !== voting.mine);
 
   $effect(() => (isDraft ? voting.markDraft() : undefined));
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    const answer = parseWholeNumber(text);
+    const answer = parseWholeNumber(text, span.unit);
     if (answer === null) error = t('notWhole');
     else if (answer < span.min || answer > span.max)
       error = t('outOfRange', { min: span.min, max: span.max });

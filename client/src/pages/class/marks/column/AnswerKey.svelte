@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { MarksColumn } from '#shared/wire/marks.ts';
+  import { CELL } from '#shared/wire/points.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
-  import { t } from './messages.ts';
+  import CellMark from '../CellMark.svelte';
+  import { t } from '../messages.ts';
 
-  /** A question's choices with their votes. The teacher ticks those that are right. */
+  /** A question's choices with their votes. The teacher ticks those that are right, unless they are numbers. */
   type Props = {
     readonly column: MarksColumn;
     readonly oncorrect: (change: { right: number[] | null }) => void;
@@ -28,7 +30,7 @@
 <table class="data-table tabular">
   <thead>
     <tr class="text-xs text-soft">
-      <th scope="col">{t('rightAnswer')}</th>
+      <th scope="col">{t(column.span === undefined ? 'rightAnswer' : 'number.answers')}</th>
       {#if hasSecondVote}<th class="count" scope="col">{t('first')}</th>{/if}
       <th class="count" scope="col">{t(hasSecondVote ? 'last' : 'votes')}</th>
     </tr>
@@ -38,10 +40,17 @@
       {const isTicked = $derived(ticked.includes(choice))}
       <tr>
         <th scope="row">
-          <label class={['h-stack', { 'text-strong': isTicked }]}>
-            <input type="checkbox" checked={isTicked} disabled={isFixed} onchange={() => toggle(choice)} />
-            <span><LessonText text={choice.text} inline /></span>
-          </label>
+          {#if column.span === undefined}
+            <label class={['h-stack', { 'text-strong': isTicked }]}>
+              <input type="checkbox" checked={isTicked} disabled={isFixed} onchange={() => toggle(choice)} />
+              <span><LessonText text={choice.text} inline /></span>
+            </label>
+          {:else}
+            <span class={['number h-stack', { 'text-strong': isTicked }]}>
+              <span><LessonText text={choice.text} inline /></span>
+              {#if isTicked}<CellMark cell={CELL.right} />{/if}
+            </span>
+          {/if}
         </th>
         {#if hasSecondVote}
           <td class={['count', column.vote === 'first' ? 'text-strong' : 'text-soft']}>{choice.first}</td>
@@ -53,7 +62,7 @@
 </table>
 {#if ticked.length === 0 && choices.some(({ isRight }) => isRight)}
   <p class="callout tint-info" role="alert">{t('noTick')}</p>
-{:else if ticked.length > 1 && isCorrected}
+{:else if ticked.length > 1 && isCorrected && column.span === undefined}
   <p class="text-strong">{t('severalRight')}</p>
 {/if}
 {#if !isCorrected && column.hasKeyPerCluster}
@@ -72,7 +81,8 @@
     vertical-align: middle;
     white-space: nowrap;
   }
-  label {
+  label,
+  .number {
     min-height: 2.25rem;
     padding-block: var(--space-1);
     line-height: 1.3;

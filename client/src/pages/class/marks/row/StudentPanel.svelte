@@ -6,13 +6,13 @@
   import { t as common } from '#client/src/text/messages.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Sentence from '#client/src/ui/Sentence.svelte';
-  import type { ClassMarks } from './class-marks.svelte.ts';
+  import type { ClassMarks } from '../class-marks.svelte.ts';
   import CombineRows from './CombineRows.svelte';
-  import { t } from './messages.ts';
-  import Panel from './Panel.svelte';
+  import { t } from '../messages.ts';
+  import Panel from '../Panel.svelte';
   import StudentAnswers from './StudentAnswers.svelte';
   import StudentDevices from './StudentDevices.svelte';
-  import type { Selection } from './table-layout.ts';
+  import type { Selection } from '../table-layout.ts';
 
   /** One student: where each of their points came from, and which devices their row combines. */
   type Props = {
@@ -67,7 +67,7 @@
       oncorrect={(rows) => void marks.correct({ rows })}
       onseparate={(person) => void separate(person)}
     />
-    <StudentAnswers {table} {details} onopen={(question) => onselect({ question })} />
+    <StudentAnswers {marks} {table} {details} onopen={(question) => onselect({ question })} />
   {/if}
   {#snippet footer()}<CombineRows {marks} {table} {row} />{/snippet}
 </Panel>

@@ -4,12 +4,13 @@
   import LessonText from '#client/src/ui/LessonText.svelte';
   import Segmented from '#client/src/ui/Segmented.svelte';
   import AnswerKey from './AnswerKey.svelte';
-  import type { ClassMarks } from './class-marks.svelte.ts';
-  import Correction from './Correction.svelte';
+  import type { ClassMarks } from '../class-marks.svelte.ts';
+  import Correction from '../Correction.svelte';
   import KeyCorrection from './KeyCorrection.svelte';
-  import { t } from './messages.ts';
-  import Panel from './Panel.svelte';
-  import { meetingsOf } from './table-layout.ts';
+  import { t } from '../messages.ts';
+  import NumberKey from './NumberKey.svelte';
+  import Panel from '../Panel.svelte';
+  import { meetingsOf } from '../table-layout.ts';
 
   /** One question: why it counts or not, how the class voted, and its corrections. */
   type Props = {
@@ -22,7 +23,7 @@
 
   const { number, exclusion, correction = {} } = $derived(column);
   const isOpen = $derived(exclusion === 'open');
-  const countsRightAnswers = $derived(table.counts !== 'any');
+  const countsRightAnswers = $derived(column.pointFor !== 'any');
   const lacksKey = $derived(column.needsKey && countsRightAnswers && correction.right === undefined);
   const votes = $derived(CountedVote.options.map((value) => ({ value, label: t(`vote.${value}`) })));
   let isCounted = $derived(column.isCounted);
@@ -30,6 +31,17 @@
 
   function correct(change: NonNullable<MarkingPatch['questions']>[string]): void {
     void marks.correct({ questions: { [number]: change } });
+  }
+
+  /** A question without a key of its own cannot go on counting once the teacher's is gone. */
+  function changeKey(change: { right: number[] | null; within?: number }): void {
+    const hasOwnKey =
+      column.canRehearse === true ||
+      (column.span?.keys.length ?? 0) > 0 ||
+      column.choices.some(({ isKey }) => isKey);
+    const stopsCounting =
+      change.right === null && !hasOwnKey && countsRightAnswers && correction.isCounted === true;
+    correct({ ...change, ...(stopsCounting && { isCounted: null }) });
   }
 
   /** Going back to the default is no correction. */
@@ -49,8 +61,14 @@
   {#if exclusion !== null && !column.isCounted}
     <p class="callout tint-info">{t(`exclusion.${exclusion}`, { number: column.repeatedBy ?? number })}</p>
   {/if}
+  {#if column.isCounted && !countsRightAnswers && table.counts !== 'any'}
+    <p class="text-soft">{t('predictionPoint')}</p>
+  {/if}
+  {#if column.span !== undefined && !isOpen}
+    <NumberKey span={column.span} {correction} oncorrect={changeKey} />
+  {/if}
   {#if column.choices.length > 0}
-    <AnswerKey {column} oncorrect={correct} />
+    <AnswerKey {column} oncorrect={changeKey} />
   {/if}
   {#if column.hasSecondVote && countsRightAnswers && !isOpen}
     <Segmented
@@ -67,8 +85,8 @@
     </Correction>
   {/if}
   {#snippet footer()}
-    {#if correction.right !== undefined}
-      <KeyCorrection {column} {countsRightAnswers} oncorrect={correct} />
+    {#if correction.right !== undefined && !correction.isRehearsed}
+      <KeyCorrection {column} onundo={() => changeKey({ right: null })} />
     {/if}
     {#if correction.isCounted !== undefined}
       <Correction onundo={() => correct({ isCounted: null })}>

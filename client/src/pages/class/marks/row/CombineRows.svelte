@@ -3,11 +3,11 @@
   import type { MarksRow, MarksTable } from '#shared/wire/marks.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Sentence from '#client/src/ui/Sentence.svelte';
-  import type { ClassMarks } from './class-marks.svelte.ts';
-  import { t } from './messages.ts';
-  import { nameWithId, sortedByName } from './table-layout.ts';
+  import type { ClassMarks } from '../class-marks.svelte.ts';
+  import { t } from '../messages.ts';
+  import { nameWithId, sortedByName } from '../table-layout.ts';
 
-  /** Moves another row's records into this one. */
+  /** Moves another row into this one. Only that row's own record is moved and the others follow it, so one Undo suffices. */
   type Props = { readonly marks: ClassMarks; readonly table: MarksTable; readonly row: MarksRow };
   const { marks, table, row }: Props = $props();
 
@@ -25,8 +25,8 @@
     (value ? select : opener)?.focus();
   }
 
-  async function combine({ records }: MarksRow): Promise<void> {
-    await marks.correct({ rows: Object.fromEntries(records.map((record) => [record, row.person])) });
+  async function combine({ person }: MarksRow): Promise<void> {
+    await marks.correct({ rows: { [person]: row.person } });
     if (marks.isSaved) await setChoosing(false);
   }
 </script>

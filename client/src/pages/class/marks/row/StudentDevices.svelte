@@ -3,9 +3,9 @@
   import type { MarkingPatch, RowDetails } from '#shared/wire/marks.ts';
   import Button from '#client/src/ui/Button.svelte';
   import Sentence from '#client/src/ui/Sentence.svelte';
-  import Correction from './Correction.svelte';
-  import { t } from './messages.ts';
-  import { nameWithId } from './table-layout.ts';
+  import Correction from '../Correction.svelte';
+  import { t } from '../messages.ts';
+  import { nameWithId } from '../table-layout.ts';
 
   /** The other times that a row's student joined: what the teacher has decided about each, or still can. */
   type Props = {
@@ -22,7 +22,7 @@
   {const { person, correction, checks, lowers } = $derived(record)}
   {const name = $derived(nameWithId(record))}
   {#if correction !== undefined}
-    <Correction onundo={() => oncorrect({ [person]: null })}>
+    <Correction onundo={() => oncorrect({ [person]: record.wasSeparated ? person : null })}>
       {#if correction === 'separated'}
         <b>{t('separated')}</b>
       {:else if correction === 'combined'}
@@ -44,7 +44,7 @@
         {#if checks.length > 0}{t('check.ask')}{:else if !record.seesRow}{t('unconfirmed')}{/if}
       </p>
       <div class="h-wrap">
-        <Button size="s" onclick={() => oncorrect({ [person]: row.person })}>{t('confirm')}</Button>
+        <Button size="s" onclick={() => oncorrect({ [person]: record.joinedAs })}>{t('confirm')}</Button>
         <Button size="s" onclick={() => onseparate(person)}>{t('separate')}</Button>
       </div>
     </div>

@@ -4,7 +4,14 @@ import * as v from 'valibot';
  * The questions that a class can answer by playing a round again with one change. Classroom files store these IDs. To
  * add one, list its ID here: the compiler then asks for its record, texts and notes.
  */
-export const WHAT_IF_IDS = ['leader-in-minority', 'equal-sides', 'crashes', 'fast-clocks', 'again'] as const;
+export const WHAT_IF_IDS = [
+  'leader-in-minority',
+  'leader-in-majority',
+  'equal-sides',
+  'crashes',
+  'fast-clocks',
+  'again',
+] as const;
 export const WhatIfId = v.picklist(WHAT_IF_IDS);
 export type WhatIfId = v.InferOutput<typeof WhatIfId>;
 

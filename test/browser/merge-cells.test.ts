@@ -70,7 +70,8 @@ test('two rivals both say “mine”, and the rule that they then vote for makes
   await heading(ada, 'The rule cost you 1 cell');
   await heading(ben, 'The rule cost you nothing');
   await wall.getByText('A lost 1 cell').waitFor();
-  await heading(wall, 'Merged: 1 promise had to be broken.');
+  await heading(wall, 'Merged: ');
+  await wall.getByText('1 promise had to be broken.').waitFor();
   await expectAccessible(wall);
   await button(page, 'Compare three systems').waitFor();
 });

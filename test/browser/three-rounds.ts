@@ -212,7 +212,7 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   await reached('rule vote');
   await stage.clock.request(() => live.press('Apply the rule'));
   await stage.clock.pass(15_000);
-  await live.heading(wall, 'promises had to be broken.');
+  await live.shows(wall, 'promises had to be broken.');
   await live.heading(phone, 'The rule cost you');
   await reached('merged');
 }

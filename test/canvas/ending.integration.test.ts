@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { largestCost } from '#client/src/features/boards/canvas/comparison/comparison-text.ts';
+import {
+  choiceTakeaway,
+  largestCost,
+} from '#client/src/features/boards/canvas/comparison/comparison-text.ts';
 import { runMarks } from '#client/src/features/boards/canvas/comparison/run-marks.ts';
+import { revealedResultOf } from '#shared/boards/canvas/final-result.ts';
 import { isPictureHidden } from '#shared/boards/canvas/round.ts';
 import { CUT } from '../support/guided-run.ts';
 import { PaintingClass, refusal, viewOf } from './painting-class.ts';
@@ -19,6 +23,37 @@ async function afterReveal() {
   await painting.healAndReveal();
   return { painting, a, b };
 }
+
+test.each([
+  [[5, 1, 0], /^“Wait for a majority” got the most votes/],
+  [[0, 2, 1], /^“Last write wins” got the most votes/],
+  [[0, 0, 9], /^“Keep both versions” got the most votes: .*merge/],
+  [[3, 0, 3], /^The vote is tied/],
+])('the conclusion follows the votes %j', (counts, conclusion) => {
+  for (const use of ['seats', 'drawing'] as const)
+    expect(choiceTakeaway({ use, counts })).toMatch(conclusion);
+});
+
+test('after a reveal, an unanswered stroke’s wait stands still on the wall', async () => {
+  const painting = await PaintingClass.inPartition('etcd');
+  // The stroke needs other nodes, and a paused node runs no timeout.
+  await painting.command({
+    kind: 'link',
+    from: { group: 'B' },
+    to: { group: 'B' },
+    oneWay: false,
+    delay: 400,
+  });
+  await painting.paint(painting.on('B')[0], 1);
+  await painting.command({ kind: 'pause', node: painting.strokes[0].node });
+  await painting.healAndReveal();
+  const onWall = () => revealedResultOf(painting.round, painting.simulation).strokes;
+  await painting.room.pass(6000);
+  const revealed = onWall();
+  expect(revealed.map(([, , answer]) => answer)).toEqual(['waiting']);
+  await painting.room.pass(5000);
+  expect(onWall()).toEqual(revealed);
+});
 
 describe('the comparison', () => {
   test('shows each student their own strokes on the three systems, also after a restart', async () => {

@@ -46,11 +46,23 @@ describe.each(SIZES)('on a stage of $width × $height', (size) => {
     for (const [one, other] of pairsOf(cables)) expect(distance(one.mark, other.mark)).toBeGreaterThan(2.4);
   });
 
-  test.each(['square', 'wide', 'full'] as const)('a card with a %s copy keeps its parts apart', (shape) => {
+  test.each([
+    ['square', false],
+    ['square', true],
+    ['wide', false],
+    ['full', false],
+    ['value', false],
+  ] as const)('a card with a %s copy keeps its parts apart (log: %s)', (shape, hasLog) => {
     for (const groups of [1, 2, 3, 4, 5, 6])
-      for (const card of arrangeCluster(groups, size, shape).cards) {
+      for (const card of arrangeCluster(groups, size, shape, hasLog).cards) {
         const [{ seats }] = seatGroups([{ hall: card.hall, parts: [nodesFrom(1, 20)] }], []);
-        const parts = [card.header, card.copy, card.mechanism, ...(shape === 'full' ? [] : [card.counts])];
+        const parts = [
+          card.header,
+          card.copy,
+          card.mechanism,
+          ...(shape === 'full' ? [] : [card.counts]),
+          ...(hasLog ? [card.log] : []),
+        ];
         const nodes = [...seats.values()].map(boxOf);
         expect([...parts, ...nodes].filter((part) => !isInside(part, card.frame))).toEqual([]);
         for (const [one, other] of pairsOf(parts)) expect(overlap(one, other)).toBeCloseTo(0);
@@ -82,6 +94,19 @@ test.each(['square', 'wide'] as const)(
       expect(hall.radius).toBeGreaterThan(0.7 * frame.width);
   },
 );
+
+test.each([22, 23, 26])(
+  'on a wall %i em high, the pictures of three groups have their cards’ height',
+  (height) => {
+    for (const { copy, frame } of arrangeCluster(3, { ...WALL, height }, 'square', true).cards)
+      expect(copy.height).toBeGreaterThan(0.85 * frame.height);
+  },
+);
+
+test('in slow motion, the nodes reach over most of a card’s width', () => {
+  for (const { hall, frame } of arrangeCluster(2, { ...WALL, height: 18.5 }, 'value').cards)
+    expect(hall.radius * hall.stretch).toBeGreaterThan(0.55 * frame.width);
+});
 
 test('in a hall of 1,000, the hubs are nearest to the port, and keep their numbers', () => {
   const hubs = ['n0', 'n1', 'n1000', 'n1001', 'n1002'];

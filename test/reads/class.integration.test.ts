@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { whyParts } from '#client/src/text/reasons/own-text.ts';
 import { readsStory } from '#server/classrooms/teaching/round/reads/reads-board.ts';
 import { currentPrice } from '#shared/boards/reads/auction.ts';
 import {
@@ -111,6 +112,13 @@ test.each(sweepCases([4, 30, 130], (size) => size < 130))(
 
     const summary = await auction.reveal();
     expect(auction.reads()).toHaveLength(4 * students);
+    // A reader in B used both buttons, and neither button's reason is true of the other's reads.
+    const why = whyParts(ownOf(inB.at(-1)).result.reasons)
+      .map(({ text }) => text)
+      .join('');
+    expect(why).toMatch(/^Why\? For some of your requests: .+ For others: /);
+    expect(why).toContain('without asking anybody. Nothing guarantees');
+    expect(why).toMatch(/must hear from \d+ of \d+ nodes/);
     expect(summary.healthy.own).toMatchObject({ errors: 0, longestMs: 0 });
     expect(summary.healthy.majority).toMatchObject({ fresh: students, stale: 0, errors: 0 });
     expect(summary.healthy.majority.medianMs).toBeGreaterThan(200);

@@ -66,7 +66,7 @@ test('a failed write is not credited with an equal value that another student wr
   const failed = await write(nodesBut(owner, 'n1')[0], 'gold', 2000);
   await write(owner, 'gold', 30_000);
   const { text, holders } = await healAndFollow(failed);
-  expect(text).toMatch(/gets an error[^]*was never stored/);
+  expect(text).toMatch(/gets an error[^]*never took effect/);
   expect(holders.flat()).toEqual([]);
 });
 

@@ -57,10 +57,10 @@ describe('on the canvas', () => {
     const leader = run.failOver();
     expect(groups.C).toContain(leader);
     const recovered = {
-      text: 'The class can paint again, despite the cut.',
+      text: 'The running nodes can paint again, despite the cut.',
       tone: 'ok',
       term: 'Failover',
-      detail: `${leader} has taken over as leader, and every group can reach it.`,
+      detail: `${leader} has taken over as leader, and every group can reach it. 4 nodes are down.`,
     };
     expect(run.headline()).toEqual(recovered);
     run.paint('n4', 1);

@@ -130,6 +130,25 @@ test.each([5, 14])('with the leader on the small side, only B paints in a class 
   expect(result.now.groups[1].kept).toBeGreaterThan(0);
 });
 
+test('a class whose leader was on the small side is offered the large side instead', async () => {
+  const painting = await PaintingClass.open('etcd', 5);
+  await painting.move('predict');
+  await painting.command({ kind: 'timeout', node: 'n1' });
+  await painting.room.until(() => painting.simulation.world.leader === 'n1');
+  await play(painting, 4);
+  expect(offerOf(painting.room).offered).toEqual(['leader-in-majority', 'equal-sides', 'crashes', 'again']);
+  expect(await tryWhatIf(painting.room, 'leader-in-minority')).toMatchObject({ ok: false });
+
+  expect(await tryWhatIf(painting.room, 'leader-in-majority')).toEqual(OK);
+  await play(painting, 4);
+  const { result } = painting.round.whatIf;
+  expect([result.before, result.now].map(({ groups }) => groups[0].hadLeader)).toEqual([true, false]);
+  const takeawayOf = (rounds) => whatIfResultText('leader-in-majority', rounds).takeaway;
+  expect(takeawayOf(result)).toContain('wherever the leader is');
+  // A stored class may have played the same case twice.
+  expect(takeawayOf({ ...result, before: result.now })).toBe('');
+});
+
 test('with fast clocks, A beats strokes that B painted later, and the result names the clock', async () => {
   const painting = await PaintingClass.open('last-write-wins', 4, 5);
   const { room } = painting;

@@ -37,6 +37,8 @@ export type Change = {
   readonly after: Holding;
   readonly from: NodeId | null;
   readonly transfer: Transfer;
+  /** On etcd: the position of the entry that wrote the value, if the end of the node's log shows that beyond doubt. */
+  readonly logIndex: number | undefined;
 };
 
 type WatchedKey = { readonly key: string; readonly probe: KeyProbe; readonly changes: Change[] };
@@ -174,7 +176,14 @@ export class CopyHistory {
         previous !== undefined && now - previous.at <= SHARED_MS && equal(previous.after, seen);
       const after = isShared ? previous.after : seen;
       copy.holding = after;
-      changes.push({ at: now, node, before, after, ...causeOf(watched, key) });
+      changes.push({
+        at: now,
+        node,
+        before,
+        after,
+        logIndex: logIndexOf(copy.of, view),
+        ...causeOf(watched, key),
+      });
     }
     watched.deliveries = [];
     if (watched.marks.size > 0) watched.marks.clear();
@@ -233,6 +242,15 @@ function holdingOf({ probe, key }: WatchedKey, node: NodeId, view: ReplicaView):
   const ids = data?.versions?.map(({ id }) => id) ?? (data === undefined ? [] : [data.version]);
   const leads = leadsKey(probe, node, view);
   return { values, ids, revision: data?.revision, timestamp: data?.timestamp, hint, leads };
+}
+
+function logIndexOf({ probe, key }: WatchedKey, { log = [], data }: ReplicaView): number | undefined {
+  if (probe.system.id !== 'etcd') return undefined;
+  const value = lookUp(data, key)?.values[0];
+  const [entry, twin] = log.filter(
+    (one) => one.key === key && one.state === 'committed' && one.value === value,
+  );
+  return twin === undefined ? entry?.index : undefined;
 }
 
 function isSame(a: Holding, b: Holding): boolean {

@@ -246,7 +246,14 @@ class VersionTable {
       const writer = writers[index];
       return followed[index] ?? (writer !== undefined && isSoleAuthor(writer, value) ? writer : undefined);
     });
-    return this.#indexOf(values, origins, after.timestamp, isNewer);
+    const isDeciding = held.length > 0 || this.#observed.own.kind === 'reserve';
+    const logIndex = isDeciding ? this.#logIndexOf(after) : undefined;
+    return this.#indexOf(values, origins, { timestamp: after.timestamp, logIndex }, isNewer);
+  }
+
+  /** A node that catches up later has other entries at the end of its log, so only the first copy can tell. */
+  #logIndexOf({ revision }: Holding): number | undefined {
+    return this.#observed.changes.find(({ after }) => after.revision === revision)?.logIndex;
   }
 
   /** Whether a copy's values have been written since the start, although an earlier version may be equal. */
@@ -300,11 +307,14 @@ class VersionTable {
   #indexOf(
     values: readonly StoredValue[],
     origins: readonly (OperationRecord | undefined)[],
-    timestamp?: number,
+    {
+      timestamp,
+      logIndex,
+    }: { readonly timestamp?: number | undefined; readonly logIndex?: number | undefined } = {},
     isNewer = false,
   ): number {
     const ids = origins.map((write) => write?.id ?? null);
-    const id = canonical([values, timestamp ?? null, ids, isNewer && ids.includes(null)]);
+    const id = canonical([values, timestamp ?? null, logIndex ?? null, ids, isNewer && ids.includes(null)]);
     const known = this.#indexes.get(id);
     if (known !== undefined) return known;
     const isFollowed = origins.map((write) => write !== undefined && this.#followed.includes(write));
@@ -319,6 +329,7 @@ class VersionTable {
         write === undefined || isFollowed[index] ? null : this.#orderOf(write),
       ),
       ...(timestamp !== undefined && { timestamp }),
+      ...(logIndex !== undefined && { logIndex }),
     });
     return this.all.length - 1;
   }

@@ -27,6 +27,8 @@ export type Version = {
   readonly orders: readonly (WriteOrder | null)[];
   /** By the writer's own clock, in systems where the later one wins. */
   readonly timestamp?: number;
+  /** On etcd: the position of the log entry that wrote it, for a followed write and for a reservation. */
+  readonly logIndex?: number;
 };
 
 /** Copies and hints are indexes into `Journey.versions`. A node that does not store the key has no `copy`. */

@@ -104,9 +104,12 @@ export function isFaulty({ links, isCut, down }: NetworkState): boolean {
 
 /** Whether `after` has a fault that `before` lacks. */
 export function isWorse(after: NetworkState, before: NetworkState): boolean {
+  // The links leave out isolated nodes, so they can look worse only because an isolation has ended.
+  const hasWorseLinks =
+    severityOf(after) > severityOf(before) && after.isolated.length >= before.isolated.length;
   return (
     (after.isCut && !before.isCut) ||
-    severityOf(after) > severityOf(before) ||
+    hasWorseLinks ||
     after.isolated.length > before.isolated.length ||
     after.down.length > before.down.length
   );

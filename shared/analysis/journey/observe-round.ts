@@ -49,6 +49,8 @@ export class RoundObserver {
   /** The last entry that has been played. */
   #seq: number;
   #nextLookAt: number;
+  /** Since the last look, a node has stopped by itself, as etcd does when it finds that it has lost its log. */
+  #hasHalted = false;
 
   /** Without `keys`, it watches those of all requests. */
   constructor(round: RoundSoFar, keys?: ReadonlySet<string>) {
@@ -79,6 +81,7 @@ export class RoundObserver {
     this.copies = new CopyHistory(simulation, nodesToWatch(simulation, steps, watched), twin);
     simulation.world.observe = (event) => {
       twin?.observe(event);
+      this.#hasHalted ||= event.kind === 'mark' && event.mark.name === 'halt';
       if (event.kind === 'invoked' && keysOf(event.operation).some((key) => watched.has(key)))
         this.log.follow(event.operation);
       this.tracer.observe(event);
@@ -121,7 +124,8 @@ export class RoundObserver {
       this.#twin?.play(due, at);
       playScript({ simulation, steps: due, end: at }, { control: null });
       this.copies.look();
-      if (commandTimes.has(at)) this.networks.push(networkOf(simulation));
+      if (commandTimes.has(at) || this.#hasHalted) this.networks.push(networkOf(simulation));
+      this.#hasHalted = false;
     }
     this.#seq = steps.at(-1)?.seq ?? this.#seq;
   }

@@ -52,9 +52,11 @@ export function stallIn(messages: readonly SentMessage[], client: NodeId, until:
 /** A connection in which one of the followed request's messages still waits well after a repair. */
 export function stallAfter(observed: Observations, repairedAt: number): Stall | undefined {
   const { own, messages } = observed;
-  const { isCut, down } = networkAt(observed, repairedAt);
+  const { isCut, down, links } = networkAt(observed, repairedAt);
+  // On a lossy link, a connection may have stalled only after the repair.
+  const isLossy = links.some(({ forward, backward }) => forward.loss > 0 || backward.loss > 0);
   const later = repairedAt + WAIT_MS;
-  if (isCut || (own.returned ?? Infinity) <= later) return undefined;
+  if (isCut || isLossy || (own.returned ?? Infinity) <= later) return undefined;
   const waiting = (messages.get(own.id) ?? []).filter(
     ({ at, to, stall, queuedUntil = 0 }) =>
       (at <= repairedAt || stall !== undefined) && queuedUntil > later && !down.includes(to),

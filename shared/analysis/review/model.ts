@@ -76,6 +76,8 @@ export const Reason = v.strictObject({
   votes: v.optional(Votes),
   /** How many of the key's replicas were within reach. */
   replicas: v.optional(v.strictObject({ here: Count, of: Count })),
+  /** It is true of only some of the sender's requests that the result speaks of. */
+  isOfSome: v.optional(v.literal(true)),
   /** The rule that decided the answer. Reasons that 0.9.0 or an earlier release stored have none. */
   rule: v.optional(Rule),
 });

@@ -6,6 +6,7 @@ import type { OperationRecord } from '#shared/sim/operation.ts';
 import type { Cause } from '../control/controls.ts';
 import type { Trace } from '../journey/route.ts';
 import { isFaulty, periodAt, periodsBetween, type FaultLog, type FaultPeriod } from '../network/fault-log.ts';
+import { isUnmet } from '../rules/model.ts';
 import { usualStateOf } from './idle-nodes.ts';
 import { isBrokenPromise, longestOf, type Finding, type Reason, type RoundReview } from './model.ts';
 import { reasonForHarm, type RequestHarmKind } from './reasons.ts';
@@ -67,21 +68,29 @@ function serviceOf(requests: readonly Explained[]): Reason | null {
   return commonestOf(requests.flatMap((one) => (one.harm === null && one.hasMetFault ? one.reason : [])));
 }
 
-/** The reasons for the harm that one sender suffered, or else how their requests got through. */
+/** The reasons for the harm that one sender suffered, or else how their requests got through a fault. */
 function reasonsOf(own: readonly Explained[]): Reason[] {
-  const byKind = [
-    ...groupBy(
-      own.flatMap(({ harm, reason }) => (harm === null ? [] : reason)),
-      ({ kind }) => (kind === 'ignored-votes' ? 'no-route-to-leader' : kind),
-    ).values(),
-  ];
+  const harmed = own.filter(({ harm }) => harm !== null);
+  const covered = (harmed.length > 0 ? harmed : own.filter(({ hasMetFault }) => hasMetFault)).map(
+    ({ reason }) => reason,
+  );
+  if (covered.length === 0) return [{ kind: 'untouched' }];
+  const byKind = groupBy(covered, ({ kind }) => (kind === 'ignored-votes' ? 'no-route-to-leader' : kind));
   // Harm that a fault did comes first, and a broken promise before an error.
   const rankOf = ([first]: readonly Reason[]): number =>
     first?.cause === undefined ? 0 : isBrokenPromise(first.kind) ? 2 : 1;
-  const harms = byKind
+  const chosen = [...byKind.values()]
     .sort((a, b) => rankOf(b) - rankOf(a) || b.length - a.length)
-    .flatMap(([first]) => first ?? []);
-  return harms.length > 0 ? harms.slice(0, REASONS_MAX) : [serviceOf(own) ?? { kind: 'untouched' }];
+    .flatMap(([first]) => first ?? [])
+    .slice(0, REASONS_MAX);
+  const isOfAll = new Set(covered.map(claimOf)).size === 1;
+  return isOfAll ? chosen : chosen.map((reason) => ({ ...reason, isOfSome: true }));
+}
+
+/** Equal for reasons that say the same to a student, who is not told by how much a count was exceeded. */
+function claimOf({ rule, ...reason }: Reason): string {
+  const isMetCount = rule?.kind === 'count' && !isUnmet(rule);
+  return canonical([reason, isMetCount ? { ...rule, have: 0, stored: 0, measure: '' } : (rule ?? null)]);
 }
 
 function findingOf(

@@ -19,6 +19,7 @@ export type WhatIfTexts = {
 /** What a prediction states: the rule, if the usual one no longer holds, and then the change. */
 const GIVEN: Readonly<Record<PredictedWhatIfId, () => string[]>> = {
   'leader-in-minority': () => [t('given.leader-in-minority')],
+  'leader-in-majority': () => [t('given.leader-in-majority')],
   'equal-sides': () => [t('given.equal-sides')],
   'fast-clocks': () => [t('given.timestamps'), t('given.latest-wins'), t('given.fast-clocks')],
 };

@@ -56,6 +56,9 @@
     /** These take the group's index in the account. They also learn when the slowed-down messages will reach them. */
     readonly copy?: Snippet<[group: number, backlogArrivals: () => readonly number[]]>;
     readonly counts?: Snippet<[group: number, answerArrivals: () => readonly number[]]>;
+    readonly log?:
+      | Snippet<[group: number, isOneLine: boolean, backlogArrivals: () => readonly number[]]>
+      | undefined;
     /** Takes the place of the line under a group's nodes. */
     readonly note?: Snippet<[group: number]> | undefined;
     readonly findLanding?: LandingFinder | undefined;
@@ -76,6 +79,7 @@
     copyShape,
     copy: copyOf,
     counts: countsOf,
+    log: logOf,
     note: noteOf,
     findLanding,
     fills,
@@ -109,7 +113,8 @@
   const groups = $derived(JSON.parse(membersJson) as NamedGroup[]);
   const leaders = $derived(JSON.parse(leadersJson) as NodeId[]);
 
-  const layout = $derived(arrangeCluster(groups.length, measured.box, copyShape));
+  const hasLog = $derived(logOf !== undefined);
+  const layout = $derived(arrangeCluster(groups.length, measured.box, copyShape, hasLog));
   const { size, cables, smallMap } = $derived(layout);
   const seated = $derived.by(() => {
     const allParts = JSON.parse(partsJson) as NodeId[][][];
@@ -169,6 +174,7 @@
         >
           {#snippet copy()}{@render copyOf?.(i, arrivalsIn(i))}{/snippet}
           {#snippet counts()}{@render countsOf?.(i, () => sampler?.requestArrivals(i) ?? [])}{/snippet}
+          {#snippet log(isOneLine)}{@render logOf?.(i, isOneLine, arrivalsIn(i))}{/snippet}
         </GroupCard>
       {/if}
     {/each}

@@ -21,10 +21,11 @@
     readonly layout: CardLayout;
     readonly copy?: Snippet;
     readonly counts?: Snippet;
+    readonly log?: Snippet<[isOneLine: boolean]>;
     /** Takes the mechanism's place. */
     readonly note?: Snippet | undefined;
   };
-  const { group, nodeCount, status, mechanism, layout, copy, counts, note }: Props = $props();
+  const { group, nodeCount, status, mechanism, layout, copy, counts, log, note }: Props = $props();
 
   /** In em: the group's shape, the gaps, and the name's larger type. */
   const HEADER_EXTRAS = 3.5;
@@ -59,6 +60,11 @@
   <div style={boxStyle(layout.counts)} style:--counts-side={layout.hall.facing === 'left' ? 'end' : null}>
     <div class="part" style:font-size={fontSize}>{@render counts?.()}</div>
   </div>
+  {#if layout.log !== null}
+    <div style={boxStyle(layout.log)}>
+      <div class="part" style:font-size={fontSize}>{@render log?.(layout.log.isOneLine)}</div>
+    </div>
+  {/if}
   {#if note !== undefined || mechanism !== null}
     <div style={boxStyle(layout.mechanism)}>
       <div class="part mechanism" style:font-size={fontSize}>

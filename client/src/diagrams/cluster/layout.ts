@@ -24,12 +24,12 @@ const LEFT = { x: -1, y: 0 };
 const RIGHT = { x: 1, y: 0 };
 
 /** It depends on no fault, so nothing moves when a cut comes. */
-export function arrangeCluster(groups: number, size: Size, shape: CopyShape): ClusterLayout {
+export function arrangeCluster(groups: number, size: Size, shape: CopyShape, hasLog = false): ClusterLayout {
   const hasCables = groups <= 2 || (groups <= 4 && (shape === 'none' || size.width > 1.3 * size.height));
   const { places, smallMap } = hasCables
     ? { places: cabledPlaces(groups, size), smallMap: null }
     : placesAroundSmallMap(groups, size);
-  const cards = places.map(({ frame, facing }) => arrangeCard(frame, facing, shape));
+  const cards = places.map(({ frame, facing }) => arrangeCard(frame, facing, shape, hasLog));
   const ports = cards.map(({ hall }) => hall.port);
   return { size, cards, cables: hasCables ? cablesBetween(ports, places) : [], smallMap };
 }
@@ -41,14 +41,15 @@ function cabledPlaces(groups: number, { width, height }: Size): Place[] {
     return [{ frame: boxAt((width - single) / 2, 0, single, height), facing: 'right' }];
   }
   const middle =
-    groups === 2 ? clamp(0.07 * width, 2.6, 3.6) : clamp((groups === 3 ? 0.15 : 0.18) * width, 5, 10);
+    groups === 2 ? clamp(0.07 * width, 2.6, 3.6) : clamp((groups === 3 ? 0.125 : 0.18) * width, 5.5, 10);
   const across = (width - middle) / 2;
   const down = groups === 2 ? height : (height - (groups === 3 ? GAP : 1.9)) / 2;
   const left = (top: number): Place => ({ frame: boxAt(0, top, across, down), facing: 'right' });
   const right = (top: number): Place => ({ frame: boxAt(width - across, top, across, down), facing: 'left' });
   if (groups === 2) return [left(0), right(0)];
   if (groups === 4) return [left(0), right(0), right(height - down), left(height - down)];
-  const below = Math.min(width, 34);
+  // Wide enough for a square copy of the card's height beside the nodes.
+  const below = Math.min(width, Math.max(34, 3.1 * down));
   return [left(0), right(0), { frame: boxAt((width - below) / 2, height - down, below, down), facing: 'up' }];
 }
 

@@ -41,13 +41,14 @@ export function seatGroups<T extends Group>(
   groups: readonly T[],
   hubs: readonly NodeId[],
   nonVoters: readonly NodeId[] = [],
+  radiusMax = SEAT_RADIUS_MAX,
 ): (T & Seating)[] {
   const seatAll = (sizeMax: number): (T & Seating)[] =>
     groups.map((group) => ({ ...group, ...seatGroup(group, hubs, sizeMax) }));
-  const sizes = seatAll(SEAT_RADIUS_MAX).flatMap(({ seats }) =>
+  const sizes = seatAll(radiusMax).flatMap(({ seats }) =>
     [...seats].flatMap(([node, { radius }]) => (hubs.includes(node) ? [] : radius)),
   );
-  const seated = seatAll(sizes.reduce((least, size) => Math.min(least, size), SEAT_RADIUS_MAX));
+  const seated = seatAll(sizes.reduce((least, size) => Math.min(least, size), radiusMax));
   const resize = ([node, seat]: [NodeId, Seat]): [NodeId, Seat] => [
     node,
     nonVoters.includes(node) ? { ...seat, radius: NON_VOTER_SCALE * seat.radius } : seat,
@@ -134,8 +135,8 @@ function roomIn(rows: readonly Row[]): number {
 }
 
 /** Angles begin at the top, or on the left below a port. */
-function pointIn({ port, facing }: Hall, angle: number, distance: number): Point {
-  const [depth, along] = [distance * Math.sin(angle), -distance * Math.cos(angle)];
+function pointIn({ port, facing, stretch = 1 }: Hall, angle: number, distance: number): Point {
+  const [depth, along] = [stretch * distance * Math.sin(angle), -distance * Math.cos(angle)];
   if (facing === 'up') return { x: port.x + along, y: port.y + depth };
   return { x: port.x + (facing === 'right' ? -depth : depth), y: port.y + along };
 }

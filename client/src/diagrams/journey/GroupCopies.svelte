@@ -1,5 +1,6 @@
 <script lang="ts">
   import { exactTime } from '#client/src/text/format.ts';
+  import { t as logText } from '../raft-log/messages.ts';
   import { t } from './messages.ts';
   import ValueMark from './ValueMark.svelte';
   import type { HeldVersion } from './versions.ts';
@@ -27,7 +28,8 @@
   );
   const isSingle = $derived(versions.length === 1 && versions[0]?.looks.length === 1);
   /** A single value has a large mark, which leaves no room for a timestamp in a low card. */
-  const extraLines = $derived(isSingle && versions[0]?.timestamp !== undefined ? 0.75 : 0);
+  const timestampLines = $derived(isSingle && versions[0]?.timestamp !== undefined ? 0.75 : 0);
+  const entryLines = $derived(versions.filter(({ logIndex }) => logIndex !== undefined).length / 2);
 
   function countText(count: number): string {
     if (isSample) return t('shownOnly', { count });
@@ -36,14 +38,15 @@
 </script>
 
 <div class="room">
-  <div class="copies" style:--lines={lines + extraLines} data-copies>
-    {#each versions.slice(0, VERSIONS_MAX) as { looks, timestamp, count }, i (i)}
+  <div class="copies" style:--lines={lines + timestampLines + entryLines} data-copies>
+    {#each versions.slice(0, VERSIONS_MAX) as { looks, timestamp, logIndex, count }, i (i)}
       <div>
         <p class="values">
           {#each looks as look, j (j)}
             <ValueMark {look} isStacked={isSingle} />
           {:else}
             <b class="text-soft">
+              {#if versions.length === 1}<span class="blank"></span>{/if}
               {emptyText}
             </b>
           {/each}
@@ -54,6 +57,9 @@
           </p>
         {/if}
         <p class="note">{countText(count)}</p>
+        {#if logIndex !== undefined}
+          <p class="entry" data-log-entry>{logText('entry', { index: logIndex })}</p>
+        {/if}
       </div>
     {:else}
       <p class="note">{t('noCopy')}</p>
@@ -74,11 +80,7 @@
     gap: 0.4em;
     align-content: safe center;
     height: 100%;
-    padding: 0.3em;
     overflow: clip;
-    border-radius: 0.5em;
-    outline: 1px solid transparent;
-    background: var(--surface);
     font-size: min(1em, 12cqw, calc(100cqh / (4 * var(--lines) + 3)));
     text-align: center;
   }
@@ -93,6 +95,25 @@
     color: var(--ink-soft);
     font-size: var(--type-s);
     font-weight: 550;
+  }
+  .blank {
+    display: block;
+    width: min(38cqh, 56cqw);
+    margin-inline: auto;
+    border: 0.08em solid var(--line-strong);
+    border-radius: 0.25em;
+    background: var(--surface);
+    aspect-ratio: 1;
+  }
+  .entry {
+    width: fit-content;
+    margin: 0.3em auto 0;
+    padding: 0.15em 0.5em;
+    border: 0.08em solid var(--ink);
+    border-radius: 0.35em;
+    background: var(--surface);
+    font-size: var(--type-s);
+    font-weight: 700;
   }
   .destination {
     font-weight: 750;

@@ -33,6 +33,8 @@
 
   /** In its own em. */
   const SMALL_MAP_HEIGHT = 15;
+  /** In em. Here the nodes are the picture, so they may be larger than beside a class's copy. */
+  const SEAT_RADIUS_MAX = 1.4;
 
   let field = $state<HTMLElement>();
   const measured = new Measurements(
@@ -57,14 +59,14 @@
   );
 
   const looks = $derived(looksOf(journey));
-  const layout = $derived(arrangeCluster(groups.length, measured.box, isCompact ? 'none' : 'wide'));
+  const layout = $derived(arrangeCluster(groups.length, measured.box, isCompact ? 'none' : 'value'));
   const { size, cables, smallMap } = $derived(layout);
   const seated = $derived.by(() => {
     const placed = groups.flatMap((group, i) => {
       const card = layout.cards[i];
       return card === undefined ? [] : { ...group, parts: [group.nodes], card, hall: card.hall };
     });
-    return seatGroups(placed, hubs?.nodes ?? []);
+    return seatGroups(placed, hubs?.nodes ?? [], [], SEAT_RADIUS_MAX);
   });
   const seats = $derived(
     new Map(seated.flatMap((own, group) => [...own.seats].map(([node, seat]) => [node, { ...seat, group }]))),

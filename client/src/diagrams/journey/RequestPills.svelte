@@ -24,12 +24,12 @@
     container-type: inline-size;
   }
   b {
-    padding: 0.2em 0.7em;
+    padding: 0.2em 0.55em;
     border: 1px solid transparent;
     border-radius: 1em;
     background: var(--ok);
     color: var(--surface);
-    font-size: clamp(0.65em, 10cqw, 1em);
+    font-size: clamp(0.65em, 11cqw, 1em);
     font-weight: 720;
     line-height: 1.25;
   }

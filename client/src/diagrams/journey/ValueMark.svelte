@@ -62,6 +62,9 @@
     flex-direction: column;
   }
   .isStacked svg {
-    width: min(40cqh, 60cqw);
+    width: min(38cqh, 56cqw);
+    border: 0.08em solid var(--line-strong);
+    border-radius: 0.25em;
+    background: var(--surface);
   }
 </style>

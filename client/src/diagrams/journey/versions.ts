@@ -27,6 +27,7 @@ const OTHER_WRITES = { earlierWrite: '#aab1bf', otherWrite: '#5b6478', laterWrit
 export type HeldVersion = {
   readonly looks: readonly ValueLook[];
   readonly timestamp: number | undefined;
+  readonly logIndex: number | undefined;
   readonly count: number;
 };
 
@@ -104,8 +105,9 @@ export function versionsHeld(
     if (version === undefined || own === undefined) continue;
     const isOther = own.every((look) => look.isOther);
     const timestamp = isOther ? undefined : version.timestamp;
-    const id = JSON.stringify([own, timestamp]);
-    held.set(id, { looks: own, timestamp, count: (held.get(id)?.count ?? 0) + 1 });
+    const { logIndex } = version;
+    const id = JSON.stringify([own, timestamp, logIndex]);
+    held.set(id, { looks: own, timestamp, logIndex, count: (held.get(id)?.count ?? 0) + 1 });
   }
   return [...held.values()].sort((a, b) => b.count - a.count);
 }

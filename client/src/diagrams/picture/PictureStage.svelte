@@ -21,6 +21,8 @@
   import AfterBacklog from '../cluster/motion/AfterBacklog.svelte';
   import type { LandingFinder } from '../cluster/motion/places.ts';
   import ResultView from '../cluster/ResultView.svelte';
+  import { GroupLogs, hasRaftLog } from '../raft-log/group-logs.ts';
+  import RaftLog from '../raft-log/RaftLog.svelte';
   import { networkViewOf, type NetworkView } from '../status/network-view.ts';
   import StoredResult from './StoredResult.svelte';
 
@@ -39,6 +41,8 @@
     /** Without it, painting is open until the reveal. */
     readonly phase?: Phase | undefined;
     readonly isHidden?: boolean;
+    /** The class has merged every disputed cell, so the picture is in full colour and has no marks of harm. */
+    readonly isMerged?: boolean;
     /** Whether the result has its card of counts. */
     readonly showsCounts?: boolean;
     /** How many cases of harm the reveal has shown so far; null unless it is playing. */
@@ -56,6 +60,7 @@
     final,
     phase,
     isHidden = false,
+    isMerged = false,
     showsCounts = true,
     counted = null,
     aside,
@@ -76,6 +81,8 @@
     void revision;
     return networkView ?? networkViewOf(simulation);
   });
+  const groupLogs = $derived(hasRaftLog(simulation) ? new GroupLogs(simulation) : null);
+  const logs = $derived(groupLogs?.look(account.groups) ?? []);
   const isClosed = $derived(isRevealed || (phase !== undefined && !takesRequests(phase)));
   const copies = $derived.by(() => {
     const { panels, strokes } = pictures;
@@ -106,10 +113,10 @@
     {const { panel, marks, readCells } = $derived(own)}
     <DividedCopy parts={isHidden ? [] : panel.smallerParts} size={picture.size}>
       <PictureCopy
-        {pictures}
+        pictures={isMerged ? { ...pictures, harm: null } : pictures}
         {panel}
         size={picture.size}
-        {marks}
+        marks={isMerged ? [] : marks}
         {readCells}
         {backlogArrivals}
         {counted}
@@ -141,6 +148,13 @@
   </AfterBacklog>
 {/snippet}
 
+{#snippet log(group: number, isOneLine: boolean, backlogArrivals: () => readonly number[])}
+  {const isStalled = $derived(account.groups[group]?.ability === 'cannot')}
+  <AfterBacklog value={logs[group] ?? null} arrivals={backlogArrivals}>
+    {#snippet children(shown)}<RaftLog log={shown} {isStalled} {isOneLine} />{/snippet}
+  </AfterBacklog>
+{/snippet}
+
 <!-- After a what-if, the cluster is new, and its copies have nothing to show of the round. -->
 {#if final !== undefined && (account.fault.partition === null || pictures.strokes.length === 0)}
   <StoredResult result={final} {picture} {isHidden} {aside} />
@@ -161,6 +175,7 @@
         copyShape="square"
         {copy}
         {counts}
+        log={groupLogs === null ? undefined : log}
         {findLanding}
       />
       {@render aside?.()}

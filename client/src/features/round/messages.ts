@@ -22,6 +22,7 @@ export const t = defineMessages({
   'step.compare': 'Compare',
 
   'whatIf.leader-in-minority': 'What if the leader is on the small side?',
+  'whatIf.leader-in-majority': 'What if the leader is on the large side?',
   'whatIf.equal-sides': 'What if both sides are the same size?',
   'whatIf.crashes': 'What if nodes crash, and no link is cut?',
   'whatIf.fast-clocks': 'What if A’s clocks run a minute fast?',

@@ -106,7 +106,7 @@ export const t = defineMessages({
 
   'election.term': 'Election',
   'election.text': '{node} is elected leader.',
-  'election.detail': 'A majority had stopped hearing from the old leader.',
+  'election.detail': 'Nodes that have stopped hearing from a leader try to elect one. It takes a majority.',
   'failover.term': 'Failover',
   'failover.text': '{node} takes over the key.',
   'failover.detail': 'The node that was in charge of the key is presumed dead.',
@@ -147,7 +147,7 @@ export const t = defineMessages({
   'confirmed.text': '{subject} was confirmed.',
   'replaced.byNewer': 'In the end, a newer write replaces it, as it should.',
   'replaced.byOther': 'In the end, another write replaces it.',
-  'superseded.detail': 'Another write took its place before any copy showed it.',
+  'superseded.detail': 'None of these steps shows it in a copy.',
   'unchanged.detail': 'The leader’s copy already had this value, so nothing had to change.',
   'siblings.text': 'The conflicting {topic, select, stroke {strokes} other {writes}} are kept side by side.',
   'siblings.term': 'Siblings',
@@ -162,7 +162,7 @@ export const t = defineMessages({
     'The error did not cancel it. It was still under way, and is stored {seconds, number} s later.',
   'not-applied.text':
     '{topic, select, stroke {The stroke from {node} is not painted.} sale {Nothing is sold to {node}.} payment {{node} has paid nothing.} other {The request from {node} changed nothing.}}',
-  'never-stored.text': '{subject} was never stored.',
+  'never-stored.text': '{subject} never took effect.',
   'unknown.text': '{subject} was never confirmed.',
   'unknown.detail': '{node} cannot tell whether it took effect.',
   'unknown.others': 'Any change in the picture may come from other writes.',

@@ -2,8 +2,7 @@ import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
 import { taskNumber } from '#shared/boards/canvas/regions/setups.ts';
 import type { Chapter, ComparisonChapter, LessonChapter, OwnPart } from '#shared/story/model.ts';
 import { shortTitle } from '#client/src/text/format.ts';
-import { conclusionOf, isOfRegions } from '../boards/canvas/comparison/comparison-text.ts';
-import { t as comparisonText } from '../boards/canvas/comparison/messages.ts';
+import { choiceTakeaway, conclusionOf, isOfRegions } from '../boards/canvas/comparison/comparison-text.ts';
 import { withWhatIf } from '../boards/canvas/what-if/result-text.ts';
 import { roundTitle } from '../round/round-title.ts';
 import { pagesOf } from './boards/boards.ts';
@@ -141,12 +140,12 @@ function comparisonSteps(
     notes: [{ kind: 'takeaway', text: conclusion }],
   };
   const votes = questions.flatMap((question): StoryStep[] => {
-    const use = choices.find((choice) => choice.use === question.about)?.use;
-    if (use === undefined) return [];
-    const notes: Note[] = [{ kind: 'takeaway', text: comparisonText(`takeaway.${use}`) }];
+    const choice = choices.find(({ use }) => use === question.about);
+    if (choice === undefined) return [];
+    const notes: Note[] = [{ kind: 'takeaway', text: choiceTakeaway(choice) }];
     return [
       {
-        key: use,
+        key: choice.use,
         entrance: 'step',
         heading: question.text,
         figure: { kind: 'votes', question, showsAnswer: false },

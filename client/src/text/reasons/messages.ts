@@ -3,6 +3,9 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 /** A reason: `own` for one student, and the rest for the rule that decided. */
 export const t = defineMessages({
   why: 'Why?',
+  'own.some': 'For some of your requests:',
+  'own.others': 'For others:',
+  'own.unchecked': 'Nothing guarantees that such an answer is up to date.',
   'own.down': 'Your node was down.',
   'own.hasLed': 'Your node had been the leader.',
   'own.votes':

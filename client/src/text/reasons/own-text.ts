@@ -10,13 +10,20 @@ const SPACE: MessagePart = { text: ' ', isBold: false, isName: false };
 /** “Why?”, and the reasons for one student's result. Empty if there are none. */
 export function whyParts(reasons: readonly Reason[], opening = t('why')): MessagePart[] {
   if (reasons.length === 0) return [];
-  const sentences = reasons.flatMap((reason) => [
+  const sentences = reasons.flatMap((reason, index) => [
+    ...(reason.isOfSome ? [t.parts(index === 0 ? 'own.some' : 'own.others')] : []),
     ...sentencesOf(reason),
+    ...(isUncheckedRead(reason) ? [t.parts('own.unchecked')] : []),
     ...(reason.cause === 'crashes' && reason.kind !== 'down' ? [t.parts('own.crashes')] : []),
     ...(reason.cause === 'slow-links' ? [t.parts('own.slowLinks')] : []),
   ]);
   const why: MessagePart = { text: opening, isBold: true, isName: false };
   return sentences.reduce((parts, sentence) => [...parts, ...gapAfter(parts), ...sentence], [why]);
+}
+
+/** A fresh answer from a node's own copy must not seem to be fresh because the node asked nobody. */
+function isUncheckedRead({ kind, rule }: Reason): boolean {
+  return kind === 'alone' && rule?.kind === 'role' && rule.role === 'own-copy';
 }
 
 /** Full-width punctuation includes its own space. */
@@ -40,6 +47,8 @@ function isToldInFull({ kind, rule, votes }: Reason): boolean {
   if (kind === 'alone' || kind === 'untouched') return true;
   const isViaLeader = kind === 'led' || kind === 'followed';
   if (rule?.kind === 'role') return isViaLeader && rule.role === 'first-copy';
+  // The kind's sentence speaks of writes, and this count is that of a read.
+  if (isViaLeader && rule?.kind === 'count' && rule.step === 'confirm-leader') return false;
   if (rule?.kind !== 'count' || rule.needed !== majorityOf(rule.of)) return false;
   return kind === 'followed' || (votes?.of === rule.of && (kind === 'led' || kind === 'no-majority'));
 }

@@ -3,7 +3,7 @@ import { disjointGroups } from '#shared/analysis/sides.ts';
 import { isCanvasBoard } from '#shared/boards/boards.ts';
 import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
 import { canvasOf } from '#shared/boards/canvas/stored.ts';
-import { findWhatIf, type ClusterChange } from '#shared/boards/canvas/what-if/records.ts';
+import { findWhatIf, repeatsRound, type ClusterChange } from '#shared/boards/canvas/what-if/records.ts';
 import type { Header } from '#shared/engine/header.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { NodeLimits } from '#shared/round/ready-form.ts';
@@ -17,7 +17,7 @@ import { nodesMaxFor } from '../../setup/class-setup.ts';
 import { repeatedForm } from '../../setup/regroup.ts';
 import type { ActHistory } from '../../state/act-history.ts';
 import type { RoundOrigin } from '../../state/round-history.ts';
-import { returnedOriginOf, revealedRecordOf } from './canvas/round-origin.ts';
+import { originRecordOf, returnedOriginOf, revealedRecordOf } from './canvas/round-origin.ts';
 import type { CurrentRounds } from './current-rounds.ts';
 import { NOT_REVEALED, OTHER_ACT } from './refusals.ts';
 
@@ -156,16 +156,17 @@ export class WhatIfs {
     };
   }
 
-  #changeFor(id: WhatIfId, { groups }: RoundOrigin): ClusterChange | null {
+  #changeFor(id: WhatIfId, origin: RoundOrigin): ClusterChange | null {
     const { simulation } = this.#deps.act.first.cluster.sequencer;
     const { header, plan } = simulation;
     const whatIf = findWhatIf(id);
-    const { A: a, B: b, ...others } = groups;
+    const { A: a, B: b, ...others } = origin.groups;
     const hubs = hubsIn(simulation)?.nodes ?? [];
     const hasTwoGroups = a !== undefined && b !== undefined && Object.keys(others).length === 0;
     const hasNonVoters = header.spares !== undefined || Number(plan.knobs['learners'] ?? 0) > 0;
     if (whatIf === null || whatIf.after !== canvasSetupOf(header)?.id || !hasTwoGroups || hasNonVoters)
       return null;
-    return whatIf.change({ a, b, hubs });
+    const { layout = [] } = originRecordOf(this.#deps.history.all, origin) ?? {};
+    return repeatsRound(whatIf, layout) ? null : whatIf.change({ a, b, hubs });
   }
 }

@@ -50,13 +50,17 @@ export const WHAT_IFS = {
     after: 'quorum-loss',
     opensIn: 'predict',
     keepsRule: true,
-    change({ a, b, hubs }) {
-      const node = a.find((one) => hubs.length === 0 || hubs.includes(one));
-      // The node that stands for election first wins it.
-      return node === undefined || a.length >= b.length ? null : { commands: [{ kind: 'timeout', node }] };
-    },
+    change: (groups) => leaderAmong(groups.a, groups),
     prediction: { question: 'who-paints', expected: 'only-b' },
     isPremiseMet: (a, b) => a.hadLeader && votesOf(a) < votesOf(b),
+  },
+  'leader-in-majority': {
+    after: 'quorum-loss',
+    opensIn: 'predict',
+    keepsRule: true,
+    change: (groups) => leaderAmong(groups.b, groups),
+    prediction: { question: 'who-paints', expected: 'only-b' },
+    isPremiseMet: (a, b) => b.hadLeader && votesOf(a) < votesOf(b),
   },
   'equal-sides': {
     after: 'quorum-loss',
@@ -96,6 +100,18 @@ export type PredictedWhatIfId = {
 
 export function isPredicted(id: WhatIfId): id is PredictedWhatIfId {
   return findWhatIf(id)?.prediction !== undefined;
+}
+
+/** Whether a round, by its groups at the cut, already was as the what-if describes. Playing that would only repeat it. */
+export function repeatsRound(whatIf: WhatIf, [a, b]: readonly GroupLayout[]): boolean {
+  return a !== undefined && b !== undefined && whatIf.isPremiseMet?.(a, b) === true;
+}
+
+/** Null unless A is the small side. */
+function leaderAmong(nodes: readonly NodeId[], { a, b, hubs }: TwoGroups): ClusterChange | null {
+  const node = nodes.find((one) => hubs.length === 0 || hubs.includes(one));
+  // The node that stands for election first wins it.
+  return node === undefined || a.length >= b.length ? null : { commands: [{ kind: 'timeout', node }] };
 }
 
 function votesOf({ nodes, votes }: GroupLayout): number {

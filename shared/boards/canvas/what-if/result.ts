@@ -3,7 +3,13 @@ import type { WhatIfId } from '#shared/round/what-ifs.ts';
 import type { GroupLayout, RecordedStroke, RoundRecord, RoundResult } from '../round-record.ts';
 import { hasError, hasWaited } from '../strokes.ts';
 import type { RoundVerdict } from '../verdict.ts';
-import { findWhatIf, WHAT_IF_CHOICES, type WhatIfChoice, type WhatIfQuestion } from './records.ts';
+import {
+  findWhatIf,
+  repeatsRound,
+  WHAT_IF_CHOICES,
+  type WhatIfChoice,
+  type WhatIfQuestion,
+} from './records.ts';
 
 type RevealedRecord = RoundRecord & { readonly result: RoundResult };
 
@@ -51,6 +57,16 @@ export function whatIfResultOf(id: WhatIfId, before: RevealedRecord, now: Reveal
     before: outcomeOf(before),
     now: outcomeOf(now),
   };
+}
+
+/** Whether the first round is known to have lacked the what-if's change. Only then do the two allow a conclusion. */
+export function showsChange(id: WhatIfId, { before }: WhatIfResult): boolean {
+  const whatIf = findWhatIf(id);
+  if (whatIf?.isPremiseMet === undefined) return true;
+  const layout = before.groups.flatMap(({ name, nodes, votes, hadLeader }) =>
+    nodes === undefined || hadLeader === undefined ? [] : { name, nodes, hadLeader, ...(votes && { votes }) },
+  );
+  return layout.some(({ hadLeader }) => hadLeader) && !repeatsRound(whatIf, layout);
 }
 
 /** Whether somebody painted while the two groups, as the question describes them, were cut off from each other. */

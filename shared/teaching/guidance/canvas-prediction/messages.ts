@@ -32,6 +32,7 @@ export const t = defineMessages({
   'reason.untested': 'No cell was promised twice and no stroke had to wait, so the rule was not tested.',
   'reason.other-rule': 'This cluster follows another rule than the one in the question.',
   'given.leader-in-minority': 'This time, the leader is in A.',
+  'given.leader-in-majority': 'This time, the leader is in B.',
   'given.equal-sides': 'This time, neither group is larger.',
   'given.timestamps': 'Each stroke gets a timestamp from its own node’s clock.',
   'given.latest-wins': 'When copies meet, the stroke with the later timestamp wins.',

@@ -11,7 +11,7 @@
   /** A class's picture as it is now, or at the past moment that the teacher shows. */
   type Props = Pick<
     ComponentProps<typeof PictureStage>,
-    'names' | 'aside' | 'note' | 'showsCounts' | 'counted' | 'children'
+    'names' | 'aside' | 'note' | 'isMerged' | 'showsCounts' | 'counted' | 'children'
   > & {
     readonly live: LiveCluster;
     readonly round: CanvasRound & RevealedRound;

@@ -48,10 +48,7 @@ export function headlineText(fact: CanvasHeadline): HeadlineText {
         detail: t('failing.why'),
       };
     case 'recovered':
-      return recoveryText(
-        fact.isWholeClass ? t('recovered.all') : t('recovered.some', { groups: formatList(fact.groups) }),
-        fact,
-      );
+      return recoveryText(recoveredText(fact), fact);
     case 'cut-again':
       return {
         text: t('cutAgain'),
@@ -109,24 +106,38 @@ function promisedTwiceText(fact: Fact<'promised-twice'>): HeadlineText {
 
 /** Several sides are counted, because a side's name may itself be a list. */
 function blockedText(fact: Fact<'blocked'>): HeadlineText {
-  const { blocked: names, able, sides, lacksQuorum, lacksLeader, members, oneWay } = fact;
+  const { blocked: names, able, sides, lacksQuorum, oneWay } = fact;
   const [blocked = '', count] = [names[0], names.length];
   const common = { tone: 'fail', term: t(lacksQuorum ? 'term.noQuorum' : 'term.unavailable') } as const;
   if (count === sides) return { ...common, text: t('nobodyCanPaint'), detail: t('blocked.all') };
-  const reason =
-    members !== null && count === 1
-      ? t('blocked.members', { blocked, ...members })
-      : t(lacksQuorum ? 'blocked.quorum' : lacksLeader ? 'blocked.leader' : 'blocked.owners', {
-          count,
-          blocked,
-        });
-  const detail = oneWay === null ? reason : resultText('oneWay', oneWay);
+  const detail = oneWay === null ? blockedReason(fact) : resultText('oneWay', oneWay);
   if (count > 1) return { ...common, text: t('blocked.several', { count, sides }), detail };
   const text =
     sides === 2 && able[0] !== undefined
       ? t('blocked.oneOfTwo', { able: able[0], blocked })
       : t('blocked.one', { blocked });
   return { ...common, text, detail };
+}
+
+function blockedReason({
+  blocked: names,
+  lacksQuorum,
+  lacksLeader,
+  members,
+  logQuorum,
+}: Fact<'blocked'>): string {
+  const [blocked = '', count] = [names[0], names.length];
+  if (members !== null && count === 1) return t('blocked.members', { blocked, ...members });
+  if (lacksQuorum && logQuorum !== null) return t('blocked.log', logQuorum);
+  return t(lacksQuorum ? 'blocked.quorum' : lacksLeader ? 'blocked.leader' : 'blocked.owners', {
+    count,
+    blocked,
+  });
+}
+
+function recoveredText({ isWholeClass, groups, down }: Fact<'recovered'>): string {
+  if (!isWholeClass) return t('recovered.some', { groups: formatList(groups) });
+  return t(down.length === 0 ? 'recovered.all' : 'recovered.running');
 }
 
 function catchUpText({ state, differing, waiting, awaitsTimedOut, down }: Fact<'healed'>): string {

@@ -44,6 +44,7 @@ export const t = defineMessages({
   'blocked.several': '{count} of {sides} sides cannot paint.',
   'blocked.quorum':
     '{count, plural, one {{blocked} cannot} other {They cannot}} reach enough nodes to be sure that a cell is free.',
+  'blocked.log': 'A stroke counts once {needed, number} of the {of, number} nodes have it in their log.',
   'blocked.members':
     '{here, plural, =0 {{blocked} reaches none of the {of} members.} other {{blocked} reaches only # of the {of} members, which is not a majority.}}',
   'blocked.owners':
@@ -53,6 +54,7 @@ export const t = defineMessages({
   'failing.why': 'Some strokes need nodes that are out of reach.',
   'recovered.all': 'The class can paint again, despite the cut.',
   'recovered.all.alone': 'Every group can paint again, despite the cut.',
+  'recovered.running': 'The running nodes can paint again, despite the cut.',
   'recovered.some': '{groups} can paint again.',
   cutAgain: 'The network is cut again.',
   'cutAgain.merging': 'Choices and votes are saved. Merging continues after the heal.',

@@ -9,6 +9,7 @@ import {
   WHAT_IF_CHOICES,
   type PredictedWhatIfId,
 } from '#shared/boards/canvas/what-if/records.ts';
+import { showsChange } from '#shared/boards/canvas/what-if/result.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { CanvasView } from '#shared/wire/canvas.ts';
 import { rightIndexes } from '#client/src/text/questions.ts';
@@ -102,6 +103,7 @@ function systemFactsOf({ plan }: Simulation): CanvasMoment['facts'] {
 /** Whether the groups are still as a what-if's expected answer assumes. */
 const HAS_EXPECTED_GROUPS: Readonly<Record<PredictedWhatIfId, (simulation: Simulation) => boolean>> = {
   'leader-in-minority': (simulation) => majorityGroupOf(simulation) === 'B',
+  'leader-in-majority': (simulation) => majorityGroupOf(simulation) === 'B',
   'equal-sides': (simulation) => majorityGroupOf(simulation) === null,
   'fast-clocks': () => true,
 };
@@ -117,6 +119,7 @@ function whatIfFactsOf(
     [id]: true,
     premiseHolds: phase === 'predict' && isHealthy && isPredicted(id) && HAS_EXPECTED_GROUPS[id](simulation),
     wasAsExpected: result?.isAsExpected === true,
+    showsChange: result !== null && showsChange(id, result),
     errorsTookEffect: result?.now.groups.some(({ tookEffect }) => tookEffect > 0) === true,
   };
 }

@@ -8,10 +8,10 @@
 
   /** The picture, as large as it can be, under a phase's headline. */
   type Props = PhaseProps &
-    Pick<ComponentProps<typeof RoundStage>, 'aside' | 'note' | 'counted' | 'showsCounts'> & {
+    Pick<ComponentProps<typeof RoundStage>, 'aside' | 'note' | 'counted' | 'showsCounts' | 'isMerged'> & {
       readonly headline: HeadlineText;
     };
-  const { wall, canvas, join, headline, aside, note, showsCounts = true, counted = null }: Props = $props();
+  const { wall, canvas, join, headline, counted = null, ...shown }: Props = $props();
 
   const gestures = useGestures();
 </script>
@@ -21,9 +21,7 @@
     live={wall.live}
     round={canvas}
     names={wall.live.names}
-    {aside}
-    {note}
-    {showsCounts}
+    {...shown}
     {counted}
     children={gestures()}
   />

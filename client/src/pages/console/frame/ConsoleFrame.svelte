@@ -135,6 +135,12 @@
       --gutter: var(--space-3);
     }
   }
+  /* A 16:10 screen has more height than the wall's picture can use, so the notes get more of its width. */
+  @media (min-width: 75rem) and (max-aspect-ratio: 17/10) {
+    .frame {
+      --side: min(36vw, 36rem);
+    }
+  }
   /* Upright, the picture and the notes scroll together between the header and the buttons. */
   @media (max-width: 64rem) and (orientation: portrait) {
     main {

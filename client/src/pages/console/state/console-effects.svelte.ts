@@ -47,7 +47,9 @@ export function startConsoleEffects(clusterConsole: ClusterConsole): void {
     const paused = clusterConsole.class?.held ?? false;
     if (situation === null) return;
     const texts = announcer.read({ faults, leader, paused }, now).map(announcementText);
-    const line = clusterConsole.narrative.current.lines.at(-1);
+    // The narrator names raw keys and requests. A board has its own headline, which is a live region here.
+    const isNarrated = clusterConsole.classroom.roundMode === 'plain';
+    const line = isNarrated ? clusterConsole.narrative.current.lines.at(-1) : undefined;
     const narration = line === undefined ? null : lineReader.read(spokenLineOf(line), now);
     if (narration !== null) texts.push(narration);
     // A wall on this screen speaks for itself.

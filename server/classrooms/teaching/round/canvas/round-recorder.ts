@@ -51,13 +51,15 @@ export class RoundRecorder {
     this.#followed.set(cluster, null);
   }
 
-  /** The stored round, while its result is shown and no longer follows the cluster. */
+  /** The stored round, while its result is shown and screens cannot draw that from the cluster. */
   finalRecordOf(cluster: Cluster, { phase, picture }: CanvasRound): RevealedRecord | undefined {
     if (phase !== 'reveal') return undefined;
     const { all, current } = this.#deps.history;
     const record = revealedRecordOf(current, cluster.id, picture.number);
     if (record === undefined) return originRecordOf(all, returnedOriginOf(all, picture.number));
-    return this.#isFollowing(cluster, record) ? undefined : record;
+    // In the cluster, an unanswered stroke's wait would go on growing after the reveal.
+    const isAnswered = record.result.strokes.every(([, , answer]) => answer !== 'waiting');
+    return this.#isFollowing(cluster, record) && isAnswered ? undefined : record;
   }
 
   /** The virtual time of a round's stored result. Undefined until that is stored. */

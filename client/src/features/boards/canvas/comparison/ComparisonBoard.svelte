@@ -10,7 +10,14 @@
   import Turnout from '../../../slides/Turnout.svelte';
   import VoteChart from '#client/src/ui/VoteChart.svelte';
   import { comparisonHeadline, comparisonTitle } from './comparison-headline.ts';
-  import { largestCost, policyName, roundOfRun, systemOrigin, votesForSystem } from './comparison-text.ts';
+  import {
+    choiceTakeaway,
+    largestCost,
+    policyName,
+    roundOfRun,
+    systemOrigin,
+    votesForSystem,
+  } from './comparison-text.ts';
   import { t } from './messages.ts';
   import { runMarks } from './run-marks.ts';
 
@@ -70,7 +77,7 @@
       {#if openVote !== null}
         <div role="status"><Turnout {...openVote.answered ?? { count: 0, of: 0 }} /></div>
       {:else if latestChoice !== undefined}
-        <p class="takeaway">{t(`takeaway.${latestChoice.use}`)}</p>
+        <p class="takeaway">{choiceTakeaway(latestChoice)}</p>
       {/if}
       {@render children?.()}
     </div>

@@ -3,6 +3,7 @@ import { roundPlaceOf, type PaintingSteps } from '#shared/boards/canvas/painting
 import { REGIONS_SETUPS } from '#shared/boards/canvas/regions/setups.ts';
 import { CANVAS_SETUPS, type CanvasSetup } from '#shared/boards/canvas/setups.ts';
 import type { SystemChoice } from '#shared/boards/canvas/votes.ts';
+import { joinSentences } from '#shared/text/lists.ts';
 import type { MarkKind } from '#client/src/diagrams/canvas/marks.ts';
 import { t } from './messages.ts';
 
@@ -39,6 +40,13 @@ export function conclusionOf(
     return t(runs.every(({ sacrifice }) => sacrifice !== null) ? 'theorem' : 'inconclusive');
   const broken = runs.filter(({ sacrifice }) => sacrifice === 'consistency').map(({ system }) => system);
   return t(broken.join() === 'primary-replica' ? 'majority' : 'inconclusive');
+}
+
+/** What the class's choice of a system for one use gains and costs. */
+export function choiceTakeaway({ use, counts }: SystemChoice): string {
+  const [winner, other] = CANVAS_SETUPS.filter((_, place) => counts[place] === Math.max(...counts));
+  const choice = winner === undefined || other !== undefined ? t('tied') : t(`chosen.${winner.system}`);
+  return joinSentences(choice, t(`takeaway.${use}`));
 }
 
 /** A system's largest cost. */

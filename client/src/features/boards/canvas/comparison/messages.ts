@@ -33,7 +33,11 @@ export const t = defineMessages({
   'question.drawing': 'Which system would you use for a shared drawing?',
   'use.seats': 'Concert seats',
   'use.drawing': 'Shared drawing',
-  'takeaway.seats': 'A seat sold twice costs more than a wait, so ticket systems usually keep consistency.',
-  'takeaway.drawing':
-    'A lost stroke costs less than a frozen page. No system is best: choose by what failure costs.',
+  'chosen.etcd': '“Wait for a majority” got the most votes: no promise is broken, but a cut stops one side.',
+  'chosen.last-write-wins':
+    '“Last write wins” got the most votes: nobody waits, but a confirmed write can be lost.',
+  'chosen.vector-clock': '“Keep both versions” got the most votes: nobody waits, but somebody has to merge.',
+  tied: 'The vote is tied.',
+  'takeaway.seats': 'Ticket systems usually accept the wait, so that no seat is sold twice.',
+  'takeaway.drawing': 'No system is best: choose by what failure costs.',
 });

@@ -10,6 +10,9 @@ export const t = defineMessages({
   'why.leader-in-minority':
     'A’s leader had no majority, so it could confirm nothing. B had to elect a new leader first.',
   'takeaway.leader-in-minority': 'The majority decides, wherever the leader is.',
+  'headline.leader-in-majority': 'Only B could paint.',
+  'why.leader-in-majority': 'B had the leader and a majority, so it needed no election. A had neither.',
+  'takeaway.leader-in-majority': 'The majority decides, wherever the leader is.',
   'headline.equal-sides': 'Nobody could paint.',
   'why.equal-sides': 'Half of the nodes is not a majority, so both sides had to stop.',
   'takeaway.equal-sides': 'That is one reason to run an odd number of nodes: they never split evenly.',
@@ -25,7 +28,7 @@ export const t = defineMessages({
 
   sizes: '{a, plural, one {# node} other {# nodes}} and {b, plural, one {# node} other {# nodes}}',
   leaderIn: 'The leader was in {group}',
-  'clocks.agree': 'The clocks agree',
+  'clocks.unchanged': 'The clocks as they were',
   'clocks.fast': 'A’s clocks are a minute fast',
   votes: '{has, plural, one {# vote} other {# votes}}, needs {needs, number}',
 

@@ -1,5 +1,10 @@
 import { isPredicted, type PredictedWhatIfId } from '#shared/boards/canvas/what-if/records.ts';
-import type { GroupOutcome, RoundOutcome, WhatIfResult } from '#shared/boards/canvas/what-if/result.ts';
+import {
+  showsChange,
+  type GroupOutcome,
+  type RoundOutcome,
+  type WhatIfResult,
+} from '#shared/boards/canvas/what-if/result.ts';
 import type { WhatIfId } from '#shared/round/what-ifs.ts';
 import { joinSentences } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
@@ -11,7 +16,7 @@ export type WhatIfResultText = {
   readonly headline: HeadlineText;
   /** What else the run showed. It may be empty. */
   readonly facts: string;
-  /** Empty unless the run showed what the what-if is meant to show. */
+  /** Empty unless the two rounds together showed what the what-if is meant to show. */
   readonly takeaway: string;
 };
 
@@ -33,15 +38,18 @@ type ChangeTexts = {
   readonly effect: ((result: WhatIfResult) => string | false) | null;
 };
 
-const CHANGE_TEXTS: Readonly<Record<PredictedWhatIfId, ChangeTexts>> = {
-  'leader-in-minority': {
-    premise(_, { groups }) {
-      const group = groups.find(({ hadLeader }) => hadLeader === true)?.name;
-      return group === undefined ? null : t('leaderIn', { group });
-    },
-    reminder: null,
-    effect: null,
+const LEADER_TEXTS: ChangeTexts = {
+  premise(_, { groups }) {
+    const group = groups.find(({ hadLeader }) => hadLeader === true)?.name;
+    return group === undefined ? null : t('leaderIn', { group });
   },
+  reminder: null,
+  effect: null,
+};
+
+const CHANGE_TEXTS: Readonly<Record<PredictedWhatIfId, ChangeTexts>> = {
+  'leader-in-minority': LEADER_TEXTS,
+  'leader-in-majority': LEADER_TEXTS,
   'equal-sides': {
     premise(_, { groups }) {
       const [a, b] = groups.map(({ nodes }) => nodes);
@@ -51,7 +59,7 @@ const CHANGE_TEXTS: Readonly<Record<PredictedWhatIfId, ChangeTexts>> = {
     effect: null,
   },
   'fast-clocks': {
-    premise: (when) => t(when === 'now' ? 'clocks.fast' : 'clocks.agree'),
+    premise: (when) => t(when === 'now' ? 'clocks.fast' : 'clocks.unchanged'),
     reminder: () => t('fastClocks'),
     effect: ({ wonByEarlierStroke: cells }) => cells > 0 && t('paintedLater', { cells }),
   },
@@ -73,7 +81,7 @@ export function whatIfResultText(id: WhatIfId, result: WhatIfResult): WhatIfResu
   return {
     headline: { text: t(`headline.${id}`), detail: t(`why.${id}`), tone: 'info' },
     facts: joinSentences(strokes > 0 && t('tookEffect', { strokes }), effect),
-    takeaway: t(`takeaway.${id}`),
+    takeaway: showsChange(id, result) ? t(`takeaway.${id}`) : '',
   };
 }
 

@@ -21,6 +21,8 @@ export type WhatIfFact =
   | 'premiseHolds'
   /** The run showed what the what-if is meant to show. */
   | 'wasAsExpected'
+  /** The first round lacked the change, so the two can be compared. */
+  | 'showsChange'
   | 'errorsTookEffect'
   /** The class's commonest wrong prediction. */
   | `predicted.${WhatIfChoice}`;
@@ -28,6 +30,7 @@ export type WhatIfFact =
 /** What students ask after each what-if. */
 const QUESTIONS: Readonly<Record<PredictedWhatIfId, () => Entry<WhatIfFact>[]>> = {
   'leader-in-minority': () => [ifAsked(t('twoLeaders.question'), t('twoLeaders.answer'), 'wasAsExpected')],
+  'leader-in-majority': () => [],
   'equal-sides': () => [ifAsked(t('tieBreak.question'), t('tieBreak.answer'))],
   'fast-clocks': () => [ifAsked(t('sync.question'), t('sync.answer'))],
 };
@@ -62,8 +65,14 @@ export function whatIfResultNotes(): Entry<WhatIfFact>[] {
   return [
     ...PREDICTED.map((id) => ask(t(`result.${id}.ask`), t(`result.${id}.answer`), id, 'wasAsExpected')),
     ...PREDICTED.map((id) =>
-      say(joinSentences(resultText(`why.${id}`), resultText(`takeaway.${id}`)), id, 'wasAsExpected'),
+      say(
+        joinSentences(resultText(`why.${id}`), resultText(`takeaway.${id}`)),
+        id,
+        'wasAsExpected',
+        'showsChange',
+      ),
     ),
+    ...PREDICTED.map((id) => say(resultText(`why.${id}`), id, 'wasAsExpected')),
     ifAsked(t('tookEffect.question'), t('tookEffect.answer'), 'errorsTookEffect'),
     // No what-if expects “a” to be wrong.
     ...choices.flatMap((choice) =>

@@ -29,7 +29,14 @@
 {:else}
   {const { step, ruling } = $derived(canvas.cellMerge)}
   <!-- The merge has its own figures, which the groups' totals would repeat or seem to contradict. -->
-  <PictureScreen {...props} {headline} showsCounts={false}>
+  <PictureScreen
+    {wall}
+    {canvas}
+    join={props.join}
+    {headline}
+    showsCounts={false}
+    isMerged={board.cellsLeft === 0}
+  >
     {#snippet aside()}
       <Fitted>
         <section>

@@ -34,8 +34,7 @@
     display: flex;
     align-items: center;
     gap: 0.3em;
-    font-size: var(--type-xl);
-    font-weight: 850;
+    font-weight: 700;
   }
   p > :global(svg) {
     width: 1em;

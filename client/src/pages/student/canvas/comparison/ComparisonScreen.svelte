@@ -3,6 +3,7 @@
   import { closingVotesOf } from '#shared/boards/canvas/votes.ts';
   import { isSinglePlayer } from '#shared/text/catalogue.ts';
   import {
+    choiceTakeaway,
     conclusionOf,
     isOfRegions,
     policyName,
@@ -43,7 +44,7 @@
       return voting.progress === null ? t('chosen', { system: policyName(system) ?? system }) : t('sending');
     }
     const latest = choices.at(-1);
-    if (latest !== undefined) return comparisonText(`takeaway.${latest.use}`);
+    if (latest !== undefined) return choiceTakeaway(latest);
     const runs = comparison?.runs ?? [];
     return hasPainted || isOfRegions(runs) ? conclusionOf(runs) : t('noStrokes');
   });

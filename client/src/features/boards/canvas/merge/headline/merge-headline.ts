@@ -27,9 +27,9 @@ export function mergeHeadline(canvas: CanvasView, simulation: Simulation): Headl
     return { ...common, text: t('stalled'), detail: joinSentences(t('stalled.why'), down) };
   if (cells === 0)
     return {
-      text: mergeText('merged', { promises }),
-      tone: 'fail',
-      detail: joinSentences(mergeText('merged.why'), down),
+      text: t(ruling === null || ruling.basis === 'most-votes' ? 'merged.chosen' : 'merged'),
+      tone: 'info',
+      detail: joinSentences(t('merged.cost', { promises }), down),
     };
   if (ruling !== null) return { ...common, text: mergeText(`ruling.${ruling.rule}`), detail: t('applying') };
   if (step === 'vote') {

@@ -13,6 +13,10 @@ export const t = defineMessages({
   vote: 'Who keeps the {cells, plural, one {last cell} other {remaining # cells}}?',
   'vote.how': 'Vote for one rule on your phone. There is no right answer.',
   'vote.how.alone': 'Choose one rule under “My node”. There is no right answer.',
+  merged: 'Merged: one picture again.',
+  'merged.chosen': 'Merged: the picture that you chose.',
+  'merged.cost':
+    '{promises, plural, one {# promise} other {# promises}} had to be broken. No rule can give one cell to two people.',
   stalled: 'The merge has stopped.',
   'stalled.why': 'Its writes do not reach every copy.',
   applying: 'The rule is being applied, cell by cell.',

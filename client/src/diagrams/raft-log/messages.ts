@@ -1,0 +1,15 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** The Raft log in a group’s card. A position is a label, so its digits are not grouped. */
+export const t = defineMessages({
+  of: 'Log of {node}',
+  ofLeader: 'Log of {node}, the leader',
+  none: 'No voting node is running here.',
+  empty: 'No stroke yet',
+  committed: 'Committed up to {index}',
+  stalled: 'Nothing committed after {index}',
+  dropped: 'Never committed, so dropped',
+  position: 'Log at {index}',
+  entry: 'Log entry {index}',
+  taken: 'taken',
+});

@@ -7,13 +7,17 @@ import { packSimulation, unpackSimulation } from '#shared/wire/whole.ts';
 import { sweepEvery, sweepSeeds } from '../support/sweep.ts';
 import { playWatched, SETUPS } from './copy-oracle-run.ts';
 
+/** In these runs, a later write covers up a loss. */
+const COVERED_LOSSES = { quorum: [4], 'single-copy': [22], 'vector-clock': [5] };
+
 const viaJson = (value) => JSON.parse(JSON.stringify(value));
 
 test.each(SETUPS.map((setup, row) => [JSON.stringify(setup), setup, row]))(
   'on %s, every fate that is not unknown agrees with the copies',
   (_, setup, row) => {
     // Each set-up starts at another seed, so that the sample has every kind of run.
-    for (const seed of sweepSeeds(24, 2).map((one) => ((one + 2 * row) % 24) + 1)) {
+    const seeds = sweepSeeds(24, 2).map((one) => ((one + 2 * row) % 24) + 1);
+    for (const seed of new Set([...seeds, ...(COVERED_LOSSES[setup.system] ?? [])])) {
       const { simulation, oracle, label } = playWatched(setup, seed);
       const fates = fatesOf(simulation);
       const objections = simulation.world.operations.flatMap((write) => {

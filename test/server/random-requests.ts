@@ -16,7 +16,7 @@ import { VirtualServer } from './virtual-server.ts';
 
 await loadClassCases();
 
-const STEPS = 100;
+const STEPS = 70;
 /** The file leaves these values out, and they mean the same as a missing field. */
 const DEFAULTS = { name: null, keepDays: null, skipsMotion: false };
 const LESSONS = ['01-who-may-write', '04-one-copy', '05-both-said-yes', '34-quorums-by-hand', EXAMPLE];
@@ -61,7 +61,7 @@ class RandomRequests {
     for (let step = 0; step < STEPS; step++) {
       await this.#pick(actions)();
       await this.#compare();
-      await server.clock.pass(this.#pick([0, 100, 500, 500, 500, 1500]));
+      await server.clock.pass(this.#pick([0, 0, 100, 500, 500, 1000]));
     }
     await this.#compare();
     await server.restart('stop');

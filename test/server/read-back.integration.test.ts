@@ -4,7 +4,7 @@ import { sendRandomRequests } from './random-requests.ts';
 
 const accepted = new Set<string>();
 
-test.each(firstSeeds(300, 6))(
+test.each(firstSeeds(300, 10))(
   'after any valid request, the stored class reads back equal (seed %i)',
   async (seed) => {
     for (const kind of await sendRandomRequests(seed)) accepted.add(kind);

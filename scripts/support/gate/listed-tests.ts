@@ -22,6 +22,7 @@ const RELEASED_INTERFACES = [
 const STORED_DATA = [
   ...integration('server', 'acts', 'backup', 'file-store', 'killed', 'people', 'recovery', 'stores'),
   ...integration('server', 'erased-from-disk', 'kept-classes', 'private-folder', 'set-aside-crash'),
+  ...integration('server', 'read-back', 'storage-limits'),
   ...integration('recording', 'damage'),
   ...integration('teaching', 'absence', 'marks'),
   ...integration('client', 'homework'),

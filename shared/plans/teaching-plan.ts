@@ -73,6 +73,8 @@ export const TeachingPlan = v.strictObject({
   title: Title,
   /** The built-in plan of which this is a changed copy. The copy has the same plans before and after it. */
   basedOn: v.optional(v.picklist(BUILT_IN_PLAN_IDS)),
+  /** A class that takes the plan begins to ask for student IDs. Its own setting decides from then on. */
+  asksStudentIds: v.optional(v.boolean()),
   items: v.pipe(v.array(PlanItem), v.maxLength(PLAN_ROWS_MAX)),
 });
 export type TeachingPlan = v.InferOutput<typeof TeachingPlan>;

@@ -4,7 +4,9 @@ import { saveDraftReview, storeDraft } from '#client/src/features/browser-data/s
 import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
 import { listOwnPlans } from '#client/src/features/own-plans/own-plans.svelte.ts';
+import { planRehearsalClass } from '#client/src/pages/solo/plan-rehearsal-class.ts';
 import { toasts } from '#client/src/ui/toast-list.svelte.ts';
+import { SoloTab } from '../solo/solo-tab.ts';
 import {
   lesson,
   pause,
@@ -50,6 +52,15 @@ test('changing a built-in plan copies it once, and each row of the live class ca
   await press(/^The comparison/);
   await press('Move up');
   expect(rows()[0]).toContain('needs a round of the live class before it');
+});
+
+test('a plan asks for student IDs, but not of its rehearsal’s bots', async () => {
+  await edit([lesson('04-one-copy')]);
+  await fireEvent.click(screen.getByRole('checkbox', { name: /^Ask students for their ID/ }));
+  expect(stored().asksStudentIds).toBe(true);
+  const { opening, plan, classmates } = planRehearsalClass(stored());
+  const tab = await SoloTab.open(opening, [], { isRehearsal: true, plan, classmates });
+  expect([tab.failure, tab.phones?.length]).toEqual([undefined, 1]);
 });
 
 test('parts are added below the selected one, moved with the focus, removed and brought back', async () => {

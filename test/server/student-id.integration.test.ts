@@ -153,3 +153,22 @@ test('a class that asks for IDs seats those who give one or say that they have n
   await ask(url, false);
   expect([await isAsked(), (await joinWith({ name: 'Cleo' })).ok]).toEqual([false, true]);
 });
+
+test('a plan makes its class ask for IDs, and a later change to the plan does not overrule the class’s setting', async () => {
+  const { url } = await startApp();
+  const { id, code, secret } = await openClass(url, { nodes: 3, system: 'last-write-wins' });
+  const asksAfter = async (plan: object) => {
+    const teachingPlan = { version: 2, id: 'mine', title: '', items: [], ...plan };
+    const { status } = await request(url, `POST /api/classrooms/${code}/teaching-plan`, secret, {
+      teachingPlan,
+    });
+    expect(status).toBe(200);
+    return (await request(url, `GET /api/classes/${id}`, secret)).body.asksStudentIds;
+  };
+  expect(await asksAfter({})).toBe(false);
+  expect(await asksAfter({ asksStudentIds: true })).toBe(true);
+  await request(url, `PATCH /api/classes/${id}`, secret, { asksStudentIds: false });
+  expect(await asksAfter({ asksStudentIds: true, title: 'Renamed' })).toBe(false);
+  expect(await asksAfter({ id: 'second', asksStudentIds: true })).toBe(true);
+  expect(await asksAfter({ id: 'third' })).toBe(true);
+});

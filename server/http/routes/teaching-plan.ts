@@ -20,7 +20,7 @@ export const TEACHING_PLAN_ROUTE: ApiRoute = {
   bodyKind: 'lesson',
   doc: {
     request: [
-      `Stores the plan that the console follows. Send \`{teachingPlan}\`, which is \`{version: 2, id, title, items}\` with at most ${PLAN_ROWS_MAX} [rows](wire.md#plans) and ${PLAN_BYTES_MAX / 1024} KiB. Version 1 is accepted too. If the class’s plan has the same \`id\`, the class keeps its place, unless you add \`"restarts": true\`. A row that has been taught then stays as it was, and if you have changed it, that makes a new row. The optional \`item\` marks an item as started. Each item has an \`id\` and a \`kind\`, and its \`minutes\` replace the estimate:`,
+      `Stores the plan that the console follows. Send \`{teachingPlan}\`, which is \`{version: 2, id, title, items}\` with at most ${PLAN_ROWS_MAX} [rows](wire.md#plans) and ${PLAN_BYTES_MAX / 1024} KiB. Version 1 is accepted too. With \`asksStudentIds: true\` in a plan, a class that takes it begins to ask for student IDs. If the class’s plan has the same \`id\`, the class keeps its place, unless you add \`"restarts": true\`. A row that has been taught then stays as it was, and if you have changed it, that makes a new row. The optional \`item\` marks an item as started. Each item has an \`id\` and a \`kind\`, and its \`minutes\` replace the estimate:`,
       '',
       '| `kind` | Fields |',
       '|---|---|',

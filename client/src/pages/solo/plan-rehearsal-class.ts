@@ -18,7 +18,8 @@ export function planRehearsalClass(teachingPlan: TeachingPlan): ClassSpec {
     opening: formOf(part),
     view: 'room',
     classmates: CLASSMATES,
-    plan: { teachingPlan, item },
+    // Bots have no student IDs.
+    plan: { teachingPlan: { ...teachingPlan, asksStudentIds: false }, item },
     isDisposable: true,
   };
 }

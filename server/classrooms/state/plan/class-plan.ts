@@ -60,7 +60,12 @@ export class ClassPlan {
       fits = rowsOf(plan.teachingPlan).length <= PLAN_ROWS_MAX;
       if (!fits) return state;
       const isWaiting = kept === null && isOpeningLobby(state, plan);
-      const changed = { ...state, plan: isWaiting ? { ...plan, isInOpeningLobby: true as const } : plan };
+      const beginsToAsk = teachingPlan.asksStudentIds === true && kept?.teachingPlan.asksStudentIds !== true;
+      const changed = {
+        ...state,
+        ...(beginsToAsk && { asksStudentIds: true }),
+        plan: isWaiting ? { ...plan, isInOpeningLobby: true as const } : plan,
+      };
       const isNewClass = state.acts.length === 1 && state.questions.asked.length === 0;
       const named = isNewClass ? withPlanOnAct(changed) : changed;
       return item === undefined || isTaught(recordOf(plan, item)) ? named : withRowStarted(named, item);

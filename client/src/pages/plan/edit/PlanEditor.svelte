@@ -211,6 +211,19 @@
         rows={source.rows}
         editing={{ selected: selectedId, onselect: (id) => (selectedId = id), buttons, fields, remedy }}
       />
+      <!-- A class has this in its own settings. -->
+      {#if source.had === undefined}
+        <label class="ids h-stack text-s">
+          <input
+            type="checkbox"
+            bind:checked={
+              () => plan.asksStudentIds === true,
+              (asksStudentIds) => apply((latest) => ({ ...latest, asksStudentIds }))
+            }
+          />
+          {t('askIds')}
+        </label>
+      {/if}
     </div>
     <div class="add">
       <AddPanel
@@ -283,6 +296,9 @@
   }
   .done > :global(.button) {
     min-width: 6.5rem;
+  }
+  .ids {
+    min-height: var(--target);
   }
   .buttons {
     display: flex;

@@ -4,6 +4,7 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   heading: 'Change the plan',
   title: 'Title of the plan',
+  askIds: 'Ask students for their ID when they join',
   done: 'Done',
   tooLong: 'This is {length, number} characters long. Shorten it to {max, number} or fewer.',
   notMinutes: 'Enter a whole number from 1 to {max, number}.',

@@ -381,6 +381,6 @@ test('a round that was played several times has a title for each try, also if it
     again(shop, {}),
   ]);
   const titles = textsOf(cards.map((card) => within(card).getByRole('link')));
-  const tries = ['', ', try 2', ', try 3'].map((suffix) => `Round 2: Split brain${suffix}`);
-  expect(titles).toEqual([...tries, 'The shop', 'The shop, try 2']);
+  const tries = ['', ' (try 2)', ' (try 3)'].map((suffix) => `Round 2: Split brain${suffix}`);
+  expect(titles).toEqual([...tries, 'The shop', 'The shop (try 2)']);
 });

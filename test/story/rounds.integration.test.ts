@@ -250,7 +250,7 @@ describe('a story', () => {
         .map(({ title, steps }) => [title, steps.find(({ key }) => key === 'result').heading]),
     ).toEqual([
       ['Round 2: Split brain', 'You were promised 1 cell. You lost 1.'],
-      ['Round 2: Split brain, try 2', 'You were promised 2 cells. You lost 2.'],
+      ['Round 2: Split brain (try 2)', 'You were promised 2 cells. You lost 2.'],
     ]);
   });
 });

@@ -9,7 +9,7 @@ export const t = defineMessages({
   'intro.canvas':
     'Every painter was a node: one computer of a database, with its own copy of a picture. The first to paint a cell keeps it. In each round, the network between the nodes was cut, and then healed.',
 
-  'title.attempt': '{title}, try {attempt}',
+  'title.attempt': '{title} (try {attempt})',
   'title.task': '{title}, task {number}',
   'title.cluster': '{title}, cluster {cluster}',
   'title.picture': 'Painting on {system}',

@@ -5,11 +5,11 @@
   import Button from '#client/src/ui/Button.svelte';
   import { END_CLASS_PARAMETER, pathOf } from '#client/src/ui/router.ts';
   import { isSolo } from '#client/src/ui/site.ts';
+  import ClassDetails from './ClassDetails.svelte';
   import ConfirmDeletion from './ConfirmDeletion.svelte';
   import { classDeletion, type Deletion } from './deletions.ts';
   import EraseStudent from './EraseStudent.svelte';
   import { t } from './messages.ts';
-  import NameAndExpiry from './NameAndExpiry.svelte';
 
   /** What only a class's instructor can change. */
   type Props = {
@@ -25,7 +25,7 @@
 </script>
 
 <div class="settings v-stack contained gap-4">
-  <NameAndExpiry {summary} secret={room.secret} {onchanged} />
+  <ClassDetails {summary} secret={room.secret} {onchanged} />
   <div class="v-stack contained gap-4">
     <section class="card v-stack contained gap-3">
       <h2 class="text-l">{t('settings.deleting')}</h2>

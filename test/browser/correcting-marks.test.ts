@@ -138,10 +138,10 @@ test('a teacher gives points with a private note, and the file, an open phone an
 
   await button(panel, 'Undo').first().click();
   await panel.getByText('1 of 3 points').waitFor();
-  await page.getByText(/4 students/).waitFor();
+  await page.getByText(/4\sstudents/).waitFor();
   await button(panel, 'Combine with another row').click();
   await panel.getByRole('combobox').selectOption({ label: 'Badger' });
   await button(panel, 'Combine').click();
-  await page.getByText(/3 students/).waitFor();
+  await page.getByText(/3\sstudents/).waitFor();
   await panel.getByText('1 of 3 points').waitFor();
 });

@@ -17,6 +17,7 @@
 
 <style>
   p {
+    align-self: center;
     font-size: var(--type-4xl);
     font-weight: 800;
     line-height: 1.15;

@@ -118,8 +118,8 @@
     scrollbar-width: thin;
   }
   li {
-    flex: 0 0 0;
-    min-width: 4.25rem;
+    flex: 0 1 min-content;
+    min-width: 3.5rem;
   }
   button {
     display: flex;
@@ -133,7 +133,7 @@
     background: var(--surface);
     color: var(--ink);
     font-weight: 650;
-    line-height: 1.1;
+    line-height: 1.2;
     text-align: start;
     outline-offset: -3px;
     cursor: pointer;
@@ -150,6 +150,7 @@
     -webkit-line-clamp: 2;
     line-clamp: 2;
     overflow: hidden;
+    overflow-wrap: normal;
     text-overflow: ellipsis;
   }
   .done {

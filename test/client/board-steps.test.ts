@@ -85,7 +85,7 @@ test.each([
       summary: { students: 2 },
       whatIfs: NO_WHAT_IFS,
       repeated: new Set(),
-      plan: { position: null },
+      plan: { standing: { teachingPlan: null, rows: [] }, next: null },
       canvas: { phase: 'reveal', picture: { number: 1, size: 7 }, cellMerge: null, ...more },
       roundOn: () => ({
         phase: 'reveal',

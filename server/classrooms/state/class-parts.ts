@@ -25,7 +25,7 @@ export function partOfAct(act: Act): Part {
   const { lesson, clusters, paintingSteps } = act;
   if (lesson !== null)
     return { id: `lesson ${lessonKey(lesson)}`, kind: 'lesson', title: sourceTitleOf(lesson) };
-  // Older releases stored the system only once an act was over.
+  // An act without `played` names its system only in its results.
   const played = act.played ?? act.results?.[0];
   const named = findSetup(act.setup)?.continues ?? act.setup;
   const setup = named ?? (played && canvasSetupOf(played)?.id);
@@ -36,7 +36,7 @@ export function partOfAct(act: Act): Part {
   return { id: `round ${system} ${workload}`, kind: 'round', system, workload };
 }
 
-/** The act in which a question was asked. Release 0.2 did not always store it. */
+/** The act in which a question was asked. Undefined if it names neither an act nor a cluster. */
 export function actOfQuestion(
   { role, askedAt, grades }: AskedQuestion,
   acts: readonly Act[],

@@ -38,7 +38,7 @@ const ClusterMoment = v.strictObject({
 export type ClusterMoment = v.InferOutput<typeof ClusterMoment>;
 export const RUN_START: ClusterMoment = { at: 0, isBroken: false, seq: 0 };
 
-/** `people`: the voters, if the question has several sittings. Missing up to release 1.1.0. */
+/** `people`: the voters, if the question has several sittings. Without it, all voters belong to the one sitting. */
 const VoteSitting = v.strictObject({ at: Whole, voters: Whole, people: v.optional(v.array(v.string())) });
 export type VoteSitting = v.InferOutput<typeof VoteSitting>;
 
@@ -81,7 +81,7 @@ export const AskedQuestion = v.strictObject({
       slide: Whole,
       sizes: v.array(Whole),
       rightVotes: v.nullable(v.array(Whole)),
-      /** By vote: what is wrong with those that have the right choice. Missing up to release 0.7.0. */
+      /** By vote: what is wrong with those that have the right choice. Without it, a general text says so. */
       mistakes: v.optional(v.record(v.string(), v.string())),
     }),
   ),
@@ -97,11 +97,11 @@ export const AskedQuestion = v.strictObject({
   is: VOTING.is,
   votes: VOTING.votes,
   untallied: VOTING.untallied,
-  /** Only releases up to 1.2.0 wrote it: the prediction that a goal has replaced, which programs could answer. */
+  /** Only in stored classes: the prediction that a goal has replaced, with the votes that programs gave. */
   replaced: v.optional(v.strictObject(VOTING)),
-  /** When people voted, and how many: a vote can stay open from one week to the next. Missing up to release 0.7.0. */
+  /** When people voted, and how many: a vote can stay open from one week to the next. Without it, the act's time stands in. */
   sittings: v.optional(v.array(VoteSitting)),
-  /** Only release 1.1.0 wrote it: when a goal was graded, in milliseconds since 1970. */
+  /** Only in stored classes: when a goal was graded, in milliseconds since 1970. */
   gradedAt: v.optional(Whole),
   askedAt: v.record(v.string(), ClusterMoment),
   grades: v.record(v.string(), ClusterGrade),

@@ -3,8 +3,8 @@ import type { AskedQuestion } from './asked-question.ts';
 import { allAnswers, allGrades, answerOf, gradeFor } from './question-results.ts';
 
 /*
- * Up to release 1.2.0, programs could answer the prediction that the goal of two built-in lessons had replaced. Nobody
- * can any more, but the votes that were stored keep their marks.
+ * A stored class can have votes on the prediction that a lesson's goal has replaced. Nobody can answer it any more, but
+ * those votes keep their marks.
  */
 
 /** Views are cached by their question, so each stored goal must always give the same object. */

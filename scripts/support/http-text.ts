@@ -55,6 +55,7 @@ An error has the form \`{"error": {"code": "no-room", "message": "…"}}\`. Matc
 | 429 | \`too-fast\` | This IP address sent too many wrong codes, secrets or passwords. See [rate limits](../operating/access.md#rate-limits). |
 | 500 | \`internal\` | A server bug. The log has the details. |
 | 503 | \`cannot-record\` | The disk or Redis failed. |
+| 503 | \`crowded\` | The server has no room for another class. Retry later. |
 | 503 | \`draining\` | The server is stopping, or the class is moving to another server. Retry. |`;
 
 const EXAMPLE = `## An example

@@ -72,7 +72,8 @@
   }
   @media (max-height: 40rem) {
     .compact {
-      height: 5.6em;
+      height: 5.3em;
+      padding-block: 0.25em;
     }
     .compact .detail {
       display: none;

@@ -35,8 +35,8 @@ test('every page has the site’s header, and the files that it needs', () => {
 
 test('the sidebar marks the page that it is on', () => {
   const unmarked = pages.filter(([, html]) => !html.includes('aria-current="page"')).map(([file]) => file);
-  // The lessons link to the claims. Any other page belongs in a list of docs/README.md.
-  expect(unmarked.sort()).toEqual(['index.html', 'reference/claims.html']);
+  // Every other page belongs in a list of docs/README.md.
+  expect(unmarked).toEqual(['index.html']);
 });
 
 describe('the open group of the sidebar', () => {

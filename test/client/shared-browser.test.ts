@@ -189,7 +189,7 @@ describe('joining in a browser that knows Ada', () => {
     const onjoin = await joinAs('Cy');
     expect(onjoin).not.toHaveBeenCalled();
     await press('That was somebody else');
-    await expect.poll(() => onjoin.mock.calls).toEqual([['C5C5C5', 'Cy', '']]);
+    await expect.poll(() => onjoin.mock.calls).toEqual([['C5C5C5', 'Cy', undefined]]);
     expect(stored()).toEqual([...Object.keys(NOT_A_STUDENTS), 'name'].sort());
   });
 

@@ -17,6 +17,8 @@ export type ClassRow = {
   readonly endedAt?: number | undefined;
   /** Up to the class's latest step, and without the rows that covered it. */
   readonly spentMs?: number | undefined;
+  /** Of the running round or lesson: the share of its minutes that its later steps take. */
+  readonly shareLeft?: number | undefined;
 };
 
 /** From the top down: a question covers slides, and slides cover a round or a lesson. */

@@ -40,10 +40,14 @@ export function spentMsOf({ item, spentMs = 0 }: ClassRow, clock: PlanClock | nu
   return spentMs + (clock?.row === item.id ? Math.max(0, now - clock.lastStepAt) : 0);
 }
 
-/** A row that is done keeps its time while it is on top, because the class is still discussing its result. */
+/**
+ * A row that has overrun still needs the time for its later steps. A row that is done keeps its time while it is on top,
+ * because the class is still discussing its result.
+ */
 export function remainingMsOf(row: ClassRow, clock: PlanClock | null, now: number): number {
   const isDue = row.state === 'to-come' || row.state === 'running' || clock?.row === row.item.id;
-  return isDue ? Math.max(0, row.minutes * MINUTE_MS - spentMsOf(row, clock, now)) : 0;
+  const plannedMs = row.minutes * MINUTE_MS;
+  return isDue ? Math.max(plannedMs * (row.shareLeft ?? 0), plannedMs - spentMsOf(row, clock, now)) : 0;
 }
 
 /** What a row that is done has really taken, as at least one minute. Null if it was not timed. */

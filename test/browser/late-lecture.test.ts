@@ -69,7 +69,7 @@ test('a late teacher leaves out parts, ends on what the class learned, and sends
   await press('Start painting');
   await bar.getByText('Minute 5 of 70').waitFor();
   // The page's own time passes too, as it does between two steps.
-  await page.clock.setSystemTime(Date.now() + 24 * 60_000);
+  await page.clock.setSystemTime(Date.now() + 17.5 * 60_000);
   await bar.getByText('15 min behind').waitFor();
   await photograph(page, 'late');
   await expectAccessible(page);

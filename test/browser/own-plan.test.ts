@@ -90,7 +90,7 @@ test('a teacher prepares two questions on a phone, and teaches them from the lin
   await phone.getByText(NUMBER_QUESTION).first().waitFor();
   await pressLarge(/^\s*Show/);
   await pressLarge('Next: your slides');
-  await page.getByRole('heading', { name: 'Replication' }).waitFor();
+  await page.getByRole('heading', { name: 'Replication', level: 1 }).waitFor();
 
   // The class keeps its place when its own copy is changed.
   await page.goto(`${opened.origin}/plan/class?code=${opened.room.code}&edit`);

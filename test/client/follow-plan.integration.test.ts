@@ -9,7 +9,7 @@ import PartsDialog from '#client/src/pages/console/panels/plan/PartsDialog.svelt
 import PlanBar from '#client/src/pages/console/panels/plan/PlanBar.svelte';
 import ReplacePlanDialog from '#client/src/pages/console/panels/plan/ReplacePlanDialog.svelte';
 import { followRequest } from '#client/src/pages/console/state/follow-request.ts';
-import { startRow } from '#client/src/pages/console/state/plan/start-row.ts';
+import { skipTo, startRow } from '#client/src/pages/console/state/plan/start-row.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { LESSONS } from '#shared/lessons/index.ts';
 import { builtInPlan } from '#shared/plans/built-in-plans.ts';
@@ -126,7 +126,7 @@ test('the clock starts with the first part, counts each row’s own time, and sh
   await planned.restart(60 * 60_000);
   expect(clock()).toBe('My lecture · 38 minutes, including time to join');
   await planned.press();
-  expect(clock()).toMatch(/^Minute 5 of 38 · ends at /);
+  expect(clock()).toMatch(/^Minute 5 of 38 · on time · will end at about /);
   await planned.restart(22 * 60_000);
   expect(clock()).toMatch(/^Minute 27 of 38 · 12 min behind/);
 
@@ -144,7 +144,27 @@ test('the clock starts with the first part, counts each row’s own time, and sh
   await planned.restart(7 * 24 * 60 * 60_000);
   await planned.continue();
   await planned.press();
-  expect(clock()).toMatch(/^Minute 5 of 15 · ends at /);
+  expect(clock()).toMatch(/^Minute 5 of 15 · on time/);
+});
+
+test('a lesson that has overrun still counts the slides that it has not reached', async () => {
+  const planned = await PlannedClass.open(planOf([lesson('a')]));
+  const { plan } = planned.classroom;
+  await planned.press();
+  await planned.restart(30 * 60_000);
+  expect(plan.reading.behind).toBeGreaterThan(30 - plan.standing.rows[0].minutes / 2);
+});
+
+test('Skip to here leaves out the earlier rows although the console has not yet heard of the new act', async () => {
+  const planned = await PlannedClass.open(planOf([round('a', 'live-reads'), pause('b'), lesson('c')]));
+  const { classroom, room } = planned;
+  for (const line of room.network.lines) line.delayMs = () => 1500;
+  expect(await planned.settle(skipTo(classroom, classroom.plan.standing.rows[2].item))).toBe(true);
+  expect((await planned.progress()).rows.map(({ state }) => state)).toEqual([
+    'left-out',
+    'left-out',
+    'running',
+  ]);
 });
 
 test('a prepared question can keep the picture, and can have a number as its answer', async () => {

@@ -74,7 +74,8 @@ function scopeOfCue(cue: Cue): PressScope {
     case 'extra-time':
       return changing(`extra-time ${cue.person}`);
     case 'plan-row':
-      return changing(`plan-row ${cue.item}`);
+      // It names its row. Skip to here sends it before the console has heard of the act that it has just begun.
+      return { changes: `plan-row ${cue.item}`, reliesOn: [] };
     case 'skip-decisions':
       return REPEATABLE_STEP;
     default: {

@@ -7,7 +7,7 @@ import { isRoundOn, type Round } from '#shared/boards/stored-round.ts';
 import { liveRoundOf } from '#shared/lessons/courses.ts';
 import { beginsAct, isComparison, isSamePart, partOf, stepOf } from '#shared/plans/rows.ts';
 import type { PlanItem } from '#shared/plans/teaching-plan.ts';
-import { isRevealed } from '#shared/round/phases.ts';
+import { isRevealed, type Phase } from '#shared/round/phases.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
 import type { LessonPosition } from '#shared/teaching/progress/lesson-progress.ts';
 import type { Act, ClassroomState } from '../classroom-state.ts';
@@ -41,6 +41,25 @@ export function isInLobby({ acts, lesson }: ClassroomState): boolean {
 export function isLessonFinished({ lesson, reached }: Pick<LessonPosition, 'lesson' | 'reached'>): boolean {
   const { slides } = planOf(lesson);
   return reached >= slides.length - 1 || slides[reached]?.section === 'summary';
+}
+
+/** Rounded from the steps of the printed plan. */
+const SHARE_AFTER: Partial<Record<Phase, number>> = {
+  lobby: 1,
+  design: 0.75,
+  'warm-up': 0.75,
+  'drop-out': 0.75,
+  predict: 0.5,
+  paint: 0.25,
+  'catch-up': 0.25,
+};
+
+/** The share of the current round's or lesson's time that comes after the step on the wall. */
+export function shareLeftOf({ acts, lesson }: ClassroomState): number {
+  if (lesson !== null) return Math.max(0, 1 - (lesson.reached + 1) / planOf(lesson.lesson).slides.length);
+  const round = acts.at(-1)?.round;
+  // Three regions goes through its phases once for each task.
+  return round?.board === 'regions' ? 0 : (SHARE_AFTER[round?.phase ?? 'warm-up'] ?? 0);
 }
 
 /** Whether the current act has come to the end of `row`. */

@@ -2,7 +2,7 @@
 import { JOINING_MINUTES } from '#shared/lessons/courses.ts';
 import { hasExpired, MINUTE_MS, remainingMsOf } from '#shared/plans/clock.ts';
 import type { ClassroomState } from '../classroom-state.ts';
-import { isInLobby } from './act-parts.ts';
+import { isInLobby, shareLeftOf } from './act-parts.ts';
 import { classRowsOf, recordOf, topRowOf, withRecordChanged } from './records.ts';
 import type { StoredPlan } from './stored-plan.ts';
 
@@ -18,7 +18,7 @@ export function withTimes(
 ): StoredPlan {
   const isStopping = plan.clock?.isStopped === true && before.plan?.clock?.isStopped !== true;
   if (!isStopping && stepOf(before, before.plan) === stepOf(state, plan)) return plan;
-  const { clock, ...counted } = withTimeCounted(plan, now);
+  const { clock, ...counted } = { ...withTimeCounted(plan, now), shareLeft: shareLeftOf(state) };
   const isSameMeeting =
     clock !== undefined &&
     !hasExpired(clock, now) &&

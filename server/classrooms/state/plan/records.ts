@@ -132,7 +132,7 @@ function withNewIds(plan: StoredPlan, newIds: ReadonlyMap<string, string>): Stor
 
 /** The rows as a class of this size has them. */
 export function classRowsOf(plan: StoredPlan, students: number): ClassRow[] {
-  const { teachingPlan, onWall } = plan;
+  const { teachingPlan, onWall, shareLeft } = plan;
   const items = rowsForClassOf(rowsOf(teachingPlan), students, ({ id }) => {
     const record = recordOf(plan, id);
     if (!isTaught(record)) return null;
@@ -149,6 +149,7 @@ export function classRowsOf(plan: StoredPlan, students: number): ClassRow[] {
       ...(startedAt !== undefined && { startedAt }),
       ...(endedAt !== undefined && { endedAt }),
       ...(spentMs !== undefined && { spentMs }),
+      ...(state === 'running' && item.id === onWall.act && shareLeft !== undefined && { shareLeft }),
     };
   });
 }

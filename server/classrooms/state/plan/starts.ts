@@ -1,4 +1,5 @@
 /* How an act, a question or slides start a row. Each function is called within the write that puts them on the wall. */
+import { PAINTING_STEPS } from '#shared/boards/canvas/painting-steps.ts';
 import { REGIONS_ROUND } from '#shared/lessons/courses.ts';
 import { weekOf } from '#shared/plans/built-in-plans.ts';
 import { isTaught } from '#shared/plans/class-rows.ts';
@@ -28,6 +29,7 @@ import {
   withLeftOut,
   withRecordChanged,
   withRowRunning,
+  withState,
 } from './records.ts';
 import type { RowRecord, StoredPlan } from './stored-plan.ts';
 
@@ -51,8 +53,17 @@ export function withActBegun(state: ClassroomState, item: string | undefined): C
   if (named === undefined && isAtStart && isOpeningLobby(state, cleared))
     return withPlanOnAct({ ...state, plan: { ...cleared, isInOpeningLobby: true } });
   const row = named ?? untaughtRowFor(cleared, act);
-  const plan = row === undefined ? cleared : withOnlyChosenSteps(withActRow(cleared, row, act), row, act);
-  return withPlanOnAct({ ...state, plan });
+  if (row === undefined) return withPlanOnAct({ ...state, plan: cleared });
+  const ready = named === undefined ? withLiveClassBroughtBack(cleared, row) : cleared;
+  return withPlanOnAct({ ...state, plan: withOnlyChosenSteps(withActRow(ready, row, act), row, act) });
+}
+
+/** A class that begins the live class from a first round that it had left out no longer leaves out the other steps. */
+function withLiveClassBroughtBack(plan: StoredPlan, row: PlanItem): StoredPlan {
+  if (stepOf(row) !== PAINTING_STEPS[0] || stateOf(plan, row.id) !== 'left-out') return plan;
+  return liveClassAround(rowsOf(plan.teachingPlan), row)
+    .filter(({ id }) => stateOf(plan, id) === 'left-out')
+    .reduce((changed, { id }) => withState(changed, id, 'to-come'), plan);
 }
 
 /** Call it once the question is on the screens. An item that is no question or case of the plan starts nothing. */

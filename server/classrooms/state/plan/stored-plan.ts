@@ -37,6 +37,8 @@ export const StoredPlan = v.strictObject({
   }),
   /** The current act is only a lobby to join in, because the plan has not reached a round or a lesson. */
   isInOpeningLobby: v.optional(v.literal(true)),
+  /** See `ClassRow`. It is that of `onWall.act`. */
+  shareLeft: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
   /** See `PlanClock`. `isStopped`: by Finish for today. */
   clock: v.optional(
     v.strictObject({

@@ -72,7 +72,7 @@
   </span>
   {const state = $derived(stateText(classRows[index]))}
   {#if state !== null}
-    <span class={['text-s text-strong', isTaught(classRows[index]) ? 'text-ok' : 'text-soft']}>{state}</span>
+    <span class={['text-s text-strong', { 'text-soft': !isTaught(classRows[index]) }]}>{state}</span>
   {/if}
 {/snippet}
 

@@ -25,8 +25,9 @@
   const { reading, next } = $derived(plan);
   const [top] = $derived(plan.onWall);
   const minutesToCome = $derived(
-    JOINING_MINUTES + Math.ceil(rows.reduce((sum, row) => sum + remainingMsOf(row, null, 0), 0) / MINUTE_MS),
+    Math.ceil(rows.reduce((sum, row) => sum + remainingMsOf(row, null, 0), 0) / MINUTE_MS),
   );
+  const isPartlyTaught = $derived(rows.some(({ spentMs }) => spentMs !== undefined));
   let opened = $state<string | null>(null);
 
   function timeText(time: number): string {
@@ -50,7 +51,10 @@
         <p class="truncate text-soft">
           <bdi class="text-strong">{planTitle(teachingPlan)}</bdi>
           {#if next !== null || top?.state === 'running'}
-            · {t('clock.planned', { minutes: minutesToCome })}
+            ·
+            {isPartlyTaught
+              ? t('clock.rest', { minutes: minutesToCome })
+              : t('clock.planned', { minutes: JOINING_MINUTES + minutesToCome })}
           {/if}
         </p>
       {:else}
@@ -59,8 +63,8 @@
           <b>{t('clock.minute', { minute, minutes })}</b>
           {#if behind >= NOTABLE_MINUTES}
             · <b class="text-info">{t('clock.behind', { minutes: behind })}</b>
-          {:else if -behind >= NOTABLE_MINUTES}
-            · {t('clock.ahead', { minutes: -behind })}
+          {:else}
+            · {-behind >= NOTABLE_MINUTES ? t('clock.ahead', { minutes: -behind }) : t('clock.onTime')}
           {/if}
           <span class="text-soft">· {t('clock.ends', { time: timeText(endsAt) })}</span>
         </p>
@@ -71,7 +75,7 @@
         {/if}
       {/if}
     </div>
-    <ol>
+    <ol data-plan-rows>
       {#each rows as row (row.item.id)}
         {const { item, state, minutes } = $derived(row)}
         {const isTop = $derived(row === top)}

@@ -22,6 +22,7 @@
   const title = $derived(rowTitleOf(row, classroom.isPresenting));
   const canStart = $derived(needOf(classroom, item) === null);
   const isNext = $derived(plan.next?.id === item.id);
+  const isDue = $derived(isNext && plan.onWall[0]?.state !== 'running');
   const startLabel = $derived(t(isAsked(item) ? 'ask' : 'start'));
 
   /** One button takes another's place, so the second half of a double click would undo the first. */
@@ -44,7 +45,7 @@
 {#if state === 'to-come'}
   {#if canStart && !isNext}{@render action(t('skipTo'), 'plain', () => skipTo(classroom, item))}{/if}
   {#if canStart}
-    {@render action(startLabel, isNext ? 'primary' : 'plain', () => startRow(classroom, item))}
+    {@render action(startLabel, isDue ? 'primary' : 'plain', () => startRow(classroom, item))}
   {/if}
   {@render action(t('leaveOut'), 'plain', () => cues.planRow('leave-out', item.id))}
 {:else if state === 'left-out'}

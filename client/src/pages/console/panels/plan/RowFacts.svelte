@@ -14,9 +14,9 @@
   const { rows, given } = $derived(classroom.plan.standing);
   const real = $derived(isOnWall ? null : realMinutesOf(row));
   const stateText = $derived.by(() => {
-    if (isOnWall) return t('state.current');
+    if (classroom.plan.onWall[0]?.item.id === item.id) return t('state.current');
     if (state === 'done') return real === null ? t('state.done') : t('state.took', { minutes: real });
-    return state === 'left-out' ? t('state.left-out') : null;
+    return state === 'to-come' ? null : t(`state.${state}`);
   });
   const need = $derived.by(() => {
     if (state !== 'to-come') return null;
@@ -30,7 +30,11 @@
   {t('facts', { kind: itemKindText(item), minutes })}
   {#if stateText !== null}· <b>{stateText}</b>{/if}
 </p>
-{#if need !== null}<p class="text-s text-info">{needText(need)}</p>{/if}
+{#if need !== null}
+  <p class="text-s text-info">{needText(need)}</p>
+{:else if state === 'to-come' && needOf(classroom, item) === 'round'}
+  <p class="text-s text-soft">{t('afterResult')}</p>
+{/if}
 {#if item.kind === 'lesson' && given.includes(item.part) && !isOnWall}
   <p class="text-s text-soft">{t('replacesMarks')}</p>
 {/if}

@@ -21,6 +21,7 @@ export const t = defineMessages({
   'state.done': 'Taught',
   'state.took': 'Took {minutes, number} min',
   'state.left-out': 'Left out',
+  afterResult: 'It can start once a round has shown its result.',
   start: 'Start',
   ask: 'Ask',
   again: 'Again',
@@ -38,10 +39,12 @@ export const t = defineMessages({
   bar: 'The plan and its clock',
   'bar.row': '{title}, {minutes, plural, one {# minute} other {# minutes}}: {state}',
   'clock.planned': '{minutes, plural, one {# minute} other {# minutes}}, including time to join',
+  'clock.rest': 'The rest takes about {minutes, plural, one {# minute} other {# minutes}}',
   'clock.minute': 'Minute {minute, number} of {minutes, number}',
   'clock.behind': '{minutes, number} min behind',
   'clock.ahead': '{minutes, number} min ahead',
-  'clock.ends': 'ends at {time}',
+  'clock.onTime': 'on time',
+  'clock.ends': 'will end at about {time}',
 
   'replace.title': 'Replace this class’s plan?',
   'replace.text':

@@ -49,7 +49,9 @@
   .hint {
     color: var(--ink-soft);
   }
-  fieldset:has(:checked) .hint {
-    display: none;
+  @supports selector(:has(a)) {
+    fieldset:has(:checked) .hint {
+      display: none;
+    }
   }
 </style>

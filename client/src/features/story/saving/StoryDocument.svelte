@@ -81,8 +81,10 @@
   }
   /* Paper has nothing to tick. */
   @media screen {
-    .asks:not(:has(:global(:checked))) ~ .sheet {
-      display: none;
+    @supports selector(:has(a)) {
+      .asks:not(:has(:global(:checked))) ~ .sheet {
+        display: none;
+      }
     }
   }
 </style>

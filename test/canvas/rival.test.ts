@@ -54,7 +54,15 @@ test('the guide offers the heal only once the student has an answer, and repeats
   const cues = { canvas: (move: string) => painting.move(move) };
   const step = () => {
     const { round: canvas, simulation } = painting;
-    const classroom = { canvas, cues, startSetup, question: null, lesson: null, roundMode: 'canvas' };
+    const classroom = {
+      canvas,
+      cues,
+      startSetup,
+      plan: { actRow: null },
+      question: null,
+      lesson: null,
+      roundMode: 'canvas',
+    };
     const live = { simulation, situation: assess(simulation) };
     const { prompt, next } = guide({ classroom, live, groups: [] } as never, 'n1');
     return { prompt: prompt.map(({ text }) => text).join(''), next };

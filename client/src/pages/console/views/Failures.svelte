@@ -3,7 +3,7 @@
   import type { ConsoleProps } from '../frame/activity.ts';
   import HealthAlerts from '../frame/HealthAlerts.svelte';
   import Refused from '../frame/Refused.svelte';
-  import { PLAN_CONTROL } from '../state/plan/class-plan.svelte.ts';
+  import { PLAN_CONTROL } from '../state/plan/plan-control.ts';
   import { LINK_CONTROL } from '../state/link-editor.svelte.ts';
 
   /** Failures of the server, and why a button, key or gesture had no effect. */

@@ -4,6 +4,7 @@ import type { Fates } from '#shared/analysis/fates/model.ts';
 import type { Picture } from '#shared/boards/canvas/picture.ts';
 import { resultOf, type PictureResult } from '#shared/boards/canvas/results.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
+import { strokesIn, type Stroke } from '#shared/boards/canvas/strokes.ts';
 import type { Clock } from '#server/base/clock.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import { Painters } from './painters.ts';
@@ -20,6 +21,7 @@ export class ClusterPicture {
   readonly #cluster: Cluster;
   readonly #clock: Clock;
   #result: PictureResult | null = null;
+  #strokes: { readonly moment: string; readonly all: readonly Stroke[] } | null = null;
   #dueAt = -Infinity;
   #fates: { readonly fates: Fates; readonly expiresAt: number } | null = null;
 
@@ -30,6 +32,16 @@ export class ClusterPicture {
     this.#clock = clock;
   }
 
+  /** The strokes with their answers so far. It is the same array until the cluster moves on. */
+  get strokes(): readonly Stroke[] {
+    const { world, seq, now } = this.#cluster.sequencer.simulation;
+    const moment = `${seq} ${now}`;
+    if (this.#strokes?.moment !== moment)
+      this.#strokes = { moment, all: strokesIn(world.operations, this.picture) };
+    return this.#strokes.all;
+  }
+
+  /** Read it only from the reveal on. The first reading is kept, and the round is stored with it. */
   get result(): PictureResult {
     return (this.#result ??= resultOf(this.#cluster.sequencer.simulation, this.picture));
   }

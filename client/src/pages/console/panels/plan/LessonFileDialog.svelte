@@ -6,7 +6,7 @@
   import LessonText from '#client/src/ui/LessonText.svelte';
   import Refused from '../../frame/Refused.svelte';
   import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
-  import { PLAN_CONTROL } from '../../state/plan/class-plan.svelte.ts';
+  import { PLAN_CONTROL } from '../../state/plan/plan-control.ts';
   import { t as menuText } from '../menu/messages.ts';
   import { t } from './messages.ts';
 

@@ -5,7 +5,7 @@
   import Dialog from '#client/src/ui/Dialog.svelte';
   import Refused from '../../frame/Refused.svelte';
   import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
-  import { PLAN_CONTROL } from '../../state/plan/class-plan.svelte.ts';
+  import { PLAN_CONTROL } from '../../state/plan/plan-control.ts';
   import { t } from './messages.ts';
   import { successorMove } from './onward-move.ts';
   import PlanList from './PlanList.svelte';

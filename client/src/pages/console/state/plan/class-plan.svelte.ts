@@ -15,10 +15,8 @@ import { HttpError } from '#client/src/net/reply.ts';
 import { storeTeachingPlan } from '#client/src/net/teaching-plan.ts';
 import { ControlStatuses } from '../control-statuses.svelte.ts';
 import type { Presses } from '../presses.svelte.ts';
+import { PLAN_CONTROL } from './plan-control.ts';
 import { ServerTime } from './server-time.ts';
-
-/** The control whose status says why a lesson did not start, or a plan was not stored. */
-export const PLAN_CONTROL = 'plan';
 
 type Classroom = ClassroomState & { readonly code: string; readonly presses: Presses };
 

@@ -14,7 +14,7 @@ import type { PlanItem, TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import { draftToTeach } from '#client/src/features/browser-data/stored-drafts.ts';
 import type { ConsoleClassroom } from '../console-classroom.svelte.ts';
-import { PLAN_CONTROL } from './class-plan.svelte.ts';
+import { PLAN_CONTROL } from './plan-control.ts';
 
 const [LIVE_CLASS] = OPENING_ROUNDS;
 

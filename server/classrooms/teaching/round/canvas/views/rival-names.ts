@@ -1,5 +1,4 @@
 import type { Table } from '#shared/base/table.ts';
-import type { PictureResult } from '#shared/boards/canvas/results.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import { rivalStrokes, type Stroke } from '#shared/boards/canvas/strokes.ts';
 import type { PaintingView } from '#shared/wire/painting.ts';
@@ -17,7 +16,7 @@ export function rivalNamesView(
   { cluster, person }: Student,
 ): Pick<PaintingView, 'rivalNames'> {
   if (round.phase !== 'warm-up' && round.phase !== 'catch-up') return {};
-  const strokes = rivalsByPainter(canvas.pictureIn(cluster, round).result).get(person);
+  const strokes = rivalsByPainter(canvas.pictureIn(cluster, round).strokes).get(person);
   if (strokes === undefined) return {};
   const { roster } = canvas.context.stored;
   const rivalNames: Table<string> = {};
@@ -26,15 +25,15 @@ export function rivalNamesView(
   return { rivalNames };
 }
 
-/** Every student's view reads the same result. */
-const knownRivals = new WeakMap<PictureResult, Map<string, Stroke[]>>();
+/** Every student's view reads the same strokes. */
+const knownRivals = new WeakMap<readonly Stroke[], Map<string, Stroke[]>>();
 
 /** For each painter, the confirmed strokes of other students in their cells. A bot paints under its node's name. */
-function rivalsByPainter(result: PictureResult): Map<string, Stroke[]> {
-  let rivals = knownRivals.get(result);
+function rivalsByPainter(all: readonly Stroke[]): Map<string, Stroke[]> {
+  let rivals = knownRivals.get(all);
   if (rivals !== undefined) return rivals;
-  knownRivals.set(result, (rivals = new Map<string, Stroke[]>()));
-  for (const strokes of rivalStrokes(result.strokes).values()) {
+  knownRivals.set(all, (rivals = new Map<string, Stroke[]>()));
+  for (const strokes of rivalStrokes(all).values()) {
     const byStudents = strokes.filter(({ painter, operation }) => painter !== operation.node);
     for (const own of byStudents) {
       const others = byStudents.filter((stroke) => stroke !== own);

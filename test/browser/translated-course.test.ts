@@ -221,6 +221,8 @@ async function playClass<A extends Audience>(index: number, seat: (course: Cours
   for (const name of CLASSMATES) course.classmates.push(await join(room.origin, code, name));
   await playRound(course, round, audience);
   for (const [place, lesson] of CORE_CLASSES[index].entries()) {
+    // The class has played only the first round of the live class, so the others would be next.
+    if (place > 0) await course.teacher.cue({ kind: 'plan-row', move: 'leave-out-earlier', item: lesson });
     await audience.startLesson(lesson, place === 0);
     await stage.clock.until(lesson, () => course.teacher.view()?.slide?.lesson.id === lesson);
     await playLesson(course, audience);

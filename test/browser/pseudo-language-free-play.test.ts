@@ -127,6 +127,7 @@ test('the tabs that have no translation are wholly English on a German console',
   await page.getByRole('button', { name: 'Alle Bedienelemente' }).click();
   await line.request('operate', { ref: newRef(), request: { kind: 'add', key: 'cart', value: 'bread' } });
   await stage.clock.pass(1000);
+  await page.getByRole('tab', { name: 'Analyse' }).click();
   await page.getByRole('button', { name: 'Durchlauf prüfen' }).click();
   const panel = page.locator('[role=tabpanel][lang=en]');
   await panel.getByRole('rowheader', { name: 'failed' }).first().waitFor();

@@ -51,7 +51,8 @@ test('a class plays the three rounds over HTTP and WebSockets, while a phone rec
     await clock.pass(4000);
     expect(await command(CUT)).toMatchObject({ ok: true });
     await reach('paint');
-    await clock.pass(4000);
+    // A leader in A steps down within 2 s, and its followers notice within 2 s more.
+    await clock.pass(5000);
 
     const painters = ['A', 'B'].map((id) =>
       students.find(({ line }) => line.all('class').at(-1).group === id),

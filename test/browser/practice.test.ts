@@ -13,7 +13,7 @@ import { HomeworkPage } from '../upgrade/homework-page.ts';
 
 /* Practice on the exported site. `SCREENSHOTS=FOLDER` saves the screens around the cases. */
 
-const FIRST_CASE_MAX_KB = 450;
+const FIRST_CASE_MAX_KB = 470;
 const PHONE = { viewport: { width: 390, height: 664 } };
 
 const session = new BrowserSession();

@@ -71,7 +71,7 @@ test('two rivals both say “mine”, and the rule that they then vote for makes
   await heading(ben, 'The rule cost you nothing');
   await wall.getByText('A lost 1 cell').waitFor();
   await heading(wall, 'Merged: ');
-  await wall.getByText('1 promise had to be broken.').waitFor();
+  await wall.getByText('1 promise had to be broken.').first().waitFor();
   await expectAccessible(wall);
   await button(page, 'Compare three systems').waitFor();
 });

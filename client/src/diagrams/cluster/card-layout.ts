@@ -43,7 +43,8 @@ const HEADER = { line: 2.3, lowLine: 1.9, twoLines: 3.3, widthMin: 17 };
 const FOOTER = { usual: 4.3, aboveLog: 3 };
 /** The heights of a log's entries with their caption, and of its one line. A lower card than `cardMin` has the line. */
 const LOG = { entries: 3.7, line: 1.3, cardMin: 19 };
-const COUNTS_ROW_ASPECT = 6.2;
+/** Above a log, a card of this width has its counts in one row of this aspect. */
+const [ROW_CARD_WIDTH_MIN, COUNTS_ROW_ASPECT] = [21, 6.2];
 /** The share of a card's width that a single value gets, and the height of the counts under it. */
 const VALUE = { share: 0.34, counts: 3.6 };
 /** In a low card, a single value leaves the nodes room to reach this many radii into it. */
@@ -112,13 +113,12 @@ function withLog(
   if (height >= LOG.cardMin && facing !== 'up') {
     const above = height - LOG.entries - PADDING;
     const log = { ...boxAt(PADDING, above, width - 2 * PADDING, LOG.entries), isOneLine: false };
+    // A narrow card's copy cannot use more height, and its counts would not fit into one row.
+    if (width < ROW_CARD_WIDTH_MIN) return { ...partsOf(width, above, facing, shape, FOOTER.usual), log };
     const parts = partsOf(width, above, facing, shape, FOOTER.aboveLog);
     // In a lower box, each count has its label beside it, and so keeps its size.
-    const counts = {
-      ...parts.counts,
-      height: Math.min(parts.counts.height, parts.counts.width / COUNTS_ROW_ASPECT),
-    };
-    return { ...parts, counts: width < SIDE_BY_SIDE_ASPECT_MIN * above ? parts.counts : counts, log };
+    const rowHeight = Math.min(parts.counts.height, parts.counts.width / COUNTS_ROW_ASPECT);
+    return { ...parts, counts: { ...parts.counts, height: rowHeight }, log };
   }
   const parts = partsOf(width, height, facing, shape, FOOTER.usual);
   const [{ counts }, line] = [parts, LOG.line * parts.scale];

@@ -130,7 +130,7 @@ test('the clock starts with the first part, counts each row’s own time, and sh
   await planned.restart(22 * 60_000);
   expect(clock()).toMatch(/^Minute 27 of 38 · 12 min behind/);
 
-  await fireEvent.click(screen.getByRole('button', { name: /^Slides b, 10 minutes/ }));
+  await fireEvent.click(screen.getByRole('button', { name: /^Slides b 10 minutes/ }));
   await fireEvent.click(screen.getByRole('button', { name: 'Leave out: Slides b' }));
   await planned.pass();
   expect(clock()).toMatch(/^Minute 27 of 38 · 2 min behind/);

@@ -136,13 +136,11 @@
   }
   @media print {
     header {
-      padding: 0.5em 0 0.3em;
+      padding: 0.4em 0 0.2em;
     }
-    header p {
-      display: none;
-    }
+    header p,
     .board {
-      flex-basis: 2.2em;
+      display: none;
     }
     a {
       color: inherit;

@@ -84,7 +84,7 @@
   @media print {
     .row {
       column-gap: 0.9em;
-      padding: 0.18em 0;
+      padding: 0.12em 0;
     }
   }
 </style>

@@ -40,7 +40,7 @@
     max-width: 54rem;
   }
   @page plan {
-    margin: 12mm;
+    margin: 10mm;
   }
   @media print {
     :global(html):has(.teaching-plan) {

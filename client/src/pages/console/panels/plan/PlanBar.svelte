@@ -37,11 +37,6 @@
   function shareOf(row: ClassRow): number {
     return Math.min(1, spentMsOf(row, reading && clock, plan.time.now) / (row.minutes * MINUTE_MS));
   }
-
-  function labelOf(row: ClassRow): string {
-    const state = row === top ? 'current' : row.state;
-    return t('bar.row', { title: shortTitleOf(row.item), minutes: row.minutes, state: t(`state.${state}`) });
-  }
 </script>
 
 {#if teachingPlan !== null && rows.length > 0}
@@ -78,6 +73,7 @@
     <ol data-plan-rows>
       {#each rows as row (row.item.id)}
         {const { item, state, minutes } = $derived(row)}
+        {const title = $derived(shortTitleOf(item))}
         {const isTop = $derived(row === top)}
         {const isUntranslated = $derived(item.kind === 'lesson' && translatedTitle(item.part) === undefined)}
         <li style:flex-grow={state === 'left-out' ? 0 : minutes} aria-current={isTop ? 'step' : undefined}>
@@ -85,13 +81,16 @@
             type="button"
             class={['text-xs', isTop ? 'current' : state]}
             style:--share={isTop ? shareOf(row) : undefined}
-            title={labelOf(row)}
-            aria-label={labelOf(row)}
             aria-haspopup="dialog"
             onclick={() => (opened = item.id)}
           >
             {#if state === 'done' && !isTop}<Check size={14} aria-hidden="true" />{/if}
-            <span lang={isUntranslated ? SOURCE_LANGUAGE : undefined} dir="auto">{shortTitleOf(item)}</span>
+            <span class="title" {title} lang={isUntranslated ? SOURCE_LANGUAGE : undefined} dir="auto">
+              {title}
+            </span>
+            <span class="unseen">
+              {t('bar.row', { minutes, state: t(`state.${isTop ? 'current' : state}`) })}
+            </span>
           </button>
         </li>
       {/each}
@@ -126,6 +125,7 @@
     min-width: 3.5rem;
   }
   button {
+    position: relative;
     display: flex;
     align-items: center;
     gap: 2px;
@@ -148,7 +148,7 @@
   button > :global(svg) {
     flex: none;
   }
-  button > span {
+  .title {
     display: -webkit-box;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 2;

@@ -48,13 +48,13 @@ test('only a request that asks for it starts the shop at its second half', async
   instructor.close();
 });
 
-test('students play 66 of the course’s 122 minutes: the live rounds, and the slides in which their nodes run', () => {
+test('students play 92 of the course’s 148 minutes: the live rounds, and the slides in which their nodes run', () => {
   const parts = [
     ...LIVE_ROUNDS.map(({ minutes }) => ({ all: minutes, running: minutes })),
     ...UNITS.core.filter((id) => id !== REGIONS_ROUND.replaces).map((id) => nodeMinutes(planOf(inClass(id)))),
   ];
   const total = (field: 'all' | 'running') => parts.reduce((sum, part) => sum + part[field], 0);
-  expect([total('running'), total('all')]).toEqual([66, 122]);
+  expect([total('running'), total('all')]).toEqual([92, 148]);
 });
 
 test.each([QUORUMS, MERGING])('%s has a goal in class where the full lesson keeps its prediction', (id) => {

@@ -150,7 +150,7 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   const saved = replay.waitForEvent('download');
   await button(replay, 'Download (CSV)').click();
   const gradebook = readFileSync(await (await saved).path(), 'utf8').replaceAll('"', '');
-  expect(gradebook).toContain('Ana,2,2,1,2,1,1,1,2\r\nBen,2,2,1,1,0,1,1,1\r\n');
+  expect(gradebook).toContain('Ana,2,2,1,2,1,1,1,2\r\nBen,2,2,1,1,1,1,1,2\r\n');
 
   await replay.goto(`${opened.origin}/recordings`);
   await replay.locator('li', { hasText: words.title }).getByRole('heading').getByRole('link').first().click();

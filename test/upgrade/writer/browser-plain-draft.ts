@@ -4,7 +4,7 @@ import { PracticePage } from '../../support/practice-page.ts';
 import { electionLesson } from '../../teaching/plain-lesson.ts';
 import { committedRecord, hostCourseSite } from '../course-site.ts';
 import { HomeworkPage, SMALL_LAPTOP } from '../homework-page.ts';
-import { button, closeAndReadStorage, field, interrupt, open, withBrowser } from './browser.ts';
+import { button, closeAndReadStorage, field, open, withBrowser } from './browser.ts';
 import type { Release } from './release.ts';
 
 const SKILL_HOMEWORK = '/solo.html?homework#skills=quorum-size,cart';

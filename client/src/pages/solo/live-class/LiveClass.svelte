@@ -132,7 +132,7 @@
   <RoomHeader
     {title}
     detail={detail === '' ? undefined : detail}
-    back={backControlOf(props, leave)}
+    back={backControlOf(props, () => void leave())}
     isCompact
     onresults={homework && leave}
     onstartover={props.onstartover}

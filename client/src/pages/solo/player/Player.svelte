@@ -109,7 +109,7 @@
   <RoomHeader
     {title}
     {detail}
-    back={backControlOf(props, finish)}
+    back={backControlOf(props, () => void finish())}
     isCompact={index !== 0}
     onresults={homework && finish}
     onstartover={props.onstartover}

@@ -55,8 +55,12 @@ async function expectPage(diary: Diary, day: string | null): Promise<void> {
   }));
   const shownRows = () =>
     [...document.querySelectorAll('tbody tr')].map((row) => {
-      const [total, ...cells] = [...row.querySelectorAll('td')].map(textOf);
-      return { total, answers: cells.filter((text) => Object.values(CELL_TEXTS).includes(text)) };
+      // A cell has a second mark if the teacher has given its point.
+      const marks = [...row.querySelectorAll('td .mark')].map(textOf);
+      return {
+        total: textOf(row.querySelector('td')),
+        answers: marks.filter((text) => Object.values(CELL_TEXTS).includes(text)),
+      };
     });
   const inAnyOrder = (rows: object[]) => rows.map((row) => JSON.stringify(row)).sort();
   await expect.poll(() => inAnyOrder(shownRows()), PATIENT).toEqual(inAnyOrder(expected));

@@ -21,6 +21,8 @@ export class BandChecker {
   readonly checked = new Set<string>();
   readonly #round: UnrulyRound;
   readonly #viewers = new WeakMap<object, StoreViewer>();
+  /** When each page was first seen. */
+  readonly #openedAt = new WeakMap<object, number>();
   #probedAt = 0;
 
   constructor(round: UnrulyRound) {
@@ -30,18 +32,25 @@ export class BandChecker {
   /** Call it after each step of time, because a band remembers what it has seen. */
   falsehoods(): string[] {
     const { students, world, changedAt } = this.#round;
-    const bands = students.flatMap((student) => this.#bandOf(student) ?? []);
+    const bands = students.flatMap((student) => {
+      const since = this.#openedAt.getOrInsert(student.page, world.now);
+      const band = this.#bandOf(student);
+      return band === null ? [] : { ...band, since };
+    });
     if (world.now < Math.max(changedAt + NODE_TIMEOUT_MS, this.#probedAt + PROBE_EVERY_MS)) return [];
     this.#probedAt = world.now;
     const commits = this.#tryWrites(bands);
-    return bands.flatMap(({ node, id, tone }, i) => {
+    return bands.flatMap(({ node, id, tone, since }, i) => {
       this.checked.add(id);
       const isStopped = this.#round.downNodes.includes(node);
+      // A phone that has just taken over a node needs the same time to see that no leader comes.
+      const hasWatched = world.now >= since + NODE_TIMEOUT_MS;
       const checks = {
         'is wrong about whether the node runs': isStopped !== (tone === 'stopped'),
         'promises a write, which does not commit': (tone === 'green' || id === 'alone') && !commits[i],
         'is red, but a write commits': tone === 'red' && commits[i],
-        'does not warn that a write fails': !commits[i] && !isStopped && tone !== 'red' && id !== 'electing',
+        'does not warn that a write fails':
+          hasWatched && !commits[i] && !isStopped && tone !== 'red' && id !== 'electing',
       };
       return Object.keys(checks).flatMap((fault) =>
         checks[fault] ? `the band “${id}” of ${node} ${fault}` : [],

@@ -49,7 +49,7 @@ export class Contacts {
     this.#speakers = new Set(this.#lastHeard.keys());
   }
 
-  /** A snapshot does not say which messages went unanswered, so it takes them from the contacts that it replaces. */
+  /** A snapshot does not say which messages went unanswered, so they are copied from the previous contacts. */
   keepUnanswered(previous: Contacts, now: number): void {
     for (const [id, unanswered] of previous.#unanswered) {
       const isHeardSince = (this.#lastHeard.get(id) ?? -Infinity) > unanswered.first;

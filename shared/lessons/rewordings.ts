@@ -83,7 +83,7 @@ export const KEPT_VERSIONS: Readonly<Record<string, string>> = {
   "7fdd321f": "4e8247be",
   "494a4c50": "574f1e82",
   "dabc29f6": "c6cf87a5",
-  "3044171c": "5f110e40",
+  "7401c289": "5f110e40",
   "270ce506": "1b25a060"
 };
 

@@ -149,9 +149,10 @@ export const sixApDatabases: LessonWords = {
     },
     resolution: {
       caption:
-        'CouchDB keeps both values, but shows only green, which took two changes. Deleting green uncovers the orange that was hidden.',
+        'CouchDB keeps both values, but a read gets green, which took two changes. Orange is newer, so that read is stale. The delete is lost: it only uncovers orange.',
       explanation: paragraphs(
-        'Region A changed the colour twice, and region B once, so green wins although orange is later. Blue had already been replaced by green. The client deletes the only value that it has seen, and orange takes its place. So the delete is lost: the item is still there.',
+        'Each strip shows what a node stores. Region A changed the colour twice, and region B once, so green wins. Blue had already been replaced by green. Orange was confirmed after green, so a single copy would have returned orange: the first read is a stale read.',
+        'The client then deletes the only value that it has seen. That removes green, and uncovers the orange that was hidden. After a confirmed delete, a single copy would hold nothing, but here the item is still there. So the picture marks the delete as lost.',
         'The rule that decides what remains is called conflict resolution. In CouchDB, an application has to ask for the conflicts, and delete the values that it does not want. Otherwise they stay stored, and can come back.',
       ),
       say: 'With equally many changes, a fixed rule breaks the tie, so that every node picks the same value.',

@@ -14,7 +14,7 @@
   import { language } from '#client/src/ui/language.svelte.ts';
   import { retryLoad } from '#client/src/ui/retry-load.ts';
   import Problem from './Problem.svelte';
-  import type { ClassViewProps } from './class-view.ts';
+  import type { ClassViewProps, LiveClassProps } from './class-view.ts';
   import { FIXED_LANGUAGE } from './fixed-language.ts';
   import type { HomeworkHooks } from './homework-hooks.ts';
   import type { LearningHooks } from './learning/learning-hooks.ts';
@@ -27,6 +27,9 @@
     readonly homework?: HomeworkHooks | null;
     readonly learning?: LearningHooks | null;
   };
+  type LoadedView =
+    | { readonly View: Component<ClassViewProps> }
+    | { readonly LiveClass: Component<LiveClassProps> };
   let { spec, homework = null, learning = null }: Props = $props();
 
   const lesson = untrack(() => ('lesson' in spec.opening ? spec.opening.lesson : null));
@@ -38,9 +41,12 @@
   );
   const { view, opening } = untrack(() => spec);
   let isViewStalled = $state(false);
-  const loadingLiveClass = view === 'live-class' ? load(() => import('./live-class/LiveClass.svelte')) : null;
-  const loadingView = view === 'live-class' ? null : load(loadView);
+  const loadingView = retryLoad(loadView, () => (isViewStalled = true));
+  // The markup reports a failure only once it shows the view.
+  loadingView.catch(() => undefined);
   const current = $derived(solo.state);
+  const running = $derived(current.kind === 'running' ? current : null);
+  const showsView = $derived(running !== null || (view === 'live-class' && current.kind === 'starting'));
   /** Reset whenever the class is started again. */
   let stoppedAct: StoppedAct | null = $derived.by(() => {
     void current;
@@ -51,18 +57,12 @@
     if (current.kind === 'running') untrack(() => learning?.onstart());
   });
 
-  function load<View>(loadModule: () => Promise<View>): Promise<View> {
-    const loading = retryLoad(loadModule, () => (isViewStalled = true));
-    // The markup reports a failure only once it shows the view.
-    loading.catch(() => undefined);
-    return loading;
-  }
-
   /** A lesson's player does without the console's code. */
-  async function loadView(): Promise<Component<ClassViewProps>> {
-    // In one expression, the build would preload the files of both.
-    if (view === 'lesson') return (await import('./player/Player.svelte')).default;
-    return (await import('./Room.svelte')).default;
+  async function loadView(): Promise<LoadedView> {
+    // In one expression, the build would preload the files of all three.
+    if (view === 'live-class') return { LiveClass: (await import('./live-class/LiveClass.svelte')).default };
+    if (view === 'lesson') return { View: (await import('./player/Player.svelte')).default };
+    return { View: (await import('./Room.svelte')).default };
   }
 
   function startIn(tag: string): void {
@@ -85,8 +85,12 @@
   }
 </script>
 
-{#snippet stalled()}
-  <Problem title={t('problem.stalled')} text={t('problem.stalledText')} {homework} />
+{#snippet waiting(isStalled: boolean)}
+  {#if isStalled}
+    <Problem title={t('problem.stalled')} text={t('problem.stalledText')} {homework} />
+  {:else}
+    <p role="status">{t('starting')}</p>
+  {/if}
 {/snippet}
 
 {#if stoppedAct !== null}
@@ -97,46 +101,36 @@
   >
     <Button tone="primary" wide onclick={() => solo.startOver()}>{t('startOver')}</Button>
   </Problem>
-{:else if
-  loadingLiveClass !== null &&
-  'system' in opening &&
-  (current.kind === 'running' || current.kind === 'starting')
-}
+{:else if showsView}
   {#key solo.startCount}
-    {#await loadingLiveClass}
-      {#if isViewStalled}{@render stalled()}{:else}<p role="status">{t('starting')}</p>{/if}
-    {:then { default: LiveClass }}
-      <LiveClass
-        {opening}
-        running={current.kind === 'running' ? current : null}
-        storage={solo.storage}
-        {homework}
-        {learning}
-        onstartover={() => solo.startOver()}
-        onstop={(part) => (stoppedAct = part)}
-      />
-    {:catch}
-      <Problem title={t('problem.failed')} {homework} />
-    {/await}
-  {/key}
-{:else if loadingView !== null && current.kind === 'running'}
-  {#key current}
     {#await loadingView}
-      {#if isViewStalled}{@render stalled()}{/if}
-    {:then View}
-      <View
-        keys={current.keys}
-        post={current.post}
-        storage={solo.storage}
-        homework={homework && withLesson(homework, current.lesson)}
-        {learning}
-        languages={lesson === null || FIXED_LANGUAGE !== null ? [] : languagesOf(lesson)}
-        onlanguage={startIn}
-        oncover={renewUnbegunLesson}
-        isBuiltIn={typeof lesson === 'string'}
-        onstartover={() => solo.startOver()}
-        onstop={(part) => (stoppedAct = part)}
-      />
+      {@render waiting(isViewStalled)}
+    {:then loaded}
+      {#if 'LiveClass' in loaded && 'system' in opening}
+        <loaded.LiveClass
+          {opening}
+          {running}
+          storage={solo.storage}
+          {homework}
+          {learning}
+          onstartover={() => solo.startOver()}
+          onstop={(part) => (stoppedAct = part)}
+        />
+      {:else if 'View' in loaded && running !== null}
+        <loaded.View
+          keys={running.keys}
+          post={running.post}
+          storage={solo.storage}
+          homework={homework && withLesson(homework, running.lesson)}
+          {learning}
+          languages={lesson === null || FIXED_LANGUAGE !== null ? [] : languagesOf(lesson)}
+          onlanguage={startIn}
+          oncover={renewUnbegunLesson}
+          isBuiltIn={typeof lesson === 'string'}
+          onstartover={() => solo.startOver()}
+          onstop={(part) => (stoppedAct = part)}
+        />
+      {/if}
     {:catch}
       <Problem title={t('problem.failed')} {homework} />
     {/await}
@@ -156,10 +150,8 @@
     <Button tone="primary" wide onclick={() => solo.useHere()}>{common('tryAgain')}</Button>
     <Button wide onclick={() => solo.startOver()}>{t('startOver')}</Button>
   </Problem>
-{:else if current.kind === 'stalled'}
-  {@render stalled()}
 {:else}
-  <p role="status">{t('starting')}</p>
+  {@render waiting(current.kind === 'stalled')}
 {/if}
 
 <style>

@@ -23,15 +23,18 @@ export const ROUND_BOARDS: { readonly [B in RoundBoardId]: Board<Boards[B]> } = 
   shop: shopBoard,
 };
 
+const SETUPS = [...CANVAS_SETUPS, ...REGIONS_SETUPS, READS_SETUP, SHOP_SETUP] as const;
+
+/** Every board except free play needs an entry in `SETUPS`, or nobody could start it. */
+type StartableBoardId = 'plain' | (typeof SETUPS)[number]['board'];
+
 export const BOARDS: Readonly<Record<BoardId, BoardTraits>> = {
   plain: { isGuided: false, hasFixedGroups: false, hasMinority: false },
   canvas: { isGuided: true, hasFixedGroups: false, hasMinority: true },
   regions: { isGuided: true, hasFixedGroups: true, hasMinority: true, layout: regionsLayout },
   reads: { isGuided: true, hasFixedGroups: true, hasMinority: true },
   shop: { isGuided: true, hasFixedGroups: true, hasMinority: true },
-};
-
-const SETUPS = [...CANVAS_SETUPS, ...REGIONS_SETUPS, READS_SETUP, SHOP_SETUP] as const;
+} satisfies Record<StartableBoardId, BoardTraits>;
 
 export type SetupId = (typeof SETUPS)[number]['id'];
 export type ReadySetup = Setup<SetupId, BoardId>;

@@ -123,7 +123,7 @@ function listedStill(
   rehearsal: RehearsalSummary,
 ): LessonStill | null {
   const { spec, words } = slide;
-  const { slide: index, question, run, caption, scene } = still;
+  const { question, run } = still;
 
   if (question !== null) {
     // A name that the lesson gives to a run can give the answer away.
@@ -134,34 +134,75 @@ function listedStill(
     return { ...still, run: isNeutral ? run : null, lines: words.given === undefined ? [] : [words.given] };
   }
 
-  if (spec.kind === 'plain') return { ...still, lines: words.body === undefined ? [] : [words.body] };
-
-  if (spec.kind === 'compare') {
-    const comparison = compareContent(
-      { plan, slide, still: rehearsal.stills[index] },
-      spec,
-      rehearsal.requests,
-    );
-    if (comparison.checks.length === 0) return null;
-    return { ...still, run: null, scene: null, lines: comparisonRows(comparison) };
+  switch (spec.kind) {
+    case 'lobby':
+      return null;
+    case 'plain':
+      return { ...still, lines: words.body === undefined ? [] : [words.body] };
+    case 'compare': {
+      const rehearsed = { plan, slide, still: rehearsal.stills[still.slide] };
+      const comparison = compareContent(rehearsed, spec, rehearsal.requests);
+      if (comparison.checks.length === 0) return null;
+      return { ...still, run: null, scene: null, lines: comparisonRows(comparison) };
+    }
+    case 'reveal':
+      return revealStill(plan, slide, still, rehearsal);
+    case 'scene':
+    case 'recap':
+    case 'question':
+    case 'result':
+    case 'term':
+    case 'fork':
+    case 'exercise':
+    case 'ballot':
+    case 'debrief':
+    case 'seats':
+    case 'moment':
+    case 'plot':
+    case 'apply':
+    case 'apply-result':
+    case 'summary':
+      return pictureStill(plan, slide, still, rehearsal);
   }
+}
 
-  const previous = plan.slides[index - 1]?.spec;
-  if (previous?.kind === 'exercise' && previous.task.kind === 'prediction') {
-    const solution = rehearsal.stills[index - 1]?.exercise as Solution | undefined;
-    return { ...still, run: null, scene: solution?.scene ?? null };
+/** An exercise's first reveal keeps its solution, if the rehearsal has that. */
+function revealStill(
+  plan: LessonPlan,
+  slide: PlannedSlide,
+  still: LessonStill,
+  rehearsal: RehearsalSummary,
+): LessonStill | null {
+  const previous = plan.slides[still.slide - 1]?.spec;
+  if (previous?.kind !== 'exercise') return pictureStill(plan, slide, still, rehearsal);
+  const prepared = rehearsal.stills[still.slide - 1]?.exercise;
+  switch (previous.task.kind) {
+    case 'prediction':
+      return { ...still, run: null, scene: (prepared as Solution | undefined)?.scene ?? null };
+    case 'trial':
+    case 'team-trial': {
+      // A team's trial may keep options back for a later round.
+      if (previous.task.kind === 'team-trial' && !('show' in slide.spec)) return null;
+      const options = (prepared ?? []) as readonly TriedOption[];
+      return { ...still, run: null, lines: options.map(({ text, cases }) => rowText(text, cases)) };
+    }
+    case 'quorum-design':
+    case 'quorum-attack':
+    case 'moments':
+    case 'worlds':
+      return pictureStill(plan, slide, still, rehearsal);
   }
-  const followsTrial = previous?.kind === 'exercise' && 'cases' in previous.task;
-  if (followsTrial) {
-    // A team's trial may keep options back for a later round.
-    if (previous.task.kind === 'team-trial' && !('show' in spec)) return null;
-    const options = (rehearsal.stills[index - 1]?.exercise ?? []) as readonly TriedOption[];
-    return { ...still, run: null, lines: options.map(({ text, cases }) => rowText(text, cases)) };
-  }
+}
 
+function pictureStill(
+  plan: LessonPlan,
+  slide: PlannedSlide,
+  still: LessonStill,
+  rehearsal: RehearsalSummary,
+): LessonStill | null {
+  const { spec } = slide;
   const borrowsPicture = spec.kind === 'summary' && plan.lesson.summary === undefined;
-  const hasCaptionedPicture = scene !== null && caption !== '' && !borrowsPicture;
-  if (spec.kind === 'lobby') return null;
+  const hasCaptionedPicture = still.scene !== null && still.caption !== '' && !borrowsPicture;
   if (!hasCaptionedPicture) return explainedStill(plan, slide, still, rehearsal);
   // A result's explanation holds only for the expected answer, so `resultStill` alone has it.
   return spec.kind === 'result' ? withoutReasons(still) : still;

@@ -12,6 +12,9 @@ export type Foreground =
   | 'comparison'
   | 'cluster';
 
+/** The activities for which the phone and the wall load their own screens. The others appear within a board or a lesson. */
+export type ForegroundMode = Exclude<Foreground, 'poll' | 'what-if' | 'merge' | 'comparison' | 'cluster'>;
+
 /** What a page knows of the class's activities. */
 export type ActivityViews = {
   readonly question: {

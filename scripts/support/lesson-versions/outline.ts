@@ -1,5 +1,6 @@
 import { digest } from '#shared/base/digest.ts';
 import { validateLesson } from '#shared/teaching/checks/check-lesson.ts';
+import type { ExerciseSpec } from '#shared/teaching/exercises/specs.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { isByHand } from '#shared/teaching/planning/scripts.ts';
 import { castPlayer } from '#shared/teaching/planning/single-player.ts';
@@ -83,13 +84,24 @@ function withoutPicture(spec: PlannedSpec): object | undefined {
     ...spec,
     ...(spec.kind === 'scene' && { from: undefined }),
     ...('about' in spec && { about: spec.about?.run }),
-    ...('task' in spec &&
-      'cases' in spec.task && {
-        task: { ...spec.task, cases: spec.task.cases.map(({ id, when }) => ({ id, when })) },
-      }),
-    ...('task' in spec && 'picture' in spec.task && { task: { ...spec.task, picture: undefined } }),
+    ...('task' in spec && { task: taskWithoutPictures(spec.task) }),
   }).filter(([field, value]) => value !== undefined && !['id', 'kind', ...PICTURE_FIELDS].includes(field));
   return fields.length === 0 ? undefined : Object.fromEntries(fields);
+}
+
+function taskWithoutPictures(task: ExerciseSpec): object {
+  switch (task.kind) {
+    case 'trial':
+    case 'team-trial':
+      return { ...task, cases: task.cases.map(({ id, when }) => ({ id, when })) };
+    case 'prediction':
+      return { ...task, picture: undefined };
+    case 'quorum-design':
+    case 'quorum-attack':
+    case 'moments':
+    case 'worlds':
+      return task;
+  }
 }
 
 function questionOn(spec: PlannedSpec, { words }: Lesson): { text: string; choices: string[] } | null {

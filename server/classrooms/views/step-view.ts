@@ -4,7 +4,11 @@ import { goalButtonsOf } from '#shared/teaching/planning/goal-buttons.ts';
 import { isGoalOpen, runsNodes } from '#shared/teaching/planning/node-slides.ts';
 import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
-import { compareContent, stillContent } from '#shared/teaching/rehearsal/rehearsed-content.ts';
+import {
+  compareContent,
+  stillContent,
+  type RehearsedSlide,
+} from '#shared/teaching/rehearsal/rehearsed-content.ts';
 import { headlineOf, isUnexpectedResult, termAt } from '#shared/teaching/slide-text.ts';
 import type { GoalButtons, PhoneFigure, PhoneStep, PhoneView } from '#shared/teaching/slide.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
@@ -126,15 +130,41 @@ function figureOf(
   const { plan, rehearsal } = driver;
   const { spec } = slide;
   const rehearsed = { plan, slide, still: rehearsal?.stills[index] };
-  if (rehearsed.still === undefined || spec.kind === 'lobby') return null;
-  if (spec.kind === 'reveal') {
-    const display = exerciseView(driver, roster)?.display ?? null;
-    return display && { kind: 'reveal', display };
+  if (rehearsed.still === undefined) return null;
+  switch (spec.kind) {
+    case 'lobby':
+      return null;
+    case 'reveal': {
+      const display = exerciseView(driver, roster)?.display ?? null;
+      return display && { kind: 'reveal', display };
+    }
+    case 'compare': {
+      const { checks, runs } = compareContent(rehearsed, spec, rehearsal?.requests);
+      return { kind: 'table', checks, runs: runs.map((run) => ({ ...run, scene: null })) };
+    }
+    case 'scene':
+    case 'recap':
+    case 'plain':
+    case 'question':
+    case 'result':
+    case 'term':
+    case 'fork':
+    case 'exercise':
+    case 'ballot':
+    case 'debrief':
+    case 'seats':
+    case 'moment':
+    case 'plot':
+    case 'apply':
+    case 'apply-result':
+    case 'summary':
+      return sceneFigure(driver, rehearsed);
   }
-  if (spec.kind === 'compare') {
-    const { checks, runs } = compareContent(rehearsed, spec, rehearsal?.requests);
-    return { kind: 'table', checks, runs: runs.map((run) => ({ ...run, scene: null })) };
-  }
+}
+
+function sceneFigure(driver: LessonDriver, rehearsed: RehearsedSlide): PhoneFigure | null {
+  const { plan, slide } = rehearsed;
+  const { spec } = slide;
   // The rehearsal lacks the students' moves, so the wall does not show these pictures either.
   if (plan.isByHand && (isOwnScene(spec) || (spec.kind === 'result' && !slide.isExcerpt))) return null;
   const { scene, run } = resultPicture(driver, slide) ?? stillContent(rehearsed);

@@ -35,7 +35,7 @@ export function loadForRound(mode: ModeName, cluster: ClusterKind): void {
 }
 
 /** What a cue in each activity can make every phone load, in the order in which a class needs it. */
-const LOADS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
+const LOADS: Readonly<Record<ModeName, readonly Load[]>> = {
   canvas: [
     insideCanvas,
     loadLabels,
@@ -52,7 +52,10 @@ const LOADS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
     closingScreens,
     myClass,
   ],
+  reads: [loadLabels, myClass],
   shop: [insideShop, loadLabels, myClass],
+  case: [loadLabels, myClass],
+  repeat: [loadLabels, myClass],
   challenge: [myClass],
   plain: [loadLabels, decisionScreen, plainResult, proposalForm, myClass],
   lesson: [knowledgeFigure, loadLabels, wallFigure, decisionScreen, exerciseCard, myClass],
@@ -78,7 +81,7 @@ export function prefetch(mode: ModeName, isOnline: () => boolean): () => void {
   };
   const run = async (): Promise<void> => {
     // The menu comes first, because a student must be able to leave without a connection.
-    for (const load of [seatMenu, ...(LOADS[mode] ?? [loadLabels, myClass])]) {
+    for (const load of [seatMenu, ...LOADS[mode]]) {
       if (!(await takeTurn(PAUSE_MIN_MS, PAUSE_SPREAD_MS))) return;
       // Separates these downloads from those that a student waits for.
       performance.mark('prefetch');

@@ -1,11 +1,12 @@
 import type { BoardId } from '#shared/boards/boards.ts';
+import type { ForegroundMode } from '#shared/teaching/foreground.ts';
 import { isCanvas } from '#shared/workloads/canvas.ts';
 import { LazyTable } from '#client/src/net/lazy-table.svelte.ts';
 import type { Wall } from '../state/wall-state.svelte.ts';
 import type { WallMode } from './mode.ts';
 
 /** One module for each board and each other activity. A wall fetches only those that its class plays. */
-const MODES = new LazyTable<BoardId | 'case' | 'repeat' | 'challenge' | 'lesson' | 'slow-motion', WallMode>({
+const MODES = new LazyTable<BoardId | ForegroundMode | 'slow-motion', WallMode>({
   reads: async () => (await import('./reads.ts')).mode,
   canvas: async () => (await import('./canvas.ts')).mode,
   regions: async () => (await import('./regions.ts')).mode,

@@ -1,10 +1,11 @@
 import type { BoardId } from '#shared/boards/boards.ts';
+import type { ForegroundMode } from '#shared/teaching/foreground.ts';
 import { LazyTable } from '#client/src/net/lazy-table.svelte.ts';
 import { withTranslation } from '#client/src/net/with-translation.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';
 import type { PhoneMode } from './mode.ts';
 
-export type ModeName = BoardId | 'case' | 'repeat' | 'challenge' | 'lesson';
+export type ModeName = BoardId | ForegroundMode;
 
 /** One module for each board and each other activity. A phone fetches only those that its class plays. */
 export const MODES = new LazyTable<ModeName, PhoneMode>({

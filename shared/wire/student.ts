@@ -200,7 +200,7 @@ export const STUDENT_EVENTS = {
         isFinishedForToday: v.optional(v.literal(true)),
         interlude: v.optional(Interlude),
         shownPage: v.optional(ShownPage),
-        /** The question is a row of the plan, or interrupts the teacher's slides, so it belongs to no round. */
+        /** The question is a row of the plan, or takes the place of an interlude, so it belongs to no round. */
         isOutsideRound: v.optional(v.literal(true)),
       }),
     },

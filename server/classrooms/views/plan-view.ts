@@ -41,17 +41,17 @@ export function interludeOf({
   return current?.isInOpeningLobby === true ? { kind: 'lobby' } : null;
 }
 
-/** Whether the question on the screens is a row of the plan, or interrupts the teacher's slides or the notice of an error. */
+/** Whether the question on the screens is a row of the plan, or interrupts what `interludeOf` would show. */
 export function isAskedOutsideRound({
   plan,
   questions,
   history,
 }: Pick<StoredClassroom, 'plan' | 'questions' | 'history'>): boolean {
-  const { question, slides } = plan.current?.onWall ?? {};
+  const { onWall, isInOpeningLobby = false } = plan.current ?? {};
   const isOwn = questions.shown !== null && isOwnQuestion(questions.shown.asked);
-  return (
-    isOwn && (question !== undefined || slides !== undefined || history.current.afterError !== undefined)
-  );
+  const coversInterlude =
+    isInOpeningLobby || onWall?.slides !== undefined || history.current.afterError !== undefined;
+  return isOwn && (onWall?.question !== undefined || coversInterlude);
 }
 
 function startedItems({ teachingPlan, records }: StoredPlan): string[] {

@@ -20,7 +20,9 @@
     wall.students > byNode.length ? byNode.flatMap((shared) => shared.split(', ')) : byNode,
   );
   const chips = $derived(names.length > CHIPS_MAX ? names.slice(0, CHIPS_MAX - 1) : names);
-  const showsCluster = $derived(!wall.classroom.isMany && wall.classroom.slide === null);
+  const { isMany, slide, summary } = $derived(wall.classroom);
+  /** Beneath an interlude, the cluster may be one that the class only waits in. */
+  const showsCluster = $derived(!isMany && slide === null && summary?.interlude === undefined);
   const headline = $derived({
     text: t(join.isLocked ? 'lockedTitle' : 'joinTitle'),
     detail: slideText(join.isLocked ? 'joinedAndLocked' : 'joined', { count: wall.students }),

@@ -8,7 +8,7 @@
   import SlideView from '../../slides/SlideView.svelte';
   import { t } from '../messages.ts';
 
-  /** A lesson's slide. A class that has already joined sees its new cluster in place of the large join code, once bots have rehearsed it. */
+  /** A lesson's slide. A class that has already joined gets no large join code, and sees its new cluster once bots have rehearsed it. */
   type Props = {
     readonly classroom: ClassroomState;
     readonly slide: Slide;
@@ -22,12 +22,10 @@
   const isFirstAct = $derived((classroom.summary?.act ?? 1) === 1);
 </script>
 
-{#if
-  content.kind === 'lobby' && content.scene !== null && content.students > 0 && !isFirstAct && poll === null
-}
+{#if content.kind === 'lobby' && content.students > 0 && !isFirstAct && poll === null}
   {const detail = $derived(t('stillJoined', { count: content.students }))}
   <Frame where={[t('nextLesson')]} headline={{ text: lesson.title, detail }} {join}>
-    <Stage scene={content.scene} />
+    {#if content.scene !== null}<Stage scene={content.scene} />{/if}
   </Frame>
 {:else}
   <SlideView

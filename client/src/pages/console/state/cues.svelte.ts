@@ -78,7 +78,7 @@ export class Cues extends ControlStatuses {
     return this.#send('act', { kind: 'ready-setup', keepsGroups: true, ...round });
   }
 
-  /** Starts slides or the comparison of the class's plan, or the row whose lobby is already open. Null ends the slides. */
+  /** Starts slides or the comparison of the class's plan. Null ends the slides. */
   planItem(item: string | null): Promise<boolean> {
     return this.#send('act', { kind: 'plan-item', item });
   }

@@ -47,6 +47,8 @@ async function followPlan(
 ): Promise<boolean> {
   if (request.kind === 'plan') return startPlan(classroom, request.plan);
   // Another console may have gone on since the page asked the server.
-  const { next } = classroom.plan;
-  return next?.id === request.item && startRow(classroom, next, true);
+  const { next, reading } = classroom.plan;
+  // A teacher also presses Continue in the middle of a meeting, for example after changing the plan.
+  const opensMeeting = reading === null;
+  return next?.id === request.item && startRow(classroom, next, opensMeeting);
 }

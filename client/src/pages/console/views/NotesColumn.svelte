@@ -38,7 +38,7 @@
   const otherMoves = $derived(buttons.moves.slice(MOVES_IN_BAR));
   /** A lesson's notes have their own place for decisions. */
   const isRound = $derived(classroom.lesson === null && hasClusterTools);
-  /** The lobby of a plan's later lesson is in the middle of a meeting. */
+  /** A class that nobody has joined also has a lobby in the middle of a meeting. */
   const mayOpenMeeting = $derived(activity.isLobby === true && classroom.plan.reading === null);
   /** Why the large button offers to leave out the next row. */
   const need = $derived.by(() => {

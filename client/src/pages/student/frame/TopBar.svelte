@@ -14,7 +14,7 @@
   import { seatMenu } from '../node/cards.ts';
   import LostVoteNotice from '../question/LostVoteNotice.svelte';
 
-  /** The student's node, name and group: always in sight. */
+  /** The student's name, and from the class's first round their node and group. */
   type Props = {
     readonly student: StudentState;
     readonly awake: boolean;
@@ -36,6 +36,7 @@
   const connection = $derived(student.connection);
   const word = $derived(connection.word);
   const part = $derived(student.seat.part);
+  const hasNode = $derived(!student.isBeforeFirstRound);
   const node = $derived(student.seat.nodeView?.id ?? '');
   /** A class that shares nodes in the lobby gets a larger cluster for its round. */
   const isLobby = $derived((student.painting.view ?? student.round.view)?.phase === 'lobby');
@@ -72,16 +73,16 @@
     >
       <Icon path={arrowLeft} size={24} />
     </button>
-  {:else if group !== null || activity === null}
+  {:else if hasNode && (group !== null || activity === null)}
     <GroupShape {group} size={isAlone ? 28 : 40} />
   {/if}
   <div class="who">
     <h1 class="truncate">
-      <span class="node">{others === 0 ? node : t('sharedNode', { node, others })}</span>
+      {#if hasNode}<span class="node">{others === 0 ? node : t('sharedNode', { node, others })}</span>{/if}
       <span translate="no" class="name text-soft">{student.seat.summary?.name ?? ''}</span>
     </h1>
     <p class={['group text-soft text-strong text-xs', { steady: badge !== null }]}>
-      {#each places as place, index (index)}
+      {#each hasNode ? places : [] as place, index (index)}
         <span>{index === 0 ? '' : '· '}<LessonText text={place} inline /></span>
       {/each}
     </p>

@@ -26,6 +26,7 @@
   /** A moment of the past, where the instructor has everybody look at one. */
   const moment = $derived(student.pastView.shown);
   const nodeView = $derived(moment?.nodeView ?? seat.nodeView);
+  const ownNode = $derived(student.isBeforeFirstRound ? null : nodeView);
   const question = $derived(
     voting.question && (mode?.wordQuestion?.(voting.question, student) ?? voting.question),
   );
@@ -117,7 +118,7 @@
 </script>
 
 <svelte:head>
-  <title>{nodeView?.id ?? ''} · {PRODUCT_NAME}</title>
+  <title>{ownNode === null ? PRODUCT_NAME : `${ownNode.id} · ${PRODUCT_NAME}`}</title>
 </svelte:head>
 
 {#if glossary.Dialog !== null && nodeView !== null}
@@ -144,7 +145,7 @@
   <TopBar
     {student}
     awake={wakeLock.isHeld}
-    badge={(nodeView && mode?.badgeOf?.(nodeView)) ?? null}
+    badge={(ownNode && mode?.badgeOf?.(ownNode)) ?? null}
     team={mode?.teamOf?.(student) ?? null}
     onback={hasScreen && isNodeOpen ? () => showNode(false) : null}
     onclass={() => (isClassOpen = true)}

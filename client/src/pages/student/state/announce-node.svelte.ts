@@ -51,7 +51,7 @@ export function announceNode(student: StudentState): void {
   // Pictures come many times a second: only another text may begin the wait anew.
   const role = $derived.by(() => {
     const view = seat.nodeView?.view;
-    if (view === undefined) return null;
+    if (view === undefined || student.isBeforeFirstRound) return null;
     const name = roleName(view.roleName ?? view.role);
     return view.term === null
       ? t('say.role', { role: name })

@@ -165,8 +165,16 @@ export class StudentState {
     );
   }
 
+  /** The class has begun with slides or questions. The student's node and group will change with its first round or lesson. */
+  get isBeforeFirstRound(): boolean {
+    const { interlude, isOutsideRound = false } = this.seat.part ?? {};
+    const step = (this.painting.view ?? this.round.view)?.phase ?? this.lesson.activity?.section;
+    return step === 'lobby' && (interlude !== undefined || isOutsideRound);
+  }
+
   /** The student's group. A lesson's script also has groups that exist only for grading: those with more than a letter. */
   get group(): string | null {
+    if (this.isBeforeFirstRound) return null;
     const group = this.seat.summary?.group ?? null;
     return this.lesson.activity === null || group?.length === 1 ? group : null;
   }

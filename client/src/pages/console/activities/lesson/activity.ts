@@ -35,6 +35,7 @@ export const startLesson: StartActivity = (clusterConsole) => {
     const isLobby = slide.section === 'lobby';
     const offersCopy = !isLobby && notes.showsClassCluster;
     const count = classroom.summary?.students ?? 0;
+    const hasClassJoined = count > 0 && classroom.plan.reading !== null;
     const { minutes } = slide.lesson;
     return {
       title: slide.lesson.title,
@@ -43,7 +44,7 @@ export const startLesson: StartActivity = (clusterConsole) => {
         : t('facts', { count, minutes, code: formatRoomCode(classroom.code) }),
       steps: stepsOf(lesson),
       position: `${notes.act} ${slide.index}`,
-      isLobby,
+      isLobby: isLobby && !hasClassJoined,
       lookingBack: slide.isReview ? { title: coverText('lookingBack'), text: t('lookingBack') } : null,
       buttons: { ...buttons, moves: [...buttons.moves, ...closingMoves(classroom, buttons.main)] },
       clicker,

@@ -5,7 +5,7 @@ export const t = defineMessages({
   facts: '{count, plural, one {# student} other {# students}} · about {minutes} min · {code}',
   factsWithoutCode: '{count, plural, one {# student} other {# students}} · about {minutes} min',
   whatIf: 'What if we cut here?',
-  lobbySection: 'Join',
+  lobbySection: 'Start',
   steps: 'Lesson controls',
   stepForward: 'Later step (S)',
   stepHint: 'Play the motion one step at a time (S; A goes back)',

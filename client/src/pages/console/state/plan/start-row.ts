@@ -5,7 +5,6 @@ import {
   isComparison,
   needsCluster,
   openingOf,
-  partOf,
   rowsForClassOf,
   rowsOf,
   type ActRow,
@@ -69,20 +68,15 @@ export async function startPlan(classroom: ConsoleClassroom, teachingPlan: Teach
   return true;
 }
 
-/** Whether the round or lesson on the wall is the one that a row plays. */
-export function isOnWall({ currentPart, setup }: ConsoleClassroom, row: ActRow): boolean {
-  return currentPart === partOf(row) && (row.kind !== 'round' || setup === firstSetupOf(row));
-}
-
 function send(classroom: ConsoleClassroom, row: PlanItem, opensLobby: boolean): Promise<boolean> {
-  const { cues, plan } = classroom;
+  const { cues, plan, summary } = classroom;
   if (row.kind === 'question') return cues.interrupt(row.question, row.key, row.id);
   if (row.kind === 'case')
     return cues.askQuiz({ kind: 'ask-case', skill: row.skill, level: row.level, item: row.id });
-  const isWaiting = plan.standing.isInOpeningLobby;
-  if (row.kind === 'pause' || isComparison(row) || (isWaiting && isOnWall(classroom, row)))
-    return cues.planItem(row.id);
-  return beginAct(classroom, row, { opensLobby: opensLobby || isWaiting, item: row.id });
+  if (row.kind === 'pause' || isComparison(row)) return cues.planItem(row.id);
+  // The cluster of the opening lobby was sized before anybody had joined, so even its own row begins a new act.
+  const hasYetToJoin = plan.standing.isInOpeningLobby && summary?.students === 0;
+  return beginAct(classroom, row, { opensLobby: opensLobby || hasYetToJoin, item: row.id });
 }
 
 async function beginAct(

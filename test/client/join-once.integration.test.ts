@@ -139,7 +139,9 @@ test.each([
   const { classroom, taught } = planned;
   function expectNoCluster(): void {
     expect(textOf(phone.querySelector('header'))).toBe('Ana');
-    expect([textOf(phone), textOf(wall), document.title].join()).not.toMatch(/Round \d|Group [AB]|\bn\d/);
+    expect([textOf(phone), textOf(wall), document.title].join()).not.toMatch(
+      /Round \d|Group [AB]|\bn\d|your node/,
+    );
     expect(taught.activity.network).toBeNull();
     expect(taught.activity.buttons.moves.map(({ label }) => label).join()).not.toMatch(/Groups/);
   }

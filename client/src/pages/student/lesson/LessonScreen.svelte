@@ -230,7 +230,9 @@
     {/if}
     {#if focus.kind !== 'goal'}{@render explain()}{/if}
     <div class="links">
-      <button class="text-soft text-strong" type="button" onclick={onnode}>{t('inside')}</button>
+      {#if !student.isBeforeFirstRound}
+        <button class="text-soft text-strong" type="button" onclick={onnode}>{t('inside')}</button>
+      {/if}
       <button class="text-soft text-strong" type="button" onclick={onclass}>
         {activity.score.of > 0 ? t('score', activity.score) : t('predictions')}
       </button>

@@ -4,6 +4,7 @@ import type { Command, Entry } from '#shared/engine/command.ts';
 import { isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
 import type { Cluster } from '#server/clusters/cluster.ts';
 import type { ResumedRecording } from '#server/clusters/opening.ts';
+import { describeError } from '#server/monitoring/log.ts';
 import type { Cues } from './actions/cues.ts';
 import type { InstructorActions } from './actions/instructor-actions.ts';
 import type { PressLog } from './actions/press-log.ts';
@@ -79,6 +80,7 @@ export class Classroom {
     this.slideActions = this.#actions.slideActions;
     stored.onChange(() => this.#onStoredChange());
     if (this.act.failed !== null) this.#core.errorRecovery.start();
+    this.#resumeLookingBack();
   }
 
   /** Aborted when the class ends or is unloaded. */
@@ -125,6 +127,15 @@ export class Classroom {
       onLessonProgress: (cluster) => this.#onLessonProgress(cluster),
       onPress: () => this.#views.screens.publishRevision(),
     };
+  }
+
+  #resumeLookingBack(): void {
+    if (this.stored.sequence.lookingAt === null) return;
+    const { earlierScreen, screens } = this.#views;
+    earlierScreen.prepare().then(
+      () => screens.classChanged(),
+      (error: unknown) => this.#core.log.warn(describeError(error), 'failed to show an earlier result'),
+    );
   }
 
   #isAttended(): boolean {

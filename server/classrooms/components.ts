@@ -40,6 +40,7 @@ import { LookBack } from './teaching/round/look-back.ts';
 import { WhatIfs } from './teaching/round/what-ifs.ts';
 import { SlowMotions } from './teaching/slow-motion/slow-motions.ts';
 import { Consoles } from './views/consoles.ts';
+import { EarlierScreen } from './views/earlier-screen.ts';
 import { FateNotices } from './views/fate-notices.ts';
 import { ScreenConnections } from './views/screen-connections.ts';
 import { Screens } from './views/screens.ts';
@@ -83,6 +84,7 @@ export interface Teaching extends ActivityDeps {
 
 export interface Views {
   readonly screens: Screens;
+  readonly earlierScreen: EarlierScreen;
   readonly fateNotices: FateNotices;
   readonly presses: PressLog;
   readonly screenSessions: ScreenSessions;
@@ -106,7 +108,7 @@ export function createCore(
 ): Core {
   const { clock, store, pool, nodesMax } = deps;
   const { id, code, roster, history, lesson, keys, wall } = stored;
-  stored.plan.follow(clock);
+  stored.follow(clock);
   const newJobs = (): Jobs => pool.jobsFor({ kind: 'class', id });
   const act = new CurrentAct(stored, opened, { ...deps, jobs: newJobs() }, listener.clusters);
   const seated = (): readonly SeatedCluster[] => act.seated;
@@ -202,6 +204,7 @@ export function createViews(core: Core, { activities, pages }: Teaching): Views 
   const presses = new PressLog({ stored, act, onPress: core.listener.onPress });
   const tallies = new Tallies(stored.roster, clock, { store, jobs });
   const fateNotices = new FateNotices(clock);
+  const earlierScreen = new EarlierScreen({ stored, store, jobs, library: core.library });
   const sources = (): ViewSources => {
     const serverName = core.serverName();
     return {
@@ -209,6 +212,7 @@ export function createViews(core: Core, { activities, pages }: Teaching): Views 
       act,
       activities,
       pages,
+      earlierScreen,
       tallies,
       fateNotices,
       onWall: wallDisplay.clusters,
@@ -226,10 +230,11 @@ export function createViews(core: Core, { activities, pages }: Teaching): Views 
   };
   const screens = new Screens(sources, screenConnections, clock);
   const screenSessions = new ScreenSessions({ act, screenConnections, consoles, wallDisplay, screens });
-  return { screens, fateNotices, presses, screenSessions };
+  return { screens, earlierScreen, fateNotices, presses, screenSessions };
 }
 
-export function createActions(core: Core, teaching: Teaching, { screens, screenSessions }: Views): Actions {
+export function createActions(core: Core, teaching: Teaching, views: Views): Actions {
+  const { screens, screenSessions, earlierScreen } = views;
   const { stored, act, acts, joinService, addressWatch, clock, log, nodesMax, killServer, joinUrls } = core;
   const { lessons, polls, merges, rounds, slowMotions, activities } = teaching;
   const { roster, history } = stored;
@@ -264,6 +269,11 @@ export function createActions(core: Core, teaching: Teaching, { screens, screenS
   const forInstructor = { stored, act, attendance, meetings, screenSessions, screens };
   const cues = new Cues({ ...forInstructor, clock, acts, joinService, addressWatch, nodesMax, activities });
   const instructorActions = new InstructorActions({ ...forInstructor, lessons, polls, killServer, joinUrls });
-  const slideActions = new SlideActions({ ...forInstructor, pages: teaching.pages });
+  const slideActions = new SlideActions({
+    ...forInstructor,
+    pages: teaching.pages,
+    earlierScreen,
+    wallDisplay: core.wallDisplay,
+  });
   return { attendance, meetings, studentSessions, studentActions, cues, slideActions, instructorActions };
 }

@@ -153,6 +153,8 @@ export const HANDLERS: Handlers = {
 
   'turn-page': ({ classroom }, { item, page }) => classroom.slideActions.turnPage(item, page),
 
+  'show-earlier': ({ classroom }, { position }) => classroom.slideActions.showEarlier(position),
+
   async everywhere(visitor, { ref, command }) {
     if (command.kind === 'undo') return refusal('refused', 'kind: undo applies to one cluster only');
     return visitor.classroom.instructorActions.commandAll(command, ref);

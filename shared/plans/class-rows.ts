@@ -19,9 +19,9 @@ export type ClassRow = {
   readonly spentMs?: number | undefined;
   /** Of a running round or lesson, or an unfinished PDF: the share of its minutes that its later steps take. */
   readonly shareLeft?: number | undefined;
-  /** Of slides with a PDF that are on the wall: the current page. */
+  /** Of slides with a PDF that are on the wall: the current page, which is an earlier one while the teacher looks back. */
   readonly page?: number | undefined;
-  /** Of slides with a PDF that the class has begun but not finished: the highest page that it has seen. */
+  /** Of slides with a PDF that are on the wall, or that the class has begun but not finished: the highest page that it has seen. */
   readonly lastShownPage?: number | undefined;
   /** Of such slides that were left midway: the page at which they open. */
   readonly resumesAt?: number | undefined;

@@ -50,10 +50,3 @@ export function pdfFilesOf(items: readonly PlanItem[]): PdfFile[] {
   const pdfs = items.flatMap((item) => pdfOf(item) ?? []);
   return [...new Map(pdfs.map((pdf) => [pdf.hash, pdf])).values()];
 }
-
-/** Back leads on into the earlier parts of the same PDF, but never to a page that the class was not meant to see. */
-export function earliestPageOf(pdf: PdfPages, rows: readonly Pick<ClassRow, 'item' | 'state'>[]): number {
-  const taught = rows.filter(isTaught).flatMap(({ item }) => pdfOf(item) ?? []);
-  const earlier = taught.find((other) => isContinuedBy(other, pdf));
-  return earlier === undefined ? pdf.first : earliestPageOf(earlier, rows);
-}

@@ -27,6 +27,12 @@ import { Refusal, Reply } from './refusals.ts';
 import { LOOK_BACK_EVENT, LookBackCue, STEPS_EVENT } from './round-steps.ts';
 import { ROUND_WHAT_IF_CUES, WHAT_IFS_EVENT } from './round-what-ifs.ts';
 import { ROUND_EVENT, RoundCue } from './round.ts';
+import {
+  EARLIER_MEETINGS_EVENT,
+  EARLIER_SCREEN_EVENT,
+  SEQUENCE_EVENT,
+  SHOW_EARLIER_EVENT,
+} from './sequence.ts';
 import { LESSON_LANGUAGES_EVENT, LessonLanguageCue, SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
 import { SLOW_MOTION_CUES, SLOW_MOTION_EVENT } from './slow-motion.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
@@ -168,13 +174,14 @@ const CLASSROOM_EVENTS = {
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
     },
-    /** Shows another page of the slides on the wall. It is no cue, because a teacher leafs faster than cues may come. */
+    /** Shows a later page of the slides on the wall. It is no cue, because a teacher leafs faster than cues may come. */
     'turn-page': {
       roles: ['instructor'],
       schema: v.strictObject({ item: ItemId, page: Count }),
       reply: Reply({}),
       limit: { perSecond: 10, burst: 30 },
     },
+    'show-earlier': SHOW_EARLIER_EVENT,
     /**
      * Sends a command to every cluster of the act. Refused if none of them accepts it. `undo` identifies a fault by its
      * number within one cluster, so it works only with `command`.
@@ -246,6 +253,9 @@ const CLASSROOM_EVENTS = {
     'meeting-ending': MEETING_ENDING_EVENT,
     revision: REVISION_EVENT,
     'teaching-plan': TEACHING_PLAN_EVENT,
+    'earlier-meetings': EARLIER_MEETINGS_EVENT,
+    sequence: SEQUENCE_EVENT,
+    'earlier-screen': EARLIER_SCREEN_EVENT,
     /** The language that the instructor has chosen for the wall and console, or null. */
     language: {
       roles: ['instructor', 'screen'],

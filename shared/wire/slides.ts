@@ -12,10 +12,14 @@ import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
 /** A teacher's button press in a lesson. `act` and `from` identify the slide, so a repeated press does nothing. */
 export const SlideCue = v.strictObject({
   kind: v.literal('slide'),
-  /** `restart` starts the lesson again in new clusters. `free-play` leaves it for new clusters of the same kind. */
+  /**
+   * `return` shows the slide that the class has reached. `restart` starts the lesson again in new clusters. `free-play`
+   * leaves it for new clusters of the same kind.
+   */
   move: v.picklist([
     'next',
     'back',
+    'return',
     'skip-cards',
     'vote-again',
     'play-again',

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { ClassRow } from '#shared/plans/class-rows.ts';
 import type { PlanClock } from '#shared/plans/clock.ts';
+import { PageNumber } from '#shared/plans/pdf-pages.ts';
 import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import { uncheckedSchema, type ServerEvent } from './event.ts';
 import { WantedPages } from './slide-pages.ts';
@@ -9,12 +10,18 @@ import { WantedPages } from './slide-pages.ts';
 export const ItemId = v.pipe(v.string(), v.maxLength(64));
 
 export const PLAN_CUES = [
-  /** Starts a row that needs no other cue: slides, the comparison, or a lobby that is already open. Null ends the slides. */
-  v.strictObject({ kind: v.literal('plan-item'), item: v.nullable(ItemId) }),
-  /** `leave-out-earlier`: all rows above this one that are to come. `bring-back`: a row that is left out, or running slides. */
+  /**
+   * Starts a row that needs no other cue: slides, the comparison, or a lobby that is already open. Null ends the slides.
+   * `page`: slides that are to come open there, and the pages before it do not count as shown.
+   */
+  v.strictObject({ kind: v.literal('plan-item'), item: v.nullable(ItemId), page: v.optional(PageNumber) }),
+  /**
+   * `leave-out-earlier`: all rows above this one that are to come. `bring-back`: a row that is left out, or running slides.
+   * `finish-by-title`: running slides whose PDF no console has are done, although none of their pages was shown.
+   */
   v.strictObject({
     kind: v.literal('plan-row'),
-    move: v.picklist(['leave-out', 'leave-out-earlier', 'bring-back']),
+    move: v.picklist(['leave-out', 'leave-out-earlier', 'bring-back', 'finish-by-title']),
     item: ItemId,
   }),
 ] as const;

@@ -22,7 +22,7 @@ async function switchToFiveNodes(planned: PlannedClass): Promise<void> {
 
 async function showPage3(planned: PlannedClass): Promise<void> {
   await planned.press();
-  await planned.settle(Promise.resolve(planned.classroom.slides.turnBy(1)));
+  await planned.settle(Promise.resolve(planned.classroom.slides.turnForward()));
   await planned.press();
 }
 

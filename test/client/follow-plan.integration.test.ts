@@ -59,11 +59,11 @@ test.each([
   expect(planned.button.label).toBe('Next: your slides');
 });
 
-test('without its PDF, a lecture goes on by titles, and Back undoes a question that one press too many has asked', async () => {
+test('without its PDF, a lecture goes on by titles, and no page of those counts as shown', async () => {
   const planned = await PlannedClass.open(planOf([slides('a', 1, 5), question('q'), slides('b', 6, 9)]));
   await planned.press();
   expect([planned.onWall, planned.button.label]).toEqual(['Slides a', 'Next: your question']);
-  await planned.settle(Promise.resolve(planned.classroom.slides.turnBy(1)));
+  await planned.settle(Promise.resolve(planned.classroom.slides.turnForward()));
   for (const page of [2, 3, 4]) {
     expect([planned.classroom.slides.open.page, planned.button.label]).toEqual([page, 'Next slide']);
     await planned.press();
@@ -74,16 +74,16 @@ test('without its PDF, a lecture goes on by titles, and Back undoes a question t
       question('q').question.text,
       ['done', 'running', 'to-come'],
     ]);
-    await planned.settle(Promise.resolve(planned.taught.activity.clicker.back()));
   });
-  expect([planned.onWall, statesOf(planned)]).toEqual(['Slides a', ['done', 'to-come', 'to-come']]);
-  await planned.press();
   await planned.playToEnd();
   await planned.press();
   expect([planned.onWall, statesOf(planned)]).toEqual(['Slides b', ['done', 'done', 'running']]);
+  await planned.press();
+  expect(statesOf(planned)).toEqual(['done', 'done', 'done']);
   const { meetings } = await planned.room.settle(planned.classroom.fetchOverview());
   expect(meetings.flatMap((meeting) => meeting.slides ?? [])).toEqual([
     { act: 1, title: 'Slides a', pages: { first: 1, last: 5 } },
+    { act: 1, title: 'Slides b' },
   ]);
 });
 
@@ -99,7 +99,8 @@ test('slides that are left midway resume after the furthest page that was shown,
     { state: 'running' },
   ]);
   await start(0);
-  for (const pages of [1, -1] as const) await planned.settle(Promise.resolve(classroom.slides.turnBy(pages)));
+  await planned.settle(Promise.resolve(classroom.slides.turnForward()));
+  await planned.back();
   await planned.settle(classroom.cues.planItem(null));
   for (const move of ['leave-out', 'bring-back'] as const)
     await planned.settle(classroom.cues.planRow(move, 'a'));
@@ -112,8 +113,7 @@ test('slides that are left midway resume after the furthest page that was shown,
   expect([classroom.slides.open.page, classroom.plan.standing.teachingPlan]).toEqual([4, plan]);
   const { meetings } = await planned.room.settle(classroom.fetchOverview());
   expect(meetings.flatMap((meeting) => meeting.slides ?? [])).toMatchObject([
-    { pages: { first: 1, last: 1 } },
-    { pages: { first: 2, last: 3 } },
+    { pages: { first: 1, last: 4 } },
   ]);
 });
 

@@ -100,6 +100,13 @@ export class PlannedClass {
     await this.#untilReady();
   }
 
+  /** Presses the clicker's key for Back. */
+  async back(): Promise<void> {
+    await this.#untilReady();
+    this.taught.activity.clicker.back();
+    await this.#untilReady();
+  }
+
   /** Presses the large button until its label matches, or else until it offers what the plan has next. */
   async playToEnd(end?: RegExp): Promise<void> {
     let waitedIn = '';
@@ -149,10 +156,11 @@ export class PlannedClass {
   }
 
   async #untilReady(): Promise<void> {
-    const { cues, plan, connection } = this.classroom;
+    const { cues, plan, sequence, connection } = this.classroom;
     const isWaiting = () =>
       cues.isAnyPending ||
       plan.isAnyPending ||
+      sequence.isAnyPending ||
       connection.status.kind !== 'online' ||
       this.button === undefined;
     do await this.pass();

@@ -62,7 +62,7 @@ test('an unfinished row takes the new file whole if its shown pages are where th
 });
 
 test('a split that the teacher has made since keeps only the unseen pages', () => {
-  const records = [{ id: 'x', state: 'running', page: 2, furthestPage: 3 }];
+  const records = [{ id: 'x', state: 'running', page: 3 }];
   const split = [row('x', 'a', 1, 3), row('y', 'a', 4, 6)];
   expect(continued([row('x', 'a', 1, 6)], records, split)).toEqual(['a 1-3 running', 'a 4-6 to-come']);
   expect(continued([row('x', 'a', 1, 6)], [done('x')], split)).toEqual(['a 1-6 done']);

@@ -78,6 +78,8 @@ function payloadOf(event: ClientEventName): object {
       return { ref: newRef(), command: { kind: 'heal', between: null } };
     case 'turn-page':
       return { item: 'slides', page: 1 };
+    case 'show-earlier':
+      return { position: null };
     case 'look':
       return { cluster: null };
   }

@@ -222,6 +222,7 @@ export class Instructor extends Screen {
     await this.request('ping', {});
     // A clicker is pressed although no slides are on the wall.
     await this.request('turn-page', { item: 'slides', page: 2 });
+    await this.request('show-earlier', { position: chance(2) === 0 ? null : { entry: 1, step: 0 } });
     await (chance(2) === 0 ? this.request('look', { cluster: null }) : this.request('resync', {}));
     // As buttons offer it, but also when it is not its turn.
     if (this.#slide.notes !== null && chance(3) !== 0) return this.next();

@@ -32,7 +32,21 @@ async function lecture() {
     for (const { number, isReady } of wanted())
       if (!isReady) expect((await sendPage(url, room, number)).status).toBe(200);
   };
-  return { url, stop, folder, room, teacher, cue, turn, wanted, supply };
+  /** Asks for every screen of the sequence in turn, and for the step after each entry's last. */
+  const pagesBehind = async () => {
+    const found: number[] = [];
+    for (const { id, pdf } of teacher.all('sequence').at(-1).entries)
+      for (let step = 0; ; step++) {
+        if (!(await teacher.request('show-earlier', { position: { entry: id, step } })).ok) break;
+        await supply();
+        found.push(...(await publicPages(url, room)));
+        expect(step, 'an entry ends').toBeLessThan(PAGES.length);
+        if (pdf === undefined) break;
+      }
+    await teacher.request('show-earlier', { position: null });
+    return found;
+  };
+  return { url, stop, folder, room, teacher, cue, turn, wanted, supply, pagesBehind };
 }
 
 /** The pages whose image or text somebody with only the class code gets. */
@@ -68,7 +82,7 @@ test(
   'with only the class code, the page on the wall is the only one to be had',
   { timeout: 60_000 },
   async () => {
-    const { url, room, teacher, cue, turn, wanted, supply } = await lecture();
+    const { url, room, teacher, cue, turn, wanted, supply, pagesBehind } = await lecture();
     const watchers = [await connectScreen(url, room.code), (await join(url, room.code)).line];
     const expectOnly = async (...pages: number[]) => {
       await supply();
@@ -88,15 +102,11 @@ test(
     await cue({ kind: 'plan-item', item: 'b' });
     await expectOnly(5);
     await cue({ kind: 'plan-item', item: 'c' });
-    expect(await turn('c', 6), 'Back never leads to a page that was not shown').toBe(false);
+    expect(await turn('c', 6), 'a turn never leads back').toBe(false);
     await cue({ kind: 'plan-item', item: 'b' });
     await expectOnly(6);
     await cue({ kind: 'plan-item', item: 'c' });
-    expect([await turn('c', 5), await turn('c', 4)], 'Back stops at the page that was left out').toEqual([
-      true,
-      false,
-    ]);
-    await expectOnly(5);
+    expect(await pagesBehind(), 'page 2 was skipped, and page 4 left out').toEqual([1, 3, 5, 7, 6, 8]);
     await cue({ kind: 'plan-item', item: null });
     await expectOnly();
     expect(JSON.stringify(watchers.map(({ heard }) => heard))).not.toMatch(/secret \d|lecture\.pdf/);
@@ -137,7 +147,7 @@ test(
     const teacher = await connectInstructor(restarted.url, room.code, room.secret);
     const { rows, wantedPages } = await teacher.next('teaching-plan');
     expect(rows[0]).toMatchObject({ state: 'running', page: 2 });
-    expect(wantedPages.map(({ number, isReady }) => !isReady && number)).toEqual([2, 3, 1, 5]);
+    expect(wantedPages.map(({ number, isReady }) => !isReady && number)).toEqual([2, 3, 5, 1]);
     expect(await publicPages(restarted.url, room)).toEqual([]);
   },
 );
@@ -189,9 +199,9 @@ test('slides that have ended free their memory without another upload', { timeou
   const { cue, turn, wanted, supply } = await lecture();
   const ready = () => wanted().flatMap(({ number, isReady }) => (isReady ? number : []));
   await cue({ kind: 'plan-item', item: 'a' });
-  await turn('a', 3);
+  for (const page of [2, 3]) await turn('a', page);
   await supply();
-  await expect.poll(ready).toEqual([3, 2, 5]);
+  await expect.poll(ready).toEqual([3, 5, 2]);
   await cue({ kind: 'plan-item', item: 'b' });
   // The class returns to the first slides, whose pages must be sent again.
   await cue({ kind: 'plan-item', item: 'a' });

@@ -146,6 +146,14 @@ export class ClassroomState {
     return frozen;
   }
 
+  /** A state that has only an earlier question or case on its screens. */
+  static frozenWith(question: QuestionView | null, shownCase: CaseView | null): ClassroomState {
+    const frozen = new ClassroomState();
+    frozen.#receivedQuestion = question;
+    frozen.shownCase = shownCase;
+    return frozen;
+  }
+
   /** Null unless the class plays this board. */
   roundOn<B extends RoundBoardId>(board: B): RoundView<B> | null {
     return this.round?.board === board ? (this.round as RoundView<B>) : null;
@@ -157,7 +165,9 @@ export class ClassroomState {
     isBeneathPoll = false,
   ): Foreground {
     const isPartitioned = (situation?.zones.length ?? 0) > 1;
-    const activities = isBeneathPoll ? { ...this.activities, question: null } : this.activities;
+    const activities = isBeneathPoll
+      ? { ...this.activities, question: null, hasCase: false }
+      : this.activities;
     return foregroundOf(activities, { role: 'screen', isLookingBack: pastView !== null, isPartitioned });
   }
 

@@ -11,13 +11,13 @@ const OK = { ok: true } as const;
 /* The cues about a class's plan. Each is all that one press sends, so it also takes the last question away. Functions throw StoreError. */
 
 export interface PlanCueDeps {
-  readonly stored: Pick<StoredClassroom, 'history' | 'questions' | 'plan' | 'meetings'>;
+  readonly stored: Pick<StoredClassroom, 'history' | 'questions' | 'plan' | 'meetings' | 'sequence'>;
   readonly activities: Activities;
 }
 
 export async function startPlanItem(
   deps: PlanCueDeps,
-  { item }: CueOf<'plan-item'>,
+  { item, page }: CueOf<'plan-item'>,
   ref: string,
 ): Promise<RequestResult<object>> {
   const { plan, history } = deps.stored;
@@ -33,7 +33,7 @@ export async function startPlanItem(
     const result = await deps.activities.run({ kind: 'canvas', move: 'compare', picture }, ref);
     if (!result.ok) return result;
   }
-  await plan.start(item);
+  await plan.start(item, page);
   await dismissOwnQuestion(deps, ref);
   return OK;
 }
@@ -49,7 +49,8 @@ export async function movePlanRow(
 
 /** A vote that has answers is closed. A question whose result the class has seen is over. Attendance stops. */
 export async function finishForToday(deps: PlanCueDeps, ref: string): Promise<void> {
-  const { questions, plan, meetings } = deps.stored;
+  const { questions, plan, meetings, sequence } = deps.stored;
+  await sequence.lookAt(null);
   await questions.apply({ kind: 'close-answered' });
   const phase = questions.shown?.asked.is;
   if (phase === 'revealed' || phase === 'graded') await dismissOwnQuestion(deps, ref);

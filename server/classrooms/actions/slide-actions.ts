@@ -1,26 +1,34 @@
 import type { PdfPage } from '#shared/plans/pdf-pages.ts';
+import { stepCountOf, type Position } from '#shared/sequence/entries.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { MeetingRecorder } from '../acts/meeting-recorder.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { ClassPages } from '../teaching/pdf/class-pages.ts';
 import type { DrawnPage } from '../teaching/pdf/page-memory.ts';
+import type { EarlierScreen } from '../views/earlier-screen.ts';
 import type { Screens } from '../views/screens.ts';
+import { entryViewOf, presentPositionOf } from '../views/sequence-view.ts';
+import type { WallDisplay } from '../views/wall-display.ts';
 import { CLASS_ENDED } from './cues.ts';
 import type { ScreenSessions } from './screen-sessions.ts';
 
+const NO_SUCH_SCREEN = refusal('refused', 'position: the wall has not shown this', 'row-changed');
+
 export interface SlideActionsDeps {
-  readonly stored: Pick<StoredClassroom, 'plan'>;
+  readonly stored: Pick<StoredClassroom, 'plan' | 'sequence' | 'history' | 'questions'>;
   readonly act: CurrentAct;
   readonly pages: ClassPages;
+  readonly earlierScreen: EarlierScreen;
+  readonly wallDisplay: WallDisplay;
   readonly meetings: Pick<MeetingRecorder, 'noteTeaching'>;
   readonly screenSessions: ScreenSessions;
   readonly screens: Screens;
 }
 
 /**
- * Turns the pages of the teacher's PDF, and takes their images from the console. Walls and consoles are updated at once,
- * and phones afterwards, so that a large class does not delay the wall.
+ * Leafs through a lecture: turns the pages of the teacher's PDF, takes their images from the console, and shows earlier
+ * screens. Walls and consoles are updated at once, and phones afterwards, so that a large class does not delay the wall.
  */
 export class SlideActions {
   readonly #deps: SlideActionsDeps;
@@ -33,11 +41,34 @@ export class SlideActions {
   async turnPage(item: string, page: number): Promise<RequestResult<object>> {
     const { stored, act, meetings, screenSessions, screens } = this.#deps;
     if (act.ended) return CLASS_ENDED;
+    meetings.noteTeaching();
     if (!(await stored.plan.turnPage(item, page)))
-      return refusal('refused', 'item: these slides are not on the wall, or lack this page', 'row-changed');
+      return refusal(
+        'refused',
+        'item: these slides are not on the wall, or have no such page to come',
+        'row-changed',
+      );
     screenSessions.setMeetingEnding(null);
     screenSessions.setBlank(false);
-    meetings.noteTeaching();
+    screens.publishWallsAndConsoles();
+    return { ok: true };
+  }
+
+  /** Null returns to the present. Looking back is not teaching on, so a meeting that has ended stays so. Throws StoreError. */
+  async showEarlier(position: Position | null): Promise<RequestResult<object>> {
+    const { stored, act, earlierScreen, wallDisplay, screenSessions, screens } = this.#deps;
+    if (act.ended) return CLASS_ENDED;
+    const found = stored.sequence.entries.find(({ id }) => id === position?.entry);
+    const entry = found && entryViewOf(stored, found);
+    const present = presentPositionOf(stored, wallDisplay.meetingEnding !== null);
+    const isPresent =
+      position?.entry === present?.entry && (entry?.kind !== 'pages' || position?.step === present?.step);
+    const exists =
+      entry !== undefined && entry.kind !== 'ending' && (position?.step ?? 0) < stepCountOf(entry);
+    if (position !== null && !isPresent && !exists) return NO_SUCH_SCREEN;
+    await stored.sequence.lookAt(isPresent ? null : position);
+    screenSessions.setBlank(false);
+    await earlierScreen.prepare();
     screens.publishWallsAndConsoles();
     return { ok: true };
   }

@@ -18,6 +18,7 @@ import type { MergeRound } from '#shared/teaching/merge/round.ts';
 import type { Marking } from './marks/marking.ts';
 import type { GoalSeats, Meeting, Recess } from './meetings/meeting.ts';
 import type { ActWhatIf, FiveNodes, RoundOrigin, StepEnd } from './round-history.ts';
+import type { StoredSequence } from './sequence/stored-sequence.ts';
 import type { StoredResult } from './stored-result.ts';
 import type { ActPlan, StoredPlan } from './plan/stored-plan.ts';
 
@@ -170,6 +171,7 @@ export type ClassroomState = {
   readonly plan?: StoredPlan;
   /** The last one is the current one. */
   readonly acts: readonly Act[];
+  readonly sequence: StoredSequence;
   readonly questions: Questions;
   /** Null only while a file that stored none is being loaded. */
   readonly marking: Marking | null;

@@ -10,8 +10,10 @@ import { earlierGoalsOf } from './migrations/earlier-goals.ts';
 import { LessonTable } from './lesson-table.ts';
 import { highestPersonIn, migrate } from './migrations/migrate.ts';
 import { convertPlan } from './migrations/earlier-plan.ts';
+import { earlierSequenceOf } from './migrations/earlier-sequence.ts';
 import { assertReadable, changedPartsOf } from './read-back.ts';
 import { readRound, roundFields } from './round-fields.ts';
+import { EMPTY_SEQUENCE } from './sequence/stored-sequence.ts';
 
 const WithCode = v.object({ code: Code });
 const Newer = v.object({ version: v.pipe(v.number(), v.minValue(VERSION + 1)) });
@@ -29,9 +31,15 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     lesson: file.lessons[position.lesson] ?? failInvariant('a position names a stored lesson'),
   });
   const acts = file.acts.map((stored): Act => {
-    const { ref = null, results = null, lesson: storedLabel, canvas: _, ...act } = stored;
+    const { ref = null, results = null, lesson: storedLabel, canvas: _, plan, ...act } = stored;
     const round = readRound(stored);
-    const common = { ...act, ref, results, ...(round && { round }) };
+    const common = {
+      ...act,
+      ref,
+      results,
+      ...(round && { round }),
+      ...(plan && { plan: { id: plan.id, title: plan.title } }),
+    };
     if (storedLabel === undefined) return { ...common, lesson: null };
     const { position, ...label } = storedLabel;
     return { ...common, lesson: { ...label, ...(position && { position: withLesson(position) }) } };
@@ -56,6 +64,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     ...(file.plan && { plan: file.plan }),
     ...detailsOf(file),
     ...(file.hadStudents && { hadStudents: true }),
+    sequence: file.sequence ?? EMPTY_SEQUENCE,
     questions: { asked, shown },
     marking: file.marking ?? null,
     meetings: file.meetings ?? [],
@@ -66,9 +75,15 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     former: new Map(file.former?.map(({ id: person, missedGoals: _, ...student }) => [person, student])),
     blocked: new Set(file.blocked),
   };
-  if (parsed.output.version === VERSION) return state;
-  const plan = convertPlan(state, parsed.output.version === 3 ? parsed.output.plan : undefined);
-  return plan === undefined ? state : { ...state, plan };
+  if (file.sequence !== undefined) return state;
+  const { output } = parsed;
+  const plan =
+    output.version === VERSION
+      ? state.plan
+      : convertPlan(state, output.version === 3 ? output.plan : undefined);
+  const planned = plan === undefined ? state : { ...state, plan };
+  const slideNotes = file.acts.map((act) => act.plan?.slides ?? []);
+  return { ...planned, sequence: earlierSequenceOf(planned, slideNotes) };
 }
 
 export function serializeClassroomFile(state: ClassroomState): string {
@@ -173,6 +188,7 @@ function contentOf(state: ClassroomState): Version4 {
         ...(challenge === undefined ? {} : { challenge }),
       }),
     ),
+    sequence: state.sequence,
     asked: [...questions.asked],
     shown: questions.shown,
     ...(state.marking !== null && { marking: state.marking }),

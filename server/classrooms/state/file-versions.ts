@@ -27,7 +27,8 @@ import { GoalSeats, Meeting, Recess } from './meetings/meeting.ts';
 import { ActWhatIf, FiveNodes, RoundOrigin, StepEnd } from './round-history.ts';
 import { StoredResult } from './stored-result.ts';
 import { EarlierPlan } from './migrations/earlier-plan.ts';
-import { ActPlan, StoredPlan } from './plan/stored-plan.ts';
+import { StoredActPlan, StoredPlan } from './plan/stored-plan.ts';
+import { StoredSequence } from './sequence/stored-sequence.ts';
 
 const Hash = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{43}$/));
 const Node = v.pipe(v.string(), v.check(isName));
@@ -114,7 +115,7 @@ const STUDENT_DETAILS = {
 const Version3Act = v.strictObject({
   ...ACT,
   lesson: v.optional(ActLesson),
-  plan: v.optional(ActPlan),
+  plan: v.optional(StoredActPlan),
   setup: v.optional(SetupIdSchema),
   paintingSteps: v.optional(PaintingSteps),
   opensIn: v.optional(v.picklist(['lobby', 'warm-up'])),
@@ -208,6 +209,8 @@ export const Version4 = v.strictObject({
   acts: v.pipe(v.array(Version4Act), v.minLength(1)),
   lesson: v.nullable(v.strictObject({ ...LessonPosition.entries, lesson: LessonIndex })),
   plan: v.optional(StoredPlan),
+  /** If it is missing, `earlierSequenceOf` builds it at load. */
+  sequence: v.optional(StoredSequence),
   /** If it is missing, it is the highest number that the file mentions. */
   highestPerson: v.optional(Count),
   asksStudentIds: v.optional(v.literal(true)),

@@ -1,6 +1,7 @@
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { loadLanguage } from '#shared/text/scope.ts';
 import type { Overflow } from '#shared/wire/classroom.ts';
+import type { Clock } from '#server/base/clock.ts';
 import { hashSecret, newSecret } from '#server/base/secrets.ts';
 import type { Store } from '#server/stores/store.ts';
 import { ActHistory, lessonState } from './act-history.ts';
@@ -18,8 +19,12 @@ import { withFirstAttempts } from './marks/repeated-questions.ts';
 import { studentRowsOf } from './marks/rows.ts';
 import { MeetingLog } from './meetings/meeting-log.ts';
 import { ClassPlan } from './plan/class-plan.ts';
+import { followClass } from './plan/follow-class.ts';
 import { QuestionLog } from './question-log.ts';
 import { Roster } from './roster.ts';
+import { ClassSequence } from './sequence/class-sequence.ts';
+import { followSequence } from './sequence/follow-sequence.ts';
+import { EMPTY_SEQUENCE } from './sequence/stored-sequence.ts';
 import { WallSettings } from './wall-settings.ts';
 
 /** The sections of one classroom file. Every change throws StoreError if it cannot be written, and then has no effect. */
@@ -30,6 +35,7 @@ export class StoredClassroom {
   readonly wall: WallSettings;
   readonly decisionLimit: DecisionLimit;
   readonly plan: ClassPlan;
+  readonly sequence: ClassSequence;
   readonly history: ActHistory;
   readonly questions: QuestionLog;
   readonly lesson: LessonProgress;
@@ -45,6 +51,7 @@ export class StoredClassroom {
     this.wall = new WallSettings(file);
     this.decisionLimit = new DecisionLimit(file);
     this.plan = new ClassPlan(file);
+    this.sequence = new ClassSequence(file);
     this.history = new ActHistory(file);
     this.questions = new QuestionLog(file);
     this.lesson = new LessonProgress(file);
@@ -73,6 +80,7 @@ export class StoredClassroom {
       joinUrl: null,
       ...wall,
       acts: [{ clusters: [id], overflow, ref: null, results: null, lesson: label, ...kind }],
+      sequence: EMPTY_SEQUENCE,
       questions: { asked: [], shown: null },
       marking: DEFAULT_MARKING,
       meetings: [],
@@ -114,6 +122,14 @@ export class StoredClassroom {
   /** How many rows its marks have, so a student who has joined twice counts once. */
   get headcount(): number {
     return studentRowsOf(this.roster, this.marking.current).all.length;
+  }
+
+  /** Call it before the class is taught. From then on, every write also updates the plan's rows and the sequence. */
+  follow(clock: Clock): void {
+    this.#file.completeChanges((before, after) => {
+      const now = Math.round(clock.wall());
+      return followSequence(before, followClass(before, after, now), now);
+    });
   }
 
   /** Sets the listener that is called whenever any section has changed. */

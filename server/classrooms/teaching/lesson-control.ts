@@ -95,6 +95,9 @@ export class LessonControl {
         case 'back':
           if (isCurrent) await driver.back();
           return OK;
+        case 'return':
+          if (isCurrent) await driver.returnToReached();
+          return OK;
         case 'skip-cards':
           if (isCurrent) driver.skipCards();
           return OK;

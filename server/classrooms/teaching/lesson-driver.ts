@@ -273,6 +273,10 @@ export class LessonDriver {
     return this.#show(this.#position.shown - 1);
   }
 
+  returnToReached(): Promise<void> {
+    return this.#show(this.#position.reached);
+  }
+
   playAgain(): void {
     this.#repeats++;
     this.#motionStep = null;

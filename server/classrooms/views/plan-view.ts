@@ -1,5 +1,6 @@
-import { isTaught } from '#shared/plans/class-rows.ts';
+import { isTaught, type ClassRow } from '#shared/plans/class-rows.ts';
 import { rowsByItem } from '#shared/plans/rows.ts';
+import { pdfOf } from '#shared/plans/slides.ts';
 import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Interlude } from '#shared/wire/interlude.ts';
@@ -10,13 +11,13 @@ import { givenParts, revealedSetups } from './given-parts.ts';
 
 /** A class's plan and its rows. It has the right answers of unasked questions, so it is only for the instructor. */
 export function planViewOf(
-  stored: Pick<StoredClassroom, 'plan' | 'history' | 'questions' | 'roster'>,
+  stored: Pick<StoredClassroom, 'plan' | 'history' | 'questions' | 'roster' | 'sequence'>,
 ): Omit<ServerPayload<'teaching-plan'>, 'now'> {
   const plan = stored.plan.current;
   const { clock } = plan ?? {};
   return {
     teachingPlan: plan?.teachingPlan ?? null,
-    rows: plan === null ? [] : classRowsOf(plan, stored.roster.size),
+    rows: plan === null ? [] : classRowsOf(plan, stored.roster.size).map((row) => atWallPage(row, stored)),
     started: plan === null ? [] : startedItems(plan),
     isPaused: plan?.onWall.slides !== undefined,
     isInOpeningLobby: plan?.isInOpeningLobby === true,
@@ -52,6 +53,13 @@ export function isAskedOutsideRound({
   const coversInterlude =
     isInOpeningLobby || onWall?.slides !== undefined || history.current.afterError !== undefined;
   return isOwn && (onWall?.question !== undefined || coversInterlude);
+}
+
+/** A row's `page` follows the wall while that shows an earlier page of the same file. */
+function atWallPage(row: ClassRow, { sequence }: Pick<StoredClassroom, 'sequence'>): ClassRow {
+  const { entry, step = 0 } = (row.page !== undefined && sequence.lookingAt) || {};
+  const isSameFile = entry?.kind === 'pages' && entry.pdf.hash === pdfOf(row.item)?.hash;
+  return isSameFile ? { ...row, page: entry.pdf.first + step } : row;
 }
 
 function startedItems({ teachingPlan, records }: StoredPlan): string[] {

@@ -8,7 +8,7 @@ import {
   phrasesOf,
   predictionFacts,
 } from '#shared/teaching/questions/question-results.ts';
-import type { CaseView, QuestionPicture, RepeatView } from '#shared/wire/quiz.ts';
+import type { CaseView, QuestionPicture, QuizView, RepeatView } from '#shared/wire/quiz.ts';
 import { once } from '#server/base/once.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
@@ -27,25 +27,13 @@ export function caseMessages(
   practice: AskedCase,
   stored: Sections,
 ): MessageFor {
-  const pointFor = pointRuleOf(stored.marking.current, { index, asked });
   const markOf = liveMarksOf(stored, { index, asked });
-  const isGraded = asked.is === 'graded';
-  const common: CaseView = {
-    number: index + 1,
-    vote: asked.votes.length === 1 ? 1 : 2,
-    is: asked.is === 'revealed' ? 'closed' : asked.is,
-    practiceCase: practice.practiceCase,
-    mine: null,
-    ...(pointFor !== null && { pointFor }),
-    answered: null,
-    key: isGraded ? answerIn(practice, key) : null,
-    tallies: null,
-  };
+  const common = commonCaseView({ index, asked, key }, practice, stored);
   const byId = new Map<string, Message>();
 
   function studentMessage(person: PersonId): Message {
     const [vote, mark] = [answerOf(asked, person), markOf(person)];
-    const id = [index, common.vote, common.is, pointFor, vote, mark].join();
+    const id = [index, common.vote, common.is, common.pointFor, vote, mark].join();
     const known = byId.get(id);
     if (known !== undefined) return known;
     const view = { ...common, mine: vote === null ? null : answerIn(practice, vote), ...(mark && { mark }) };
@@ -56,10 +44,39 @@ export function caseMessages(
 
   return (viewer) => {
     if (viewer.role === 'student') return studentMessage(viewer.person);
-    const { votes, count, of } = turnout(asked, stored.roster);
-    const seesAnswer = isGraded || viewer.role === 'instructor';
-    const answer = seesAnswer && { key: answerIn(practice, key), tallies: talliesOf(practice, key, votes) };
-    return sharedMessage('case', { case: { ...common, answered: { count, of }, ...answer } });
+    const isInstructor = viewer.role === 'instructor';
+    return sharedMessage('case', {
+      case: watcherCase({ index, asked, key }, practice, stored, isInstructor),
+    });
+  };
+}
+
+/** The instructor sees the answer before the class does. */
+export function watcherCase(
+  shown: Shown,
+  practice: AskedCase,
+  stored: Sections,
+  isInstructor: boolean,
+): CaseView {
+  const { asked, key } = shown;
+  const { votes, count, of } = turnout(asked, stored.roster);
+  const seesAnswer = asked.is === 'graded' || isInstructor;
+  const answer = seesAnswer && { key: answerIn(practice, key), tallies: talliesOf(practice, key, votes) };
+  return { ...commonCaseView(shown, practice, stored), answered: { count, of }, ...answer };
+}
+
+function commonCaseView({ index, asked, key }: Shown, practice: AskedCase, stored: Sections): CaseView {
+  const pointFor = pointRuleOf(stored.marking.current, { index, asked });
+  return {
+    number: index + 1,
+    vote: asked.votes.length === 1 ? 1 : 2,
+    is: asked.is === 'revealed' ? 'closed' : asked.is,
+    practiceCase: practice.practiceCase,
+    mine: null,
+    ...(pointFor !== null && { pointFor }),
+    answered: null,
+    key: asked.is === 'graded' ? answerIn(practice, key) : null,
+    tallies: null,
   };
 }
 
@@ -69,14 +86,9 @@ export function quizMessages(
   stored: Sections,
   pictureOf: (index: number) => QuestionPicture,
 ): MessageFor {
-  const { repeats } = asked;
-  const corrected = stored.marking.current.questions[index + 1]?.right ?? [key];
-  const right = corrected.includes(key) ? key : (corrected[0] ?? key);
-
   function messageOf(seesAnswer: boolean): Message {
-    const repeat =
-      repeats === undefined ? null : repeatView(repeats, asked, stored, pictureOf(repeats), seesAnswer);
-    const quiz = { key: seesAnswer ? right : null, repeat };
+    const quiz = quizOf({ index, asked, key }, stored, pictureOf(asked.repeats ?? -1), seesAnswer);
+    const { repeat } = quiz;
     // A picture is large, and follows from the question.
     return sharedMessage(
       'quiz',
@@ -87,6 +99,20 @@ export function quizMessages(
 
   const [withAnswer, withoutAnswer] = [once(() => messageOf(true)), once(() => messageOf(false))];
   return ({ role }) => (asked.is === 'graded' || role === 'instructor' ? withAnswer() : withoutAnswer());
+}
+
+/** `picture`: of the question that it repeats. */
+export function quizOf(
+  { index, asked, key }: Shown,
+  stored: Sections,
+  picture: QuestionPicture,
+  seesAnswer: boolean,
+): QuizView {
+  const { repeats } = asked;
+  const corrected = stored.marking.current.questions[index + 1]?.right ?? [key];
+  const right = corrected.includes(key) ? key : (corrected[0] ?? key);
+  const repeat = repeats === undefined ? null : repeatView(repeats, asked, stored, picture, seesAnswer);
+  return { key: seesAnswer ? right : null, repeat };
 }
 
 function repeatView(

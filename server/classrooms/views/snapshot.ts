@@ -1,30 +1,35 @@
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { AddressChange } from '#shared/wire/address-change.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
+import type { Interlude } from '#shared/wire/interlude.ts';
 import type { MeetingEnding } from '#shared/wire/meeting-ending.ts';
 import type { Revision } from '#shared/wire/presses.ts';
+import type { ShownPage } from '#shared/wire/slide-pages.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Tallies } from '../acts/tallies.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { ClassPages } from '../teaching/pdf/class-pages.ts';
+import type { EarlierScreen } from './earlier-screen.ts';
 import { endingView } from './ending-view.ts';
 import type { FateNotices } from './fate-notices.ts';
 import { once } from '#server/base/once.ts';
 import { interludeOf, isAskedOutsideRound, planViewOf } from './plan-view.ts';
 import { message, type Message } from './publisher.ts';
+import { arePhonesInUse, sequenceMessages } from './sequence-view.ts';
 import type { ActivityView } from './viewer.ts';
 
 /** Everything that views are computed from. */
 export interface ViewSources {
   readonly stored: Pick<
     StoredClassroom,
-    'roster' | 'history' | 'questions' | 'wall' | 'marking' | 'meetings' | 'plan' | 'headcount'
+    'roster' | 'history' | 'questions' | 'wall' | 'marking' | 'meetings' | 'plan' | 'sequence' | 'headcount'
   >;
   readonly act: CurrentAct;
   readonly activities: { view(): ActivityView };
-  readonly pages: Pick<ClassPages, 'shown' | 'wanted'>;
+  readonly pages: Pick<ClassPages, 'shown' | 'present' | 'wanted'>;
+  readonly earlierScreen: Pick<EarlierScreen, 'view'>;
   readonly tallies: Tallies;
   readonly fateNotices: FateNotices;
   /** The clusters that the instructor has chosen for the wall. */
@@ -49,12 +54,19 @@ export class Snapshot {
   readonly #sources: ViewSources;
   readonly #activities: ActivityView;
   readonly #ending = once(() => endingView(this.#sources.stored, this.#sources.isPodiumShown));
-  readonly #interlude = once(() => {
-    const { act, stored, pages } = this.#sources;
-    if (act.ended) return null;
-    const [interlude, shownPage] = [interludeOf(stored), pages.shown];
-    return { ...(interlude && { interlude }), ...(shownPage && { shownPage }) };
+  readonly #wallInterlude = once(() =>
+    this.#slideFields(interludeOf(this.#sources.stored), this.#sources.pages.shown),
+  );
+  readonly #phoneInterlude = once(() => {
+    const { stored, pages } = this.#sources;
+    return stored.sequence.lookingAt === null || arePhonesInUse(stored)
+      ? this.#slideFields(interludeOf(stored), pages.present)
+      : this.#slideFields({ kind: 'slides', title: '' }, pages.shown);
   });
+  readonly #earlierScreen = once(() => this.#sources.earlierScreen.view());
+  readonly #sequence = once(() =>
+    sequenceMessages(this.#sources.stored, this.#sources.meetingEnding !== null),
+  );
   readonly #isOutsideRound = once(() => isAskedOutsideRound(this.#sources.stored));
   readonly #classroom = once(() => this.#computeClassroom());
   readonly #classroomKey = once(() => JSON.stringify(this.#classroom()));
@@ -79,7 +91,7 @@ export class Snapshot {
         clusters: clusters.length,
         sharing: Math.max(0, roster.at(id, node).length - 1),
         ...(isFinishedForToday && { isFinishedForToday }),
-        ...this.#interlude(),
+        ...this.#phoneInterlude(),
         ...(this.#isOutsideRound() && { isOutsideRound: true }),
       }),
       ...this.#activities({ role: 'student', cluster, person, node }),
@@ -99,6 +111,7 @@ export class Snapshot {
       message('names', payload, JSON.stringify([seated.cluster.id, payload])),
       // Before `classroom`, which says that the wall shows it.
       ...(meetingEnding === null ? [] : [message('meeting-ending', meetingEnding)]),
+      this.#earlierScreen(),
       ...this.#watcherView(seated, 'screen'),
     ];
   }
@@ -129,6 +142,7 @@ export class Snapshot {
       // First, so that a console never presses in a new act with the revision of the old one.
       message('revision', revision()),
       message('teaching-plan', { ...plan, now: now() }, JSON.stringify(plan)),
+      ...this.#sequence(),
       message('people', people, key),
       message('readiness', readiness, key),
       ...(stored.wall.current.usedOrigin === undefined
@@ -136,6 +150,15 @@ export class Snapshot {
         : [message('address-change', { change: addressChange() })]),
       ...this.#watcherView(seated, 'instructor'),
     ];
+  }
+
+  #slideFields(
+    interlude: Interlude | null,
+    shownPage: ShownPage | null,
+  ): { interlude?: Interlude; shownPage?: ShownPage } {
+    return this.#sources.act.ended
+      ? {}
+      : { ...(interlude && { interlude }), ...(shownPage && { shownPage }) };
   }
 
   #watcherView(seated: SeatedCluster, role: 'screen' | 'instructor'): Message[] {
@@ -164,7 +187,7 @@ export class Snapshot {
       ...(this.#sources.isBlank && !act.ended && { isBlank: true }),
       ...(this.#sources.meetingEnding !== null && { isFinishedForToday: true }),
       ...(plan !== undefined && isImplied !== true && { plan: { id: plan.id, title: plan.title } }),
-      ...this.#interlude(),
+      ...this.#wallInterlude(),
       ...(absent > 0 && { absent }),
       pointFor: stored.marking.current.counts,
       students: roster.size,

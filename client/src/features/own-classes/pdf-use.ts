@@ -1,5 +1,4 @@
-import { pdfFilesOf } from '#shared/plans/slides.ts';
-import type { TeachingPlan } from '#shared/plans/teaching-plan.ts';
+import type { PdfFile } from '#shared/plans/pdf-pages.ts';
 import { listStorage, readStorage, writeStorage } from '#client/src/ui/storage.ts';
 import { displayCode, recentClassrooms } from './recent.ts';
 import { listPdfs, removePdf } from '../pdf/stored-pdfs.ts';
@@ -13,13 +12,19 @@ const HOUR_MS = 3_600_000;
 /** A class whose key only its own tab has is not listed here, but may be in the middle of a lecture. */
 const LECTURE_HOURS = 3;
 
-/** A class has its own copy of its plan, which needs its PDFs even after the teacher's plan has been deleted. */
-export function noteClassPdfs(code: string, { items }: TeachingPlan): void {
-  const hashes = pdfFilesOf(items).map(({ hash }) => hash);
+/** A class needs the PDFs of its copy of its plan and of what it has seen, even after the teacher's plan has been deleted. */
+export function noteClassPdfs(code: string, files: readonly Pick<PdfFile, 'hash'>[]): void {
+  const hashes = [...new Set(files.map(({ hash }) => hash))];
   writeStorage(
     CLASS_PREFIX + displayCode(code),
     hashes.length === 0 ? null : [currentHour(), ...hashes].join(),
   );
+}
+
+/** For a page that does not know which PDFs the class has seen. */
+export function addClassPdfs(code: string, files: readonly PdfFile[]): void {
+  const [, ...known] = readStorage(CLASS_PREFIX + displayCode(code))?.split(',') ?? [];
+  noteClassPdfs(code, [...known.map((hash) => ({ hash })), ...files]);
 }
 
 /** Removes the PDFs that no plan and no remembered class uses. It searches text, so a plan that cannot be read keeps its files. */

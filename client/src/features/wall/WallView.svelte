@@ -3,6 +3,7 @@
   import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { formatRoomCode } from '#shared/classroom/room-code.ts';
   import { planTitle } from '#shared/plans/plan-title.ts';
+  import { isRevealed } from '#shared/round/phases.ts';
   import type { Ending } from '#shared/wire/ending.ts';
   import { fetchEnding } from '#client/src/net/ending.ts';
   import { fetchPageImage } from '#client/src/net/slide-pages.ts';
@@ -19,6 +20,7 @@
   import { isWallPreview } from '../frame/preview.ts';
   import { followPage, slideNumberOf } from '../pdf/shown/follow-page.svelte.ts';
   import { t as pageText } from '../pdf/shown/messages.ts';
+  import { entryTitle } from '../sequence/entry-title.ts';
   import { storyPath } from '../story/story-path.ts';
   import JoinCard from './joining/JoinCard.svelte';
   import { NewAddress } from './joining/new-address.svelte.ts';
@@ -43,10 +45,11 @@
   /** The endings bring every board's story with them. */
   const loadEnding = () => retryLoad(() => import('./ending/Ending.svelte'));
   const loadMeetingEnding = () => retryLoad(() => import('./ending/MeetingEnding.svelte'));
+  const loadEarlierResult = () => retryLoad(() => import('./earlier/EarlierResult.svelte'));
   const loadPollWithPicture = () => retryLoad(() => import('./quiz/PollWithPicture.svelte'));
   const loadPollWithSlide = () => retryLoad(() => import('./quiz/PollWithSlide.svelte'));
 
-  const { view, pollWithPicture } = $derived(wall);
+  const { view, pollWithPicture, earlier } = $derived(wall);
   const { live, classroom } = $derived(wall.present);
   const { summary, slide, question, owner } = $derived(classroom);
   const { status } = $derived(wall.connection);
@@ -68,6 +71,12 @@
   // A question may follow any page, and the wall would be empty while its part loads.
   $effect(() => {
     if (hasPdfPage) loadPollWithSlide().catch(() => undefined);
+  });
+
+  // Back may lead to an earlier result at any time, and must not wait for a download.
+  const hasResults = $derived((summary?.act ?? 1) > 1 || isRevealed(classroom.phase ?? 'lobby'));
+  $effect(() => {
+    if (hasResults && !isSolo) loadEarlierResult().catch(() => undefined);
   });
 
   const newAddress = new NewAddress();
@@ -144,7 +153,24 @@
       {:catch}
         <Notice><p>{t('saved')}</p></Notice>
       {/await}
-    {:else if view === 'interlude' && summary?.interlude?.kind === 'stopped'}
+    {:else if view === 'earlier-result' && earlier !== null}
+      {#await loadEarlierResult() then { default: EarlierResult }}
+        <EarlierResult screen={earlier} plan={title} {join} />
+      {:catch}
+        <LoadFailed />
+      {/await}
+    {:else if view === 'earlier-poll' && wall.classroom.poll !== null}
+      {#await loadPollWithSlide() then { default: PollWithSlide }}
+        <PollWithSlide
+          poll={wall.classroom.poll}
+          {join}
+          image={pdfPage.content?.image ?? null}
+          label={pdfLabel}
+        />
+      {:catch}
+        <LoadFailed />
+      {/await}
+    {:else if view === 'interlude' && earlier === null && summary?.interlude?.kind === 'stopped'}
       <Stopped part={summary.interlude.part} {join} />
     {:else if view === 'interlude' && hasPdfPage}
       <SlidePicture image={pdfPage.content?.image ?? null} label={pdfLabel} />
@@ -154,6 +180,8 @@
       {:catch}
         <LoadFailed />
       {/await}
+    {:else if view === 'interlude' && earlier !== null}
+      <Interlude plan={title} title={entryTitle(earlier.entry)} {join} />
     {:else if view === 'interlude' && summary?.interlude !== undefined}
       {const slides = $derived(summary.interlude.kind === 'slides' ? summary.interlude.title : '')}
       <Interlude plan={title} title={slides} {join} />
@@ -184,7 +212,7 @@
     {#if owner?.before}
       {#key owner}<NewOwner {...owner} />{/key}
     {/if}
-    {#if goal !== null && !wall.isSavedNoticeShown}
+    {#if goal !== null && !wall.isSavedNoticeShown && earlier === null}
       <p class="goal" role="status">
         <b class="text-accent">{questionText('goal')}:</b>
         <span><LessonText text={goal} inline /></span>

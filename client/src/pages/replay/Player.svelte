@@ -18,7 +18,7 @@
   import type { RunProps } from './screens/run-props.ts';
   import type RunScreenComponent from './screens/RunScreen.svelte';
   import StepPage from './screens/StepPage.svelte';
-  import StepScreen from './screens/StepScreen.svelte';
+  import StepScreen from '#client/src/features/wall/story-step/StepScreen.svelte';
   import { offerPicture } from './shown-picture.svelte.ts';
   import { playerClock } from './timeline/clock.ts';
   import Timeline from './timeline/Timeline.svelte';

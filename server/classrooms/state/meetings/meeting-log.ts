@@ -2,7 +2,7 @@ import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { ClassroomFile } from '../classroom-file.ts';
 import type { ClassroomState } from '../classroom-state.ts';
 import { openGoals, unlistedGoals, withoutPeople, withSeats, type SeatsByCluster } from './goal-seats.ts';
-import { isUnderWay, type Meeting, type Recess } from './meeting.ts';
+import { isInRecess, isUnderWay, type Meeting, type Recess } from './meeting.ts';
 import { memberSetOf } from './member-set.ts';
 
 /** Later meetings count as the last one. */
@@ -75,10 +75,6 @@ export class MeetingLog {
   record(takeUpdate: () => MeetingUpdate): Promise<void> {
     return this.#file.appendSilently((state) => withUpdate(state, takeUpdate()));
   }
-}
-
-function isInRecess({ recess }: ClassroomState): boolean {
-  return recess?.endedAt === null;
 }
 
 function withUpdate(state: ClassroomState, update: MeetingUpdate): ClassroomState {

@@ -3,11 +3,10 @@ import { isAsked, rowsOf } from '#shared/plans/rows.ts';
 import { PLAN_ROWS_MAX, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
 import type { RowMove } from '#shared/wire/teaching-plan.ts';
-import type { Clock } from '#server/base/clock.ts';
 import type { ClassroomFile } from '../classroom-file.ts';
 import type { ClassroomState } from '../classroom-state.ts';
+import { withTitleOnly } from '../sequence/unused-entries.ts';
 import { withChangedCopy } from './changed-copy.ts';
-import { followClass } from './follow-class.ts';
 import {
   findRow,
   freshPlan,
@@ -18,7 +17,7 @@ import {
   withRecordChanged,
   withState,
 } from './records.ts';
-import { hasPagesLeft, withPageTurned } from './slide-pages.ts';
+import { hasPagesLeft, withOpeningPage, withPageTurned } from './slide-pages.ts';
 import { isOpeningLobby, withActBegun, withActRow, withPlanOnAct, withSlidesShown } from './starts.ts';
 import type { StoredPlan } from './stored-plan.ts';
 
@@ -38,11 +37,6 @@ export class ClassPlan {
   /** Call it for a new class, before it is saved. */
   beginFirstAct(): void {
     this.#file.migrate((state) => withActBegun(state, undefined));
-  }
-
-  /** Call it before the class is taught. From then on, every write also updates the rows' states and times. */
-  follow(clock: Clock): void {
-    this.#file.completeChanges((before, after) => followClass(before, after, Math.round(clock.wall())));
   }
 
   /**
@@ -74,9 +68,12 @@ export class ClassPlan {
     return fits;
   }
 
-  /** Starts slides, or a row whose act is already on the wall. */
-  start(item: string): Promise<void> {
-    return this.#file.append((state) => withRowStarted(state, item));
+  /** Starts slides, at `page` if that is given, or a row whose act is already on the wall. */
+  start(item: string, page?: number): Promise<void> {
+    return this.#file.append((state) => {
+      const plan = state.plan && page !== undefined && withOpeningPage(state.plan, item, page);
+      return withRowStarted(plan ? { ...state, plan } : state, item);
+    });
   }
 
   endSlides(): Promise<void> {
@@ -85,10 +82,12 @@ export class ClassPlan {
 
   /** Resolves to false, and changes nothing, if the row is gone or its state does not allow the move. */
   move(move: RowMove, id: string): Promise<boolean> {
-    return this.#changeIfAllowed((plan) => withMove(plan, move, id));
+    return move === 'finish-by-title'
+      ? this.#finishByTitle(id)
+      : this.#changeIfAllowed((plan) => withMove(plan, move, id));
   }
 
-  /** Resolves to false, and changes nothing, if these slides are not on the wall or lack the page. */
+  /** Resolves to false, and changes nothing, if these slides are not on the wall or the page is not to come. */
   turnPage(id: string, page: number): Promise<boolean> {
     return this.#changeIfAllowed((plan) => withPageTurned(plan, id, page));
   }
@@ -115,6 +114,21 @@ export class ClassPlan {
           : state,
       )
       .catch(() => undefined);
+  }
+
+  async #finishByTitle(id: string): Promise<boolean> {
+    let isOnWall = false;
+    await this.#file.append((state) => {
+      const { plan } = state;
+      isOnWall = plan?.onWall.slides === id;
+      if (plan === undefined || !isOnWall) return state;
+      return {
+        ...state,
+        plan: withRecordChanged(plan, id, { state: 'done' }),
+        sequence: withTitleOnly(state),
+      };
+    });
+    return isOnWall;
   }
 
   async #changeIfAllowed(change: (plan: StoredPlan) => StoredPlan | null): Promise<boolean> {

@@ -1,14 +1,11 @@
 /* Keeps a plan's rows in step with the class. It runs within every write, so the two can never disagree. */
 import { isComparison, isPaintingRound, rowsOf } from '#shared/plans/rows.ts';
-import { slideRangeOf } from '#shared/plans/slide-steps.ts';
-import { openingPageOf } from '#shared/plans/slides.ts';
-import { PLAN_ROWS_MAX } from '#shared/plans/teaching-plan.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { ClassroomState } from '../classroom-state.ts';
 import { hasReachedEnd, isInLobby } from './act-parts.ts';
 import { withPaintingSteps } from './act-steps.ts';
 import { withTimes } from './plan-clock.ts';
-import { findRow, furthestPageOf, recordOf, stateOf, withRecordChanged } from './records.ts';
+import { findRow, recordOf, stateOf, withRecordChanged } from './records.ts';
 import { untaughtRowFor, withActRow, withCourseFollowed, withQuestionCleared } from './starts.ts';
 import type { StoredPlan } from './stored-plan.ts';
 
@@ -21,8 +18,7 @@ export function followClass(before: ClassroomState, state: ClassroomState, now: 
   plan = withComparisonFollowed(before, state, plan);
   plan = withEndNoted(state, plan);
   plan = withTimes(before, state, plan, now);
-  if (plan === before.plan) return state;
-  return withSlidesNoted(before, withPaintingSteps({ ...state, plan }, plan), now);
+  return plan === before.plan ? state : withPaintingSteps({ ...state, plan }, plan);
 }
 
 function withQuestionFollowed(state: ClassroomState, plan: StoredPlan): StoredPlan {
@@ -74,28 +70,4 @@ export function withEndNoted(state: ClassroomState, plan: StoredPlan): StoredPla
   const hasResult = isRevealed(state.acts.at(-1)?.round?.phase ?? 'lobby');
   const isNews = hasResult && recordOf(plan, row.id)?.hasActivity !== true;
   return isNews ? withRecordChanged(plan, row.id, { hasActivity: true }) : plan;
-}
-
-/** The act keeps the title and pages of slides that have ended, so that its story can name them after the plan has been replaced. */
-function withSlidesNoted(before: ClassroomState, state: ClassroomState, now: number): ClassroomState {
-  const { plan } = before;
-  const slides = plan && findRow(plan, plan.onWall.slides ?? plan.interrupted?.slides);
-  const index = before.acts.length - 1;
-  const act = state.acts[index];
-  if (plan === undefined || slides?.kind !== 'pause' || act === undefined) return state;
-  const [record, later] = [recordOf(plan, slides.id), state.plan && recordOf(state.plan, slides.id)];
-  const isLeftMidway = (later?.resumesAt ?? 0) > (record?.resumesAt ?? 0);
-  const hasEnded = record?.state === 'running' && (later?.state === 'done' || isLeftMidway);
-  const { slides: earlier = [], ...named } = act.plan ?? {
-    id: plan.teachingPlan.id,
-    title: plan.teachingPlan.title,
-  };
-  if (!hasEnded || earlier.length >= PLAN_ROWS_MAX) return state;
-  const { id, title, pdf } = slides;
-  const shown = pdf && { ...pdf, first: openingPageOf(pdf, record), last: furthestPageOf(plan, id, pdf) };
-  const seen = { title, at: record.startedAt ?? now, ...(shown && { pages: slideRangeOf(shown) }) };
-  return {
-    ...state,
-    acts: state.acts.with(index, { ...act, plan: { ...named, slides: [...earlier, seen] } }),
-  };
 }

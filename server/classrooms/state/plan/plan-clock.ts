@@ -2,12 +2,11 @@
 import { JOINING_MINUTES } from '#shared/lessons/courses.ts';
 import { hasExpired, MINUTE_MS, remainingMsOf } from '#shared/plans/clock.ts';
 import type { ClassroomState } from '../classroom-state.ts';
+import { RESUMES_WITHIN_MS } from '../meetings/meeting.ts';
 import { isInLobby, shareLeftOf } from './act-parts.ts';
 import { classRowsOf, recordOf, topRowOf, withRecordChanged } from './records.ts';
+import { openPdfOf } from './slide-pages.ts';
 import type { StoredPlan } from './stored-plan.ts';
-
-/** A step so soon after Finish for today belongs to the same meeting. */
-const RESUMES_WITHIN_MS = 15 * MINUTE_MS;
 
 /** Adds the time since the last step to the row that was on top, and starts the clock at a meeting's first part. */
 export function withTimes(
@@ -34,12 +33,23 @@ export function withTimes(
 }
 
 /** It differs whenever the class has moved on. */
-function stepOf({ acts, lesson, questions }: ClassroomState, plan: StoredPlan | undefined): string {
+export function stepOf({ acts, lesson, questions }: ClassroomState, plan: StoredPlan | undefined): string {
   const { number, phase } = acts.at(-1)?.round ?? {};
   const { shown } = questions;
   const question = questions.asked[shown ?? -1]?.is;
   const page = plan && recordOf(plan, plan.onWall.slides)?.page;
-  return [plan && topRowOf(plan), page, acts.length, lesson?.shown, number, phase, shown, question].join();
+  const file = plan && openPdfOf(plan)?.pdf.hash;
+  return [
+    plan && topRowOf(plan),
+    file,
+    page,
+    acts.length,
+    lesson?.shown,
+    number,
+    phase,
+    shown,
+    question,
+  ].join();
 }
 
 /** Nobody knows when a class went home without Finish for today, so its last step counts no time. */

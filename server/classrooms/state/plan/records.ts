@@ -29,17 +29,10 @@ export function rowsToCome(plan: StoredPlan): PlanItem[] {
   return rowsOf(plan.teachingPlan).filter(({ id }) => stateOf(plan, id) === 'to-come');
 }
 
-/** The teacher may have shortened the row since they turned to its page. */
+/** The highest page of a running row that the wall has shown. The teacher may have shortened the row since. */
 export function pageOf(plan: StoredPlan, id: string, pdf: PdfPages): number {
   const record = recordOf(plan, id);
-  return Math.min(record?.page ?? openingPageOf(pdf, record), pdf.last);
-}
-
-/** The highest page of a running row that the wall has shown. Records of release 3.0.0 have only the current page. */
-export function furthestPageOf(plan: StoredPlan, id: string, pdf: PdfPages): number {
-  const record = recordOf(plan, id);
-  const turnedTo = record?.furthestPage ?? record?.page ?? 0;
-  return Math.min(Math.max(turnedTo, openingPageOf(pdf, record)), pdf.last);
+  return Math.min(Math.max(record?.page ?? 0, openingPageOf(pdf, record)), pdf.last);
 }
 
 /** The ID of the row that the class sees. */
@@ -108,7 +101,7 @@ export function withLayerCleared(
 /** The class has seen all pages of a repetition before. */
 function withUsedRowEnded(plan: StoredPlan, { id, isRepetition }: RowRecord): StoredPlan {
   const pdf = pdfOf(findRow(plan, id));
-  const resumesAt = pdf === null ? 0 : furthestPageOf(plan, id, pdf) + 1;
+  const resumesAt = pdf === null ? 0 : pageOf(plan, id, pdf) + 1;
   if (pdf === null || resumesAt > pdf.last || isRepetition === true)
     return withRecordChanged(plan, id, { state: 'done' });
   return withState(withRecordChanged(plan, id, { resumesAt }), id, 'to-come');
@@ -146,9 +139,9 @@ function placeInPdf(plan: StoredPlan, item: PlanItem): Partial<ClassRow> {
   const { id, state, resumesAt } = record;
   const shareFrom = (page: number): number => Math.min(1, 1 - shareBefore(pdf, page));
   const page = pageOf(plan, id, pdf);
-  const onWall = id === plan.onWall.slides && { page, shareLeft: shareFrom(page + 1) };
+  const onWall = id === plan.onWall.slides && { page, lastShownPage: page, shareLeft: shareFrom(page + 1) };
   const resumed = resumesAt !== undefined && { resumesAt };
-  if (state === 'running') return { ...onWall, ...resumed, lastShownPage: furthestPageOf(plan, id, pdf) };
+  if (state === 'running') return { ...onWall, ...resumed, lastShownPage: page };
   if (state === 'done' || resumesAt === undefined) return { ...onWall };
   return { resumesAt, lastShownPage: resumesAt - 1, shareLeft: shareFrom(resumesAt) };
 }

@@ -1,10 +1,9 @@
 /* Which page of the teacher's PDF a class is at. The class stores only its number. */
+import { isTaught } from '#shared/plans/class-rows.ts';
 import { pageIn, type PdfPage, type PdfPages } from '#shared/plans/pdf-pages.ts';
-import { rowsOf } from '#shared/plans/rows.ts';
-import { earliestPageOf, isPdfRow, openingPageOf, pdfOf } from '#shared/plans/slides.ts';
+import { isPdfRow, openingPageOf, pdfOf } from '#shared/plans/slides.ts';
 import {
   findRow,
-  furthestPageOf,
   pageOf,
   recordOf,
   rowsToCome,
@@ -15,7 +14,7 @@ import {
 import type { StoredPlan } from './stored-plan.ts';
 
 /** The current page comes first. A teacher who leafs forward is soon two pages ahead. */
-const NEIGHBOURS = [0, 1, 2, -1];
+const PAGES_AHEAD = [0, 1, 2];
 
 type OpenPdf = { readonly row: string; readonly pdf: PdfPages; readonly page: number };
 
@@ -31,12 +30,19 @@ export function hasPagesLeft(plan: StoredPlan): boolean {
   return open !== null && open.page < open.pdf.last && stateOf(plan, open.row) === 'running';
 }
 
-/** Null if these slides are not on the wall, or do not have the page. */
+/** Null if these slides are not on the wall, or the page is not to come. Looking back shows the earlier ones. */
 export function withPageTurned(plan: StoredPlan, row: string, page: number): StoredPlan | null {
   const open = openPdfOf(plan);
-  if (open?.row !== row || page < earliestOf(plan, open) || page > open.pdf.last) return null;
-  const furthestPage = Math.max(page, furthestPageOf(plan, row, open.pdf));
-  return page === open.page ? plan : withRecordChanged(plan, row, { page, furthestPage });
+  if (open?.row !== row || page < open.page || page > open.pdf.last) return null;
+  return page === open.page ? plan : withRecordChanged(plan, row, { page });
+}
+
+/** Makes slides that are to come open at a later page. */
+export function withOpeningPage(plan: StoredPlan, row: string, page: number): StoredPlan {
+  const [pdf, record] = [pdfOf(findRow(plan, row)), recordOf(plan, row)];
+  if (pdf === null || isTaught(record) || page <= openingPageOf(pdf, record) || page > pdf.last) return plan;
+  const others = plan.records.filter((other) => other !== record);
+  return { ...plan, records: [...others, { ...record, id: row, state: 'to-come', resumesAt: page }] };
 }
 
 /** For the plan's next question. A PDF's page stays beneath it, because the question may show it. */
@@ -46,20 +52,14 @@ export function withSlidesPassed(plan: StoredPlan): StoredPlan {
   return hasPagesLeft(plan) ? plan : withRecordChanged(plan, open.row, { state: 'done' });
 }
 
-/** The current page, its neighbours, and the page at which the next slides open. */
-export function wantedPagesOf(plan: StoredPlan): PdfPage[] {
+/** The current page, those that follow it, and the page at which the next slides open. */
+export function comingPagesOf(plan: StoredPlan): PdfPage[] {
   const open = openPdfOf(plan);
   const next = rowsToCome(plan).find(isPdfRow);
   const upcoming = next ? [pageIn(next.pdf, openingPageOf(next.pdf, recordOf(plan, next.id)))] : [];
   if (open === null) return upcoming;
-  const earliest = earliestOf(plan, open);
-  const near = NEIGHBOURS.map((offset) => open.page + offset)
-    .filter((number) => number >= earliest && number <= open.pdf.last)
+  const near = PAGES_AHEAD.map((offset) => open.page + offset)
+    .filter((number) => number <= open.pdf.last)
     .map((number) => pageIn(open.pdf, number));
   return [...near, ...upcoming];
-}
-
-function earliestOf(plan: StoredPlan, { pdf }: OpenPdf): number {
-  const rows = rowsOf(plan.teachingPlan).map((item) => ({ item, state: stateOf(plan, item.id) }));
-  return earliestPageOf(pdf, rows);
 }

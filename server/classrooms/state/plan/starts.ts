@@ -140,7 +140,7 @@ export function withPlanOnAct(state: ClassroomState): ClassroomState {
   const current = state.acts.at(-1);
   if (state.plan === undefined || state.plan.isImplied === true || current === undefined) return state;
   const { id, title } = state.plan.teachingPlan;
-  return { ...state, acts: state.acts.with(-1, { ...current, plan: { ...current.plan, id, title } }) };
+  return { ...state, acts: state.acts.with(-1, { ...current, plan: { id, title } }) };
 }
 
 function withActCleared({ isInOpeningLobby: _, ...stored }: StoredPlan): StoredPlan {

@@ -9,10 +9,8 @@ const RowRecord = v.strictObject({
   startedAt: v.optional(Count),
   endedAt: v.optional(Count),
   spentMs: v.optional(Count),
-  /** The page of its PDF that the teacher has turned to. Without it, the row is at the page at which it opens. */
+  /** The page of its PDF that the class has come to. Without it, the row is at the page at which it opens. */
   page: v.optional(Count),
-  /** The highest page that the teacher has turned to since the row was started. */
-  furthestPage: v.optional(Count),
   /** The row was left before this page of its PDF, and opens there. It keeps that while it is to come or left out. */
   resumesAt: v.optional(Count),
   /** A student has answered or sent a request in this round or lesson, or the round has shown a result. */
@@ -62,18 +60,18 @@ export const StoredPlan = v.strictObject({
 });
 export type StoredPlan = v.InferOutput<typeof StoredPlan>;
 
-/** The plan that a class followed during an act. `slides`: the teacher's that it saw meanwhile, with the time at which they began. */
-export const ActPlan = v.object({
-  ...v.pick(TeachingPlan, ['id', 'title']).entries,
-  slides: v.optional(
-    v.array(
-      v.strictObject({
-        title: v.string(),
-        at: Count,
-        /** The numbers of its slides. */
-        pages: v.optional(v.strictObject({ first: Count, last: Count })),
-      }),
-    ),
-  ),
+/** The plan that a class followed during an act. */
+export type ActPlan = Pick<TeachingPlan, 'id' | 'title'>;
+
+/** Up to release 3.0.0, an act had such a note for the teacher's slides. `at`: when they began. */
+const SlidesNote = v.strictObject({
+  title: v.string(),
+  at: Count,
+  pages: v.optional(v.strictObject({ first: Count, last: Count })),
 });
-export type ActPlan = v.InferOutput<typeof ActPlan>;
+export type SlidesNote = v.InferOutput<typeof SlidesNote>;
+
+export const StoredActPlan = v.object({
+  ...v.pick(TeachingPlan, ['id', 'title']).entries,
+  slides: v.optional(v.array(SlidesNote)),
+});

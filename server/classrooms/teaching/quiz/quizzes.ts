@@ -19,7 +19,7 @@ export interface QuizDeps {
   readonly onChange: () => void;
 }
 
-const NO_PICTURE: QuestionPicture = { given: null, scene: null };
+export const NO_PICTURE: QuestionPicture = { given: null, scene: null };
 
 let classCases: typeof ClassCases | undefined;
 

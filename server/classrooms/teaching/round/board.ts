@@ -36,7 +36,7 @@ export type Student = { readonly cluster: Cluster; readonly person: PersonId; re
 export type Senders = ReadonlyMap<string, string | null>;
 
 export interface BoardDeps {
-  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions' | 'wall'>;
+  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions' | 'wall' | 'sequence'>;
   readonly act: CurrentAct;
   readonly polls: Polls;
   readonly guide: GuideQuestions;

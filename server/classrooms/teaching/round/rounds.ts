@@ -96,7 +96,10 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
     return this.#deps.act.clusters.some(({ sequencer }) => isPartitioned(sequencer.simulation.world));
   }
 
+  /** Bots rest while nobody is there, and while the teacher looks back from a round in which nobody has played yet. */
   get isIdle(): boolean {
+    const { sequence, history } = this.#deps.stored;
+    if (history.current.sittings === undefined && sequence.lookingAt !== null) return true;
     return this.#deps.clock.wall() - this.#actedAt > IDLE_AFTER_MS;
   }
 

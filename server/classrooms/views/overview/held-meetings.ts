@@ -1,6 +1,9 @@
 import { meetingOfPart } from '#shared/plans/core-course.ts';
+import { slideRangeOf } from '#shared/plans/slide-steps.ts';
 import type { HeldMeeting } from '#shared/wire/class-overview.ts';
 import type { Act } from '../../state/classroom-state.ts';
+import type { StoredEntry } from '../../state/sequence/stored-sequence.ts';
+import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import { hasHadReveal, lessonOrRoundOf } from '../given-parts.ts';
 import type { MarkSources, Table } from '../marks/marks-table.ts';
 import type { ActTimes, Occasion } from '../marks/occasions.ts';
@@ -21,7 +24,7 @@ type Entry = Pick<Occasion, 'at'> & {
 
 /** A class's meetings, each with the number of people who were there. */
 export function heldMeetings(
-  { history, meetings }: MarkSources,
+  { history, meetings, sequence }: MarkSources & Pick<StoredClassroom, 'sequence'>,
   { timetable: { occasions, meetingStartOf }, students }: Table,
   actTimes: ActTimes,
 ): HeldMeeting[] {
@@ -36,7 +39,7 @@ export function heldMeetings(
   const periods = periodsOf(history.all, activities, actStarts);
   return periods.map((period) => {
     const { occasions: own, ...meeting } = period;
-    const slides = slidesIn(period, periods, history.all);
+    const slides = slidesIn(period, periods, sequence.entries);
     return { ...meeting, ...(slides.length > 0 && { slides }), students: rowsIn(own, students).size };
   });
 }
@@ -45,16 +48,15 @@ export function heldMeetings(
 function slidesIn(
   period: Period,
   periods: readonly Period[],
-  acts: readonly Act[],
+  entries: readonly StoredEntry[],
 ): NonNullable<HeldMeeting['slides']> {
-  return period.acts.flatMap((act) =>
-    (acts[act - 1]?.plan?.slides ?? []).flatMap(({ at, ...slides }) => {
-      const distance = (other: Period): number => Math.abs((other.at ?? 0) - at);
-      const isNearer = (other: Period): boolean =>
-        other.acts.includes(act) && distance(other) < distance(period);
-      return periods.some(isNearer) ? [] : { act, ...slides };
-    }),
-  );
+  return entries.flatMap((entry) => {
+    const { act, at } = entry;
+    if ((entry.kind !== 'pages' && entry.kind !== 'slides') || !period.acts.includes(act)) return [];
+    const distance = (other: Period): number => Math.abs((other.at ?? 0) - at);
+    if (periods.some((other) => other.acts.includes(act) && distance(other) < distance(period))) return [];
+    return { act, title: entry.title, ...(entry.kind === 'pages' && { pages: slideRangeOf(entry.pdf) }) };
+  });
 }
 
 /**

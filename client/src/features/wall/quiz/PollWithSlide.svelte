@@ -7,17 +7,18 @@
   type Props = {
     readonly poll: QuestionView;
     readonly join: JoinDetails;
-    readonly image: string;
+    /** Null for an earlier question that kept no slide, or whose PDF is gone. */
+    readonly image: string | null;
     readonly label: string;
   };
   const { poll, join, image, label }: Props = $props();
 </script>
 
-<PollView {poll} {join} isPage>
-  {#snippet picture()}
-    <div><img src={image} alt={label} data-pdf-page /></div>
-  {/snippet}
-</PollView>
+{#snippet picture()}
+  <div><img src={image} alt={label} data-pdf-page /></div>
+{/snippet}
+
+<PollView {poll} {join} isPage {...image !== null && { picture }} />
 
 <style>
   div {

@@ -6,6 +6,7 @@ import type { Foreground } from '#shared/teaching/foreground.ts';
 import { classroomOf } from '#shared/classroom/recording-id.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { MeetingEnding } from '#shared/wire/meeting-ending.ts';
+import type { EarlierScreen } from '#shared/wire/sequence.ts';
 import { ClassroomState } from '#client/src/live/classroom.svelte.ts';
 import type { ConnectionState } from '#client/src/live/connection.svelte.ts';
 import type { LiveCluster } from '#client/src/live/live-cluster.svelte.ts';
@@ -23,7 +24,7 @@ const CURSOR_MS = 3000;
 const ACT_MS = 4000;
 const UNANNOUNCED_BOARDS: readonly BoardId[] = ['reads', 'shop'];
 
-/** What the wall shows: an activity, how to join, a title alone, the next act, one, two or many clusters, or the final results. */
+/** What the wall shows: an activity, how to join, a title alone, the next act, one, two or many clusters, the final results, or an earlier poll or result. */
 type View =
   | Exclude<Foreground, 'lesson' | 'cluster'>
   | 'slide'
@@ -33,14 +34,26 @@ type View =
   | 'one'
   | 'two'
   | 'many'
-  | 'results';
+  | 'results'
+  | 'earlier-poll'
+  | 'earlier-result';
 
 /** The wall: a watched classroom, and what its keys and the mouse do. */
 export class Wall {
   readonly code: string;
   readonly #classroom = new ClassroomState();
+  #earlier: EarlierScreen | null = $state.raw(null);
+  /** What the teacher has put on the wall again. Null in the present. */
+  readonly earlier = $derived(this.#classroom.summary?.ended === false ? this.#earlier : null);
   /** The teacher has finished for today. */
-  readonly isSavedNoticeShown = $derived(this.#classroom.summary?.isFinishedForToday === true);
+  readonly isSavedNoticeShown = $derived(
+    this.#classroom.summary?.isFinishedForToday === true && this.earlier === null,
+  );
+  readonly #earlierQuestion = $derived.by(() => {
+    const { content } = this.earlier ?? {};
+    if (content?.kind === 'case') return ClassroomState.frozenWith(null, content.case);
+    return content?.kind === 'question' ? ClassroomState.frozenWith(content.question, null) : null;
+  });
   /** What the last meeting to finish has shown. */
   meetingEnding: MeetingEnding = $state.raw({ result: null, missed: null });
   cursorHidden = $state(false);
@@ -77,7 +90,7 @@ export class Wall {
   readonly pollWithPicture = $derived.by(() => {
     const { poll, slide, phase, summary } = this.classroom;
     // The question then keeps the teacher's slide instead.
-    if (summary?.shownPage !== undefined) return null;
+    if (summary?.shownPage !== undefined || this.earlier !== null) return null;
     if (poll?.keepsPicture !== true || this.classroom.wallForeground(this.live) !== 'poll') return null;
     const content = slide?.content;
     const isBareQuestion =
@@ -88,11 +101,15 @@ export class Wall {
   readonly view: View = $derived.by(() => {
     const { summary, onWall, slide } = this.classroom;
     if (this.endedClass !== null && !this.#turned && this.live.pastView === null) return 'results';
-    if (summary?.interlude !== undefined) {
+    const earlierView = this.earlier && earlierViewOf(this.earlier);
+    if (earlierView !== null) return this.#turned ? 'join' : earlierView;
+    // What is left to look back at is the running round or lesson, beneath slides or a question.
+    const isUncovered = this.earlier !== null;
+    if (summary?.interlude !== undefined && !isUncovered) {
       const isJoining = summary.interlude.kind === 'lobby' && !this.skipsLobby;
       return isJoining === this.#turned ? 'interlude' : 'join';
     }
-    const foreground = this.classroom.wallForeground(this.live, this.pollWithPicture !== null);
+    const foreground = this.classroom.wallForeground(this.live, this.pollWithPicture !== null || isUncovered);
     if (foreground === 'challenge' || foreground === 'case' || foreground === 'repeat')
       return this.#turned ? 'join' : foreground;
     if (slide !== null && summary?.ended !== true) {
@@ -129,6 +146,10 @@ export class Wall {
     });
     this.#classroom.listen(this.#first.socket);
     this.#lookBack = new LookBack(this.#first.socket, this.#classroom, () => this.#first.live.names);
+    this.#first.socket.on('earlier-screen', ({ screen }) => {
+      this.#earlier = screen;
+      if (screen !== null) this.#turned = false;
+    });
     this.#first.socket.on('meeting-ending', (ending) => (this.meetingEnding = ending));
     this.#first.socket.on('classroom', (summary) => this.#follow(summary));
     this.#first.socket.on('slide', ({ slide }) => {
@@ -142,9 +163,9 @@ export class Wall {
     return this.#first.connection;
   }
 
-  /** The class as the wall shows it: now, or at the end of `pastStep`. */
+  /** The class as the wall shows it: now, at the end of `pastStep`, or with an earlier question. */
   get classroom(): ClassroomState {
-    return this.#lookBack.shown?.classroom ?? this.#classroom;
+    return this.#earlierQuestion ?? this.#lookBack.shown?.classroom ?? this.#classroom;
   }
 
   /** Of the cluster that is shown alone, or first. Like `classroom`, it is frozen while the wall looks back. */
@@ -245,6 +266,14 @@ export class Wall {
     clearTimeout(this.#actTimer);
     this.#actTimer = setTimeout(() => (this.#isActStarting = false), ACT_MS);
   }
+}
+
+/** Null for the round or lesson that is still running. */
+function earlierViewOf({ content }: EarlierScreen): View | null {
+  if (content.kind === 'question') return content.question.quiz?.repeat ? 'repeat' : 'earlier-poll';
+  return ({ title: 'interlude', case: 'case', result: 'earlier-result', running: null } as const)[
+    content.kind
+  ];
 }
 
 /** Of two recordings of a classroom, whether the first is of an earlier act. */

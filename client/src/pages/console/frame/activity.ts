@@ -98,8 +98,6 @@ export type Activity = {
 
   readonly buttons: Buttons;
   readonly clicker: ClickerTarget;
-  /** Set while the teacher's PDF is on top. Returns false, and does nothing, if Back could not reach that slide. */
-  readonly goToSlide?: (number: number) => boolean;
   /** Stands beside Back. */
   readonly Tools?: Component<ConsoleProps> | undefined;
   /** The activity's own part of “All controls”. */

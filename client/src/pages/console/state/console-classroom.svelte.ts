@@ -13,6 +13,7 @@ import { readStorage, writeStorage } from '#client/src/ui/storage.ts';
 import { alwaysShowsAllControls } from '#client/src/ui/site.ts';
 import { paceSlowMotions } from './slow-motion-pace.ts';
 import { ConsolePlan } from './plan/class-plan.svelte.ts';
+import { ConsoleSequence } from './plan/class-sequence.svelte.ts';
 import { ClassSlides } from './plan/class-slides.svelte.ts';
 import type { ControlGroup } from './control-groups.ts';
 import { Cues } from './cues.svelte.ts';
@@ -56,6 +57,7 @@ export class ConsoleClassroom extends ClassroomState {
   readonly cues: Cues;
   readonly plan: ConsolePlan;
   readonly slides: ClassSlides;
+  readonly sequence: ConsoleSequence;
   readonly lessonControls: LessonControls;
   readonly drawer = new Drawer();
   /** The rounds and tasks that the large button has repeated. It does not insist on them again. */
@@ -95,6 +97,7 @@ export class ConsoleClassroom extends ClassroomState {
     this.cues = new Cues(connection, this.presses);
     this.plan = new ConsolePlan(this, connection, secret);
     this.slides = new ClassSlides(this, connection, secret);
+    this.sequence = new ConsoleSequence(this, connection);
     this.lessonControls = new LessonControls(this, this.cues, connection);
     paceSlowMotions(connection);
     if (readStorage(`view:${code}`, 'tab') === 'mirror') this.#view = 'mirror';
@@ -151,6 +154,13 @@ export class ConsoleClassroom extends ClassroomState {
   async finishForToday(): Promise<void> {
     this.overlay = null;
     if ((await this.cues.savedNotice()) && !this.isPresenting) this.overlay = 'finish';
+  }
+
+  /** Leaves an earlier screen, and any earlier step of the round or lesson that Back has passed on the way there. */
+  async returnToPresent(): Promise<void> {
+    if (this.steps?.shown != null) await this.cues.lookBack(null);
+    await this.lessonControls.returnToReached();
+    if (this.sequence.lookingAt !== null) await this.sequence.show(null);
   }
 
   /** Whether commands go to every cluster of the act. */

@@ -79,8 +79,8 @@ export class Cues extends ControlStatuses {
   }
 
   /** Starts slides or the comparison of the class's plan. Null ends the slides. */
-  planItem(item: string | null): Promise<boolean> {
-    return this.#send('act', { kind: 'plan-item', item });
+  planItem(item: string | null, page?: number): Promise<boolean> {
+    return this.#send('act', { kind: 'plan-item', item, ...(page !== undefined && { page }) });
   }
 
   planRow(move: RowMove, item: string): Promise<boolean> {

@@ -104,6 +104,13 @@ export class LessonControls {
     }
   }
 
+  /** Does nothing unless the wall shows an earlier slide. */
+  async returnToReached(): Promise<void> {
+    const { slide, notes } = this.#classroom;
+    if (slide?.isReview === true && notes !== null)
+      await this.#cues.slide({ kind: 'slide', move: 'return', act: notes.act, from: slide.index });
+  }
+
   /** Whether the slide on the wall has a picture, whose motion can be played again. */
   get canPlayAgain(): boolean {
     const { slide } = this.#classroom;

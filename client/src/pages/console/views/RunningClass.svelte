@@ -31,6 +31,8 @@
   const activity = $derived(withCover(read(), clusterConsole, wall));
   const Arrangement = $derived(isPresenting ? Presented : Laptop);
 
+  const hasShownPages = $derived(classroom.sequence.entries.some(({ kind }) => kind === 'pages'));
+
   const controls = controlsOf(() => clusterConsole);
   // The wall has its own join card on the same key.
   const shortcuts = consoleKeys({ ...controls, join: () => void (isPresenting || controls.join()) });
@@ -58,7 +60,7 @@
 />
 
 <ClickerKeys {classroom} target={{ ...activity.clicker, blank: toggleBlank }} />
-{#if activity.goToSlide !== undefined}<SlideNumberKeys goTo={activity.goToSlide} />{/if}
+{#if hasShownPages}<SlideNumberKeys goTo={(slide: number) => classroom.sequence.goToSlide(slide)} />{/if}
 {#if start === 'failed'}<LoadFailed />{/if}
 <Arrangement {clusterConsole} {activity} {wall} {controls} {shortcuts} {joinUrl} />
 

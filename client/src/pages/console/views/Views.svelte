@@ -33,6 +33,7 @@
   import LessonFileDialog from '../panels/plan/LessonFileDialog.svelte';
   import PartsDialog from '../panels/plan/PartsDialog.svelte';
   import ReplacePlanDialog from '../panels/plan/ReplacePlanDialog.svelte';
+  import SpoilerDialog from '../panels/plan/SpoilerDialog.svelte';
   import ClassMenu from '../panels/menu/ClassMenu.svelte';
   import { t } from '../messages.ts';
 
@@ -89,6 +90,7 @@
 <PartsDialog {classroom} />
 <LessonFileDialog {classroom} />
 <ReplacePlanDialog {classroom} />
+<SpoilerDialog {classroom} />
 <DiscardDialog {classroom} />
 <FiveNodesDialog {classroom} />
 <AskDialog {classroom} />

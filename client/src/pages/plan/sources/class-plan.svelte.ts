@@ -2,6 +2,7 @@ import { hasBegun, isTaught, staysSameRow, type ClassRow } from '#shared/plans/c
 import type { PartsHad } from '#shared/plans/minutes.ts';
 import { parsePlan, PlanError } from '#shared/plans/parse-plan.ts';
 import { partOf, rowsOf, stepOf } from '#shared/plans/rows.ts';
+import { pdfFilesOf } from '#shared/plans/slides.ts';
 import { PLAN_VERSION, type PlanItem, type TeachingPlan } from '#shared/plans/teaching-plan.ts';
 import { itemTitle } from '#shared/plans/titles.ts';
 import type { ClassProgress } from '#shared/wire/class-progress.ts';
@@ -15,7 +16,7 @@ import {
   type EditablePlan,
   type PlanEdit,
 } from '#client/src/features/own-plans/editable-plan.ts';
-import { noteClassPdfs } from '#client/src/features/own-classes/pdf-use.ts';
+import { addClassPdfs } from '#client/src/features/own-classes/pdf-use.ts';
 import { t } from './messages.ts';
 
 /** Typing a title would otherwise rewrite the class's file for every letter. */
@@ -92,7 +93,7 @@ export class ClassPlanSource implements EditablePlan {
       if (latest.id !== this.plan.id) throw new PlanError(t('class.replaced'));
       const { saved, refusal } = withAllowedEdits(latest, edits, progress.rows);
       await storeTeachingPlan(this.code, this.#secret, parsePlan(saved));
-      noteClassPdfs(this.code, saved);
+      addClassPdfs(this.code, pdfFilesOf(saved.items));
       this.#unsavedEdits = this.#unsavedEdits.slice(edits.length);
       this.plan = applyEdits(saved, this.#unsavedEdits);
       this.progress = await fetchProgress(this.code, this.#secret);

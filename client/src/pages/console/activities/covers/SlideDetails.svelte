@@ -28,11 +28,7 @@
 {#if open !== null}
   {const { pdf, page } = $derived(open)}
   {const slide = $derived(slideAt(pdf, page))}
-  <!-- Back leads on into the earlier parts of the same PDF. -->
-  {const isInPart = $derived(page >= pdf.first)}
-  <SideSection
-    title={isInPart ? t('pdf.place', { page: slide.number, ...slideRangeOf(pdf) }) : pageText('slide', slide)}
-  >
+  <SideSection title={t('pdf.place', { page: slide.number, ...slideRangeOf(pdf) })}>
     {#if supplier.cannotDraw(pageIn(pdf, page))}
       <p class="callout tint-fail text-s" role="alert">{t('pdf.cannotDraw')}</p>
     {/if}

@@ -5,5 +5,11 @@ import { t } from './messages.ts';
 export const blankCover: FindCover = ({ classroom: { summary, cues } }) => {
   if (summary?.isBlank !== true) return null;
   const end = { label: t('blank.end'), press: () => cues.blank(false) };
-  return { position: 'blank', main: end, undo: end, notes: [{ title: t('blank'), text: t('blank.text') }] };
+  return {
+    position: 'blank',
+    main: end,
+    back: null,
+    undo: end,
+    notes: [{ title: t('blank'), text: t('blank.text') }],
+  };
 };

@@ -3,17 +3,14 @@ import type { Activity, Move } from '../../frame/activity.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
 
 /** Something that has the wall for a while, and with it the buttons, the clicker and the notes. */
-export type Cover = Pick<
-  Activity,
-  'position' | 'lookingBack' | 'status' | 'notes' | 'Details' | 'goToSlide'
-> & {
+export type Cover = Pick<Activity, 'position' | 'lookingBack' | 'status' | 'notes' | 'Details'> & {
   /** These replace the activity's own. */
   readonly title?: string;
   readonly facts?: string;
   readonly steps?: null;
   /** The large button. Pressing it often enough must end the cover. */
   readonly main: Move;
-  /** Without it, Back is hidden. */
+  /** Null hides the button. Without it, Back shows what the wall showed before. */
   readonly back?: Move | null;
   /** What the clicker's key for Back does while that button is hidden. */
   readonly undo?: Move | null;

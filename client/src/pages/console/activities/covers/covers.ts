@@ -1,9 +1,11 @@
 import type { Wall } from '#client/src/features/wall/state/wall-state.svelte.ts';
 import type { Activity, Move } from '../../frame/activity.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
+import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
 import { withOpeningRows } from '../opening-lobby.ts';
 import { blankCover } from './blank.ts';
 import type { Cover, FindCover } from './cover.ts';
+import { earlierScreenCover, sequenceBack } from './earlier-screen.ts';
 import { earlierStepCover, pastMomentCover } from './look-back.ts';
 import { pauseCover } from './pause.ts';
 import { pollCover } from './poll.ts';
@@ -22,6 +24,7 @@ import { savedNoticeCover } from './saved-notice.ts';
  */
 const COVERS: readonly FindCover[] = [
   blankCover,
+  earlierScreenCover,
   savedNoticeCover,
   earlierStepCover,
   pastMomentCover,
@@ -33,7 +36,7 @@ const COVERS: readonly FindCover[] = [
 /** The activity as the console draws it: led by whatever covers it on the wall. */
 export function withCover(activity: Activity, clusterConsole: ClusterConsole, wall: Wall | null): Activity {
   const { classroom } = clusterConsole;
-  const planned = withOpeningRows(activity, classroom);
+  const planned = withSequenceBack(withOpeningRows(activity, classroom), classroom);
   // The teacher can ask a question during a pause, so the pause lies beneath the other covers.
   const pause = pauseCover(classroom, planned);
   const beneath = pause === null ? planned : coveredBy(pause, planned, clusterConsole);
@@ -44,11 +47,30 @@ export function withCover(activity: Activity, clusterConsole: ClusterConsole, wa
   return beneath;
 }
 
+/** Where an activity has no earlier step of its own, Back shows what the wall showed before it. */
+function withSequenceBack(activity: Activity, classroom: ConsoleClassroom): Activity {
+  const { buttons, clicker } = activity;
+  const back = buttons.back?.press === undefined ? sequenceBack(classroom) : null;
+  if (back === null) return activity;
+  return {
+    ...activity,
+    buttons: { ...buttons, back },
+    clicker: { ...clicker, back: () => void (buttons.isBusy || back.press?.()) },
+  };
+}
+
 /** Only what is listed here is taken from the activity, so that none of its moves or notes shows through. */
 function coveredBy(cover: Cover, activity: Activity, { classroom }: ClusterConsole): Activity {
-  const { main, back = null, undo = null, moves = [], keepsNetwork = false, ...notes } = cover;
+  const {
+    main,
+    back = sequenceBack(classroom),
+    undo = null,
+    moves = [],
+    keepsNetwork = false,
+    ...notes
+  } = cover;
   const { title, setupNames = [], facts, steps = null, hasClusterTools } = activity;
-  const { cues, slides, lessonControls } = classroom;
+  const { cues, slides, sequence, lessonControls } = classroom;
 
   /** A cover's next step, or the activity's own, takes this one's place as soon as the server has answered. */
   function guarded({ label, press, isOnward = false, isRepeatable = false }: Move): Move {
@@ -81,7 +103,7 @@ function coveredBy(cover: Cover, activity: Activity, { classroom }: ClusterConso
       back: back && guarded(back),
       moves: moves.map(guarded),
       isBusy: cues.isAnyPending,
-      warning: cues.refusal('question') ?? slides.warning,
+      warning: cues.refusal('question') ?? slides.warning ?? sequence.warning,
     },
     clicker: { next: () => pressOnce(main), back: () => pressOnce(back ?? undo) },
     network: keepsNetwork ? activity.network : null,

@@ -6,13 +6,15 @@ import { clockTime } from '#client/src/text/format.ts';
 import { t as frameText } from '../../frame/messages.ts';
 import { t as drawerText } from '../../panels/drawers/messages.ts';
 import type { FindCover } from './cover.ts';
+import { sequenceBack } from './earlier-screen.ts';
 import { t } from './messages.ts';
 
 /** These notes tell the class or the teacher what to do, which is over in a step that they look back at. */
 const LEADING_NOTES: readonly Note['kind'][] = ['say', 'then'];
 
 /** After Back in a round. The large button only leads forward again. */
-export const earlierStepCover: FindCover = ({ classroom: { steps, cues } }, wall) => {
+export const earlierStepCover: FindCover = ({ classroom }, wall) => {
+  const { steps, cues } = classroom;
   if (steps?.shown == null) return null;
   const [before, after] = [stepBefore(steps), stepAfter(steps)];
   const toPresent = {
@@ -28,7 +30,10 @@ export const earlierStepCover: FindCover = ({ classroom: { steps, cues } }, wall
       after === null
         ? toPresent
         : { label: t('forward', { step: stepName(after) }), press: () => cues.lookBack(after) },
-    back: { label: frameText('back'), ...(before !== null && { press: () => cues.lookBack(before) }) },
+    back:
+      before === null
+        ? (sequenceBack(classroom) ?? { label: frameText('back') })
+        : { label: frameText('back'), press: () => cues.lookBack(before) },
     moves: after === null ? [] : [toPresent],
     notes: teaching?.notes.filter(({ kind }) => !LEADING_NOTES.includes(kind)) ?? [],
   };
@@ -41,5 +46,6 @@ export const pastMomentCover: FindCover = ({ live: { pastView }, rewinder }) => 
     position: 'past moment',
     lookingBack: { title: t('lookingBack'), text: t('pastMoment.text', { at: clockTime(pastView.at) }) },
     main: { label: drawerText('backToLive'), press: () => rewinder.show(null) },
+    back: null,
   };
 };

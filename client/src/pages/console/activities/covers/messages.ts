@@ -22,7 +22,6 @@ export const t = defineMessages({
     'Show your own slides now, for about {minutes, plural, one {# minute} other {# minutes}}. The wall shows their title, and the phones say “Look up”.',
   'pause.return': 'Back to your slides',
   'pdf.nextPage': 'Next slide',
-  'pdf.back': 'Back',
   'pdf.ask': 'Ask about this slide',
   'pdf.place': 'Slide {page} · this part has {first} to {last}',
   'pdf.step': 'Step {step} of {count}',
@@ -36,6 +35,11 @@ export const t = defineMessages({
   lookingBack: 'You are looking back.',
   'lookingBack.text':
     'The wall shows the end of the step “{step}”. Nothing is undone, and the phones stay as they are.',
+  'earlier.text': 'The class is at “{place}”. Nothing is undone.',
+  'earlier.nothingUndone': 'Nothing is undone.',
+  'earlier.returnToNow': 'Return to where the class is',
+  'earlier.missingPdf':
+    'This browser does not have “{name}”, so the wall shows only the title of these slides.',
   'pastMoment.text': 'The wall shows the cluster as it was at {at}. Nothing is undone.',
 
   blank: 'The wall is blank',

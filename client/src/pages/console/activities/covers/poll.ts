@@ -23,19 +23,12 @@ export const pollCover: FindCover = ({ classroom, live }) => {
     position: `poll ${poll.number}`,
     main,
     moves,
-    undo: wayBackToSlide(poll, classroom),
     status: waitingNotice(classroom, 'poll.waits'),
     Details: PollDetails,
     // In a lesson, the map starts a what-if, which the poll would hide.
     keepsNetwork: (classroom.lesson === null && classroom.slides.open === null) || classroom.showsAllControls,
   };
 };
-
-/** One press too many on the last page has asked the question. It is still to come as long as nobody has answered. */
-export function wayBackToSlide({ is, answered }: QuestionView, classroom: ConsoleClassroom): Move | null {
-  const isUntouched = is === 'open' && answered?.count === 0;
-  return isUntouched && classroom.slides.open !== null ? dismissMove(classroom) : null;
-}
 
 /** The large button comes first. */
 function stepsOf({ is, kind, vote, gradable }: QuestionView, classroom: ConsoleClassroom): [Move, ...Move[]] {

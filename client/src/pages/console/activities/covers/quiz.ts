@@ -5,14 +5,7 @@ import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
 import CaseDetails from './CaseDetails.svelte';
 import type { FindCover } from './cover.ts';
 import { t } from './messages.ts';
-import {
-  askedHeading,
-  closingMoves,
-  dismissMove,
-  voteAgainMoves,
-  waitingNotice,
-  wayBackToSlide,
-} from './poll.ts';
+import { askedHeading, closingMoves, dismissMove, voteAgainMoves, waitingNotice } from './poll.ts';
 import PollDetails from './PollDetails.svelte';
 
 type Voting = {
@@ -48,7 +41,6 @@ export const quizCover: FindCover = ({ classroom }) => {
     position: `poll ${question.number}`,
     main,
     moves,
-    undo: wayBackToSlide(question, classroom),
     status: [...waitingNotice(classroom, 'quiz.waits'), ...marks],
     Details: PollDetails,
   };

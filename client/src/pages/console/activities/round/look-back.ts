@@ -16,12 +16,15 @@ export function stripOf({ steps }: ConsoleClassroom): Steps | null {
 }
 
 /** Shows the step before the one on the wall. In a slow motion, it goes back through that first. Null in the lobby. */
-export function backMove({ steps, slowMotion, cues }: ConsoleClassroom): Move | null {
+export function backMove({ steps, slowMotion, cues, sequence }: ConsoleClassroom): Move | null {
   const label = frameText('back');
   const journey = slowMotion?.shown ?? null;
   if (journey !== null)
     return { label, press: () => cues.slowMotionStep(journey.step === 0 ? null : journey.step - 1) };
   if (steps === null) return null;
-  const before = stepBefore(steps);
+  // Slides or a question may have come between a round and its comparison.
+  const isByItself =
+    sequence.entryAt(sequence.present)?.kind === 'comparison' && !sequence.isComparisonAfterItsRound;
+  const before = isByItself ? null : stepBefore(steps);
   return before === null ? { label } : { label, press: () => cues.lookBack(before) };
 }

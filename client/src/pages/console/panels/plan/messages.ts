@@ -48,6 +48,10 @@ export const t = defineMessages({
   'clock.onTime': 'on time',
   'clock.ends': 'will end at about {time}',
 
+  'spoiler.title': 'Show the earlier answer?',
+  'spoiler.text': 'The class is repeating this. The wall would show the answer from last time.',
+  'spoiler.cancel': 'Keep it hidden',
+  'spoiler.confirm': 'Show it',
   'replace.title': 'Replace this class’s plan?',
   'replace.text':
     '{count, plural, one {This class’s plan has a question that you haven’t asked yet, and that the new plan doesn’t have. Replacing the plan deletes that question from this class.} other {This class’s plan has # questions that you haven’t asked yet, and that the new plan doesn’t have. Replacing the plan deletes those questions from this class.}}',

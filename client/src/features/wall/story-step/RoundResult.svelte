@@ -5,11 +5,11 @@
   import CellPicker from '#client/src/diagrams/canvas/CellPicker.svelte';
   import ResultView from '#client/src/diagrams/cluster/ResultView.svelte';
   import StoredResult from '#client/src/diagrams/picture/StoredResult.svelte';
-  import RoundPicture from '#client/src/features/story/figures/RoundPicture.svelte';
-  import { t as storyText } from '#client/src/features/story/messages.ts';
-  import { afterHeal, afterMerge } from '#client/src/features/story/round-pictures.ts';
-  import type { Question } from '#client/src/features/story/step.ts';
-  import PredictionResult from '#client/src/features/wall/canvas/prediction/PredictionResult.svelte';
+  import RoundPicture from '../../story/figures/RoundPicture.svelte';
+  import { t as storyText } from '../../story/messages.ts';
+  import { afterHeal, afterMerge } from '../../story/round-pictures.ts';
+  import type { Question } from '../../story/step.ts';
+  import PredictionResult from '../canvas/prediction/PredictionResult.svelte';
 
   /** A round's stored result, laid out as the wall revealed it. */
   type Props = {

@@ -1,29 +1,30 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import ComparisonBoard from '#client/src/features/boards/canvas/comparison/ComparisonBoard.svelte';
-  import { fitText } from '#client/src/features/frame/fit-text.ts';
-  import Fitted from '#client/src/features/frame/Fitted.svelte';
-  import Frame from '#client/src/features/frame/Frame.svelte';
-  import { hasText, type StoryStep } from '#client/src/features/story/step.ts';
-  import StepFigure from '#client/src/features/story/StepFigure.svelte';
-  import StepText from '#client/src/features/story/StepText.svelte';
-  import PredictionBoard from '#client/src/features/wall/canvas/prediction/PredictionBoard.svelte';
-  import type { PlayerChapter } from '../playback/chapters.ts';
+  import type { ComponentProps, Snippet } from 'svelte';
+  import ComparisonBoard from '../../boards/canvas/comparison/ComparisonBoard.svelte';
+  import { fitText } from '../../frame/fit-text.ts';
+  import Fitted from '../../frame/Fitted.svelte';
+  import Frame from '../../frame/Frame.svelte';
+  import { hasText, type Section, type StoryStep } from '../../story/step.ts';
+  import StepFigure from '../../story/StepFigure.svelte';
+  import StepText from '../../story/StepText.svelte';
+  import PredictionBoard from '../canvas/prediction/PredictionBoard.svelte';
   import RoundResult from './RoundResult.svelte';
   import { splitStep } from './step-headline.ts';
 
   /** A step in the wall's frame, drawn from stored results. */
   type Props = {
-    readonly chapter: PlayerChapter;
+    readonly chapter: Pick<Section, 'title' | 'questions'>;
     readonly step: StoryStep;
     /** Its motion has just been seen in the recording. */
     readonly isStill: boolean;
     /** An image cannot scroll, so a long explanation shrinks. */
     readonly isImage?: boolean;
+    /** What a wall adds to the frame. */
+    readonly frame?: Pick<ComponentProps<typeof Frame>, 'join' | 'isPage'>;
     /** Buttons and links under the text. */
     readonly children?: Snippet | undefined;
   };
-  const { chapter, step, isStill, isImage = false, children }: Props = $props();
+  const { chapter, step, isStill, isImage = false, frame = {}, children }: Props = $props();
 
   /** A longer heading gets a taller header. */
   const HEADING_MAX = 110;
@@ -53,9 +54,10 @@
     comparison={figure.chapter.comparison}
     steps={figure.chapter.paintingSteps}
     isHidden={figure.chapter.isHidden}
+    {frame}
   />
 {:else}
-  <Frame {where} {headline} {size}>
+  <Frame {where} {headline} {size} {...frame}>
     {#if prediction !== null}
       <PredictionBoard
         rule={prediction.rule}

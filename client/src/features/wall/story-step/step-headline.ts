@@ -1,5 +1,5 @@
-import type { FrameHeadlineText } from '#client/src/features/frame/frame-headline.ts';
-import type { StoryStep } from '#client/src/features/story/step.ts';
+import type { FrameHeadlineText } from '../../frame/frame-headline.ts';
+import type { StoryStep } from '../../story/step.ts';
 
 /** The frame has room for two lines of this many letters. */
 const SENTENCE_MAX = 170;

@@ -1,0 +1,8 @@
+import { defineMessages } from '#shared/text/define-messages.ts';
+
+/** The names of what a class's wall has shown. */
+export const t = defineMessages({
+  freePlay: 'Free play',
+  fiveNodes: 'Five nodes',
+  ending: 'The end of the meeting',
+});

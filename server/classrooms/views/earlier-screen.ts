@@ -1,4 +1,5 @@
 import { readHeader } from '#shared/recording/read.ts';
+import type { Entry } from '#shared/sequence/entries.ts';
 import { seenSlides, stillsOf } from '#shared/story/lesson-stills.ts';
 import type { Chapter } from '#shared/story/model.ts';
 import { UNREADABLE_RUN } from '#shared/story/review-run.ts';
@@ -56,7 +57,7 @@ export class EarlierScreen {
     const { lookingAt } = stored.sequence;
     if (lookingAt === null) return PRESENT;
     const { entry, step } = lookingAt;
-    const screen = { entry: entryViewOf(stored, entry), step, content: this.#contentOf(entry) };
+    const screen = { entry: withoutFile(entryViewOf(stored, entry)), step, content: this.#contentOf(entry) };
     // A chapter is large, and its count identifies it.
     const key = screen.content.kind === 'result' ? { ...screen, content: this.#results } : screen;
     return message('earlier-screen', { screen }, JSON.stringify(key));
@@ -97,6 +98,14 @@ export class EarlierScreen {
       throw error;
     }
   }
+}
+
+/** Anybody with the class's code can open a wall, and the name of the teacher's PDF is private. */
+function withoutFile(entry: Entry): Entry {
+  if (entry.kind === 'pages') return { id: entry.id, at: entry.at, kind: 'slides', title: entry.title };
+  if (entry.kind !== 'question') return entry;
+  const { pdf: _, ...question } = entry;
+  return question;
 }
 
 function hasChapter(entry: StoredEntry): entry is StoredEntryOf<'round' | 'comparison' | 'lesson'> {

@@ -32,7 +32,6 @@ export function presentPositionOf({ sequence }: Sources, isEndingShown: boolean)
   return last?.kind === 'ending' ? { entry: last.id, step: 0 } : null;
 }
 
-/** It has only what the wall has shown, so a wall may get it too. */
 export function entryViewOf(stored: Sources, entry: StoredEntry): Entry {
   const { id, at, row, act: number } = entry;
   const common = { id, at, ...(row !== undefined && { row }) };

@@ -26,6 +26,7 @@ function nameOf(interlude, shownCase, question): string | undefined {
 export class PlannedClass {
   readonly taught: InterruptedClass;
   #isQuiet = false;
+  #actedIn = '';
 
   private constructor(taught: InterruptedClass) {
     this.taught = taught;
@@ -105,6 +106,14 @@ export class PlannedClass {
     await this.#untilReady();
     this.taught.activity.clicker.back();
     await this.#untilReady();
+  }
+
+  /** Lets the class act and answer, and then presses the large button. */
+  async takeStep(): Promise<void> {
+    const { summary, phase } = this.classroom;
+    if (this.#actedIn !== `${summary.act} ${phase}`) await this.pass(PHASE_MS[phase] ?? 0);
+    this.#actedIn = `${summary.act} ${phase}`;
+    await this.press();
   }
 
   /** Presses the large button until its label matches, or else until it offers what the plan has next. */

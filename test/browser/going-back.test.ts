@@ -43,67 +43,77 @@ async function openLecture(page: Page) {
   return stage.enter(await (await opening).json());
 }
 
-test('Back leads from the last slide to the first, and the large button forward again', { timeout: 300_000 }, async () => {
-  const page = await stage.newPage(LAPTOP);
-  const opened = await openLecture(page);
-  const wall = await opened.wall();
-  const phone = await opened.student('Ngozi');
-  const others = await stage.clock.together(() =>
-    Promise.all(Array.from({ length: STUDENTS - 1 }, () => join(opened.origin, opened.room.code))),
-  );
-  async function photograph(name: string): Promise<void> {
-    if (SCREENSHOTS === undefined) return;
-    for (const [screen, shown] of Object.entries({ wall, console: page, phone }))
-      await shown.screenshot({ path: path.join(SCREENSHOTS, `${name}-${screen}.png`) });
-  }
-  async function answer(): Promise<void> {
-    for (const [index, { line }] of others.entries()) {
-      const { question } = line.all('question').at(-1);
-      if (question?.is === 'open' && question.mine === null)
-        await line.request('answer', { question: question.number, choice: index % 2 });
+test(
+  'Back leads from the last slide to the first, and the large button forward again',
+  { timeout: 300_000 },
+  async () => {
+    const page = await stage.newPage(LAPTOP);
+    const opened = await openLecture(page);
+    const wall = await opened.wall();
+    const phone = await opened.student('Ngozi');
+    const others = await stage.clock.together(() =>
+      Promise.all(Array.from({ length: STUDENTS - 1 }, () => join(opened.origin, opened.room.code))),
+    );
+    async function photograph(name: string): Promise<void> {
+      if (SCREENSHOTS === undefined) return;
+      for (const [screen, shown] of Object.entries({ wall, console: page, phone }))
+        await shown.screenshot({ path: path.join(SCREENSHOTS, `${name}-${screen}.png`) });
     }
-  }
+    async function answer(): Promise<void> {
+      for (const [index, { line }] of others.entries()) {
+        const { question } = line.all('question').at(-1);
+        if (question?.is === 'open' && question.mine === null)
+          await line.request('answer', { question: question.number, choice: index % 2 });
+      }
+    }
 
-  const reachedEnd = () => page.getByText('Slide 3 · this part').isVisible();
-  for (let presses = 0; !(await reachedEnd()); presses++) {
-    expect(presses, await largeButton(page).innerText()).toBeLessThan(120);
-    await stage.clock.together(answer);
-    await stage.clock.pass((await largeButton(page).innerText()).startsWith('Heal') ? 15_000 : 1500);
-    // A press that follows another at once counts as a double press.
-    await page.evaluate('new Promise((resolve) => setTimeout(resolve, 510))');
-    await page.keyboard.press('PageDown');
-    await stage.clock.settled();
-  }
-  await slideOn(wall, 3);
+    const reachedEnd = () => page.getByText('Slide 3 · this part').isVisible();
+    for (let presses = 0; !(await reachedEnd()); presses++) {
+      expect(presses, await largeButton(page).innerText()).toBeLessThan(120);
+      await stage.clock.together(answer);
+      await stage.clock.pass((await largeButton(page).innerText()).startsWith('Heal') ? 15_000 : 1500);
+      // A press that follows another at once counts as a double press.
+      await page.evaluate('new Promise((resolve) => setTimeout(resolve, 510))');
+      await page.keyboard.press('PageDown');
+      await stage.clock.settled();
+    }
+    await slideOn(wall, 3);
 
-  const heading = (name: string | RegExp) => () => wall.getByRole('heading', { name }).first().waitFor();
-  const text = (words: string | RegExp) => () => wall.getByText(words).first().waitFor();
-  const screens: [string, () => Promise<unknown>][] = [
-    ['summary', text(/one copy/i)],
-    ['lesson-result', text(/one copy/i)],
-    ['round-result', () => wall.getByRole('img', { name: /after the heal/i }).waitFor()],
-    ['cut', text(/last write wins/i)],
-    ['case', text('Practice')],
-    ['question', () => Promise.all([text(QUESTION)(), slideOn(wall, 2)])],
-    ['slide-2', heading('Slide 2')],
-    ['slide-1', heading('Slide 1')],
-  ];
-  for (const [name, isShown] of screens) {
-    await stage.clock.request(() => press(page, 'Back'));
-    await isShown().catch(async (error) => { if (!SCREENSHOTS) throw error; });
-    await notesOf(page).getByText('The class is at “Slide 3”. Nothing is undone.').waitFor();
-    await phone.getByRole('heading', { name: 'Look up' }).waitFor();
-    await photograph(name);
-    await expectAccessible(wall);
-  }
-  await expectAccessible(page);
-  expect(await page.getByRole('button', { name: 'Back', exact: true }).getAttribute('aria-disabled')).toBe('true');
+    const heading = (name: string | RegExp) => () => wall.getByRole('heading', { name }).first().waitFor();
+    const text = (words: string | RegExp) => () => wall.getByText(words).first().waitFor();
+    const screens: [string, () => Promise<unknown>][] = [
+      ['summary', heading(/^A single copy is always consistent/)],
+      ['lesson-result', heading(/^Five copies serve/)],
+      ['round-result', text('After the heal')],
+      ['cut', heading(/^The network is cut/)],
+      ['case', text('Practice')],
+      ['question', () => Promise.all([text(QUESTION)(), slideOn(wall, 2)])],
+      ['slide-2', heading('Slide 2')],
+      ['slide-1', heading('Slide 1')],
+    ];
+    for (const [name, isShown] of screens) {
+      await stage.clock.request(() => press(page, 'Back'));
+      await isShown();
+      await notesOf(page).getByText('The class is at “Slide 3”. Nothing is undone.').waitFor();
+      await phone.getByRole('heading', { name: 'Look up' }).waitFor();
+      await photograph(name);
+      await expectAccessible(wall);
+    }
+    await expectAccessible(page);
+    expect(await page.getByRole('button', { name: 'Back', exact: true }).getAttribute('aria-disabled')).toBe(
+      'true',
+    );
 
-  await page.reload();
-  for (const [, isShown] of screens.toReversed().slice(1)) {
-    await stage.clock.request(() => largeButton(page).filter({ hasText: /^Forward to/ }).click());
-    await isShown().catch(async (error) => { if (!SCREENSHOTS) throw error; });
-  }
-  await stage.clock.request(() => press(page, 'Return to “Slide 3”'));
-  await slideOn(wall, 3);
-});
+    await page.reload();
+    for (const [, isShown] of screens.toReversed().slice(1)) {
+      await stage.clock.request(() =>
+        largeButton(page)
+          .filter({ hasText: /^Forward to/ })
+          .click(),
+      );
+      await isShown();
+    }
+    await stage.clock.request(() => press(page, 'Return to “Slide 3”'));
+    await slideOn(wall, 3);
+  },
+);

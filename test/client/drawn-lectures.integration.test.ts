@@ -105,7 +105,8 @@ test.each(SEEDS)(
     const draw = (count: number) => (randomAt(seed + 201, draws++) >>> 0) % count;
     const deck = new DrawnDeck(draw);
     const practice = { id: 'case', kind: 'case', skill: 'who-can-write', level: 1 };
-    const planNow = () => planOf([...deck.plan.items.toSpliced(3, 0, ...ROUNDS[seed % ROUNDS.length]), practice]);
+    const planNow = () =>
+      planOf([...deck.plan.items.toSpliced(3, 0, ...ROUNDS[seed % ROUNDS.length]), practice]);
     const planned = await PlannedClass.open(planNow());
     deck.store();
     const diary = new WallDiary(planned);

@@ -39,7 +39,7 @@ test.each([
   await planned.quietly(async () => {
     await planned.press();
     await planned.back();
-    expect([nameOnWall(planned), planned.onPhones]).toEqual([page(2), ['', '']]);
+    expect([nameOnWall(planned), new Set(planned.onPhones)]).toEqual([page(2), new Set([''])]);
     expect(planned.room.tab.phones[0].latest.part.shownPage.number).toBe(2);
     await planned.pass(3000);
     const requests = () => planned.taught.clusterConsole.live.simulation.world.operations.length;
@@ -76,7 +76,10 @@ test('a question about an earlier slide has that slide beside it, now and when i
   await planned.pass();
   expect(classroom.plan.standing.rows[0]).toMatchObject({ page: 1, lastShownPage: 3 });
   await planned.settle(classroom.cues.interrupt({ ...POLL, keepsPicture: true }, 0));
-  const wallHas = () => [taught.wall.classroom.poll?.text, taught.wall.present.classroom.summary.shownPage.number];
+  const wallHas = () => [
+    taught.wall.classroom.poll?.text,
+    taught.wall.present.classroom.summary.shownPage.number,
+  ];
   expect(wallHas()).toEqual([POLL.text, 1]);
   for (let press = 0; press < 3; press++) await planned.press();
   expect(wallHas()).toEqual([undefined, 4]);
@@ -118,7 +121,17 @@ test('a deck that is continued next week leafs back into last week’s slides, a
   const planned = await teach([slides('a', 1, 6)], 2);
   await nextWeek(planned);
   const seen = [nameOnWall(planned)];
-  for (const move of ['press', 'press', 'back', 'back', 'back', 'press', 'press', 'press', 'press'] as const) {
+  for (const move of [
+    'press',
+    'press',
+    'back',
+    'back',
+    'back',
+    'press',
+    'press',
+    'press',
+    'press',
+  ] as const) {
     await planned[move]();
     seen.push(nameOnWall(planned));
   }

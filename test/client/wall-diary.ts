@@ -15,7 +15,8 @@ export function nameOnWall({ taught: { wall } }: PlannedClass): string {
   }
   if (summary.shownPage !== undefined) return `page ${summary.shownPage.number} of ${summary.shownPage.hash}`;
   if (isEarlierSlide) return `title ${entry['title'] ?? entry.kind}`;
-  if (summary.interlude?.kind === 'slides' && content === undefined) return `title ${summary.interlude.title}`;
+  if (summary.interlude?.kind === 'slides' && content === undefined)
+    return `title ${summary.interlude.title}`;
   if (summary.interlude?.kind === 'lobby') return 'lobby';
   return slide?.lesson.id ?? (roundMode === 'canvas' && phase === 'compare' ? 'comparison' : setup);
 }

@@ -1,5 +1,5 @@
 import type { PdfPage } from '#shared/plans/pdf-pages.ts';
-import { stepCountOf, type Position } from '#shared/sequence/entries.ts';
+import type { Position } from '#shared/sequence/entries.ts';
 import { refusal, type RequestResult } from '#server/clusters/recording/request-result.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { MeetingRecorder } from '../acts/meeting-recorder.ts';
@@ -8,7 +8,6 @@ import type { ClassPages } from '../teaching/pdf/class-pages.ts';
 import type { DrawnPage } from '../teaching/pdf/page-memory.ts';
 import type { EarlierScreen } from '../views/earlier-screen.ts';
 import type { Screens } from '../views/screens.ts';
-import { entryViewOf, presentPositionOf } from '../views/sequence-view.ts';
 import type { WallDisplay } from '../views/wall-display.ts';
 import { CLASS_ENDED } from './cues.ts';
 import type { ScreenSessions } from './screen-sessions.ts';
@@ -16,7 +15,7 @@ import type { ScreenSessions } from './screen-sessions.ts';
 const NO_SUCH_SCREEN = refusal('refused', 'position: the wall has not shown this', 'row-changed');
 
 export interface SlideActionsDeps {
-  readonly stored: Pick<StoredClassroom, 'plan' | 'sequence' | 'history' | 'questions'>;
+  readonly stored: Pick<StoredClassroom, 'plan' | 'sequence'>;
   readonly act: CurrentAct;
   readonly pages: ClassPages;
   readonly earlierScreen: EarlierScreen;
@@ -58,15 +57,7 @@ export class SlideActions {
   async showEarlier(position: Position | null): Promise<RequestResult<object>> {
     const { stored, act, earlierScreen, wallDisplay, screenSessions, screens } = this.#deps;
     if (act.ended) return CLASS_ENDED;
-    const found = stored.sequence.entries.find(({ id }) => id === position?.entry);
-    const entry = found && entryViewOf(stored, found);
-    const present = presentPositionOf(stored, wallDisplay.meetingEnding !== null);
-    const isPresent =
-      position?.entry === present?.entry && (entry?.kind !== 'pages' || position?.step === present?.step);
-    const exists =
-      entry !== undefined && entry.kind !== 'ending' && (position?.step ?? 0) < stepCountOf(entry);
-    if (position !== null && !isPresent && !exists) return NO_SUCH_SCREEN;
-    await stored.sequence.lookAt(isPresent ? null : position);
+    if (!(await stored.sequence.lookAt(position, wallDisplay.meetingEnding !== null))) return NO_SUCH_SCREEN;
     screenSessions.setBlank(false);
     await earlierScreen.prepare();
     screens.publishWallsAndConsoles();

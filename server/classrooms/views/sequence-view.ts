@@ -1,5 +1,5 @@
 import { isRevealed } from '#shared/round/phases.ts';
-import type { Entry, Position, ResultStep } from '#shared/sequence/entries.ts';
+import type { Entry, ResultStep } from '#shared/sequence/entries.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { lessonKey, partOfAct } from '../state/class-parts.ts';
 import type { Act } from '../state/classroom-state.ts';
@@ -19,17 +19,11 @@ export function sequenceMessages(stored: Sources, isEndingShown: boolean): Messa
     message('earlier-meetings', { entries: views.slice(0, start) }),
     message('sequence', {
       entries: views.slice(start),
-      present: presentPositionOf(stored, isEndingShown),
+      present: stored.sequence.present(isEndingShown),
       lookingAt: lookingAt && { entry: lookingAt.entry.id, step: lookingAt.step },
       spoilers: entries.filter((entry) => isSpoiler(stored, entry)).map(({ id }) => id),
     }),
   ];
-}
-
-export function presentPositionOf({ sequence }: Sources, isEndingShown: boolean): Position | null {
-  if (!isEndingShown) return sequence.present;
-  const last = sequence.entries.at(-1);
-  return last?.kind === 'ending' ? { entry: last.id, step: 0 } : null;
 }
 
 export function entryViewOf(stored: Sources, entry: StoredEntry): Entry {
@@ -104,7 +98,7 @@ export function arePhonesInUse(stored: Sources): boolean {
   const { history, questions, sequence } = stored;
   const { lesson, round, sittings, challenge } = history.current;
   if (questions.shown?.asked.is === 'open' || challenge) return true;
-  const isActOnTop = sequence.actEntry !== undefined && sequence.actEntry.id === sequence.present?.entry;
+  const isActOnTop = sequence.actEntry !== undefined && sequence.actEntry.id === sequence.present()?.entry;
   const isBeingPlayed = isActUnfinished(stored) && (lesson !== null || sittings !== undefined);
   return isActOnTop && (isBeingPlayed || round?.phase === 'merge');
 }

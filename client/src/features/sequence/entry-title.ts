@@ -34,3 +34,9 @@ export function screenTitle(entry: Entry, step: number): string {
   const page = entry.pdf.first + step;
   return pagesText({ ...entry.pdf, first: page, last: page });
 }
+
+/** Like `screenTitle`, for a screen of the round or lesson that is on the wall already. */
+export function stepTitle(entry: Entry, step: number): string {
+  const key = 'steps' in entry ? entry.steps[step] : undefined;
+  return key === undefined ? screenTitle(entry, step) : t(`step.${key}`);
+}

@@ -4,5 +4,8 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 export const t = defineMessages({
   freePlay: 'Free play',
   fiveNodes: 'Five nodes',
+  'step.cut': 'Cut',
+  'step.result': 'Result',
+  'step.takeaway': 'Summary',
   ending: 'The end of the meeting',
 });

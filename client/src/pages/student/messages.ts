@@ -39,7 +39,7 @@ export const t = defineMessages({
   lookUp: 'Look up',
   'lookUp.fiveNodes': 'Your teacher is trying something on five nodes.',
   'lookUp.lobby': 'You have joined the class. Keep this page open.',
-  'lookUp.slides': 'Your teacher is showing slides.',
+  'lookUp.slides': 'Your teacher is presenting.',
   'lookUp.show': 'Show the slide here',
   finished: 'That’s all for today',
   finishedText:

@@ -17,8 +17,8 @@ export class ClassSequence {
   }
 
   /** See `presentOf`. */
-  get present(): Position | null {
-    return presentOf(this.#file.state);
+  present(isEndingShown = false): Position | null {
+    return presentOf(this.#file.state, isEndingShown);
   }
 
   /** That of the current round, comparison or lesson, whatever covers it. */
@@ -33,12 +33,30 @@ export class ClassSequence {
     return lookingAt === undefined || entry === undefined ? null : { entry, step: lookingAt.step };
   }
 
-  /** Null returns to the present. Throws StoreError. */
-  lookAt(position: Position | null): Promise<void> {
-    return this.#file.append((state) => {
+  /**
+   * Null returns to the present, and so does the present's own position. Resolves to false, and changes nothing, if the
+   * wall has not shown that screen. `isEndingShown`: see `presentOf`. Throws StoreError.
+   */
+  async lookAt(position: Position | null, isEndingShown = false): Promise<boolean> {
+    let exists = true;
+    // A page that the teacher has just turned may still be in the queue, so the position is checked there.
+    await this.#file.append((state) => {
       const { sequence } = state;
-      if (position !== null) return { ...state, sequence: { ...sequence, lookingAt: position } };
-      return sequence.lookingAt === undefined ? state : { ...state, sequence: atPresent(sequence) };
+      const entry = sequence.entries.find(({ id }) => id === position?.entry);
+      const present = presentOf(state, isEndingShown);
+      const isPresentEntry = present !== null && entry?.id === present.entry;
+      if (position === null || (isPresentEntry && (entry.kind !== 'pages' || position.step === present.step)))
+        return sequence.lookingAt === undefined ? state : { ...state, sequence: atPresent(sequence) };
+      exists = entry !== undefined && position.step < screenCountOf(entry);
+      return exists ? { ...state, sequence: { ...sequence, lookingAt: position } } : state;
     });
+    return exists;
   }
+}
+
+/** A round has at most its cut and its result, and a lesson its result and its summary. */
+function screenCountOf(entry: StoredEntry): number {
+  if (entry.kind === 'pages') return entry.pdf.last - entry.pdf.first + 1;
+  if (entry.kind === 'ending') return 0;
+  return entry.kind === 'round' || entry.kind === 'lesson' ? 2 : 1;
 }

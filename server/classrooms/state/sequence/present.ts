@@ -12,9 +12,11 @@ import { currentMeetingOf, isOfAct, type StoredEntry, type StoredEntryOf } from 
 
 /**
  * Null if the wall shows something that has no entry, or the leftover of an earlier meeting although this one has
- * begun. Both come after all entries.
+ * begun. Both come after all entries. `isEndingShown`: the wall sums up the meeting, which is not stored.
  */
-export function presentOf(state: ClassroomState): Position | null {
+export function presentOf(state: ClassroomState, isEndingShown: boolean): Position | null {
+  const last = state.sequence.entries.at(-1);
+  if (isEndingShown) return last?.kind === 'ending' ? { entry: last.id, step: 0 } : null;
   const today = currentMeetingOf(state.sequence);
   const entries = today.length > 0 ? today : state.sequence.entries;
   const entry = questionEntryOf(state, entries) ?? partEntryOf(state, entries);

@@ -3,7 +3,9 @@ import { pageAt } from '#shared/sequence/entries.ts';
 import type { ClassSequence } from '../../state/sequence/class-sequence.ts';
 
 /** The nearest page that Back can reach and, while the teacher looks back, the nearest one that Forward can. */
-export function nearbyPagesOf({ entries, lookingAt, present }: ClassSequence): PdfPage[] {
+export function nearbyPagesOf(sequence: ClassSequence): PdfPage[] {
+  const { entries, lookingAt } = sequence;
+  const present = sequence.present();
   const id = lookingAt?.entry.id ?? present?.entry ?? Infinity;
   const from = (lookingAt ?? present)?.step ?? 0;
   const runs = entries.filter((entry) => entry.kind === 'pages');

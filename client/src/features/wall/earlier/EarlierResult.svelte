@@ -25,9 +25,11 @@
     const key = 'steps' in entry ? entry.steps[screen.step] : 'comparison';
     const found =
       steps.find((one) => one.key === key) ?? steps.findLast(({ figure }) => figure?.kind === 'board');
-    // A lesson's explanation is for reading alone, and too long for a wall.
+    // A lesson's explanation and the reason for its answer are for reading alone, and too long for a wall.
     const { explanation: _, ...shown } = found ?? steps.at(-1) ?? {};
-    return 'key' in shown ? shown : null;
+    if (!('key' in shown)) return null;
+    const questions = shown.questions?.map((one) => (entry.kind === 'lesson' ? { ...one, why: null } : one));
+    return { ...shown, ...(questions && { questions }) };
   });
 </script>
 

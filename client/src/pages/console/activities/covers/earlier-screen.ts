@@ -1,6 +1,6 @@
 import { formatRoomCode } from '#shared/classroom/room-code.ts';
 import type { Position } from '#shared/sequence/entries.ts';
-import { screenTitle } from '#client/src/features/sequence/entry-title.ts';
+import { screenTitle, stepTitle } from '#client/src/features/sequence/entry-title.ts';
 import type { Move } from '../../frame/activity.ts';
 import { t as frameText } from '../../frame/messages.ts';
 import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
@@ -40,7 +40,7 @@ export const earlierScreenCover: FindCover = ({ classroom }) => {
       next === null || after === null
         ? leavesEarlierScreens
         : {
-            label: t('forward', { step: screenTitle(next, after.step) }),
+            label: t('forward', { step: (next === entry ? stepTitle : screenTitle)(next, after.step) }),
             press: () => leaf(classroom, after),
             isRepeatable: true,
           },

@@ -107,7 +107,7 @@ export class ConsoleSequence extends ControlStatuses {
 
   #send(position: Position | null): Promise<boolean> {
     const isPresent = position?.entry === this.present?.entry && position?.step === this.present?.step;
-    this.#requested = isPresent ? null : position;
+    this.#requested = isPresent && this.#classroom.slides.pendingTurns === 0 ? null : position;
     return this.track(CONTROL, () => this.#connection.request('show-earlier', { position }));
   }
 }

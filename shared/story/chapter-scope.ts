@@ -1,5 +1,9 @@
-import type { Chapter, StoryRound } from './model.ts';
+import type { ActChapter, Chapter, StoryRound } from './model.ts';
 import type { RoundScope } from './round-scope.ts';
+
+export function isActChapter(chapter: Chapter): chapter is ActChapter {
+  return chapter.kind !== 'slides' && chapter.kind !== 'question';
+}
 
 /** Null for a chapter that is no round. */
 export function scopeOfChapter(chapter: Chapter): RoundScope | null {

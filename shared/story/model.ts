@@ -39,12 +39,16 @@ export type Story = {
   /** When the class was opened, in ISO 8601. */
   readonly opened: string | null;
   readonly isOver: boolean;
+  /** In the order in which the wall showed them. */
   readonly chapters: readonly Chapter[];
   /** The numbers of the pictures that the teacher has hidden, warm-ups included. */
   readonly hiddenPictures: readonly number[];
 };
 
-export type Chapter = RoundChapter | LessonChapter | FreePlayChapter | ComparisonChapter | BoardChapter;
+export type Chapter = ActChapter | SlidesChapter | QuestionChapter;
+
+/** What the class played on a cluster. */
+export type ActChapter = RoundChapter | LessonChapter | FreePlayChapter | ComparisonChapter | BoardChapter;
 
 /** `preparing`: it is still being replayed. `gone`: it has expired or was deleted. `damaged`: some or all is lost. */
 export type RecordingState = 'ready' | 'preparing' | 'damaged' | 'gone';
@@ -53,17 +57,41 @@ export type ChapterBase = {
   /** Unique in its story. It starts with the act's number. */
   readonly id: string;
   readonly act: number;
+  /** The IDs of its entries in the class's sequence. Missing without a class, and empty if they are forgotten. */
+  readonly entries?: readonly number[];
+  /** With the class's votes, in the order in which they were asked. */
+  readonly questions: readonly PastQuestion[];
+};
+
+/** The teacher's own slides, which stay in the teacher's browser. */
+export type SlidesChapter = ChapterBase & {
+  readonly kind: 'slides';
+  /** It may be empty. */
+  readonly title: string;
+  /** The numbers of the first and the last slide. Null if it is not known that the wall showed any. */
+  readonly slides: { readonly first: number; readonly last: number } | null;
+};
+
+/** A teacher's own question or case that stands by itself. `questions` has it only if the class has seen its votes. */
+export type QuestionChapter = ChapterBase & {
+  readonly kind: 'question';
+  readonly number: number;
+  /** The number of the slide that stood beside it. */
+  readonly slide: number | null;
+  /** A slide or a round's picture stood beside it, even if `slide` is not known. */
+  readonly keptPicture: boolean;
+};
+
+export type ActChapterBase = ChapterBase & {
   readonly recording: string;
   readonly state: RecordingState;
   /** The system's title; empty if it is unknown. */
   readonly system: string;
-  /** With the class's votes, in the order in which they were asked. */
-  readonly questions: readonly PastQuestion[];
   /** On the canvas: the steps that the teacher chose, by which the class knew its rounds' numbers. */
   readonly paintingSteps?: PaintingSteps;
 };
 
-export type RoundChapter = ChapterBase & {
+export type RoundChapter = ActChapterBase & {
   readonly kind: 'round';
   /** Null outside the ready set-ups. */
   readonly setup: SetupId | null;
@@ -137,7 +165,7 @@ export type LessonStill = {
 
 export type ChapterStills = Pick<LessonChapter, 'stills' | 'resultStill' | 'summaryStill'>;
 
-export type LessonChapter = ChapterBase &
+export type LessonChapter = ActChapterBase &
   TextScope & {
     readonly kind: 'lesson';
     /** The lesson's ID. */
@@ -162,7 +190,7 @@ export type LessonChapter = ChapterBase &
       | null;
   };
 
-export type FreePlayChapter = ChapterBase & {
+export type FreePlayChapter = ActChapterBase & {
   readonly kind: 'free-play';
   /** The workload's title. */
   readonly workload: string;
@@ -175,7 +203,7 @@ export type FreePlayChapter = ChapterBase & {
   readonly totals: Pick<ActResult, 'clusters' | 'writes' | 'conflicts'> | null;
 };
 
-export type ComparisonChapter = ChapterBase & {
+export type ComparisonChapter = ActChapterBase & {
   readonly kind: 'comparison';
   /** A hidden one has no cells, and each of its runs has `errorCellCount`. */
   readonly comparison: Omit<Comparison, 'runs'> & { runs: (Comparison['runs'][number] & StoryRun)[] };
@@ -184,7 +212,7 @@ export type ComparisonChapter = ChapterBase & {
 };
 
 /** A round on a board that tells its own story. */
-export type BoardChapter<B extends RoundBoardId = RoundBoardId> = ChapterBase & {
+export type BoardChapter<B extends RoundBoardId = RoundBoardId> = ActChapterBase & {
   readonly kind: 'board';
   readonly board: B;
   readonly setup: SetupId | null;

@@ -6,7 +6,7 @@ import { currentEngine } from '#shared/engine/engines.ts';
 import type { Header } from '#shared/engine/header.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import { isCanvas } from '#shared/workloads/canvas.ts';
-import type { Story, ChapterBase, FreePlayChapter, RecordingState, RoundChapter } from './model.ts';
+import type { Story, ActChapterBase, FreePlayChapter, RecordingState, RoundChapter } from './model.ts';
 import type { RunReview } from './review-run.ts';
 import { publicRound, type RoundSource } from './round.ts';
 
@@ -20,7 +20,7 @@ export type RunSource = {
   readonly review: RunReview | null;
 };
 
-export function chapterBase({ recording, system, state }: RunSource): ChapterBase {
+export function chapterBase({ recording, system, state }: RunSource): ActChapterBase {
   const { act, cluster } = locationOf(recording);
   const title = currentEngine.systems.find(({ id }) => id === system)?.title ?? system;
   return { id: `${act}-${cluster}`, act, recording, state, system: title, questions: [] };

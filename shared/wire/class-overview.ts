@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { PdfPages } from '#shared/plans/pdf-pages.ts';
 import { Count } from './event.ts';
 import { PastQuestion } from './past-question.ts';
 import { QuizCue } from './quiz-cues.ts';
@@ -35,13 +36,9 @@ export const HeldMeeting = v.object({
   /** The plan that it followed. Null if it had only free play, or lessons outside any plan. */
   plan: v.nullable(v.object({ id: v.string(), title: v.string() })),
   acts: v.array(Count),
-  /** The teacher's own slides, each with the act that was on the wall. A title may be empty. Missing if there were none. */
-  slides: v.optional(
-    v.array(
-      v.object({ act: Count, title: v.string(), pages: v.optional(v.object({ first: Count, last: Count })) }),
-    ),
-  ),
-  /** How many students were there. */
+  /** What the wall showed, in order, by the IDs that the story's chapters name. `pdf`: the pages that it had on it. */
+  entries: v.array(v.object({ id: Count, pdf: v.optional(PdfPages) })),
+  /** How many students were there. Attendance is taken only once somebody answers or plays. */
   students: Count,
 });
 export type HeldMeeting = v.InferOutput<typeof HeldMeeting>;

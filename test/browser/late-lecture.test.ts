@@ -124,7 +124,7 @@ test('a late teacher leaves out parts, ends on what the class learned, and sends
   const reader = await stage.newPage({ viewport: { width: 390, height: 664 } });
   await reader.setContent(html);
   await reader.getByRole('heading', { name: PLAN.title, level: 1 }).waitFor();
-  await reader.getByText(`showed their own slides: “${SLIDES}”`).waitFor();
+  await reader.getByText(`slides, not in this file: ${SLIDES}`).waitFor();
   await photograph(reader, 'file');
   const answer = reader.locator('section').getByText('How the class voted').first();
   await expectNow(answer.isVisible()).toBe(false);

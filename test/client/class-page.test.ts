@@ -54,9 +54,16 @@ const AFTER_MEETING: Omit<ClassOverview, 'isReplayPublic'> = {
       at: Date.UTC(2027, 0, 5, 12),
       plan: { id: 'class-1', title: '' },
       acts: SAMPLE_STORY.chapters.map(({ act }) => act),
+      entries: [],
       students: 14,
     },
-    { at: Date.UTC(2027, 0, 5, 13), plan: { id: 'class-2', title: '' }, acts: [99], students: 0 },
+    {
+      at: Date.UTC(2027, 0, 5, 13),
+      plan: { id: 'class-2', title: '' },
+      acts: [99],
+      entries: [],
+      students: 0,
+    },
   ],
 };
 

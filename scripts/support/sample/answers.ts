@@ -1,4 +1,5 @@
 import { SAMPLE_CLASS } from '#shared/classroom/recording-id.ts';
+import { isActChapter } from '#shared/story/chapter-scope.ts';
 import type { Story } from '#shared/story/model.ts';
 import type { ListedRecording } from '#shared/wire/class-list.ts';
 import type { BotClass } from './bot-class.ts';
@@ -10,7 +11,7 @@ export async function sampleAnswers(room: BotClass): Promise<Map<string, string>
   const listed = JSON.parse(await room.fetch(`${classUrl}/recordings`)) as { recordings: ListedRecording[] };
   // A lesson's other clusters repeat the one that the story shows.
   const recordings = listed.recordings.filter(({ id }) =>
-    story.chapters.some(({ recording }) => recording === id),
+    story.chapters.filter(isActChapter).some(({ recording }) => recording === id),
   );
   const answers = new Map([
     [`${classUrl}/recordings`, JSON.stringify({ recordings, next: null })],
@@ -29,6 +30,6 @@ async function finishedStory(room: BotClass): Promise<Story> {
   for (;;) {
     await room.clock.pass(2000);
     const story = JSON.parse(await room.fetch(`/api/classes/${SAMPLE_CLASS}/story`)) as Story;
-    if (story.chapters.every(({ state }) => state !== 'preparing')) return story;
+    if (story.chapters.filter(isActChapter).every(({ state }) => state !== 'preparing')) return story;
   }
 }

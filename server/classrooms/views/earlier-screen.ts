@@ -1,22 +1,26 @@
 import { readHeader } from '#shared/recording/read.ts';
 import type { Entry } from '#shared/sequence/entries.ts';
 import { seenSlides, stillsOf } from '#shared/story/lesson-stills.ts';
-import type { Chapter } from '#shared/story/model.ts';
+import type { ActChapter } from '#shared/story/model.ts';
 import { UNREADABLE_RUN } from '#shared/story/review-run.ts';
 import type { RunSource } from '#shared/story/run-chapters.ts';
+import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
 import type { EarlierContent } from '#shared/wire/sequence.ts';
 import { isJobError } from '#server/jobs/errors.ts';
 import type { Jobs } from '#server/jobs/pool.ts';
 import type { Store } from '#server/stores/store.ts';
-import { isOfAct, type StoredEntry, type StoredEntryOf } from '../state/sequence/stored-sequence.ts';
+import { actOfQuestion } from '../state/class-parts.ts';
+import type { StoredEntry } from '../state/sequence/stored-sequence.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonLibrary } from '../teaching/lesson-library.ts';
 import { NO_PICTURE } from '../teaching/quiz/quizzes.ts';
+import { pastQuestions } from './past-questions.ts';
 import { message, type Message } from './publisher.ts';
 import { watcherQuestion } from './question-view.ts';
 import { watcherCase, quizOf } from './quiz-view.ts';
 import { entryViewOf, isActUnfinished, pictureOf } from './sequence-view.ts';
-import { chaptersOf } from './story/class-story.ts';
+import { actChaptersOf } from './story/act-chapters.ts';
+import { isActEntry, type ActEntry } from './story/chapter-entries.ts';
 import { hiddenPicturesIn } from './story/sources.ts';
 
 export interface EarlierScreenDeps {
@@ -34,7 +38,7 @@ export class EarlierScreen {
   readonly #deps: EarlierScreenDeps;
   /** What is known of the first recording of the act that is looked at. */
   #run: RunSource | null = null;
-  /** The story reads every vote of the class, so it is built again only when one of `inputs` has changed. */
+  /** A chapter reads every vote of its act, so it is built again only when one of `inputs` has changed. */
   #result: { readonly inputs: readonly unknown[]; readonly content: EarlierContent } | null = null;
   #results = 0;
 
@@ -46,7 +50,7 @@ export class EarlierScreen {
   async prepare(): Promise<void> {
     const { sequence, history } = this.#deps.stored;
     const { entry } = sequence.lookingAt ?? {};
-    if (entry === undefined || !hasChapter(entry)) return;
+    if (entry === undefined || !isActEntry(entry)) return;
     const [recording = ''] = history.all[entry.act - 1]?.clusters ?? [];
     const run = await this.#runOf(recording, entry.act);
     if (sequence.lookingAt?.entry.act === entry.act) this.#run = run;
@@ -66,7 +70,7 @@ export class EarlierScreen {
   #contentOf(entry: StoredEntry): EarlierContent {
     const { stored } = this.#deps;
     if (entry.kind === 'question') return questionContent(stored, entry.number - 1);
-    if (!hasChapter(entry)) return TITLE;
+    if (!isActEntry(entry)) return TITLE;
     if (entry === stored.sequence.actEntry && isActUnfinished(stored)) return { kind: 'running' };
     const run = this.#run;
     const act = stored.history.all[entry.act - 1];
@@ -108,10 +112,6 @@ function withoutFile(entry: Entry): Entry {
   return question;
 }
 
-function hasChapter(entry: StoredEntry): entry is StoredEntryOf<'round' | 'comparison' | 'lesson'> {
-  return entry.kind === 'round' || entry.kind === 'comparison' || entry.kind === 'lesson';
-}
-
 /** A question keeps the state in which the class left it, so an answer that was never shown stays hidden. */
 function questionContent(stored: StoredClassroom, index: number): EarlierContent {
   const asked = stored.questions.judged(index);
@@ -126,20 +126,24 @@ function questionContent(stored: StoredClassroom, index: number): EarlierContent
   return { kind: 'question', question: { ...question, is: asked.is, ...quiz } };
 }
 
-function chapterOf(stored: StoredClassroom, entry: StoredEntry, run: RunSource): Chapter | undefined {
+/** Only the entry's own act is told. Of several pictures, the last one has the entry's result. */
+function chapterOf(stored: StoredClassroom, entry: ActEntry, run: RunSource): ActChapter | undefined {
   const runOf = (recording: string): RunSource => ({
     ...run,
     recording,
     ...(recording !== run.recording && { review: null }),
   });
-  const chapters = chaptersOf({ stored, isOver: false, runOf }).filter(({ act }) => act === entry.act);
-  if (entry.kind !== 'round') return chapters.find(({ kind }) => kind === entry.kind);
-  const picture = pictureOf(stored, entry);
-  if (picture !== undefined)
-    return chapters.find((chapter) => chapter.kind === 'round' && chapter.round?.picture.number === picture);
-  const numbers = stored.sequence.entries.flatMap((other) =>
-    other.kind === 'round' && isOfAct(other, entry.act) ? other.number : [],
+  const acts = stored.history.all;
+  const questions = pastQuestions(
+    stored,
+    { is: 'instructor', names: false },
+    (asked) => !isOwnQuestion(asked) && actOfQuestion(asked, acts) === acts[entry.act - 1],
   );
-  const played = chapters.filter(({ kind }) => kind === 'board' || kind === 'free-play');
-  return played[[...new Set(numbers)].indexOf(entry.number)];
+  const picture = entry.kind === 'round' ? pictureOf(stored, entry) : undefined;
+  return actChaptersOf({ stored, isOver: false, runOf }, entry.act, questions)
+    .filter(({ entries }) => entries?.includes(entry.id))
+    .find(
+      (chapter) =>
+        chapter.kind !== 'round' || (chapter.round !== null && chapter.round.picture.number === picture),
+    );
 }

@@ -1,4 +1,5 @@
-import type { Chapter } from '#shared/story/model.ts';
+import { isActChapter } from '#shared/story/chapter-scope.ts';
+import type { ActChapter } from '#shared/story/model.ts';
 import type { RunSource } from '#shared/story/run-chapters.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '#shared/wire/ending.ts';
 import { lessonKey } from '../state/class-parts.ts';
@@ -6,13 +7,14 @@ import { isKeyShown } from '../state/marks/answer-key.ts';
 import { resultOf } from '../state/marks/cells.ts';
 import { attemptsOf, columnsOf } from '../state/marks/columns.ts';
 import { identityOfRow, studentRowsOf } from '../state/marks/rows.ts';
+import type { StorySources } from '../teaching/round/act-story.ts';
 import type { MarkSources } from './marks/marks-table.ts';
 import { chaptersOf } from './story/class-story.ts';
 
 const PODIUM_PLACES = 3;
 
-/** The part of a class's story that needs no recording. */
-export function storedChaptersOf(stored: MarkSources): Chapter[] {
+/** The class's rounds, lessons and comparisons, as far as they need no recording. */
+export function storedChaptersOf(stored: StorySources['stored']): ActChapter[] {
   const runOf = (recording: string): RunSource => ({
     recording,
     system: '',
@@ -20,11 +22,11 @@ export function storedChaptersOf(stored: MarkSources): Chapter[] {
     state: 'preparing',
     review: null,
   });
-  return chaptersOf({ stored, isOver: true, runOf });
+  return chaptersOf({ stored, isOver: true, runOf }).filter(isActChapter);
 }
 
 /** It names nobody unless `withPodium`. */
-export function endingView(stored: MarkSources, withPodium: boolean): Ending {
+export function endingView(stored: StorySources['stored'], withPodium: boolean): Ending {
   const chapters = storedChaptersOf(stored);
   // A lesson that reached its result twice counts with its last attempt.
   const lessons = new Map<string, LearnedLesson>();

@@ -1,45 +1,23 @@
-import type { Chapter } from '#shared/story/model.ts';
-import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
+import type { ActChapter } from '#shared/story/model.ts';
 import type { MeetingEnding } from '#shared/wire/meeting-ending.ts';
-import { actOfQuestion } from '../state/class-parts.ts';
 import { isKeyShown } from '../state/marks/answer-key.ts';
-import { isUnderWay, MEETING_GAP_MS } from '../state/meetings/meeting.ts';
-import { ACTIVITY_PRECISION_MS } from '../state/meetings/meeting-log.ts';
-import { recordOf } from '../state/plan/records.ts';
-import type { StoredClassroom } from '../state/stored-classroom.ts';
+import type { StorySources } from '../teaching/round/act-story.ts';
 import { storedChaptersOf } from './ending-view.ts';
-import { marksTable, type MarkSources } from './marks/marks-table.ts';
+import { marksTable } from './marks/marks-table.ts';
 import { answeredQuestionsOf } from './overview/answered-questions.ts';
 import { mostMissed } from './overview/question-scores.ts';
 import { pastQuestions } from './past-questions.ts';
 
-type Sources = MarkSources & Pick<StoredClassroom, 'plan'>;
-type Timed = { readonly sittings?: readonly { readonly at: number }[] | undefined };
-
 /** What the meeting that ends at `now` has shown. It reads all marks, so compute it only once. */
-export function meetingEndingOf(stored: Sources, now: number): MeetingEnding {
-  const { history, questions, meetings, plan } = stored;
-  const meeting = meetings.all.at(-1);
-  const since =
-    meeting !== undefined && isUnderWay(meeting, now)
-      ? meeting.began - ACTIVITY_PRECISION_MS
-      : now - MEETING_GAP_MS;
-  const wasToday = ({ sittings = [] }: Timed): boolean => sittings.some(({ at }) => at >= since);
+export function meetingEndingOf(stored: StorySources['stored'], now: number): MeetingEnding {
+  const { history, sequence } = stored;
+  const { entries, since } = sequence.meetingAt(now);
+  const chapters = storedChaptersOf(stored).filter(hasResult);
+  const results = entries.flatMap(({ id }) => chapters.filter((chapter) => chapter.entries?.includes(id)));
 
-  // Last week's result may still be on the wall, beneath today's questions.
-  const votedIn = questions.current.asked
-    .filter((asked) => wasToday(asked) && !isOwnQuestion(asked))
-    .map((asked) => actOfQuestion(asked, history.all));
-  const { startedAt = -Infinity } = (plan.current && recordOf(plan.current, plan.current.onWall.act)) ?? {};
-  const wasPlayedToday = ({ act: number }: Chapter): boolean => {
-    const act = history.all[number - 1];
-    const hasBegunToday = number === history.number && startedAt >= since;
-    return act !== undefined && (hasBegunToday || wasToday(act) || votedIn.includes(act));
-  };
-  const results = storedChaptersOf(stored).filter((chapter) => hasResult(chapter) && wasPlayedToday(chapter));
-
+  // A lesson or an open vote can last from one meeting to the next, so the time of the answers decides.
   const columns = answeredQuestionsOf(stored, marksTable(stored, stored.marking.current)).filter(
-    ({ asked }) => wasToday(asked) && isKeyShown(asked),
+    ({ asked }) => isKeyShown(asked) && asked.sittings?.some(({ at }) => at >= since) === true,
   );
   const [missed] = mostMissed(columns, pastQuestions(stored, { is: 'anybody' }), history);
   return {
@@ -52,7 +30,7 @@ export function meetingEndingOf(stored: Sources, now: number): MeetingEnding {
 }
 
 /** Free play has no result without its recording. */
-function hasResult(chapter: Chapter): boolean {
+function hasResult(chapter: ActChapter): boolean {
   if (chapter.kind === 'lesson') return chapter.learned !== null;
   return chapter.kind === 'round'
     ? chapter.round !== null && chapter.isLeftInCut !== true

@@ -47,11 +47,15 @@ type Reader = {
  * What a class was asked, and what came true. Students see their own answers, and only the instructor sees those of
  * others. Questions that are still open are left out, and so are cases whose answer the class may not see.
  */
-export function pastQuestions(sources: MarkSources, requester: Requester): PastQuestion[] {
+export function pastQuestions(
+  sources: MarkSources,
+  requester: Requester,
+  isWanted: (asked: AskedQuestion) => boolean = () => true,
+): PastQuestion[] {
   const { columns, seen } = ownRowOf(sources, requester.is === 'student' ? requester.person : null);
   const reader = { requester, seen, columns: new Map(columns.map((column) => [column.number, column])) };
-  return sources.questions.current.asked.flatMap(
-    (record, i) => pastQuestion(record, i + 1, reader, sources) ?? [],
+  return sources.questions.current.asked.flatMap((record, i) =>
+    isWanted(record) ? (pastQuestion(record, i + 1, reader, sources) ?? []) : [],
   );
 }
 

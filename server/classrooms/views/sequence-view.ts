@@ -7,6 +7,7 @@ import { isLessonFinished } from '../state/plan/act-parts.ts';
 import { isOfAct, type StoredEntry, type StoredEntryOf } from '../state/sequence/stored-sequence.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { message, type Message } from './publisher.ts';
+import { hasPicture } from './story/chapter-entries.ts';
 
 type Sources = Pick<StoredClassroom, 'sequence' | 'history' | 'questions'>;
 
@@ -76,11 +77,8 @@ export function entryViewOf(stored: Sources, entry: StoredEntry): Entry {
 export function pictureOf({ sequence, history }: Sources, entry: StoredEntryOf<'round'>): number | undefined {
   const { rounds = [] } = history.all[entry.act - 1] ?? {};
   if (rounds.length === 0) return undefined;
-  const next = sequence.entries.find(
-    (other): other is StoredEntryOf<'round'> =>
-      other.kind === 'round' && isOfAct(other, entry.act) && other.number > entry.number,
-  );
-  const isOwn = (number: number): boolean => entry.number <= number && number < (next?.number ?? Infinity);
+  const ofAct = sequence.entries.filter(({ act }) => act === entry.act);
+  const isOwn = (picture: number): boolean => hasPicture(entry, picture, ofAct);
   return rounds.findLast(({ picture, result }) => isOwn(picture.number) && (result?.strokes.length ?? 0) > 0)
     ?.picture.number;
 }

@@ -190,10 +190,18 @@ export function isClassOver(registry: Registry, { id, history }: StoredClassroom
  * What changes a story at once, such as a reveal or a hidden picture. Students' votes and merges wait until it is stale,
  * or each of them would build it again.
  */
-function urgentInputsOf({ history, questions, lesson, details, marking }: StoredClassroom): unknown[] {
+function urgentInputsOf({
+  history,
+  questions,
+  lesson,
+  details,
+  marking,
+  sequence,
+}: StoredClassroom): unknown[] {
   return [
     details.current.name,
     marking.current,
+    sequence.entries,
     ...history.all.flatMap(({ round, rounds = [], comparison, results }) => [
       round?.number,
       round?.phase,

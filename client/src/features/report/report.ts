@@ -1,6 +1,7 @@
 import { capEvidenceOf } from '#shared/analysis/trade-off.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import { resolveHeader } from '#shared/engine/engines.ts';
+import { isActChapter } from '#shared/story/chapter-scope.ts';
 import { inEnglish, SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
 import { t as analysisText } from '../analysis/messages.ts';
 import { capConclusion } from '../story/conclusion/trade-off-text.ts';
@@ -69,7 +70,8 @@ function singleRunTitle(run: ReportedRun): string {
 
 /** Each chapter's result, as on the closing screens. */
 function overview({ story, sections }: ReportedStory): string {
-  const rows = sections.map(({ title, outcome, textScope }) => [
+  const played = sections.filter(({ chapter }) => chapter !== null && isActChapter(chapter));
+  const rows = played.map(({ title, outcome, textScope }) => [
     lessonHtml(title, textScope),
     { html: outcome.map(noteHtml).join(' ') },
   ]);

@@ -40,7 +40,7 @@
         </h3>
         <Notes notes={outcome} />
         {#if load !== null}<SlowMotionButton {load} />{/if}
-        {#if loaded.own !== null}<AnswerList {questions} isBrief />{/if}
+        {#if loaded.own !== null || chapter?.kind === 'question'}<AnswerList {questions} isBrief />{/if}
       </li>
     {/each}
   </ol>

@@ -17,6 +17,10 @@ export const t = defineMessages({
   'title.unknown': 'Part {number} of the class',
   'title.comparison': 'Three systems compared',
   'title.twoSystems': 'With and without a majority',
+  'title.slides': 'Slides',
+  'title.question': 'Question',
+  'title.case': 'Practice case',
+  'title.slideQuestion': 'Question about slide {slide}',
   'title.ending': 'What to remember',
   system: 'System: {system}',
   'system.split-brain': 'System: last write wins',
@@ -24,6 +28,10 @@ export const t = defineMessages({
 
   'system.regions-failover': 'System: failover without a majority',
   chapters: 'Chapters',
+
+  'slides.missing': 'The teacher showed their own slides here. They are not included.',
+  'picture.missing': 'The class saw a slide or picture beside this question. It is not included here.',
+  'slide.missing': 'The class saw slide {slide} beside this question. That slide is not included here.',
 
   'state.preparing': 'This part is being replayed. It will appear in a moment.',
   'state.damaged': 'The recording of this part is damaged, so some or all of it is missing.',
@@ -116,6 +124,8 @@ export const t = defineMessages({
   'mark.right': 'Right',
   'mark.wrong': 'Wrong',
   why: 'Why',
+  'prediction.votes': 'How the class voted',
+  'prediction.votes.alone': 'Your prediction',
   'prediction.right': 'Your prediction was right.',
   'prediction.wrong': 'Not what you predicted.',
   'prediction.unmarked': 'The prediction',

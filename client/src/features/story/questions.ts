@@ -1,5 +1,6 @@
 import { skillTitle } from '#shared/practice/skill-ids.ts';
 import { wordQuestion } from '#shared/teaching/guidance/wording.ts';
+import { isActChapter } from '#shared/story/chapter-scope.ts';
 import type { Chapter, OwnStory } from '#shared/story/model.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { ownAnswerText } from '#client/src/text/questions.ts';
@@ -9,20 +10,26 @@ import { caseInOwnLanguage } from './case-wording.ts';
 import { quotedScopeOf, type QuotedScope, type Question } from './step.ts';
 
 /**
- * A chapter's questions, with the reader's own answers and marks. Those whose votes the class never saw go to the
- * first chapter of their act.
+ * A chapter's questions, with the reader's own answers and marks. One whose votes the class never saw goes to the
+ * first round or lesson of its act, unless it stands by itself.
  */
 export function questionsOf(
   chapter: Chapter,
   chapters: readonly Chapter[],
   own: OwnStory | null,
 ): Question[] {
-  const isFirst = chapters.find(({ act }) => act === chapter.act) === chapter;
-  const isShown = (number: number): boolean =>
-    chapters.some(({ questions }) => questions.some((one) => one.number === number));
-  const unshown = isFirst
-    ? (own?.questions ?? []).filter(({ act, number }) => act === chapter.act && !isShown(number))
-    : [];
+  const isFirst = chapters.find((one) => one.act === chapter.act && isActChapter(one)) === chapter;
+  const isPlaced = (number: number): boolean =>
+    chapters.some((other) =>
+      other.kind === 'question'
+        ? other.number === number
+        : other.questions.some((one) => one.number === number),
+    );
+  const unshown = (own?.questions ?? []).filter(({ act, number }) =>
+    chapter.kind === 'question'
+      ? number === chapter.number && chapter.questions.length === 0
+      : isFirst && act === chapter.act && !isPlaced(number),
+  );
   const shown = chapter.questions.map((question) => ({
     ...(own?.questions.find(({ number }) => number === question.number) ?? question),
     votes: question.votes,

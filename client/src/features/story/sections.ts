@@ -1,6 +1,6 @@
 import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
 import { taskNumber } from '#shared/boards/canvas/regions/setups.ts';
-import type { Chapter, ComparisonChapter, LessonChapter, OwnPart } from '#shared/story/model.ts';
+import type { ActChapter, Chapter, ComparisonChapter, LessonChapter, OwnPart } from '#shared/story/model.ts';
 import { shortTitle } from '#client/src/text/format.ts';
 import { choiceTakeaway, conclusionOf, isOfRegions } from '../boards/canvas/comparison/comparison-text.ts';
 import { withWhatIf } from '../boards/canvas/what-if/result-text.ts';
@@ -9,6 +9,7 @@ import { pagesOf } from './boards/boards.ts';
 import { lessonSteps } from './lesson-steps.ts';
 import { t } from './messages.ts';
 import { totalNotes } from './own-marks.ts';
+import { questionSection, slidesSection } from './teacher-sections.ts';
 import { isTeachersOwn, questionsOf } from './questions.ts';
 import { roundSteps } from './round-steps.ts';
 import { freePlaySteps } from './run-steps.ts';
@@ -31,8 +32,10 @@ export function sectionsOf(loaded: LoadedStory): Section[] {
     .map((chapter) => inOwnCluster(chapter, partIn(chapter)));
   const wasPresent = ({ act }: Chapter): boolean =>
     chapters.some((chapter) => chapter.act === act && partIn(chapter) !== null);
-  const sections = chapters.map((chapter): Section => {
+  const sections = chapters.flatMap((chapter): Section | [] => {
     const [part, questions] = [partIn(chapter), questionsOf(chapter, chapters, own)];
+    if (chapter.kind === 'slides') return slidesSection(chapter);
+    if (chapter.kind === 'question') return questionSection(chapter, questions) ?? [];
     const { steps, outcome } = stepsOf(chapter, part, questions);
     const notices: Note[] = [
       ...(chapter.state === 'ready' ? [] : [{ kind: 'problem', text: t(`state.${chapter.state}`) } as const]),
@@ -72,7 +75,7 @@ export function hasOwnLanguage(
 }
 
 /** A chapter's name, as the class knew it. */
-export function chapterTitle(chapter: Chapter): string {
+export function chapterTitle(chapter: ActChapter): string {
   const system = shortTitle(chapter.system);
   if (chapter.kind === 'lesson') return chapter.title;
   if (chapter.kind === 'comparison')
@@ -91,7 +94,7 @@ export function chapterTitle(chapter: Chapter): string {
 }
 
 function stepsOf(
-  chapter: Chapter,
+  chapter: ActChapter,
   own: OwnPart | null,
   questions: readonly Question[],
 ): Pick<Section, 'steps' | 'outcome'> {
@@ -110,7 +113,7 @@ function stepsOf(
 }
 
 function playedSteps(
-  chapter: Exclude<Chapter, { kind: 'lesson' | 'free-play' }>,
+  chapter: Exclude<ActChapter, { kind: 'lesson' | 'free-play' }>,
   own: OwnPart | null,
   questions: readonly Question[],
 ): Pick<Section, 'steps' | 'outcome'> {

@@ -1,4 +1,5 @@
 import { parseRoomCode } from '#shared/classroom/room-code.ts';
+import { isActChapter } from '#shared/story/chapter-scope.ts';
 import type { OwnStory, Story } from '#shared/story/model.ts';
 import { findMembership } from '#client/src/net/membership.ts';
 import { storedSeats, type StoredSeat } from '#client/src/net/seat-tokens.ts';
@@ -51,7 +52,10 @@ export async function loadForBrowser(id: string): Promise<LoadedStory | StoryFai
 }
 
 export function isComplete({ story, own }: LoadedStory): boolean {
-  return own?.isPreparing !== true && story.chapters.every(({ state }) => state !== 'preparing');
+  return (
+    own?.isPreparing !== true &&
+    story.chapters.filter(isActChapter).every(({ state }) => state !== 'preparing')
+  );
 }
 
 /** Asks until no chapter is being replayed any more. */
@@ -108,7 +112,7 @@ export class StoryLoader {
 }
 
 function hasEnding({ isOver, chapters }: Story): boolean {
-  const last = chapters.at(-1);
+  const last = chapters.findLast(isActChapter);
   return isOver && !(last?.kind === 'free-play' && last.totals === null);
 }
 

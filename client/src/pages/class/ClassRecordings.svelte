@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import { READY_SETUPS } from '#shared/boards/boards.ts';
   import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+  import { isActChapter } from '#shared/story/chapter-scope.ts';
   import type { Chapter } from '#shared/story/model.ts';
   import type { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
   import { withWhatIf } from '#client/src/features/boards/canvas/what-if/result-text.ts';
@@ -45,7 +46,7 @@
 
   function titleOf(recording: ListedRecording): string {
     if (recording.lesson !== null) return recording.lesson.title;
-    const chapter = chapters.find(({ act }) => act === recording.act);
+    const chapter = chapters.filter(isActChapter).find(({ act }) => act === recording.act);
     const named = READY_SETUPS.find(({ id }) => id === recording.setup) ?? canvasSetupOf(recording);
     const setup = chapter !== undefined && 'setup' in chapter ? chapter.setup : named?.id;
     const title = setup == null ? t('freePlay') : roundTitle(setup, chapter?.paintingSteps);

@@ -35,8 +35,6 @@ export const t = defineMessages({
   'moment.merge': 'Merge',
   'moment.dropOut': 'Switch off',
 
-  votes: 'How the class voted',
-  'votes.alone': 'Your prediction',
   'hint.result': 'Tap a marked cell to see why.',
   'hint.cluster': 'Change the past: cut the network now, or tap a node.',
   'hint.outage': 'What if the fault had ended now? Tap it in the picture.',

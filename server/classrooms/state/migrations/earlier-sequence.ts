@@ -31,7 +31,7 @@ export function earlierSequenceOf(
     const played = actEntries(state, act, number);
     const slides = (notes[index] ?? []).map((note) => notedSlides(state.plan, note, number));
     const running = number === state.acts.length ? runningSlides(state.plan, number) : [];
-    return inOrder([...played, ...slides, ...running, ...questionEntries(state, number, played.length > 0)]);
+    return withSubjects(inOrder([...played, ...slides, ...running, ...questionEntries(state, number)]));
   });
   let sequence = EMPTY_SEQUENCE;
   for (const entry of entries) {
@@ -57,6 +57,16 @@ function inOrder(entries: readonly NewEntry[]): NewEntry[] {
     .map(({ entry }) => entry);
 }
 
+/** A question can be about a round or lesson only if no slides came between the two. */
+function withSubjects(entries: readonly NewEntry[]): NewEntry[] {
+  let isActOnWall = false;
+  return entries.map((entry) => {
+    if (entry.kind !== 'question') isActOnWall = entry.kind !== 'pages' && entry.kind !== 'slides';
+    const isAboutAct = entry.kind === 'question' && isActOnWall && entry.pdf === undefined;
+    return isAboutAct ? { ...entry, isAboutAct } : entry;
+  });
+}
+
 function actEntries(state: ClassroomState, act: Act, number: number): NewEntry[] {
   const isCurrent = number === state.acts.length;
   const ownQuestions = state.questions.asked.filter(
@@ -67,9 +77,28 @@ function actEntries(state: ClassroomState, act: Act, number: number): NewEntry[]
   const at = record?.startedAt ?? (times.length > 0 ? Math.min(...times) : UNKNOWN);
   const common = { at, act: number, ...(record && { row: record.id }) };
   const isShown = isCurrent ? !isWaiting(state) : wasPlayed(act) || ownQuestions.some(wasUsed);
-  if (!isShown) return [];
-  if (act.lesson !== null) return [{ ...common, kind: 'lesson' }];
+  // A plan that began with slides or a question kept its students in a cluster on which nothing was started.
+  const isUnstarted = act.lesson === null && act.round === undefined && times.length === 0;
+  if (!isShown || (act.plan !== undefined && record === undefined && isUnstarted)) return [];
+  const first =
+    act.lesson === null ? roundEntries(act, common, isCurrent) : [{ ...common, kind: 'lesson' as const }];
+  const last = first.findLast(({ kind }) => kind !== 'comparison');
+  const continued =
+    last === undefined ? [] : laterMeetingsOf([at, ...times]).map((time) => ({ ...last, at: time }));
+  return [...first, ...continued];
+}
 
+/** The times at which the class came back to an act, after the gap that separates meetings. */
+function laterMeetingsOf(times: readonly number[]): number[] {
+  const sorted = times.toSorted((a, b) => a - b);
+  return sorted.filter((at, index) => at - (sorted[index - 1] ?? at) >= MEETING_GAP_MS);
+}
+
+function roundEntries(
+  act: Act,
+  common: Pick<NewEntry, 'at' | 'act' | 'row'>,
+  isCurrent: boolean,
+): NewEntry[] {
   // Each round after a result is an entry of its own.
   const pictures = new Set(act.rounds?.flatMap(({ picture, result }) => (result ? picture.number : [])));
   const afterResults = [...pictures].map((picture) => picture + 1);
@@ -92,7 +121,7 @@ function wasPlayed({ lesson, played, sittings, results, round, rounds = [], comp
   return hasOnlyRecording || sittings !== undefined || rounds.length > 0 || round.phase !== 'lobby';
 }
 
-function questionEntries(state: ClassroomState, act: number, hasActEntry: boolean): NewEntry[] {
+function questionEntries(state: ClassroomState, act: number): NewEntry[] {
   const { questions, acts, plan } = state;
   const isListed = (asked: AskedQuestion, index: number): boolean =>
     isOwnQuestion(asked) &&
@@ -103,9 +132,6 @@ function questionEntries(state: ClassroomState, act: number, hasActEntry: boolea
     const at = asked.sittings?.[0]?.at ?? UNKNOWN;
     const open = index === questions.shown && asked.question.keepsPicture && plan ? openPdfOf(plan) : null;
     const row = plan?.onWall.question?.index === index ? plan.onWall.question.row : undefined;
-    const firstPlayed = acts[act - 1]?.sittings?.[0]?.at ?? UNKNOWN;
-    const isBeforeAct = at !== UNKNOWN && at < firstPlayed && acts[act - 1]?.plan !== undefined;
-    const isAboutAct = hasActEntry && !isBeforeAct && open === null;
     return [
       {
         kind: 'question',
@@ -114,7 +140,6 @@ function questionEntries(state: ClassroomState, act: number, hasActEntry: boolea
         number: index + 1,
         ...(row !== undefined && { row }),
         ...(open !== null && { pdf: { ...open.pdf, first: open.page, last: open.page } }),
-        ...(isAboutAct && { isAboutAct }),
       },
     ];
   });

@@ -1,5 +1,6 @@
 import type { Position } from '#shared/sequence/entries.ts';
 import type { ClassroomFile } from '../classroom-file.ts';
+import { MEETING_GAP_MS } from '../meetings/meeting.ts';
 import { atPresent } from './follow-sequence.ts';
 import { actEntryOf, presentOf } from './present.ts';
 import type { StoredEntry } from './stored-sequence.ts';
@@ -14,6 +15,20 @@ export class ClassSequence {
 
   get entries(): readonly StoredEntry[] {
     return this.#file.state.sequence.entries;
+  }
+
+  /** The meeting that is under way at `now`, or has just ended. `since`: when the one before it ended. */
+  meetingAt(now: number): { readonly entries: readonly StoredEntry[]; readonly since: number } {
+    const { entries, steppedAt } = this.#file.state.sequence;
+    const isRecent = (at: number): boolean => Math.abs(now - at) < MEETING_GAP_MS;
+    if (!isRecent(steppedAt)) return { entries: [], since: now - MEETING_GAP_MS };
+    const last = entries.at(-1);
+    const shown = last?.kind === 'ending' && isRecent(last.at) ? entries.slice(0, -1) : entries;
+    const ending = shown.findLastIndex(({ kind }) => kind === 'ending');
+    const endedAt = shown[ending]?.at ?? 0;
+    const beganAt = shown[ending + 1]?.at ?? now;
+    // Students may still have answered after the teacher's last step of the earlier meeting.
+    return { entries: shown.slice(ending + 1), since: Math.max(endedAt + 1, beganAt - MEETING_GAP_MS) };
   }
 
   /** See `presentOf`. */

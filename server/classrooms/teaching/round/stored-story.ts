@@ -1,7 +1,7 @@
 import { lookUp } from '#shared/base/table.ts';
 import type { RoundBoardId } from '#shared/boards/boards.ts';
 import { isRoundOn, type Round } from '#shared/boards/stored-round.ts';
-import type { Chapter } from '#shared/story/model.ts';
+import type { ActChapter } from '#shared/story/model.ts';
 import { chapterBase, freePlayChapter, unplayedRound } from '#shared/story/run-chapters.ts';
 import type { Act } from '../../state/classroom-state.ts';
 import { senderOf } from '../../state/own-records.ts';
@@ -22,7 +22,7 @@ export function storedStory<B extends RoundBoardId>(board: B, story: BoardStory<
       const setup = act.setup ?? null;
       const base = { ...chapterBase(first), kind: 'board', board, setup } as const;
       const contents = first.state === 'gone' ? [] : contentsOf(act);
-      const chapters = contents.map((content, i): Chapter => {
+      const chapters = contents.map((content, i): ActChapter => {
         const scope = round === undefined ? null : story.scopeOf(round, i);
         return { ...base, id: `${base.id}-${i + 1}`, content, scope };
       });

@@ -1,99 +1,120 @@
 import { meetingOfPart } from '#shared/plans/core-course.ts';
-import { slideRangeOf } from '#shared/plans/slide-steps.ts';
 import type { HeldMeeting } from '#shared/wire/class-overview.ts';
+import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { Act } from '../../state/classroom-state.ts';
+import { MEETING_GAP_MS } from '../../state/meetings/meeting.ts';
+import { findRow } from '../../state/plan/records.ts';
 import type { StoredEntry } from '../../state/sequence/stored-sequence.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import { hasHadReveal, lessonOrRoundOf } from '../given-parts.ts';
 import type { MarkSources, Table } from '../marks/marks-table.ts';
-import type { ActTimes, Occasion } from '../marks/occasions.ts';
+import type { ActTimes } from '../marks/occasions.ts';
 import { rowsIn } from '../marks/timetable.ts';
+import { isActEntry } from '../story/chapter-entries.ts';
 
-/** Students answered or played in an act. `at`: when the meeting began. */
-type Activity = Pick<Occasion, 'at' | 'people'> & { readonly act: Act | undefined };
+type Sources = MarkSources & Pick<StoredClassroom, 'sequence' | 'plan'>;
 
-/** A meeting, with everything that students answered or played in it. */
-type Period = Omit<HeldMeeting, 'students'> & { readonly occasions: Activity[] };
-
-/** Something that happened in an act. */
-type Entry = Pick<Occasion, 'at'> & {
-  readonly occasion: Activity | null;
-  readonly act: number;
-  readonly plan: HeldMeeting['plan'];
+/** Students answered or played in an act. Times are milliseconds since 1970, and null if they are unknown. */
+type Activity = {
+  readonly act: Act | undefined;
+  readonly from: number | null;
+  readonly until: number | null;
+  readonly people: readonly PersonId[];
 };
 
-/** A class's meetings, each with the number of people who were there. */
+/** An entry of the sequence, or an act that has none. */
+type Part = { readonly act: number; readonly entry?: StoredEntry };
+
+/** `times`: of its parts, as far as they are known. */
+type Period = { plan: HeldMeeting['plan']; readonly parts: Part[]; readonly times: number[] };
+
+/** A class's meetings, each with what its wall showed and the number of people who were there. */
 export function heldMeetings(
-  { history, meetings, sequence }: MarkSources & Pick<StoredClassroom, 'sequence'>,
+  stored: Sources,
   { timetable: { occasions, meetingStartOf }, students }: Table,
   actTimes: ActTimes,
 ): HeldMeeting[] {
-  const activities = [
-    ...occasions.map(({ act, happenedAt, people }) => ({ act, at: happenedAt, people })),
-    ...meetings.all.flatMap(({ began, acts, people }) =>
+  const { history, meetings } = stored;
+  const activities: Activity[] = [
+    ...occasions.map(({ act, happenedAt, people }) => ({ act, from: happenedAt, until: happenedAt, people })),
+    ...meetings.all.flatMap(({ began: from, lastActive: until, acts, people }) =>
       // Setting a goal begins a meeting even if nobody comes.
-      people.length === 0 ? [] : acts.map((act) => ({ act: history.all[act - 1], at: began, people })),
+      people.length === 0 ? [] : acts.map((act) => ({ act: history.all[act - 1], from, until, people })),
     ),
-  ].map((activity) => ({ ...activity, at: activity.at === null ? null : meetingStartOf(activity.at) }));
-  const actStarts = new Map([...actTimes].map(([recording, at]) => [recording, meetingStartOf(at)]));
-  const periods = periodsOf(history.all, activities, actStarts);
-  return periods.map((period) => {
-    const { occasions: own, ...meeting } = period;
-    const slides = slidesIn(period, periods, sequence.entries);
-    return { ...meeting, ...(slides.length > 0 && { slides }), students: rowsIn(own, students).size };
+  ];
+  return periodsOf(stored, new Set(activities.map(({ act }) => act)), actTimes).map((period) => {
+    const acts = [...new Set(period.parts.map(({ act }) => act))];
+    const own = activities.filter(
+      (activity) => acts.some((act) => history.all[act - 1] === activity.act) && isDuring(period, activity),
+    );
+    const entries = period.parts.flatMap(({ entry }) => entry ?? []);
+    const at = own.find(({ from }) => from !== null)?.from ?? period.times[0];
+    return {
+      at: at === undefined ? null : meetingStartOf(at),
+      plan: period.plan ?? presentPlanOf(stored, entries),
+      acts,
+      entries: entries.map((entry) => ({ id: entry.id, ...('pdf' in entry && { pdf: entry.pdf }) })),
+      students: rowsIn(own, students).size,
+    };
   });
 }
 
-/** If an act spans several meetings, its slides belong to the one that began nearest to them. */
-function slidesIn(
-  period: Period,
-  periods: readonly Period[],
-  entries: readonly StoredEntry[],
-): NonNullable<HeldMeeting['slides']> {
-  return entries.flatMap((entry) => {
-    const { act, at } = entry;
-    if ((entry.kind !== 'pages' && entry.kind !== 'slides') || !period.acts.includes(act)) return [];
-    const distance = (other: Period): number => Math.abs((other.at ?? 0) - at);
-    if (periods.some((other) => other.acts.includes(act) && distance(other) < distance(period))) return [];
-    return { act, title: entry.title, ...(entry.kind === 'pages' && { pages: slideRangeOf(entry.pdf) }) };
-  });
+function isDuring({ times }: Period, { from, until }: Activity): boolean {
+  if (times.length === 0 || from === null || until === null) return true;
+  return from < Math.max(...times) + MEETING_GAP_MS && until > Math.min(...times) - MEETING_GAP_MS;
 }
 
-/**
- * Divides a class's acts by the start of their meeting, and again where one goes on into another plan.
- * An act that was continued in a later meeting belongs to both.
- */
-function periodsOf(acts: readonly Act[], occasions: readonly Activity[], actTimes: ActTimes): Period[] {
-  const meetings: Period[] = [];
-  for (const { act, at, plan, occasion } of entriesOf(acts, occasions, actTimes)) {
-    let meeting = meetings.at(-1);
-    const hasOtherStart = at !== null && meeting?.at != null && at !== meeting.at;
-    const hasOtherPlan = plan !== null && (meeting?.plan ?? plan).id !== plan.id;
-    if (meeting === undefined || hasOtherStart || hasOtherPlan) {
-      meeting = { at, plan, acts: [], occasions: [] };
-      meetings.push(meeting);
+/** Divides the sequence at its endings, and again where a meeting goes on into another plan. */
+function periodsOf(stored: Sources, active: ReadonlySet<Act | undefined>, actTimes: ActTimes): Period[] {
+  const periods: Period[] = [];
+  const playedActs = new Set<number>();
+  let period: Period | undefined;
+  for (const part of partsOf(stored)) {
+    const { entry } = part;
+    const act = stored.history.all[part.act - 1];
+    if (act === undefined || entry?.kind === 'ending') {
+      period = undefined;
+      continue;
     }
-    meeting.at ??= at;
+    const isPlayed = entry === undefined || isActEntry(entry);
+    // Slides and questions may cover a round that is left over from another plan.
+    const plan = isPlayed || !playedActs.has(part.act) ? planOf(act, isPlayed, active) : null;
+    if (isPlayed) playedActs.add(part.act);
+
+    // Early releases stored no times, so only the act's recording says that it was taught on a later day.
+    const openedAt = actTimes.get(act.clusters[0] ?? '') ?? 0;
+    const isUndated = openedAt - (entry?.at ?? 0) >= MEETING_GAP_MS;
+    const at = isUndated ? openedAt : (entry?.at ?? 0);
+    const isLaterDay = isUndated && at - (period?.times.at(-1) ?? at) >= MEETING_GAP_MS;
+    const isOtherPlan = plan !== null && (period?.plan ?? plan).id !== plan.id;
+    if (period === undefined || isLaterDay || isOtherPlan) {
+      period = { plan, parts: [], times: [] };
+      periods.push(period);
+    }
     // The teacher may have renamed the plan in between.
-    meeting.plan = plan ?? meeting.plan;
-    if (!meeting.acts.includes(act)) meeting.acts.push(act);
-    if (occasion !== null) meeting.occasions.push(occasion);
+    period.plan = plan ?? period.plan;
+    period.parts.push(part);
+    if (at > 0) period.times.push(at);
   }
-  return meetings;
+  return periods;
 }
 
-/** In the order of the acts, and within each by time. */
-function entriesOf(acts: readonly Act[], occasions: readonly Activity[], actTimes: ActTimes): Entry[] {
-  return acts.flatMap((act, index): Entry[] => {
-    const own = occasions.filter((occasion) => occasion.act === act);
-    // A lobby that was left at once must not make other lessons a meeting of the core course.
-    const wasTaught = own.length > 0 || hasHadReveal(act);
-    const plan = wasTaught ? (act.plan ?? meetingOfPart(lessonOrRoundOf(act))) : null;
-    const entry = { act: index + 1, plan: plan && { id: plan.id, title: plan.title } };
-    if (own.length === 0)
-      return [{ ...entry, at: actTimes.get(act.clusters[0] ?? '') ?? null, occasion: null }];
-    return own
-      .map((occasion) => ({ ...entry, at: occasion.at, occasion }))
-      .sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
-  });
+function partsOf({ history, sequence }: Sources): Part[] {
+  const listed = sequence.entries.map((entry) => ({ act: entry.act, entry }));
+  const listedActs = new Set(listed.flatMap(({ act, entry }) => (entry.kind === 'ending' ? [] : act)));
+  const unlisted = history.all.flatMap((_, index) => (listedActs.has(index + 1) ? [] : { act: index + 1 }));
+  return [...unlisted, ...listed].sort((a, b) => a.act - b.act);
+}
+
+/** A lobby that was left at once must not make other lessons a meeting of the core course. */
+function planOf(act: Act, isPlayed: boolean, active: ReadonlySet<Act | undefined>): HeldMeeting['plan'] {
+  if (isPlayed && !active.has(act) && !hasHadReveal(act)) return null;
+  const plan = act.plan ?? (isPlayed ? meetingOfPart(lessonOrRoundOf(act)) : null);
+  return plan && { id: plan.id, title: plan.title };
+}
+
+/** Only an act remembers its plan, so a meeting of slides and questions is named while the class follows its plan. */
+function presentPlanOf({ plan: { current } }: Sources, entries: readonly StoredEntry[]): HeldMeeting['plan'] {
+  if (current == null || !entries.some(({ row }) => findRow(current, row) !== undefined)) return null;
+  return { id: current.teachingPlan.id, title: current.teachingPlan.title };
 }

@@ -1,144 +1,100 @@
-import { momentExplanations, withoutReasons } from '#shared/story/lesson-stills.ts';
-import type { Chapter, LessonChapter } from '#shared/story/model.ts';
-import { chapterBase, type RunSource } from '#shared/story/run-chapters.ts';
-import { voteResults } from '#shared/teaching/questions/question-results.ts';
-import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
-import { headlineOf, isUnexpectedResult } from '#shared/teaching/slide-text.ts';
-import { inScope } from '#shared/text/scope.ts';
-import type { LearnedLesson } from '#shared/wire/ending.ts';
+import { groupBy } from '#shared/base/group-by.ts';
+import { slideAt, slideRangeOf } from '#shared/plans/slide-steps.ts';
+import type { ActChapter, Chapter, QuestionChapter, SlidesChapter } from '#shared/story/model.ts';
+import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
-import { planOf } from '#shared/teaching/planning/plan.ts';
-import type { LessonPosition } from '#shared/teaching/progress/lesson-progress.ts';
-import { isLessonFinished } from '../../state/plan/act-parts.ts';
-import type { ActLesson } from '../../state/classroom-state.ts';
+import { isVoteOpen } from '../../state/marks/answer-key.ts';
+import type { StoredEntry, StoredEntryOf } from '../../state/sequence/stored-sequence.ts';
 import type { StorySources } from '../../teaching/round/act-story.ts';
-import { storyOf } from '../../teaching/round/boards.ts';
 import { pastQuestions } from '../past-questions.ts';
-import { shownRecordings } from './sources.ts';
+import { actChaptersOf, areVotesShown } from './act-chapters.ts';
+import { isActEntry } from './chapter-entries.ts';
 
-/** A class's chapters, from its file and from what is known of its recordings. */
+/** A question's entry, or as much of it as is known once the sequence has forgotten it. */
+type QuestionPlace = Pick<StoredEntryOf<'question'>, 'act' | 'number' | 'pdf'> & { readonly id?: number };
+
+/** A class's chapters in the order of its sequence, from its file and from what is known of its recordings. */
 export function chaptersOf(sources: StorySources): Chapter[] {
-  const { history, questions } = sources.stored;
-  const closed = pastQuestions(sources.stored, { is: 'instructor', names: false });
-  const areVotesShown = ({ number, about }: PastQuestion): boolean =>
-    about !== undefined || ['revealed', 'graded'].includes(questions.current.asked[number - 1]?.is ?? '');
-  return history.all.flatMap((_, index) => {
-    const asked = closed.filter(({ act }) => act === index + 1);
-    return withQuestions(
-      actChapters(sources, index + 1, asked.length > 0),
-      asked.filter(areVotesShown),
-      sources,
-    );
+  const { stored } = sources;
+  const { entries } = stored.sequence;
+  const closed = pastQuestions(stored, { is: 'instructor', names: false });
+  const ownNumbers = new Set(
+    stored.questions.current.asked.flatMap((asked, index) => (isOwnQuestion(asked) ? index + 1 : [])),
+  );
+  const own = closed.filter((question) => ownNumbers.has(question.number) && areVotesShown(stored, question));
+  const listed = new Set(entries.flatMap((entry) => (entry.kind === 'question' ? entry.number : [])));
+  const entriesByAct = groupBy(entries, ({ act }) => act);
+  const chapterFor = (place: QuestionPlace): QuestionChapter | null => questionChapter(stored, place, own);
+
+  // The sequence never returns to an earlier act, so each act can be told by itself.
+  return stored.history.all.flatMap((_, index) => {
+    const act = index + 1;
+    const askedByAct = closed.filter((question) => question.act === act && !ownNumbers.has(question.number));
+    const played = actChaptersOf(sources, act, askedByAct);
+    // The sequence forgets its oldest entries, so what has none comes first. Only a comparison ends its act.
+    const unlisted = played.filter((chapter) => chapter.entries?.length === 0);
+    const unlistedQuestions = own.filter((question) => question.act === act && !listed.has(question.number));
+    return [
+      ...unlisted.filter(({ kind }) => kind !== 'comparison'),
+      ...unlistedQuestions.flatMap(({ number }) => chapterFor({ act, number }) ?? []),
+      ...inOrderOf(entriesByAct.get(act) ?? [], played, chapterFor),
+      ...unlisted.filter(({ kind }) => kind === 'comparison'),
+    ];
   });
 }
 
-function actChapters(sources: StorySources, number: number, hasQuestions: boolean): Chapter[] {
-  const act = sources.stored.history.all[number - 1];
-  if (act === undefined) return [];
-  const [first, ...others] = shownRecordings(act).map(sources.runOf);
-  if (first === undefined) return [];
-  if (act.lesson !== null) {
-    const isUntouched =
-      !hasQuestions && (first.review?.isIdle ?? act.results?.every(({ isIdle }) => isIdle === true));
-    return isUntouched === true ? [] : [lessonChapter(sources, number, act.lesson, first)];
-  }
-  return storyOf(act).chapters({ ...sources, act, number }, [first, ...others], hasQuestions);
-}
-
-function lessonChapter(
-  { stored }: StorySources,
-  act: number,
-  lesson: ActLesson,
-  run: RunSource,
-): LessonChapter {
-  const { questions } = stored;
-  const indexOfGraded = (kind: 'prediction' | 'apply'): number =>
-    questions.current.asked.findIndex(
-      ({ role, is }) => role?.act === act && role.kind === kind && is === 'graded',
-    );
-  const graded = (kind: 'prediction' | 'apply'): AskedQuestion | undefined =>
-    questions.judged(indexOfGraded(kind)) ?? undefined;
-  const scoresOf = (question: AskedQuestion): LearnedLesson['prediction'] => {
-    const counted = { ...question, votes: stored.roster.countedVotes(question) };
-    const results = voteResults(counted, (person) => stored.roster.clustersOf(person));
-    return results.map(({ right, voters }) => ({ right, voters }));
-  };
-  const [prediction, apply] = [graded('prediction'), graded('apply')];
-  const textScope = stored.history.textScopeOf(act);
-  const { id, title, sourceTitle } = lesson;
-  const moments = run.review?.moments ?? [];
-  const { stills = [], resultStill, summaryStill } = run.review?.stills ?? {};
-  const position = stored.history.positionOf(act);
-  const { term, definition, takeaway } = conclusionsShown(lesson, position);
-  const playedScenes = moments.filter(({ kind }) => kind === 'scene').length;
-  const explanations = position === null ? [] : momentExplanations(position.lesson, playedScenes);
-  return {
-    ...chapterBase(run),
-    kind: 'lesson',
-    lesson: id,
-    title,
-    ...(sourceTitle !== undefined && { sourceTitle }),
-    ...textScope,
-    moments,
-    stills,
-    ...(resultStill && {
-      resultStill: isUnexpectedResult(prediction ?? null) ? withoutReasons(resultStill) : resultStill,
-    }),
-    ...(summaryStill && { summaryStill }),
-    ...(explanations.some((explanation) => explanation !== null) && { explanations }),
-    prediction: prediction === undefined ? null : indexOfGraded('prediction') + 1,
-    learned:
-      prediction === undefined
-        ? null
-        : {
-            title,
-            ...(textScope.language !== undefined && { language: textScope.language }),
-            ...(textScope.lineDigests !== undefined && { lineDigests: textScope.lineDigests }),
-            question: prediction.question.text,
-            answer: inScope(textScope, () => headlineOf(lesson, prediction)),
-            term,
-            definition,
-            takeaway,
-            prediction: scoresOf(prediction),
-            apply: apply === undefined ? null : (scoresOf(apply).at(-1) ?? null),
-          },
-  };
-}
-
-/** What an unfinished lesson has yet to say stays out. If its position was not stored, it counts as finished. */
-function conclusionsShown(
-  { term, definition, takeaway }: ActLesson,
-  position: Pick<LessonPosition, 'lesson' | 'reached'> | null,
-): Record<'term' | 'definition' | 'takeaway', string | null> {
-  const isFinished = position === null || isLessonFinished(position);
-  const hasTerm =
-    isFinished ||
-    planOf(position.lesson).slides.some(
-      ({ spec }, index) => spec.kind === 'term' && index <= position.reached,
-    );
-  return {
-    term: hasTerm ? (term ?? null) : null,
-    definition: hasTerm ? (definition ?? null) : null,
-    takeaway: isFinished ? (takeaway ?? null) : null,
-  };
-}
-
-/** A question about a picture goes to that picture's chapters, the guide's to the act's first, and any other to its last. */
-function withQuestions(
-  chapters: readonly Chapter[],
-  questions: readonly PastQuestion[],
-  { stored }: StorySources,
+/** One act's entries as chapters. A chapter with several entries is told at its first. */
+function inOrderOf(
+  entries: readonly StoredEntry[],
+  played: readonly ActChapter[],
+  chapterFor: (place: QuestionPlace) => QuestionChapter | null,
 ): Chapter[] {
-  const belongsTo = (chapter: Chapter, { number, about }: PastQuestion): boolean => {
-    const { topic } = stored.questions.current.asked[number - 1]?.question ?? {};
-    if (topic === undefined) return chapter === chapters.at(-1);
-    if (!('picture' in topic)) return chapter === chapters[0];
-    if (about === 'seats' || about === 'drawing')
-      return chapter.kind === 'comparison' && chapter.comparison.picture.number === topic.picture;
-    return chapter.kind === 'round' && (chapter.round?.picture.number ?? topic.picture) === topic.picture;
+  const told: Chapter[] = [];
+  let onWall: StoredEntry | undefined;
+  for (const entry of entries) {
+    if (isActEntry(entry)) told.push(...played.filter((chapter) => chapter.entries?.[0] === entry.id));
+    if (entry.kind === 'pages' || entry.kind === 'slides') told.push(slidesChapter(entry));
+    if (entry.kind !== 'question') onWall = entry;
+    else {
+      const [subject, chapter] = [told.at(-1), chapterFor(entry)];
+      if (chapter === null) continue;
+      // A chapter that spans meetings takes no question in, because each meeting's file must have only its own.
+      const isSubjectOnWall = subject?.entries?.length === 1 && subject.entries[0] === onWall?.id;
+      if (entry.isAboutAct === true && isSubjectOnWall)
+        told[told.length - 1] = withQuestionsOf(chapter, subject);
+      else told.push(chapter);
+    }
+  }
+  return told;
+}
+
+function withQuestionsOf({ questions }: QuestionChapter, subject: Chapter): Chapter {
+  return { ...subject, questions: [...subject.questions, ...questions].sort((a, b) => a.number - b.number) };
+}
+
+/** Anybody may read the story, so it has neither the file's name nor its hash. */
+function slidesChapter(entry: StoredEntryOf<'pages' | 'slides'>): SlidesChapter {
+  const { id, act, title } = entry;
+  const slides = entry.kind === 'pages' ? slideRangeOf(entry.pdf) : null;
+  return { kind: 'slides', id: `${act}-slides-${id}`, act, entries: [id], title, slides, questions: [] };
+}
+
+/** Null while its vote is open. `shown`: the questions whose votes the class has seen. */
+function questionChapter(
+  { questions, history }: StorySources['stored'],
+  { id, act, number, pdf }: QuestionPlace,
+  shown: readonly PastQuestion[],
+): QuestionChapter | null {
+  const asked = questions.current.asked[number - 1];
+  if (asked === undefined || isVoteOpen(asked, history.all)) return null;
+  return {
+    kind: 'question',
+    id: `${act}-question-${number}`,
+    act,
+    entries: id === undefined ? [] : [id],
+    number,
+    slide: pdf === undefined ? null : slideAt(pdf, pdf.first).number,
+    keptPicture: asked.question.keepsPicture === true,
+    questions: shown.filter((question) => question.number === number),
   };
-  return chapters.map((chapter) => ({
-    ...chapter,
-    questions: questions.filter((one) => belongsTo(chapter, one)),
-  }));
 }

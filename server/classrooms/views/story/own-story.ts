@@ -1,14 +1,14 @@
 import { isRoundOn, type Round } from '#shared/boards/stored-round.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import type {
-  Chapter,
+  ActChapter,
   FreePlayChapter,
   LessonChapter,
   OwnPart,
   OwnStory,
   Story,
 } from '#shared/story/model.ts';
-import { scopeOfChapter } from '#shared/story/chapter-scope.ts';
+import { isActChapter, scopeOfChapter } from '#shared/story/chapter-scope.ts';
 import type { RoundScope } from '#shared/story/round-scope.ts';
 import { freePlayChapter, type RunSource } from '#shared/story/run-chapters.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
@@ -28,27 +28,29 @@ type Reader = {
 /** The students' parts in one story. Its chapters are indexed once, so a part costs the same in a class of any size. */
 export class OwnStories {
   readonly #sources: StorySources;
-  readonly #story: Story;
-  readonly #indexes = new Map<Chapter, OwnParts | undefined>();
+  readonly #id: string;
+  readonly #chapters: readonly ActChapter[];
+  readonly #indexes = new Map<ActChapter, OwnParts | undefined>();
 
   constructor(sources: StorySources, story: Story) {
     this.#sources = sources;
-    this.#story = story;
+    this.#id = story.id;
+    this.#chapters = story.chapters.filter(isActChapter);
   }
 
   /** Of a student's places, the last one in each lesson or free play that the story tells. */
   replayedPlaces(places: readonly NodeAddress[]): NodeAddress[] {
-    const acts = new Set(this.#story.chapters.filter(isReplayed).map(({ act }) => act));
+    const acts = new Set(this.#chapters.filter(isReplayed).map(({ act }) => act));
     return [...acts].flatMap((act) => placesIn(places, act).at(-1) ?? []);
   }
 
   /** A student's strokes, answers and marks. */
   of(reader: Reader): OwnStory {
     const { stored, person } = reader;
-    const { id, chapters } = this.#story;
+    const chapters = this.#chapters;
     const parts = chapters.flatMap((chapter) => this.#partIn(chapter, reader) ?? []);
     return {
-      id,
+      id: this.#id,
       name: stored.roster.nameOf(person) ?? '',
       painter: person,
       questions: pastQuestions(stored, { is: 'student', person }),
@@ -62,18 +64,18 @@ export class OwnStories {
 
   /** Where a part's round lies in its recording. Null unless its chapter has a revealed round. */
   scopeOf({ chapter: id, recording }: OwnPart): RoundScope | null {
-    const chapter = this.#story.chapters.find((one) => one.id === id);
+    const chapter = this.#chapters.find((one) => one.id === id);
     const act = chapter && this.#sources.stored.history.all[chapter.act - 1];
     if (chapter === undefined || act === undefined || chapter.kind === 'lesson') return null;
     const sources = { ...this.#sources, act, number: chapter.act };
     return scopeOfChapter(chapter) ?? storyOf(act).scopeOf?.(sources, recording) ?? null;
   }
 
-  #positionInAct(chapter: Chapter): number {
-    return this.#story.chapters.filter(({ act }) => act === chapter.act).indexOf(chapter);
+  #positionInAct(chapter: ActChapter): number {
+    return this.#chapters.filter(({ act }) => act === chapter.act).indexOf(chapter);
   }
 
-  #partIn(chapter: Chapter, { stored, person, runs }: Reader): OwnPart | null {
+  #partIn(chapter: ActChapter, { stored, person, runs }: Reader): OwnPart | null {
     const places = placesIn(stored.roster.placesOf(person), chapter.act);
     const last = places.at(-1);
     if (last === undefined) return null;
@@ -90,8 +92,8 @@ export class OwnStories {
   }
 
   /** Free play that is over has a chapter for each system. Until then, its one chapter stands for all clusters. */
-  #chapterFor({ recording, system, workload }: RunSource): Chapter | undefined {
-    const chapters = this.#story.chapters.filter(({ act }) => act === locationOf(recording).act);
+  #chapterFor({ recording, system, workload }: RunSource): ActChapter | undefined {
+    const chapters = this.#chapters.filter(({ act }) => act === locationOf(recording).act);
     const results = this.#sources.stored.history.all[locationOf(recording).act - 1]?.results;
     const shown = results?.find((result) => result.system === system && result.workload === workload);
     return (
@@ -100,7 +102,7 @@ export class OwnStories {
     );
   }
 
-  #indexOf(chapter: Chapter): OwnParts | undefined {
+  #indexOf(chapter: ActChapter): OwnParts | undefined {
     const number = chapter.act;
     const act = this.#sources.stored.history.all[number - 1];
     if (act !== undefined && !this.#indexes.has(chapter)) {
@@ -111,7 +113,7 @@ export class OwnStories {
   }
 }
 
-function isReplayed(chapter: Chapter): chapter is LessonChapter | FreePlayChapter {
+function isReplayed(chapter: ActChapter): chapter is LessonChapter | FreePlayChapter {
   return chapter.kind === 'lesson' || chapter.kind === 'free-play';
 }
 
@@ -119,7 +121,7 @@ function placesIn(places: readonly NodeAddress[], act: number): NodeAddress[] {
   return places.filter(({ cluster }) => locationOf(cluster).act === act);
 }
 
-function seatIn({ id }: Chapter, { cluster, node }: NodeAddress): OwnPart {
+function seatIn({ id }: ActChapter, { cluster, node }: NodeAddress): OwnPart {
   return { chapter: id, recording: cluster, node };
 }
 

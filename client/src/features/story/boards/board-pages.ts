@@ -1,6 +1,6 @@
 import type { Boards, RoundBoardId } from '#shared/boards/boards.ts';
 import type { BoardChapter, OwnPart } from '#shared/story/model.ts';
-import type { Figure, Question, Section } from '../step.ts';
+import type { Figure, Question, Section, StoryStep } from '../step.ts';
 
 /** The votes for each choice, and the choices that proved right. */
 export type Predictions = { readonly votes: readonly number[]; readonly right: readonly number[] };
@@ -17,6 +17,11 @@ export interface BoardPages<B extends RoundBoardId> {
   result(content: Boards[B]['chapter']): Figure;
   /** Null if the board stores no votes of its own, or none was right. */
   predictions(content: Boards[B]['chapter']): Predictions | null;
+  /** The prediction that the board asked itself, without its answer. Null if nobody voted. */
+  askedPrediction?(
+    content: Boards[B]['chapter'],
+    own: Boards[B]['ownChapter'] | undefined,
+  ): Pick<StoryStep, 'heading' | 'figure'> | null;
   /** Whether a student has a request for a slow motion. */
   hasRequests(own: Boards[B]['ownChapter']): boolean;
 }

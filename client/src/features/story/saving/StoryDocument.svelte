@@ -1,6 +1,7 @@
 <script lang="ts">
   import { currentLanguage } from '#shared/text/catalogue.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
+  import Notes from '../Notes.svelte';
   import type { Question, Section, StoryStep } from '../step.ts';
   import StepView from '../StepView.svelte';
   import ChooseAnswer from './ChooseAnswer.svelte';
@@ -20,10 +21,13 @@
         ({ number, choices }) => asksReader && choices.length > 0 && !asked.includes(number),
       );
       asked.push(...questions.map(({ number }) => number));
+      const choices = questions.map((question) => ({ key: `choose-${question.number}`, question }));
+      // The votes on a prediction come again with its answer.
+      if (step.key === 'predict' && questions.length > 0) return choices;
       // The sheet above it has just asked its question.
       const repeatsQuestion = questions.some(({ text }) => text === step.heading);
       return [
-        ...questions.map((question) => ({ key: `choose-${question.number}`, question })),
+        ...choices,
         {
           key: step.key,
           step: repeatsQuestion ? { ...step, heading: t('classVoted'), textScope: undefined } : step,
@@ -34,18 +38,27 @@
 </script>
 
 <div class="story">
-  {#each sections as { id, title, textScope, steps } (id)}
+  {#each sections as { id, chapter, title, textScope, outcome, steps } (id)}
+    {const isQuestion = $derived(chapter?.kind === 'question')}
     <section data-chapter={id} lang={currentLanguage()}>
-      {#each sheetsOf(steps) as { key, step, question }, index (key)}
-        <div class={['sheet', { asks: question !== undefined }]}>
-          <!-- Inside the first sheet, so that no page ends with a title. -->
-          {#if index === 0}
-            <h2><LessonText text={title} scope={textScope} /></h2>
-          {/if}
-          {#if question !== undefined}<ChooseAnswer {question} />{/if}
-          {#if step !== undefined}<StepView {step} />{/if}
-        </div>
-      {/each}
+      {#if chapter?.kind === 'slides'}
+        <p class="slides">{t('slides.line', { title })}</p>
+      {:else}
+        {#each sheetsOf(steps) as { key, step, question }, index (key)}
+          <div class={['sheet', { asks: question !== undefined }]}>
+            <!-- Inside the first sheet, so that no page ends with a title. -->
+            {#if index === 0}
+              <h2><LessonText text={title} scope={textScope} /></h2>
+              <!-- The reader must know of a missing slide before they choose an answer. -->
+              {#if isQuestion && outcome.length > 0}
+                <div class="premise"><Notes notes={outcome} /></div>
+              {/if}
+            {/if}
+            {#if question !== undefined}<ChooseAnswer {question} />{/if}
+            {#if step !== undefined}<StepView step={isQuestion ? { ...step, notes: [] } : step} />{/if}
+          </div>
+        {/each}
+      {/if}
     </section>
   {/each}
 </div>
@@ -75,6 +88,15 @@
     font-size: var(--type-l);
     overflow-wrap: anywhere;
     print-color-adjust: exact;
+  }
+  .slides {
+    padding: 0.6rem;
+    border-radius: var(--radius-m);
+    background: var(--sunken);
+    overflow-wrap: anywhere;
+  }
+  .premise {
+    margin-bottom: 0.8em;
   }
   .sheet {
     break-inside: avoid;

@@ -1,13 +1,11 @@
-import { pagesText } from '#shared/plans/slides.ts';
 import type { LessonChapter } from '#shared/story/model.ts';
 import { currentLanguage, isSinglePlayer } from '#shared/text/catalogue.ts';
-import type { HeldMeeting } from '#shared/wire/class-overview.ts';
 import { escape } from '#client/src/text/escape.ts';
 import { language, waitForTranslation } from '#client/src/ui/language.svelte.ts';
 import { t as storyText } from '../messages.ts';
 import { t } from './messages.ts';
+import { predictionSteps } from '../prediction-steps.ts';
 import { hasOwnLanguage, sectionsOf } from '../sections.ts';
-import type { Section } from '../step.ts';
 import { renderStatic, styleFor, type StaticStory } from './static-html.ts';
 import type { SavedJourneys } from './saved-journeys.ts';
 import type { LoadedStory } from '../story-loader.svelte.ts';
@@ -19,15 +17,11 @@ const PAGE_STYLE = `
 main { max-width: 34rem; margin: 0 auto; padding: 1rem 0.75rem 3rem; }
 main > p, footer { margin-top: 0.6rem; overflow-wrap: anywhere; }
 main > section { margin-top: 2.4rem !important; }
-.slides { margin-top: 2.4rem !important; padding: 0.6rem; border-radius: 0.5rem; background: var(--sunken); }
 footer { margin-top: 2rem; color: var(--ink-soft); font-size: 0.85rem; }
 `;
 
-/** A meeting for those who missed it. `title`: of its plan. `slides`: the teacher's own, which the file can only name. */
-export type Handout = {
-  readonly title: string | null;
-  readonly slides: NonNullable<HeldMeeting['slides']>;
-};
+/** A meeting for those who missed it. `title`: of its plan. */
+export type Handout = { readonly title: string | null };
 
 /** One HTML file with a reader's whole story. It has no script, token or link, and needs no network. */
 export async function storyFile(
@@ -39,7 +33,7 @@ export async function storyFile(
   const sections = sectionsOf(loaded).map((section) => {
     const journey = journeys.stepFor(loaded, section.id);
     const steps = section.steps.flatMap((step) => (journey && step.hasOwnResult ? [step, journey] : step));
-    return { ...section, steps };
+    return { ...section, steps: [...predictionSteps(section), ...steps] };
   });
   const asksReader = handout !== undefined;
   const parts = [
@@ -74,7 +68,7 @@ export async function storyFile(
 <h1>${escape(title)}</h1>
 <p><b>${byline.join(' · ')}</b></p>
 ${story.chapters.some(({ kind }) => kind === 'round') ? `<p>${escape(storyText('intro.canvas'))}</p>` : ''}
-${withSlides(sections, chapters, handout?.slides ?? []).join('\n')}
+${sections.map(({ id }) => chapters.get(id) ?? '').join('\n')}
 <footer>${escape(t('footer'))}</footer>
 </main>
 </body>
@@ -82,28 +76,6 @@ ${withSlides(sections, chapters, handout?.slides ?? []).join('\n')}
 `;
   const ownName = isSinglePlayer() ? 'my-story' : 'my-class';
   return { name: `${own === null ? 'class' : ownName}-${story.id}.html`, html };
-}
-
-function slidesText(title: string, pages: Handout['slides'][number]['pages']): string {
-  const name = [title, pages && pagesText(pages)].filter(Boolean).join(' · ');
-  return name === '' ? t('slides') : t('slides.titled', { title: name });
-}
-
-/** The sections' markup, with a line for the teacher's slides after the act that they followed. */
-function withSlides(
-  sections: readonly Section[],
-  markup: ReadonlyMap<string, string>,
-  slides: Handout['slides'],
-): string[] {
-  const named = slides.map(({ act, title, pages }) => ({
-    act,
-    html: `<p class="slides">${escape(slidesText(title, pages))}</p>`,
-  }));
-  const told = sections.map(({ id, chapter }) => ({
-    act: chapter?.act ?? Infinity,
-    html: markup.get(id) ?? '',
-  }));
-  return [...told, ...named].sort((a, b) => a.act - b.act).map(({ html }) => html);
 }
 
 /** Components word their text in the page's language, so the page takes the lesson's while it is drawn. */

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { capEvidenceOf } from '#shared/analysis/trade-off.ts';
+  import { isActChapter } from '#shared/story/chapter-scope.ts';
   import Fitted from '../../frame/Fitted.svelte';
   import Frame from '../../frame/Frame.svelte';
   import { isComplete, loadPublic, StoryLoader } from '../../story/story-loader.svelte.ts';
@@ -20,7 +21,7 @@
     () => true,
   );
   const story = $derived(loader.loaded?.story ?? null);
-  const chapters = $derived(story?.chapters ?? []);
+  const chapters = $derived(story?.chapters.filter(isActChapter) ?? []);
   const runs = $derived(closingRuns(chapters));
   const turns = $derived(onlyRunsTurns(chapters));
   const evidence = $derived(capEvidenceOf(runs.map(({ tradeOff }) => tradeOff)));

@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { isActChapter } from '#shared/story/chapter-scope.ts';
   import type { QuestionScore } from '#shared/wire/class-overview.ts';
   import Notes from '#client/src/features/story/Notes.svelte';
+  import { t as storyText } from '#client/src/features/story/messages.ts';
   import { isTeachersOwn } from '#client/src/features/story/questions.ts';
   import type { QuotedScope, Section } from '#client/src/features/story/step.ts';
   import { storyPath } from '#client/src/features/story/story-path.ts';
@@ -19,7 +21,7 @@
   import ChapterPicture from './ChapterPicture.svelte';
   import Miniature from './Miniature.svelte';
 
-  /** A card for each round, lesson, comparison and own question, which opens the player there. Only the teacher has `scores`. */
+  /** A card for each round, lesson, comparison, run of slides and own question, which opens the player there. Only the teacher has `scores`. */
   type Props = {
     readonly classId: string;
     readonly sections: readonly Section[];
@@ -38,7 +40,13 @@
 <ol>
   {#each sections as section (section.id)}
     {const { id, chapter, textScope, questions } = $derived(section)}
-    {#if chapter !== null}
+    {#if chapter?.kind === 'slides'}
+      <li class="card slides">
+        <div class="v-stack contained gap-1 break-anywhere text-s">
+          {@render heading(storyText('title.slides'), section.title, undefined, id)}
+        </div>
+      </li>
+    {:else if chapter !== null && isActChapter(chapter)}
       {const lines = $derived(scores === null ? [predictionText(chapter)] : scoreLines(chapter, scores))}
       <li class="card">
         <Thumbnail><ChapterPicture {chapter} /></Thumbnail>
@@ -53,10 +61,16 @@
     {/if}
     {#each questions.filter(isTeachersOwn) as question (question.number)}
       {const step = $derived(answerStepOf(section, question.number))}
+      {const isBesideSlide = $derived(chapter?.kind === 'question' && chapter.slide !== null)}
       <li class="card">
         <Thumbnail><Miniature figure={{ kind: 'votes', question, showsAnswer: true }} /></Thumbnail>
         <div class="v-stack contained gap-1 break-anywhere text-s">
-          {@render heading(questionLabelOf(question), question.text, question.textScope, step)}
+          {@render heading(
+            isBesideSlide ? section.title : questionLabelOf(question),
+            question.text,
+            question.textScope,
+            step,
+          )}
           {#if scores !== null}<p class="text-soft">{questionScoreText(question, scores)}</p>{/if}
         </div>
       </li>
@@ -102,7 +116,7 @@
     inset: 0;
   }
   @media (max-width: 36rem) {
-    li {
+    li:not(.slides) {
       grid-template-columns: 36% minmax(0, 1fr);
     }
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { finishedRoundOf } from '#shared/story/chapter-scope.ts';
-  import type { Chapter } from '#shared/story/model.ts';
+  import type { ActChapter } from '#shared/story/model.ts';
   import { pagesOf } from '#client/src/features/story/boards/boards.ts';
   import RoundPicture from '#client/src/features/story/figures/RoundPicture.svelte';
   import type { Figure } from '#client/src/features/story/step.ts';
@@ -9,7 +9,7 @@
   import Miniature from './Miniature.svelte';
 
   /** A chapter at a glance: the story's picture of its result, in miniature. */
-  let { chapter }: { readonly chapter: Chapter } = $props();
+  let { chapter }: { readonly chapter: ActChapter } = $props();
 
   const round = $derived(finishedRoundOf(chapter));
   const figure = $derived.by((): Figure | null => {

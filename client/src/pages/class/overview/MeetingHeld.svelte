@@ -23,7 +23,7 @@
   const replay = $derived(storyPath(classId, sections[0]?.id));
   const facts = $derived([
     ...(at === null ? [] : [new Date(at).toLocaleDateString(currentLanguage(), { dateStyle: 'full' })]),
-    t('held.students', { count: students }),
+    ...(students === 0 ? [] : [t('held.students', { count: students })]),
     ...(skipped.length === 0
       ? []
       : [t('held.skipped', { parts: formatList(skipped.map(partTitleInClass)) })]),

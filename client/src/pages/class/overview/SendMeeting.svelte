@@ -6,6 +6,7 @@
   import SaveButton from '#client/src/features/story/saving/SaveButton.svelte';
   import { loadPublic, type StoryRequest } from '#client/src/features/story/story-loader.svelte.ts';
   import CopyText from '#client/src/ui/CopyText.svelte';
+  import { chaptersOfMeeting } from './meeting-chapters.ts';
   import { t } from './messages.ts';
 
   /** One meeting for those who missed it: the link to its replay, whose path is `replay`, and its story as a file. */
@@ -24,13 +25,13 @@
     return isReplayPublic ? null : 'members';
   });
 
-  const handout = $derived({ title: meeting.plan && planTitle(meeting.plan), slides: meeting.slides ?? [] });
+  const handout = $derived({ title: meeting.plan && planTitle(meeting.plan) });
 
   async function loadMeeting(): ReturnType<StoryRequest> {
     const loaded = await loadPublic(classId);
     if (typeof loaded === 'string') return loaded;
     const { story } = loaded;
-    const chapters = story.chapters.filter(({ act }) => meeting.acts.includes(act));
+    const chapters = chaptersOfMeeting(meeting, story.chapters);
     const opened = meeting.at === null ? story.opened : new Date(meeting.at).toISOString();
     return { ...loaded, story: { ...story, chapters, opened } };
   }

@@ -1,6 +1,6 @@
 import { solutionsOf } from '#shared/boards/canvas/regions/goals.ts';
 import { finishedRoundOf } from '#shared/story/chapter-scope.ts';
-import type { Chapter, StoryRound } from '#shared/story/model.ts';
+import type { ActChapter, StoryRound } from '#shared/story/model.ts';
 import type { QuestionScore } from '#shared/wire/class-overview.ts';
 import { costText, verdictText } from '#client/src/features/boards/canvas/verdict/verdict-text.ts';
 import { pagesOf } from '#client/src/features/story/boards/boards.ts';
@@ -13,7 +13,7 @@ import { t } from '../messages.ts';
 import { t as overviewText } from './messages.ts';
 
 /** What stands above a chapter's title. */
-export function labelOf({ kind, system }: Chapter): string {
+export function labelOf({ kind, system }: ActChapter): string {
   if (kind === 'lesson' || kind === 'comparison') return t(kind);
   return kind === 'free-play' ? t('freePlay') : shortTitle(system);
 }
@@ -46,7 +46,7 @@ function harmText({ verdict, finding }: StoryRound): string {
 }
 
 /** How the class did on a chapter's marked questions, and apart from that on its goals. */
-export function scoreLines(chapter: Chapter, scores: readonly QuestionScore[]): string[] {
+export function scoreLines(chapter: ActChapter, scores: readonly QuestionScore[]): string[] {
   const questions = chapter.questions.filter((one) => !isTeachersOwn(one));
   const own = scores.filter(
     ({ number, answered }) => answered > 0 && questions.some((question) => question.number === number),
@@ -80,7 +80,7 @@ export function questionScoreText({ number }: Question, scores: readonly Questio
 }
 
 /** How many predicted a chapter's outcome, or had a plan that works. Null if nothing was graded. */
-export function predictionText(chapter: Chapter): string | null {
+export function predictionText(chapter: ActChapter): string | null {
   if (chapter.kind === 'round' && chapter.task?.outcomes !== undefined) {
     const { id, outcomes, counts = [] } = chapter.task;
     return shareText('planned', counts, solutionsOf(id, outcomes));

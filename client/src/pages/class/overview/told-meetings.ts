@@ -3,6 +3,7 @@ import { findBuiltInPlan, MEETING_PLAN_IDS } from '#shared/plans/built-in-plans.
 import { hasHad, partOf } from '#shared/plans/rows.ts';
 import type { HeldMeeting } from '#shared/wire/class-overview.ts';
 import type { Section } from '#client/src/features/story/step.ts';
+import { chaptersOfMeeting } from './meeting-chapters.ts';
 
 /** A meeting that a class has held, with its chapters of the class's story. */
 export type ToldMeeting = HeldMeeting & {
@@ -15,16 +16,18 @@ export type ToldMeeting = HeldMeeting & {
   readonly homework: string | null;
 };
 
-/** The latest comes first. One in which nothing was played is left out. */
+/** The latest comes first. One in which nothing was shown is left out. */
 export function toldMeetings(
   held: readonly HeldMeeting[],
   allSections: readonly Section[],
   allSkipped: readonly string[],
 ): ToldMeeting[] {
+  const chapters = allSections.flatMap(({ chapter }) => chapter ?? []);
+  const sectionsById = new Map(allSections.map((section) => [section.id, section]));
   const told = held.map((meeting, index): ToldMeeting => {
     const core = MEETING_PLAN_IDS.find((id) => id === meeting.plan?.id);
     const planned = findBuiltInPlan(meeting.plan?.id)?.items ?? [];
-    const sections = allSections.filter(({ chapter }) => meeting.acts.includes(chapter?.act ?? 0));
+    const sections = chaptersOfMeeting(meeting, chapters).flatMap(({ id }) => sectionsById.get(id) ?? []);
     const lessons = sections.flatMap(({ chapter }) => (chapter?.kind === 'lesson' ? chapter.lesson : []));
     const builtIn = lessons.find((lesson) => LESSON_SUMMARIES.some(({ id }) => id === lesson));
     const isFirstTime = held.find(({ plan }) => plan?.id === meeting.plan?.id) === meeting;

@@ -2,12 +2,13 @@ import { isBreaking } from '#shared/analysis/control/controls.ts';
 import { taskNumber } from '#shared/boards/canvas/regions/setups.ts';
 import type { Entry } from '#shared/engine/command.ts';
 import type { Chapter } from '#shared/story/model.ts';
-import { scopeOfChapter } from '#shared/story/chapter-scope.ts';
+import { isActChapter, scopeOfChapter } from '#shared/story/chapter-scope.ts';
 import { senderOf, type RoundScope } from '#shared/story/round-scope.ts';
 import { isOfRegions } from '#client/src/features/boards/canvas/comparison/comparison-text.ts';
 import { roundName } from '#client/src/features/round/round-title.ts';
+import { predictionSteps } from '#client/src/features/story/prediction-steps.ts';
 import { sectionsOf } from '#client/src/features/story/sections.ts';
-import type { Section, StoryStep } from '#client/src/features/story/step.ts';
+import type { Section } from '#client/src/features/story/step.ts';
 import type { LoadedStory } from '#client/src/features/story/story-loader.svelte.ts';
 import { t } from '../messages.ts';
 import type { Span } from './active-time.ts';
@@ -30,7 +31,8 @@ export type PlayerChapter = Pick<
 export function chaptersOf(loaded: LoadedStory): PlayerChapter[] {
   return sectionsOf(loaded).map((section) => {
     const { chapter, own } = section;
-    const isPlayable = chapter !== null && chapter.kind !== 'comparison' && chapter.state !== 'gone';
+    const isPlayable =
+      chapter !== null && isActChapter(chapter) && chapter.kind !== 'comparison' && chapter.state !== 'gone';
     return {
       ...section,
       steps: [...predictionSteps(section), ...section.steps],
@@ -55,22 +57,6 @@ export function plainChapter(recording: string, title: string): PlayerChapter {
     recording,
     scope: null,
   };
-}
-
-/** The votes as the class saw them before the cut. A saved story shows them only once, with their answer. */
-function predictionSteps({ chapter, questions }: Section): StoryStep[] {
-  const question = questions.findLast(({ prediction }) => prediction !== undefined);
-  if (chapter?.kind !== 'round' || chapter.round === null || question === undefined) return [];
-  return [
-    {
-      key: 'predict',
-      entrance: 'question',
-      label: t('votes'),
-      heading: question.text,
-      figure: { kind: 'votes', question, showsAnswer: false },
-      notes: question.rule.map((text) => ({ kind: 'plain', text })),
-    },
-  ];
 }
 
 /** Null where the title has to tell it from similar chapters. */

@@ -69,5 +69,10 @@ export const readsPages: BoardPages<'reads'> = {
     const right = rightPredictionOf(summary);
     return right && { votes: summary.votes, right: [PREDICTIONS.indexOf(right)] };
   },
+  askedPrediction({ votes }, own) {
+    if (votes.every((count) => count === 0)) return null;
+    const figure = boardFigure(PredictionChart, { votes, own: own?.prediction ?? null });
+    return { heading: t('predict.headline'), figure };
+  },
   hasRequests: ({ reads }) => reads.length > 0,
 };

@@ -29,7 +29,7 @@ export const canvasStory: ActStory = {
       runs.flatMap((run) => clusterRounds(sources, run, runs.length > 1)),
     );
     const chapters = [...withTasks(rounds, act), ...comparisonChapter(sources, runs[0])];
-    // A prediction or a poll may be all that has happened.
+    // A prediction may be all that has happened.
     const told =
       chapters.length === 0 && hasQuestions
         ? withTasks(withWhatIf(sources, [unplayedRound(runs[0], false)]), act)

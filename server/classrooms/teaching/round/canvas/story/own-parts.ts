@@ -1,7 +1,7 @@
 import { lookUp } from '#shared/base/table.ts';
 import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
 import { groupBy } from '#shared/base/group-by.ts';
-import type { Chapter, ComparisonChapter } from '#shared/story/model.ts';
+import type { ActChapter, ComparisonChapter } from '#shared/story/model.ts';
 import { indexRound, type RoundSource } from '#shared/story/round.ts';
 import { senderOf } from '../../../../state/own-records.ts';
 import type { ActSources, OwnParts } from '../../act-story.ts';
@@ -10,13 +10,13 @@ import { roundsIn } from './played-rounds.ts';
 const NO_PARTS: OwnParts = () => ({});
 
 /** The students' strokes and plans in one chapter. A stroke names its painter, so a shared node mixes nothing up. */
-export function ownParts(sources: ActSources, chapter: Chapter): OwnParts {
+export function ownParts(sources: ActSources, chapter: ActChapter): OwnParts {
   const parts =
     chapter.kind === 'comparison' ? comparisonParts(sources, chapter) : roundParts(sources, chapter);
   return (person, place) => (place.cluster === chapter.recording ? parts(person, place) : {});
 }
 
-function roundParts(sources: ActSources, chapter: Chapter): OwnParts {
+function roundParts(sources: ActSources, chapter: ActChapter): OwnParts {
   const round =
     chapter.kind === 'round' ? roundOf(sources, chapter, chapter.round?.picture.number) : undefined;
   if (round === undefined) return NO_PARTS;
@@ -48,7 +48,7 @@ function comparisonParts(sources: ActSources, chapter: ComparisonChapter): OwnPa
 
 function roundOf(
   sources: ActSources,
-  { recording }: Chapter,
+  { recording }: ActChapter,
   picture: number | undefined,
 ): RoundSource | undefined {
   return roundsIn(sources, sources.runOf(recording)).find(({ record }) => record.picture.number === picture);

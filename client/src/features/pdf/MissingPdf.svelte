@@ -8,17 +8,19 @@
   /** Asks by name for a plan's PDF that this browser does not have. */
   type Props = {
     readonly pdf: PdfFile;
+    /** Says what its lack means, if that is not about the wall. */
+    readonly text?: string;
     /** Takes another file in its place. Missing where the plan cannot be changed. */
     readonly onreplace?: ((other: PdfFile) => unknown) | undefined;
   };
-  const { pdf, onreplace }: Props = $props();
+  const { pdf, text, onreplace }: Props = $props();
 
   const chooser = new PdfChooser();
   let chosen = $state.raw<PdfFile | null>(null);
 </script>
 
 <div class="callout tint-info v-stack contained text-s break-anywhere">
-  <p>{t('missing', { name: pdf.name })}</p>
+  <p>{text ?? t('missing', { name: pdf.name })}</p>
   <PdfStatus {chooser} hasPictures={false} />
   {#if chosen !== null && chosen.hash !== pdf.hash}
     {const other = $derived(chosen)}

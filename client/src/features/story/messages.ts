@@ -18,6 +18,8 @@ export const t = defineMessages({
   'title.comparison': 'Three systems compared',
   'title.twoSystems': 'With and without a majority',
   'title.slides': 'Slides',
+  'title.slide': 'Slide {first}',
+  'title.slideRange': 'Slides {first} to {last}',
   'title.question': 'Question',
   'title.case': 'Practice case',
   'title.slideQuestion': 'Question about slide {slide}',

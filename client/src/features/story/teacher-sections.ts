@@ -1,12 +1,13 @@
 /* What the teacher showed and asked between rounds and lessons. */
-import { pagesText } from '#shared/plans/slides.ts';
 import type { QuestionChapter, SlidesChapter } from '#shared/story/model.ts';
 import { t } from './messages.ts';
 import { plain, type Question, type Section } from './step.ts';
 
 /** Slides are one line, with their title and numbers. */
 export function slidesSection(chapter: SlidesChapter): Section {
-  const numbers = chapter.slides === null ? '' : pagesText(chapter.slides);
+  const { slides } = chapter;
+  const numbers =
+    slides === null ? '' : t(slides.first === slides.last ? 'title.slide' : 'title.slideRange', slides);
   const title = [chapter.title, numbers].filter((text) => text !== '').join(' · ') || t('title.slides');
   const notes = [plain(t('slides.missing'))];
   return {

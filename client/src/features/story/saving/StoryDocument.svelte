@@ -6,10 +6,17 @@
   import StepView from '../StepView.svelte';
   import ChooseAnswer from './ChooseAnswer.svelte';
   import { t } from './messages.ts';
+  import type { SavedSlides } from './saved-slides.ts';
+  import SlideFigure from './SlideFigure.svelte';
+  import SlideRun from './SlideRun.svelte';
 
   /** Chapters with all their steps, one below the other and at rest, for a file. `asksReader`: a chapter stops at each question until the reader has chosen an answer. */
-  type Props = { readonly sections: readonly Section[]; readonly asksReader: boolean };
-  const { sections, asksReader }: Props = $props();
+  type Props = {
+    readonly sections: readonly Section[];
+    readonly asksReader: boolean;
+    readonly slides?: SavedSlides;
+  };
+  const { sections, asksReader, slides }: Props = $props();
 
   type Sheet = { readonly key: string; readonly step?: StoryStep; readonly question?: Question };
 
@@ -40,8 +47,14 @@
 <div class="story">
   {#each sections as { id, chapter, title, textScope, outcome, steps } (id)}
     {const isQuestion = $derived(chapter?.kind === 'question')}
+    {const shown = $derived(slides?.get(chapter?.entries?.[0] ?? -1))}
     <section data-chapter={id} lang={currentLanguage()}>
-      {#if chapter?.kind === 'slides'}
+      {#if chapter?.kind === 'slides' && shown !== undefined}
+        <div>
+          <h2>{title}</h2>
+          <SlideRun slides={shown} />
+        </div>
+      {:else if chapter?.kind === 'slides'}
         <p class="slides">{t('slides.line', { title })}</p>
       {:else}
         {#each sheetsOf(steps) as { key, step, question }, index (key)}
@@ -49,8 +62,10 @@
             <!-- Inside the first sheet, so that no page ends with a title. -->
             {#if index === 0}
               <h2><LessonText text={title} scope={textScope} /></h2>
-              <!-- The reader must know of a missing slide before they choose an answer. -->
-              {#if isQuestion && outcome.length > 0}
+              <!-- The reader needs the slide, or to know that it is missing, before they choose an answer. -->
+              {#if shown?.[0] !== undefined}
+                <div class="premise"><SlideFigure slide={shown[0]} /></div>
+              {:else if isQuestion && outcome.length > 0}
                 <div class="premise"><Notes notes={outcome} /></div>
               {/if}
             {/if}
@@ -86,6 +101,7 @@
     background: var(--ink);
     color: var(--on-ink);
     font-size: var(--type-l);
+    break-after: avoid;
     overflow-wrap: anywhere;
     print-color-adjust: exact;
   }

@@ -10,6 +10,11 @@ export const t = defineMessages({
   choose: 'Choose an answer to read on.',
   classVoted: 'How the class voted',
   'slides.line': 'Your teacher’s slides, not in this file: {title}',
+  'slides.repeated':
+    '{count, plural, one {Slide {numbers} was} other {Slides {numbers} were}} shown again here. See above.',
+  slide: 'Slide {number}',
+  'slide.text': 'Text of slide {number}',
+  'slide.notDrawn': 'Slide {number} is missing from this file.',
   watch: 'Watch my class',
   'watch.alone': 'Watch your game again',
   watchClass: 'Watch the class',

@@ -1,6 +1,7 @@
 import { flushSync, mount, unmount } from 'svelte';
 import { ownStylesheets } from '#client/src/net/stylesheets.ts';
 import type { Section } from '../step.ts';
+import type { SavedSlides } from './saved-slides.ts';
 import StoryDocument from './StoryDocument.svelte';
 import { inlineSvgAttributes } from './svg-attributes.ts';
 
@@ -18,7 +19,11 @@ const LAYOUT_ROUNDS = 3;
 const SCOPE = /svelte-[a-z0-9]+/g;
 
 /** Draws a story off the screen with the player's own components, and copies the result. The DOM escapes all text. */
-export async function renderStatic(sections: readonly Section[], asksReader = false): Promise<StaticStory> {
+export async function renderStatic(
+  sections: readonly Section[],
+  asksReader = false,
+  slides: SavedSlides = new Map(),
+): Promise<StaticStory> {
   const host = document.createElement('div');
   host.style.cssText = `position: fixed; left: -200vw; top: 0; width: 400px; font: 16px ${FONT}; --font: ${FONT}; --gentle: 0s`;
   host.style.color = 'var(--ink)';
@@ -28,7 +33,7 @@ export async function renderStatic(sections: readonly Section[], asksReader = fa
   // A browser's translator would rewrite some of the text before it is copied.
   host.translate = false;
   document.body.append(host);
-  const story = mount(StoryDocument, { target: host, props: { sections, asksReader } });
+  const story = mount(StoryDocument, { target: host, props: { sections, asksReader, slides } });
   try {
     for (let round = 0; round < LAYOUT_ROUNDS; round++) {
       flushSync();

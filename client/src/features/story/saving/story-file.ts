@@ -8,6 +8,7 @@ import { predictionSteps } from '../prediction-steps.ts';
 import { hasOwnLanguage, sectionsOf } from '../sections.ts';
 import { renderStatic, styleFor, type StaticStory } from './static-html.ts';
 import type { SavedJourneys } from './saved-journeys.ts';
+import type { SavedSlides } from './saved-slides.ts';
 import type { LoadedStory } from '../story-loader.svelte.ts';
 
 export { SavedJourneys } from './saved-journeys.ts';
@@ -21,7 +22,7 @@ footer { margin-top: 2rem; color: var(--ink-soft); font-size: 0.85rem; }
 `;
 
 /** A meeting for those who missed it. `title`: of its plan. */
-export type Handout = { readonly title: string | null };
+export type Handout = { readonly title: string | null; readonly slides: SavedSlides };
 
 /** One HTML file with a reader's whole story. It has no script, token or link, and needs no network. */
 export async function storyFile(
@@ -40,6 +41,7 @@ export async function storyFile(
     await renderStatic(
       sections.filter(({ chapter }) => !hasOwnLanguage(chapter)),
       asksReader,
+      handout?.slides,
     ),
   ];
   for (const lesson of story.chapters.filter(hasOwnLanguage))
@@ -59,7 +61,7 @@ export async function storyFile(
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
 <title>${escape(title)}</title>
 <style>${style}${PAGE_STYLE}</style>
 </head>

@@ -1,12 +1,9 @@
 <script lang="ts">
-  import { planTitle } from '#shared/plans/plan-title.ts';
   import type { HeldMeeting } from '#shared/wire/class-overview.ts';
   import { isTunnelUrl } from '#shared/wire/tunnel.ts';
   import { isLocalUrl, studentsOrigin } from '#client/src/features/lesson-picker/own-address.ts';
-  import SaveButton from '#client/src/features/story/saving/SaveButton.svelte';
-  import { loadPublic, type StoryRequest } from '#client/src/features/story/story-loader.svelte.ts';
   import CopyText from '#client/src/ui/CopyText.svelte';
-  import { chaptersOfMeeting } from './meeting-chapters.ts';
+  import MeetingFile from './MeetingFile.svelte';
   import { t } from './messages.ts';
 
   /** One meeting for those who missed it: the link to its replay, whose path is `replay`, and its story as a file. */
@@ -24,17 +21,6 @@
     if (isTunnelUrl(link)) return 'temporary';
     return isReplayPublic ? null : 'members';
   });
-
-  const handout = $derived({ title: meeting.plan && planTitle(meeting.plan) });
-
-  async function loadMeeting(): ReturnType<StoryRequest> {
-    const loaded = await loadPublic(classId);
-    if (typeof loaded === 'string') return loaded;
-    const { story } = loaded;
-    const chapters = chaptersOfMeeting(meeting, story.chapters);
-    const opened = meeting.at === null ? story.opened : new Date(meeting.at).toISOString();
-    return { ...loaded, story: { ...story, chapters, opened } };
-  }
 </script>
 
 <div class="v-stack contained">
@@ -46,5 +32,5 @@
 <div class="v-stack contained">
   <b>{t('send.file')}</b>
   <p class="text-s text-soft">{t('send.fileText')}</p>
-  <SaveButton request={loadMeeting} {handout} size="m" label={t('send.save')} />
+  <MeetingFile {classId} {meeting} />
 </div>

@@ -64,5 +64,14 @@ export const t = defineMessages({
     'This server has a password, so the link opens only in a browser that has joined this class. Send the file to everybody else.',
   'send.file': 'The story as a file',
   'send.fileText': 'This meeting in words and pictures. It opens in any browser, without a network.',
+  'send.slides': 'Include the slides that were shown',
+  'send.missingPdf': 'This browser doesn’t have “{name}”. Without it, the file only names those slides.',
+  'send.drawing': 'Preparing the slides: {done, number} of {count, number}',
+  'send.cancel': 'Cancel',
+  'send.notDrawn':
+    '{count, plural, one {Couldn’t draw # slide} other {Couldn’t draw # slides}}. The file says which are missing.',
+  'send.measuring': 'Measuring the file…',
+  'send.size': 'With {count, plural, one {# slide} other {# slides}}, the file will be about {size}.',
+  'send.sizeUnknown': 'Couldn’t measure the file. Check your connection.',
   'send.save': 'Save the file',
 });

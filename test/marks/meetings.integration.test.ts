@@ -60,7 +60,8 @@ test('a goal that is graded a week later leaves the first day to those who were 
   expect(students.map(({ marks, tookPart = [] }) => [marks[0] !== null, tookPart.length])).toEqual(
     [1, 1, 1, 0, 0].map((wasThere) => [wasThere === 1, wasThere]),
   );
-  expect((await overviewIn(stored)).meetings).toMatchObject([{ students: 3 }]);
+  // The wall showed the rest of the lesson on the second day, when nobody answered or played.
+  expect((await overviewIn(stored)).meetings).toMatchObject([{ students: 3 }, { students: 0 }]);
 });
 
 test('a goal that is closed after a later meeting has begun stays in the meeting in which it was played', async () => {

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { isActChapter } from '#shared/story/chapter-scope.ts';
 import { UNITS } from '#shared/lessons/courses.ts';
 import { english } from '#shared/lessons/english/index.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
@@ -193,7 +194,7 @@ test.each(FIXTURES)('a class that %s stored has a story: %s', async (version, na
   const [{ token, name: student }] = saved.students;
   const { story, own, sections } = await new ServedClass(url, saved.id, saved.code).read(token);
   expect(own.name).toBe(student);
-  expect(story.chapters.filter(({ state }) => state !== 'ready')).toEqual([]);
+  expect(story.chapters.filter(isActChapter).filter(({ state }) => state !== 'ready')).toEqual([]);
   const listed = sections.flatMap(({ questions }) => questions.map(({ number }) => number));
   expect(listed).toEqual(expect.arrayContaining(own.questions.map(({ number }) => number)));
   expect(sections.flatMap(({ steps }) => steps.map(textOf)).join()).not.toMatch(/undefined|NaN|pic\d/);

@@ -166,7 +166,7 @@ test('each meeting has exactly its own chapters and pages, also one of only slid
   expect(endingNow().result).toMatchObject({ kind: 'round' });
 
   await lecture.nextWeek();
-  await lecture.show('rest', 8);
+  await lecture.show('rest', 7, 8);
   await lecture.askPlanned('bank');
   await lecture.finish();
   expect(endingNow()).toMatchObject({

@@ -14,6 +14,8 @@ const LEAFED_TURNS = 20;
 const [TALK_MS, LEAF_MS] = [1700, 700];
 /** Added in turn, so that presses meet the server in any part of its work. */
 const VARIATION_MS = [0, 130, 260, 390];
+/** Five lines of seven, in the console's window. */
+const TILES_IN_VIEW = 35;
 const PLAN = { version: 2, id: 'bench', title: '', items: [] };
 
 /* Scripts are text, because this file is compiled without the names of a browser. Both pages have the same clock. */
@@ -65,6 +67,7 @@ async function measure(server: Server, crowd: Crowd): Promise<Row[]> {
       return delays;
     };
     const [firstMs = NaN] = await turn(1, 5000);
+    const overviewMs = await openOverview(page);
     const turns = await turn(TURNS, TALK_MS);
     const leafed = await turn(LEAFED_TURNS, LEAF_MS);
     return [
@@ -88,10 +91,28 @@ async function measure(server: Server, crowd: Crowd): Promise<Row[]> {
         'ms',
         `${LEAFED_TURNS} presses, 1 s apart`,
       ),
+      row(
+        'the overview of 200 pages is usable after',
+        overviewMs.usable,
+        'ms',
+        'first opening; target 1,000',
+      ),
+      row('the overview has all thumbnails in view after', overviewMs.drawn, 'ms'),
     ];
   } finally {
     await browser.close();
   }
+}
+
+/** `usable`: every slide has its tile, and the one on the wall has its thumbnail. */
+async function openOverview(page: Page): Promise<{ usable: number; drawn: number }> {
+  const usable = page.evaluate<number>(TIME_OF('dialog:has([data-slide="200"]) [aria-current] [data-drawn]'));
+  const drawn = page.evaluate<number>(TIME_OF(`[data-slide="${TILES_IN_VIEW}"] [data-drawn]`));
+  await page.keyboard.press('o');
+  const began = await page.evaluate<number>('began');
+  const times = { usable: (await usable) - began, drawn: (await drawn) - began };
+  await page.keyboard.press('Escape');
+  return times;
 }
 
 /** Resolves to the time until the first thumbnail, which includes loading pdf.js. */

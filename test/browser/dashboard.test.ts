@@ -408,7 +408,7 @@ test('one screen has the wall’s text in free play, a challenge and a lesson’
   await check('challenge', 'Press Test on your device');
   await button(page, 'End the challenge').click();
 
-  await fromMenu(page, 'Go to another part…');
+  await fromMenu(page, 'Another round or lesson…');
   await button(page, /^Writing on both sides/).click();
   await check('lesson’s lobby', 'already in');
 

@@ -130,8 +130,7 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   await openTab(consolePage, 'Judge');
   await consolePage.getByRole('link', { name: 'The class’s marks and downloads' }).waitFor();
   await expectAccessible(consolePage);
-  await fromMenu(consolePage, 'Go to another part…');
-  await button(consolePage, 'Another round or lesson…').click();
+  await fromMenu(consolePage, 'Another round or lesson…');
   await consolePage.getByRole('dialog').getByText('· given').waitFor();
   await expectAccessible(consolePage);
   await button(consolePage.getByRole('dialog'), /^Writing on both sides/).click();
@@ -181,7 +180,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
     ...PHONE,
     viewport: { width: 320, height: 568 },
   });
-  await fromMenu(consolePage, 'Go to another part…');
+  await fromMenu(consolePage, 'Another round or lesson…');
   await consolePage.getByRole('button', { name: `${words.title}: Start` }).click();
   await button(consolePage, 'Start the lesson').waitFor();
   await playUntil(consolePage, [], /^Close the vote/);
@@ -202,8 +201,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
     await button(consolePage, 'Switch lesson').click();
   };
   await button(consolePage, 'Next step').waitFor();
-  await fromMenu(consolePage, 'Go to another part…');
-  await button(consolePage, 'Another round or lesson…').click();
+  await fromMenu(consolePage, 'Another round or lesson…');
   await choose(text.replace('"choices"', '"chioces"'));
   await consolePage.getByRole('alert').filter({ hasText: 'chioces' }).waitFor();
   await expect.poll(() => nextButton(consolePage).textContent()).toContain('Next step');

@@ -55,13 +55,12 @@ test('a late teacher leaves out parts, ends on what the class learned, and sends
   const press = (label: string) =>
     stage.clock.request(() => largeButton(page).filter({ hasText: label }).click());
   const bar = page.getByRole('region', { name: 'The plan and its clock' });
+  const overview = page.getByRole('dialog', { name: 'Overview' });
   async function leaveOut(title: string): Promise<void> {
-    await bar.getByRole('button', { name: title }).click();
+    await overview.getByRole('button', { name: title }).click();
     await photograph(page, 'row');
-    await stage.clock.request(() =>
-      page.getByRole('dialog').getByRole('button', { name: 'Leave out' }).click(),
-    );
-    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await stage.clock.request(() => overview.getByRole('button', { name: 'Leave out' }).click());
+    await overview.getByRole('button', { name: `${title} · Left out` }).waitFor();
   }
 
   await wall.getByText(PLAN.title).waitFor();
@@ -75,10 +74,10 @@ test('a late teacher leaves out parts, ends on what the class learned, and sends
   await expectAccessible(page);
   await expectNow(wall.getByText('behind').count()).toBe(0);
   await bar.getByRole('button', { name: 'Leave out a part…' }).click();
-  await photograph(page, 'parts');
-  await page.keyboard.press('Escape');
   for (const title of ['Split brain', 'Merging a conflict', english['37-nobody-has-both'].title])
     await leaveOut(title);
+  await photograph(page, 'parts');
+  await page.keyboard.press('Escape');
 
   await press('Next: predict');
   await live.othersVote(0, 1, 2);

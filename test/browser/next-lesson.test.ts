@@ -28,10 +28,10 @@ test('the live class leads to Three regions with the same students', async () =>
   await live.press('Next: Three regions');
   await live.heading(phone, 'Stop one region with a single cut.');
 
-  await live.press('Menu');
-  await live.press('Go to another part…');
-  await live.button(page, `Start: ${english[UNITS.core[1]].title}`).waitFor();
-  await live.press('Again: Losing the quorum');
+  await live.press('Overview');
+  await live.button(page, `Lesson: ${english[UNITS.core[1]].title} · To come`).waitFor();
+  await live.press('More: Live round: Losing the quorum');
+  await live.press('Again');
   for (const screen of [page, phone]) await live.shows(screen, 'Losing the quorum');
   await live.shows(wall, 'Painting together');
 });

@@ -216,7 +216,10 @@ test('B blanks the wall until the next press, and a number goes only to a slide 
   await page.keyboard.type('1\n');
   await slideOn(wall, 1);
   await page.keyboard.type('12\n');
-  await page.getByText('Can’t go to slide 12.').first().waitFor();
+  await page
+    .getByText(/hasn’t seen slide 12.*Skip to here/)
+    .first()
+    .waitFor();
   await page.keyboard.type('3\n');
   await slideOn(wall, 3);
 });

@@ -16,7 +16,7 @@ test('a German teacher opens a class with an English lesson, and the next one is
 
   // The console is in the running lesson's language.
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('button', { name: 'Go to another part…' }).click();
+  await page.getByRole('button', { name: 'Another round or lesson…' }).click();
   await page.getByRole('button', { name: 'Writing on both sides of a partition: Start' }).click();
   await page.getByRole('heading', { name: TRANSLATED, level: 1 }).waitFor();
 });

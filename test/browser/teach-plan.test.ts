@@ -63,11 +63,12 @@ test('a browser that has never seen the plan teaches it by the large button, and
   await press('Next lesson: Why nobody can have both');
   await expect.poll(() => largeButton(page).innerText()).toBe('Start the lesson');
 
-  await fromMenu(page, 'Go to another part…');
-  const dialog = page.getByRole('dialog', { name: 'Go to another part' });
+  await fromMenu(page, 'Overview');
+  const dialog = page.getByRole('dialog', { name: 'Overview' });
   await dialog.getByText('On the wall').waitFor();
   await photograph(page, 'parts');
-  await stage.clock.request(() => dialog.getByRole('button', { name: 'Skip to here: Split brain' }).click());
+  await dialog.getByRole('button', { name: 'Split brain' }).click();
+  await stage.clock.request(() => dialog.getByRole('button', { name: 'Skip to here' }).click());
   await wall.getByText('last write wins').first().waitFor();
   await photograph(page, 'round');
 

@@ -8,7 +8,6 @@ import { whereaboutsOf } from '#client/src/features/wall/round/whereabouts.ts';
 import { InstructorKey } from '#client/src/net/instructor-key.ts';
 import PollDetails from '#client/src/pages/console/activities/covers/PollDetails.svelte';
 import LessonFileDialog from '#client/src/pages/console/panels/plan/LessonFileDialog.svelte';
-import PartsDialog from '#client/src/pages/console/panels/plan/PartsDialog.svelte';
 import PlanBar from '#client/src/pages/console/panels/plan/PlanBar.svelte';
 import NextMeeting from '#client/src/pages/class/overview/NextMeeting.svelte';
 import ReplacePlanDialog from '#client/src/pages/console/panels/plan/ReplacePlanDialog.svelte';
@@ -21,6 +20,7 @@ import { BUILT_IN_PLAN_IDS } from '#shared/plans/ids.ts';
 import { realMinutesOf } from '#shared/plans/clock.ts';
 import { rowsOf } from '#shared/plans/rows.ts';
 import { slides } from '../slides/slide-requests.ts';
+import { OverviewPage } from './overview-page.ts';
 import {
   buttonFor,
   lesson,
@@ -105,9 +105,7 @@ test('slides that are left midway resume after the furthest page that was shown,
   for (const move of ['leave-out', 'bring-back'] as const)
     await planned.settle(classroom.cues.planRow(move, 'a'));
   await planned.restart();
-  render(PartsDialog, { classroom });
-  classroom.overlay = 'lessons';
-  await planned.pass();
+  await new OverviewPage(planned).press(/^Slide 4/);
   screen.getByText('Resumes at slide 4');
   await start(0);
   expect([classroom.slides.open.page, classroom.plan.standing.teachingPlan]).toEqual([4, plan]);
@@ -145,14 +143,14 @@ test('slides that were passed over lead back to the round that followed them', a
   expect(planned.button.label).toBe('Back to the round');
 });
 
-test('the bar tells questions apart without quoting an unasked one, and the class’s page counts all that was left out', async () => {
+test('the bar quotes no question, and the class’s page counts all that was left out', async () => {
   const planned = await PlannedClass.open(planOf([question('a'), question('b'), lesson('c'), pause('d')]));
   const { classroom } = planned;
   await planned.press();
-  for (const id of ['b', 'c']) await planned.settle(classroom.cues.planRow('leave-out', id));
   const { container } = render(PlanBar, { classroom });
-  const titles = [...container.querySelectorAll('.title')].map((title) => title.textContent.trim());
-  expect(titles.slice(0, 2)).toEqual(['Question a <b>?', 'Question 2']);
+  screen.getByText('Now: Your question · Next: Your question');
+  expect(container.innerHTML).not.toContain('Question b');
+  for (const id of ['b', 'c']) await planned.settle(classroom.cues.planRow('leave-out', id));
   render(NextMeeting, { code: classroom.code, progress: await planned.progress() });
   screen.getByText('2 earlier parts were not taught in this class');
 });
@@ -234,11 +232,9 @@ test('a stored goal says what it needs, and the large button leaves it out', asy
     question: { text: 'Question a', goal: GOALS[Object.keys(GOALS)[0]] },
   };
   const planned = await PlannedClass.open(planOf([goal, pause('b')]));
-  render(PartsDialog, { classroom: planned.classroom });
-  planned.classroom.overlay = 'lessons';
-  await planned.pass();
+  await new OverviewPage(planned).press(/^Your question/);
   screen.getByText(/needs a running cluster/);
-  expect([planned.button.label, screen.queryByRole('button', { name: /^Ask/ })]).toEqual([
+  expect([planned.button.label, screen.queryByRole('button', { name: 'Ask' })]).toEqual([
     'Leave out: Your question',
     null,
   ]);
@@ -263,9 +259,7 @@ test('the clock starts with the first part, counts each row’s own time, and sh
   await planned.restart(22 * 60_000);
   expect(clock()).toMatch(/^Minute 27 of 38 · 12 min behind/);
 
-  await fireEvent.click(screen.getByRole('button', { name: /^Slides b 10 minutes/ }));
-  await fireEvent.click(screen.getByRole('button', { name: 'Leave out: Slides b' }));
-  await planned.pass();
+  await new OverviewPage(planned).press(/^Your slides: Slides b/, 'Leave out');
   expect(clock()).toMatch(/^Minute 27 of 38 · 2 min behind/);
   await planned.settle(startRow(classroom, classroom.plan.standing.rows[3].item));
   await planned.restart(4 * 60_000);
@@ -405,29 +399,6 @@ test('the next question or pause leads on from the middle of a lesson, and offer
   }
   await planned.playToEnd();
   expect(planned.button.label, 'slides that were left at once are still to come').toBe('Next: your slides');
-});
-
-test('Go to another part lists the plan as text and without answers, and asks a question by one press', async () => {
-  const planned = await PlannedClass.open(planOf([lesson('a'), pause('b'), question('c')]));
-  const { classroom } = planned;
-  render(PartsDialog, { classroom });
-  classroom.overlay = 'lessons';
-  await planned.pass();
-  const rows = () =>
-    screen.getAllByRole('listitem').map((row) => row.textContent.replace(/\s+/g, ' ').trim());
-  expect(rows()).toEqual([
-    expect.stringMatching(/ On the wall$/),
-    'Slides b Your slides · 10 min Start Leave out',
-    'Question c <b>? Your question · 3 min Skip to here Ask Leave out',
-  ]);
-  screen.getByText('My lecture · 13 minutes to come');
-  expect(document.body.innerHTML).not.toMatch(/Decoy|SCORM|homework/i);
-  classroom.view = 'mirror';
-  await planned.pass();
-  expect(document.body.innerHTML, 'the class sees this screen').not.toContain('Question c');
-  await fireEvent.click(screen.getByRole('button', { name: 'Ask: Your question' }));
-  await planned.pass();
-  expect([planned.onWall, classroom.overlay]).toEqual(['Question c <b>?', null]);
 });
 
 test('on a computer without its draft, an own lesson asks for its file', async () => {

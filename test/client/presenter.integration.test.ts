@@ -472,7 +472,7 @@ test('a class in free play can be given a lesson, which closes all controls', as
   connection.say('slide', { slide: null, notes: null });
   flushSync();
   await press('Menu');
-  await press('Go to another part…', dialog());
+  await press('Another round or lesson…', dialog());
   await vi.dynamicImportSettled();
   await vi.advanceTimersByTimeAsync(0);
   await press(/^Writing on both sides/, dialog());

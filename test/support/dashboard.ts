@@ -36,8 +36,8 @@ export async function showControlGroup(page: Console, group: ControlGroup): Prom
 const CONTROLS =
   ':is(button, a[href], input, select, textarea, summary):not([data-stage] *, [data-wall] *, [data-questions] *)';
 const CONTROL_LIMITS = [
-  // The large button, Back, All controls and the menu, and three others. The plan's bar has one for each row.
-  { part: 'console', selector: `${CONTROLS}:not([data-map] *, [data-plan-rows] *)`, limit: 7 },
+  // The large button, Back, Overview, All controls and the menu, and three others.
+  { part: 'console', selector: `${CONTROLS}:not([data-map] *)`, limit: 8 },
   // Other faults, and the links between three groups.
   { part: 'map', selector: `[data-map] ${CONTROLS}`, limit: 4 },
 ];

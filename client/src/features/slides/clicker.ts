@@ -1,7 +1,7 @@
 import { TAB_REPLY_MS } from '#client/src/ui/tab-reply.ts';
 import { openTabChannel } from '#client/src/ui/tab-channel.ts';
 
-export type ClickerMove = 'next' | 'back' | 'playAgain' | 'stepForward' | 'stepBack' | 'blank';
+export type ClickerMove = 'next' | 'back' | 'playAgain' | 'stepForward' | 'stepBack' | 'blank' | 'overview';
 
 /** Clickers send Page Down and Page Up, or one pair of arrow keys. Their button for a black screen sends B or a period. */
 const MOVES: Readonly<Record<string, ClickerMove | undefined>> = {
@@ -21,6 +21,8 @@ const MOVES: Readonly<Record<string, ClickerMove | undefined>> = {
   b: 'blank',
   B: 'blank',
   '.': 'blank',
+  o: 'overview',
+  O: 'overview',
 };
 
 export function clickerMoveOf(event: KeyboardEvent): ClickerMove | undefined {

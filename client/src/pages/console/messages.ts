@@ -113,7 +113,12 @@ export const t = defineMessages({
   'keys.hold': 'Pause or resume time',
   'keys.spaceText': 'Press the large button, or pause while all controls are shown',
   'keys.noSuchSlide':
-    'Can’t go to slide {slide}. A number only leads back to a slide that the class has seen.',
+    'The class hasn’t seen slide {slide}. To go there, open the overview, press the slide, and choose “Skip to here”.',
+  'keys.back': 'Back: show what the wall showed before',
+  'keys.overview': 'Open or close the overview of all slides and parts',
+  'keys.blank': 'Blank the wall until the next press',
+  'keys.number': 'Number, Enter',
+  'keys.numberText': 'Go to a slide that the class has seen',
   'keys.step': 'Next event, while time is paused',
   'keys.slower': 'Slower',
   'keys.faster': 'Faster',

@@ -12,7 +12,7 @@
   /** Forwards a clicker's keys to the console, because the wall has the focus once the teacher has clicked it. */
   let { code, hasLesson }: { readonly code: string; readonly hasLesson: boolean } = $props();
 
-  const ROUND_MOVES = ['next', 'back', 'blank'] as const;
+  const ROUND_MOVES = ['next', 'back', 'blank', 'overview'] as const;
   const LESSON_MOVES = [...ROUND_MOVES, 'playAgain', 'stepForward', 'stepBack'] as const;
   const HINT_MS = 6000;
   let isHintShown = $state(false);

@@ -35,7 +35,7 @@
     margin-inline: auto;
   }
   .hasBar {
-    --below: 7.5rem;
+    --below: 5.75rem;
   }
   section {
     position: relative;

@@ -44,6 +44,7 @@ export type Overlay =
   | 'finish'
   | 'menu'
   | 'lessons'
+  | 'overview'
   | 'private-link';
 
 /** The wall beside the teacher's notes, or the wall alone for a screen that the projector mirrors. */
@@ -147,6 +148,7 @@ export class ConsoleClassroom extends ClassroomState {
   /** Makes room for a lesson that has just started. */
   showLesson(): void {
     this.setOverlay('lessons', false);
+    this.setOverlay('overview', false);
     this.#closeControls();
   }
 

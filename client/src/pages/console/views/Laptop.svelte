@@ -12,6 +12,7 @@
   import Crowd from '../panels/clusters/Crowd.svelte';
   import Drawer from '../panels/drawers/Drawer.svelte';
   import LookBack from '../panels/drawers/LookBack.svelte';
+  import OverviewButton from '../panels/overview/OverviewButton.svelte';
   import Absent from '../panels/people/Absent.svelte';
   import PlanBar from '../panels/plan/PlanBar.svelte';
   import AllControls from './AllControls.svelte';
@@ -76,6 +77,7 @@
     {#if activity.hasClusterTools}<LookBack {clusterConsole} />{/if}
     {#if classroom.showsAllControls}<AllControls {...props} />{/if}
     <StepButtons buttons={{ ...buttons, moves: buttons.moves.slice(0, MOVES_IN_BAR) }}>
+      <OverviewButton {classroom} />
       <Tools {clusterConsole} />
     </StepButtons>
   {/snippet}

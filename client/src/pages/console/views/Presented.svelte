@@ -12,6 +12,7 @@
   import LookBack from '../panels/drawers/LookBack.svelte';
   import CopiedNode from '../panels/node/CopiedNode.svelte';
   import TappedNode from '../panels/node/TappedNode.svelte';
+  import OverviewButton from '../panels/overview/OverviewButton.svelte';
   import Absent from '../panels/people/Absent.svelte';
   import Decisions from '../panels/people/Decisions.svelte';
   import MissingPdfs from '../panels/plan/MissingPdfs.svelte';
@@ -74,6 +75,7 @@
   {/snippet}
   {#snippet menu()}<MenuButton {classroom} /><AllControlsButton {classroom} />{/snippet}
   <StepButtons buttons={{ ...buttons, moves: moves.slice(0, MOVES_IN_BAR) }} isCompact>
+    <OverviewButton {classroom} />
     {#if activity.isLobby === true}<LobbyHint {classroom} {joinUrl} isCompact />{/if}
     <Tools {clusterConsole} />
   </StepButtons>

@@ -11,6 +11,7 @@
   import FaultWarningDialog from '../panels/faults/FaultWarningDialog.svelte';
   import GroupCountDialog from '../panels/groups/GroupCountDialog.svelte';
   import KeysDialog from '../panels/menu/KeysDialog.svelte';
+  import LazyOverview from '../panels/overview/LazyOverview.svelte';
   import RequestDialog from '../panels/slow-motion/RequestDialog.svelte';
   import { controlsOf } from '../state/controls.ts';
   import { consoleKeys } from '../state/keys.ts';
@@ -59,11 +60,15 @@
   onpointerdown={(event: PointerEvent) => shortcuts.point(event)}
 />
 
-<ClickerKeys {classroom} target={{ ...activity.clicker, blank: toggleBlank }} />
+<ClickerKeys
+  {classroom}
+  target={{ ...activity.clicker, blank: toggleBlank, overview: () => (classroom.overlay = 'overview') }}
+/>
 {#if hasShownPages}<SlideNumberKeys goTo={(slide: number) => classroom.sequence.goToSlide(slide)} />{/if}
 {#if start === 'failed'}<LoadFailed />{/if}
 <Arrangement {clusterConsole} {activity} {wall} {controls} {shortcuts} {joinUrl} />
 
+<LazyOverview {classroom} />
 <activity.Dialog {clusterConsole} />
 <CutDialog {clusterConsole} />
 <GroupCountDialog {clusterConsole} />

@@ -30,8 +30,8 @@
   import FiveNodesDialog from '../panels/five-nodes/FiveNodesDialog.svelte';
   import DiscardDialog from '../panels/menu/DiscardDialog.svelte';
   import ExtraTimeDialog from '../panels/menu/ExtraTimeDialog.svelte';
+  import CatalogueDialog from '../panels/plan/CatalogueDialog.svelte';
   import LessonFileDialog from '../panels/plan/LessonFileDialog.svelte';
-  import PartsDialog from '../panels/plan/PartsDialog.svelte';
   import ReplacePlanDialog from '../panels/plan/ReplacePlanDialog.svelte';
   import SpoilerDialog from '../panels/plan/SpoilerDialog.svelte';
   import ClassMenu from '../panels/menu/ClassMenu.svelte';
@@ -87,7 +87,7 @@
   <Ended {clusterConsole} />
 {/if}
 
-<PartsDialog {classroom} />
+<CatalogueDialog {classroom} />
 <LessonFileDialog {classroom} />
 <ReplacePlanDialog {classroom} />
 <SpoilerDialog {classroom} />

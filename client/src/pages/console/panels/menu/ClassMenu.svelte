@@ -17,6 +17,8 @@
   import { t as consoleText } from '../../messages.ts';
   import type { Overlay, View } from '../../state/console-classroom.svelte.ts';
   import { groupsMove } from '../groups/group-count.ts';
+  import { openOverviewBy } from '../overview/open-overview.ts';
+  import { t as planText } from '../plan/messages.ts';
   import { t as quizText } from '../quiz/messages.ts';
   import ClassLanguage from './ClassLanguage.svelte';
   import { t } from './messages.ts';
@@ -72,7 +74,8 @@
   <div class="groups" data-clicker-closes>
     <section aria-labelledby="{id}-teach">
       <h3 class="text-s text-accent" id="{id}-teach">{t('group.teach')}</h3>
-      {@render opens('lessons', t('menu.part'))}
+      <Button onclick={(event) => openOverviewBy(event, classroom)}>{planText('overview')}</Button>
+      {@render opens('lessons', planText('catalogue'))}
       {@render opens('ask', t('menu.ask'))}
       <Button onclick={() => classroom.chooseCase(null)}>{quizText('askCase')}</Button>
       <Button onclick={() => fiveNodes.press()}>{fiveNodes.label}</Button>

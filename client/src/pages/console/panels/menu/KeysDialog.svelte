@@ -9,6 +9,14 @@
   /** Lists the single-key shortcuts, with a switch to turn them off. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly shortcuts: Shortcuts };
   let { clusterConsole, shortcuts }: Props = $props();
+
+  /** These lead the class like a clicker's keys, so the switch does not turn them off. */
+  const leadingKeys = $derived([
+    { key: 'back', label: '←', text: t('keys.back') },
+    { key: 'overview', label: 'O', text: t('keys.overview') },
+    { key: 'blank', label: 'B', text: t('keys.blank') },
+    { key: 'number', label: t('keys.number'), text: t('keys.numberText') },
+  ]);
 </script>
 
 <Dialog
@@ -19,7 +27,7 @@
   }
 >
   <dl>
-    {#each shortcuts.list as { key, label, text } (key)}
+    {#each [...leadingKeys, ...shortcuts.list] as { key, label, text } (key)}
       <dt><kbd>{label}</kbd></dt>
       <dd>{text}</dd>
     {/each}

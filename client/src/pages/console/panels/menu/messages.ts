@@ -5,7 +5,6 @@ export const t = defineMessages({
   'group.teach': 'Teach',
   'group.room': 'The room',
   'group.class': 'This class',
-  'menu.part': 'Go to another part…',
   'menu.results': 'Results and marks',
   'menu.plan': 'Teaching plan',
   'menu.end': 'End class',

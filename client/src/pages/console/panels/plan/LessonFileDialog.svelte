@@ -7,7 +7,7 @@
   import Refused from '../../frame/Refused.svelte';
   import type { ConsoleClassroom } from '../../state/console-classroom.svelte.ts';
   import { PLAN_CONTROL } from '../../state/plan/plan-control.ts';
-  import { t as menuText } from '../menu/messages.ts';
+  import { openOverviewBy } from '../overview/open-overview.ts';
   import { t } from './messages.ts';
 
   /** Asks for an own lesson's file, if the plan was prepared in another browser. */
@@ -38,9 +38,9 @@
     }
   }
 
-  function goElsewhere(): void {
+  function goElsewhere(click: MouseEvent): void {
     close();
-    classroom.overlay = 'lessons';
+    openOverviewBy(click, classroom);
   }
 </script>
 
@@ -58,5 +58,5 @@
   />
   {#if problem !== null}<p class="callout tint-fail break-anywhere" role="alert">{problem}</p>{/if}
   <Refused commands={plan} control={PLAN_CONTROL} />
-  <div><Button onclick={goElsewhere}>{menuText('menu.part')}</Button></div>
+  <div><Button onclick={goElsewhere}>{t('overview')}</Button></div>
 </Dialog>

@@ -13,7 +13,7 @@ const ADVANCE_DELAY_MS = 300;
 export class PageSupplier {
   /** By `pageKey`. Only wanted pages are kept. */
   #drawn: Readonly<Record<string, DrawnPage | 'failed'>> = $state.raw({});
-  #wanted: readonly ShownPage[] = [];
+  #wanted: readonly ShownPage[] = $state.raw([]);
   /** The keys of the pages that have been sent since the server last said what it has. */
   #sent: readonly string[] = [];
   /** The keys of the pages whose last attempt has failed. */
@@ -39,6 +39,12 @@ export class PageSupplier {
   /** Reactive. */
   cannotDraw(page: PdfPage): boolean {
     return this.#drawn[pageKey(page)] === 'failed';
+  }
+
+  /** Whether the most urgent page has yet to be drawn. Reactive. */
+  get isDrawingForWall(): boolean {
+    const [urgent] = this.#wanted;
+    return urgent !== undefined && !urgent.isReady && this.#drawn[pageKey(urgent)] === undefined;
   }
 
   /** `wanted`: the pages whose PDF this browser has, the most urgent first. */

@@ -41,7 +41,7 @@ export async function startRow(
   if (cues.isPending('act') || cues.isPending('ask') || plan.isPending(PLAN_CONTROL)) return false;
   if (beginsAct(row) && !(await lessonControls.confirmDiscard('another'))) return false;
   const hasStarted = await send(classroom, row, opensLobby);
-  if (hasStarted) classroom.setOverlay('lessons', false);
+  if (hasStarted) classroom.setOverlay('overview', false);
   return hasStarted;
 }
 
@@ -64,7 +64,7 @@ export async function startPlan(classroom: ConsoleClassroom, teachingPlan: Teach
       opensLobby: true,
       item: opening === rows[0] ? opening.id : undefined,
     });
-  classroom.setOverlay('lessons', false);
+  classroom.setOverlay('overview', false);
   return true;
 }
 

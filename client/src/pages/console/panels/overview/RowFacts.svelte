@@ -16,7 +16,7 @@
   const { rows, given } = $derived(classroom.plan.standing);
   const real = $derived(isOnWall ? null : realMinutesOf(row));
   const stateText = $derived.by(() => {
-    if (classroom.plan.onWall[0]?.item.id === item.id) return t('state.current');
+    if (classroom.plan.onWall[0]?.item.id === item.id) return t('state.on-wall');
     if (state === 'done') return real === null ? t('state.done') : t('state.took', { minutes: real });
     if (state !== 'to-come') return t(`state.${state}`);
     const pdf = pdfOf(item);

@@ -114,7 +114,7 @@ async function saveEditor(): Promise<void> {
   const editor = await session.open('/editor/01-who-may-write', LAPTOP);
   await editor.getByRole('radio', { name: 'The experiment' }).check();
   await editor.getByLabel('Nodes', { exact: true }).selectOption({ label: '7' });
-  await editor.getByRole('button', { name: 'An error' }).click();
+  await editor.getByRole('button', { name: 'Nothing: not served' }).click();
   await editor.getByText('slides to reread').waitFor();
   await editor.getByRole('radio', { name: 'Slides' }).check();
   await editor.getByRole('button', { name: /^5 / }).click();

@@ -16,7 +16,7 @@ import {
   type StableInterval,
 } from '#shared/checker/scorecard.ts';
 import { servedAs, type ServiceOutcome } from '#shared/checker/served.ts';
-import { isCorrectRefusal } from '#shared/describe/outcome.ts';
+import { isCorrectRefusal, markOf } from '#shared/describe/outcome.ts';
 import { describeDamage, type Damage } from './damage.ts';
 import { coverageGapOf, type CoverageGap } from './coverage.ts';
 import { idsWith, type Fates } from './fates/model.ts';
@@ -154,7 +154,8 @@ export function count(
   });
   const partitions = partitionsIn(intervals);
   const served = servedAs(requests, intervals).map((outcome, index): ServiceOutcome => {
-    const request = requests[index];
+    const [request, operation] = [requests[index], asked[index]];
+    if (outcome === 'fail' && operation !== undefined) return markOf(operation);
     const isHeldUp = request !== undefined && !request.isPatient && waitedForHeal(request, partitions);
     return outcome === 'ok' && isHeldUp ? 'late' : outcome;
   });

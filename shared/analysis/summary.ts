@@ -1,7 +1,7 @@
 import { accountOf } from './network/account.ts';
 import type { Json } from '#shared/base/json.ts';
 import { lookUp } from '#shared/base/table.ts';
-import { isCorrectRefusal } from '#shared/describe/outcome.ts';
+import { errorKindOf, isCorrectRefusal } from '#shared/describe/outcome.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { isWrite, type NodeId } from '#shared/sim/operation.ts';
 import type { SideStatus } from '#shared/systems/system.ts';
@@ -12,13 +12,14 @@ import { idsWith } from './fates/model.ts';
 import { assess, type Headline } from './situation.ts';
 
 /**
- * How the writes of a run have ended. `lost`: how many of the confirmed ones have that fate. A correct refusal is
- * neither a confirmed write nor a failure, and is left out.
+ * How the writes of a run have ended. `lost`: how many of the confirmed ones have that fate. `abandoned`: how many
+ * of those that failed went unanswered. A correct refusal is neither a confirmed write nor a failure, and is left out.
  */
 export type Writes = {
   readonly ok: number;
   readonly fail: number;
   readonly info: number;
+  readonly abandoned: number;
   readonly lost: number;
 };
 
@@ -64,10 +65,11 @@ export function summarize(simulation: Simulation, lost = countLost(simulation)):
 }
 
 function endsOf({ world }: Simulation): Omit<Writes, 'lost'> {
-  const writes = { ok: 0, fail: 0, info: 0 };
+  const writes = { ok: 0, fail: 0, info: 0, abandoned: 0 };
   for (const operation of world.operations) {
-    if (operation.returned !== null && isWrite(operation) && !isCorrectRefusal(operation))
-      writes[operation.class]++;
+    if (operation.returned === null || !isWrite(operation) || isCorrectRefusal(operation)) continue;
+    writes[operation.class]++;
+    if (operation.class === 'fail' && errorKindOf(operation) === 'unanswered') writes.abandoned++;
   }
   return writes;
 }

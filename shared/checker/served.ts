@@ -20,7 +20,10 @@ export type ServedRequest = {
   readonly isPatient: boolean;
 };
 
-/** How an operation counts. `ok`: it succeeded in time, or despite an outage. `fail` and `info` are as in `class`. */
+/**
+ * How an operation counts. `ok`: it succeeded in time, or despite an outage. `fail` and `info` are as in `class`. A
+ * caller that knows the errors moves timeouts to `info`, so that the two count refused and unanswered requests.
+ */
 export type ServiceOutcome =
   | 'ok'
   | 'fail'

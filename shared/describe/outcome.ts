@@ -8,20 +8,24 @@ export type RequestOutcome =
   | { readonly kind: 'ok'; readonly values: readonly StoredValue[] }
   /** A write was answered but changed nothing, for example because its condition did not hold. */
   | { readonly kind: 'not-applied' }
-  /** It certainly had no effect. */
+  /** It was refused, and so had no effect. */
   | ({ readonly kind: 'failed' } & Failure)
-  /** It may have had an effect, or may still have one. */
+  /** It went unanswered, but certainly had no effect, like a read that timed out. */
+  | ({ readonly kind: 'abandoned' } & Failure)
+  /** It went unanswered. It may have had an effect, or may still have one. */
   | ({ readonly kind: 'unknown' } & Failure);
 
 export type OutcomeKind = RequestOutcome['kind'];
 
-/** Jepsen's classes, and `open` for a pending request. Counts, payloads and exports use these. */
+/** Jepsen's classes, and `open` for a pending request. Payloads and exports use these. */
 export type OutcomeClass = OperationRecord['class'] | 'open';
 
 type Reply = Pick<OperationRecord, 'invoked' | 'returned' | 'class' | 'error' | 'result'>;
 
+const SILENCES: readonly FailureCause[] = ['timeout', 'disconnected'];
+
 /**
- * The record's class separates `failed` from `unknown`, never the error text: only the client library knows whether
+ * The record's class says whether there may be an effect, never the error text: only the client library knows whether
  * it had sent a write before the same error. `now` is virtual time, and matters only for `waitedMs`.
  */
 export function outcomeOf(record: Reply, now: number = record.invoked): RequestOutcome {
@@ -31,8 +35,10 @@ export function outcomeOf(record: Reply, now: number = record.invoked): RequestO
       return { kind: 'pending', waitedMs: Math.max(0, now - invoked) };
     case 'ok':
       return result?.applied === false ? { kind: 'not-applied' } : { kind: 'ok', values: valuesOf(result) };
-    case 'fail':
-      return { kind: 'failed', ...failureOf(error ?? '') };
+    case 'fail': {
+      const failure = failureOf(error ?? '');
+      return { kind: SILENCES.includes(failure.cause) ? 'abandoned' : 'failed', ...failure };
+    }
     case 'info':
       return { kind: 'unknown', ...failureOf(error ?? '') };
   }
@@ -50,15 +56,13 @@ export function isCorrectRefusal(record: Pick<Reply, 'class' | 'error'>): boolea
   return record.class === 'fail' && CORRECT_REFUSALS.includes(failureOf(record.error ?? '').cause);
 }
 
-const SILENCES: readonly FailureCause[] = ['timeout', 'disconnected'];
-
 /**
  * Why a request was not served. `refused`: the system said that it would not carry it out. `unanswered`: it said
  * neither yes nor no, as in a timeout.
  */
 export type ErrorKind = 'refused' | 'unanswered';
 
-/** For a request that ended in an error. A read that times out has certainly failed, and was still not refused. */
+/** For a request that ended in an error. A read that times out had no effect, and was still not refused. */
 export function errorKindOf(record: Pick<Reply, 'class' | 'error'>): ErrorKind {
   const isSilence = SILENCES.includes(failureOf(record.error ?? '').cause);
   return record.class === 'fail' && !isSilence ? 'refused' : 'unanswered';
@@ -69,14 +73,21 @@ export function servedClassOf(record: Pick<Reply, 'returned' | 'class' | 'error'
   return isCorrectRefusal(record) ? 'ok' : outcomeClassOf(record);
 }
 
-/** The shape and colour that each outcome is drawn with. */
+/** The shape and colour that each outcome is drawn with. Every unanswered request has the same, whatever its class. */
 export const OUTCOME_MARKS: Readonly<Record<OutcomeKind, OutcomeClass>> = {
   pending: 'open',
   ok: 'ok',
   'not-applied': 'fail',
   failed: 'fail',
+  abandoned: 'info',
   unknown: 'info',
 };
+
+/** For counts on screens, which go by the mark: `fail` counts refused requests, and `info` unanswered ones. */
+export function markOf(record: Pick<Reply, 'returned' | 'class' | 'error'>): OutcomeClass {
+  const outcomeClass = outcomeClassOf(record);
+  return outcomeClass === 'fail' && errorKindOf(record) === 'unanswered' ? 'info' : outcomeClass;
+}
 
 /** True for requests whose outcome is the value that they return. */
 export function returnsValue(kind: OperationKind): boolean {

@@ -1,4 +1,4 @@
-import { outcomeOf, servedClassOf } from '#shared/describe/outcome.ts';
+import { servedClassOf } from '#shared/describe/outcome.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
 import { readAnomaly, valuesRead } from './anomalies.ts';
@@ -40,7 +40,7 @@ export function readIncidentOf(simulation: Simulation, since: number): ReadIncid
   const read = latestOfNodes.findLast((request) => servedClassOf(request) !== 'ok' || isStale(request));
   if (read?.kind !== 'read') return null;
   if (read.class === 'ok') return { kind: 'stale', read, missed: missedWrite(subject, read) };
-  return outcomeOf(read).kind === 'failed' ? { kind: 'failed', read } : null;
+  return read.class === 'fail' ? { kind: 'failed', read } : null;
 }
 
 const LIVE_OPTIONS = { view: null, focus: [], since: 0, labels: {}, requests: [], planned: [], isLive: true };

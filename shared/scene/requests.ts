@@ -1,7 +1,6 @@
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { idsWith } from '#shared/analysis/fates/model.ts';
 import { equal } from '#shared/base/json.ts';
-import type { FailureCause } from '#shared/describe/failure.ts';
 import { isInStep, outcomeOf, type RequestOutcome } from '#shared/describe/outcome.ts';
 import { outcomeLabel } from '#shared/describe/causes/outcome-label.ts';
 import { requestLabel } from '#shared/describe/requests/request-label.ts';
@@ -22,7 +21,6 @@ const REQUESTS_MAX = 6;
 const LINES_MAX = 8;
 /** A request that took this long says so, in any view. Milliseconds. */
 export const SLOW = 5000;
-const NO_REPLY: readonly FailureCause[] = ['timeout', 'disconnected'];
 
 type Sent = { readonly node: NodeId; readonly at: number; readonly request: SceneRequest };
 
@@ -177,9 +175,9 @@ function payloadFate(outcome: RequestOutcome): SceneOutcome {
     case 'ok':
       return 'ok';
     case 'not-applied':
-      return 'refused';
     case 'failed':
-      return NO_REPLY.includes(outcome.cause) ? 'unanswered' : 'refused';
+      return 'refused';
+    case 'abandoned':
     case 'unknown':
       return 'unanswered';
   }

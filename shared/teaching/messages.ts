@@ -15,7 +15,7 @@ export const t = defineMessages({
   phone: 'Phone {number}',
   round: 'Round {number}',
   'score.ok': 'Requests succeeded',
-  'score.fail': 'Requests failed',
+  'score.fail': 'Requests not served',
   'score.damage': 'Things that went wrong',
 
   'run.main': 'This class',
@@ -37,7 +37,7 @@ export const t = defineMessages({
   'goal.reached': 'The goal was reached.',
   'goal.missed': 'The goal was not reached.',
   'goal.staleRead': '{writer} wrote {written}. Then {reader} read {returned}: a stale read.',
-  'goal.failedRead': '{writer}’s write of {written} was confirmed, but {reader}’s read failed.',
+  'goal.failedRead': '{writer}’s write of {written} was confirmed, but {reader}’s read was not served.',
   'goal.survivor': '{adder}’s {item} survived: {remover}’s later remove had not seen that tag.',
 
   'worlds.read': 'Read',

@@ -18,9 +18,11 @@ import { attemptOf, ErrandLog } from '#shared/boards/shop/errands.ts';
 import { priceDropRefPrefix, priceDropsIn } from '#shared/boards/shop/price-drop.ts';
 import { judgeErrands } from '#shared/boards/shop/receipts.ts';
 import type { Trip } from '#shared/boards/shop/trip.ts';
+import { isUnserved } from '#shared/boards/shop/verdicts.ts';
+import { errorKindOf, servedClassOf } from '#shared/describe/outcome.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
-import { dataOperations, operationId, type NodeId } from '#shared/sim/operation.ts';
+import { dataOperations, operationId, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
 import { requestsIn } from '#shared/story/list-round.ts';
 import type { RoundScope } from '#shared/story/round-scope.ts';
 
@@ -42,6 +44,15 @@ const HARMS = [
   'waited',
 ] as const;
 export type HarmFigure = (typeof HARMS)[number];
+
+/** What the `errors`, the requests that were not served, consist of. `tooLate` is the rest. */
+export const ERROR_PARTS = ['refused', 'unanswered', 'tooLate'] as const;
+export type ErrorPart = (typeof ERROR_PARTS)[number];
+type ErrorParts = Readonly<Record<ErrorPart, number>>;
+
+export function isErrorPart(name: string): name is ErrorPart {
+  return ERROR_PARTS.some((part) => part === name);
+}
 
 /** What a run is counted in: harms, and then correct answers. */
 export const FIGURES = [...HARMS, 'taken', 'freshReads', 'served'] as const;
@@ -73,6 +84,7 @@ export type GroupCopy = { readonly name: string; readonly colours: SystemRun['co
 export type Totals = {
   /** A run that ends in a partition lacks the `HEAL_HARMS` that it has yet to suffer. */
   readonly figures: Readonly<Partial<Record<Figure, number>>>;
+  readonly errorParts: ErrorParts;
   /** On the canvas. */
   readonly painting?: SystemRun & {
     readonly picture: Picture;
@@ -116,21 +128,33 @@ export function counterFor(
   }
 }
 
+function errorPartsOf(unserved: readonly OperationRecord[]): ErrorParts {
+  const parts = { refused: 0, unanswered: 0, tooLate: 0 };
+  for (const request of unserved) {
+    if (request.returned === null) parts.unanswered++;
+    else parts[servedClassOf(request) === 'ok' ? 'tooLate' : errorKindOf(request)]++;
+  }
+  return parts;
+}
+
 function paintingTotals(simulation: Simulation, picture: Picture): Totals {
   const { run, strokes } = pictureRunOf(simulation, picture);
   const { lost, errors, conflicts, delayed, promisedTwice } = run.costs;
   const taken = strokes.filter(({ outcome }) => outcome === 'taken').length;
   const answers = { promisedTwice, errors, waited: delayed, taken };
+  const { refused = 0 } = run;
+  const errorParts = { refused, unanswered: errors - refused, tooLate: 0 };
   if (!isPartitioned(simulation.world))
     return {
       figures: { lostStrokes: lost, disputedCells: conflicts, ...answers },
+      errorParts,
       painting: { ...run, picture },
     };
   const copies = panelsOf(simulation, picture, false).panels.map(({ name, cells }) => ({
     name,
     colours: cells.map((versions) => versions.map((value) => authorOf(value).group)),
   }));
-  return { figures: answers, painting: { ...run, picture, copies } };
+  return { figures: answers, errorParts, painting: { ...run, picture, copies } };
 }
 
 function readsCounter(
@@ -167,7 +191,10 @@ function readsCounter(
         .map(judgeOf(world.operations, now, new Set(heldUp)))
         .map(({ verdict }) => verdict);
       const count = (wanted: string): number => verdicts.filter((verdict) => verdict === wanted).length;
-      return { figures: { staleReads: count('stale'), errors: count('error'), freshReads: count('fresh') } };
+      return {
+        figures: { staleReads: count('stale'), errors: count('error'), freshReads: count('fresh') },
+        errorParts: errorPartsOf(reads.filter((_, index) => verdicts[index] === 'error')),
+      };
     },
   };
 }
@@ -199,13 +226,14 @@ function shopCounter(simulation: Simulation, applied: readonly Entry[], trip: Tr
       return command;
     },
     count() {
-      const { totals } = judgeErrands(
+      const { result, judged } = judgeErrands(
         simulation,
         trip,
         log.all,
         ({ node, invoked }) =>
           periods.findLast(({ from }) => from <= invoked)?.unheard.includes(node) === true,
-      ).result;
+      );
+      const { totals } = result;
       const figures = {
         oversold: totals.stock.anomalies,
         overdrawn: totals.card.anomalies,
@@ -213,7 +241,8 @@ function shopCounter(simulation: Simulation, applied: readonly Entry[], trip: Tr
         lateReviews: totals.review.anomalies,
         errors: FEATURES.reduce((sum, feature) => sum + totals[feature].errors, 0),
       };
-      return { figures };
+      const unserved = judged.filter(({ line }) => isUnserved(line.verdict));
+      return { figures, errorParts: errorPartsOf(unserved.map(({ operation }) => operation)) };
     },
   };
 }
@@ -244,7 +273,7 @@ function plainCounter(simulation: Simulation, since: number): Counter {
         errors: among(unserved),
         served: requests.filter(({ id, returned }) => returned !== null && !unserved.has(id)).length,
       };
-      return { figures };
+      return { figures, errorParts: errorPartsOf(requests.filter(({ id }) => unserved.has(id))) };
     },
   };
 }

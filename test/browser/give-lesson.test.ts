@@ -85,12 +85,12 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   await button(ben, /Grey/).click();
   await consolePage.getByText(firstSentence(presenterText('advice.disagree'))).waitFor();
   await button(consolePage, presenterText('showAnswer')).click();
-  await consolePage.getByText('Expected answer: An error').waitFor();
+  await consolePage.getByText('Expected answer: Nothing: not served').waitFor();
   await expectFewControls(consolePage);
   await expectAccessible(consolePage);
   await button(consolePage, presenterText('voteAgain')).click();
   await ana.getByText('vote again').waitFor();
-  await button(ana, /An error/).click();
+  await button(ana, /Nothing: not served/).click();
   await button(ben, /Blue/).click();
   await wall.getByText('2 of 2 answered').waitFor();
   await button(consolePage, presenterText('next.closeAndRun')).click();

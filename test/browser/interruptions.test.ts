@@ -17,7 +17,7 @@ test('a prediction outlasts a poll and a stray tap, and the meeting ends on ever
   const laptop = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
   const [page, wall] = [await opened.page(opened.room.consoleUrl, laptop), await opened.wall()];
   const press = (name: string) => stage.clock.request(() => button(page, name).click());
-  const choice = button(phone, /Somebody waits or gets an error/);
+  const choice = button(phone, /Somebody waits or is not served/);
 
   await press('Start painting');
   await press('Next: predict');

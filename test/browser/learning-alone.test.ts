@@ -163,7 +163,7 @@ test(
     await photograph(page, 'retried question');
     await page.getByRole('button', { name: /Blue$/ }).click();
     await button(page, 'Confirm answer').click();
-    await page.getByText('The answer: An error').waitFor();
+    await page.getByText('The answer: Nothing: not served').waitFor();
     await page.getByText(english['01-who-may-write'].slides.result.reason).waitFor();
     await photograph(page, 'retried answer');
     await expectAccessible(page);

@@ -88,7 +88,7 @@ export class Visitor {
     await this.press('Heal the network');
     await this.isPrompted('Which of your answers were true?', 'reads healed');
     await this.press('Reveal');
-    await this.isPrompted('a read fails, or may be stale', 'reads reveal');
+    await this.isPrompted('a read is not served, or may be stale', 'reads reveal');
   }
 
   /** Chooses CP for prices only. */
@@ -179,7 +179,7 @@ export class Visitor {
   }
 
   async loseTheQuorum(): Promise<void> {
-    await this.predictAndPaint(1, 'Somebody waits or gets an error');
+    await this.predictAndPaint(1, 'Somebody waits or is not served');
     await this.healAndReveal(1, /refused|unanswered/);
     await this.isPrompted('gave up availability', 'reveal 1');
     await this.press('Next round');

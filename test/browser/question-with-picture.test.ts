@@ -69,17 +69,17 @@ test('a question keeps a lesson’s picture, without the lesson’s own choices'
   const wall = await opened.wall();
   const phone = await opened.student('Ana');
   await teacher.nextUntil(() => teacher.view().slide.content.kind === 'question');
-  await wall.getByText('An error').waitFor();
+  await wall.getByText('Nothing: not served').waitFor();
   await teacher.cue({ kind: 'ask', question: { ...NUMBER, keepsPicture: true }, key: 2, interrupts: true });
   await wall.locator('[data-inset]').getByText('n5').first().waitFor();
-  await expect.poll(() => wall.getByText('An error').count()).toBe(0);
+  await expect.poll(() => wall.getByText('Nothing: not served').count()).toBe(0);
   await phone.getByRole('textbox').fill('2');
   await stage.clock.request(() => phone.getByRole('button', { name: 'Answer', exact: true }).click());
   await teacher.cue({ kind: 'reveal' });
   for (const page of [wall, phone]) await page.getByText('The answer is 2').waitFor();
   await wall.locator('li.right').getByText('2', { exact: true }).waitFor();
   await teacher.cue({ kind: 'dismiss' });
-  await wall.getByText('An error').waitFor();
+  await wall.getByText('Nothing: not served').waitFor();
 });
 
 test('a question keeps the cluster of free play', async () => {

@@ -48,7 +48,7 @@ async function predictCutAndPaint(
 ): Promise<void> {
   const { phone, wall, students, stage } = live;
   await live.heading(wall, 'During the cut, both sides paint the same cell. What happens?');
-  await live.tap(phone.getByText(live.text('Somebody waits or gets an error')));
+  await live.tap(phone.getByText(live.text('Somebody waits or is not served')));
   await live.othersVote(1, 2, 3, 0);
   await live.shows(live.console, `${students.length + 1} of ${students.length + 1} answered`);
   await reached(`prediction ${round}`);

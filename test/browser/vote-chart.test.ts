@@ -10,7 +10,7 @@ const stage = new Stage();
 
 const CHOICES = [
   'No',
-  'Somebody waits or gets an error',
+  'Somebody waits or is not served',
   'Both get it, and one of them loses it when the network heals, without ever being told',
   'Both get it, then one loses it',
 ];

@@ -69,7 +69,7 @@ test('stored counts of 1,000 or more have no separator, as in every release', ()
   const reasons = kindsOf(Reason).map((kind) =>
     reasonText({ kind, count: 1000, side: 'A', voters: 1000, of: 3000 }),
   );
-  expect(reasons).toContain('This time, 1000 strokes waited or got an error.');
+  expect(reasons).toContain('This time, 1000 strokes waited or were not served.');
   expect([...sentences, ...reasons].filter((text) => /\d,\d/.test(text))).toEqual([]);
 });
 

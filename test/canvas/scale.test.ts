@@ -141,7 +141,7 @@ test.each(['etcd', 'last-write-wins', 'vector-clock'])(
     paint('n1', 0, 'first', 0);
     paint('n1', 0, 'second', 1000);
     expect(fates()).toEqual(['kept', 'not-applied']);
-    expect(summarize(simulation).writes).toEqual({ ok: 1, fail: 0, info: 0, lost: 0 });
+    expect(summarize(simulation).writes).toEqual({ ok: 1, fail: 0, info: 0, abandoned: 0, lost: 0 });
     const { header } = simulation;
     const run = {
       header,

@@ -185,11 +185,11 @@ describe('the reason', () => {
   test.each([
     [
       'etcd',
-      'A had only 5 of the 12 nodes, which is not a majority. So 5 of its strokes waited or got an error.',
+      'A had only 5 of the 12 nodes, which is not a majority. So 5 of its strokes waited or were not served.',
     ],
     [
       'mongodb',
-      'A had only 3 of the 7 voting nodes, which is not a majority. So 5 of its strokes waited or got an error.',
+      'A had only 3 of the 7 voting nodes, which is not a majority. So 5 of its strokes waited or were not served.',
     ],
     [
       'last-write-wins',
@@ -223,7 +223,7 @@ describe('the reason', () => {
     await painting.room.pass(12_000);
     await painting.healAndReveal();
     expect(painting.room.wall.question.why).toBe(
-      '1 stroke waited or got an error, because the nodes that must agree did not answer in time.',
+      '1 stroke waited or was not served, because the nodes that must agree did not answer in time.',
     );
   });
 
@@ -235,7 +235,9 @@ describe('the reason', () => {
     await painting.paintOnBothSides(1, 2);
     await painting.room.pass(12_000);
     await painting.healAndReveal();
-    expect(painting.room.wall.question.why).toMatch(/^4 strokes waited or got an error, because the nodes/);
+    expect(painting.room.wall.question.why).toMatch(
+      /^4 strokes waited or were not served, because the nodes/,
+    );
   });
 
   test.each([

@@ -107,8 +107,8 @@ describe('the result', () => {
     await screen.findByRole('heading', { name: 'Healing 11 s earlier loses 1 stroke instead of 2.' });
     screen.getByText('Students might have chosen differently.');
     const [original, version] = [await card('What happened'), await card('Your version')];
-    expect(figuresIn(original)).toEqual(['2 lost', '0 refused or unanswered', '0 told “taken”']);
-    expect(figuresIn(version)).toEqual(['1 lost', '0 refused or unanswered', '1 told “taken”']);
+    expect(figuresIn(original)).toEqual(['2 lost', '0 not served', '0 told “taken”']);
+    expect(figuresIn(version)).toEqual(['1 lost', '0 not served', '1 told “taken”']);
     within(version).getByText('Last write wins, cut for 4 s');
     within(version).getByRole('img', { name: /Affected cells: row 2 column 1\.$/ });
 

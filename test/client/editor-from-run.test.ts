@@ -90,7 +90,7 @@ test.each([
       [12_000, read('n1', { consistency: 'QUORUM' })],
     ],
     'at consistency level QUORUM',
-    'An error',
+    'Nothing: not served',
   ],
   [
     'the read during the fault, not the one after it',
@@ -113,7 +113,7 @@ test.each([
   );
   const lesson = lessonFromScript(script);
   expect(lesson.words.question).toContain(question);
-  expect(lesson.words.choices).toEqual(['red', 'blue', 'Something else', 'An error']);
+  expect(lesson.words.choices).toEqual(['red', 'blue', 'Something else', 'Nothing: not served']);
   expect(play({ ...lesson, expected: lesson.words.choices.indexOf(answer) }).problem).toBeNull();
 });
 

@@ -9,7 +9,7 @@ import { linesOf } from '#shared/teaching/translation/lines.ts';
 import { builtIn } from './editor-support.ts';
 
 const TITLE = builtIn(1).words.title;
-const FRENCH = { [TITLE]: 'Le "chef" \\ élu\nd’un cœur', 'An error': 'Une erreur répétée' };
+const FRENCH = { [TITLE]: 'Le "chef" \\ élu\nd’un cœur', 'Nothing: not served': 'Une erreur répétée' };
 const NOTHING = { imported: 0, replaced: 0, fuzzy: 0, outdated: 0, otherRegion: null };
 
 const draft = (fr = {}, number = 1) => ({ ...builtIn(number), translations: { fr: { ...fr } } });
@@ -55,7 +55,10 @@ test.each([
   ['in UTF-16', utf16(`\uFEFF${exported}`)],
   ['in big-endian UTF-16', utf16(`\uFEFF${exported}`).swap16()],
   ['with decomposed accents', exported.normalize('NFD')],
-  ['with a no-break space in an original', exported.replace('msgid "An error"', 'msgid "An\u00A0error"')],
+  [
+    'with a no-break space in an original',
+    exported.replace('msgid "Nothing: not served"', 'msgid "Nothing: not\u00A0served"'),
+  ],
   ['with folded lines', po.compile(po.parse(exported), { foldLength: 20 })],
   ['for its usual region', exported.replace('Language: fr', 'Language: fr_FR')],
   ['without a header or contexts', exported.replace(/^.*?\n\n/s, '').replace(/^msgctxt.*\n/gm, '')],
@@ -65,7 +68,11 @@ test.each([
 });
 
 test('only a translation that was different counts as replaced', () => {
-  const lesson = draft({ [TITLE]: 'Corrigé', 'An error': ` ${FRENCH['An error']}`, red: 'rouge' });
+  const lesson = draft({
+    [TITLE]: 'Corrigé',
+    'Nothing: not served': ` ${FRENCH['Nothing: not served']}`,
+    red: 'rouge',
+  });
   expect(imported(exported, lesson)).toMatchObject({ imported: 2, replaced: 1 });
   expect(imported(exported, lesson)).toMatchObject({ imported: 2, replaced: 0 });
 });
@@ -107,11 +114,11 @@ test.each([
   expect(() => importAs(header, language)).toThrow(message);
 });
 
-const entryWith = (text: string) => `msgid "An error"\nmsgstr "${text}"\n`;
+const entryWith = (text: string) => `msgid "Nothing: not served"\nmsgstr "${text}"\n`;
 
 test.each(['«AMANHÃ»', 'AMANHÃ\u00A0de manhã', '«Ã»', '„Gruß“', '«\u00A0café\u00A0»', '«CAFÉ»…', '”PÅ”'])(
   '%s is not garbled',
-  (text) => expect(imported(entryWith(text)).lines).toEqual({ 'An error': text }),
+  (text) => expect(imported(entryWith(text)).lines).toEqual({ 'Nothing: not served': text }),
 );
 
 test.each(['Sûr', 'Só', 'à', 'błąd', 'ошибка', 'エラー', 'خطأ'])(
@@ -128,7 +135,10 @@ test('an edited line is exported as fuzzy, and a fuzzy or empty entry changes no
   expect(file).toContain(`#, fuzzy\n#| msgid "${TITLE}"`);
   edited.translations.fr = { red: 'rouge' };
   expect(imported(file, edited)).toMatchObject({ imported: 1, fuzzy: 1 });
-  expect(edited.translations.fr).toEqual({ red: 'rouge', 'An error': FRENCH['An error'] });
+  expect(edited.translations.fr).toEqual({
+    red: 'rouge',
+    'Nothing: not served': FRENCH['Nothing: not served'],
+  });
 });
 
 test('a file from before an edit keeps that line’s translation for review', () => {
@@ -159,8 +169,8 @@ test.each([
   [/unknown escape \\q/, withError('msgstr "a\\q"')],
   [/needs one msgid and one msgstr/, withError('')],
   [
-    /"An error" is translated twice/,
-    `${exported}\nmsgctxt "${draft().id}"\nmsgid "An error"\nmsgstr "Faute"`,
+    /"Nothing: not served" is translated twice/,
+    `${exported}\nmsgctxt "${draft().id}"\nmsgid "Nothing: not served"\nmsgstr "Faute"`,
   ],
 ])('a file is refused with %s', (message, file) => {
   const lesson = draft({ red: 'rouge' });

@@ -108,14 +108,14 @@ test('a file with a malformed tag is not opened', () => {
 });
 
 test('a typed line is stored, counted and played, and a removed language comes back with Undo', async () => {
-  open({ translations: { fr: { 'An error': 'Une erreur' } } });
+  open({ translations: { fr: { 'Nothing: not served': 'Une erreur' } } });
   await translate();
   await fireEvent.click(screen.getByLabelText('Show only untranslated lines'));
-  expect(screen.queryByText('An error', { selector: '.original' })).toBeNull();
+  expect(screen.queryByText('Nothing: not served', { selector: '.original' })).toBeNull();
   await type(fieldBeside(TITLE), 'Le chef');
   expect(fieldBeside(TITLE).value).toBe('Le chef');
   screen.getByText(new RegExp(`^${TOTAL - 2} of ${TOTAL} lines are left`));
-  const translations = { fr: { 'An error': 'Une erreur', [TITLE]: 'Le chef' } };
+  const translations = { fr: { 'Nothing: not served': 'Une erreur', [TITLE]: 'Le chef' } };
   expect(stored().translations).toEqual(translations);
 
   await screen.findByText('Ready to teach.');
@@ -147,7 +147,10 @@ test('a copy of a core lesson takes the built-in translation of the lines that a
   await translate();
   await fireEvent.click(await screen.findByText('Use the built-in translation'));
   screen.getByText(`All ${TOTAL} lines are translated.`);
-  expect(stored().translations.de).toMatchObject({ [TITLE]: 'Mein Titel', 'An error': 'Einen Fehler' });
+  expect(stored().translations.de).toMatchObject({
+    [TITLE]: 'Mein Titel',
+    'Nothing: not served': 'Nichts: nicht bedient',
+  });
 });
 
 test('a problem in a translation blocks the lesson, and a dropped node only warns', async () => {
@@ -165,7 +168,7 @@ test('a .po file is imported, or refused with its name', async () => {
   open({ translations: { fr: {} } });
   await translate();
   const choose = (encoding: BufferEncoding) => {
-    const bytes = Buffer.from('msgid "An error"\nmsgstr "Un échec"\n', encoding);
+    const bytes = Buffer.from('msgid "Nothing: not served"\nmsgstr "Un échec"\n', encoding);
     const files = [new File([bytes], 'fr.po')];
     return fireEvent.change(screen.getByLabelText('Import .po'), { target: { files } });
   };
@@ -173,20 +176,22 @@ test('a .po file is imported, or refused with its name', async () => {
   await screen.findByText(/^Couldn’t import fr.po: it is not valid UTF-8 \(see line 2\)/);
   await choose('utf8');
   await screen.findByText('Imported 1 line from fr.po.');
-  expect(fieldBeside('An error').value).toBe('Un échec');
+  expect(fieldBeside('Nothing: not served').value).toBe('Un échec');
 });
 
 test('an import says what it replaced and names another region, and Undo takes it back', async () => {
   open({ translations: { 'pt-BR': {} } });
   await translate();
-  await type(fieldBeside('An error'), 'Corrigido');
-  const files = [new File(['msgid ""\nmsgstr "Language: pt_PT"\nmsgid "An error"\nmsgstr "Erro"'], 'pt.po')];
+  await type(fieldBeside('Nothing: not served'), 'Corrigido');
+  const files = [
+    new File(['msgid ""\nmsgstr "Language: pt_PT"\nmsgid "Nothing: not served"\nmsgstr "Erro"'], 'pt.po'),
+  ];
   await fireEvent.change(screen.getByLabelText('Import .po'), { target: { files } });
   const { textContent } = await screen.findByText(/^Imported 1 line/);
   expect(textContent).toContain('is in European Portuguese, but was imported as Brazilian Portuguese.');
   expect(textContent).toContain('This replaced 1 existing translation.');
-  expect(fieldBeside('An error').value).toBe('Erro');
+  expect(fieldBeside('Nothing: not served').value).toBe('Erro');
   await press('Undo');
-  expect(fieldBeside('An error').value).toBe('Corrigido');
+  expect(fieldBeside('Nothing: not served').value).toBe('Corrigido');
   expect(screen.queryByText(/^Imported/)).toBeNull();
 });

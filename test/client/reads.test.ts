@@ -70,7 +70,7 @@ test('a changed prediction is sent after the one that is under way', async () =>
 test('the reveal tells a student what they were told and what was true, and so does the story', () => {
   const own = { reads: READS, prediction: 'stale-error' } as const;
   render(ResultScreen, { result: { ...own, summary }, inside: undefined });
-  const heading = 'During the partition, you got 1 stale answer and 1 error';
+  const heading = 'During the partition, you got 1 stale answer, and 1 read was not served';
   expect(screen.getByRole('heading').textContent).toBe(heading);
   expect(rows()).toContain('Own copy · stale, cut off | €25 | €40 | 0 ms');
   expect(document.body.textContent).toContain('Your prediction was right.');
@@ -131,8 +131,8 @@ test('the plot puts a stale read below the true price and an error below both, a
   expect(container.querySelector('.area path:not(.rule)').getAttribute('d')).toContain(`H50V${fresh}`);
   expect(rows()).toContain('Own copy | 0 | 1 | 0 | 0 ms | 0 ms');
   expect([...container.querySelectorAll('li')].map(({ textContent }) => textContent.trim())).toEqual([
-    'A got 2 old prices, 1 current price',
-    'A got 1 error',
+    'A: 2 old prices, 1 current price',
+    'A: 1 not served',
   ]);
 });
 
@@ -141,11 +141,11 @@ test('a copy that only lags is no old price under the plot, and the headline say
   const harmless = { ...summary, blamed: { stale: 0, errors: 0 } };
   const plot = { seconds: 10, cut: [10, 20], prices: [], dots: [], groups };
   const line = render(ResultPlot, { plot, summary: harmless }).container.querySelector('li');
-  expect(line.textContent.trim()).toBe('A got 40 briefly outdated prices');
+  expect(line.textContent.trim()).toBe('A: 40 briefly outdated prices');
   expect(line.classList).not.toContain('text-fail');
   expect(resultHeadline(harmless).detail).toContain('1.5 seconds');
   const spoken = screen.getAllByRole('paragraph').map(({ textContent }) => textContent);
-  expect(spoken).toEqual(['Network cut, Own copy: A got 40 briefly outdated prices']);
+  expect(spoken).toEqual(['Network cut, Own copy: A: 40 briefly outdated prices']);
 });
 
 test('a student whose copy only lagged is told so, on the phone and in the story', () => {

@@ -18,6 +18,7 @@ import { drawnRequest } from '#client/src/pages/student/lesson/knowledge/own-req
 import RequestOutcome from '#client/src/pages/student/node/RequestOutcome.svelte';
 import { canvasNamer } from '#client/src/text/canvas-names.ts';
 import { decidingRequestText } from '#client/src/text/questions.ts';
+import { failureOf } from '#shared/describe/failure.ts';
 import { isCorrectRefusal, type OutcomeKind } from '#shared/describe/outcome.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { addEngine, missingEngine } from '#shared/engine/engines.ts';
@@ -43,18 +44,20 @@ const EXPECTED: Record<OutcomeKind, { readonly text: RegExp; readonly mark: stri
   pending: { text: /^waiting/i, mark: 'open' },
   ok: { text: /^(OK|succeeded|got|you got|returned|as reported)/i, mark: 'ok' },
   'not-applied': { text: /^not applied/i, mark: 'fail' },
-  failed: { text: /^failed/i, mark: 'fail' },
-  unknown: { text: /^(outcome )?unknown/i, mark: 'info' },
+  failed: { text: /^refused/i, mark: 'fail' },
+  abandoned: { text: /^unanswered/i, mark: 'info' },
+  unknown: { text: /^unanswered/i, mark: 'info' },
 };
 const MARKS = ['open', 'ok', 'fail', 'info'];
 const SLIDE_TONES: Record<string, string> = { plain: 'open', good: 'ok', bad: 'fail', warning: 'info' };
 const NO_FINDINGS = { stale: [], lost: [], late: [], down: [], anomalies: [], fates: new Map() } as never;
 const lessonPlan = planOf(BUILT_IN[0] as never);
 
-function expectedKind({ returned, class: outcomeClass, result }: OperationRecord): OutcomeKind {
+function expectedKind({ returned, class: outcomeClass, result, error }: OperationRecord): OutcomeKind {
   if (returned === null) return 'pending';
   if (outcomeClass === 'ok') return result?.applied === false ? 'not-applied' : 'ok';
-  return outcomeClass === 'fail' ? 'failed' : 'unknown';
+  if (outcomeClass === 'info') return 'unknown';
+  return ['timeout', 'disconnected'].includes(failureOf(error ?? '').cause) ? 'abandoned' : 'failed';
 }
 
 /** Renders a component and reads the text of one element and the mark of another. */
@@ -187,8 +190,9 @@ test('a request that is stored with a grade keeps its outcome, on slides and in 
   const SUMMARIES = {
     ok: ' succeeded',
     'not-applied': ' was not applied',
-    failed: ' failed',
-    unknown: ' has an unknown outcome',
+    failed: ' was refused',
+    abandoned: ' went unanswered',
+    unknown: ' went unanswered',
   };
   for (const { record } of samples) {
     const stored = parse(DecidingRequest, JSON.parse(JSON.stringify(describeOperation(record))));

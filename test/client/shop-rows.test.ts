@@ -50,7 +50,7 @@ test('a side’s rows mark its old price, its closed feature, and the cards that
   expect(rowText('A', 'price')).toMatch(/€20 ?4 saw this old price/);
   // One more shopper in B looked before the price dropped.
   expect(rowText('B', 'price')).toMatch(/€15 ?5 saw this price/);
-  expect(rowText('A', 'stock')).toMatch(/closed ?4 not served/);
+  expect(rowText('A', 'stock')).toMatch(/closed ?4 unanswered/);
   expect(rowText('B', 'stock')).toMatch(
     /left: ?Lamp 0 ?Console 2 ?Headphones 2 ?2 reserved ?3 told “sold out”/,
   );

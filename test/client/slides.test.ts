@@ -87,7 +87,7 @@ test('a result has the answer as its headline, evidence with its run, both votes
   expect(headline()).toBe('Only the majority can write.');
   expect(items().slice(0, 3)).toEqual([
     'etcd',
-    'n1: Write blue → outcome unknown request timed out',
+    'n1: Write blue → unanswered request timed out',
     'n4: Read → returned green',
   ]);
   expect(items().filter((item) => item.includes('Right answer'))).toEqual([
@@ -187,8 +187,8 @@ test('a comparison without checks counts how requests ended', () => {
   expect(screen.getAllByRole('columnheader').map(textOf)).toEqual([
     'Run',
     'Succeeded',
-    'Failed',
-    'Outcome unknown',
+    'Refused',
+    'Unanswered',
   ]);
   expect(screen.getAllByRole('cell').map(textOf)).toEqual(['4 requests', '1 request', '0 requests']);
 });

@@ -14,6 +14,16 @@ afterEach(() => {
 const items = async () =>
   (await screen.findAllByRole('listitem')).map((item) => item.textContent.replace(/\s+/g, ' ').trim());
 
+test.each([
+  [{ abandoned: 2 }, '1 refused, 3 unanswered'],
+  [{}, '4 refused or unanswered'],
+])('writes that timed out without an effect are never counted as refused: %o', async (known, counts) => {
+  const totals = { clusters: 1, writes: { ok: 5, fail: 3, info: 1, lost: 0, ...known }, conflicts: 0 };
+  serveStory(() => storyOf([freePlay(1, { totals })]));
+  render(ClassSummary, { id: CLASS_ID, isOver: true });
+  expect((await items())[0]).toContain(`5 confirmed, ${counts}, 0 confirmed but lost`);
+});
+
 test('every chapter has its name, what became of its writes, and the way to its replay', async () => {
   const lossy = { clusters: 20, writes: { ok: 16, fail: 0, info: 1, lost: 5 }, conflicts: 2 };
   const idle = { clusters: 1, writes: { ok: 0, fail: 0, info: 0, lost: 0 }, conflicts: 0 };
@@ -23,7 +33,7 @@ test('every chapter has its name, what became of its writes, and the way to its 
   render(ClassSummary, { id: CLASS_ID, isOver: true });
   expect(await items()).toEqual([
     'Key–value on etcd Nobody wrote anything.',
-    'Key–value on Cassandra Writes: 16 confirmed, 0 failed, 1 with an unknown outcome, 5 confirmed but lost. 2 conflicts. The counts cover 20 clusters.',
+    'Key–value on Cassandra Writes: 16 confirmed, 0 refused, 1 unanswered, 5 confirmed but lost. 2 conflicts. The counts cover 20 clusters.',
   ]);
   expect(screen.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual(
     ['1-1', '2-1'].map((step) => `/replay/${CLASS_ID}?step=${step}`),

@@ -63,7 +63,7 @@ test('a stale read, and then a failed QUORUM read, keep the headline and their c
   expect(headlineOf(run).term, 'a fresh read elsewhere is shown beside it').toBe('Stale read');
   run.give(read('n1', 'QUORUM')).wait(60_000);
   expect(headlineOf(run)).toMatchObject({
-    text: 'The QUORUM read at n1 failed.',
+    text: 'The QUORUM read at n1 was refused.',
     detail: 'It needed more nodes than n1 could reach.',
   });
   run.give(HEAL).wait(500);

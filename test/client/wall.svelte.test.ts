@@ -109,23 +109,23 @@ function draw(wall: Wall): void {
 test('totals are one sentence, and say the worst of each cluster once', () => {
   const lost = cluster(1, { writes: writes({ ok: 9, fail: 1, lost: 2 }) });
   const refused = cluster(2, { writes: writes({ ok: 4, fail: 3, info: 1 }) });
-  const silent = cluster(3, { writes: writes({ info: 2 }) });
+  const silent = cluster(3, { writes: writes({ fail: 1, abandoned: 1, info: 1 }) });
   expect(outcomesHeadline([lost, refused, lost, silent])).toBe(
-    '2 clusters lost writes, 1 had failed writes, 1 had unknown outcomes',
+    '2 clusters lost writes, 1 had refused writes, 1 had unanswered writes',
   );
-  expect(outcomesHeadline([refused])).toBe('1 cluster had failed writes');
+  expect(outcomesHeadline([refused])).toBe('1 cluster had refused writes');
   expect(outcomesHeadline([cluster(1, { conflicts: 1 }), refused, cluster(3)])).toBe(
-    '1 cluster holds conflicting versions, 1 had failed writes',
+    '1 cluster holds conflicting versions, 1 had refused writes',
   );
   expect(outcomesHeadline([cluster(1), cluster(2, null), cluster(3)])).toBe('3 clusters are ready');
   expect(outcomesHeadline([cluster(1), cluster(2, { writes: writes({ ok: 1 }) }), cluster(3)])).toBe(
     '3 clusters accepted every write',
   );
-  expect(outcomesHeadline([lost, refused])).toBe('Cluster 1 lost writes, Cluster 2 had failed writes');
+  expect(outcomesHeadline([lost, refused])).toBe('Cluster 1 lost writes, Cluster 2 had refused writes');
   expect([lost, refused, silent, cluster(1), cluster(1, null)].map(outcomeText)).toEqual([
     '2 lost',
-    '3 failed',
-    '2 unknown',
+    '3 refused',
+    '2 unanswered',
     'quorum',
     '…',
   ]);

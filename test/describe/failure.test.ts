@@ -26,14 +26,14 @@ test.each<[string, FailureCause]>([
 });
 
 test.each([
-  ['fail', 'context deadline exceeded', 'failed: timeout'],
-  ['info', 'context deadline exceeded', 'unknown: timeout'],
-  ['fail', 'Lock wait timeout exceeded; try restarting transaction', 'failed: locked'],
-  ['fail', 'connection refused', 'failed: unreachable'],
-  ['fail', 'taken by Ada Lovelace', 'failed: taken by Ada Lovelace'],
-  ['fail', 'held by timeout', 'failed: taken by timeout'],
-  ['fail', 'CLUSTERDOWN The cluster is down', 'failed'],
-  ['info', 'CLUSTERDOWN The cluster is down', 'unknown'],
+  ['fail', 'context deadline exceeded', 'unanswered: timeout'],
+  ['info', 'context deadline exceeded', 'unanswered: timeout'],
+  ['fail', 'Lock wait timeout exceeded; try restarting transaction', 'refused: locked'],
+  ['fail', 'connection refused', 'refused: unreachable'],
+  ['fail', 'taken by Ada Lovelace', 'refused: taken by Ada Lovelace'],
+  ['fail', 'held by timeout', 'refused: taken by timeout'],
+  ['fail', 'CLUSTERDOWN The cluster is down', 'refused'],
+  ['info', 'CLUSTERDOWN The cluster is down', 'unanswered'],
 ] as const)('%s with "%s" reads "%s"', (outcomeClass, error, label) => {
   const outcome = outcomeOf({ invoked: 0, returned: 10, class: outcomeClass, error, result: null });
   expect(outcomeLabel(outcome)).toBe(label);

@@ -30,16 +30,23 @@ test('each side has its own price, and counts its reads of each kind from the st
   bid();
   bid();
   readEverywhere();
-  expect(sidesSince(cutAt)[0].reads.majority).toMatchObject({ waiting: 1, errors: 0, medianMs: null });
+  expect(sidesSince(cutAt)[0].reads.majority).toMatchObject({ waiting: 1, unanswered: 0, medianMs: null });
 
   simulation.advance(simulation.now + 12_000);
-  const only = (kind: string) => ({ answers: 0, oldPrices: 0, errors: 0, waiting: 0, [kind]: 1 });
+  const only = (kind: string) => ({
+    answers: 0,
+    oldPrices: 0,
+    refused: 0,
+    unanswered: 0,
+    waiting: 0,
+    [kind]: 1,
+  });
   expect(sidesSince(cutAt)).toMatchObject([
     {
       price: 20,
       bidsBehind: 2,
       lacksMajority: true,
-      reads: { own: only('oldPrices'), majority: only('errors') },
+      reads: { own: only('oldPrices'), majority: only('unanswered') },
     },
     {
       price: 30,

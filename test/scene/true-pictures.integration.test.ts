@@ -111,7 +111,7 @@ describe('a retried request', () => {
     const [apple, juice] = timeline.bars;
     expect(apple.attempts).toBeUndefined();
     expect(juice.attempts.map(({ label, outcome }) => `${label}: ${outcome}`)).toEqual([
-      'first sent to n4: no answer',
+      'first sent to n4: unanswered',
       'then retried at n5: OK',
     ]);
     const [, whole, first, retry] = onWall(timeline).bars.values();

@@ -35,6 +35,8 @@ function expectAgreement(shop: ShoppingClass): void {
     expect(totals).toMatchObject({ errands: own.length, errors: unserved, confirmed: confirmed.length });
     const total = (kind: string) => shop.sides.reduce((sum, { errands }) => sum + errands[feature][kind], 0);
     expect([total('errors'), total('confirmed')]).toEqual([unserved, confirmed.length]);
+    const unanswered = own.filter(({ errorKind }) => errorKind === 'unanswered').length;
+    expect([totals.unanswered, total('unanswered')]).toEqual([unanswered, unanswered]);
     expect(comparison[feature][trip.design[feature]]).toMatchObject({
       errors: unserved,
       anomalies: totals.anomalies,

@@ -7,7 +7,7 @@ const side = (name: string, hasMajority: boolean, isServed: boolean) => ({
   name,
   hasMajority,
   isServed,
-  errands: byFeature(() => ({ waiting: 1, confirmed: 0, refused: 0, errors: 0, retried: 0 })),
+  errands: byFeature(() => ({ waiting: 1, confirmed: 0, refused: 0, errors: 0, unanswered: 0, retried: 0 })),
 });
 
 test.each([

@@ -59,7 +59,7 @@ test('a visitor plays the live class alone', async ({ onTestFinished }) => {
   const rounds = sweepCases(ROUNDS, (_, index) => index === 0);
   for (const { harm, lesson, next, isMerged } of rounds) {
     await page.waitForText('Choose your prediction');
-    await onPhone(page, () => page.press(/Somebody waits or gets an error/));
+    await onPhone(page, () => page.press(/Somebody waits or is not served/));
     await page.press(/^Cut the network$/);
     await onPhone(page, () => page.press(/^Pick for me$/));
     if (isMerged) await waitForSeveralConflicts(page);

@@ -44,6 +44,8 @@ describe.each(Object.entries(CLASSES))('%s', (_name, play) => {
     for (const { source, seen, colours } of chapters) {
       const { original, changed, recording, span, wasRepaired } = outcomeOf(source, []);
       expect(original.figures).toMatchObject(seen);
+      const { refused, unanswered, tooLate } = original.errorParts;
+      expect(refused + unanswered + tooLate).toBe(original.figures.errors);
       expect(original.painting?.colours).toEqual(colours);
       expect(changed).toEqual(original);
       expect(wasRepaired).toBe(false);
@@ -108,7 +110,7 @@ test('the headline leads with the totals of the chapter in view, and names what 
   const onEtcd = outcomeOf(second.source, [{ kind: 'system', at: 0, system: 'etcd', knobs: {} }]);
   expect(headlineOf(onEtcd)).toEqual({
     text: `Switching to “Wait for a majority” loses 0 strokes instead of ${second.seen.lostStrokes}.`,
-    detail: `In return: ${onEtcd.changed.figures.errors} refused or unanswered instead of 0. Students might have chosen differently.`,
+    detail: `In return: ${onEtcd.changed.figures.errors} not served instead of 0. Students might have chosen differently.`,
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { headlineOf } from '#client/src/features/change-past/change-text.ts';
+import { headlineOf, rowsOf } from '#client/src/features/change-past/change-text.ts';
 import { canvasNamer } from '#client/src/text/canvas-names.ts';
 import { judgeScript } from '#shared/analysis/analysed-run.ts';
 import { NOTHING_PROMISED } from '#shared/analysis/targets.ts';
@@ -90,8 +90,10 @@ test('a recording with an entry that cannot be replayed is called damaged', () =
 test('being told “taken” is no harm, so errors that vanish lead the headline', () => {
   const { outcome } = compare(ONE_LINK, 'system~0~last-write-wins');
   expect(outcome.changed.figures).toMatchObject({ errors: 0, taken: 1 });
+  // Without a majority, etcd lets the strokes time out, and refuses none.
+  expect(rowsOf(outcome)).toEqual(['lostStrokes', 'unanswered', 'taken']);
   expect(headlineOf(outcome).text).toBe(
-    'Switching to “Last write wins” leaves 0 requests refused or unanswered instead of 4.',
+    'Switching to “Last write wins” leaves 0 requests not served instead of 4.',
   );
 });
 

@@ -1,5 +1,5 @@
 import { faultRuleOf, isFault } from '#shared/describe/fault-kinds.ts';
-import { servedClassOf } from '#shared/describe/outcome.ts';
+import { errorKindOf, servedClassOf } from '#shared/describe/outcome.ts';
 import type { Line } from '#shared/analysis/narrative/model.ts';
 import { unreachable } from '#shared/base/assert.ts';
 import type { Entry } from '#shared/engine/command.ts';
@@ -104,7 +104,7 @@ export function momentOfLeader({ at, node, term }: Leadership): KeyMoment {
   return { at, sign: 'leader', node, text };
 }
 
-/** The first operation that a system refused, if any. An answer such as “taken” is no failure. */
+/** The first operation that ended in an error without an effect, if any. An answer such as “taken” is no failure. */
 export function momentOfRefusal(history: readonly OperationRecord[]): KeyMoment[] {
   const refused = history.filter(({ returned, class: outcome }) => returned !== null && outcome === 'fail');
   const first = inOrder(refused.map((operation) => ({ at: operation.returned ?? 0, operation }))).find(
@@ -112,7 +112,7 @@ export function momentOfRefusal(history: readonly OperationRecord[]): KeyMoment[
   );
   if (first === undefined) return [];
   const { at, operation } = first;
-  const text = t('firstFailure', {
+  const text = t(`firstFailure.${errorKindOf(operation)}`, {
     node: operation.node,
     request: operationText(operation),
     error: operation.error ?? '',

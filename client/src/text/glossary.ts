@@ -24,12 +24,17 @@ type Explanation = { readonly text: string; readonly lang?: string };
 const OUTCOMES: Readonly<Record<string, OutcomeKind>> = {
   ok: 'ok',
   failed: 'failed',
+  abandoned: 'abandoned',
   unknown: 'unknown',
   pending: 'pending',
   waiting: 'pending',
   'not-applied': 'not-applied',
 };
-const EXPORTED_NAMES: Readonly<Record<string, string>> = { failed: 'fail', unknown: 'info' };
+const EXPORTED_NAMES: Readonly<Record<string, string>> = {
+  failed: 'fail',
+  abandoned: 'fail',
+  unknown: 'info',
+};
 
 /** Systems that number their values as another does. */
 const VERSIONED_LIKE: Readonly<Record<string, string>> = {

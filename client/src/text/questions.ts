@@ -26,7 +26,10 @@ export function decidingRequestText(deciding: DecidingRequest, node = deciding.n
   const { got, error } = deciding;
   const kind = storedOutcomeKind(deciding);
   const request = operationText(deciding.request) + optionsText(deciding.request.options ?? null);
-  if (kind !== 'ok') return t(`by.${kind}`, { node, request, hasError: error !== null, error: error ?? '' });
+  if (kind !== 'ok') {
+    const ending = kind === 'abandoned' || kind === 'unknown' ? 'unanswered' : kind;
+    return t(`by.${ending}`, { node, request, hasError: error !== null, error: error ?? '' });
+  }
   if (got === null) return t('by.ok', { node, request });
   return got === ''
     ? t('by.returnedNothing', { node, request })

@@ -30,6 +30,7 @@ export function resultsOf(clusters: readonly PlayedCluster[]): StoredResult[] {
         ok: (known?.writes.ok ?? 0) + writes.ok,
         fail: (known?.writes.fail ?? 0) + writes.fail,
         info: (known?.writes.info ?? 0) + writes.info,
+        abandoned: (known?.writes.abandoned ?? 0) + writes.abandoned,
         lost: (known?.writes.lost ?? 0) + writes.lost,
       },
       conflicts: (known?.conflicts ?? 0) + conflicts,

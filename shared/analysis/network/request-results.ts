@@ -25,7 +25,7 @@ const RECENT_MS = 10_000;
 export function isUnserved(request: OperationRecord, now: number): boolean {
   const outcome = outcomeOf(request, now);
   if (outcome.kind === 'pending') return outcome.waitedMs >= STALLED_MS;
-  if (outcome.kind !== 'failed' && outcome.kind !== 'unknown') return false;
+  if (!('cause' in outcome)) return false;
   return !ANSWERS.includes(outcome.cause) && !INVALID_REQUEST.test(request.error ?? '');
 }
 

@@ -1,6 +1,6 @@
 import type { RequestHarmKind } from '#shared/analysis/review/reasons.ts';
 import type { Fate } from '#shared/analysis/fates/model.ts';
-import { errorKindOf, outcomeOf, type ErrorKind } from '#shared/describe/outcome.ts';
+import { outcomeOf, type ErrorKind } from '#shared/describe/outcome.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { authorOf, parseKey, type Picture } from './picture.ts';
 
@@ -58,10 +58,10 @@ export function answerTo(operation: OperationRecord): Answer {
     case 'not-applied':
       return 'taken';
     case 'failed':
-      if (outcome.cause === 'taken') return 'taken';
-      return errorKindOf(operation) === 'refused' ? 'failed' : 'abandoned';
+      return outcome.cause === 'taken' ? 'taken' : 'failed';
+    case 'abandoned':
     case 'unknown':
-      return 'unknown';
+      return outcome.kind;
   }
 }
 

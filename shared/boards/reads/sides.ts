@@ -1,6 +1,7 @@
 import type { NetworkAccount } from '#shared/analysis/network/account.ts';
 import { groupServiceOf, type GroupService } from '#shared/analysis/network/recovery.ts';
 import { senderGroupFinder, type Regrouping } from '#shared/analysis/regroupings.ts';
+import { errorKindOf } from '#shared/describe/outcome.ts';
 import type { World } from '#shared/engine/api.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { BID_STEP, choiceOf, currentPrice, priceAt } from './auction.ts';
@@ -12,7 +13,8 @@ export type ReadCounts = {
   readonly answers: number;
   /** Prices that were out of date for longer than a bid takes to reach every copy. */
   readonly oldPrices: number;
-  readonly errors: number;
+  readonly refused: number;
+  readonly unanswered: number;
   readonly waiting: number;
   /** Of the reads that have ended, with an answer or an error. Null without any. */
   readonly medianMs: number | null;
@@ -74,14 +76,16 @@ function countReads(
   judge: (read: OperationRecord) => Judgement,
   now: number,
 ): ReadCounts {
-  const ended = reads.filter(({ returned }) => returned !== null).map(judge);
-  const outcomes = ended.map(outcomeOf);
-  const oldPrices = outcomes.filter((outcome) => outcome === 'stale').length;
-  const errors = outcomes.filter((outcome) => outcome === 'error').length;
+  const endedReads = reads.filter(({ returned }) => returned !== null);
+  const ended = endedReads.map(judge);
+  const oldPrices = ended.filter((judgement) => outcomeOf(judgement) === 'stale').length;
+  const errors = endedReads.filter((read) => read.class !== 'ok').map(errorKindOf);
+  const refused = errors.filter((kind) => kind === 'refused').length;
   return {
-    answers: ended.length - oldPrices - errors,
+    answers: ended.length - oldPrices - errors.length,
     oldPrices,
-    errors,
+    refused,
+    unanswered: errors.length - refused,
     waiting: reads.filter(({ invoked, returned }) => returned === null && now - invoked >= WAITING_MIN_MS)
       .length,
     medianMs: ended.length === 0 ? null : median(ended.map(({ waitMs }) => waitMs)),

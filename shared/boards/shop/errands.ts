@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { isCorrectRefusal } from '#shared/describe/outcome.ts';
+import { errorKindOf, isCorrectRefusal, type ErrorKind } from '#shared/describe/outcome.ts';
 import type { Entry } from '#shared/engine/command.ts';
 import { operationId, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
 import { Feature } from './design.ts';
@@ -51,8 +51,23 @@ export function answerTo(operation: OperationRecord): Answer {
   return answer;
 }
 
+const errorKinds = new WeakMap<OperationRecord, ErrorKind>();
+
+/** Whether it ended in an error that said neither yes nor no. */
+export function wentUnanswered(operation: OperationRecord): boolean {
+  if (!isError(answerTo(operation))) return false;
+  const kind = errorKinds.get(operation) ?? errorKindOf(operation);
+  errorKinds.set(operation, kind);
+  return kind === 'unanswered';
+}
+
 export function isError(answer: Answer): boolean {
   return answer === 'failed' || answer === 'unknown';
+}
+
+/** For an answer that `isError`. A request that timed out before it wrote anything has `failed`, and was not refused. */
+export function errorKindOfAnswer({ answer, error }: Pick<OwnErrand, 'answer' | 'error'>): ErrorKind {
+  return errorKindOf({ class: answer === 'failed' ? 'fail' : 'info', error });
 }
 
 /** A checkout with an unknown outcome is not retried, because both requests could take effect. */

@@ -6,7 +6,7 @@ import { DownNodes, downNodesWithLatestOf } from '../down-nodes.ts';
 import { copyAt, witnessAmong, type Copy } from './copies.ts';
 import { ShopHarm } from './costs.ts';
 import { byFeature, type Feature } from './design.ts';
-import { answerTo, ownErrandOf, type Errand } from './errands.ts';
+import { answerTo, errorKindOfAnswer, ownErrandOf, type Errand } from './errands.ts';
 import { priceDroppedAt } from './price-drop.ts';
 import {
   CARD_COINS,
@@ -33,6 +33,8 @@ export const ReceiptLine = v.strictObject({
   partners: v.optional(v.array(v.string())),
   /** Only if the answer took more than a second. */
   waitedSeconds: v.optional(Whole),
+  /** Only if it was not served. Receipts of 3.0 and before lack it. */
+  errorKind: v.optional(v.picklist(['refused', 'unanswered'])),
   /** Only if there were any. */
   retries: v.optional(Whole),
 });
@@ -44,6 +46,8 @@ const Totals = v.strictObject({
   /** Confirmed errands, including those with an anomaly. */
   confirmed: Whole,
   refused: Whole,
+  /** Those of the `errors` that went unanswered. The rest were refused. Results of 3.0 and before lack it. */
+  unanswered: v.optional(Whole),
   /** Those of the `errors` that took effect all the same. */
   tookEffect: Whole,
   /** The errands that were not served at first, and got an answer at a retry. Only if there are any. */
@@ -123,6 +127,8 @@ export function judgeErrands(
       confirmed: count(own, 'correct', 'anomaly'),
       refused: count(own, 'refused'),
       errors: count(own, ...VERDICTS.filter(isUnserved)),
+      unanswered: own.flatMap((key) => key.judged).filter(({ line }) => line.errorKind === 'unanswered')
+        .length,
       tookEffect: count(own, 'took-effect'),
       anomalies: feature === 'stock' || feature === 'card' ? excessOf(own) : count(own, 'anomaly'),
     };
@@ -162,7 +168,8 @@ function judgeKey(key: string, errands: readonly Errand[], facts: Facts): KeyRes
   };
 
   const judged = errands.map(({ shopper, operation, attempts }): JudgedErrand => {
-    const { order, answer, value, waitedMs } = ownErrandOf(trip, feature, operation, attempts.length);
+    const errand = ownErrandOf(trip, feature, operation, attempts.length);
+    const { order, answer, value, waitedMs } = errand;
     const isStale = droppedAt !== null && operation.invoked > droppedAt && value !== SALE_PRICE;
     const isLate = trip.design.review === 'ap' && wasUnheard(operation);
     const isAnomaly = { price: isStale, review: isLate, stock: excess > 0, card: excess > 0 }[feature];
@@ -180,6 +187,7 @@ function judgeKey(key: string, errands: readonly Errand[], facts: Facts): KeyRes
       ...(isCheckout && { truth: promised }),
       ...(partners.length > 0 && { partners: partners.map((other) => other.operation.node) }),
       ...(waitedMs > DELAY_MS && { waitedSeconds: Math.round(waitedMs / 1000) }),
+      ...(isUnserved(verdict) && { errorKind: errorKindOfAnswer(errand) }),
       ...(attempts.length > 1 && { retries: attempts.length - 1 }),
     };
     return { shopper, feature, operation, line };

@@ -6,13 +6,16 @@ import type { Simulation } from '#shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 import { copyAt, hasMajority, witnessAmong, type Copy } from './copies.ts';
 import { byFeature, FEATURES, type ByFeature } from './design.ts';
-import { answerTo, isError } from './errands.ts';
+import { answerTo, isError, wentUnanswered } from './errands.ts';
 import { countLeft, keyOf, priceOf, PURCHASE_COINS, STARS_MAX, type Product, type Trip } from './trip.ts';
 import { tripIndexOf, type TripIndex } from './trip-index.ts';
 
-/** `retried`: those of the waiting, confirmed and refused errands that were turned away first. */
+/**
+ * `refused`: correctly, as sold out. `unanswered`: those of the `errors` that said neither yes nor no. `retried`: those
+ * of the waiting, confirmed and refused errands that were not served at first.
+ */
 export type ErrandCounts = Readonly<
-  Record<'waiting' | 'confirmed' | 'refused' | 'errors' | 'retried', number>
+  Record<'waiting' | 'confirmed' | 'refused' | 'errors' | 'unanswered' | 'retried', number>
 >;
 
 /** One group: its copy of the shop, and what its own shoppers were told. */
@@ -120,6 +123,7 @@ function countAnswers(operations: readonly OperationRecord[], retries: ReadonlyS
     confirmed: answers.filter((answer) => answer === 'ok').length,
     refused: answers.filter((answer) => answer === 'refused').length,
     errors: answers.filter(isError).length,
+    unanswered: operations.filter(wentUnanswered).length,
     retried: operations.filter((one) => retries.has(one.id) && !isError(answerTo(one))).length,
   };
 }

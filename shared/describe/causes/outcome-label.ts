@@ -3,11 +3,11 @@ import type { RequestOutcome } from '../outcome.ts';
 import { outcomeName } from '../outcomes/outcome-text.ts';
 import { t } from './messages.ts';
 
-/** The outcome with its cause, for screens that do not show the literal error: "failed: timeout". */
+/** The outcome with its cause, for screens that do not show the literal error: "unanswered: timeout". */
 export function outcomeLabel(outcome: RequestOutcome): string {
   const name = outcomeName(outcome.kind);
-  if (outcome.kind !== 'failed' && outcome.kind !== 'unknown') return name;
-  // "Refused" adds nothing to "failed", and would contradict "unknown", where an earlier attempt may have taken effect.
+  if (!('cause' in outcome)) return name;
+  // This cause would repeat "refused", or contradict "unanswered", where an earlier attempt may have taken effect.
   if (outcome.cause === 'refused') return name;
   const cause =
     outcome.holder === null

@@ -1,25 +1,33 @@
 import type { OutcomeClass, OutcomeKind } from '../outcome.ts';
 import { t } from './messages.ts';
 
-/** Counts are kept by class, and use the same words. */
+/** Legends and counts go by the mark (see `markOf`), and use the same words. */
 type Outcome = OutcomeKind | OutcomeClass;
 
-function kindOf(outcome: Outcome): OutcomeKind {
-  if (outcome === 'open') return 'pending';
-  if (outcome === 'fail') return 'failed';
-  return outcome === 'info' ? 'unknown' : outcome;
-}
+const NAMES = {
+  pending: 'pending',
+  open: 'pending',
+  ok: 'ok',
+  'not-applied': 'not-applied',
+  failed: 'refused',
+  fail: 'refused',
+  abandoned: 'unanswered',
+  unknown: 'unanswered',
+  info: 'unanswered',
+} as const satisfies Record<Outcome, string>;
 
-/** For tables, counts and labels: "unknown". */
+/** For tables, counts and labels: "waiting". */
 export function outcomeName(outcome: Outcome): string {
-  return t(`name.${kindOf(outcome)}`);
+  return t(`name.${NAMES[outcome]}`);
 }
 
-/** For legends and lines that have room: "outcome unknown". */
+/** For legends and lines that have room: "waiting for an answer". */
 export function outcomePhrase(outcome: Outcome): string {
-  return t(`phrase.${kindOf(outcome)}`);
+  const name = NAMES[outcome];
+  return name === 'pending' || name === 'ok' ? t(`phrase.${name}`) : t(`name.${name}`);
 }
 
+/** Says whether it took effect, which the name "unanswered" leaves open. */
 export function outcomeMeaning(outcome: Outcome): string {
-  return t(`meaning.${kindOf(outcome)}`);
+  return t(`meaning.${outcome === 'abandoned' || outcome === 'unknown' ? outcome : NAMES[outcome]}`);
 }

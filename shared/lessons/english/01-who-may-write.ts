@@ -5,13 +5,13 @@ import { RETRY_AFTER_TIMEOUT } from './common-questions.ts';
 export const whoMayWrite: LessonWords = {
   title: 'Leaders and network partitions',
   question: 'During a partition, n1 writes blue and n4 writes orange. Then n2 reads. What does n2 get?',
-  choices: ['Grey', 'An error', 'Blue', 'Orange'],
-  headline: 'n2 gets an error: even a read needs a majority.',
+  choices: ['Grey', 'Nothing: not served', 'Blue', 'Orange'],
+  headline: 'n2 is not served: even a read needs a majority.',
   term: {
     name: 'Quorum',
     definition: 'The number of nodes that must take part in a request. Here it is a majority.',
   },
-  decides: 'The read at n2 during the partition, which failed although n2 has a copy.',
+  decides: 'The read at n2 during the partition, which went unanswered although n2 has a copy.',
   explains:
     'n2 holds grey, but cannot know whether the other side has replaced it, and blue was never committed. Only one side of a partition can have a majority. Every other side returns errors rather than risk a wrong answer.',
   hint: paragraphs(
@@ -74,7 +74,7 @@ export const whoMayWrite: LessonWords = {
       outcome: 'Three votes make n4 the new leader. Group A is left without one.',
       explanation: paragraphs(
         'Each node has a timer of a random length, which every heartbeat resets. n4’s timer ran out first, so n4 asked for votes. Each election begins a new numbered period, called a term, so that nodes can tell a new leader from an old one.',
-        'Meanwhile, n1 noticed that too few nodes answer, and stepped down. Its write of blue timed out, which leaves the outcome unknown: n1 and n2 still store blue, and it might yet reach a third node.',
+        'Meanwhile, n1 noticed that too few nodes answer, and stepped down. Its write of blue timed out unanswered, so its writer cannot know whether it will take effect: n1 and n2 still store blue, and it might yet reach a third node.',
       ),
       say: 'If the class has played “Losing the quorum”, compare blue with the strokes that timed out on the smaller side.',
       faq: [
@@ -96,7 +96,8 @@ export const whoMayWrite: LessonWords = {
     },
     reads: {
       caption: 'n2 reads in group A, and n5 reads in group B.',
-      outcome: 'n5 gets orange. Without a majority, n2 fails rather than return an old value.',
+      outcome:
+        'n5 gets orange. Without a majority, n2 leaves the read unanswered rather than return an old value.',
       explanation:
         'n5 checks with its leader, which can still reach a majority. n2 has no leader to ask. Returning grey from its own copy would be wrong, because orange has already been confirmed.',
       say: 'This is the choice in the CAP theorem: etcd gives up availability in group A to stay consistent.',

@@ -68,7 +68,7 @@ export const fourthServer: LessonWords = {
       caption: 'A leader needs three nodes behind it, and neither side has three.',
       outcome: 'Nobody leads, and the write of blue times out.',
       explanation:
-        'n1 steps down, because it no longer hears from a majority. No other node can collect three votes. After a few seconds, the write stops waiting, which is called a timeout. Its outcome is shown as unknown, and a later step shows why.',
+        'n1 steps down, because it no longer hears from a majority. No other node can collect three votes. After a few seconds, the write stops waiting, which is called a timeout. It is shown as unanswered, and a later step shows why that is not a refusal.',
     },
     read: {
       caption: 'n3 writes orange, and n4 reads.',
@@ -93,10 +93,10 @@ export const fourthServer: LessonWords = {
       ],
     },
     unknown: {
-      caption: 'A write that times out is “unknown”, not “failed”.',
+      caption: 'A write that times out is unanswered, not refused.',
       outcome: 'Once the network works again, blue takes effect after all.',
       explanation:
-        'Each bar is a request. n1’s write timed out, but blue stayed stored on n1 and n2. When the partition ended, one of those two was elected leader, and committed blue. So a program whose write times out must allow for both outcomes.',
+        'Each bar is a request. n1’s write timed out, but blue stayed stored on n1 and n2. When the partition ended, one of those two was elected leader, and committed blue. A refused write has no effect. An unanswered write may have one, so engineers say that its outcome is unknown, and a program must allow for both possibilities.',
     },
     sizes: {
       caption: 'Here are three cluster sizes, each split in two.',

@@ -19,10 +19,10 @@ export const everythingIsUp: LessonWords = {
     'The share of reads at running nodes that succeeded: three of five in service X, two of two in service Y.',
   explains:
     'The picture shows service X. Every node of X was running and replied promptly, but the two in group A could only reply with an error. Y had lost most of its nodes, yet each survivor did what it was asked. Uptime measures whether machines are running. Availability asks whether the running ones carry out requests.',
-  hint: 'Have a student in A read out the reply, and ask whether they were served. Some texts define availability as “every request gets a response”. Ask what a server that rejects everything would score.',
+  hint: 'Have a student in A read out the reply, and ask whether they were served. Some texts define availability as “every request gets a response”. Ask what a server that refuses everything would score.',
   interview: 'All nodes of a service ran for the whole month. Was it available?',
   answer:
-    'Uptime does not tell you. A running node can still reject requests, for example when a partition cuts it off from a quorum. Measure the share of requests that succeed.',
+    'Uptime does not tell you. A running node can still refuse requests, for example when a partition cuts it off from a quorum. Measure the share of requests that succeed.',
   slides: {
     lobby: {
       explanation: paragraphs(
@@ -58,7 +58,7 @@ export const everythingIsUp: LessonWords = {
     },
     minority: {
       caption: 'Now n1 and n2 read, in group A.',
-      outcome: 'They can reach only two copies, so both reply with an error.',
+      outcome: 'They can reach only two copies, so both refuse.',
       explanation:
         'The partition has lasted for half a minute, so n1 and n2 do not even ask group B. They reply at once that there is no quorum. That is a fast response, but the users did not get what they asked for.',
       say: 'Have n1 and n2 read out their replies.',
@@ -76,7 +76,7 @@ export const everythingIsUp: LessonWords = {
       caption: 'In service Y, only two nodes are running. Each gets a read.',
       outcome: 'Each answers alone, so both reads succeed.',
       explanation:
-        'Most of service Y is down, and yet no request to a running node fails. Each percentage is the share of a node’s requests that succeeded.',
+        'Most of service Y is down, and yet every request to a running node is served. Each percentage is the share of a node’s requests that succeeded.',
     },
     result: {
       reason: 'All five nodes of X are running, but two of them can only reply with errors.',

@@ -79,10 +79,10 @@ export const oneCopy: LessonWords = {
     majority: {
       caption:
         'A new run: five new nodes each have a copy, and a read needs a majority. Nobody writes blue this time, so grey is current.',
-      outcome: 'Group B is served. Group A is running, but can only reply with errors.',
+      outcome: 'Group B is served. Group A is running, but can only refuse.',
       explanation:
         'The dots count the copies that a read reaches, and the upright line marks the three that it needs. This time the smaller side loses. Its two nodes reply at once, but an error is not what their users asked for, so it counts no more than a timeout does.',
-      say: 'This is Cassandra with quorum reads. Some texts define availability as “every request gets a response”. Ask what a server that rejects everything would score.',
+      say: 'This is Cassandra with quorum reads. Some texts define availability as “every request gets a response”. Ask what a server that refuses everything would score.',
     },
     result: {
       reason: 'In both designs, all five nodes are up. But being up is not the same as being available.',
@@ -136,6 +136,6 @@ export const oneCopy: LessonWords = {
       'A bank keeps all accounts on one server, with no caches. A branch loses its network link. What does that branch lose?',
     choices: ['Availability', 'Consistency', 'Both', 'Neither'],
     explains:
-      'The branch’s requests fail, so it loses availability. It never sees a wrong balance, because there is no second copy.',
+      'The branch’s requests go unanswered, so it loses availability. It never sees a wrong balance, because there is no second copy.',
   },
 };

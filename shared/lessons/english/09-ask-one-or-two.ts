@@ -4,15 +4,16 @@ import { paragraphs } from '../paragraphs.ts';
 export const askOneOrTwo: LessonWords = {
   title: 'How many copies should a read ask?',
   question: 'n1 is cut off, and misses orange. It reads one copy (R = 1), then two. What does it get?',
-  choices: ['Orange, then orange', 'Grey, then orange', 'Two errors', 'Grey, then an error'],
-  headline: 'One copy gives a stale grey; two give an error.',
+  choices: ['Orange, then orange', 'Grey, then orange', 'Neither is served', 'Grey, then not served'],
+  headline: 'One copy gives a stale grey; a read of two is not served.',
   term: {
     name: 'Quorum overlap: W + R > N',
     definition:
       'If the W copies that confirm a write and the R that a read asks add up to more than N, they share a copy.',
   },
   runs: { main: 'Three copies', overlap: 'n1 is back, but outdated' },
-  decides: 'The two reads at n1 during the partition. The first returned grey, and the second failed.',
+  decides:
+    'The two reads at n1 during the partition. The first returned grey, and the second went unanswered.',
   explains:
     'Orange is on two of the three copies, so any two copies include one that has it. A read of one copy has no such guarantee: n1 answered alone, with a stale value. A read of two cannot miss orange, but fails when it cannot reach a second copy.',
   hint: 'Draw three circles. One student marks two that were written, and another tries to pick two to read without hitting a mark. Repeat with a read of one.',
@@ -49,7 +50,7 @@ export const askOneOrTwo: LessonWords = {
     },
     two: {
       caption: 'n1 reads with R = 2.',
-      outcome: 'No second copy answers: an error, but no stale data.',
+      outcome: 'No second copy replies: unanswered, but no stale data.',
       say: 'This is the same node during the same partition. One setting turned a wrong answer into no answer.',
       cards: { n1: { button: 'Read 2 copies', prompt: 'This time, insist on a second opinion.' } },
       faq: [

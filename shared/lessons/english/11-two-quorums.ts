@@ -5,7 +5,7 @@ export const twoQuorums: LessonWords = {
   title: 'Quorums with stand-ins',
   question:
     'During a partition, Home 1 writes blue, then Home 2 writes orange, and then n1 reads. What does n1 get?',
-  choices: ['Orange', 'Blue', 'Grey', 'An error'],
+  choices: ['Orange', 'Blue', 'Grey', 'Nothing: not served'],
   headline: 'n1 reads blue, although orange is newer.',
   term: {
     name: 'Sloppy quorum',
@@ -155,7 +155,7 @@ export const twoQuorums: LessonWords = {
   apply: {
     question:
       'While all home nodes were down, only stand-ins stored blue. The homes have restarted, and no handoff has happened yet. What does a read return?',
-    choices: ['Blue', 'Grey', 'An error'],
+    choices: ['Blue', 'Grey', 'Nothing: not served'],
     explains:
       'Two home nodes answer, so the read succeeds. Neither has blue yet, so the value is stale until the stand-ins hand it over.',
   },

@@ -29,11 +29,11 @@ export const pressPayAgain: LessonWords = {
   decides:
     'The bank’s total in three runs: 20, 40 and 60. In each of them, the customer saw the same two timeouts.',
   explains:
-    'A lost request and a lost reply look the same to the sender. So after a timeout, a request has neither succeeded nor failed, as far as the sender knows: its outcome is unknown. In our run only the replies were lost, so two timeouts hid two payments. The customer cannot tell, so the bank must make retries safe.',
+    'A lost request and a lost reply look the same to the sender. A request that times out is unanswered: the sender has been told neither yes nor no. Engineers say that its outcome is unknown. In our run only the replies were lost, so two timeouts hid two payments. The customer cannot tell, so the bank must make retries safe.',
   hint: 'Ask the customer to look only at their phone, not at the wall, and to say how much they have paid. Then ask what the bank would need in order to tell a retry from a new payment.',
   interview: 'You send a payment request and it times out. What do you do?',
   answer:
-    'Treat the outcome as unknown. Retry with the same idempotency key, so that the server applies the payment at most once, or look up its status by that key.',
+    'Assume that it may have taken effect. Retry with the same idempotency key, so that the server applies the payment at most once, or look up its status by that key.',
   slides: {
     lobby: {
       explanation: paragraphs(
@@ -170,7 +170,7 @@ export const pressPayAgain: LessonWords = {
     },
     summary: {
       takeaway:
-        'A timeout means “unknown”, not “failed”. Give a request an ID before you retry it, and have the server remember the IDs.',
+        'A timeout is not a refusal: an unanswered request may have taken effect. Give a request an ID before you retry it, and have the server remember the IDs.',
       explanation:
         'No network can promise that a message arrives exactly once. Retrying gets a request through once the network recovers, and an idempotent request makes sure that repeats do no harm.',
       faq: [

@@ -5,7 +5,7 @@ export const oldFlag: LessonWords = {
   title: 'Reading from a follower',
   question:
     'Group A is cut off, and n4 switches the feature off. Three seconds into the partition, what does n1 read?',
-  choices: ['“On”', 'An error', '“Off”'],
+  choices: ['“On”', 'Nothing: not served', '“Off”'],
   headline: 'n1 still answers “on”.',
   term: {
     name: 'Stale read',
@@ -82,7 +82,7 @@ export const oldFlag: LessonWords = {
     sync: {
       caption:
         'n2 is more careful: it calls sync, which asks the leader for the latest writes before reading.',
-      outcome: 'No reply comes, so n2 gives an error instead of “on”.',
+      outcome: 'No reply comes, so n2’s read ends unanswered instead of giving “on”.',
       explanation:
         'The picture shows n2’s question stopping at the partition. Here, sync gives the program an error rather than an old value. About ten seconds into the partition, group A notices the silence, and stops serving reads altogether.',
       cards: { n2: { button: 'Sync, then check', prompt: 'Catch up with the leader before you answer.' } },

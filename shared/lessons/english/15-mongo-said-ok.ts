@@ -120,7 +120,7 @@ export const mongoSaidOk: LessonWords = {
       caption: 'Here is the same partition with w: majority, the usual default.',
       outcome: 'Only two nodes have blue, so the client is not told OK.',
       explanation:
-        'The dots count the nodes that have blue, and the upright line marks how many it needs. n1 cannot reach a third node, so the client waits. We know that this blue will be rolled back too, but nobody has been promised anything. The client cannot know that: had the link come back sooner, blue would have been kept. So a client that stops waiting must treat the outcome as unknown.',
+        'The dots count the nodes that have blue, and the upright line marks how many it needs. n1 cannot reach a third node, so the client waits. We know that this blue will be rolled back too, but nobody has been promised anything. The client cannot know that: had the link come back sooner, blue would have been kept. So a client that stops waiting must assume that its unanswered write may still take effect.',
       say: 'The client waits. When n1 steps down, the driver may retry once, and looks for a new primary for up to 30 seconds. Here the heal comes in time.',
       cards: { n1: { button: 'Write, w: majority' } },
     },

@@ -26,7 +26,7 @@ export const redisNeither: LessonWords = {
   decides:
     'The two writes on the minority side. Blue succeeded but no node had it at the end, and orange was refused.',
   explains:
-    'The master confirmed blue before its replica had it. After 15 seconds, the old master stopped, and the other masters promoted its replica. So orange was refused. After the heal, which the picture shows, the old master threw its own data away. Redis Cluster can both lose a write and turn one away.',
+    'The master confirmed blue before its replica had it. After 15 seconds, the old master stopped, and the other masters promoted its replica. So orange was refused. After the heal, which the picture shows, the old master threw its own data away. Redis Cluster can both lose a write and refuse one.',
   hint: 'Ask whether this makes Redis a bad product. It is very fast, and in a cache a lost value costs only another trip to the database.',
   interview: 'Is Redis Cluster CP or AP?',
   answer:
@@ -79,7 +79,7 @@ export const redisNeither: LessonWords = {
       caption: 'After 30 seconds, a client writes orange at n2.',
       outcome: 'n2 has stopped serving, so orange is refused.',
       explanation:
-        'n2 can reach no other master, so it assumes that it has been replaced. Stopping limits the damage to the first 15 seconds. But it also means that a running node turns a request away.',
+        'n2 can reach no other master, so it assumes that it has been replaced. Stopping limits the damage to the first 15 seconds. But it also means that a running node refuses a request.',
       say: 'The literal error is CLUSTERDOWN.',
       cards: {
         n2: { button: 'Write orange after\u00a030\u00a0s', prompt: 'Your client can still reach you.' },
@@ -127,7 +127,7 @@ export const redisNeither: LessonWords = {
         },
       ],
       checks: {
-        available: { label: 'Available', yes: 'Yes', no: 'Errors' },
+        available: { label: 'Available', yes: 'Yes', no: 'Not served' },
         consistent: { label: 'Consistent', yes: 'Yes', no: 'Stale read' },
         durable: { label: 'Confirmed writes', yes: 'Kept', no: 'Lost' },
       },
@@ -158,7 +158,9 @@ export const redisNeither: LessonWords = {
         'three-mixed': 'Three rooms: no replica with its own master',
         'three-pairs': 'Three rooms: each replica with its master',
       },
-      checks: { served: { label: 'The worst room is cut off', yes: 'Writes resume', no: 'Writes fail' } },
+      checks: {
+        served: { label: 'The worst room is cut off', yes: 'Writes resume', no: 'Writes not served' },
+      },
       explanation:
         'The picture shows the first of the four plans. With two rooms, every replica is in the other room from its master. With three rooms, each has one master and one replica. For each plan, find the room whose loss is worst, and ask what is left.',
       say: 'Ask what the remaining nodes need besides a copy of all data.',

@@ -5,7 +5,7 @@ export const sixApDatabases: LessonWords = {
   title: 'Conflicts in AP databases',
   question:
     'During a partition, region A writes blue, and then region B writes orange. What does a strongly consistent read in A return before the heal, and after it?',
-  choices: ['Orange, then orange', 'Blue, then orange', 'Blue, then blue', 'An error, then orange'],
+  choices: ['Orange, then orange', 'Blue, then orange', 'Blue, then blue', 'Not served, then orange'],
   headline: 'Region A reads blue, and then orange.',
   term: {
     name: 'Conflict resolution',
@@ -76,7 +76,7 @@ export const sixApDatabases: LessonWords = {
       caption: 'Three seconds later, region B writes orange.',
       outcome: 'This write is confirmed too, with a later timestamp.',
       explanation:
-        'No request has failed, but the database now holds two different colours for the same item. Neither region knows about the other’s write.',
+        'Every request has been served, but the database now holds two different colours for the same item. Neither region knows about the other’s write.',
       cards: { n5: { button: 'Write orange', prompt: 'You are a customer in region B.' } },
     },
     read: {

@@ -81,7 +81,7 @@ export const oneServerDies: LessonWords = {
       caption: 'n3 retries once more, and finds the new node, n5.',
       outcome: 'The crash cost time, but no data.',
       explanation:
-        'The picture shows one of n3’s failed attempts, and then the one that succeeds. n5 marks the new value as uncommitted until it is in the log, and then confirms it. The program saw no error, only a wait of 38 seconds.',
+        'The picture shows one of n3’s unsuccessful attempts, and then the one that succeeds. n5 marks the new value as uncommitted until it is in the log, and then confirms it. The program saw no error, only a wait of 38 seconds.',
       cards: { n2: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
     },
     result: {

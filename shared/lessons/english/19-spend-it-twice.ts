@@ -4,7 +4,7 @@ import { paragraphs } from '../paragraphs.ts';
 export const spendItTwice: LessonWords = {
   title: 'A bank in a partition',
   question: 'In a partition, Alice pays Bob 100 and Carol 100. After the heal, what is the total?',
-  choices: ['300: one succeeds', '300: Alice owes 100', '300: both fail', '400: both count'],
+  choices: ['300: one succeeds', '300: Alice owes 100', '300: both are refused', '400: both count'],
   headline: '400: Alice has lost 100, but Bob and Carol each gained 100.',
   term: {
     name: 'Double spending',
@@ -24,7 +24,7 @@ export const spendItTwice: LessonWords = {
   slides: {
     lobby: {
       explanation: paragraphs(
-        'A bank keeps a copy of every account at each of its branches, and each branch is a node. It never wants to turn a customer away, so each branch answers from its own copy.',
+        'A bank keeps a copy of every account at each of its branches, and each branch is a node. It never wants to refuse a customer, so each branch answers from its own copy.',
         'You will run one branch, and find out whether the money still adds up after the network between the branches has been broken.',
       ),
     },
@@ -86,8 +86,8 @@ export const spendItTwice: LessonWords = {
     },
     majority: {
       caption: 'The fix: a payment needs a majority.',
-      outcome: 'A has none, so its payment fails. Only B pays.',
-      say: 'A timed-out write would be unknown. This payment has definitely failed, because it timed out while reading the balance, before anything was written.',
+      outcome: 'A has none, so its payment goes unanswered. Only B pays.',
+      say: 'An unanswered write may still take effect. This payment cannot, because it timed out while reading the balance, before anything was written.',
       cards: { n1: { button: 'Pay Bob 100' }, n2: { button: 'Pay Carol 100' } },
       faq: [
         {

@@ -5,8 +5,8 @@ export const coordinatorDies: LessonWords = {
   title: 'Two-phase commit',
   question:
     'Both banks voted yes and locked their accounts. The coordinator crashed. What happens to Alice’s next payment?',
-  choices: ['Waits, then fails', 'Succeeds after a commit', 'Succeeds after an abort'],
-  headline: 'It fails, because the accounts stay locked.',
+  choices: ['Waits, then is refused', 'Succeeds after a commit', 'Succeeds after an abort'],
+  headline: 'It is refused, because the accounts stay locked.',
   term: {
     name: 'Blocking',
     definition: 'After voting yes, a participant must keep its locks until it learns the decision.',
@@ -14,7 +14,7 @@ export const coordinatorDies: LessonWords = {
   labels: { n1: 'Coordinator', n2: 'Other server', n3: 'Bank A', n4: 'Bank B', alice: 'Alice', bob: 'Bob' },
   runs: { main: 'Standard protocol', guess: 'Participants give up' },
   decides:
-    'The second payment, which failed while the coordinator was down because the accounts were locked.',
+    'The second payment, which was refused while the coordinator was down because the accounts were locked.',
   explains:
     'By voting yes, each participant promised to do whatever the coordinator decides. Neither could know whether a decision had been made, so both kept their accounts locked. Two-phase commit keeps the money right, but one crash can block everyone who needs those accounts.',
   hint: 'Someone will suggest that no answer means no. That is safe before a participant has voted yes, and unsafe afterwards. The usual remedy is to replicate the coordinator with a majority rule, as in “Leaders and network partitions”.',
@@ -55,7 +55,7 @@ export const coordinatorDies: LessonWords = {
     },
     blocked: {
       caption: 'Alice tries to pay 5 through another server.',
-      outcome: 'The locked banks cannot vote, so it fails.',
+      outcome: 'The locked banks cannot vote, so it is refused.',
       say: 'Both account servers are running and can reach each other. They are blocked by a machine that holds no money.',
       faq: [
         {
@@ -96,7 +96,7 @@ export const coordinatorDies: LessonWords = {
       outcome: 'Waiting blocks payments. Guessing can corrupt the books.',
       say: 'This is the same choice as in a partition: availability or consistency.',
       checks: {
-        available: { label: 'Second payment', yes: 'Succeeded', no: 'Failed' },
+        available: { label: 'Second payment', yes: 'Succeeded', no: 'Not served' },
         correct: { label: 'Total money', yes: 'Correct', no: 'Wrong' },
       },
     },

@@ -4,15 +4,15 @@ import { paragraphs } from '../paragraphs.ts';
 export const onlyLooking: LessonWords = {
   title: 'Reading from a replica',
   question: 'In a partition, Alice spends 80. What do app and checkout read?',
-  choices: ['App 10, checkout 10', 'App 90, checkout 10', 'App 90, checkout an error', 'Both get an error'],
-  headline: 'The app shows a stale 90. The checkout gets an error.',
+  choices: ['App 10, checkout 10', 'App 90, checkout 10', 'App 90, checkout not served', 'Neither is served'],
+  headline: 'The app shows a stale 90. The checkout is not served.',
   term: {
     name: 'Replication lag',
     definition: 'How far a replica is behind its primary. During a partition it grows without limit.',
   },
   labels: { n3: 'App', n4: 'Checkout', alice: 'Alice' },
   decides:
-    'The two reads in group B during the partition. The local one returned 90, and the one sent to the primary failed.',
+    'The two reads in group B during the partition. The local one returned 90, and the one sent to the primary went unanswered.',
   explains:
     'The app’s replica had not heard of the payment, so it returned the old balance with no warning. The checkout asked the primary, could not reach it, and got an error. Each read can make its own choice: a stale balance is harmless on a screen, but not when a sale depends on it.',
   hint: 'Make two columns on the board: answers that people only look at, and answers that something depends on. Fill them with examples from an app that everyone uses. Some will change columns during the discussion.',

@@ -14,13 +14,13 @@ export const whoHasTheLock: LessonWords = {
   labels: { n1: 'Lock service', n2: 'Storage', n3: 'Editor A', n4: 'Editor B', printer: 'lock' },
   runs: { main: 'Lease only', fenced: 'With tokens' },
   decides:
-    'The final reads of the page, which returned A’s edit. With fencing tokens, storage rejected that write and B’s edit stayed.',
+    'The final reads of the page, which returned A’s edit. With fencing tokens, storage refused that write and B’s edit stayed.',
   explains:
-    'A’s lease expired while A was frozen, so the lock service rightly gave the lock to B. A woke up without knowing that, and storage accepted its write. Everybody followed the rules, and B’s work is still gone. A lock alone cannot stop a former holder: the storage itself has to turn the write away.',
+    'A’s lease expired while A was frozen, so the lock service rightly gave the lock to B. A woke up without knowing that, and storage accepted its write. Everybody followed the rules, and B’s work is still gone. A lock alone cannot stop a former holder: the storage itself has to refuse the write.',
   hint: 'Have Editor A close their eyes during the freeze, then carry on as if nothing had happened. There is no partition in this lesson, but to the lock service a frozen node looks exactly like one.',
   interview: 'A process holds a distributed lock and pauses for a minute. What can go wrong?',
   answer:
-    'Its lease expires and another process takes the lock, but the first one resumes and still writes. To prevent that, send a fencing token with every write, and have storage reject tokens lower than the highest it has seen.',
+    'Its lease expires and another process takes the lock, but the first one resumes and still writes. To prevent that, send a fencing token with every write, and have storage refuse tokens lower than the highest it has seen.',
   slides: {
     lobby: {
       explanation: paragraphs(
@@ -114,9 +114,9 @@ export const whoHasTheLock: LessonWords = {
     },
     fencing: {
       caption:
-        'The fix: every lock comes with a number, its token. Storage rejects a token that is lower than one it has seen.',
+        'The fix: every lock comes with a number, its token. Storage refuses a token that is lower than one it has seen.',
       explanation:
-        'A got token 1, and B got token 2. Each save carries its editor’s token, and storage remembers the highest that it has seen. B’s save raises that to 2, so storage rejects A’s late write with token 1. A is just as mistaken as before, but can no longer do harm. The check needs no clock, and storage still never talks to the lock service.',
+        'A got token 1, and B got token 2. Each save carries its editor’s token, and storage remembers the highest that it has seen. B’s save raises that to 2, so storage refuses A’s late write with token 1. A is just as mistaken as before, but can no longer do harm. The check needs no clock, and storage still never talks to the lock service.',
     },
     unseen: {
       caption: 'Storage has not seen token 2 yet.',
@@ -125,7 +125,7 @@ export const whoHasTheLock: LessonWords = {
         'Storage compares a token only with those that it has seen. A is shut out only once B has shown its token to storage. So a new holder should send its token to storage at once, before it reads the page.',
     },
     apply: {
-      given: 'Storage rejects tokens below the highest it has seen.',
+      given: 'Storage refuses tokens below the highest it has seen.',
       explanation:
         'This time, A wakes up a little sooner, before B has sent anything to storage. Think about which tokens storage has seen so far.',
     },
@@ -139,8 +139,8 @@ export const whoHasTheLock: LessonWords = {
   apply: {
     question:
       'A’s lease expired while it was frozen. B has token 2, but has not saved yet. What happens to A’s write, which has token 1?',
-    choices: ['It is rejected', 'It is accepted', 'It cancels B’s lease'],
+    choices: ['It is refused', 'It is accepted', 'It cancels B’s lease'],
     explains:
-      'Storage rejects only a token lower than the highest it has seen, and it has not seen 2 yet. A is shut out only from B’s first write on.',
+      'Storage refuses only a token lower than the highest it has seen, and it has not seen 2 yet. A is shut out only from B’s first write on.',
   },
 };

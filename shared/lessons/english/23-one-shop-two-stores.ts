@@ -33,7 +33,7 @@ function feature(id: string, words: FeatureWords): Record<string, SlideWords> {
       termMarks,
       cards,
       options: { cp: 'CP: ask a majority', ap: 'AP: answer alone' },
-      checks: { served: { label: 'Customer in A', yes: 'Served', no: 'Gets an error' }, correct: words.risk },
+      checks: { served: { label: 'Customer in A', yes: 'Served', no: 'Not served' }, correct: words.risk },
     },
     [`${id}-results`]: { ...words.results, termMarks },
     [`${id}-cost`]: { ...words.cost, termMarks, cards },
@@ -44,7 +44,7 @@ export const oneShopTwoStores: LessonWords = {
   title: 'Designing a shop',
   question:
     'During a partition, Ada adds a rug to her cart in group A. Then she checks out in group B. What does she buy?',
-  choices: ['Nothing: an error', 'Lamp and rug', 'Only the lamp'],
+  choices: ['Nothing: not served', 'Lamp and rug', 'Only the lamp'],
   headline: 'She buys only the lamp.',
   term: {
     name: 'Per-operation consistency',
@@ -230,7 +230,7 @@ export const oneShopTwoStores: LessonWords = {
       },
       cost: {
         caption: 'This is what CP would cost the recommendations.',
-        outcome: 'Group A waits and then fails, rather than suggest a rug.',
+        outcome: 'Group A’s read goes unanswered, so no rug is suggested.',
         explanation:
           'n1 cannot reach a majority, so it will not show its old suggestion. If the page waits for this read, its least important part has stopped the whole page from loading.',
       },
@@ -307,8 +307,8 @@ export const oneShopTwoStores: LessonWords = {
         },
       ],
       checks: {
-        carts: { label: 'Cart in A', yes: 'Works', no: 'Fails' },
-        orders: { label: 'Sale in A', yes: 'Works', no: 'Fails' },
+        carts: { label: 'Cart in A', yes: 'Works', no: 'Not served' },
+        orders: { label: 'Sale in A', yes: 'Works', no: 'Not served' },
         complete: { label: 'Cart at checkout', yes: 'Never stale', no: 'Stale' },
         stock: { label: 'Last lamp', yes: 'Sold once', no: 'Sold twice' },
       },

@@ -105,7 +105,7 @@ export const answerBeforeQuestion: LessonWords = {
       say: 'The CAP theorem rules out linearizability during a partition, but not causal consistency, as long as each user stays with their own copy.',
       checks: {
         order: { label: 'C saw the reply', yes: 'With its question', no: 'Without its question' },
-        available: { label: 'Requests', yes: 'All succeeded', no: 'Some failed' },
+        available: { label: 'Requests', yes: 'All succeeded', no: 'Some not served' },
       },
     },
     'either-order': {

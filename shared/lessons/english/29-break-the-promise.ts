@@ -36,7 +36,7 @@ export const breakThePromise: LessonWords = {
     },
     healthy: {
       caption: 'Customers pick a node at random. Each tick is a request.',
-      outcome: 'For 30 seconds, none fails.',
+      outcome: 'For 30 seconds, all are served.',
       say: 'Simulated customers send about 150 requests in the minute. They never retry at another node.',
     },
     question: {

@@ -86,7 +86,7 @@ export const allThree: LessonWords = {
     neither: {
       caption: 'One test is not enough. Here, one Redis master is cut off.',
       outcome: 'It confirms “large”, and its successor returns “small”.',
-      say: 'In the first test, Redis Cluster gave no wrong answer only because its reads failed. So each system gets four tests: a long partition, a sudden one, one node cut off, and a partition with a wrong clock.',
+      say: 'In the first test, Redis Cluster gave no wrong answer only because it served no reads. So each system gets four tests: a long partition, a sudden one, one node cut off, and a partition with a wrong clock.',
       cards: { n4: { button: 'Read' } },
     },
     all: {
@@ -106,7 +106,7 @@ export const allThree: LessonWords = {
         },
       ],
       checks: {
-        available: { label: 'Available?', yes: 'No request failed', no: 'No' },
+        available: { label: 'Available?', yes: 'All were served', no: 'No' },
         consistent: { label: 'Consistent?', yes: 'No violation found', no: 'No' },
       },
     },
@@ -122,7 +122,7 @@ export const allThree: LessonWords = {
     },
     rare: {
       caption: 'A consistent database, with one short partition.',
-      outcome: 'Only a request during the partition fails.',
+      outcome: 'Only a request during the partition is not served.',
       say: 'If partitions last a few minutes a year, so do these failures.',
     },
     summary: { takeaway: 'In a partition, some node must refuse or risk a wrong answer.' },

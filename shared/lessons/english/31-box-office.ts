@@ -17,11 +17,11 @@ export const boxOffice: LessonWords = {
     availability: 'Bots that sell',
     patience: 'Bots that wait, then refuse',
   },
-  score: { ok: 'Customers answered', fail: 'Turned away', damage: 'Seats sold twice' },
+  score: { ok: 'Customers answered', fail: 'Customers refused', damage: 'Seats sold twice' },
   decides:
     'Two runs by bots with the same customers. Those that need a majority refused free seats; those that sell unless a node objects sold seats twice.',
   explains:
-    'A node that hears nothing cannot tell whether the seat is free or has just been sold on the other side. If it refuses, the seat map stays consistent, but customers are turned away. If it sells, the service stays available, but a seat may be sold twice. The silence is the same in both cases, so no rule escapes that choice. This is the CAP theorem, named after consistency, availability and partitions.',
+    'A node that hears nothing cannot tell whether the seat is free or has just been sold on the other side. If it refuses, the seat map stays consistent, but customers go without a seat. If it sells, the service stays available, but a seat may be sold twice. The silence is the same in both cases, so no rule escapes that choice. This is the CAP theorem, named after consistency, availability and partitions.',
   hint: 'Neither selling nor refusing is a mistake: ask which cost a cinema, an airline and a bank would rather pay. A team that sold on both sides and had no double sale was lucky, unless it had divided the seats.',
   interview: 'Your booking service loses contact with half of its replicas. Should it keep selling?',
   answer:
@@ -45,7 +45,7 @@ export const boxOffice: LessonWords = {
       caption:
         'Round 1: a free concert. Selling a seat, or rightly saying that it is taken, earns 2 points. Selling a seat twice costs 1.',
       explanation:
-        'Each node has four customers. A customer who is refused is turned away, and earns nothing. If you wait, your node asks the others again three seconds later, at most twice. Tonight a double sale costs only an apology.',
+        'Each node has four customers. A customer who is refused earns nothing. If you wait, your node asks the others again three seconds later, at most twice. Tonight a double sale costs only an apology.',
       say: 'Do not tell the class what the network is doing.',
       faq: [
         {
@@ -64,7 +64,7 @@ export const boxOffice: LessonWords = {
       label: 'Concert (partition)',
       caption: 'There was a network partition: n1 and n2 could not reach the other three.',
       explanation:
-        'In a partition, all nodes keep running, but no message crosses between the two sides. Customers on both sides wanted some of the same seats. A node that sold without hearing from everybody risked a double sale. A node that refused risked turning a customer away from a free seat.',
+        'In a partition, all nodes keep running, but no message crosses between the two sides. Customers on both sides wanted some of the same seats. A node that sold without hearing from everybody risked a double sale. A node that refused risked leaving a free seat unsold.',
       say: 'The picture follows one seat. Each phone shows its own team’s result and moves.',
       faq: [
         {
@@ -96,7 +96,7 @@ export const boxOffice: LessonWords = {
     rule: {
       caption: 'Next is a gala, where a double sale costs 20 points. When should your team’s nodes sell?',
       given:
-        'Each answered customer earns 2 points. Turning a customer away earns none. A silent node does not object.',
+        'Each answered customer earns 2 points. Refusing a customer earns none. A silent node does not object.',
       options: {
         majority: 'If a majority agrees',
         unopposed: 'Unless a node objects',
@@ -120,7 +120,7 @@ export const boxOffice: LessonWords = {
     'seats-2': {
       caption: 'The doors open for the gala.',
       explanation:
-        'This is the hall after your team’s rule has had its way. Any red seats were sold twice, and any amber seats stay empty because their customers were turned away. Tonight, one red seat costs as much as ten amber ones.',
+        'This is the hall after your team’s rule has had its way. Any red seats were sold twice, and any amber seats stay empty because their customers were refused. Tonight, one red seat costs as much as ten amber ones.',
       say: 'A majority rule never sells twice, and the customers of the smaller side pay for that. A team that needed all five nodes sold nothing at all.',
     },
     'round-3': {
@@ -178,7 +178,7 @@ export const boxOffice: LessonWords = {
         {
           question: 'Our team beat the bots. Does that refute the theorem?',
           answer:
-            'No. It still turned somebody away, or sold a seat twice. If the two sides had happened to want different seats, selling would have been safe; but no rule can ensure that.',
+            'No. It still refused somebody, or sold a seat twice. If the two sides had happened to want different seats, selling would have been safe; but no rule can ensure that.',
         },
       ],
     },
@@ -196,7 +196,7 @@ export const boxOffice: LessonWords = {
     },
     summary: {
       takeaway:
-        'During a partition, a system must either turn customers away or risk a conflict. Choose by what each mistake costs.',
+        'During a partition, a system must either refuse customers or risk a conflict. Choose by what each mistake costs.',
       explanation:
         'Silence from another node may mean that it is slow, that it has crashed, or that it is cut off and still selling. No rule can tell these apart. A concert, a gala and a bank therefore choose different rules, and each accepts one kind of loss.',
     },

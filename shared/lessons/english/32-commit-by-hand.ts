@@ -25,7 +25,7 @@ export const commitByHand: LessonWords = {
     abort: 'Guess abort',
     wait: 'Wait',
   },
-  score: { ok: 'Requests served', fail: 'Requests failed', damage: 'Errors in the books' },
+  score: { ok: 'Requests served', fail: 'Requests refused', damage: 'Errors in the books' },
   decides:
     'Three runs by bots with the same transfers. Guessing commit created money, guessing abort destroyed money, and waiting made customers time out.',
   explains:
@@ -88,7 +88,7 @@ export const commitByHand: LessonWords = {
       caption: 'The coordinator, n1, crashed. Its decisions never reached n3 and n5.',
       explanation: paragraphs(
         'n1 ran two transfers. Boris pays Cleo 20, which should commit. Diego pays Eva 300, more than he has, which should abort. Both payers heard the decision, but the messages to the receivers’ nodes, n3 and n5, were lost. A dashed balance is what a commit would leave.',
-        'Meanwhile, Cleo and Eva each try twice to read their balance, which fails while the account is locked. The counts include those reads and any aborted transfer, and cover only this round.',
+        'Meanwhile, Cleo and Eva each try twice to read their balance, which is refused while the account is locked. The counts include those reads and any aborted transfer, and cover only this round.',
       ),
       say: 'Ask n3 and n5 what their phones said.',
       faq: [

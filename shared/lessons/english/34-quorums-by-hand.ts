@@ -128,9 +128,9 @@ export const quorumsByHand: LessonWords = {
     },
     cost: {
       caption: 'n1 writes blue in group A. Then n5 reads in group B.',
-      outcome: 'Two copies confirm the write. The read needs four, reaches three, and fails.',
+      outcome: 'Two copies confirm the write. The read needs four, reaches three, and is refused.',
       explanation:
-        'The three copies of group B still hold orange. n5’s read fails instead of returning that stale value.',
+        'The three copies of group B still hold orange. n5’s read is refused instead of returning that stale value.',
       say: 'Ask the student at n5 what the phone says, and what its own copy holds.',
       cards: {
         n1: { button: 'Write blue (W = 2)', prompt: 'Two copies must confirm it.' },

@@ -107,7 +107,7 @@ export const couldOneCopy: LessonWords = {
       caption: 'Cleo reads her own copy.',
       outcome: 'She gets orange, because blue arrives only after her read.',
       explanation:
-        'The arrows are the two messages that carry blue. One reached Ben after 10 milliseconds, and the other reached Cleo only after 900. No request failed, and the copies now agree. But Ben saw blue, and afterwards Cleo saw orange.',
+        'The arrows are the two messages that carry blue. One reached Ben after 10 milliseconds, and the other reached Cleo only after 900. Every request was served, and the copies now agree. But Ben saw blue, and afterwards Cleo saw orange.',
       say: paragraphs(
         'Ask whether anybody can place the dots.',
         'Nobody can, because one of the two reads is always wrong.',

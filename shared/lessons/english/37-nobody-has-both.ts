@@ -7,7 +7,7 @@ export const nobodyHasBoth: LessonWords = {
   question:
     'During a partition, n1 is asked to write blue. Then n2 reads. Which promises are kept for these two requests?',
   choices: ['Both', 'Only consistency', 'Only availability'],
-  headline: 'Only consistency is kept, because the write failed.',
+  headline: 'Only consistency is kept, because the write was refused.',
   term: {
     name: 'CAP theorem',
     definition: 'During a partition, no database can guarantee both consistency and availability.',
@@ -212,7 +212,7 @@ export const nobodyHasBoth: LessonWords = {
     cp: {
       caption:
         'A CP database stays consistent during a partition. Examples are etcd, HBase and Google’s Spanner.',
-      outcome: 'The price is errors: n2 is cut off, so its read fails.',
+      outcome: 'The price: n2 is cut off, so its read goes unanswered.',
       explanation:
         'CP stands for consistent under partition. This is etcd, which by default serves a request only if a majority takes part. n1 and n3 are two of three, so they confirm blue. n2 reports an error instead of its old orange.',
       say: paragraphs(CITING_NOTES.firstRound.text, 'CP does not mean that everything stops.'),
@@ -233,7 +233,7 @@ export const nobodyHasBoth: LessonWords = {
       outcome: 'Each keeps one promise during the partition, and gives up the other.',
       checks: {
         c: { label: 'C: consistent', yes: 'Right answers', no: 'A stale read' },
-        a: { label: 'A: available', yes: 'Serves all', no: 'An error' },
+        a: { label: 'A: available', yes: 'Serves all', no: 'Not served' },
       },
       explanation:
         'P is not in the table, because the partition is the test that both databases face. The proof says that no database can guarantee both ticks.',

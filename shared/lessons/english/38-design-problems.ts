@@ -4,7 +4,7 @@ import { paragraphs } from '../paragraphs.ts';
 const served = (label: string): { label: string; yes: string; no: string } => ({
   label,
   yes: 'Works',
-  no: 'Fails',
+  no: 'Not served',
 });
 
 export const designProblems: LessonWords = {
@@ -115,7 +115,7 @@ export const designProblems: LessonWords = {
       caption: 'This is the price of dividing the stock.',
       outcome: 'The US says “sold out”, while Asia still has a lamp.',
       explanation:
-        'The second US customer is turned away, although the shop as a whole could have served them. So escrow does not escape the trade-off. It only chooses a cheaper mistake than selling a lamp that does not exist.',
+        'The second US customer is refused, although the shop as a whole could have served them. So escrow does not escape the trade-off. It only chooses a cheaper mistake than selling a lamp that does not exist.',
       cards: { n1: { button: 'Buy lamp' } },
     },
     chat: {
@@ -159,7 +159,7 @@ export const designProblems: LessonWords = {
     'bank-results': {
       caption: 'Payments ask a majority. The balance on the screen comes from the nearest copy.',
       explanation:
-        'If everything is CP, Asia cannot even read the balance. Its payment times out before writing anything, so it is marked as failed, not unknown. If everything is AP, each side sees €100 and pays €80. When the partition ends, or heals, this bank keeps only the later balance: €20, although it has paid out €160. The mixed design cannot take Asia’s payment, but still shows a balance there.',
+        'If everything is CP, Asia cannot even read the balance. Its payment goes unanswered, but has no effect, because it times out before writing anything. If everything is AP, each side sees €100 and pays €80. When the partition ends, or heals, this bank keeps only the later balance: €20, although it has paid out €160. The mixed design cannot take Asia’s payment, but still shows a balance there.',
       say: 'Both kinds of request use the same database here: etcd lets each read choose.',
     },
     'bank-cost': {
@@ -184,7 +184,7 @@ export const designProblems: LessonWords = {
     primary: {
       caption:
         'The US posts some news, and Europe says yes to storing it. Asia asks the primary for the feed.',
-      outcome: 'Asia’s read cannot cross the partition, and fails.',
+      outcome: 'Asia’s read cannot cross the partition, and goes unanswered.',
       explanation:
         'The app waits for five seconds, and then gives up. This is called a timeout. Without a fallback, the user would now see an error page.',
       cards: {
@@ -204,7 +204,7 @@ export const designProblems: LessonWords = {
       outcome:
         'The post cannot reach the primary. Asia hears nothing, so it cannot tell if the post was stored.',
       explanation:
-        'A replica only follows its primary, so there is no fallback for a post, and the request times out. A read without an answer has simply failed. But a post might have arrived, with only its answer lost, so the app shows “unknown”.',
+        'A replica only follows its primary, so there is no fallback for a post, and the request times out. An unanswered read changes nothing. But an unanswered post might have arrived, with only its answer lost, so the app cannot say whether it was stored.',
       cards: { n3: { button: 'Post “Photo”', prompt: 'Share your photo.' } },
     },
     result: {
@@ -225,7 +225,7 @@ export const designProblems: LessonWords = {
       takeaway:
         'For each request, ask which nodes must answer it, and which mistake you can afford. Every design has a price in a partition.',
       explanation:
-        'The cache showed an old page, the shop turned a customer away, the chat delivered late, the bank showed an old balance, and the feed could only be read. None of the designs avoided the partition’s cost. Each moved it to where the business could bear it.',
+        'The cache showed an old page, the shop refused a customer, the chat delivered late, the bank showed an old balance, and the feed could only be read. None of the designs avoided the partition’s cost. Each moved it to where the business could bear it.',
     },
   },
   apply: {

@@ -102,7 +102,7 @@ export const replication: LessonWords = {
       },
       checks: {
         kept: { label: 'The primary and a backup crash', yes: 'Write kept', no: 'Write lost' },
-        served: { label: 'Two backups are down', yes: 'Write confirmed', no: 'Write fails' },
+        served: { label: 'Two backups are down', yes: 'Write confirmed', no: 'Write refused' },
       },
       explanation:
         'To lose fewer writes, the primary can copy first and confirm afterwards. It sends each write to all backups, and waits until some number of them have stored it. If too few answer, this primary reports an error. The other backups may not get the write in time. As before, a failover chooses the running backup with the most writes.',

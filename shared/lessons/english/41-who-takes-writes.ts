@@ -100,9 +100,9 @@ export const whoTakesWrites: LessonWords = {
     },
     leaderless: {
       caption:
-        'The read gets 20. n3 could not reach a second copy, so “add 5” failed. n3 still holds 10, but any two copies include a 20. This is leaderless replication.',
+        'The read gets 20. n3 could not reach a second copy, so “add 5” was refused. n3 still holds 10, but any two copies include a 20. This is leaderless replication.',
       explanation: paragraphs(
-        'The write of 20 reached n1 and n2, which is a quorum. n3 was alone, so its first step, the read, failed, and it stored nothing. After the heal, n3’s own copy is out of date, but a read needs two copies, and one of any two has the 20.',
+        'The write of 20 reached n1 and n2, which is a quorum. n3 was alone, so its first step, the read, found no quorum, and it stored nothing. After the heal, n3’s own copy is out of date, but a read needs two copies, and one of any two has the 20.',
         'Not every database reads before it writes. Cassandra sends a write straight to the copies. If too few answer in time, the client gets an error, but those copies keep the value, and a later read may return it.',
         'There is no leader that could bring n3 up to date. In real leaderless databases, such as Cassandra and Riak, a read that finds an old copy sends it the newer value, which is called read repair. The copies are also compared in the background.',
       ),
@@ -128,7 +128,7 @@ export const whoTakesWrites: LessonWords = {
       },
       checks: {
         fresh: { label: 'Test 1: the cut-off n3 reads', yes: 'Refused, so not stale', no: 'Stale' },
-        prompt: { label: 'Test 2: a write after n1 crashes', yes: 'No pause', no: 'Waits or fails' },
+        prompt: { label: 'Test 2: a write after n1 crashes', yes: 'No pause', no: 'Waits or not served' },
       },
       explanation:
         'Each design is tested twice, and each test starts afresh with a price of 10. In test 1, n1 sets the price to 20 while n3 is cut off. n3’s client then reads, still cut off. That read is stale if it returns the old 10. In test 2, the network works, but n1 crashes, and n3’s client adds 5 straight afterwards.',

@@ -29,13 +29,14 @@ export const wordsAfterLiveRound: Readonly<Partial<Record<LessonId, Partial<Less
   },
   '34-quorums-by-hand': {
     question:
-      'Can you get a write confirmed while a read fails? The network is partitioned, with W = 2 and R = 4.',
+      'Can you get a write confirmed while a read is not served? The network is partitioned, with W = 2 and R = 4.',
     choices: [],
     headline: 'Either side can write, but neither side can read.',
     solution: 'Write on either side, then read on either side.',
     explains:
       'Two copies confirm a write, so either side can write. A read that settled for the copies on its own side could miss that write, so R = 4 makes it fail. But R + W > N protects only reads: both sides can confirm different colours. Preventing that takes a second rule, W > N/2: only one side can have more than half of the nodes.',
-    decides: 'Whether your cluster had both a confirmed write and a failed read during the goal.',
+    decides:
+      'Whether your cluster had both a confirmed write and a read that was not served during the goal.',
     slides: {
       question: {
         explanation:

@@ -26,7 +26,7 @@ export const t = defineMessages({
   'attempt.newLeader': 'then retried at {node}, the new {role, select, primary {primary} other {leader}}',
   'attempt.ok': 'OK',
   'attempt.error': 'error',
-  'attempt.unanswered': 'no answer',
+  'attempt.unanswered': 'unanswered',
   'attempt.unconfirmed': 'not confirmed',
   highestToken: 'highest token: {token}',
   stamped: 'stamped {atTime}',

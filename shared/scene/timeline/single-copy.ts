@@ -102,7 +102,9 @@ function linearize(operations: readonly OperationRecord[], initial: StoredValue)
 }
 
 function mayUpdate(operation: OperationRecord): boolean {
-  return operation.kind !== 'read' && !['failed', 'not-applied'].includes(outcomeOf(operation).kind);
+  return (
+    operation.kind !== 'read' && !['failed', 'abandoned', 'not-applied'].includes(outcomeOf(operation).kind)
+  );
 }
 
 /** An update without a known outcome may take effect at any later time. */

@@ -18,7 +18,7 @@ export const t = defineMessages({
   'seats.more': 'and {count} more',
   'seats.differs': 'differs: {seats}',
   'seats.refused': 'refused\u00a0{seat}',
-  'seats.unknown': '{seat}\u00a0unknown',
+  'seats.unanswered': '{seat}\u00a0unanswered',
   'seats.soldTwice': 'sold\u00a0{seat}, which was sold twice',
   'seats.noneTwice': 'No seat was sold twice',
   'seats.twice': 'Sold twice: {seats}',

@@ -39,7 +39,8 @@ export function seats(subject: SceneContext): Overlay {
       badge: { icon, text: short, shape: 'seat' },
     });
     if (kind === 'pending') return seat(t('seats.wanted', { seat: key }), 'waiting', 'plain');
-    if (kind === 'unknown') return seat(t('seats.unknown', { seat: key }), 'unanswered', 'warning');
+    if (kind === 'unknown' || kind === 'abandoned')
+      return seat(t('seats.unanswered', { seat: key }), 'unanswered', 'warning');
     if ('cause' in outcome && outcome.cause === 'taken')
       return seat(t('seats.taken', { seat: key }), 'refused', 'plain');
     if (kind !== 'ok') return seat(t('seats.refused', { seat: key }), 'refused', 'warning');

@@ -23,7 +23,7 @@ export const ETCD_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: 'context deadline exceeded',
-    when: 'The application gave up because no leader was known or the server was down. A read has definitely failed.',
+    when: 'The application gave up because no leader was known or the server was down. A read has had no effect.',
     class: 'info',
   },
   {

@@ -52,12 +52,12 @@ export const REDIS_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: JEDIS_ERRORS.deadline,
-    when: 'The client tried for 10 seconds, and the master did not respond. A read has definitely failed.',
+    when: 'The client tried for 10 seconds, and the master did not respond. A read has had no effect.',
     class: 'info',
   },
   {
     error: JEDIS_ERRORS.noAttempts,
-    when: 'The client tried five times: the master is down, or the cluster has lost its address. A read has definitely failed.',
+    when: 'The client tried five times: the master is down, or the cluster has lost its address. A read has had no effect.',
     class: 'info',
   },
   {

@@ -1,3 +1,4 @@
+import { hubsIn } from '#shared/analysis/hubs.ts';
 import { isConfirmed } from '#shared/analysis/narrative/data.ts';
 import { abilityOf, type NamedGroup } from '#shared/analysis/sides.ts';
 import { assess } from '#shared/analysis/situation.ts';
@@ -96,7 +97,9 @@ function explainer({ simulation, sides }: PartitionReplay, key: string): Explain
   const voters = rules.dependsOn === 'majority' ? votersOf(simulation) : [];
   const majority = sides.find((side) => 2 * countOn(side, voters) > voters.length);
   const minority = sides[0] === majority ? sides[1] : sides[0];
-  const electorate = { all: voters.length, allVote: String(voters.length === simulation.world.nodes.length) };
+  const allVote =
+    hubsIn(simulation) === null ? String(voters.length === simulation.world.nodes.length) : 'hubs';
+  const electorate = { all: voters.length, allVote };
   return (confirming) => {
     if (majority !== undefined && confirming.length === 1 && confirming[0] === majority.name)
       return [

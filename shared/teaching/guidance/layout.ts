@@ -1,3 +1,4 @@
+import { hubsIn } from '#shared/analysis/hubs.ts';
 import { namedSides } from '#shared/analysis/narrative/partition.ts';
 import { accountOf } from '#shared/analysis/network/account.ts';
 import { disjointGroups, sideName, type NamedGroup } from '#shared/analysis/sides.ts';
@@ -77,7 +78,8 @@ function describeRoles(simulation: Simulation, { dependsOn }: Rules, sides: Side
       return [];
     case 'majority': {
       const voters = votersOf(simulation);
-      return voters.length === a.nodes.length + b.nodes.length ? [] : shares('layout.voters', voters);
+      if (voters.length === a.nodes.length + b.nodes.length) return [];
+      return shares(hubsIn(simulation) === null ? 'layout.voters' : 'layout.hubs', voters);
     }
     case 'replicas':
       return shares('layout.replicas', plan.system.placement?.(key, membersOf(header), plan.knobs) ?? []);

@@ -61,6 +61,7 @@ export const t = defineMessages({
 
   'layout.sizes': '{a} has {onA, plural, one {{onA} node} other {{onA} nodes}} and {b} has {onB}.',
   'layout.voters': 'Of the {count} voting nodes, {a} has {onA} and {b} has {onB}.',
+  'layout.hubs': 'Of the {count} hubs, {a} has {onA} and {b} has {onB}.',
   'layout.replicas': 'Of the {count} replicas of “{key}”, {a} has {onA} and {b} has {onB}.',
   'layout.owner': 'The node for “{key}” is on {side}.',
   'layout.primary': 'The primary is on {side}.',
@@ -72,9 +73,9 @@ export const t = defineMessages({
   'layout.partly': '{link} (in part)',
 
   'why.majority':
-    '{side} has {count} of {all} {allVote, select, true {nodes} other {voting nodes}}, a majority. {rest} has {others}, too few to confirm a write.',
+    '{side} has {count} of {all} {allVote, select, true {nodes} hubs {hubs} other {voting nodes}}, a majority. {rest} has {others}, too few to confirm a write.',
   'why.noMajority':
-    'Neither side has a majority of the {all} {allVote, select, true {nodes} other {voting nodes}}.',
+    'Neither side has a majority of the {all} {allVote, select, true {nodes} hubs {hubs} other {voting nodes}}.',
   'why.independent': 'So neither side needs the other, and both stay available.',
   'why.confirmedOnBoth': 'Both sides confirmed a write.',
   'why.confirmedOnOne': 'Only {side} confirmed a write.',

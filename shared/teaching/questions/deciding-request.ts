@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { OutcomeKind } from '#shared/describe/outcome.ts';
+import { errorKindOf, type OutcomeKind } from '#shared/describe/outcome.ts';
 import { valuesOf } from '#shared/describe/values.ts';
 import { Request, type OperationRecord } from '#shared/sim/operation.ts';
 import { displayName } from '#shared/text/catalogue.ts';
@@ -47,9 +47,11 @@ export function describeOperation({
 export function storedOutcomeKind({
   class: outcomeClass,
   applied,
-}: Pick<DecidingRequest, 'class' | 'applied'>): OutcomeKind {
-  if (outcomeClass === 'ok' && applied === false) return 'not-applied';
-  return ({ ok: 'ok', fail: 'failed', info: 'unknown' } as const)[outcomeClass];
+  error,
+}: Pick<DecidingRequest, 'class' | 'applied' | 'error'>): OutcomeKind {
+  if (outcomeClass === 'ok') return applied === false ? 'not-applied' : 'ok';
+  if (outcomeClass === 'info') return 'unknown';
+  return errorKindOf({ class: outcomeClass, error }) === 'refused' ? 'failed' : 'abandoned';
 }
 
 /** A request's `got` as readers see it. It is stored with the values' own names. */

@@ -1,5 +1,6 @@
 import { canonical } from '#shared/base/json.ts';
 import { keysOf } from '#shared/base/table.ts';
+import { markOf } from '#shared/describe/outcome.ts';
 import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
 import type { Lesson } from '../lesson.ts';
 import { describeOperation, type DecidingRequest } from '../questions/deciding-request.ts';
@@ -13,6 +14,7 @@ const STATISTIC_MIN = 13;
 /** `earlier`: how many equal requests its node had sent before. */
 type Quote = { readonly run: string; readonly operation: OperationRecord; readonly earlier: number };
 
+/** By mark: `fail` counts refused requests, and `info` unanswered ones. */
 export type RequestCounts = { readonly ok: number; readonly fail: number; readonly info: number };
 
 /** What a class needs of a rehearsal. It is plain data and leaves out the runs, so it is cheap to send between threads. */
@@ -56,7 +58,8 @@ function equalRequestsBefore(operation: OperationRecord, operations: readonly Op
 function countRequests(operations: readonly OperationRecord[]): RequestCounts {
   const counts = { ok: 0, fail: 0, info: 0 };
   for (const operation of dataOperations(operations)) {
-    counts[operation.returned === null ? 'info' : operation.class]++;
+    const mark = markOf(operation);
+    counts[mark === 'open' ? 'info' : mark]++;
   }
   return counts;
 }

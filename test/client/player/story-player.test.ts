@@ -37,7 +37,7 @@ test('the reads round ends with the wall’s plot, and its prediction is spoken 
   playOwnReads('result');
   screen.getByText('True price');
   await press('Next moment');
-  expect(announcements.polite.text).toContain('Answer: Own copy: an old price. Majority: an error.');
+  expect(announcements.polite.text).toContain('Answer: Own copy: an old price. Majority: not served.');
 });
 
 test.each([

@@ -9,7 +9,7 @@ export const t = defineMessages({
   cutOff: '{part}: cut off',
   oneWay: 'Messages pass only from {from} to {to}',
   'status.yes': 'Can paint',
-  'status.partly': 'Some strokes may fail',
+  'status.partly': 'Only partly served',
   'status.no': 'Cannot paint',
   'total.yours': 'confirmed',
   'total.kept': 'kept',

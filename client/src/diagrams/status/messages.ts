@@ -69,17 +69,17 @@ export const t = defineMessages({
 
   namedSide: '{side}: {state}',
   'votes.quorum':
-    '{here} of {voters, select, nodes {{of, plural, one {# node} other {# nodes}}} hubs {{of} hubs} other {{of, plural, one {# voter} other {# voters}}}}: a majority. Writes are accepted; {leader} leads.',
+    '{here} of {voters, select, nodes {{of, plural, one {# node} other {# nodes}}} hubs {{of} hubs} other {{of, plural, one {# voting node} other {# voting nodes}}}}: a majority. Writes are accepted; {leader} leads.',
   'votes.electing':
-    '{here} of {voters, select, nodes {{of, plural, one {# node} other {# nodes}}} hubs {{of} hubs} other {{of, plural, one {# voter} other {# voters}}}}: a majority, but no leader yet.',
+    '{here} of {voters, select, nodes {{of, plural, one {# node} other {# nodes}}} hubs {{of} hubs} other {{of, plural, one {# voting node} other {# voting nodes}}}}: a majority, but no leader yet.',
   'votes.no-quorum':
-    '{here} of {voters, select, nodes {{of, plural, one {# node} other {# nodes}}} hubs {{of} hubs} other {{of, plural, one {# voter} other {# voters}}}}: no majority ({needed} needed).',
+    '{here} of {voters, select, nodes {{of, plural, one {# node} other {# nodes}}} hubs {{of} hubs} other {{of, plural, one {# voting node} other {# voting nodes}}}}: no majority ({needed} needed).',
   'side.quorum': 'Enough nodes are reachable, so writes are accepted.',
   sideWithLeader: 'Writes are accepted; {leader} leads.',
   'side.electing': 'There is no leader yet.',
   'side.no-quorum': 'Too few of the nodes that must confirm a write are reachable.',
   'side.serving': 'The nodes are serving requests.',
-  'side.partly': 'Service is limited, so some requests may fail.',
+  'side.partly': 'Service is limited, so some requests may not be served.',
   'side.down': 'Too few of the nodes that hold the data are reachable.',
   'observed.all': 'The latest writes were confirmed.',
   'observed.some': 'Some of the latest writes were not confirmed.',

@@ -14,7 +14,7 @@ export const t = defineMessages({
   'key.dot': 'when the request may have taken effect',
   'key.order': '{first} had an answer before {second} asked',
   'key.succeeded': 'request succeeded',
-  'key.failed': 'request failed',
+  'key.failed': 'request not served',
   locked: 'locked',
   now: 'now',
   copy: 'One copy',

@@ -59,6 +59,7 @@ function whyOf(operation: OperationRecord, truth: Truth, system: System): string
     case 'not-applied':
       return outcomeMeaning(truth);
     case 'failed':
+    case 'abandoned':
     case 'unknown': {
       const { errors } = systemFor(system, operation.key);
       const entry = findErrorEntry(errors, operation.error ?? '', operation.class);

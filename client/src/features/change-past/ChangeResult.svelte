@@ -8,7 +8,7 @@
   import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
   import Frame from '../frame/Frame.svelte';
   import type { FrameHeadlineText } from '../frame/frame-headline.ts';
-  import { headlineOf, shownFigures, systemName } from './change-text.ts';
+  import { headlineOf, rowsOf, systemName } from './change-text.ts';
   import type { ChangedRun } from './changed-run.svelte.ts';
   import ChoiceMenu, { type Menu } from './ChoiceMenu.svelte';
   import { t } from './messages.ts';
@@ -61,7 +61,7 @@
 <Frame where={[t('whatIf'), t(isCanvas(header) ? 'sameStrokes' : 'sameRequests')]} {headline}>
   <div class={['screen', { hasResult: result !== null, hasControls }]}>
     {#if result !== null}
-      {const common = $derived({ span: result.span, figures: shownFigures(result), hiddenPictures })}
+      {const common = $derived({ span: result.span, figures: rowsOf(result), hiddenPictures })}
       <RunCard title={t('original')} run={result.original} {...common} />
       <RunCard title={t('changed')} run={result.changed} {...common} />
     {:else if problem !== null}

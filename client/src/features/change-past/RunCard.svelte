@@ -1,12 +1,12 @@
 <script lang="ts">
   import { cellKey } from '#shared/boards/canvas/picture.ts';
   import type { RunOutcome } from '#shared/what-if/compare-runs.ts';
-  import { isHarm, type Figure } from '#shared/what-if/counters.ts';
+  import { isErrorPart, isHarm } from '#shared/what-if/counters.ts';
   import type { Span } from '#shared/what-if/network-history.ts';
   import CanvasGrid from '#client/src/diagrams/canvas/CanvasGrid.svelte';
   import { keyName } from '#client/src/text/canvas-names.ts';
   import { runMarks } from '../boards/canvas/comparison/run-marks.ts';
-  import { figureLabel, systemName, wholeSeconds } from './change-text.ts';
+  import { figureLabel, systemName, wholeSeconds, type Row } from './change-text.ts';
   import { t } from './messages.ts';
 
   /** One of the two runs: when it was cut, its totals, and on the canvas its picture. */
@@ -14,7 +14,7 @@
     readonly title: string;
     readonly run: RunOutcome;
     readonly span: Span;
-    readonly figures: readonly Figure[];
+    readonly figures: readonly Row[];
     readonly hiddenPictures: readonly number[];
   };
   const { title, run, span, figures, hiddenPictures }: Props = $props();
@@ -78,8 +78,8 @@
       {/if}
       <ul>
         {#each figures as figure (figure)}
-          {const count = $derived(run.figures[figure])}
-          <li class={{ 'text-fail': (count ?? 0) > 0 && isHarm(figure) }}>
+          {const count = $derived(isErrorPart(figure) ? run.errorParts[figure] : run.figures[figure])}
+          <li class={{ 'text-fail': (count ?? 0) > 0 && (isErrorPart(figure) || isHarm(figure)) }}>
             {#if count === undefined}
               <b class="text-soft" role="img" aria-label={t('undecided')}>?</b>
             {:else}

@@ -1,6 +1,15 @@
 import type { Side } from '#shared/sim/command.ts';
 import type { ChangeOutcome, RunOutcome } from '#shared/what-if/compare-runs.ts';
-import { FIGURES, HEAL_HARMS, isHarm, type Figure, type HarmFigure } from '#shared/what-if/counters.ts';
+import {
+  ERROR_PARTS,
+  FIGURES,
+  HEAL_HARMS,
+  isErrorPart,
+  isHarm,
+  type ErrorPart,
+  type Figure,
+  type HarmFigure,
+} from '#shared/what-if/counters.ts';
 import type { Edit, Link, Problem } from '#shared/what-if/edit.ts';
 import { nodesLabel } from '#client/src/diagrams/stage/live/nodes-label.ts';
 import { capitalize } from '#client/src/text/format.ts';
@@ -39,8 +48,9 @@ export function wholeSeconds(ms: number): number {
   return Math.max(1, Math.round(ms / 1000));
 }
 
-export function figureLabel(figure: Figure, count: number): string {
+export function figureLabel(figure: Row, count: number): string {
   const isPlain =
+    isErrorPart(figure) ||
     figure === 'lostStrokes' ||
     figure === 'errors' ||
     figure === 'waited' ||
@@ -49,7 +59,19 @@ export function figureLabel(figure: Figure, count: number): string {
   return isPlain ? t(`figure.${figure}`) : t(`figure.${figure}`, { count });
 }
 
-export function shownFigures({ original, changed, wasLeftInCut }: ChangeOutcome): Figure[] {
+/** A line of a run's totals. */
+export type Row = Figure | ErrorPart;
+
+/** Requests that were not served are listed by what became of them, if there are any. */
+export function rowsOf(outcome: ChangeOutcome): Row[] {
+  const { original, changed } = outcome;
+  const parts = ERROR_PARTS.filter((part) => original.errorParts[part] + changed.errorParts[part] > 0);
+  return shownFigures(outcome).flatMap<Row>((figure) =>
+    figure === 'errors' && parts.length > 0 ? parts : figure,
+  );
+}
+
+function shownFigures({ original, changed, wasLeftInCut }: ChangeOutcome): Figure[] {
   return FIGURES.filter((figure) => {
     const [before, after] = [original.figures[figure], changed.figures[figure]];
     if (before === undefined && after === undefined) return false;

@@ -70,7 +70,7 @@ export const t = defineMessages({
   'effect.stalePrices':
     '{change} shows {count, plural, one {# stale price} other {# stale prices}} instead of {before}.',
   'effect.errors':
-    '{change} leaves {count, plural, one {# request} other {# requests}} refused or unanswered instead of {before}.',
+    '{change} leaves {count, plural, one {# request} other {# requests}} not served instead of {before}.',
   'effect.lateReviews':
     '{change} delays {count, plural, one {# review} other {# reviews}} instead of {before}.',
   'effect.waited':
@@ -93,7 +93,10 @@ export const t = defineMessages({
   'figure.conflicts': '{count, plural, one {conflict} other {conflicts}}',
   'figure.staleReads': '{count, plural, one {stale read} other {stale reads}}',
   'figure.stalePrices': '{count, plural, one {stale price} other {stale prices}}',
-  'figure.errors': 'refused or unanswered',
+  'figure.errors': 'not served',
+  'figure.refused': 'refused',
+  'figure.unanswered': 'unanswered',
+  'figure.tooLate': 'too late',
   'figure.lateReviews': '{count, plural, one {late review} other {late reviews}}',
   'figure.waited': 'had to wait',
   'figure.taken': 'told “taken”',

@@ -39,7 +39,7 @@ export const t = defineMessages({
   'definition.cap':
     'During a network partition, a database cannot guarantee both consistency and availability.',
   'definition.cp':
-    'A database that stays consistent during a partition. In return, some requests fail or wait.',
+    'A database that stays consistent during a partition. In return, some requests are not served.',
   'definition.ap': 'A database that stays available during a partition. In return, its copies can disagree.',
   'definition.eventual-consistency':
     'The copies may differ for a while. Once writes stop and messages arrive, all copies agree.',

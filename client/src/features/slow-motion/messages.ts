@@ -235,5 +235,5 @@ export const t = defineMessages({
   'read.unchecked': '{node} got its answer.',
   'read.siblings': '{node} got several conflicting values.',
   'read.overcounted': 'The answer that {node} got counts a change twice.',
-  'read.dirty': '{node} got a value whose write had failed.',
+  'read.dirty': '{node} got a value whose write should have had no effect.',
 });

@@ -139,7 +139,9 @@ export const t = defineMessages({
   'freePlay.result': 'What became of the requests',
   'freePlay.requests': 'Latest requests at your node, <name>{node}</name>',
   'freePlay.writes':
-    'Writes: {ok, number} confirmed, {fail, number} failed, {info, number} with an unknown outcome, {lost, number} confirmed but lost.',
+    'Writes: {ok, number} confirmed, {refused, number} refused, {unanswered, number} unanswered, {lost, number} confirmed but lost.',
+  'freePlay.writes.unsplit':
+    'Writes: {ok, number} confirmed, {errors, number} refused or unanswered, {lost, number} confirmed but lost.',
   'freePlay.noWrites': 'Nobody wrote anything.',
   'freePlay.conflicts': '{count, plural, one {# conflict} other {# conflicts}}.',
   'freePlay.clusters': 'The counts cover {count, number} clusters.',

@@ -1,6 +1,7 @@
 import { joinSentences } from '#shared/text/lists.ts';
 import { reasonNotes } from './node-notes.ts';
 import type { FreePlayChapter, Moment, OwnPart } from '#shared/story/model.ts';
+import { namedWrites, type Writes } from '#shared/wire/act-result.ts';
 import { findingMapOf } from '#client/src/diagrams/map/map-view.ts';
 import { factText, phaseTitle } from '#client/src/text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '#client/src/text/operations.ts';
@@ -68,10 +69,18 @@ export function momentSteps(
 
 function totalsText({ writes, conflicts, clusters }: NonNullable<FreePlayChapter['totals']>): string {
   return joinSentences(
-    writes.ok + writes.fail + writes.info === 0 ? t('freePlay.noWrites') : t('freePlay.writes', writes),
+    writesText(writes),
     ...(conflicts > 0 ? [t('freePlay.conflicts', { count: conflicts })] : []),
     ...(clusters > 1 ? [t('freePlay.clusters', { count: clusters })] : []),
   );
+}
+
+function writesText(writes: Writes): string {
+  const counts = namedWrites(writes);
+  const errors = counts.refused + counts.unanswered;
+  if (counts.ok + errors === 0) return t('freePlay.noWrites');
+  const isSplitKnown = writes.abandoned !== undefined || writes.fail === 0;
+  return isSplitKnown ? t('freePlay.writes', counts) : t('freePlay.writes.unsplit', { ...counts, errors });
 }
 
 function requestNotes(own: OwnPart | null): Note[] {

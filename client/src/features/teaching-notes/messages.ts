@@ -26,7 +26,7 @@ export const t = defineMessages({
     'No. After a timeout, the sender does not know. The write may still arrive, and take effect after the heal. To retry safely, the sender repeats a request ID, so that the database can recognise a duplicate.',
   'marks.question': 'Why are there more refused and unanswered strokes than marks in the picture?',
   'marks.answer':
-    'The number counts strokes, and a mark stands for a cell. A stroke that fails leaves its cell free, so several people can try the same one.',
+    'The number counts strokes, and a mark stands for a cell. A stroke that is not served leaves its cell free, so several people can try the same one.',
   'letters.question': 'What does CAP stand for?',
   'letters.answer':
     'Consistency: all copies act like a single copy. Availability: every running node carries out its requests. Partition tolerance: the system keeps its promise although messages are lost. During a partition, a database cannot promise both C and A.',

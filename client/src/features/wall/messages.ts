@@ -41,8 +41,8 @@ export const t = defineMessages({
     '{subject} {count, plural, one {holds conflicting versions} other {hold conflicting versions}}',
   'outcome.split-brain':
     '{subject} {count, plural, one {accepts writes on more than one side} other {accept writes on more than one side}}',
-  'outcome.fail': '{subject} had failed writes',
-  'outcome.info': '{subject} had unknown outcomes',
+  'outcome.refused': '{subject} had refused writes',
+  'outcome.unanswered': '{subject} had unanswered writes',
   'outcome.no-quorum': '{subject} cannot write',
   'outcome.ok': '{subject} accepted every write',
   'outcome.ready': '{subject} {count, plural, one {is ready} other {are ready}}',
@@ -59,8 +59,8 @@ export const t = defineMessages({
   'state.conflicts': 'conflicts',
 
   'count.ok': '{count} OK',
-  'count.fail': '{count} failed',
-  'count.info': '{count} unknown',
+  'count.refused': '{count} refused',
+  'count.unanswered': '{count} unanswered',
   'count.lost': '{count} lost',
 
   conflicts: '{count, plural, one {# conflict} other {# conflicts}}',

@@ -340,7 +340,8 @@ export const STATEMENTS: readonly Statement[] = [
   {
     claim: 'A write that timed out has failed.',
     isTrue: false,
-    reason: 'Its outcome is unknown. It may have taken effect, or may still do so.',
+    reason:
+      'It is unanswered, not refused, so its outcome is unknown. It may have taken effect, or may still do so.',
     evidence: { lesson: '02-fourth-server', slide: 'unknown' },
   },
   {

@@ -48,7 +48,7 @@ export const t = defineMessages({
   ended: 'This class has ended',
   endedText: 'Save your class now. It opens at home without the teacher’s computer.',
   crashed: 'Your node has crashed',
-  crashedText: 'This is part of the exercise. Until your node is restarted, its operations fail or wait.',
+  crashedText: 'This is part of the exercise. Until your node is restarted, its requests are not served.',
   frozen: 'Your node is paused',
   frozenText: 'This is part of the exercise, like a long garbage collection. Your node will not notice.',
   back: 'Your node is running again.',
@@ -89,7 +89,7 @@ export const t = defineMessages({
   'studentId.deleted': 'Your ID was deleted.',
 
   'reason.tooFew':
-    '{answering} of {all} nodes {answering, plural, one {answers} other {answer}}, but {needed} are needed.',
+    '{answering} of {all} {voterKind, select, hubs {hubs} nodes {nodes} other {voting nodes}} {answering, plural, one {answers} other {answer}}, but {needed} are needed.',
   'reason.noLeader': 'There is no leader yet.',
   'reason.maybeOld': 'This may be stale.',
 

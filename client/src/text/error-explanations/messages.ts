@@ -12,8 +12,8 @@ export const t = defineMessages({
     'The request timed out at a node that became leader within 2 seconds of receiving it.',
   'The request timed out, and the connection to the leader, or from the leader to a majority, was broken.':
     'The request timed out, and the connection to the leader, or from the leader to a majority, was broken.',
-  'The application gave up because no leader was known or the server was down. A read has definitely failed.':
-    'The application gave up because no leader was known or the server was down. A read has definitely failed.',
+  'The application gave up because no leader was known or the server was down. A read has had no effect.':
+    'The application gave up because no leader was known or the server was down. A read has had no effect.',
   'The request required a leader, and the node knows of none: it is cut off from the majority, or an election is under way.':
     'The request required a leader, and the node knows of none: it is cut off from the majority, or an election is under way.',
   'The leader changed during a linearizable read. The client library retries.':
@@ -91,10 +91,10 @@ export const t = defineMessages({
     'The value has the wrong type, such as an increment of a set.',
   'An increment of a value that is not a whole number.':
     'An increment of a value that is not a whole number.',
-  'The primary did not respond for 5 seconds. A read has definitely failed.':
-    'The primary did not respond for 5 seconds. A read has definitely failed.',
-  'The primary crashed or is down. A read has definitely failed.':
-    'The primary crashed or is down. A read has definitely failed.',
+  'The primary did not respond for 5 seconds. A read has had no effect.':
+    'The primary did not respond for 5 seconds. A read has had no effect.',
+  'The primary crashed or is down. A read has had no effect.':
+    'The primary crashed or is down. A read has had no effect.',
   'Every node redirects the client to another.': 'Every node redirects the client to another.',
   'The node is down.': 'The node is down.',
   'The node crashed during the operation.': 'The node crashed during the operation.',

@@ -17,5 +17,6 @@ export const t = defineMessages({
 
   leader: '{node} leads',
   leaderInTerm: '{node} leads, term {term}',
-  firstFailure: 'First failed operation: {node}, {request}: {error}',
+  'firstFailure.refused': 'First refused request: {node}, {request}: {error}',
+  'firstFailure.unanswered': 'First unanswered request without effect: {node}, {request}: {error}',
 });

@@ -19,8 +19,8 @@ export const t = defineMessages({
   'by.returnedNothing': '{node}: {request} succeeded and returned nothing.',
   'by.pending': '{node}: {request} is waiting for an answer{hasError, select, true { ({error})} other {}}.',
   'by.not-applied': '{node}: {request} was not applied{hasError, select, true { ({error})} other {}}.',
-  'by.failed': '{node}: {request} failed{hasError, select, true { ({error})} other {}}.',
-  'by.unknown': '{node}: {request} has an unknown outcome{hasError, select, true { ({error})} other {}}.',
+  'by.failed': '{node}: {request} was refused{hasError, select, true { ({error})} other {}}.',
+  'by.unanswered': '{node}: {request} went unanswered{hasError, select, true { ({error})} other {}}.',
 
   withMistake: '{answer}, but {mistake}',
 });

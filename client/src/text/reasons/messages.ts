@@ -32,7 +32,7 @@ export const t = defineMessages({
     'Your request was sent to <name>{server}</name>, which was out of reach, although another node could have answered.',
   'own.unreachable-server': 'Your request needed <name>{server}</name>, which was out of reach.',
   'own.delayed': 'The messages that your request needed were slow.',
-  'own.unexplained': 'Your request got no answer in time, or an error. None of its messages was stopped.',
+  'own.unexplained': 'Your request was not served. None of its messages was stopped.',
   'own.vanished': 'The copies that had your write were lost.',
   'own.contradicted': 'No single copy could have given both your answer and those of others.',
   'own.stand-in': 'Nodes within reach kept your write, to deliver it to the others later.',
@@ -109,7 +109,7 @@ export const t = defineMessages({
   'state.voted-no':
     '<name>{node}</name> votes no, because the balance is too low. A single no cancels the transfer.',
   'state.sold': '<name>{node}</name> finds that the seat is already sold.',
-  'state.conflict': 'The request fails because writes to the same key conflict.',
+  'state.conflict': 'The request is not served because writes to the same key conflict.',
   'state.condition-failed': 'The write has a condition, which the stored value does not meet.',
   'state.invalid': 'The database never allows these options for this kind of request.',
   'state.read-only': '<name>{node}</name> has lost touch with the majority, so it serves only reads.',

@@ -1,9 +1,9 @@
 import { defineMessages } from '#shared/text/define-messages.ts';
 
 export const t = defineMessages({
-  rule: '<b>Consistency:</b> every read returns the latest write, as a single copy would. A request takes effect within its bar; a failed one need not. <b>Availability:</b> every request to a running node eventually succeeds.',
+  rule: '<b>Consistency:</b> every read returns the latest write, as a single copy would. A request takes effect within its bar; one with an error need not. <b>Availability:</b> every request to a running node eventually succeeds.',
   ruleWithoutPicture:
-    '<b>Consistency:</b> every read returns the latest write, as a single copy would. A request takes effect at some moment between its start and its end. One that fails or never answers need not take effect. <b>Availability:</b> every request to a running node eventually succeeds.',
+    '<b>Consistency:</b> every read returns the latest write, as a single copy would. A request takes effect at some moment between its start and its end. One that gets an error or goes unanswered need not take effect. <b>Availability:</b> every request to a running node eventually succeeds.',
   question: 'Which promises are broken, and where?',
   hint: 'Tap each broken promise, and the requests that break it. For consistency, that is only the first wrong read.',
   hintWithoutPicture:
@@ -44,7 +44,7 @@ export const t = defineMessages({
   'doubt.unanswered': 'Write {write} is never answered, but it can still take effect.',
   'doubt.unfinished': 'Write {write} can take effect before it ends.',
   'doubt.pending': 'Write {write} has not ended, so it need not have taken effect yet.',
-  'doubt.failed': 'Write {write} failed, so it need not take effect.',
+  'doubt.failed': 'Write {write} got an error, so it need not take effect.',
   'caption.moments':
     'Each dot is a moment at which a request could take effect. The strip below shows what a single copy then holds.',
   'caption.consistent': 'Every read that succeeded matches the strip, so this run keeps consistency.',

@@ -48,7 +48,7 @@ export const lease: RunnableSystem = {
     { error: LEASE_ERRORS.notHeld, when: 'The client unlocked a lock that it does not hold.', class: 'fail' },
     {
       error: LEASE_ERRORS.noAnswer,
-      when: 'The lock service or the resource did not respond. A read has definitely failed.',
+      when: 'The lock service or the resource did not respond. A read has had no effect.',
       class: 'info',
     },
     {

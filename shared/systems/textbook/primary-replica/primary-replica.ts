@@ -116,12 +116,12 @@ export const primaryReplica: RunnableSystem = {
     },
     {
       error: CLIENT_ERRORS.noAnswer,
-      when: 'The primary did not respond for 5 seconds. A read has definitely failed.',
+      when: 'The primary did not respond for 5 seconds. A read has had no effect.',
       class: 'info',
     },
     {
       error: CLIENT_ERRORS.lost,
-      when: 'The primary crashed or is down. A read has definitely failed.',
+      when: 'The primary crashed or is down. A read has had no effect.',
       class: 'info',
     },
     { error: CLIENT_ERRORS.noPrimary, when: 'Every node redirects the client to another.', class: 'fail' },

@@ -34,12 +34,12 @@ export const singleCopy: RunnableSystem = {
     },
     {
       error: CLIENT_ERRORS.noAnswer,
-      when: 'The node with the data did not respond for 5 seconds. A read has definitely failed.',
+      when: 'The node with the data did not respond for 5 seconds. A read has had no effect.',
       class: 'info',
     },
     {
       error: CLIENT_ERRORS.lost,
-      when: 'The node with the data crashed or is down. A read has definitely failed.',
+      when: 'The node with the data crashed or is down. A read has had no effect.',
       class: 'info',
     },
     { error: primaryDriver.refused('n1'), when: 'The node is down.', class: 'fail' },

@@ -167,7 +167,7 @@ export const twoPhaseCommitSystem: RunnableSystem = {
     { error: ERRORS['not an integer'], when: 'The value is not a whole number.', class: 'fail' },
     {
       error: ERRORS.lost,
-      when: 'The node timed out or crashed. A read has definitely failed.',
+      when: 'The node timed out or crashed. A read has had no effect.',
       class: 'info',
     },
     { error: twoPhaseDriver.refused('n1'), when: 'The node is down.', class: 'fail' },

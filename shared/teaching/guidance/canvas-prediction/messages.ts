@@ -6,21 +6,21 @@ export const t = defineMessages({
   'question.alone': 'During the cut, you and a bot in B paint the same cell. What happens?',
   'choice.taken': 'One is told “taken” at once',
   'choice.taken.alone': 'One of you is told at once that it’s taken',
-  'choice.unavailable': 'Somebody waits or gets an error',
+  'choice.unavailable': 'Somebody waits or is not served',
   'choice.lost': 'Both get it, then one loses it',
   'choice.conflict': 'Both get it, and both keep it',
   'reason.no-majority':
-    '{side} had only {voters} of the {of} nodes, which is not a majority. So {count} of its strokes waited or got an error.',
+    '{side} had only {voters} of the {of} nodes, which is not a majority. So {count} of its strokes waited or {count, plural, one {was} other {were}} not served.',
   'reason.no-voting-majority':
-    '{side} had only {voters} of the {of} voting nodes, which is not a majority. So {count} of its strokes waited or got an error.',
+    '{side} had only {voters} of the {of} voting nodes, which is not a majority. So {count} of its strokes waited or {count, plural, one {was} other {were}} not served.',
   'reason.no-member-majority':
-    '{side} had only {voters} of the {of} hubs, which is not a majority. So {count} of its strokes waited or got an error.',
+    '{side} had only {voters} of the {of} hubs, which is not a majority. So {count} of its strokes waited or {count, plural, one {was} other {were}} not served.',
   'reason.unreachable':
-    '{count, plural, one {{count} stroke} other {{count} strokes}} waited or got an error, because the nodes that must agree did not answer in time.',
+    '{count, plural, one {{count} stroke waited or was} other {{count} strokes waited or were}} not served, because the nodes that must agree did not answer in time.',
   'reason.refused':
     '{count, plural, one {{count} stroke was} other {{count} strokes were}} not served, because these settings refuse every stroke.',
   'reason.held-up':
-    'This time, {count, plural, one {{count} stroke} other {{count} strokes}} waited or got an error.',
+    'This time, {count, plural, one {{count} stroke waited or was} other {{count} strokes waited or were}} not served.',
   'reason.later-won':
     '{count, plural, one {{count} cell was} other {{count} cells were}} promised twice, because neither node had seen the other’s stroke. The later stroke won.',
   'reason.one-kept':

@@ -3,11 +3,11 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 /** The controls on a live cluster’s picture. */
 export const t = defineMessages({
   'status.yes': 'Can write',
-  'status.partly': 'Some writes may fail',
+  'status.partly': 'Serves only some writes',
   'status.no': 'Cannot write',
   'status.onlyReads': 'Can only read',
   'status.reads': 'Can read; writes untested',
-  'status.someReads': 'Some reads may fail',
+  'status.someReads': 'Serves only some reads',
   'status.unknown': 'No result yet',
   'count.answered': 'answered',
   'count.refused': 'refused',

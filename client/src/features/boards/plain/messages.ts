@@ -50,7 +50,7 @@ export const t = defineMessages({
   'truth.fresh': 'The answer was up to date.',
   'truth.stale': 'The answer was stale.',
   'truth.overcounted': 'The answer was wrong: a request had been applied more than once.',
-  'truth.dirty': 'The answer showed a write that had failed.',
+  'truth.dirty': 'The answer showed a write that should have had no effect.',
   'truth.unanswered': 'The system did not serve it.',
   'cause.stale': 'It missed “{request}” at {node}.',
   'cause.conflicting': 'Its rival is “{request}” at {node}.',
@@ -59,6 +59,6 @@ export const t = defineMessages({
   'evidence.noCut': 'No link was cut.',
   'witness.told': '{node}: “{request}” gave {told}.',
   'witness.ok': '{node}: “{request}” was confirmed.',
-  'witness.fail': '{node}: “{request}” failed.',
-  'witness.info': '{node}: “{request}” was never confirmed.',
+  'witness.fail': '{node}: “{request}” was not served.',
+  'witness.info': '{node}: “{request}” went unanswered.',
 });

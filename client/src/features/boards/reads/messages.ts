@@ -14,8 +14,8 @@ export const t = defineMessages({
   'predict.detail': 'The network will be cut, and the bidding continues on the side with the majority.',
   'prediction.fresh-fresh': 'Both buttons: the current price',
   'prediction.stale-stale': 'Both buttons: an old price',
-  'prediction.stale-error': 'Own copy: an old price. Majority: an error',
-  'prediction.error-error': 'Both buttons: an error',
+  'prediction.stale-error': 'Own copy: an old price. Majority: not served',
+  'prediction.error-error': 'Both buttons: not served',
   predicted: 'The class predicted',
   'predicted.alone': 'You predicted',
   'column.fresh': 'Fresh',
@@ -30,14 +30,14 @@ export const t = defineMessages({
   'verdict.stale': 'stale',
   'verdict.lagging': 'briefly outdated',
   'verdict.cutOff': 'stale, cut off',
-  'verdict.error': 'error',
+  'verdict.error': 'not served',
   'verdict.waited': 'waited until the heal',
+  'result.harm':
+    'Own copy: {stale, plural, one {# stale answer} other {# stale answers}}. Majority: {errors, number} not served.',
   'result.unserved':
     'Own copy: {stale, plural, one {# stale answer} other {# stale answers}}. Majority: {errors, number} not served during the partition.',
-  'result.harm':
-    'Own copy: {stale, plural, one {# stale answer} other {# stale answers}}. Majority: {errors, plural, one {# error} other {# errors}}.',
   'result.control':
-    'Without faults, the same reads gave {stale, plural, one {# stale answer} other {# stale answers}} and {errors, plural, one {# error} other {# errors}}.',
+    'Without faults, the same reads gave {stale, plural, one {# stale answer} other {# stale answers}}, with {errors, number} not served.',
   'result.noControl': 'The replay without faults failed, so the cause is unchecked.',
   'result.noReads': 'Nobody read during the partition',
   'result.noHarm': 'The partition did no harm that these reads show',
@@ -51,8 +51,6 @@ export const t = defineMessages({
   'own.noReads': 'You sent no read during the partition',
   'own.fresh': 'During the partition, all your answers were fresh',
   'own.lagging': 'During the partition, your answers were at most briefly outdated',
-  'own.harm':
-    'During the partition, you got {stale, plural, one {# stale answer} other {# stale answers}} and {errors, plural, one {# error} other {# errors}}',
   'own.unserved':
     'During the partition, you got {stale, plural, one {# stale answer} other {# stale answers}}, and {errors, plural, one {# read was} other {# reads were}} not served',
   'own.right': 'Your prediction was right.',
@@ -60,7 +58,7 @@ export const t = defineMessages({
   wholeClass: 'The whole class',
   'wholeClass.alone': 'You and the bots together',
   takeaway:
-    'Your own copy answers at once, but may be stale. In this database, etcd, a read that checks with a majority is never stale. But it is slower, and a node that is cut off gets an error or waits for the heal.',
+    'Your own copy answers at once, but may be stale. In this database, etcd, a read that checks with a majority is never stale. But it is slower, and a node that is cut off is not served before the heal.',
   'story.setting':
     'The class followed the rising price in an auction. For each read, a student asked their own copy or a majority.',
   'story.setting.alone':

@@ -80,7 +80,7 @@ export function ownHeadline({ reads, lagging = [], reasons = [] }: OwnResult): {
   return isUnharmed
     ? { text: t(lagged > 0 ? 'own.lagging' : 'own.fresh'), tone: 'ok' }
     : {
-        text: t(reads.some(hasWaitedForHeal) ? 'own.unserved' : 'own.harm', { stale, errors }),
+        text: t('own.unserved', { stale, errors }),
         tone: 'fail',
       };
 }

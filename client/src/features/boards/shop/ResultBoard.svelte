@@ -6,6 +6,7 @@
   import Sentence from '#client/src/ui/Sentence.svelte';
   import FeatureTitle from './FeatureTitle.svelte';
   import { t } from './messages.ts';
+  import { errorCounts } from './receipt-text.ts';
   import { t as resultText } from './reveal/messages.ts';
   import Pictogram from './Pictogram.svelte';
   import PriceTag from './PriceTag.svelte';
@@ -57,9 +58,13 @@
           {const anyway = $derived(
             Math.min(total[kind], comparison?.[feature][design[feature]]?.withoutCut[kind] ?? 0),
           )}
-          <p class="harm">
-            <Sentence parts={t.parts(`harm.${kind === 'errors' ? kind : feature}`, { count: total[kind] })} />
-          </p>
+          {#if kind === 'errors'}
+            {#each errorCounts(total) as { kind: errorKind, parts } (errorKind)}
+              <p class="harm"><Sentence {parts} /></p>
+            {/each}
+          {:else}
+            <p class="harm"><Sentence parts={t.parts(`harm.${feature}`, { count: anomalies })} /></p>
+          {/if}
           {#if anyway > 0}<p>{t('harm.anyway', { count: anyway })}</p>{/if}
         {/each}
         {#if feature === 'card' && overdrawnCards > 0}

@@ -3,6 +3,7 @@ import type { Answer } from '#shared/boards/shop/errands.ts';
 import type { OwnReceiptLine } from '#shared/boards/shop/model.ts';
 import { isUnserved, isHarmed, type Verdict } from '#shared/boards/shop/verdicts.ts';
 import { CARD_COINS, type Order, type Trip } from '#shared/boards/shop/trip.ts';
+import type { ErrorKind } from '#shared/describe/outcome.ts';
 import { formatList } from '#shared/text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
@@ -20,10 +21,14 @@ const ANSWER_BY_VERDICT: Readonly<Record<Verdict, Answer>> = {
   unclear: 'unknown',
 };
 
-/** What the shop says to a shopper. `value`: the price, or the items or coins that are left. */
-export function answerText(order: Order, answer: Answer, value: number): string {
+/**
+ * What the shop says to a shopper. `value`: the price, or the items or coins that are left. `errorKind` matters only
+ * for the answer `failed`, and older receipts lack it.
+ */
+export function answerText(order: Order, answer: Answer, value: number, errorKind?: ErrorKind): string {
   if (answer === 'refused') return t(order.feature === 'stock' ? 'answer.soldOut' : 'answer.declined');
-  if (answer === 'unknown' && order.feature === 'price') return t('answer.failed');
+  if (answer === 'failed') return t(`answer.${errorKind ?? 'unserved'}`);
+  if (answer === 'unknown' && order.feature === 'price') return t('answer.unanswered');
   if (answer !== 'ok') return t(`answer.${answer}`);
   switch (order.feature) {
     case 'price':
@@ -37,8 +42,8 @@ export function answerText(order: Order, answer: Answer, value: number): string 
   }
 }
 
-export function toldText({ order, verdict, told = 0 }: OwnReceiptLine): string {
-  return answerText(order, ANSWER_BY_VERDICT[verdict], told);
+export function toldText({ order, verdict, told = 0, errorKind }: OwnReceiptLine): string {
+  return answerText(order, ANSWER_BY_VERDICT[verdict], told, errorKind);
 }
 
 export function truthText({ order: { feature }, verdict, truth = 0 }: OwnReceiptLine, trip: Trip): string {
@@ -48,6 +53,26 @@ export function truthText({ order: { feature }, verdict, truth = 0 }: OwnReceipt
     count: truth,
     supply: feature === 'card' ? CARD_COINS : trip.stock,
   });
+}
+
+/** Errands that were not served, by name. An older result knows only their sum. */
+export function errorCounts({
+  errors,
+  unanswered,
+}: {
+  readonly errors: number;
+  readonly unanswered?: number | undefined;
+}) {
+  const counts =
+    unanswered === undefined
+      ? ([{ kind: 'errors', count: errors }] as const)
+      : ([
+          { kind: 'refused', count: errors - unanswered },
+          { kind: 'unanswered', count: unanswered },
+        ] as const);
+  return counts
+    .filter(({ count }) => count > 0)
+    .map(({ kind, count }) => ({ kind, parts: t.parts(`harm.${kind}`, { count }) }));
 }
 
 /** Only a retry got an answer. */

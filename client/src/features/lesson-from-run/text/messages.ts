@@ -23,7 +23,7 @@ export const t = defineMessages({
   'lesson.read.other': 'Something else',
   'lesson.read.fresh': 'An answer that is up to date',
   'lesson.read.stale': 'A stale answer',
-  'lesson.read.error': 'An error',
+  'lesson.read.error': 'Nothing: not served',
   'lesson.decides': 'The replies that the requests received.',
   'lesson.hint': 'Ask the students who sent the requests what they saw.',
   'lesson.interview': 'What happens to requests in {system} when something fails?',

@@ -45,8 +45,9 @@ export const t = defineMessages({
   'cut.say.other': 'Paint, and watch what your phone answers.',
   'cut.ask': 'Somebody from each side: what does your phone say?',
   'cut.answer.majority':
-    'Only the side with a majority can be told “yours”. Elsewhere, strokes wait or get an error.',
-  'cut.answer.noMajority': 'No side has a majority, so nobody is told “yours”. Strokes wait or get an error.',
+    'Only the side with a majority can be told “yours”. Elsewhere, strokes wait, go unanswered or are refused.',
+  'cut.answer.noMajority':
+    'No side has a majority, so nobody is told “yours”. Strokes wait, go unanswered or are refused.',
   'cut.answer.alone':
     'Every side is told “yours” for a cell that looks blank. A node that answers alone does not even notice the partition.',
   'cut.then': 'Let everybody paint for about 20 seconds, and then heal the network.',

@@ -5,11 +5,11 @@ export const t = defineMessages({
   'warmUp.say':
     'Your phone is one node of this database. Send a write, and then a read. Watch how the change reaches the other nodes.',
   'warmUp.private':
-    'To test the system, cut the network, write on one side, and then read the same data on the other side. That read must fail, wait, or miss the write.',
+    'To test the system, cut the network, write on one side, and then read the same data on the other side. That read either is not served, or misses the write.',
   'warmUp.private.levels':
     'To show a stale read, write a value, cut the network, and write another value on the larger side only. Then have a student on the smaller side press Read. Choose a node that has a copy, because any other may time out.',
   'stale.then.levels':
-    'Do not write on that side yet. Have the reader open “Inside your node”, set “Consistency level” to QUORUM, and read again. That read fails unless their side has most of the copies.',
+    'Do not write on that side yet. Have the reader open “Inside your node”, set “Consistency level” to QUORUM, and read again. That read is served only if their side has most of the copies.',
 
   'predict.say': 'Read the rule on the wall, and vote on your own. Then we will try it.',
   'predict.then': 'Wait until most have answered, and let somebody defend their answer.',

@@ -12,17 +12,17 @@ export const t = defineMessages({
   'predict.say':
     'I am about to cut the network. The bidding goes on, but only on the side with a majority. What will each button tell the smaller side? Vote on your own.',
   'predict.private':
-    'The smaller side’s own copies will give an old price, and its majority reads will fail. Do not reveal that yet.',
+    'The smaller side’s own copies will give an old price, and its majority reads will not be served. Do not reveal that yet.',
   'predict.then': 'Wait until most have answered. The cut closes the vote, and everybody gets new reads.',
 
   'cut.say': 'Try both buttons, and compare your answer with the price on the wall.',
   'cut.ask': 'Somebody from each side: what does the ticket cost?',
   'cut.answer':
-    'The side with a majority sees the price rise. On the other side, the own copy stays at an old price, and a majority read waits and then fails.',
+    'The side with a majority sees the price rise. On the other side, the own copy stays at an old price, and a majority read waits and then ends unanswered.',
   'cut.answer.noMajority':
-    'No side has a majority, so no bid is confirmed, and the price stops rising. Your own copy still answers, but every majority read fails.',
+    'No side has a majority, so no bid is confirmed, and the price stops rising. Your own copy still answers, but no majority read is served.',
   'cut.then':
-    'Give the class 30 seconds before you heal, because a majority read can take 10 seconds to fail.',
+    'Give the class 30 seconds before you heal, because a majority read can take 10 seconds to time out.',
 
   'heal.ask': 'Could your phone tell whether its price was the latest?',
   'heal.answer':

@@ -26,7 +26,7 @@ export const t = defineMessages({
   'settling.ask': 'How can a node notice that its leader is gone?',
   'settling.answer':
     'The leader sends small messages all the time, which are called heartbeats. A node can only notice that they have stopped. It cannot tell why.',
-  'cut.say': 'Paint, and put your hand up if your strokes wait or get an error.',
+  'cut.say': 'Paint, and put your hand up if your strokes wait, go unanswered or are refused.',
   'cut.say.leaders': 'If your phone shows a crown, hold it up. Everybody: paint!',
   'cut.then': 'Let everybody paint for about 20 seconds, and then heal the network.',
   'heal.ask': 'Did our cuts do what we expected?',
@@ -81,7 +81,7 @@ export const t = defineMessages({
     'One node puts all strokes in order, so everybody agrees on who was first. The price is that every stroke must reach that node.',
   'read.question': 'Can a region without a quorum still answer a read?',
   'read.answer':
-    'It has a copy, but cannot promise that the copy is the latest, because others may have written since. So by default, etcd fails the read too.',
+    'It has a copy, but cannot promise that the copy is the latest, because others may have written since. So by default, etcd does not serve the read either.',
   'merge.question': 'Why don’t the two leaders merge their pictures?',
   'merge.answer':
     'This database knows only one way to catch up: copy the leader. It has no rule for combining two histories, so it throws one away.',

@@ -29,7 +29,7 @@ export const t = defineMessages({
   'cut.answer.cp':
     'The price drops to €15 on the side with a majority. Prices are CP, so the other side gets an error instead of the old price.',
   'cut.then':
-    'Give everybody time for all four errands. The large button offers the heal after 10 seconds without a new errand, because a CP request can wait that long before it fails.',
+    'Give everybody time for all four errands. The large button offers the heal after 10 seconds without a new errand, because a CP request can wait that long before it times out.',
   'cut.then.ap': 'Give everybody time for all four errands, and then heal the network.',
 
   'heal.ask': 'Hands up if you reserved an item, or paid with a gift card. Will the shop keep its word?',

@@ -15,8 +15,10 @@
   );
 </script>
 
-{#if outcome === 'lost' || outcome === 'fail' || outcome === 'info' || outcome === 'ok'}
+{#if outcome === 'lost' || outcome === 'ok'}
   <OutcomeMark {outcome} {size} />
+{:else if outcome === 'refused' || outcome === 'unanswered'}
+  <OutcomeMark outcome={outcome === 'refused' ? 'fail' : 'info'} {size} />
 {:else if outcome !== 'unseen'}
   <svg viewBox="-13 -13 26 26" width={size} height={size} aria-hidden="true"><path d={SIGNS[sign]} /></svg>
 {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { outcomeName } from '#shared/describe/outcomes/outcome-text.ts';
+  import { namedWrites } from '#shared/wire/act-result.ts';
   import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import type { LiveCluster } from '#client/src/live/live-cluster.svelte.ts';
   import OutcomeMark from '#client/src/ui/OutcomeMark.svelte';
@@ -20,10 +21,15 @@
   };
   let { cluster, name, live, headlineOf, picture, onopen }: Props = $props();
 
-  const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
+  const ENDS = [
+    ['ok', 'ok'],
+    ['refused', 'fail'],
+    ['unanswered', 'info'],
+    ['lost', 'lost'],
+  ] as const;
   const headline = $derived(live === null ? [] : headlineOf(live));
   const pause = $derived(live === null ? null : pauseOf(live));
-  const writes = $derived(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 });
+  const writes = $derived(namedWrites(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 }));
 </script>
 
 <section aria-label={name}>
@@ -42,10 +48,10 @@
     {#if pause !== null}<p class="pause">{pause}</p>{/if}
   </div>
   <ul aria-label={t('writes')}>
-    {#each ENDS as end (end)}
-      <li class={[end, { none: writes[end] === 0 }]}>
-        <b><OutcomeMark outcome={end} size="0.8em" />{writes[end]}</b>
-        {end === 'lost' ? t('lost') : outcomeName(end)}
+    {#each ENDS as [end, mark] (end)}
+      <li class={[mark, { none: writes[end] === 0 }]}>
+        <b><OutcomeMark outcome={mark} size="0.8em" />{writes[end]}</b>
+        {mark === 'lost' ? t('lost') : outcomeName(mark)}
       </li>
     {/each}
   </ul>

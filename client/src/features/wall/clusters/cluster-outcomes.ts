@@ -1,4 +1,5 @@
 import type { Headline } from '#shared/analysis/situation.ts';
+import { namedWrites } from '#shared/wire/act-result.ts';
 import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import type { ClusterOutcome, Tone } from '../headline/headline-style.ts';
 import { t } from '../messages.ts';
@@ -7,7 +8,7 @@ import { clusterNames } from '../names.ts';
 type Summary = NonNullable<ActClusterSummary['summary']>;
 
 /** In the order in which a sentence names them. */
-const SENTENCE_ORDER = ['lost', 'conflicts', 'split-brain', 'fail', 'info', 'no-quorum'] as const;
+const SENTENCE_ORDER = ['lost', 'conflicts', 'split-brain', 'refused', 'unanswered', 'no-quorum'] as const;
 /** Clusters that nobody can write to now. */
 const SHUT: ReadonlySet<Headline> = new Set(['no-quorum', 'down', 'electing']);
 
@@ -25,7 +26,8 @@ export function clusterOutcomeOf({ summary }: ActClusterSummary): ClusterOutcome
   if (writes.lost > 0) return 'lost';
   if (conflicts > 0) return 'conflicts';
   if (headline === 'split-brain') return 'split-brain';
-  if (writes.fail + writes.info > 0) return writes.fail >= writes.info ? 'fail' : 'info';
+  const { refused, unanswered } = namedWrites(writes);
+  if (refused + unanswered > 0) return refused >= unanswered ? 'refused' : 'unanswered';
   if (SHUT.has(headline)) return 'no-quorum';
   return writes.ok > 0 ? 'ok' : 'ready';
 }
@@ -56,9 +58,9 @@ export function outcomeText(cluster: ActClusterSummary): string {
     case 'conflicts':
       return t('conflicts', { count: summary.conflicts });
     case 'ok':
-    case 'fail':
-    case 'info':
-      return t(`count.${outcome}`, { count: summary.writes[outcome] });
+    case 'refused':
+    case 'unanswered':
+      return t(`count.${outcome}`, { count: namedWrites(summary.writes)[outcome] });
     default:
       return isUneven(summary) ? t('cut') : t(`state.${summary.headline}`);
   }
@@ -69,7 +71,7 @@ export function isUneven({ headline, sides }: Summary): boolean {
   return sides.length > 1 && (headline === 'quorum' || headline === 'serving');
 }
 
-/** All clusters in one sentence: `14 clusters lost writes, 6 had failed writes`. Those of which nothing bad is known go unsaid. */
+/** All clusters in one sentence: `14 clusters lost writes, 6 had refused writes`. Those of which nothing bad is known go unsaid. */
 function totalsOf(clusters: readonly ActClusterSummary[]): readonly OutcomeGroup[] {
   const outcomes = clusters.map(clusterOutcomeOf);
   const outcomeGroups: OutcomeGroup[] = [];

@@ -1,5 +1,6 @@
 import type { Line } from '#shared/analysis/narrative/model.ts';
 import { failureOf } from '#shared/describe/failure.ts';
+import { errorKindOf } from '#shared/describe/outcome.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { readIncidentOf } from '#shared/scene/incident.ts';
@@ -47,11 +48,13 @@ function staleReadText({ node, result }: OperationRecord, missed: OperationRecor
     : { text: t('stale', { node, got, confirmed }), detail: t('stale.why', { writer: missed.node }) };
 }
 
-function failedReadText({ node, options, error }: OperationRecord): Words {
+function failedReadText(read: OperationRecord): Words {
+  const { node, options, error } = read;
+  const kind = errorKindOf(read);
   const level = options?.['consistency'];
   const { cause } = failureOf(error ?? '');
   return {
-    text: typeof level === 'string' ? t('failed.level', { node, level }) : t('failed', { node }),
+    text: typeof level === 'string' ? t(`${kind}.level`, { node, level }) : t(kind, { node }),
     detail: cause === 'no-quorum' || cause === 'timeout' ? t(`failed.${cause}`, { node }) : (error ?? ''),
   };
 }

@@ -9,8 +9,10 @@ export const t = defineMessages({
   outdated: 'The read at {node} was out of date.',
   'outdated.why': 'It missed a change that was confirmed before the read began.',
   someStale: 'Some reads miss confirmed writes.',
-  failed: 'The read at {node} failed.',
-  'failed.level': 'The {level} read at {node} failed.',
+  refused: 'The read at {node} was refused.',
+  unanswered: 'The read at {node} went unanswered.',
+  'refused.level': 'The {level} read at {node} was refused.',
+  'unanswered.level': 'The {level} read at {node} went unanswered.',
   'failed.no-quorum': 'It needed more nodes than {node} could reach.',
   'failed.timeout': 'The nodes that it needed did not answer in time.',
 });

@@ -1,5 +1,5 @@
 import type { SideReport } from '#shared/analysis/situation.ts';
-import { servedClassOf, type OutcomeClass } from '#shared/describe/outcome.ts';
+import { isCorrectRefusal, markOf, type OutcomeClass } from '#shared/describe/outcome.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
 import { sideName } from '#client/src/text/faults.ts';
@@ -43,7 +43,7 @@ export function latest(simulation: Simulation, count: number): OperationRecord[]
     .map((operation) => ({ ...operation }));
 }
 
-/** Counts the outcomes of these nodes' operations from virtual time `since` onwards. */
+/** Counts these nodes' operations by their mark, from virtual time `since` onwards. */
 export function tally(simulation: Simulation, nodes: readonly NodeId[], since: number): Tally {
   const nodeSet = new Set(nodes);
   const counts = { ok: 0, fail: 0, info: 0, open: 0 };
@@ -52,7 +52,8 @@ export function tally(simulation: Simulation, nodes: readonly NodeId[], since: n
     const operation = operations[i];
     // Operations are in invocation order, so the rest are older still.
     if (operation === undefined || operation.invoked < since) break;
-    if (nodeSet.has(operation.node) && !isAdministration(operation.kind)) counts[servedClassOf(operation)]++;
+    if (!nodeSet.has(operation.node) || isAdministration(operation.kind)) continue;
+    counts[isCorrectRefusal(operation) ? 'ok' : markOf(operation)]++;
   }
   return counts;
 }

@@ -81,11 +81,8 @@
       {#if 'key' in step}
         <p class="h-stack gap-1 text-soft break-anywhere">
           {#if operation !== undefined}
-            {const [outcome, answer] = $derived([
-              OUTCOME_MARKS[outcomeOf(operation).kind],
-              answerText(operation),
-            ])}
-            <OutcomeMark {outcome} size={16} />
+            {const [outcome, answer] = $derived([outcomeOf(operation).kind, answerText(operation)])}
+            <OutcomeMark outcome={OUTCOME_MARKS[outcome]} size={16} />
             <span>{t('withBots')} {t(`outcomes.${outcome}`)}{answer === '' ? '' : ` (${answer})`}</span>
           {/if}
         </p>

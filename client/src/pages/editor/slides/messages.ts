@@ -94,7 +94,7 @@ export const t = defineMessages({
   'check.no': 'If test {position} fails',
   nameOf: 'Name for {name}',
   'score.ok': 'Name for requests that succeeded',
-  'score.fail': 'Name for requests that failed',
+  'score.fail': 'Name for requests that were not served',
   'score.damage': 'Name for things that went wrong',
 
   'faq.title': 'Likely question {number}',

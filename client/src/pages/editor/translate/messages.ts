@@ -91,7 +91,7 @@ export const t = defineMessages({
   'label.labels': 'Name of {name}',
   'label.runs': 'Name of a run',
   'label.score.ok': 'Successful requests',
-  'label.score.fail': 'Failed requests',
+  'label.score.fail': 'Requests not served',
   'label.score.damage': 'Damage',
   'label.script': 'Key, value or group',
   'slide.body': 'Text under the caption',

@@ -66,7 +66,7 @@ export const t = defineMessages({
     'A region that cannot reach a majority cannot write. A database that lets each side go on with its own leader gets a split brain instead, and loses one side’s writes after the heal.',
   'takeaway.live-reads': 'A node that is cut off must either risk a stale read, or give no answer.',
   'reason.live-reads':
-    'Your own copy answers at once, but it may be stale. Asking a majority takes longer, and fails on the smaller side of a partition.',
+    'Your own copy answers at once, but it may be stale. Asking a majority takes longer, and does not work on the smaller side of a partition.',
   'takeaway.live-shop': 'Choose CP or AP for each feature, not for the whole shop.',
   'reason.live-shop':
     'In a partition, a CP feature leaves some customers unserved, and an AP feature may tell them something wrong. Which is better depends on what each mistake costs.',

@@ -49,7 +49,7 @@
         {result}
       </p>
     {/if}
-    {#if isEntry && (outcome.kind === 'failed' || outcome.kind === 'unknown')}<p>{sentence}</p>{/if}
+    {#if isEntry && 'cause' in outcome}<p>{sentence}</p>{/if}
     {#if reason !== ''}<p class="reason text-s">{reason}</p>{/if}
     {#if record.error !== null}
       <p class="error text-s text-soft">

@@ -8,7 +8,8 @@ export type Quorum = {
   readonly overdue: number;
   readonly needed: number;
   readonly voters: number;
-  readonly hasNonVoters: boolean;
+  /** Who votes: a large class's hubs, all nodes, or some of them. */
+  readonly voterKind: 'hubs' | 'nodes' | 'some';
 };
 
 /** Null in a system that needs no majority. */
@@ -18,12 +19,14 @@ export function quorumOf(
 ): Quorum | null {
   if (system.family !== 'majority') return null;
   const voters = view.members?.voters ?? [id, ...peers.map((peer) => peer.id)];
+  const hasHubs = view.attached !== undefined || view.hub !== undefined;
+  const everyNodeVotes = voters.length > peers.length;
   return {
     answering: voters.filter((node) => node === id || heard.has(node)).length,
     overdue: peers.filter((peer) => peer.isOverdue && !heard.has(peer.id) && voters.includes(peer.id)).length,
     needed: Math.floor(voters.length / 2) + 1,
     voters: voters.length,
-    hasNonVoters: voters.length <= peers.length,
+    voterKind: hasHubs ? 'hubs' : everyNodeVotes ? 'nodes' : 'some',
   };
 }
 

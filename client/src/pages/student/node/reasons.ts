@@ -66,7 +66,7 @@ function reasonOf(record: OperationRecord, node: Node): string {
   const { quorum } = node.work;
   // At the start of an election, answers are merely on their way.
   if (silent.length > 0 && quorum !== null && !isReached(quorum))
-    return t('reason.tooFew', { answering: quorum.answering, all: quorum.voters, needed: quorum.needed });
+    return t('reason.tooFew', { ...quorum, all: quorum.voters });
   if (silent.length > 0) return noAnswerText(silent, node.labels);
   return node.system.hasLeader && node.view.leader === null ? t('reason.noLeader') : '';
 }

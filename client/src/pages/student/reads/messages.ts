@@ -6,7 +6,7 @@ export const t = defineMessages({
   'heading.spent': 'Compare with the wall',
   'heading.spent.alone': 'Compare with the overview',
   'heading.closed': 'Were your answers true?',
-  blocked: 'Majority reads fail. Your copy still answers.',
+  blocked: 'Only your own copy still answers.',
   aim: 'You want the last concert ticket, and others keep bidding. With an old price, you would bid too low.',
   left: '{left, plural, one {# read left.} other {# reads left.}}',
   'ask.own': 'Ask my own copy',

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Choice, Feature } from '#shared/boards/shop/design.ts';
-  import type { OwnErrand } from '#shared/boards/shop/errands.ts';
+  import { errorKindOfAnswer, type OwnErrand } from '#shared/boards/shop/errands.ts';
   import { CARD_COINS, PRODUCTS, PURCHASE_COINS, STARS_MAX, type Order } from '#shared/boards/shop/trip.ts';
   import FeatureTitle from '#client/src/features/boards/shop/FeatureTitle.svelte';
   import { t as shopText } from '#client/src/features/boards/shop/messages.ts';
@@ -30,7 +30,9 @@
 
   const answer = $derived(isSending ? 'waiting' : errand?.answer);
   const told = $derived(
-    errand === null || answer === undefined ? null : answerText(errand.order, answer, errand.value ?? 0),
+    errand === null || answer === undefined
+      ? null
+      : answerText(errand.order, answer, errand.value ?? 0, errorKindOfAnswer(errand)),
   );
   const spokenAnswer = $derived(answer === 'waiting' ? null : told);
   const title = $derived(

@@ -22,7 +22,7 @@ export const t = defineMessages({
   'button.card': 'Buy songs for {coins} coins',
   stars: '{stars, plural, one {# star} other {# stars}}',
   retry: 'Retry',
-  'blocked.some': 'CP errands fail. AP errands still work.',
-  'blocked.all': 'All errands are CP, so they all fail.',
+  'blocked.some': 'CP errands are not served. AP errands work.',
+  'blocked.all': 'All errands are CP, so none is served.',
   inside: 'Your node runs two databases: etcd for CP features, and last write wins for AP features.',
 });

@@ -18,7 +18,7 @@ export const t = defineMessages({
   'outcome.none': 'Nobody stops.',
   'outcome.some': '{regions} {count, plural, one {stops} other {stop}}.',
   'outcome.all': 'All three stop.',
-  'outcome.partly': 'Some strokes fail.',
+  'outcome.partly': 'Some strokes are not served.',
   'why.served': 'Every region still reaches the leader.',
   'why.no-route-to-leader': '{regions} cannot reach the leader.',
   'why.no-majority': '{regions} {count, plural, one {has} other {have}} no majority.',

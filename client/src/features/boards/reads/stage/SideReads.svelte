@@ -8,9 +8,15 @@
   /** One group's price above its two kinds of read. It fills its box. */
   const { side }: { readonly side: ReadsSide } = $props();
 
-  const TONES = { errors: 'text-fail', oldPrices: 'text-info', waiting: 'text-info', answers: '' };
+  const TONES = {
+    refused: 'text-fail',
+    unanswered: 'text-fail',
+    oldPrices: 'text-info',
+    waiting: 'text-info',
+    answers: '',
+  };
   /** The worst first. */
-  const KINDS = ['errors', 'oldPrices', 'waiting', 'answers'] as const;
+  const KINDS = ['refused', 'unanswered', 'oldPrices', 'waiting', 'answers'] as const;
 
   const { name, price, bidsBehind, lacksMajority, reads } = $derived(side);
   /** On a healthy network, every bid is on its way for a moment. */
@@ -42,7 +48,9 @@
           {#each kinds.length === 0 ? (['answers'] as const) : kinds as kind (kind)}
             <span class={TONES[kind]}>
               <b>{counts[kind]}</b>
-              {t(`count.${kind}`, { count: counts[kind] })}
+              {kind === 'refused' || kind === 'unanswered'
+                ? t(`count.${kind}`)
+                : t(`count.${kind}`, { count: counts[kind] })}
             </span>
           {/each}
         </p>

@@ -54,5 +54,10 @@ export function headlineOf(
 }
 
 function hasSeenBothHarms({ lacksMajority, bidsBehind, reads }: ReadsSide): boolean {
-  return lacksMajority && bidsBehind > 0 && reads.own.oldPrices > 0 && reads.majority.errors > 0;
+  return (
+    lacksMajority &&
+    bidsBehind > 0 &&
+    reads.own.oldPrices > 0 &&
+    reads.majority.refused + reads.majority.unanswered > 0
+  );
 }

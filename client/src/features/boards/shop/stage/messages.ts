@@ -8,9 +8,9 @@ export const t = defineMessages({
     '{count, plural, =0 {Choose under “My node”.} other {Your design is in.}} You decide each feature of the shop.',
   open: 'Your shop is open.',
   errands:
-    '{count, plural, =0 {Try the four errands on your phone.} one {# errand so far, and no error.} other {# errands so far, and no error.}}',
+    '{count, plural, =0 {Try the four errands on your phone.} one {# errand so far, and it was served.} other {# errands so far, all served.}}',
   'errands.alone':
-    '{count, plural, =0 {Try the four errands under “My node”.} one {# errand so far, and no error.} other {# errands so far, and no error.}}',
+    '{count, plural, =0 {Try the four errands under “My node”.} one {# errand so far, and it was served.} other {# errands so far, all served.}}',
   cut: 'The network is cut. Go shopping!',
   'cut.detail': 'Shelves and gift cards are full again, and everybody has four new errands.',
   serving: 'The network is cut, and the shop looks fine.',

@@ -3,6 +3,7 @@ import type { ShopSide } from '#shared/boards/shop/sides.ts';
 import { PURCHASE_COINS } from '#shared/boards/shop/trip.ts';
 import { formatList } from '#shared/text/lists.ts';
 import { t as shopText } from '../messages.ts';
+import { errorCounts } from '../receipt-text.ts';
 import { euros } from '../shop-text.ts';
 import { t } from './messages.ts';
 
@@ -49,7 +50,7 @@ export function toldIn(
   feature: Feature,
   isApart: boolean,
 ): Told[] {
-  const { confirmed, refused, errors, waiting, retried } = side.errands[feature];
+  const { confirmed, refused, waiting, retried } = side.errands[feature];
   const told: (Told | false)[] = [
     feature === 'price'
       ? priceTold(side, sides, isApart)
@@ -59,7 +60,11 @@ export function toldIn(
       parts: t.parts(feature === 'stock' ? 'soldOut' : 'declined', { count: refused }),
     },
     feature === 'card' && isApart && sharedCardsTold(side, sides),
-    errors > 0 && { kind: 'errors', parts: shopText.parts('harm.errors', { count: errors }), tone: 'fail' },
+    ...errorCounts(side.errands[feature]).map(({ kind, parts }): Told => ({
+      kind: `error.${kind}`,
+      parts,
+      tone: 'fail',
+    })),
     retried > 0 && {
       kind: 'retried',
       parts: shopText.parts('harm.retried', { count: retried }),

@@ -7,7 +7,7 @@ export const t = defineMessages({
   'answer.leader-in-majority':
     'Then the large side needs no election, and paints without a pause. The small side still cannot paint, because it has no majority.',
   'answer.equal-sides':
-    'Then nobody can paint, because exactly half is not a majority. That is one reason why real clusters have an odd number of voting nodes.',
+    'Then nobody can paint, because exactly half is not a majority. That is one reason why real clusters have an odd number of servers.',
   'answer.crashes':
     'Painting goes on as long as a majority is running. To the other nodes, a crashed node and a cut link look the same.',
   'answer.fast-clocks':
@@ -55,7 +55,7 @@ export const t = defineMessages({
 
   'tieBreak.question': 'Couldn’t the side with the leader win a tie?',
   'tieBreak.answer':
-    'The other half cannot tell whether the leader is cut off or has crashed, so it could never safely take over. Real clusters avoid the tie with an odd number of voting nodes.',
+    'The other half cannot tell whether the leader is cut off or has crashed, so it could never safely take over. Real clusters avoid the tie with an odd number of servers.',
   'twoLeaders.question': 'Were there two leaders at once?',
   'twoLeaders.answer':
     'For a moment, the old leader may still believe that it leads. That does no harm, because it can confirm nothing without a majority.',

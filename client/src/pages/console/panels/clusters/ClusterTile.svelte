@@ -1,6 +1,7 @@
 <script lang="ts">
   import MonitorUp from '@lucide/svelte/icons/monitor-up';
   import { currentEngine } from '#shared/engine/engines.ts';
+  import { namedWrites } from '#shared/wire/act-result.ts';
   import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import { headlineTones } from '#client/src/diagrams/status/tones.ts';
   import { t as statusText } from '#client/src/diagrams/status/messages.ts';
@@ -27,10 +28,11 @@
   const state = $derived(cluster.ended ? t('clusters.ended') : cluster.held ? t('clusters.paused') : null);
   const writes = $derived.by(() => {
     if (summary === null) return [];
-    const { ok, fail, lost } = summary.writes;
+    const { ok, refused, unanswered, lost } = namedWrites(summary.writes);
     return [
       { kind: 'ok', count: ok, word: t('clusters.writes.ok') },
-      { kind: 'fail', count: fail, word: t('clusters.writes.refused') },
+      { kind: 'fail', count: refused, word: t('clusters.writes.refused') },
+      { kind: 'info', count: unanswered, word: t('clusters.writes.unanswered') },
       { kind: 'lost', count: lost, word: t('clusters.writes.lost') },
     ].filter(({ kind, count }) => kind === 'ok' || count > 0);
   });

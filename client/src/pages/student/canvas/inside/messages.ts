@@ -8,7 +8,7 @@ export const t = defineMessages({
   'job.follower':
     'Your node is a <b>follower</b>. It passes your strokes to the leader, and stores the strokes that the leader has accepted.',
   'job.leaderless':
-    'Your node has <b>no leader</b>, so nobody can confirm your strokes. They get an error, or wait until there is one.',
+    'Your node has <b>no leader</b>, so nobody can confirm your strokes. They are not served until there is one.',
   'job.cache':
     'Your node is a <b>watch cache</b>. It has no vote. It sends your strokes to one hub, and gets all confirmed strokes from that hub in batches.',
   'job.alone':
@@ -19,7 +19,7 @@ export const t = defineMessages({
   'job.paused': 'Your node is <b>paused</b>, as in a long garbage collection. It will not notice.',
   'job.down': 'Your node is <b>down</b>. What it has stored is still on its disk.',
   quorum:
-    'It hears {answering, number} of {voters, number} voting nodes, itself included. A majority, or <b>quorum</b>, is {needed, number}.',
+    'It hears {answering, number} of {voters, number} {voterKind, select, hubs {hubs} nodes {nodes} other {voting nodes}}, itself included. A majority, or <b>quorum</b>, is {needed, number}.',
   'hub.member':
     'The cluster has {count, number} <b>hubs</b>, which bots run. Only they have a vote. A majority of them, or <b>quorum</b>, must agree on each stroke. Your node watches <name>{node}</name>.',
   'hub.relay':

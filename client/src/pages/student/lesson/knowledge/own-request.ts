@@ -29,6 +29,7 @@ const FATES: Readonly<Record<OutcomeKind, SceneOutcome>> = {
   ok: 'ok',
   'not-applied': 'refused',
   failed: 'refused',
+  abandoned: 'unanswered',
   unknown: 'unanswered',
 };
 

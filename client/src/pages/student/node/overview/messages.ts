@@ -26,15 +26,15 @@ export const t = defineMessages({
   term: 'Term',
   'job.leaderSilent': 'The leader, {node}, has gone silent. Your node cannot tell why.',
   'job.leaderless.reached':
-    '{answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. That is a quorum, so they can elect a leader.',
+    '{answering, number} of {voters, number} {voterKind, select, hubs {hubs} nodes {nodes} other {voting nodes}} {answering, plural, one {answers} other {answer}}. That is a quorum, so they can elect a leader.',
   'job.leaderless.missed':
-    'Only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Electing a leader takes a quorum of {needed, number}.',
+    'Only {answering, number} of {voters, number} {voterKind, select, hubs {hubs} nodes {nodes} other {voting nodes}} {answering, plural, one {answers} other {answer}}. Electing a leader takes a quorum of {needed, number}.',
   'peers.noAnswer': 'no answer',
   'peers.more': 'and {count} more',
   'job.leader.reached':
-    '{answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Committing a write takes a quorum of {needed, number}: you have it.',
+    '{answering, number} of {voters, number} {voterKind, select, hubs {hubs} nodes {nodes} other {voting nodes}} {answering, plural, one {answers} other {answer}}. Committing a write takes a quorum of {needed, number}: you have it.',
   'job.leader.missed':
-    'Only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Committing a write takes a quorum of {needed, number}.',
+    'Only {answering, number} of {voters, number} {voterKind, select, hubs {hubs} nodes {nodes} other {voting nodes}} {answering, plural, one {answers} other {answer}}. Committing a write takes a quorum of {needed, number}.',
   'job.leads': 'Writes come to your node, which sends them to the other copies.',
   'job.onlyCopy': 'Your node holds the only copy, so every request comes to it.',
   'job.follows': 'Writes go to the leader, {node}. Your node keeps a copy.',

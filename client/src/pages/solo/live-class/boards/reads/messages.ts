@@ -9,9 +9,9 @@ export const t = defineMessages({
   predict: '<b>Choose your prediction.</b>',
   askMajority: '<b>Now ask a majority,</b> and wait for the answer. It can take ten seconds.',
   askOwn:
-    '<b>That was an error. Now ask your own copy,</b> and compare its price with the true one in the overview.',
+    '<b>That read was not served. Now ask your own copy,</b> and compare its price with the true one in the overview.',
   healed: '<b>The network is back.</b> Which of your answers were true?',
-  finished: '<b>Cut off from the majority, a read fails, or may be stale.</b>',
+  finished: '<b>Cut off from the majority, a read is not served, or may be stale.</b>',
   'action.start': 'Start the auction',
   'action.again': 'Play again',
 });

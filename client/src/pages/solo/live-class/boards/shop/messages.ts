@@ -3,7 +3,7 @@ import { defineMessages } from '#shared/text/define-messages.ts';
 /** The shop for one person. */
 export const t = defineMessages({
   welcome: '<b>You are node <name>{node}</name></b>, one of {nodes, number} servers of an online shop.',
-  design: '<b>Design the shop.</b> In a partition, CP may refuse to answer, and AP may be wrong.',
+  design: '<b>Design the shop.</b> In a partition, CP may not serve you, and AP may be wrong.',
   designed: '<b>The shop will run your design.</b> You can change it until you open.',
   warmUp: '<b>Try an errand</b> while the network is healthy.',
   warmedUp: '<b>Now cut the network.</b> Your node is in A, the smaller group. The shelves are refilled.',
